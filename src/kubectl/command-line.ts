@@ -3,8 +3,9 @@
 
 import { print, printError, speakAs } from '../computer/effects.ts'
 import { distance } from '../sim/api/edit-distance.ts'
+import { parseDuration } from '../sim/api/formats/duration.ts'
 import { own } from '../sim/api/json.ts'
-import type { ApiResult } from '../sim/client/index.ts'
+import type { ApiResult, RequestEffect } from '../sim/client/index.ts'
 import type { Task } from '../sim/kernel/task.ts'
 import { joinPath } from '../sim/shell/files.ts'
 import type { Command, LaterParts } from './command.ts'
@@ -147,7 +148,23 @@ function* runCommand(
     configFiles,
     cause,
   }
-  yield* command.run(invocation)
+  yield* within(requestTimeout(flags), command.run(invocation))
+}
+
+/** `--request-timeout` in microseconds; a number without a unit means seconds. 0: the usual time. */
+function requestTimeout(flags: Flags): number {
+  const told = flags.text('request-timeout')
+  return /^\d+$/.test(told) ? Number(told) * 1_000_000 : (parseDuration(told) ?? 0)
+}
+
+/** Each request of the task gets this time at most. */
+function* within(timeoutMicros: number, task: Task<void>): Task<void> {
+  if (timeoutMicros === 0) return yield* task
+  for (let next = task.next(); next.done !== true; ) {
+    const { value } = next
+    const limit: Pick<RequestEffect, 'timeoutMicros'> = { timeoutMicros }
+    next = task.next(yield value.effect === 'request' ? Object.assign({}, value, limit) : value)
+  }
 }
 
 /** Sets the user for all requests of this command. Returns its namespace. */

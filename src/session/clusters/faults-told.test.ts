@@ -40,6 +40,13 @@ test.each([
     'Unable to connect to the server: dial tcp kube-apiserver-1:6443: i/o timeout',
   ],
   [
+    'host-down',
+    'control-plane-1',
+    {},
+    `${GET} --request-timeout=5s`,
+    'Unable to connect to the server: net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)',
+  ],
+  [
     'partition',
     'control-plane-1',
     {},

@@ -263,22 +263,27 @@ function fail(
   reason: TransportReason,
   which: (pending: Pending) => boolean,
 ): Failure[] {
-  const { address } = state
+  const { address, connected } = state
   const server = typeof address === 'string' ? address : address.name
   return takePending(state, which).map(({ id, waiter, message }) => {
-    return { id, waiter, status: transportFailure(reason, server, message.request) }
+    return { id, waiter, status: transportFailure(reason, server, message.request, connected) }
   })
 }
 
 /** Worded as Go's net/http words it. */
-function transportFailure(reason: TransportReason, server: string, request: HttpRequest): FailureStatus {
+function transportFailure(
+  reason: TransportReason,
+  server: string,
+  request: HttpRequest,
+  connected: boolean,
+): FailureStatus {
   const verb = request.method.charAt(0) + request.method.slice(1).toLowerCase()
   const address = /:\d+$/.test(server) ? server : `${server}:6443`
   const ends: Readonly<Record<TransportReason, string>> = {
     ConnectionRefused: `dial tcp ${address}: connect: connection refused`,
     ConnectionReset: 'http2: client connection lost',
     DialTimeout: `dial tcp ${address}: i/o timeout`,
-    ClientTimeout: 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
+    ClientTimeout: `${connected ? 'context deadline exceeded' : 'net/http: request canceled while waiting for connection'} (Client.Timeout exceeded while awaiting headers)`,
   }
   const message = `${verb} "https://${address}${request.path}": ${ends[reason]}`
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code: 0 }
