@@ -31,7 +31,7 @@ const smallTexts = ({ page }: VitrinePage, least: typeof inClass): Promise<strin
       const { width, left, right, top, bottom } = range.getBoundingClientRect()
       const isSeen = width > 0 && right > 0 && bottom > 0 && left < innerWidth && top < innerHeight
       const size = Number.parseFloat(getComputedStyle(element).fontSize) * scaleOf(element)
-      const enough = element.closest('#stage, .inside') === null ? pixels.elsewhere : pixels.stage
+      const enough = element.closest('#stage') === null ? pixels.elsewhere : pixels.stage
       if (isSeen && size < enough - 0.05) found.add(`${said}: ${size.toFixed(1)} px`)
     }
     return [...found]

@@ -1,5 +1,6 @@
 // All folds over the trace, by name. To add one: its file, and its line here; each branch then has a timeline of it. A fold that depends
 // on others keeps their states in its own and folds them first, as the narrator's story does with `stage` and `objects`.
+import { conversationsView } from './conversations.ts'
 import type { CauseLookup } from './lookup.ts'
 import type { MilestonePattern, RequestOf } from './milestones.ts'
 import { milestoneFold, noMilestones } from './milestones.ts'
@@ -14,6 +15,7 @@ import { visitsView } from './visits.ts'
 
 /** The folds that panels show beside the stage: frames carry their states under their names, and the page's types follow. */
 export const views = {
+  conversations: conversationsView,
   permissions: permissionsView,
   services: servicesView,
   traffic: trafficView,

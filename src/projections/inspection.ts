@@ -90,14 +90,6 @@ export interface ServiceBackends {
   readonly rules: readonly { readonly node: string; readonly pods: readonly string[] }[]
 }
 
-/** A running command, and its requests to the apiserver. */
-export interface Conversation {
-  readonly line: string
-  readonly requests: number
-  /** The size of all response bodies, as JSON. */
-  readonly bytes: number
-}
-
 type Text = Readonly<Record<'en' | 'zh-CN', string>>
 
 /** A command that failed. */
@@ -162,8 +154,6 @@ export type Inspection =
         readonly events: number
       })[]
       readonly recent: readonly Row[]
-      /** Empty, except for the user's own computer. */
-      readonly conversations: readonly Conversation[]
     }
   | {
       readonly kind: 'host'

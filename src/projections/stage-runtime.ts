@@ -3,8 +3,8 @@
 import type { RecordedEvent } from '../sim/kernel/trace.ts'
 import type { Picture } from './picture.ts'
 import { change } from './picture.ts'
-import { leaveBerth, takeBerth } from './stage-storage.ts'
-import type { ContainerView, PodView } from './stage-view.ts'
+import { leaveBerth, NO_LIVES, takeBerth } from './stage-storage.ts'
+import type { ContainerView, Lives, PodView } from './stage-view.ts'
 
 type RuntimeEvent = RecordedEvent & { readonly type: 'runtime' }
 
@@ -29,7 +29,7 @@ const isFirstOfDocker = ({ hosts }: Picture, { step, pod }: RuntimeEvent): boole
 const hostOf = (pod: string): string => pod.slice(0, pod.indexOf('/'))
 
 /** Adds a container of Docker. The Pod and its only container have the same name. */
-function addContainer(stage: Picture, { uid, pod, seq }: RuntimeEvent): Picture {
+function addContainer(stage: Picture, { uid, pod, seq, at }: RuntimeEvent): Picture {
   const host = hostOf(pod)
   const name = pod.slice(host.length + 1)
   const view: PodView = {
@@ -52,8 +52,8 @@ function addContainer(stage: Picture, { uid, pod, seq }: RuntimeEvent): Picture 
       owner: null,
       requests: { cpu: 0, memory: 0 },
     },
-    ...{ accepted: true, sandbox: 'created', sandboxIp: null, seq },
-    containers: [{ name, image: '', state: 'absent', exitCode: null, restarts: 0 }],
+    ...{ accepted: true, sandbox: 'created', sandboxIp: null, sandboxLife: [at], seq },
+    containers: [{ name, image: '', state: 'absent', exitCode: null, restarts: 0, lives: NO_LIVES }],
   }
   return takeBerth(change(stage, 'pods', stage.pods.put(uid, view)), host, uid)
 }
@@ -63,13 +63,18 @@ function changed(pod: PodView, event: RuntimeEvent): PodView {
     case 'pod-accepted':
       return { ...pod, accepted: true }
     case 'sandbox-created':
-      return { ...pod, sandbox: 'created' }
+      return { ...pod, sandbox: 'created', sandboxLife: [event.at] }
     case 'network-ready':
       return { ...pod, sandbox: 'networked', sandboxIp: event.ip ?? null }
     case 'network-removed':
       return pod.sandbox === 'networked' ? { ...pod, sandbox: 'created', sandboxIp: null } : pod
     case 'sandbox-stopped':
-      return { ...pod, sandbox: 'absent', sandboxIp: null }
+      return {
+        ...pod,
+        sandbox: 'absent',
+        sandboxIp: null,
+        sandboxLife: livesAt(pod.sandboxLife, false, event.at),
+      }
     case 'pod-removed':
       return bare(pod)
     case 'pull-started':
@@ -94,8 +99,21 @@ const bare = (pod: PodView): PodView => ({
   ...pod,
   sandbox: 'absent',
   sandboxIp: null,
-  containers: pod.containers.map((container) => ({ ...container, state: 'absent', exitCode: null })),
+  sandboxLife: NO_LIVES,
+  containers: pod.containers.map((container) => ({
+    ...container,
+    state: 'absent',
+    exitCode: null,
+    lives: NO_LIVES,
+  })),
 })
+
+const LIVES_KEPT = 4
+
+function livesAt(lives: Lives, runs: boolean, at: number): Lives {
+  if (runs === (lives.length % 2 === 1)) return lives
+  return [...lives.slice(runs && lives.length >= 2 * LIVES_KEPT ? 2 : 0), at]
+}
 
 function withContainers(
   pod: PodView,
@@ -110,7 +128,9 @@ function withContainers(
   return {
     ...pod,
     containers: pod.containers.map((container) =>
-      concerns(container) ? { ...container, ...fields } : container,
+      concerns(container)
+        ? { ...container, ...fields, lives: livesAt(container.lives, fields.state === 'running', event.at) }
+        : container,
     ),
   }
 }

@@ -11,7 +11,7 @@ import type { RecordedEvent } from '../sim/kernel/trace.ts'
 import { parseRegistryKey } from './facts.ts'
 import type { Picture } from './picture.ts'
 import { change } from './picture.ts'
-import type { ContainerView, NodeView, PodView, WorkloadView } from './stage-view.ts'
+import type { ContainerView, Lives, NodeView, PodView, WorkloadView } from './stage-view.ts'
 
 type StorageEvent = RecordedEvent & { readonly type: 'storage' }
 
@@ -133,13 +133,15 @@ function podView(pod: Pod, known: PodView | undefined, seq: number): PodView {
     accepted: known?.accepted ?? false,
     sandbox: known?.sandbox ?? 'absent',
     sandboxIp: known?.sandboxIp ?? null,
+    sandboxLife: known?.sandboxLife ?? NO_LIVES,
     containers: pod.spec.containers.map((container): ContainerView => {
       const real = known?.containers.find((other) => other.name === container.name)
       const restarts = statuses.find((status) => status.name === container.name)?.restartCount ?? 0
       return {
         state: 'absent',
         exitCode: null,
-        ...real,
+        lives: NO_LIVES,
+        ...(real ?? sharedMounts(pod, container)),
         name: container.name,
         image: container.image ?? '',
         restarts,
@@ -147,6 +149,20 @@ function podView(pod: Pod, known: PodView | undefined, seq: number): PodView {
     }),
     seq,
   }
+}
+
+export const NO_LIVES: Lives = []
+
+function sharedMounts(
+  { spec }: Pod,
+  { volumeMounts = [] }: Pod['spec']['containers'][number],
+): Pick<ContainerView, 'mounts'> {
+  const mounts = volumeMounts
+    .filter(({ name }) =>
+      spec.volumes?.some((volume) => volume.name === name && volume.emptyDir !== undefined),
+    )
+    .map(({ name, mountPath }) => ({ name, path: mountPath }))
+  return mounts.length === 0 ? {} : { mounts }
 }
 
 const isOver = (phase: string): boolean => phase === 'Succeeded' || phase === 'Failed'

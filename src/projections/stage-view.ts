@@ -67,7 +67,13 @@ export interface ContainerView {
   readonly state: 'absent' | 'pulling' | 'created' | 'running' | 'exited'
   readonly exitCode: number | null
   readonly restarts: number
+  readonly lives: Lives
+  /** The folders that it shares with the Pod's other containers: its mounts of `emptyDir` volumes. */
+  readonly mounts?: readonly { readonly name: string; readonly path: string }[]
 }
+
+/** The newest starts and ends in turn, in microseconds. The last one is a start while it runs. */
+export type Lives = readonly number[]
 
 export interface PodView {
   readonly uid: string
@@ -99,6 +105,7 @@ export interface PodView {
   /** The real state: no sandbox, a pause container, or a pause container with a network. */
   readonly sandbox: 'absent' | 'created' | 'networked'
   readonly sandboxIp: string | null
+  readonly sandboxLife: Lives
   readonly containers: readonly ContainerView[]
   /** The `seq` of the last write to the object. */
   readonly seq: number

@@ -3,6 +3,7 @@
 export type { Cause, CourseItem } from '../practice/exercise.ts'
 export type * from '../practice/exercise-view.ts'
 export type * from '../practice/markdown/document.ts'
+export type { Conversation } from '../projections/conversations.ts'
 export type * from '../projections/fleet-patch.ts'
 export type { ViewStates } from '../projections/index.ts'
 export type * from '../projections/inspection.ts'

@@ -75,9 +75,13 @@ chapters:
         title: { en: 'Two of three have it, and you get your answer', zh-CN: 三个里有两个存好，就返回结果 }
         text:
           en: |-
-            A write counts as soon as two of three have it on disk. `real` is how long you waited: a few milliseconds.
+            A write counts as soon as two of three have it on disk. `real` is how long the cluster took: a few milliseconds.
+
+            On your own computer, kubectl also needs about a tenth of a second to start. Here it starts at once, so you time the write alone.
           zh-CN: |-
-            3 个成员里有 2 个存进磁盘，写入就算成功。`real` 是你等的时间，只有几毫秒。
+            3 个成员里有 2 个存进磁盘，写入就算成功。`real` 是集群花的时间，只有几毫秒。
+
+            在你自己的电脑上，kubectl 光启动还要 0.1 秒左右。这里它瞬间启动，量到的只是写入。
         look: [kubectl, etcd]
         legs:
           - { type: raft, inner: MsgAppResp }
@@ -89,8 +93,8 @@ chapters:
       - id: one-slow-disk
         after: fast
         ask:
-          en: Now one follower's disk needs 200 ms for every write. How long do you wait?
-          zh-CN: 一个跟随者的磁盘变慢，每次写入要 200 毫秒。你要等多久？
+          en: Now one follower's disk needs 200 ms. Your write goes in through the leader. How long do you wait?
+          zh-CN: 一个跟随者的磁盘写一次要 200 毫秒。你的写入直接交给领导者，要等多久？
         options:
           - id: as-before
             text: { en: 'A few ms, as before', zh-CN: 几毫秒，和之前一样 }
@@ -108,8 +112,8 @@ chapters:
             text: { en: 'Some 70 ms, a third', zh-CN: 70 毫秒左右，取平均 }
             right: false
             because:
-              en: The members don't take turns. Each write goes to all of them, and the fastest two count.
-              zh-CN: 成员不是轮流写。每次写入都发给所有成员，最快的两个存好就行。
+              en: Times aren't averaged. This write goes to all three, and two are enough.
+              zh-CN: 不是取平均。这次写入发给三个成员，两个存好就够。
   - id: one-slow
     title: { en: "A follower's disk", zh-CN: 跟随者的磁盘 }
     intro:
@@ -122,12 +126,16 @@ chapters:
     milestones:
       - id: still-fast
         short: { en: still fast, zh-CN: 还是很快 }
-        title: { en: etcd doesn't wait for the slowest, zh-CN: 最慢的成员不影响你 }
+        title: { en: etcd doesn't wait for the slowest, zh-CN: etcd 不等最慢的成员 }
         text:
           en: |-
-            The slow follower saves its copy, too, only later. By then you've had your answer for a while. You wouldn't even know that its disk is bad.
+            The slow follower saves its copy, too, only later. By then you've had your answer for a while. Only a request that goes in through that member waits for its disk.
+
+            Here, kube-apiserver stays with one member. A real one that's given all three addresses takes them in turn, and every third write would be slow. With kubeadm, each kube-apiserver asks the member on its own machine.
           zh-CN: |-
-            慢的跟随者也会存好，只是晚一点，那时你早就拿到结果了。磁盘坏成这样，你根本感觉不到。
+            慢的跟随者也会存好，只是晚一点，那时你早就拿到结果了。只有直接交给这个成员的请求，才要等它的磁盘。
+
+            这里的 kube-apiserver 固定找一个成员。真实的 kube-apiserver 如果配了三个地址，会轮流找，于是每三次写入就有一次慢。用 kubeadm 安装时，它只找本机的成员。
         look: [kubectl, etcd]
         legs:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
@@ -248,11 +256,11 @@ chapters:
         title: { en: 'Good disks help, more members don''t', zh-CN: 好磁盘有用，多加成员没用 }
         text:
           en: |-
-            Here are the same fifty Pods in three other clusters. Seven members take as long as three. With slow disks, it takes about a third longer.
+            Here are the same fifty Pods in three other clusters. Seven members take as long as three. With disks that need half a second for a write, it takes nearly twice as long.
 
             Fifty Pods need about fifty writes a second, and with good disks etcd manages thousands. That's a limit all the same, and one reason why Kubernetes is designed for up to 5,000 nodes.
           zh-CN: |-
-            同样的 50 个 Pod，放到另外三个集群里。7 个成员和 3 个一样久。磁盘慢的话，大约要多三分之一的时间。
+            同样的 50 个 Pod，放到另外三个集群里。7 个成员和 3 个一样久。磁盘写一次要半秒的话，时间将近翻倍。
 
             50 个 Pod 每秒只要写 50 次左右，磁盘好的话，etcd 每秒能写几千次。但总有上限，Kubernetes 按最多 5000 个节点来设计，这是原因之一。
         look: [etcd]
@@ -272,14 +280,14 @@ trials:
     - label: { en: '3 members, slow disks', zh-CN: 3 个成员，磁盘慢 }
       etcd: 3
       faults:
-        - { fault: disk-slow, target: etcd-1, milliseconds: 200 }
-        - { fault: disk-slow, target: etcd-2, milliseconds: 200 }
-        - { fault: disk-slow, target: etcd-3, milliseconds: 200 }
+        - { fault: disk-slow, target: etcd-1, milliseconds: 500 }
+        - { fault: disk-slow, target: etcd-2, milliseconds: 500 }
+        - { fault: disk-slow, target: etcd-3, milliseconds: 500 }
 recap:
   - lead: { en: 2 of 3, zh-CN: 2 / 3 }
     text:
-      en: A write counts when two of three members have it on disk. The slowest follower doesn't matter.
-      zh-CN: 3 个成员里有 2 个存进磁盘，写入就算成功。最慢的跟随者没有影响。
+      en: A write counts when two of three members have it on disk. They don't wait for the third.
+      zh-CN: 3 个成员里有 2 个存进磁盘，写入就算成功。不用等第三个。
   - lead: { en: 1 leader, zh-CN: 1 个领导者 }
     text:
       en: Every write goes through it. When its disk is slow, the whole cluster is.
@@ -298,8 +306,8 @@ challenges:
       zh-CN: 先修磁盘：右键点击有标记的 etcd 成员。然后：`kubectl create deployment shop --image=nginx:1.29 --replicas=50`
     from: slow
     compare:
-      en: With the slow disk, it takes more than 14 seconds.
-      zh-CN: 磁盘慢的话，要 14 秒以上。
+      en: With the slow disk, you run out of time.
+      zh-CN: 磁盘慢的话，就来不及。
     within: 13s
     since: create deployment
     goal:
@@ -313,8 +321,8 @@ challenges:
       zh-CN: 每次写入要 3 个里的 2 个存好。右键点击 etcd 成员，打开“更多故障……”，选“磁盘变慢”。然后计时：`time kubectl create configmap test`
     from: side-by-side
     compare:
-      en: In the lesson, one slow follower made no difference.
-      zh-CN: 这一课里，一个跟随者慢没有影响。
+      en: In the lesson, one slow follower wasn't enough.
+      zh-CN: 这一课里，只有一个跟随者慢还不够。
     goal:
       - output: { stderr: 'real\s+0m0\.[1-9]' }
     broken: { en: The leader's disk became slow, zh-CN: 领导者的磁盘变慢了 }

@@ -26,7 +26,15 @@ chapters:
       - kubectl: watch -n 2 kubectl get pods
         background: true
     milestones:
+      - id: answered
+        short: { en: asks, zh-CN: 提问 }
+        title: { en: One window asks for the Pods, zh-CN: 一个窗口查询 Pod }
+        text:
+          en: It gets the whole list.
+          zh-CN: 它收到整份名单。
+        on: { type: output, stdout: /Running/ }
       - id: asks
+        joins: true
         short: { en: asks again, zh-CN: 反复问 }
         title: { en: One window asks every two seconds, zh-CN: 一个窗口每两秒问一次 }
         text:
@@ -43,14 +51,17 @@ chapters:
         legs:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
           - { type: response, to: kubectl, method: GET, resource: pods }
-        on: { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
+          - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
+          - { type: response, to: kubectl, method: GET, resource: pods }
+        on: { type: output, stdout: /Running/ }
+        after: answered
   - id: listen
     title: { en: Ask once, zh-CN: 只问一次 }
     intro:
       en: Your second window asks once, and stays on the line.
       zh-CN: 第二个窗口只问一次，然后一直连着。
     do:
-      - kubectl: get pods --watch
+      - kubectl: kubectl get pods --watch
         background: true
     milestones:
       - id: listens
@@ -99,7 +110,8 @@ chapters:
       en: A minute passes.
       zh-CN: 过一分钟。
     do:
-      - wait: 1m
+      # A second more, so that the last minute has neither window's first request in it.
+      - wait: 61s
       - kubectl: date
     milestones:
       - id: counted
@@ -137,7 +149,7 @@ chapters:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: watch, event: ADDED, kind: Pod, toKind: kube-scheduler }
           - { type: watch, event: ADDED, to: kubectl }
-        on: { type: watch, event: ADDED, to: kubectl }
+        on: { type: output, stdout: /Pending/ }
         after: counted
       - id: late
         short: { en: late, zh-CN: 晚了 }
@@ -151,7 +163,7 @@ chapters:
         legs:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
           - { type: response, to: kubectl, method: GET, resource: pods }
-        on: { type: response, to: kubectl, method: GET, resource: pods }
+        on: { type: output, stdout: /NAME/ }
         after: told
     expect:
       - event: { type: storage, resource: deployments, object: default/shop, readyReplicas: '4' }

@@ -57,16 +57,16 @@ chapters:
         from: submitted
       - id: first-choice
         short: { en: scheduler, zh-CN: 调度 }
-        title: { en: 'The scheduler picks a good node, not the best', zh-CN: 调度器选够好的节点，不一定最好 }
+        title: { en: 'The scheduler compares all hundred', zh-CN: 调度器把 100 个节点都比一遍 }
         text:
           en: |-
-            Comparing every node for every Pod would take too long in a large cluster. So the scheduler stops looking when it has found enough that fit, and picks the best of those.
+            The table shows a few of them. In a still larger cluster, that would take too long. There the scheduler stops when it has found enough nodes that fit, and picks the best of those.
 
-            With up to 100 nodes, it still looks at all of them. Above that, `percentageOfNodesToScore` says how many are enough: about half, and fewer the more there are.
+            Above 100 nodes, `percentageOfNodesToScore` says how many are enough: about half, and fewer the more there are.
           zh-CN: |-
-            集群很大时，给每个 Pod 都比较一遍所有节点，太慢了。所以调度器找到足够多放得下的就停，从中选最好的。
+            表里只列了其中几个。集群再大，全比一遍就太慢了。那时调度器找到足够多放得下的就停，从中选最好的。
 
-            不超过 100 个节点时，还是会全部看一遍。再多就由 `percentageOfNodesToScore` 决定看多少，大约一半，节点越多比例越小。
+            超过 100 个节点时，由 `percentageOfNodesToScore` 决定看多少，大约一半，节点越多比例越小。
         look: [kube-scheduler-1, nodes]
         legs:
           - { type: watch, event: ADDED, resource: pods, toKind: kube-scheduler }

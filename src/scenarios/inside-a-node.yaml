@@ -102,7 +102,7 @@ chapters:
             Every node has a **kubelet**. It starts the node's containers, watches over them and reports to kube-apiserver. For a restart, it doesn't have to ask.
           zh-CN: |-
             每个节点上都有一个 **kubelet**，负责启动本节点的容器，照看它们，并向 kube-apiserver 上报状态。重启容器，它自己就能决定。
-        look: [node-1]
+        look: [programs, node-1]
         legs:
           - { type: runtime, step: container-exited }
           - { type: cri, from: node-1/kubelet, call: StartContainer }
@@ -166,7 +166,7 @@ chapters:
             kubectl 也还显示 `Ready`（就绪），因为要连着几次没有收到消息，集群才会起疑。
 
             就连启动容器的 containerd 也可以停。每个 Pod 有一个小进程（**shim**）守着容器。
-        look: [node-1, node-1/kubelet]
+        look: [programs, node-1, node-1/kubelet]
         proof: { kind: output }
         on: { type: output, stdout: '/ Ready /' }
         after: stopped
@@ -213,7 +213,7 @@ chapters:
             Restarting and reporting were both the kubelet's job. You only miss it when something happens.
           zh-CN: |-
             重启和上报，都是 kubelet 的活儿。平时感觉不到它，一出事才知道缺了它。
-        look: [kubectl, node-1, node-1/kubelet]
+        look: [programs, node-1, node-1/kubelet]
         proof: { kind: output }
         legs:
           - { type: runtime, step: container-exited }
@@ -240,7 +240,7 @@ chapters:
             The kubelet compares two lists. kube-apiserver says what should run here, and containerd says what does. One container is missing, so it has to be started. That's what a kubelet does all day.
           zh-CN: |-
             kubelet 对照两份名单：该运行什么，看 kube-apiserver；实际在运行什么，看 containerd。少一个，就启动一个。它整天忙的就是这件事。
-        look: [node-1]
+        look: [programs, node-1]
         legs:
           - { type: process, step: up, target: node-1/kubelet }
           - { type: response, to: node-1/kubelet }
@@ -264,7 +264,7 @@ chapters:
             **containerd** runs the containers. Images that you build with Docker work all the same, because Docker uses containerd, too.
           zh-CN: |-
             运行容器的是 **containerd**。用 Docker 构建的镜像照样能用，因为 Docker 自己也靠 containerd 运行容器。
-        look: [kubectl, nodes]
+        look: [programs, node-1, node-1/containerd]
         proof: { kind: object, key: nodes/node-1, fields: [status.nodeInfo.containerRuntimeVersion] }
         on: { type: output, stdout: '/containerd:/' }
         after: compared
@@ -294,7 +294,7 @@ chapters:
             这里的 kubelet 先找适配器 **dockershim**，再经 Docker 找到 containerd。当时也可以不绕路，1.24 起只剩直达。容器还是一样的。
 
             现在的控制平面已不支持这么旧的节点，放在这里只为让你看看。
-        look: [nodes]
+        look: [programs, node-1, node-3]
         proof: { kind: output }
         legs:
           - { type: cri, from: node-3/kubelet, call: StartContainer }

@@ -82,7 +82,10 @@ function play(scenario: Scenario): {
 
 function isOnStage({ branch, cursor }: Session, name: string): boolean {
   const stage = branch.stage.at(branch.lengthAt(cursor))
-  if (['etcd', 'control-plane', 'nodes', 'owners', 'permissions', 'rules'].includes(name)) return true
+  if (
+    ['etcd', 'control-plane', 'nodes', 'owners', 'permissions', 'programs', 'records', 'rules'].includes(name)
+  )
+    return true
   const [resource, namespace, object] = name.split('/')
   return resource === 'pods'
     ? stage.pods.values().some((pod) => pod.namespace === namespace && pod.name === object)

@@ -60,7 +60,7 @@ chapters:
             When a container ends, its kubelet reports it. This time the kubelet lost power, too. So kube-apiserver still has the last report, and that one was good.
           zh-CN: |-
             容器停了，本该由 kubelet 上报。可是 kubelet 也断了电，什么都没发出去。kube-apiserver 手里还是上一次的报告：一切正常。
-        look: [nodes]
+        look: [records, nodes]
         on: { type: host, step: down }
     questions:
       - id: what-does-kubectl-say
@@ -108,7 +108,7 @@ chapters:
             kubectl 查的是记录，不是机器。Service 也照着同一份记录转发，所以访客还在往断电的机器上送，一直等到超时。
 
             分布式系统都有这样的时间差，只能选择等多久才当作真的出了事。
-        look: [kubectl, nodes]
+        look: [records, kubectl, nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/ Running /' }
         after: power-lost
@@ -143,7 +143,7 @@ chapters:
             kubelet 每 10 秒报一次平安。50 秒没有消息，控制器就把节点标为 `Unknown`（未知），把上面的 Pod 标为未就绪。不写“坏了”，因为也可能只是断网。
 
             报平安就是给节点的**租约**（Lease）续期。检查租约的是节点生命周期控制器。Kubernetes 1.31 及之前等 40 秒，之后等 50 秒。
-        look: [kube-controller-manager-1, nodes]
+        look: [records, kube-controller-manager-1, nodes]
         legs:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
           - { type: request, fromKind: kube-controller-manager, resource: nodes, subresource: status }
@@ -178,7 +178,7 @@ chapters:
             **Service** 只把访客转给就绪的 Pod，现在一个也没有，于是直接拒绝。比一直等着好，但小店还是关着。
 
             Pod 的地址写在 **EndpointSlice** 里。断电的 Pod 还在名单上，只是标着 `ready: false`。各节点的 kube-proxy 照名单写规则，由内核转发。
-        look: [nodes]
+        look: [records, nodes]
         on: { type: storage, op: put, resource: deployments, object: default/web, readyReplicas: '0' }
         from: not-ready
   - id: doubt
@@ -201,7 +201,7 @@ chapters:
             `1/1` 是 kubelet 最后一次上报时就绪的容器数。Pod 已经标为未就绪，只是写在记录的另一处，这条命令不显示。
 
             `kubectl describe pod` 的 Conditions 里能看到。`kubectl get nodes` 也会显示 `NotReady`。
-        look: [kubectl, nodes]
+        look: [records, kubectl, nodes]
         proof: { kind: object, key: pods/default/$pod(web-), fields: ['status.containerStatuses[web].ready', 'status.conditions[Ready].status'] }
         on: { type: output, stdout: '/1.1 +Running/' }
         after: none-ready
@@ -221,7 +221,7 @@ chapters:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
           - { type: request, fromKind: kube-controller-manager, resource: nodes, method: [PATCH, PUT], subresource: '' }
           - { type: watch, resource: nodes, toKind: [kube-scheduler, kube-controller-manager] }
-        look: [kube-controller-manager-1, nodes]
+        look: [records, kube-controller-manager-1, nodes]
         on:
           type: storage
           op: put
@@ -285,7 +285,7 @@ chapters:
             5 分钟到了，控制器删除这个 Pod，这叫**驱逐**（eviction）。但原节点没电，没法确认容器已停，所以记录还在，显示 `Terminating`。
 
             这样可能持续几个小时。没有确认的事，集群不会当作已经发生。
-        look: [kube-controller-manager-1, nodes]
+        look: [records, kube-controller-manager-1, nodes]
         legs:
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
           - { type: etcd-request, op: txn, key: '/pods.default.web-/' }
@@ -336,7 +336,7 @@ chapters:
             Closed for six minutes. One of them was doubt, and five were patience. If that's too long for you, run two copies on two machines.
           zh-CN: |-
             小店关了 6 分钟，1 分钟用来确认失联，5 分钟等机器恢复。等不起的话，就在两台机器上各运行一个副本。
-        look: [nodes]
+        look: [records, nodes]
         legs:
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
           - { type: runtime, step: container-started }
@@ -363,7 +363,7 @@ chapters:
             The new Pod is `Running`. The old one is stuck in `Terminating`, until its machine is back and the kubelet can say that the container has stopped.
           zh-CN: |-
             新 Pod 是 `Running`。旧 Pod 停在 `Terminating`，要等机器恢复，由 kubelet 确认容器已停。
-        look: [kubectl, nodes]
+        look: [records, kubectl, nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/Terminating/' }
         after: running-again
@@ -392,7 +392,7 @@ chapters:
             The kubelet boots and asks which Pods it should run. One is marked for deletion, and its container is long dead. The kubelet confirms that, and only now does the record go. The node itself still counts as unreachable, until the kubelet checks in.
           zh-CN: |-
             kubelet 启动后，先查自己该运行哪些 Pod。有一个标着删除，容器也早就停了。kubelet 确认以后，记录才真正删除。节点本身还算失联，要等 kubelet 报平安。
-        look: [nodes]
+        look: [records, nodes]
         legs:
           - { type: host, step: up }
           - { type: request, fromKind: kubelet, method: GET, watch: 'false', resource: pods }
@@ -411,7 +411,7 @@ chapters:
           - { type: request, fromKind: kubelet, method: PATCH, resource: nodes }
           - { type: request, fromKind: kube-controller-manager, method: [PATCH, PUT], resource: nodes }
           - { type: watch, resource: nodes, toKind: kube-scheduler }
-        look: [kube-controller-manager-1, kube-scheduler-1, nodes]
+        look: [records, kube-controller-manager-1, kube-scheduler-1, nodes]
         on: { type: storage, op: put, resource: nodes, object: $power-lost.target, ready: 'True', taints: '/^$/' }
         after: power-back
     expect:

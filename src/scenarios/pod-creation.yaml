@@ -54,13 +54,13 @@ chapters:
           en: |-
             At its start, each component asked kube-apiserver once: what's there? That's a **list**. Then it kept the line open: tell me what changes. That's a **watch**. So it never has to ask again.
 
-            The dotted lines are these open lines. A kubelet only asks for the Pods of its own machine. The answer to a list carries a version number, and the watch goes on from there, so nothing gets lost in between. If the line breaks, a new watch starts at the last version seen. If that one is too old, the component lists again.
+            The dotted lines are these open lines. A kubelet only asks for the Pods of its own machine. The answer to a list carries a version number, and the watch goes on from there, so nothing gets lost in between. When a watch ends, a new one starts at the last version seen. If that one is too old, or the line went dead, the component lists again.
 
             Only kube-apiserver talks to etcd.
           zh-CN: |-
             启动时，每个组件都先向 kube-apiserver 要一份清单，这叫 **list**。然后连接一直开着，有变化就收到通知，这叫**监视**（watch）。所以不用反复去问。
 
-            图中的虚线就是这些连接。kubelet 只问自己这台机器的 Pod。清单带有版本号，监视从这个版本接着开始，中间不会漏掉变化。连接断了，新的监视就从最后见到的版本接上；如果那个版本太旧，就重新 list 一遍。
+            图中的虚线就是这些连接。kubelet 只问自己这台机器的 Pod。清单带有版本号，监视从这个版本接着开始，中间不会漏掉变化。监视结束了，新的就从最后见到的版本接上；如果那个版本太旧，或者连接失去了响应，就重新 list 一遍。
 
             只有 kube-apiserver 会访问 etcd。
         look: [control-plane, node-1, node-2, node-3]
@@ -380,6 +380,7 @@ chapters:
 
             pause 占住的位置叫 Pod **沙箱**，包括网络和主机名。图中的先后是 Docker 的做法；containerd 先接好网络，再启动 pause。
         look: [$nodeOf(web-)]
+        proof: { kind: pod, pod: default/$pod(web-) }
         on: { type: runtime, step: sandbox-created, pod: '/^default\/web-/' }
         from: '13'
       - id: '13.2'
@@ -395,6 +396,7 @@ chapters:
 
             这件事由网络插件完成，调用它的接口叫 **CNI**。
         look: [$nodeOf(web-)]
+        proof: { kind: pod, pod: default/$pod(web-) }
         on: { type: runtime, step: network-ready, pod: '/^default\/web-/' }
         from: '13'
       - id: '13.3'
@@ -410,6 +412,7 @@ chapters:
 
             同一个 Pod 的容器共用一个地址。
         look: [$nodeOf(web-)]
+        proof: { kind: pod, pod: default/$pod(web-) }
         on: { type: runtime, step: container-started, pod: '/^default\/web-/' }
         from: '13'
       - id: reported

@@ -328,6 +328,7 @@ chapters:
 
             卷也随 Pod 删除了，因为它是 `emptyDir`。换成持久卷，就会留着。
         look: [node-1]
+        proof: { kind: pod, pod: default/bakery }
         legs:
           - { type: runtime, step: container-killed }
           - { type: runtime, step: sandbox-stopped }

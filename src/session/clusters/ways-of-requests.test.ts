@@ -1,4 +1,4 @@
-// The inspector shows to which Pods a Service sends its requests, and how many requests each running command has made.
+// The page shows to which Pods a Service sends its requests, and how many requests each running command has made.
 import { beforeAll, expect, test } from 'vitest'
 import { loadScenarios } from '../scenario/scenarios.ts'
 import { inspect } from '../showing/inspect.ts'
@@ -29,12 +29,13 @@ test('while a kube-proxy is down, its rules lead to a Pod that is not on the lis
 test('who polls asks again and again, and who watches does not', () => {
   const { session } = played('everybody-knows')
   session.seek({ step: 'counted' })
-  const kubectl = inspect(session, { kind: 'process', id: 'kubectl' })
-  if (kubectl.kind !== 'process') throw new Error('there is no kubectl')
-  const [polls, watches] = kubectl.conversations
-  expect(polls?.line).toBe('watch -n 2 kubectl get pods')
-  expect(watches?.line).toBe('kubectl get pods --watch')
-  expect(polls?.requests).toBeGreaterThanOrEqual(30)
-  expect(watches?.requests).toBe(2)
-  expect(polls?.bytes).toBeGreaterThan(10 * (watches?.bytes ?? Number.POSITIVE_INFINITY))
+  const [polls, watches, ...others] = session.branch.folds.conversations.at(session.length)
+  expect(others).toEqual([])
+  expect(polls?.askedAt.length).toBeGreaterThanOrEqual(30)
+  expect(polls?.objects).toBe(3 * (polls?.askedAt.length ?? 0))
+  expect(watches).toMatchObject({ isWatching: true, objects: 3, toldAt: [] })
+  session.seek({ step: 'late' })
+  const [, later] = session.branch.folds.conversations.at(session.length)
+  expect(later?.askedAt).toHaveLength(2)
+  expect(later?.toldAt.length).toBeGreaterThan(0)
 })

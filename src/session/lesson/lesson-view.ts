@@ -21,9 +21,9 @@ export type Proof =
   | { readonly kind: 'visits'; readonly service: string; readonly beside?: string | undefined }
   /** The Pods behind a Service, `namespace/name`, from the Service's list and from the rules of each node. */
   | { readonly kind: 'backends'; readonly service: string }
-  /** Requests and answers of each running command. */
+  /** Requests and answers of each running command. The stage shows them as windows. */
   | { readonly kind: 'conversations' }
-  /** The inside of a Pod, `namespace/name`. */
+  /** The inside of a Pod, `namespace/name`. The stage shows it. */
   | { readonly kind: 'pod'; readonly pod: string }
   /** Times of the same command in clusters of other sizes. */
   | { readonly kind: 'trials' }
@@ -54,9 +54,14 @@ export interface Leg {
   readonly label: Text
   /**
    * Senders and receivers. For a component's own work both are the same. Requests end at a Pod, `pods/namespace/name`, and may
-   * come from `visitors`.
+   * come from `visitors`. `command` is the `seq` of your command, where that sends or gets the message.
    */
-  readonly ways: readonly { readonly from: string; readonly to: string; readonly seq: number }[]
+  readonly ways: readonly {
+    readonly from: string
+    readonly to: string
+    readonly seq: number
+    readonly command?: number
+  }[]
   /** The number of messages of one kind that this leg stands for. */
   readonly count: number
   /** `traffic`: messages between Pods and their visitors. `message`: messages of the cluster's components. */
@@ -150,6 +155,8 @@ export interface LessonView {
   readonly seats: number
   /** The owners with their Pods, if the beat is about them. Otherwise empty. */
   readonly owners: readonly OwnerView[]
+  /** The Pod that the stage shows from inside, `namespace/name`, and its machine. */
+  readonly opened: { readonly pod: string; readonly node: string } | null
   readonly proof: Proof
   /** True if the beat explains the output of the last command. */
   readonly readsOutput: boolean

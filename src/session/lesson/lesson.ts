@@ -5,6 +5,7 @@ import { resolveNames } from '../playing/expectations.ts'
 import type { Chapter, Scenario } from '../scenario/scenario.ts'
 import { durationMicros } from '../scenario/scenario.ts'
 import type { Session } from '../session.ts'
+import { proofOf } from './beat-proof.ts'
 import type { Beat } from './beats.ts'
 import { acts, beatsOf, beginsChapter, looksOf, questionsAfter } from './beats.ts'
 import { Challenge } from './challenge.ts'
@@ -431,16 +432,19 @@ export class Lesson {
   private makeView(): LessonView {
     const { index, phase, score } = this
     const asked = phase === 'question' || phase === 'answer' ? this.question() : undefined
-    const proof = this.proof()
+    const proof = this.proof(index)
+    // A lesson that begins inside a Pod opens with that picture.
+    const pictured = index === 0 ? this.proof(1) : proof
     return {
       beat: index + 1,
       beats: this.beats.length,
       phase,
       motion: score.motion,
       looks: this.looks,
-      ...roomNeeded(this.session, this.look(), [...score.points.map(([, at]) => at), this.end]),
+      ...roomNeeded(this.session, this.look(), pictured, [...score.points.map(([, at]) => at), this.end]),
       proof,
-      readsOutput: proof.kind === 'output' || this.endsWithOutput(),
+      // Windows on the stage show their output themselves.
+      readsOutput: proof.kind === 'output' || (this.endsWithOutput() && proof.kind !== 'conversations'),
       question: asked === undefined ? null : { id: asked.id, option: this.answers.get(asked.id) ?? null },
       guess: phase === 'words' ? this.guess() : null,
       act: this.isNextAct() ? this.nextAct() : null,
@@ -476,21 +480,9 @@ export class Lesson {
     return last !== undefined && [last.on].flat().some(({ type }) => type === 'output')
   }
 
-  private proof(): Proof {
-    const given = this.beats[this.index]?.milestones.findLast(({ proof }) => proof !== undefined)?.proof
-    if (given !== undefined) {
-      switch (given.kind) {
-        case 'object':
-          return { ...given, key: this.resolve(given.key) }
-        case 'disk':
-          return { ...given, node: this.resolve(given.node) }
-        default:
-          return given
-      }
-    }
-    return this.score.motion.legs.some(({ decision, milestone }) => decision !== null && milestone !== null)
-      ? { kind: 'decision' }
-      : { kind: 'none' }
+  private proof(index: number): Proof {
+    const given = this.beats[index]?.milestones.findLast(({ proof }) => proof !== undefined)?.proof
+    return proofOf(given, this.score.motion.legs, (text) => this.resolve(text))
   }
 
   private resolve(text: string, gone: readonly string[] = []): string {

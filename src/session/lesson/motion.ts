@@ -138,7 +138,9 @@ function legOf(
   // The first arrow carries the milestone's number.
   for (const event of reached === undefined ? events : [reached, ...events]) {
     const [from, to] = isMessage(event) ? endsOf(recording, event) : [doerOf(event), doerOf(event)]
-    if (!ways.has(`${from} ${to}`)) ways.set(`${from} ${to}`, { from, to, seq: event.seq })
+    if (ways.has(`${from} ${to}`)) continue
+    const own = from === 'kubectl' || to === 'kubectl' ? commandOf(recording, event) : {}
+    ways.set(`${from} ${to}`, { from, to, seq: event.seq, ...own })
   }
   const [first] = events
   return {
@@ -150,6 +152,14 @@ function legOf(
     lost: events.some(({ seq }) => recording.isLost(seq)),
     decision: first?.type === 'schedule' && 'decision' in first ? decisionView(first as ScheduleEvent) : null,
   }
+}
+
+/** The command that a message of the user's computer belongs to. Each request of a command follows from the answer before it. */
+function commandOf(recording: Recording, message: TraceEvent): { readonly command?: number } {
+  let link: TraceEvent | undefined = message
+  while (link !== undefined && isMessage(link))
+    link = link.type === 'request' ? recording.find(link.cause) : recording.requestOf(link)
+  return link?.type === 'command' ? { command: link.seq } : {}
 }
 
 /** The visitors' name. They have no process of their own: the user's computer sends their requests. */

@@ -1,7 +1,7 @@
 // Places for Pods on each machine, read ahead for a whole beat, so that the stage makes room once and before anything moves.
 import { MOST_CARDS } from '../history/scale.ts'
 import type { Session } from '../session.ts'
-import type { LessonView } from './lesson-view.ts'
+import type { LessonView, Proof } from './lesson-view.ts'
 import { ownersIn } from './owners.ts'
 
 /** In a lesson's `look`: its Pods stand beside those that own them. */
@@ -11,12 +11,22 @@ const OWNERS = 'owners'
 export const roomNeeded = (
   session: Session,
   look: readonly string[],
+  proof: Proof,
   moments: readonly number[],
-): Pick<LessonView, 'look' | 'seats' | 'owners'> => ({
+): Pick<LessonView, 'look' | 'seats' | 'owners' | 'opened'> => ({
   look,
   seats: seatsNeeded(session, moments),
   owners: look.includes(OWNERS) ? ownersIn(session, moments) : [],
+  opened: proof.kind === 'pod' ? openedIn(session, proof.pod, moments) : null,
 })
+
+/** The Pod may come or go in the beat. */
+function openedIn({ branch }: Session, pod: string, moments: readonly number[]): LessonView['opened'] {
+  for (const at of new Set(moments))
+    for (const { namespace, name, node } of branch.stage.at(branch.lengthAt(at)).pods.values())
+      if (node !== null && `${namespace}/${name}` === pod) return { pod, node }
+  return null
+}
 
 function seatsNeeded({ branch, scenario }: Session, moments: readonly number[]): number {
   if (scenario.topology.nodes > MOST_CARDS) return 0

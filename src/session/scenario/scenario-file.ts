@@ -173,10 +173,10 @@ const proof = z.discriminatedUnion('kind', [
     .check(z.describe('To which Pods requests to a Service go: by its list, and by the rules of each node.')),
   z
     .strictObject({ kind: z.literal('conversations') })
-    .check(z.describe('How much each command that still runs has asked and heard.')),
+    .check(z.describe('The stage shows two commands that still run, as windows.')),
   z
     .strictObject({ kind: z.literal('pod'), pod: name.check(z.describe('`namespace/name`.')) })
-    .check(z.describe('What is inside a Pod: its containers, pause, and the volumes that they share.')),
+    .check(z.describe('The stage opens a Pod: its containers, pause, and the volumes that they share.')),
   z.strictObject({ kind: z.literal('disk'), node: name }).check(z.describe('What is on the disk of a node.')),
   z
     .strictObject({ kind: z.literal('trials') })
@@ -209,7 +209,7 @@ const milestone = z.strictObject({
     .optional(list(name))
     .check(
       z.describe(
-        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `owners`: Pods stand beside what they belong to; `permissions`: how kube-apiserver judges a request; `rules`: the list by which each machine sends visitors on. Absent: whoever takes part.',
+        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `owners`: Pods stand beside what they belong to; `permissions`: how kube-apiserver judges a request; `rules`: the list by which each machine sends visitors on; `records`: what the records say, above each machine; `programs`: the programs inside the named machines. Absent: whoever takes part.',
       ),
     ),
   proof: z.optional(proof).check(z.describe('What proves it. Absent: what fits its event.')),

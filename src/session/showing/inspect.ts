@@ -16,7 +16,6 @@ import { answerOf, keptFrom, keptUntil, lookNear } from '../history/kept-events.
 import { refusedCommand } from '../narrator/refused-command.ts'
 import type { Session } from '../session.ts'
 import { backendsOf } from './backends.ts'
-import { conversationsOf } from './conversations.ts'
 import { decisionsOf, decisionView } from './decisions.ts'
 import { exportedEvent } from './exported-event.ts'
 import { fieldChanges } from './field-changes.ts'
@@ -224,7 +223,6 @@ function inspectProcess(session: Session, id: string): Inspection {
     process,
     watches: watches.map((watch) => ({ ...watch, events: received.get(watch.key) ?? 0 })),
     recent: lastRows(session, (event) => event.process === id || ('to' in event && event.to === id)),
-    conversations: process.kind === 'kubectl' ? conversationsOf(session, id) : [],
   }
 }
 

@@ -20,15 +20,9 @@ const VisitsCard = lazy(() =>
 
 const Backends = lazy(() => import('./backends.tsx').then((module) => ({ default: module.Backends })))
 
-const Conversations = lazy(() =>
-  import('./conversations.tsx').then((module) => ({ default: module.Conversations })),
-)
-
 const NodeDisk = lazy(() => import('../disk/node-disk.tsx').then((module) => ({ default: module.NodeDisk })))
 
 const Trials = lazy(() => import('./trials.tsx').then((module) => ({ default: module.Trials })))
-
-const PodInside = lazy(() => import('./pod-inside.tsx').then((module) => ({ default: module.PodInside })))
 
 export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly lesson: LessonView }) {
   switch (proof.kind) {
@@ -55,18 +49,6 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
           <Backends name={proof.service} />
         </Suspense>
       )
-    case 'conversations':
-      return (
-        <Suspense fallback={null}>
-          <Conversations />
-        </Suspense>
-      )
-    case 'pod':
-      return (
-        <Suspense fallback={null}>
-          <PodInside name={proof.pod} />
-        </Suspense>
-      )
     case 'disk':
       return (
         <Suspense fallback={null}>
@@ -79,6 +61,9 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
           <Trials />
         </Suspense>
       )
+    // The stage and the terminal show these.
+    case 'conversations':
+    case 'pod':
     case 'output':
     case 'none':
       return null

@@ -71,7 +71,7 @@ export function Guess({ question, option }: GuessProps) {
         <b aria-hidden="true">{chosen.right ? '✓' : '✕'}</b>{' '}
         {option === null ? (
           <>
-            <Letter place={place} /> {translated(chosen.text)} <small>{texts.theAnswer}</small>
+            <Letter place={place} /> <strong>{translated(chosen.text)}</strong>
           </>
         ) : (
           texts.youGuessed(translated(chosen.text))

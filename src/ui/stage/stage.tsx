@@ -110,7 +110,7 @@ function Picture({ width, height, small }: Size & { readonly small: boolean }) {
   const hasVisits = Object.keys(layout.bands).length > 0 || Object.keys(layout.streets).length > 0
   return (
     <ReactFlow
-      className={`${layout.large ? 'is-large' : ''}${layout.isMemory ? ' is-memory' : ''}${layout.judgement === null ? '' : ' is-judging'}${layout.balancer === null ? '' : ' has-masters'}${isPractising ? ' is-practice' : ''}`}
+      className={`${layout.large ? 'is-large' : ''}${layout.isMemory ? ' is-memory' : ''}${layout.judgement === null && Object.keys(layout.records).length === 0 ? '' : ' is-line-open'}${layout.balancer === null ? '' : ' has-masters'}${isPractising ? ' is-practice' : ''}`}
       nodes={nodes}
       edges={edges}
       nodeTypes={nodeTypes}
@@ -171,6 +171,15 @@ const lookOf = ({ guests, masters, isMemory }: Layout, kind: string): string => 
   return kind === 'etcd' && isMemory ? 'subject' : 'open'
 }
 
+const lineLookOf = ({ balancer, records }: Layout): string =>
+  balancer !== null ? 'piece' : Object.keys(records).length > 0 ? 'records' : 'whole'
+
+const timingOf = ({ isMemory, opened }: Layout): string =>
+  isMemory ? 'writes' : opened === null ? 'requests' : 'lives'
+
+/** It keeps its colours in every beat, and lets the pointer through. */
+const still = (node: Node): Node => ({ ...node, className: '', style: { pointerEvents: 'none' } })
+
 /** In the line there is one row of records. */
 const PAPER_HEIGHT = 29
 const LEAST_PAPER = 150
@@ -195,33 +204,15 @@ function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
     ...(layout.balancer === null
       ? []
       : [{ ...node('balancer', 'balancer', layout.balancer, -2), className: '' }]),
-    ...(layout.shelf.width === 0
+    ...(layout.shelf.width === 0 ? [] : [still(node('shelf', 'shelf', layout.shelf, 2, shelfData(layout)))]),
+    ...(layout.judgement === null ? [] : [still(node('judgement', 'judgement', layout.judgement, 1))]),
+    ...(layout.timing === null
       ? []
-      : [
-          {
-            ...node('shelf', 'shelf', layout.shelf, 2, shelfData(layout)),
-            className: '',
-            style: { pointerEvents: 'none' },
-          } satisfies Node,
-        ]),
-    ...(layout.judgement === null
-      ? []
-      : [
-          {
-            ...node('judgement', 'judgement', layout.judgement, 1),
-            className: '',
-            style: { pointerEvents: 'none' },
-          } satisfies Node,
-        ]),
-    ...(layout.writes === null
-      ? []
-      : [
-          {
-            ...node('writes', 'writes', layout.writes, 0),
-            className: '',
-            style: { pointerEvents: 'none' },
-          } satisfies Node,
-        ]),
+      : [still(node('timing', timingOf(layout), layout.timing, 0, { id: layout.opened }))]),
+    ...Object.entries(layout.records).map(([host, rect]) =>
+      still(node(`record ${host}`, 'record', rect, 1, { id: host })),
+    ),
+    ...Object.entries(layout.stacks).map(([host, rect]) => still(node(`calls ${host}`, 'calls', rect, 0))),
     ...Object.entries(layout.masters).map(([host, rect]) =>
       node(`host ${host}`, 'master', rect, -1, { id: host }),
     ),
@@ -233,18 +224,25 @@ function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
       ...node(`band ${name}`, 'band', rect, 0, { id: name, look: index === 0 ? 'open' : 'thin' }),
       className: '',
     })),
-    ...topology.processes.flatMap(({ id, kind }) => {
+    ...topology.processes.flatMap(({ id, kind, host }) => {
       const rect = layout.processes[id]
       if (rect === undefined || rect.width === 0 || rect.height === 0) return []
       if (kind === 'kube-apiserver')
         return [
           {
-            ...node(id, 'line', rect, 0, { look: layout.balancer === null ? 'whole' : 'piece' }),
+            ...node(id, 'line', rect, 0, { look: lineLookOf(layout) }),
             className: '',
           },
         ]
+      if (kind === 'kubectl' && layout.windows.length > 0)
+        return [{ ...node(id, 'windows', rect, 1), className: '' }]
       const type = kind === 'etcd' ? 'member' : id.includes('/') ? 'program' : 'guest'
-      return [node(id, type, rect, 1, { look: lookOf(layout, kind) })]
+      return [
+        node(id, type, rect, 1, {
+          look:
+            host in layout.stacks && rect.y > (layout.nodes[host]?.y ?? 0) ? 'stacked' : lookOf(layout, kind),
+        }),
+      ]
     }),
   ]
 }

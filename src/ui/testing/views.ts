@@ -35,6 +35,7 @@ export const podView = (name: string, fields: Partial<PodView> = {}): PodView =>
   accepted: true,
   sandbox: 'networked',
   sandboxIp: '10.244.0.2',
+  sandboxLife: [],
   containers: [],
   seq: 1,
   ...fields,

@@ -330,11 +330,11 @@ const lostToNoAddress = (service: string, address: string): Pick<Blame, 'said' |
     how: 'deleted',
     once: true,
     is: text(
-      `No request gets an answer any more: all go to ${address}, the address that ${shortName(service)} had before somebody deleted it.`,
+      `No request gets an answer any more: all go to ${address}, the address that ${shortName(service)} had before it was deleted.`,
       `请求全都没有响应：访客用的还是 ${shortName(service)} 被删除之前的地址 ${address}。`,
     ),
     was: text(
-      `Requests went to ${address}, the address that ${shortName(service)} had before somebody deleted it, and got no answer.`,
+      `Requests went to ${address}, the address that ${shortName(service)} had before it was deleted, and got no answer.`,
       `访客当时用的还是 ${shortName(service)} 被删除之前的地址 ${address}，所以没有响应。`,
     ),
   },
@@ -359,7 +359,7 @@ const lostWithoutRules = (service: string, node: string): Pick<Blame, 'said' | '
   },
   why: text(
     'The kernel loses its rules with the power. kube-proxy writes new ones as soon as it can read the Services from kube-apiserver.',
-    '断电后，内核里的转发规则就没了。kube-proxy 要先从 kube-apiserver 读到 Service，才能重新写规则。',
+    '断电后，内核里的转发规则就丢失了。kube-proxy 要先从 kube-apiserver 读到 Service，才能重新写规则。',
   ),
 })
 

@@ -1,9 +1,8 @@
-// The drawing of a Pod's inside, under the words of a lesson.
+// The drawing of a Pod's inside on the stage.
 
 export const podInside = {
-  title: (pod: string) => `Pod ${pod}`,
   noAddress: 'no address yet',
   volume: 'volume',
-  pause: 'pause',
-  holds: 'holds the address and the host name',
+  notThere: 'not there',
+  holds: ' holds the address',
 }

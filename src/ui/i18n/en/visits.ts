@@ -23,7 +23,6 @@ export const visits = {
   leadsThere: 'yes',
   doesNot: 'no',
   leadsNowhere: 'Red: these rules lead to a Pod that’s no longer on the list.',
-  conversation: { command: 'command', requests: 'requests', received: 'received' },
   trials: {
     caption: 'The same command, simulated just now in clusters of its own.',
     cluster: 'etcd',
@@ -32,7 +31,6 @@ export const visits = {
     writes: 'writes/s',
     seconds: (seconds: number) => `${seconds.toFixed(1)} s`,
   },
-  kilobytes: (bytes: number) => `${(bytes / 1000).toFixed(1)} KB`,
   send: 'Send requests',
   stop: 'Stop the requests',
   stopTo: (service: string) => `Stop the requests to ${service}`,

@@ -1,12 +1,11 @@
-// The drawing of a Pod's inside, under the words of a lesson.
+// The drawing of a Pod's inside on the stage.
 
 import type { podInside as english } from '../en/pod-inside.ts'
 import type { Texts } from '../texts.ts'
 
 export const podInside: Texts<typeof english> = {
-  title: (pod) => `Pod ${pod}`,
   noAddress: '还没有地址',
   volume: '卷',
-  pause: 'pause',
-  holds: '占着地址和主机名',
+  notThere: '不在',
+  holds: ' 占着地址',
 }

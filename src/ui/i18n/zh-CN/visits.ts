@@ -25,7 +25,6 @@ export const visits: Texts<typeof english> = {
   leadsThere: '是',
   doesNot: '否',
   leadsNowhere: '红色：规则转给的 Pod 已经不在名单上。',
-  conversation: { command: '命令', requests: '请求', received: '收到' },
   trials: {
     caption: '同一条命令，刚刚在各自的集群里模拟出来。',
     cluster: 'etcd',
@@ -34,7 +33,6 @@ export const visits: Texts<typeof english> = {
     writes: '每秒写入',
     seconds: (seconds) => `${seconds.toFixed(1)} 秒`,
   },
-  kilobytes: (bytes) => `${(bytes / 1000).toFixed(1)} KB`,
   send: '发送请求',
   stop: '停止发送请求',
   stopTo: (service) => `停止向 ${service} 发送请求`,

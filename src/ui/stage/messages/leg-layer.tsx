@@ -92,22 +92,30 @@ function turnAfter(layout: Layout, leg: Leg, next: Leg | undefined): number | un
   const [way] = leg.ways
   const [on] = next?.ways ?? []
   if (way === undefined || on === undefined || !isServer(way.to) || way.to !== on.from) return undefined
+  if (on.to === 'kubectl' && layout.windows.length > 0) return undefined
   const place = placeOf(layout, on.to)
   return place === undefined ? undefined : centre(place).x
 }
 
 function drawnOf(layout: Layout, leg: Leg, turn: number | undefined): Drawn {
   // The things that are on the stage when the motion begins stay until it ends.
-  const { stage } = useView.getState()
-  const routeOf = (from: string, to: string): Path | null =>
-    leg.kind === 'traffic' ? trafficRoute(layout, stage, from, to) : routeBetween(layout, from, to, turn)
+  const { stage, views } = useView.getState()
+  const routeOf = ({ from, to, command }: Leg['ways'][number]): Path | null => {
+    if (leg.kind === 'traffic') return trafficRoute(layout, stage, from, to)
+    // A command's window comes after those of the commands that began before it.
+    const own = layout.windows[views.conversations?.filter((one) => one.command < (command ?? 0)).length ?? 0]
+    const places =
+      own === undefined ? layout : { ...layout, processes: { ...layout.processes, kubectl: own } }
+    return routeBetween(places, from, to, turn)
+  }
   return {
     leg,
-    ways: leg.ways.map(({ from, to }) => {
+    ways: leg.ways.map((way) => {
+      const { from, to } = way
       const rect = placeOf(layout, from)
       return {
         key: `${from} ${to}`,
-        path: from === to ? null : routeOf(from, to),
+        path: from === to ? null : routeOf(way),
         at: from === to && rect !== undefined ? { x: centre(rect).x, y: rect.y + rect.height } : null,
       }
     }),

@@ -53,6 +53,8 @@ export function useLinks(layout: Layout, focus: Focus | null): LinkEdge[] {
     for (const pair of pairs === '' ? [] : pairs.split('\n')) {
       const [source = '', target = ''] = pair.split('\t')
       if (isInFleet(layout, source) || isInFleet(layout, target)) continue
+      // Each window has a line of its own.
+      if (source === 'kubectl' && layout.windows.length > 0) continue
       const path = routeBetween(layout, source, target)
       if (path === null) continue
       const peers = source.startsWith('etcd') && target.startsWith('etcd')

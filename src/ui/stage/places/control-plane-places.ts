@@ -2,6 +2,7 @@
 // several apiservers, each machine of the control plane is a column that ends in its piece of the line. Pure.
 
 import type { Rect } from './geometry.ts'
+import { PHONE } from './geometry.ts'
 import type { Guests, Layout, Topology } from './scene.ts'
 
 export interface ControlPlaneSpace {
@@ -14,11 +15,12 @@ export interface ControlPlaneSpace {
   readonly lineHeight: number
   readonly guests: Guests
   readonly isMemory: boolean
+  readonly hasWindows: boolean
   readonly large: boolean
   readonly gap: number
 }
 
-type Placed = Pick<Layout, 'line' | 'balancer' | 'etcd' | 'shelf' | 'masters' | 'processes'>
+type Placed = Pick<Layout, 'line' | 'balancer' | 'etcd' | 'shelf' | 'masters' | 'processes' | 'windows'>
 
 /** Shares of the line's width: the reader, etcd, the controllers, the scheduler. */
 type Weights = readonly [you: number, etcd: number, controllers: number, scheduler: number]
@@ -29,6 +31,12 @@ const MEMORY: Weights = [0.12, 0.6, 0.14, 0.14]
 const LARGE_MEMORY: Weights = [0.2, 0.8, 0, 0]
 /** In little room etcd's records stand elsewhere. */
 const LARGE: Weights = [0.17, 0.33, 0.25, 0.25]
+/** Your windows need the room of etcd. On a phone they need all. */
+const BESIDE_WINDOWS: Weights = [0.66, 0, 0.175, 0.165]
+const WINDOWS_ALONE: Weights = [1, 0, 0, 0]
+/** One that asks, and one that watches. */
+export const WINDOWS = 2
+const WINDOW_GAP = 10
 /** The line's own name takes so much of it. */
 const NAME = 170
 const LARGE_NAME = 182
@@ -58,11 +66,11 @@ export function placeControlPlane(space: ControlPlaneSpace): Placed {
     width: Math.max(0, width - name - 10),
     height: lineHeight - 10,
   }
-  const memory = space.large ? LARGE_MEMORY : MEMORY
-  const open = space.isMemory ? memory : space.large ? LARGE : OPEN
-  const weights = space.guests === 'tabs' ? tabWeights(members.length) : open
-  const { etcd, ...others } = boxesIn(space, weights)
-  const { you, controllers, scheduler } = space.isMemory ? lowered(others) : others
+  const { etcd, ...others } = boxesIn(space, weightsOf(space, members.length))
+  const beside = space.isMemory ? lowered(others, MOST_BESIDE) : others
+  const { you, controllers, scheduler } = space.hasWindows
+    ? { ...lowered(others, TAB), you: others.you }
+    : beside
   const byKind: Readonly<Record<string, Rect>> = {
     kubectl: you,
     'kube-controller-manager': controllers,
@@ -79,7 +87,27 @@ export function placeControlPlane(space: ControlPlaneSpace): Placed {
     shelf: isOpen ? shelfIn(etcd, space) : inLine,
     masters: {},
     processes: { ...own, ...Object.fromEntries(guests), ...membersIn(members, etcd, space) },
+    windows: space.hasWindows ? windowsIn(you) : [],
   }
+}
+
+function weightsOf(
+  { guests, isMemory, hasWindows, large, width }: ControlPlaneSpace,
+  members: number,
+): Weights {
+  if (hasWindows) return width < PHONE ? WINDOWS_ALONE : BESIDE_WINDOWS
+  if (guests === 'tabs') return tabWeights(members)
+  if (isMemory) return large ? LARGE_MEMORY : MEMORY
+  return large ? LARGE : OPEN
+}
+
+function windowsIn(you: Rect): readonly Rect[] {
+  const width = (you.width - WINDOW_GAP * (WINDOWS - 1)) / WINDOWS
+  return Array.from({ length: WINDOWS }, (_, index) => ({
+    ...you,
+    x: you.x + index * (width + WINDOW_GAP),
+    width,
+  }))
 }
 
 /** Without a cluster, you stand over Docker's machine. */
@@ -94,6 +122,7 @@ function placeYou({ topology, x, width, top, guestHeight, lineY }: ControlPlaneS
     shelf: nowhere,
     masters: {},
     processes: Object.fromEntries(own.map(({ id }) => [id, you])),
+    windows: [],
   }
 }
 
@@ -124,10 +153,14 @@ function boxesIn({ x, width, top, guestHeight, gap }: ControlPlaneSpace, weights
 
 /** Beside a large subject the others stand low on the line. */
 const MOST_BESIDE = 100
-const lowered = <Name extends string>(boxes: Readonly<Record<Name, Rect>>): Record<Name, Rect> =>
+const TAB = 34
+const lowered = <Name extends string>(
+  boxes: Readonly<Record<Name, Rect>>,
+  most: number,
+): Record<Name, Rect> =>
   Object.fromEntries(
     Object.entries<Rect>(boxes).map(([name, box]) => {
-      const height = Math.min(MOST_BESIDE, box.height)
+      const height = Math.min(most, box.height)
       return [name, { ...box, y: box.y + box.height - height, height }]
     }),
   ) as Record<Name, Rect>
@@ -143,7 +176,7 @@ function membersIn(ids: readonly string[], frame: Rect, space: ControlPlaneSpace
   const isTab = space.guests !== 'open'
   const inset = isTab ? 0 : 10
   const gap = isTab ? 4 : 8
-  const width = (frame.width - 2 * inset - gap * (ids.length - 1)) / ids.length
+  const width = Math.max(0, frame.width - 2 * inset - gap * (ids.length - 1)) / ids.length
   return Object.fromEntries(
     ids.map((id, index) => [
       id,
@@ -205,6 +238,7 @@ function placeMasters(space: ControlPlaneSpace): Placed {
     shelf: { x, y: top, width: side, height: height - youHeight - 8 },
     masters,
     processes: Object.fromEntries(processes),
+    windows: [],
   }
 }
 

@@ -60,9 +60,17 @@ const LEAST_WITH_LIST = 240
 const MOST_WITH_LIST = 400
 /** kube-apiserver's line while it judges a request. */
 const JUDGEMENT = { least: 120, most: 280 }
-/** A row for each member of etcd, and the axis. */
-const WRITES = 128
-const LEAST_FOR_WRITES = 500
+/** The line is so much higher while it holds a paper for each machine. */
+const RECORDS = 72
+const MOST_CLOSE_UP = 390
+/** Lower machines could not show a Pod from inside, or four programs above each other. */
+const LEAST_CLOSE_UP = { pod: 300, programs: 190 }
+const LEAST_ABOVE_LIVES = 340
+/** A row for each member of etcd or for each window, and the axis. */
+const TIMING = 128
+const LEAST_FOR_TIMING = 500
+/** A window's command, seven rows and its count. */
+const MOST_WINDOW = 300
 const MORE_FOR_FLOOR = 90
 /** Side by side; more stand in two rows. */
 export const MOST_COLUMNS = 6
@@ -81,8 +89,8 @@ export interface Heights {
   readonly list: number
   /** Between the machines and the Services' lines. */
   readonly lane: number
-  /** The floor that times etcd's writes. */
-  readonly writes: number
+  /** The floor that times the subject. */
+  readonly timing: number
   /** Above everything: the picture begins here. */
   readonly top: number
 }
@@ -110,12 +118,13 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
     folded: 0,
   }
   // On a phone, the subject needs all the room.
-  const isCrowded = scene.height < SMALL && (scene.owners.length > 0 || scene.isJudging)
+  const isCrowded =
+    scene.height < SMALL && (scene.owners.length > 0 || scene.inLine !== null || scene.closeUp.length > 0)
   let guests = isCrowded ? 'folded' : scene.guests
   let floor = scene.isVisited ? sizes.floor : 0
   let street = scene.hasStreet ? sizes.street : 0
   const lane = scene.services.length > 0 || scene.isVisited ? sizes.lane : 0
-  let { line } = sizes
+  let line = sizes.line + (scene.inLine === 'records' && !several ? RECORDS : 0)
   const rest = (): number =>
     scene.height -
     2 * sizes.pad -
@@ -131,7 +140,10 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   // In the small picture of the start page, visitors matter more than the insides of Pods.
   const usual = scene.height < SMALL ? LEAST_IN_SMALL : LEAST_MACHINE
   const most = mostMachine(scene, usual)
-  const least = Math.min(most, usual)
+  const least = Math.min(
+    most,
+    scene.closeUp.length === 0 ? usual : LEAST_CLOSE_UP[scene.opened === null ? 'programs' : 'pod'],
+  )
   const isTight = (): boolean => rest() / rows < least
   const fold = (): void => {
     if (isTight() && guests === 'open') guests = 'tabs'
@@ -150,20 +162,25 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   if (rest() / rows < LOWEST_MACHINE) bands = 0
   // As the subject, etcd gets the room that the machines do not need.
   const isWide = scene.isMemory && guests === 'open'
-  const writes = isWide && !scene.isVisited && scene.height >= LEAST_FOR_WRITES ? WRITES : 0
-  if (isWide)
-    full.open = Math.min(MOST_MEMORY, Math.max(full.open, full.open + rest() - most * rows - writes))
-  if (scene.isJudging && !several) {
+  const hasLives = scene.opened !== null && rest() - TIMING >= LEAST_ABOVE_LIVES
+  const isTimed =
+    (isWide || scene.hasWindows || hasLives) && !scene.isVisited && scene.height >= LEAST_FOR_TIMING
+  const timing = isTimed ? TIMING : 0
+  const grown = (limit: number): number =>
+    Math.min(limit, full[guests] + Math.max(0, rest() - most * rows - timing))
+  if (isWide) full.open = grown(MOST_MEMORY)
+  if (scene.hasWindows) full.tabs = grown(MOST_WINDOW)
+  if (scene.inLine === 'judgement' && !several) {
     const room = Math.min(
       JUDGEMENT.most,
       line + rest() - rows * (scene.height < SMALL ? LOWEST_MACHINE : LEAST_MACHINE),
     )
     if (room >= JUDGEMENT.least) line = room
   }
-  const machine = Math.min(most, Math.max(LOWEST_MACHINE, (rest() - writes) / rows))
+  const machine = Math.min(most, Math.max(LOWEST_MACHINE, (rest() - timing) / rows))
   const above = full[guests]
   const own = (above > 0 ? above + LEGS : 0) + line + sizes.hang + machine * rows + ROW_GAP * (rows - 1)
-  const below = lane + bands + street + floor + writes
+  const below = lane + bands + street + floor + timing
   // Guests come and go between two beats. The machines' lower edge stands still, because their room is kept.
   const withGuests = full.open + LEGS + sizes.line + sizes.hang + MOST_MACHINE
   const kept = scene.introduced === 'never' ? own : Math.max(own, withGuests)
@@ -183,18 +200,20 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
     street,
     floor: floor + more,
     lane,
-    writes,
+    timing,
   }
 }
 
 /** Machines, and nothing that needs more room than they do. */
-const isPlain = ({ isMemory, isJudging, hasLists, owners }: Scene): boolean =>
-  !isMemory && !isJudging && !hasLists && owners.length === 0
+const isPlain = ({ isMemory, inLine, hasLists, hasWindows, owners, closeUp }: Scene): boolean =>
+  !isMemory && inLine === null && closeUp.length === 0 && !hasLists && !hasWindows && owners.length === 0
 
 function mostMachine(scene: Scene, least: number): number {
   const { isMemory, areMachinesFolded, seats, services, owners, hasLists } = scene
   if (hasLists && services.length === 0) return MOST_WITH_LIST
   if (owners.length > 0) return Number.POSITIVE_INFINITY
+  if (scene.closeUp.length > 0) return MOST_CLOSE_UP
+  if (scene.hasWindows) return LOWEST_MACHINE
   if (!isMemory) return MOST_MACHINE
   if (!areMachinesFolded) return BESIDE_MEMORY
   return services.length > 0 || seats > MOST_IN_A_ROW ? least : LOWEST_MACHINE

@@ -56,8 +56,11 @@ const scene = (size: Size, fields: Partial<Scene> = {}): Scene => ({
   seats: 2,
   subject: null,
   owners: [],
-  isJudging: false,
+  inLine: null,
+  closeUp: [],
+  opened: null,
   hasLists: false,
+  hasWindows: false,
   entrance: null,
   services: ['default/shop'],
   isVisited: true,
@@ -84,9 +87,9 @@ const sizes: readonly Size[] = [
 const guests: readonly Guests[] = ['open', 'tabs', 'folded']
 
 /** Rectangles that hold something to read. */
-const thingsOf = ({ processes, nodes, bands, floors, writes }: Layout): [string, Layout['line']][] =>
+const thingsOf = ({ processes, nodes, bands, floors, timing }: Layout): [string, Layout['line']][] =>
   [
-    ...(writes === null ? [] : [['writes', writes] as [string, Layout['line']]]),
+    ...(timing === null ? [] : [['timing', timing] as [string, Layout['line']]]),
     ...Object.entries(processes).filter(([id]) => !id.includes('/')),
     ...Object.entries(nodes),
     ...Object.entries(bands),
@@ -112,7 +115,7 @@ function expectApart({ processes, nodes }: Layout, all: Topology['processes']): 
 const wishes: readonly Partial<Scene>[] = [
   ...guests.map((who) => ({ guests: who })),
   { isMemory: true },
-  { isJudging: true },
+  { inLine: 'judgement' },
   { isMemory: true, areMachinesFolded: true, services: [], isVisited: false, hasStreet: false },
 ]
 
@@ -193,7 +196,7 @@ test('etcd as the subject gets the room that folded machines leave, and its writ
   const fields = { services: [], isVisited: false, hasStreet: false, areMachinesFolded: true }
   const heightOf = (isMemory: boolean): number => layOut(scene({}, { ...fields, isMemory })).etcd?.height ?? 0
   expect(heightOf(true)).toBeGreaterThan(1.5 * heightOf(false))
-  expect(layOut(scene({}, { ...fields, isMemory: true })).writes).not.toBeNull()
+  expect(layOut(scene({}, { ...fields, isMemory: true })).timing).not.toBeNull()
 })
 
 test('each machine has its list below its Pods, and visitors come in where they enter the cluster', () => {
@@ -217,3 +220,41 @@ test('a single subject is wider than the others where Pods would be too narrow t
   expect(second).toBeGreaterThan(1.5 * first!)
   expect(new Set(widths({ width: 1500, subject: 'node-2' })).size).toBe(1)
 })
+
+test.each(spaces)('your windows are the largest things in %o, and cover nothing', (space) => {
+  const quiet = { services: [], isVisited: false, hasStreet: false }
+  const layout = layOut(scene({}, { ...space, ...quiet, guests: 'tabs', hasWindows: true }))
+  const things = thingsOf(layout).filter(([id]) => id !== 'kubectl')
+  expect(layout.windows).toHaveLength(2)
+  for (const window of layout.windows) {
+    expect(window.height).toBeGreaterThan(150)
+    expect(things.filter(([, rect]) => overlap(rect, window) || rect.height >= window.height)).toEqual([])
+  }
+})
+
+test.each(spaces)(
+  'a machine that is looked at closely in %o has its programs in a column beside its Pods',
+  (space) => {
+    const layout = layOut(scene({}, { ...space, guests: 'folded', closeUp: ['node-2'] }))
+    const { nodes, processes, berths } = layout
+    const [kubelet, containerd] = [processes['node-2/kubelet']!, processes['node-2/containerd']!]
+    expect(nodes['node-2']!.width).toBeGreaterThan(3 * nodes['node-1']!.width)
+    expect(kubelet.y + kubelet.height).toBeLessThan(containerd.y)
+    for (const program of [kubelet, containerd]) {
+      expect(contains(nodes['node-2']!, program)).toBe(true)
+      expect(overlap(berths['node-2']!, program)).toBe(false)
+    }
+  },
+)
+
+test.each(spaces)(
+  'in %o the record of each machine is inside the line, straight above that machine',
+  (space) => {
+    const { records, nodes, line } = layOut(scene({}, { ...space, inLine: 'records' }))
+    expect(Object.keys(records)).toEqual(Object.keys(nodes))
+    for (const [host, paper] of Object.entries(records)) {
+      expect(contains(line, paper)).toBe(true)
+      expect(contains(nodes[host]!, { ...paper, y: nodes[host]!.y, height: 1 })).toBe(true)
+    }
+  },
+)

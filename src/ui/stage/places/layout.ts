@@ -3,6 +3,7 @@
 // under it. So every connection is short and vertical. Order never changes; a beat's subject gets the room. Pure.
 
 import { fleetIn, tileOf } from '../fleet/fleet-places.ts'
+import { closeUpWidths, fittingCloseUp, stackIn } from './close-up.ts'
 import { placeControlPlane } from './control-plane-places.ts'
 import type { Rect } from './geometry.ts'
 import { PHONE } from './geometry.ts'
@@ -11,8 +12,8 @@ import { heightsOf, LEGS, MOST_COLUMNS, machinesOf, ROW_GAP, sizesOf } from './h
 import { placeOwners } from './owner-places.ts'
 import type { Layout, Scene, Street } from './scene.ts'
 
-/** Between the machines and the floor that times etcd. */
-const WRITES_GAP = 20
+/** Between the machines and the floor that times the subject. */
+const TIMING_GAP = 20
 const DOCKER_SHARE = 0.21
 
 /** Programs on a machine's upper edge, always in this order. */
@@ -31,6 +32,8 @@ export function layOut(scene: Scene): Layout {
   const { topology, width, height, large } = scene
   const sizes = sizesOf(scene)
   const heights = heightsOf(scene, sizes)
+  const closeUp = fittingCloseUp(scene, heights.machine)
+  if (closeUp.length < scene.closeUp.length) return layOut({ ...scene, closeUp, opened: null })
   const pad = width < PHONE ? 8 : sizes.pad
   const docker = topology.hosts.find(({ role }) => role === 'docker')?.name
   const whole: Column = { x: pad, width: width - 2 * pad }
@@ -50,12 +53,13 @@ export function layOut(scene: Scene): Layout {
     lineHeight: heights.line,
     guests: heights.guests,
     isMemory: scene.isMemory,
+    hasWindows: scene.hasWindows,
     large,
     gap: sizes.gap,
   })
   const machineY = lineY + heights.line + sizes.hang
   const rowHeight = heights.machine
-  const isJudging = heights.line > sizes.line
+  const inLine = heights.line > sizes.line ? scene.inLine : null
   const hasOwners = scene.owners.length > 0 && heights.machine >= sizes.head + LEAST_ROW * scene.owners.length
   const [names, field] = hasOwners ? besideOwners(scene, cluster, sizes.gap) : [null, cluster]
   const grid = machineGrid(scene, field, { y: machineY, height: rowHeight, ...sizes })
@@ -89,9 +93,13 @@ export function layOut(scene: Scene): Layout {
     heights.list === 0
       ? null
       : Object.fromEntries(Object.entries(nodes).map(([host, card]) => [host, listOf(card, heights.list)]))
-  const programs = Object.fromEntries(
-    Object.entries(nodes).flatMap(([host, card]) => programPlaces(host, card, scene)),
-  )
+  const inside: Rect = {
+    x: cluster.x + 14,
+    y: lineY + sizes.line - 4,
+    width: cluster.width - 28,
+    height: heights.line - sizes.line - 8,
+  }
+  const { berths, stacks, programs } = placeInMachines(scene, nodes, sizes, heights.list)
   return {
     width,
     height,
@@ -99,22 +107,17 @@ export function layOut(scene: Scene): Layout {
     guests: heights.guests,
     isMemory: scene.isMemory,
     ...control,
-    // Owners have rows of their own, and a judgement fills the line.
-    shelf: hasOwners || isJudging ? { ...control.shelf, width: 0 } : control.shelf,
+    // Owners have rows of their own, and an open line is full.
+    shelf: hasOwners || inLine !== null ? { ...control.shelf, width: 0 } : control.shelf,
     nodes,
     fleet,
-    berths: Object.fromEntries(
-      Object.entries(nodes).map(([host, card]) => [host, berthOf(card, sizes, scene, heights.list)]),
-    ),
+    berths,
+    stacks,
+    closeUp: scene.closeUp,
+    opened: scene.opened,
     lists,
-    judgement: isJudging
-      ? {
-          x: cluster.x + 14,
-          y: lineY + sizes.line - 4,
-          width: cluster.width - 28,
-          height: heights.line - sizes.line - 8,
-        }
-      : null,
+    judgement: inLine === 'judgement' ? inside : null,
+    records: inLine === 'records' ? recordsAbove(grid, inside) : {},
     owners:
       names === null
         ? null
@@ -124,15 +127,40 @@ export function layOut(scene: Scene): Layout {
             width: names.width,
             large,
           }),
-    writes:
-      heights.writes === 0
+    timing:
+      heights.timing === 0
         ? null
-        : { x: cluster.x, y: low + WRITES_GAP, width: cluster.width, height: heights.writes - WRITES_GAP },
+        : { x: cluster.x, y: low + TIMING_GAP, width: cluster.width, height: heights.timing - TIMING_GAP },
     seats: Math.max(1, scene.seats),
     isToScale: scene.isToScale,
     processes: { ...programs, ...control.processes },
     ...below,
   }
+}
+
+/** The papers begin right below the line's name. */
+const recordsAbove = (machines: Layout['nodes'], { y, height }: Rect): Layout['records'] =>
+  Object.fromEntries(
+    Object.entries(machines).map(([host, { x, width }]) => [
+      host,
+      { x: x + 7, y: y - 6, width: width - 14, height: height + 8 },
+    ]),
+  )
+
+/** The room for Pods in each machine, and the places of its programs. */
+function placeInMachines(scene: Scene, nodes: Layout['nodes'], sizes: Sizes, list: number) {
+  const berths: Record<string, Rect> = {}
+  const stacks: Record<string, Rect> = {}
+  const programs: Record<string, Rect> = {}
+  for (const [host, card] of Object.entries(nodes)) {
+    const berth = berthOf(card, sizes, scene, list)
+    const stack = scene.opened === null && scene.closeUp.includes(host) ? stackIn(host, berth, scene) : null
+    berths[host] = stack?.berth ?? berth
+    Object.assign(programs, Object.fromEntries(programPlaces(host, card, scene)), stack?.programs)
+    const [first] = Object.values(stack?.programs ?? {})
+    if (first !== undefined) stacks[host] = { ...first, y: berth.y, height: berth.height }
+  }
+  return { berths, stacks, programs }
 }
 
 /** Docker's machine stands on the left, outside the cluster. */
@@ -192,17 +220,18 @@ function machineGrid(scene: Scene, { x, width }: Column, row: Row): Record<strin
   const rows = Math.ceil(names.length / MOST_COLUMNS)
   const columns = Math.ceil(names.length / rows)
   const across = (width - row.gap * (columns - 1)) / columns
-  if (rows === 1 && subject !== null && names.includes(subject) && across / seats < LEAST_POD) {
-    const share = (width - row.gap * (columns - 1)) / (columns - 1 + SUBJECT_WIDTH)
+  const room = width - row.gap * (columns - 1)
+  const isClose = names.some((name) => scene.closeUp.includes(name))
+  const isCramped = subject !== null && names.includes(subject) && across / seats < LEAST_POD
+  if (rows === 1 && (isClose || isCramped)) {
+    const share = room / (columns - 1 + SUBJECT_WIDTH)
+    const widths = isClose
+      ? closeUpWidths(scene, names, room)
+      : names.map((name) => share * (name === subject ? SUBJECT_WIDTH : 1))
     let left = x
     return Object.fromEntries(
-      names.map((name) => {
-        const rect = {
-          x: left,
-          y: row.y,
-          width: share * (name === subject ? SUBJECT_WIDTH : 1),
-          height: row.height,
-        }
+      names.map((name, index) => {
+        const rect = { x: left, y: row.y, width: widths[index] ?? 0, height: row.height }
         left += rect.width + row.gap
         return [name, rect]
       }),
@@ -266,7 +295,9 @@ function programPlaces(host: string, card: Rect, scene: Scene): [id: string, pla
   const letters = shown.reduce((sum, { kind }) => sum + lettersOf(kind), 0)
   // Beside a single subject the others are narrow, and their programs have nothing to say.
   const isAside = subject !== null && subject !== host && letters * MOST_LETTER > card.width
-  const own = isAside ? [] : legible(shown, scene, card.width)
+  // In a close-up, only the machine of an opened Pod has programs on its edge.
+  const isBare = scene.closeUp.length > 0 && (scene.opened === null || !scene.closeUp.includes(host))
+  const own = isAside || isBare ? [] : legible(shown, scene, card.width)
   const weights = own.map(({ kind }) => lettersOf(kind))
   const sum = weights.reduce((all, weight) => all + weight, 0)
   const room = card.width - 16 - 4 * (own.length - 1)

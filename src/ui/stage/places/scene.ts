@@ -52,8 +52,14 @@ export interface Scene {
   readonly hasLists: boolean
   /** The machine at which all visitors come in. Null: they come in at different ones. */
   readonly entrance: string | null
-  /** kube-apiserver's line opens, and shows how it judges a request. */
-  readonly isJudging: boolean
+  /** kube-apiserver's line opens, and shows how it judges a request, or what the records say about each machine. */
+  readonly inLine: 'judgement' | 'records' | null
+  /** Machines that are looked at closely: they show their programs in a column, or the opened Pod. */
+  readonly closeUp: readonly string[]
+  /** The Pod that is shown from inside, `namespace/name`. */
+  readonly opened: string | null
+  /** Your terminal windows are the subject, and stand on the line side by side. */
+  readonly hasWindows: boolean
   /** Only Docker's machine is there: the cluster comes later. */
   readonly isDockerAlone: boolean
   /** Machines and Pods are as wide as their CPU. */
@@ -94,10 +100,18 @@ export interface Layout {
   readonly lists: Readonly<Record<string, Rect>> | null
   /** Inside kube-apiserver's line, where it shows how it judges a request. */
   readonly judgement: Rect | null
+  /** By machine, the paper about it inside kube-apiserver's line. */
+  readonly records: Readonly<Record<string, Rect>>
+  /** By machine, the hull of its programs where they stand in a column. */
+  readonly stacks: Readonly<Record<string, Rect>>
+  readonly closeUp: Scene['closeUp']
+  readonly opened: Scene['opened']
   /** The rows of those who own Pods; null: each Pod has a place on its machine. */
   readonly owners: OwnerPlaces | null
-  /** The floor that times etcd's newest write on each member; null: there is no room, or etcd is not the subject. */
-  readonly writes: Rect | null
+  /** The floor that times the subject: etcd's newest write, your windows' requests, or the lives in a Pod. Null: there is none. */
+  readonly timing: Rect | null
+  /** Your terminal windows. Empty: they are not the subject. */
+  readonly windows: readonly Rect[]
   readonly seats: number
   readonly isToScale: boolean
   /** Processes by id. For a fleet's see `placeOf`. */

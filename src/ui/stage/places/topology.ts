@@ -80,12 +80,15 @@ type Needs = Pick<
   | 'guests'
   | 'introduced'
   | 'isMemory'
-  | 'isJudging'
+  | 'inLine'
+  | 'closeUp'
+  | 'opened'
   | 'programs'
   | 'seats'
   | 'subject'
   | 'owners'
   | 'hasLists'
+  | 'hasWindows'
   | 'areMachinesFolded'
   | 'isDockerAlone'
 >
@@ -100,8 +103,11 @@ const ALL: Needs = {
   seats: 3,
   subject: null,
   owners: [],
-  isJudging: false,
+  inLine: null,
+  closeUp: [],
+  opened: null,
   hasLists: false,
+  hasWindows: false,
   areMachinesFolded: false,
   isDockerAlone: false,
 }
@@ -143,6 +149,7 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
     isAboutAll || hasMasters || all.some(isGuest) ? 'open' : all.includes('kubectl') ? 'tabs' : 'folded'
   const isMemory = isAboutMemory(lesson.look)
   const hasLists = lesson.look.includes('rules')
+  const hasWindows = lesson.proof.kind === 'conversations' && !hasMasters
   const named = new Set(lesson.look.map((id) => id.split('/')[0] ?? '').filter((id) => roleOf(id) === 'node'))
   const [subject = null] = lesson.look.includes('nodes') || named.size > 1 ? [] : named
   // Machines that only report to etcd have nothing to show.
@@ -160,8 +167,11 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
       .map((id) => id.split('/')[1] ?? ''),
   )
   return {
-    // Rows of owners and lists need the room.
-    guests: isDockerAlone || ((lesson.owners.length > 0 || hasLists) && guests === 'open') ? 'tabs' : guests,
+    // Rows of owners, lists and windows need the room.
+    guests:
+      isDockerAlone || hasWindows || ((lesson.owners.length > 0 || hasLists) && guests === 'open')
+        ? 'tabs'
+        : guests,
     introduced: isDockerAlone ? 'never' : introducedIn(lesson),
     isMemory,
     // kube-proxy writes the lists, so it is visible.
@@ -169,8 +179,16 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
     seats: lesson.seats,
     subject,
     owners: lesson.owners,
-    isJudging: lesson.look.includes('permissions'),
+    inLine: lesson.look.includes('permissions')
+      ? 'judgement'
+      : lesson.look.includes('records')
+        ? 'records'
+        : null,
+    closeUp:
+      lesson.opened !== null ? [lesson.opened.node] : lesson.look.includes('programs') ? [...named] : [],
+    opened: lesson.opened?.pod ?? null,
     hasLists,
+    hasWindows,
     areMachinesFolded: !hasMachines && !isAboutAll,
     isDockerAlone,
   }

@@ -7,8 +7,8 @@ import { PHONE } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
 import { isSystem } from './system-pods.ts'
 
-/** `card`: its name, its state and its containers; `row`: a line of text; `square`: only its colour. */
-export type PodShape = 'card' | 'row' | 'square'
+/** `open`: its inside; `card`: its name, its state and its containers; `row`: a line of text; `square`: only its colour. */
+export type PodShape = 'open' | 'card' | 'row' | 'square'
 
 export interface PodPlace {
   readonly rect: Rect
@@ -49,23 +49,42 @@ export function placePods(
     return { places, more }
   }
   // All machines have equally many places, so that their Pods are equally wide.
-  const seats = Object.values(pods).reduce(
-    (most, pod) => (isSeen(pod) ? Math.max(most, (pod.seat ?? 0) + 1) : most),
-    layout.seats,
-  )
+  const seats = Math.max(layout.seats, seatsOf(Object.values(pods).filter(isSeen)))
   for (const [host, berth] of Object.entries(layout.berths)) {
     const own = Object.values(pods)
       .filter((pod) => pod.node === host && isSeen(pod))
       .sort((a, b) => (a.seat ?? 0) - (b.seat ?? 0))
     const allocatable = nodes[host]?.cpu.allocatable ?? 0
+    const opened = own.find(({ namespace, name }) => `${namespace}/${name}` === layout.opened)
     const found =
-      layout.isToScale && allocatable > 0
-        ? toScale(berth, own, allocatable, LEAST_TO_SCALE)
-        : inSeats(berth, own, seats, layout)
+      opened !== undefined
+        ? aroundOpened(berth, own, opened)
+        : layout.isToScale && allocatable > 0
+          ? toScale(berth, own, allocatable, LEAST_TO_SCALE)
+          : inSeats(berth, own, layout.closeUp.length > 0 ? seatsOf(own) : seats, layout)
     for (const [uid, place] of found) places.set(uid, place)
     if (own.length > found.length) more[host] = own.length - found.length
   }
   return { places, more }
+}
+
+const seatsOf = (pods: readonly PodView[]): number =>
+  pods.reduce((most, { seat }) => Math.max(most, (seat ?? 0) + 1), 1)
+
+/** The opened Pod's neighbours share at most this part of the machine. */
+const BESIDE_OPENED = 0.27
+const WIDEST_BESIDE = 96
+
+/** The Pods keep their order. */
+function aroundOpened(berth: Rect, pods: readonly PodView[], opened: PodView): Found {
+  const others = pods.length - 1
+  const step = Math.min(WIDEST_BESIDE, (berth.width * BESIDE_OPENED) / Math.max(1, others))
+  let { x } = berth
+  return pods.map((pod) => {
+    const place = card({ ...berth, x, width: pod === opened ? berth.width - others * step : step - GAP })
+    x += place.rect.width + GAP
+    return [pod.uid, pod === opened ? { ...place, shape: 'open' } : place]
+  })
 }
 
 /** Lower than this it has one line of text. */

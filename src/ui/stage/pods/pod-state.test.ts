@@ -10,6 +10,7 @@ const container = (state: ContainerView['state']): ContainerView => ({
   state,
   exitCode: null,
   restarts: 0,
+  lives: [],
 })
 
 const makePod = (change: Partial<PodView> = {}): PodView => ({
@@ -30,6 +31,7 @@ const makePod = (change: Partial<PodView> = {}): PodView => ({
   sandbox: 'absent',
   accepted: true,
   sandboxIp: null,
+  sandboxLife: [],
   containers: [container('absent')],
   seq: 1,
   ...change,

@@ -1,7 +1,7 @@
 // Pods in their machines. A dashed Pod is only a record, a solid one runs, and a dotted one has no power. Visitors come in through
 // the port at its lower edge.
 
-import { useMemo } from 'react'
+import { lazy, Suspense, useMemo } from 'react'
 import type { ContainerView, PodView } from '../../../protocol/views.ts'
 import { breakable } from '../../design/breakable.tsx'
 import { textWidth } from '../../design/text-width.ts'
@@ -18,6 +18,9 @@ import { podState, shortPodName } from './pod-state.ts'
 import { podWords } from './pod-words.ts'
 import { isSystem } from './system-pods.ts'
 import { useVersionOf } from './versions.ts'
+
+// Only a few beats look into a Pod.
+const OpenPodFace = lazy(() => import('./open-pod.tsx').then((module) => ({ default: module.OpenPodFace })))
 
 export function PodLayer({ layout }: { readonly layout: Layout }) {
   const texts = useTexts().stage
@@ -41,6 +44,7 @@ export function PodLayer({ layout }: { readonly layout: Layout }) {
             pod={pod}
             place={place}
             hasPort={hasPorts}
+            isBesideOpened={layout.opened !== null}
             names={layout.owners?.pods[pod.uid]?.names ?? namesAmong(alike, pod)}
             hasCome={layout.owners?.pods[pod.uid]?.isNew === true}
             isServing={serving.has(`${pod.namespace}/${pod.name}`)}
@@ -102,6 +106,8 @@ interface PodProps {
   readonly isOther: boolean
   /** It gets requests. Without its colours it would look switched off. */
   readonly isServing: boolean
+  /** Some Pod is shown from inside. */
+  readonly isBesideOpened: boolean
 }
 
 const workloadOf = (pod: Pick<PodView, 'namespace' | 'name' | 'owner'>): string =>
@@ -155,6 +161,7 @@ function PodCard({
   hasCome,
   isOther,
   isServing,
+  isBesideOpened,
 }: PodProps) {
   const texts = useTexts().stage
   const hostUp = useView(({ stage }) => pod.node === null || (stage.hosts[pod.node]?.up ?? true))
@@ -165,7 +172,8 @@ function PodCard({
   const key = `pods/${pod.namespace}/${pod.name}`
   const isNow = useIsNow(key)
   const version = useVersionOf(pod)
-  const isAside = focus !== null && !focus.has(pod.node ?? 'etcd') && !focus.has(key) && !isServing
+  const isMeant = focus === null || focus.has(pod.node ?? 'etcd') || focus.has(key) || isServing
+  const isAside = shape !== 'open' && (!isMeant || isBesideOpened)
   return (
     <div
       className={`pod-place${isAside ? ' is-aside' : ''}`}
@@ -182,9 +190,16 @@ function PodCard({
         className={`${classOf(state, shape)}${hostUp ? '' : ' is-dark'}${isNow ? ' is-now' : ''}${version?.isLight === true ? ' is-light' : ''}${isOther ? ' is-other' : ''}${hasCome ? ' has-come' : ''}`}
         title={`${pod.namespace}/${pod.name}`}
       >
-        {shape === 'card' ? (
+        {shape === 'open' ? (
+          <Suspense fallback={null}>
+            <OpenPodFace
+              pod={pod}
+              name={names[0]}
+              says={isPlain(state) || !(state.isWrong || state.terminating) ? null : (says[0] ?? null)}
+            />
+          </Suspense>
+        ) : shape === 'card' ? (
           <PodFace
-            isLookedInto={focus?.has(key) === true}
             pod={pod}
             names={names}
             state={state}
@@ -205,7 +220,8 @@ function PodCard({
           </>
         ) : null}
       </StageItem>
-      {hasPort && (shape === 'card' || (shape === 'row' && (isServing || state.isDocker))) ? (
+      {hasPort &&
+      (shape === 'card' || shape === 'open' || (shape === 'row' && (isServing || state.isDocker))) ? (
         <i
           className={`port${pod.ready || (state.isDocker && state.reality === 'running') ? ' is-open' : ''}${hostUp ? '' : ' is-dark'}`}
           style={{ left: port.x - rect.x, top: port.y - rect.y }}
@@ -251,12 +267,7 @@ export function namesOf({
 /** States such as `ContainerCreating` may break where a word begins. */
 const BETWEEN_WORDS = /(?<=[a-z])(?=[A-Z])/
 
-/** The container that holds a Pod's network. */
-const PAUSE = 'pause'
-
 interface FaceProps {
-  /** The lesson is about the inside of this Pod. */
-  readonly isLookedInto: boolean
   readonly pod: PodView
   readonly names: readonly [name: string, own: string]
   readonly state: PodState
@@ -265,7 +276,7 @@ interface FaceProps {
   readonly version: string | null
 }
 
-function PodFace({ pod, names: [name, own], state, says, width, version, isLookedInto }: FaceProps) {
+function PodFace({ pod, names: [name, own], state, says, width, version }: FaceProps) {
   // Commands such as `kubectl set image` need the names of containers.
   const isPractising = useView(({ practice }) => practice !== null)
   return (
@@ -289,9 +300,6 @@ function PodFace({ pod, names: [name, own], state, says, width, version, isLooke
                 isAlone={pod.containers.length === 1 && !isPractising}
               />
             ))}
-        {isLookedInto && state.reality !== 'nothing' ? (
-          <i className="container container-pause">{PAUSE}</i>
-        ) : null}
       </span>
     </>
   )

@@ -8,9 +8,9 @@ export type ProcessNode = Node<{
   readonly id: string
   /**
    * The amount of detail: `open` or `tab` for the things on the line, `subject` for etcd's members when the beat is about them,
-   * `whole` or `piece` for the line, `open` or `thin` for a Service.
+   * `whole`, `records` or `piece` for the line, `open` or `thin` for a Service, `stacked` for a program inside its machine.
    */
-  readonly look: 'open' | 'tab' | 'subject' | 'whole' | 'piece' | 'thin'
+  readonly look: 'open' | 'tab' | 'subject' | 'whole' | 'records' | 'piece' | 'thin' | 'stacked'
 }>
 
 export function Ends() {

@@ -1,6 +1,7 @@
 // A machine: what the record says about it, and whether it has power. A machine without power is dark. Its programs stand on its upper
 // edge, its Pods hang inside as things of their own.
 
+import './stacked-programs.css'
 import type { NodeProps } from '@xyflow/react'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
@@ -21,6 +22,9 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
       ? 0
       : Object.values(stage.pods).filter((pod) => pod.node === id && pod.recorded && isSystem(pod)).length,
   )
+  const isCutOff = useView(({ stage }) =>
+    Object.values(stage.faults).some(({ fault, target }) => fault === 'partition' && target === id),
+  )
   if (words === null) return null
   const { host, node, notes, said } = words
   return (
@@ -34,6 +38,7 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
         <span className="machine-head">
           <strong>{id}</strong>
           {host.up || notes.length > 1 ? null : <b>{texts.powerless}</b>}
+          {host.up && isCutOff ? <b className="ready-False">{texts.cutOff}</b> : null}
           {systemPods === 0 || !host.up ? null : <small>{texts.systemPods(systemPods)}</small>}
           {host.role === 'docker' && host.up ? <small>{texts.besideCluster}</small> : null}
           {node === undefined || notes.length === 0 ? null : (
@@ -74,7 +79,7 @@ export function Master({ data: { id } }: NodeProps<ProcessNode>) {
 /** Docker's bridge has a name that its users know. */
 const DOCKER_BRIDGE = 'docker0'
 
-export function Program({ data: { id } }: NodeProps<ProcessNode>) {
+export function Program({ data: { id, look } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const process = useView(({ stage }) => stage.processes[id])
   const isDocker = useView(({ stage }) => stage.hosts[process?.host ?? '']?.role === 'docker')
@@ -92,11 +97,12 @@ export function Program({ data: { id } }: NodeProps<ProcessNode>) {
       <StageItem
         subject={{ kind: 'process', id }}
         name={[id, state, says].filter((part) => part !== '').join(', ')}
-        className={`program${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}`}
+        className={`program${look === 'stacked' ? ' is-stacked' : ''}${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}`}
         now={now}
         title={says}
       >
         <span>{isDocker && kind === 'cni' ? DOCKER_BRIDGE : kind}</span>
+        {look === 'stacked' ? <small>{gloss}</small> : null}
       </StageItem>
     </>
   )

@@ -51,7 +51,16 @@ function useComponentWords(id: string) {
   const gloss = isKnownKind(texts.kinds, kind) ? texts.kinds[kind] : texts.kinds.other
   const state = up ? (frozen ? texts.frozen : '') : down
   const role = isAlone || leader === null || !up ? null : leader ? texts.leads : texts.standsBy
-  return { process, isAlone, says, gloss, state, role, down }
+  return {
+    process,
+    isAlone,
+    says,
+    gloss,
+    state,
+    role,
+    down,
+    isFinding: !isLab && waits === null && text !== null,
+  }
 }
 
 /** You, the controllers or the scheduler. */
@@ -76,7 +85,9 @@ function Guest({ data: { id, look } }: NodeProps<ProcessNode>) {
         <strong>{title}</strong>
         {role === null ? null : <em className={leader ? 'leads' : ''}>{role}</em>}
         {look === 'tab' ? null : (
-          <span className={`guest-says${up && says === null ? ' is-gloss' : ''}`}>
+          <span
+            className={`guest-says${up && says === null ? ' is-gloss' : ''}${up && words.isFinding ? ' is-finding' : ''}`}
+          >
             <WholeWords>{up ? (says ?? gloss) : down}</WholeWords>
           </span>
         )}
@@ -104,12 +115,15 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
       <StageItem
         subject={{ kind: 'process', id }}
         name={[id, state, isAlone ? gloss : texts.anyApiserver].filter((part) => part !== '').join(', ')}
-        className={`api-line is-${look}${process.up ? '' : ' is-down'}${process.frozen ? ' is-frozen' : ''}`}
+        className={`api-line is-${look === 'piece' ? 'piece' : 'whole'}${process.up ? '' : ' is-down'}${process.frozen ? ' is-frozen' : ''}`}
         now={now}
         title={`${gloss} · ${texts.watches(watches)}`}
       >
         <strong>{isAlone ? process.kind : id.replace('kube-', '')}</strong>
         {process.up ? null : <span>{down}</span>}
+        {process.up && look === 'records' ? (
+          <span className="api-line-says">{texts.records.title}</span>
+        ) : null}
       </StageItem>
     </>
   )
@@ -120,12 +134,22 @@ const Judgement = lazy(() => import('./judgement.tsx').then((module) => ({ defau
 const WritesFloor = lazy(() =>
   import('./writes-floor.tsx').then((module) => ({ default: module.WritesFloor })),
 )
+const Windows = lazy(() => import('./windows.tsx').then((module) => ({ default: module.Windows })))
+const RequestsFloor = lazy(() =>
+  import('./windows.tsx').then((module) => ({ default: module.RequestsFloor })),
+)
+const LivesFloor = lazy(() =>
+  import('../pods/open-pod.tsx').then((module) => ({ default: module.LivesFloor })),
+)
+const NodeRecord = lazy(() => import('./node-record.tsx').then((module) => ({ default: module.NodeRecord })))
 
-const seldom = (Part: ComponentType<NodeProps>) => (props: NodeProps) => (
+const seldom = (Part: ComponentType<NodeProps<ProcessNode>>) => (props: NodeProps<ProcessNode>) => (
   <Suspense fallback={null}>
     <Part {...props} />
   </Suspense>
 )
+
+const Calls = () => <i className="calls" />
 
 const Balancer = () => <i className="balancer" />
 
@@ -138,6 +162,11 @@ export const nodeTypes: NodeTypes = {
   shelf: RecordShelf,
   writes: seldom(WritesFloor),
   judgement: seldom(Judgement),
+  windows: seldom(Windows),
+  requests: seldom(RequestsFloor),
+  lives: seldom(LivesFloor),
+  record: seldom(NodeRecord),
+  calls: Calls,
   machine: Machine,
   master: Master,
   program: Program,
