@@ -25,7 +25,7 @@ chapters:
       en: Ask the cluster who leads.
       zh-CN: 看看由哪台机器领导。
     do:
-      - kubectl: get leases -n kube-system
+      - kubectl: get leases kube-controller-manager kube-scheduler -n kube-system
     milestones:
       - id: leases
         short: { en: who leads, zh-CN: 领导者 }
@@ -210,12 +210,12 @@ chapters:
     title: { en: One is back, zh-CN: 恢复一台 }
     intro:
       en: Turn one machine back on.
-      zh-CN: 恢复一台机器的电源。
+      zh-CN: 给一台机器恢复供电。
     do:
       - heal: second
     milestones:
       - id: power
-        short: { en: power, zh-CN: 来电 }
+        short: { en: power, zh-CN: 恢复供电 }
         title: { en: One machine is back, zh-CN: 一台机器恢复 }
         text:
           en: It starts.

@@ -92,3 +92,8 @@ test('without any master nothing can be managed and every Pod runs on; what come
   cluster.run(60)
   expect(startTimes(cluster)).toEqual(before)
 })
+
+test('the holder of a Lease is a host and a UUID', () => {
+  const holders = startCluster(3, { controlPlanes: 3 }).output('get leases -n kube-system')
+  expect(holders.match(/ control-plane-\d_[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12} /g)).toHaveLength(2)
+})

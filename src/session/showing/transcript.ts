@@ -81,6 +81,7 @@ const roleOf = (process: string): string => process.replace(/^node-\d+\//, '')
 
 /** Generated names, ids and numbers, each with its placeholder. */
 const GENERATED: readonly (readonly [RegExp, string])[] = [
+  [/\b\d{4}-\d\d-\d\d [\d:]{8}\+00:00/g, '‹time›'],
   [/-[bcdfghjklmnpqrstvwxz2456789]{8,10}(?=-|\b)/g, '-‹hash›'],
   [/-[bcdfghjklmnpqrstvwxz2456789]{5}\b/g, '-‹name›'],
   [/\b[0-9a-f]{12}\b/g, '‹id›'],

@@ -11,6 +11,7 @@ export {
   recordEvent,
 } from './event-recorder.ts'
 export {
+  holderIdentity,
   LeaderElection,
   type LeaderElectionState,
   leaderElectionState,

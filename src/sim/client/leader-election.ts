@@ -1,6 +1,7 @@
 // Elects one of several equal processes by a Lease object: its holder leads, and must renew it. Models
 // client-go/tools/leaderelection with its LeaseLock; leaves out coordinated election and release on cancel.
 
+import { hashText } from '../api/encodings/hash-text.ts'
 import { formatMicroTime } from '../api/formats/time.ts'
 import type { Draft, Lease } from '../api/objects.ts'
 import { LEASES } from '../api/resources.ts'
@@ -42,6 +43,15 @@ const JITTER = 1.2
 export const RESTART_MICROS = micros(1_000_000)
 const REQUEST_TIMEOUT_MICROS = RENEW_DEADLINE_MICROS / 2
 const ATTEMPT = 'leader-election/attempt'
+
+/**
+ * The name under which a process holds a Lease: its host and a UUID.
+ * @param unique differs with each start of the process
+ */
+export function holderIdentity(host: string, unique: string): string {
+  const digits = hashText(`${host} ${unique}`, 4)
+  return `${host}_${digits.replace(/^(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-4$3-a$4-')}`
+}
 
 export function leaderElectionState(namespace: string, name: string, identity: string): LeaderElectionState {
   const head = { namespace, name, identity }

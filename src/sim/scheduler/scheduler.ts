@@ -11,6 +11,7 @@ import { EventRecorder, eventRecorderState, eventRecorderTasks } from '../client
 import type { ApiResult, Identity, InformerChange } from '../client/index.ts'
 import { Client } from '../client/index.ts'
 import {
+  holderIdentity,
   LeaderElection,
   leaderElectionState,
   leaderElectionTasks,
@@ -150,7 +151,7 @@ function init(config: SchedulerConfig): SchedulerState {
 
 function start(state: SchedulerState, context: Context): void {
   const suffix = randomSuffix(10, (below) => Math.floor(context.random() * below))
-  state.election = leaderElectionState(LEASE_NAMESPACE, LEASE_NAME, `${context.host}_${suffix}`)
+  state.election = leaderElectionState(LEASE_NAMESPACE, LEASE_NAME, holderIdentity(context.host, suffix))
   client.start(state, context)
   election.start(state, context)
 }

@@ -99,11 +99,12 @@ function apacheTime(at: number): string {
   return `${WEEKDAYS[weekday]} ${MONTHS[Number(month) - 1]} ${day} ${time} ${year}`
 }
 
-/** `%T` in a line is the time as nginx writes it, `%A` as Apache does, and `%K` as Kubernetes does. */
+/** `%T` in a line is the time as nginx writes it, `%A` as Apache does, `%M` as MySQL's entrypoint does, and `%K` as Kubernetes does. */
 const dated = (line: string, at: number): string =>
-  /%[TAK]/.test(line)
+  /%[TAMK]/.test(line)
     ? line
         .replaceAll('%T', formatTime(at).slice(0, -1).replaceAll('-', '/').replace('T', ' '))
         .replaceAll('%A', apacheTime(at))
+        .replaceAll('%M', formatTime(at).replace('T', ' ').replace('Z', '+00:00'))
         .replaceAll('%K', klogStamp(at, 1))
     : line

@@ -5,7 +5,8 @@ import { parseImage } from './image-reference.ts'
 interface Refusal {
   /** One of these variables has to be set. */
   readonly wants: readonly string[]
-  readonly says: readonly string[]
+  /** `%M` stands for the time of a line. */
+  readonly says: (tag: string) => readonly string[]
 }
 
 const MYSQL_WAYS = ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD']
@@ -14,25 +15,36 @@ const MARIADB_WAYS = [
   'MARIADB_RANDOM_ROOT_PASSWORD',
 ]
 
+const AS_MYSQL = "%M [Note] [Entrypoint]: Switching to dedicated user 'mysql'"
+const NO_PASSWORD = '%M [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified'
+
+/** The releases behind the tags that name a series. */
+const MYSQL_RELEASES = ['5.7.44', '8.4.7', '8.0.44', '9.5.0']
+
+function mysqlStarted(tag: string): string {
+  const series = /^\d+(?:\.\d+)*/.exec(tag)?.[0] ?? (tag.startsWith('lts') ? '8.4' : '9')
+  const release =
+    MYSQL_RELEASES.find((one) => one.startsWith(`${series}.`)) ?? `${series}.0.0`.split('.', 3).join('.')
+  const system = release.startsWith('5.') ? 'el7' : 'el9'
+  return `%M [Note] [Entrypoint]: Entrypoint script for MySQL Server ${release}-1.${system} started.`
+}
+
 const REFUSALS: Readonly<Record<string, Refusal>> = {
   mysql: {
     wants: [...MYSQL_WAYS, 'MYSQL_ROOT_PASSWORD_FILE'],
-    says: [
-      '[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified',
+    says: (tag) => [
+      ...[mysqlStarted(tag), AS_MYSQL, mysqlStarted(tag), NO_PASSWORD],
       '    You need to specify one of the following as an environment variable:',
       ...MYSQL_WAYS.map((name) => `    - ${name}`),
     ],
   },
   mariadb: {
     wants: [...MARIADB_WAYS, ...MYSQL_WAYS, 'MARIADB_ROOT_PASSWORD_FILE', 'MYSQL_ROOT_PASSWORD_FILE'],
-    says: [
-      '[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified',
-      `        You need to specify one of ${MARIADB_WAYS.join(', ')}`,
-    ],
+    says: () => [...[AS_MYSQL, NO_PASSWORD], `        You need to specify one of ${MARIADB_WAYS.join(', ')}`],
   },
   postgres: {
     wants: ['POSTGRES_PASSWORD', 'POSTGRES_PASSWORD_FILE', 'POSTGRES_HOST_AUTH_METHOD'],
-    says: [
+    says: () => [
       'Error: Database is uninitialized and superuser password is not specified.',
       '       You must specify POSTGRES_PASSWORD to a non-empty value for the',
       '       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".',
@@ -57,8 +69,10 @@ function refusalIn(name: string, { env = [], envFrom = [] }: Surroundings): Refu
 }
 
 /** The lines that the server writes before it ends with exit code 1; null: it starts. */
-export const refusalOf = (name: string, surroundings: Surroundings): readonly string[] | null =>
-  refusalIn(name, surroundings)?.says ?? null
+export const refusalOf = (
+  name: string,
+  container: Surroundings & Pick<Container, 'image'>,
+): readonly string[] | null => refusalIn(name, container)?.says(parseImage(container.image ?? '').tag) ?? null
 
 /** The variable without which the container's image does not start; null: it lacks none. */
 export const missingVariable = ({ image = '', ...container }: Container): string | null =>

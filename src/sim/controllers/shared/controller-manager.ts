@@ -25,6 +25,7 @@ import {
   EventRecorder,
   eventRecorderState,
   eventRecorderTasks,
+  holderIdentity,
   LeaderElection,
   leaderElectionState,
   leaderElectionTasks,
@@ -240,7 +241,7 @@ class ControllerRuntime implements SyncHost<S> {
     switch (message.type) {
       case 'start': {
         const unique = Math.floor(context.random() * 4_294_967_296).toString(16)
-        state.election = { ...state.election, identity: `${context.host}_${unique.padStart(8, '0')}` }
+        state.election = { ...state.election, identity: holderIdentity(context.host, unique) }
         this.election.start(state, context)
         break
       }
