@@ -8,7 +8,7 @@ import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
 import type { VisitSpec } from '../projections/visits.ts'
 import type { TrialView } from '../session/lesson/lesson-view.ts'
-import type { Narration } from '../session/narrator/narration-view.ts'
+import type { LineHint, Narration } from '../session/narrator/narration-view.ts'
 import type { FaultSpec } from '../session/playing/fault-spec.ts'
 import type { SequenceView } from '../session/sequence/view.ts'
 import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
@@ -198,6 +198,8 @@ export interface Calls {
   check(options: { readonly trial?: boolean }): OutputView
   /** A fault of the reader's repair, such as that the next release undoes it. Null: it has none. */
   objection(): Text | null
+  /** In an exercise: the hint for the newest line, if it was mistyped. */
+  hint(): LineHint | null
   /** Goes to the end of the command that still runs in the terminal. */
   skipWait(): null
   fault(spec: FaultSpec): { readonly id: string }

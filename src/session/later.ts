@@ -6,9 +6,10 @@ import { loadTools } from '../computer/programs/load-tools.ts'
 export type Later = Awaited<ReturnType<typeof loadLater>>
 
 export async function loadLater() {
-  const [narrator, trials, sequence, inspector, state, exports, checks, files, links, replay, calls] =
+  const [narrator, hints, trials, sequence, inspector, state, exports, checks, files, links, replay, calls] =
     await Promise.all([
       import('./narrator/narrate.ts'),
+      import('./narrator/practice-hint.ts'),
       import('./lesson/trials.ts'),
       import('./sequence/index.ts'),
       import('./showing/inspect.ts'),
@@ -23,6 +24,7 @@ export async function loadLater() {
     ])
   return {
     narrate: narrator.narrate,
+    practiceHint: hints.practiceHint,
     trialsOf: trials.trialsOf,
     sequenceOf: sequence.sequenceOf,
     inspect: inspector.inspect,

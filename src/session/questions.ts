@@ -19,6 +19,7 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'exercise',
   'linesOf',
   'objection',
+  'hint',
 ])
 
 export const isQuestion = (name: string): boolean => QUESTIONS.has(name)

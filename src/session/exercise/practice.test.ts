@@ -129,3 +129,28 @@ test('lines of a here-document keep their spaces', async () => {
   for (const line of ['cat <<EOF', 'a:', '', '  - b']) type(host, line)
   expect(type(host, 'EOF').stdout).toBe('a:\n\n  - b\n')
 })
+
+test('a mistyped line gets a hint, unless the hint would do a part of the task', async () => {
+  const host = await openExercise({}, { 'step1/text.md': 'Restart `web` in the namespace `shop`.' })
+  rest(host)
+  const hintFor = (line: string) => {
+    type(host, line)
+    host.call('skipWait', [])
+    return host.call('hint', [])?.lines.map((one) => one.line)
+  }
+  for (const [name, namespace] of [
+    ['web', 'shop'],
+    ['lost', 'attic'],
+  ])
+    expect(
+      hintFor(
+        `kubectl create namespace ${namespace}; kubectl create deployment ${name} --image=nginx -n ${namespace}`,
+      ),
+    ).toBeUndefined()
+  expect(hintFor('kubectl get pdos')).toEqual(['kubectl get pods'])
+  expect(hintFor('kubectl restart web -n shop')).toEqual(['kubectl rollout restart deployment web -n shop'])
+  expect(hintFor('kubectl get deployment web')).toEqual(['kubectl get deployment web -n shop'])
+  // The task doesn't name that namespace, and the lab would choose an image.
+  expect(hintFor('kubectl get deployment lost')).toBeUndefined()
+  expect(hintFor('kubectl run page')).toBeUndefined()
+})

@@ -27,6 +27,14 @@ export interface NarrationRemedy {
   readonly or?: NarrationRemedy
 }
 
+/** What was wrong with a typed line, and the lines that were probably meant. */
+export interface LineHint {
+  /** The `seq` of the command. */
+  readonly command: number
+  readonly text: Text
+  readonly lines: readonly NarrationRemedy[]
+}
+
 /** One act: a command, a fault, or the end of a fault. */
 export interface NarrationCard {
   /** The `seq` of its first event. */

@@ -79,6 +79,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   exercise: z.tuple([folder]),
   skipWait: nothing,
   objection: nothing,
+  hint: nothing,
   linesOf: z.tuple([upTo(LIMITS.link)]),
   turnTo: z.tuple([within(0, LIMITS.exerciseSteps + 1)]),
   check: z.tuple([z.strictObject({ trial: z.optional(z.boolean()) })]),

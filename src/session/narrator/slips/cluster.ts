@@ -57,6 +57,9 @@ const addressOf = (thing: Thing): string | undefined =>
     ? (thing.object as Pod).status.podIP
     : specOf<{ readonly clusterIP: string }>(thing).clusterIP
 
+const linesIn = ({ acts }: Story): readonly string[] =>
+  acts.flatMap(({ what, refused }) => (what.kind === 'command' && !refused ? [what.line] : []))
+
 export class Cluster {
   /** The namespace for lines that name none. */
   readonly namespace: string
@@ -64,12 +67,10 @@ export class Cluster {
   readonly files: readonly string[]
   private readonly story: Story
 
-  constructor(story: Story, files: readonly string[]) {
+  /** @param lines the lines that have worked so far */
+  constructor(story: Story, files: readonly string[], lines = linesIn(story)) {
     this.story = story
     this.files = files
-    const lines = story.acts.flatMap(({ what, refused }) =>
-      what.kind === 'command' && !refused ? [what.line] : [],
-    )
     const chosen = lines.findLast((line) => /set-context .*--namespace/.test(line))
     this.namespace = /--namespace[= ]["']?([\w-]+)/.exec(chosen ?? '')?.[1] ?? 'default'
   }

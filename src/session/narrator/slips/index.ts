@@ -4,10 +4,12 @@
 import { commandsIn } from '../../../computer/first-command.ts'
 import { isCommand } from '../../../kubectl/command-line.ts'
 import type { Text } from '../../../protocol/text.ts'
+import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
 import { text } from '../texts.ts'
 import { ALL_OF_THEM } from './all-of-them.ts'
 import { CHARACTERS } from './characters.ts'
 import type { Cluster } from './cluster.ts'
+import { resourceOf } from './cluster.ts'
 import { COPYING } from './copying.ts'
 import { CREATING } from './creating.ts'
 import { FLAGS } from './flags.ts'
@@ -17,7 +19,7 @@ import { MISSING } from './missing.ts'
 import { NAMES } from './names.ts'
 import { NODES } from './nodes.ts'
 import { PODS } from './pods.ts'
-import { PROGRAMS } from './programs.ts'
+import { OF_KUBECTL, PROGRAMS } from './programs.ts'
 import { REACHING } from './reaching.ts'
 import { SENTENCES } from './sentences.ts'
 import type { Finding, Meaning, Slip } from './slip.ts'
@@ -47,6 +49,16 @@ export const SLIPS: readonly Slip[] = [
   ...MANIFESTS,
 ]
 
+/** Slips whose hint names a cause in the cluster or invents a part of the line. In an exercise, that is the reader's work. */
+const REVEALING =
+  /^(?:misspelt-name|wrong-container|not-started|no-such-program|whole-pair|needed-flag|file-only|file-without-f)$/
+
+/** The slips that only correct the wording of a line. */
+export const OF_WORDING: readonly Slip[] = [
+  ...[...CHARACTERS, ...OF_KUBECTL, ...VERB_SLIPS, ...FLAGS, ...SENTENCES, ...KIND_SLIPS],
+  ...[...PODS, ...ALL_OF_THEM, ...NAMES, ...MISSING],
+].filter(({ name }) => !REVEALING.test(name))
+
 export interface Answer {
   /** The output: errors, or else the normal output. */
   readonly said: string
@@ -59,13 +71,19 @@ export interface FoundSlip extends Finding {
 }
 
 /** Null: the line does what it says, or fails for another reason. */
-export function slipIn(line: string, { said, exitCode }: Answer, cluster: Cluster): FoundSlip | null {
-  const first = firstIn(line, cluster, said, ({ answer, succeeds }) =>
-    exitCode === 0 && succeeds !== true ? false : answer.test(said),
+export function slipIn(
+  line: string,
+  { said, exitCode }: Answer,
+  cluster: Cluster,
+  slips = SLIPS,
+): FoundSlip | null {
+  const possible = slips.filter(
+    ({ answer, succeeds }) => (exitCode !== 0 || succeeds === true) && answer.test(said),
   )
+  const first = firstIn(line, cluster, said, possible)
   if (first === null) return null
-  const found = existing(first, cluster) ?? first
-  const lines = found.lines.flatMap((meaning) => settled(meaning, cluster))
+  const found = existing(first, cluster, slips) ?? first
+  const lines = found.lines.flatMap((meaning) => settled(meaning, cluster, slips))
   // Two meanings can need the same line, which is offered once.
   return {
     ...found,
@@ -73,15 +91,9 @@ export function slipIn(line: string, { said, exitCode }: Answer, cluster: Cluste
   }
 }
 
-function firstIn(
-  line: string,
-  cluster: Cluster,
-  answer: string,
-  isPossible: (slip: Slip) => boolean,
-): FoundSlip | null {
+function firstIn(line: string, cluster: Cluster, answer: string, slips: readonly Slip[]): FoundSlip | null {
   const commands = typedIn(line)
-  for (const slip of SLIPS) {
-    if (!isPossible(slip)) continue
+  for (const slip of slips) {
     for (const command of commands) {
       const found = slip.find(command, cluster, answer)
       if (found !== null) return { ...found, name: slip.name, exists: slip.exists === true }
@@ -98,14 +110,38 @@ const nameOf = (line: string): Text =>
       ? text('Evict its Pods', '驱逐上面的 Pod')
       : AS_MEANT
 
+/** A deletion that takes much else with it says so on its button. Null: the line is no such deletion. */
+function wideDeletion(line: string): Text | null {
+  const [, kind = '', name = ''] = /\bkubectl (?:-\S+ )*delete (\w+)[ /]([a-z\d][\w.-]*)/.exec(line) ?? []
+  const resource = resourceOf(kind)
+  switch (resource) {
+    case 'nodes':
+      return text(
+        `Remove ${name} from the cluster. Its Pods are deleted, and the machine stays on`,
+        `把 ${name} 移出集群：上面的 Pod 会删除，机器不会关机`,
+      )
+    case 'namespaces':
+      return text(`Delete ${name} and everything in it`, `删除 ${name} 和里面的所有资源`)
+    case 'deployments':
+    case 'statefulsets':
+    case 'daemonsets':
+      return text(
+        `Delete the ${KINDS.nameOf(resource)} ${name} and its Pods`,
+        `删除 ${KINDS.nameOf(resource)} ${name} 和它的 Pod`,
+      )
+    default:
+      return null
+  }
+}
+
 /** No line has more mistakes than this. */
 const MOST = 6
 
 /** The finding that what the corrected line asks for exists already. */
-function existing({ lines }: FoundSlip, cluster: Cluster): FoundSlip | null {
+function existing({ lines }: FoundSlip, cluster: Cluster, slips: readonly Slip[]): FoundSlip | null {
   let [meant] = lines.length === 1 ? lines : []
   for (let round = 0; round < MOST && meant !== undefined; round++) {
-    const next = firstIn(meant.line, cluster, '', () => true)
+    const next = firstIn(meant.line, cluster, '', slips)
     if (next?.exists === true) return next
     meant = next?.lines[0]
   }
@@ -113,11 +149,12 @@ function existing({ lines }: FoundSlip, cluster: Cluster): FoundSlip | null {
 }
 
 /** The line with all other mistakes corrected. Empty if one of them can't be corrected. */
-function settled({ line, does }: Meaning, cluster: Cluster): readonly Meaning[] {
+function settled({ line, does }: Meaning, cluster: Cluster, slips: readonly Slip[]): readonly Meaning[] {
   let now = line
   for (let round = 0; round < MOST; round++) {
-    const next = firstIn(now, cluster, '', () => true)
-    if (next === null) return [{ line: now, does: does === AS_MEANT ? nameOf(now) : does }]
+    const next = firstIn(now, cluster, '', slips)
+    if (next === null)
+      return [{ line: now, does: wideDeletion(now) ?? (does === AS_MEANT ? nameOf(now) : does) }]
     const [meant] = next.lines
     if (meant === undefined || meant.line === now) return []
     now = meant.line
@@ -126,7 +163,7 @@ function settled({ line, does }: Meaning, cluster: Cluster): readonly Meaning[] 
 }
 
 /** Commands that bash has, too. Without `kubectl` in front they belong to bash. */
-const SHARED = /^(set|wait|exec|top|cp|diff|test)$/
+const SHARED = /^(set|wait|exec|top|cp|diff|test|help)$/
 
 function typedIn(line: string): readonly Typed[] {
   // The copied prompt of root turns the line into a comment.

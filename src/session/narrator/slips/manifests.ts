@@ -1,5 +1,6 @@
 // Mistakes with files: missing files, unknown fields, and wrong apiVersions.
 
+import { listOf } from '../../../protocol/names.ts'
 import { apiVersionOf } from '../../../sim/api/objects.ts'
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
 import { text } from '../texts.ts'
@@ -12,30 +13,43 @@ const fileFlag = (typed: Parameters<Slip['find']>[0]) =>
 
 const stemOf = (file: string): string => file.replace(/\.\w+$/, '')
 
+const FROM_FOLDER = text(
+  'kubectl reads files from the folder in which you type. `ls` lists them.',
+  'kubectl 从当前目录读取文件，用 `ls` 可以列出。',
+)
+
 const noFile: Slip = {
   name: 'no-such-file',
   answer: /the path ".*" does not exist/,
-  find(typed, { files }) {
+  find(typed, { files }, answer) {
     const flag = fileFlag(typed)
     const name = flag?.value ?? ''
-    if (
-      flag === undefined ||
-      name === '' ||
-      files.length === 0 ||
-      files.includes(name) ||
-      /^https?:|^-$|[/*$]/.test(name)
-    )
+    if (flag === undefined || name === '' || files.includes(name) || /^https?:|^-$|[*$]/.test(name))
       return null
-    const near = nearest(stemOf(name), files.map(stemOf))
+    const near = name.includes('/') ? null : nearest(stemOf(name), files.map(stemOf))
     const meant = files.find((file) => stemOf(file) === near)
-    if (meant === undefined) return null
+    if (meant !== undefined)
+      return mended(
+        text(`There’s no file ${name}, but there’s ${meant}.`, `没有文件 ${name}，但有 ${meant}。`),
+        FROM_FOLDER,
+        typed.with(flag.at, flag.end - flag.at + 1, '-f', meant),
+      )
+    // The user may have written the file in the terminal. Only kubectl's answer shows that it is missing.
+    if (!answer.includes(`"${name}" does not exist`)) return null
+    const others = listOf(files)
     return mended(
-      text(`There’s no file ${name}, but there’s ${meant}.`, `没有文件 ${name}，但有 ${meant}。`),
-      text(
-        'kubectl reads files from the folder in which you type. `ls` lists them.',
-        'kubectl 从当前目录读取文件，用 `ls` 可以列出。',
-      ),
-      typed.with(flag.at, flag.end - flag.at + 1, '-f', meant),
+      files.length === 0
+        ? text(
+            `There’s no file ${name}. Write it first, for example with \`vi ${name}\`.`,
+            `没有文件 ${name}。要先写好它，比如用 \`vi ${name}\`。`,
+          )
+        : text(
+            `There’s no file ${name}. You have ${others.en}.`,
+            `没有文件 ${name}。现有的文件：${others['zh-CN']}。`,
+          ),
+      FROM_FOLDER,
+      'ls',
+      text('See which files there are', '看看有哪些文件'),
     )
   },
 }

@@ -2,9 +2,9 @@
 import type { Pod } from '../../../sim/api/objects.ts'
 import { text } from '../texts.ts'
 import type { Cluster, Thing } from './cluster.ts'
-import { resourceOf } from './cluster.ts'
+import { ROLLED_OUT, resourceOf } from './cluster.ts'
 import { nearest } from './near.ts'
-import type { Slip, Typed } from './slip.ts'
+import type { Finding, Slip, Typed } from './slip.ts'
 import { mended, SHELL } from './slip.ts'
 
 const INTO_PODS = /^(logs|exec|attach|port-forward)$/
@@ -47,11 +47,41 @@ export function thingIn({ kubectl, values }: Typed, cluster: Cluster): Thing | n
   return resource === undefined ? null : (cluster.named(name ?? type, [resource])[0] ?? null)
 }
 
+const OF_ONE_POD = text(
+  'Logs, shells and ports belong to a single Pod. With `kind/name`, kubectl takes the first one it finds.',
+  '日志、shell 和端口都属于某一个 Pod。写成“种类/名字”，kubectl 会选用找到的第一个。',
+)
+
+/** No Pod can be meant: nothing has that name, or the thing that has it has no Pods. */
+function withoutPod(
+  name: string,
+  thing: Thing | undefined,
+  namespace: string | undefined,
+  cluster: Cluster,
+): Finding {
+  if (thing === undefined || !ROLLED_OUT.includes(thing.resource))
+    return mended(
+      text(`There’s no Pod ${name}.`, `没有叫 ${name} 的 Pod。`),
+      OF_ONE_POD,
+      `kubectl get pods${namespace === undefined ? '' : ` -n ${namespace}`}`,
+      text('See which Pods there are', '看看有哪些 Pod'),
+    )
+  return mended(
+    text(
+      `${thing.name} is a ${thing.type}, not a Pod, and it has no Pods at the moment.`,
+      `${thing.name} 是 ${thing.type}，不是 Pod，而且现在一个 Pod 也没有。`,
+    ),
+    OF_ONE_POD,
+    `kubectl describe ${thing.kind} ${thing.name}${cluster.scope(thing)}`,
+    text(`Look at ${thing.name}`, `查看 ${thing.name}`),
+  )
+}
+
 /** `logs web`: this is a Deployment, or almost the name of a Pod. */
 const noSuchPod: Slip = {
   name: 'no-such-pod',
   answer: /not found/,
-  find(typed, cluster) {
+  find(typed, cluster, answer) {
     const { kubectl, values } = typed
     const [at] = kubectl?.args ?? []
     const name = (values[at ?? 0] ?? '').split('/').at(-1) ?? ''
@@ -60,7 +90,10 @@ const noSuchPod: Slip = {
     const flag = kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
     if (there !== null && (flag?.value ?? cluster.namespace) === there.namespace) return null
     const [thing] = there === null ? cluster.meant(name) : [there]
-    if (thing === undefined || cluster.podsOf(thing).length === 0) return null
+    if (thing === undefined || cluster.podsOf(thing).length === 0)
+      return answer.includes(`pods "${name}" not found`)
+        ? withoutPod(name, thing, flag?.value, cluster)
+        : null
     const word = thing.resource === 'pods' ? thing.name : `${thing.kind}/${thing.name}`
     const words = flag === undefined ? typed.words : typed.words.toSpliced(flag.at, flag.end - flag.at + 1)
     const place = flag !== undefined && flag.at < at ? at - (flag.end - flag.at + 1) : at
@@ -80,10 +113,7 @@ const noSuchPod: Slip = {
               `${thing.name} is a ${thing.type}, not a Pod. Say so, and kubectl picks one of its Pods.`,
               `${thing.name} 是 ${thing.type}，不是 Pod。写明种类，kubectl 会从它的 Pod 里选一个。`,
             ),
-      text(
-        'Logs, shells and ports belong to a single Pod. With `kind/name`, kubectl takes the first one it finds.',
-        '日志、shell 和端口都属于某一个 Pod。写成“种类/名字”，kubectl 会选用找到的第一个。',
-      ),
+      OF_ONE_POD,
       typed.line([...words.slice(0, place), word, ...scope, ...words.slice(place + 1)]),
     )
   },

@@ -165,7 +165,35 @@ const localTool: Slip = {
   },
 }
 
+/** The user doesn't know what to type. */
+const asksForHelp: Slip = {
+  name: 'asks-for-help',
+  answer: /./,
+  succeeds: true,
+  find: ({ values }) =>
+    /^(?:help(?: me)?|帮助|帮帮我|怎么用|怎么办|[?？])[?？!！。]*$/i.test(values.join(' '))
+      ? {
+          say: text(
+            'This terminal takes commands. Those for the cluster begin with `kubectl`.',
+            '这个终端用来输入命令。操作集群的命令都以 `kubectl` 开头。',
+          ),
+          why: text(
+            'The order is: kubectl, what to do, the kind of thing, its name. `--help` after a command explains it.',
+            '顺序是：kubectl、做什么、哪种资源、叫什么名字。命令后面加 `--help`，就能看到用法。',
+          ),
+          lines: [
+            { line: 'kubectl get all', does: text('See what’s there', '看看现在有什么') },
+            { line: 'kubectl help', does: text('List all commands', '列出所有命令') },
+          ],
+        }
+      : null,
+}
+
+/** These hold on any computer that has kubectl. The others know the programs of the lab's computer. */
+export const OF_KUBECTL: readonly Slip[] = [asksForHelp, misspeltKubectl, missingKubectl]
+
 export const PROGRAMS: readonly Slip[] = [
+  asksForHelp,
   misspeltKubectl,
   compose,
   otherTool,

@@ -20,6 +20,8 @@ lab.do('create deployment cart --image=nginx:1.29 -n shop')
 lab.do('create cronjob nightly --image=busybox --schedule="0 0 * * *" -n shop')
 lab.do('create namespace team-a')
 lab.do('create deployment stuck --image=registry.invalid/stuck:1')
+lab.do('create deployment idle --image=nginx:1.29 --replicas=0')
+lab.do('run box --image=nginx:1.29')
 lab.wait(10)
 const { session } = lab
 const base = session.cursor
@@ -108,6 +110,7 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
   ],
   'beside-cluster': [['docker run -d --name own nginx', 'kubectl create deployment own --image=nginx']],
   'local-cluster': [['minikube dashboard', 'kubectl get all']],
+  'asks-for-help': ['帮助', 'help', '？'].map((word) => [word, 'kubectl get all', 'kubectl help']),
   'missing-kubectl': [
     ['pods', 'kubectl get pods'],
     ['restart web', 'kubectl rollout restart deployment web'],
@@ -233,6 +236,8 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
   ],
   'no-such-pod': [
     ['kubectl logs web', 'kubectl logs deployment/web'],
+    ['kubectl logs elephant', 'kubectl get pods'],
+    ['kubectl logs idle', 'kubectl describe deployment idle'],
     ['kubectl exec cart -- ls', 'kubectl exec deployment/cart -n shop -- ls'],
   ],
   'wrong-container': [['kubectl logs POD web', 'kubectl logs POD -c nginx']],
@@ -317,7 +322,10 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
   ],
   'field-path': [['kubectl explain pod spec', 'kubectl explain pod.spec']],
   'name-everywhere': [['kubectl get pod POD -A', 'kubectl get pod POD']],
-  'no-such-file': [['kubectl apply -f pod.yml', 'kubectl apply -f pod.yaml']],
+  'no-such-file': [
+    ['kubectl apply -f pod.yml', 'kubectl apply -f pod.yaml'],
+    ['kubectl apply -f web.yaml', 'ls'],
+  ],
   'only-files': [
     ['kubectl create rs -f pod.yaml', 'kubectl create -f pod.yaml'],
     ['kubectl apply -f pod.yaml pod/file created', 'kubectl apply -f pod.yaml'],
@@ -411,4 +419,14 @@ test('the card of a slip goes with the next line', () => {
   expect(narrate(session).cards.at(-1)?.act.en).toBe('“kubctl get pods” didn’t work')
   run('kubectl get pods', {}, false)
   expect(narrate(session).cards.some(({ act }) => act.en.includes('kubctl'))).toBe(false)
+})
+
+test('a missing file: the hint names the files that exist', () => {
+  expect(hintFor('kubectl apply -f web.yaml')?.text.en).toMatch(
+    /^There’s no file web.yaml. You have .*pod.yaml/,
+  )
+})
+
+test('the button that deletes a node says what follows', () => {
+  expect(hintFor('kubectl delete node-1')?.remedy?.text.en).toContain('Its Pods are deleted')
 })

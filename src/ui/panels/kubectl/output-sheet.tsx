@@ -17,6 +17,10 @@ const BesideCommand = lazy(() =>
   import('../../exercise/beside-command.tsx').then((module) => ({ default: module.BesideCommand })),
 )
 
+const CommandHint = lazy(() =>
+  import('../../exercise/command-hint.tsx').then((module) => ({ default: module.CommandHint })),
+)
+
 type Entry = CommandView | Stray
 
 /** The lines in the terminal at the cursor, sorted by time. */
@@ -63,7 +67,7 @@ export function OutputSheet() {
         {entries.length + asked.length === 1 ? <p className="terminal-note">{texts.keys}</p> : null}
         {entries.map((entry) =>
           'seq' in entry ? (
-            <Command key={entry.seq} command={entry} />
+            <Command key={entry.seq} command={entry} isNewest={entry === entries.at(-1)} />
           ) : (
             <StrayLine key={`stray ${entry.id}`} stray={entry} />
           ),
@@ -105,9 +109,11 @@ interface LineProps {
   readonly sign?: string
   readonly note: string | null
   readonly children?: ReactNode
+  /** It stands below the note. */
+  readonly hint?: ReactNode
 }
 
-function Line({ line, sign = SIGN, note, children }: LineProps) {
+function Line({ line, sign = SIGN, note, children, hint }: LineProps) {
   return (
     <div className="terminal-entry">
       {sign === EDITOR_SIGN ? null : (
@@ -120,19 +126,26 @@ function Line({ line, sign = SIGN, note, children }: LineProps) {
       )}
       {children}
       {note !== null && <p className="terminal-note">{note}</p>}
+      {hint}
     </div>
   )
 }
 
-function Command({ command }: { readonly command: CommandView }) {
+function Command({ command, isNewest }: { readonly command: CommandView; readonly isNewest: boolean }) {
   const texts = useTexts().kubectl
   const isPractising = usePractice() !== null
   const { printed, exitCode } = command
   // The editor was closed, and the command had nothing to say.
   if (command.sign === EDITOR_SIGN && printed.length === 0 && exitCode === 0) return null
   const note = exitCode === null ? texts.running : exitCode === 0 ? null : texts.exit(exitCode)
+  const hint =
+    isPractising && isNewest && exitCode !== null ? (
+      <Suspense fallback={null}>
+        <CommandHint command={command.seq} />
+      </Suspense>
+    ) : null
   return (
-    <Line line={fullLine(command)} sign={command.sign} note={note}>
+    <Line line={fullLine(command)} sign={command.sign} note={note} hint={hint}>
       {isPractising ? (
         <Suspense fallback={null}>
           <BesideCommand command={command} />

@@ -1,0 +1,38 @@
+// Below a mistyped line in an exercise: what was wrong, and the line that was meant. An exam gives no such help.
+
+import './command-hint.css'
+import { useEffect, useState } from 'react'
+import type { LineHint } from '../../protocol/views.ts'
+import { useTranslated } from '../i18n/use-texts.ts'
+import { CommandLine } from '../narrator/command-line.tsx'
+import { Sentence } from '../narrator/sentence.tsx'
+import { call } from '../store/host.ts'
+import { isQuiet } from './quiet.ts'
+import { runInTerminal } from './terminal-lines.ts'
+
+/** The hint arrives after the output has scrolled to its end. */
+const bringIntoSight = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })
+
+/** @param command the `seq` of the newest command, which has ended */
+export function CommandHint({ command }: { readonly command: number }) {
+  const translated = useTranslated()
+  const [hint, setHint] = useState<LineHint | null>(null)
+  useEffect(() => {
+    // The error stands without a hint.
+    if (!isQuiet) call('hint').then(setHint, () => undefined)
+  }, [])
+  if (hint?.command !== command) return null
+  return (
+    <div ref={bringIntoSight} className="command-hint">
+      <p>
+        <Sentence text={translated(hint.text)} />
+      </p>
+      {hint.lines.map(({ line, text }) => (
+        <button key={line} type="button" onClick={() => runInTerminal(line, false)}>
+          <Sentence text={translated(text)} />
+          <CommandLine line={line} />
+        </button>
+      ))}
+    </div>
+  )
+}
