@@ -10,7 +10,7 @@ const words = {
     act: { en: 'Cut the power', 'zh-CN': '切断电源' },
     heal: {
       en: (what: string) => `Turn ${what} back on`,
-      'zh-CN': (what: string) => `恢复 ${what} 的电源`,
+      'zh-CN': (what: string) => `恢复 ${what} 的供电`,
     },
   },
   'process-down': {

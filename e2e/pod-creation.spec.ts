@@ -111,3 +111,10 @@ test('in the lab packets travel along the lines, each a message of the simulatio
   })
   expect(sent).toEqual(expect.arrayContaining(playing.messages))
 })
+
+test('Space continues while a mark of the progress has the focus', async ({ open }) => {
+  const vitrine = await open()
+  await vitrine.currentBeat.focus()
+  await vitrine.page.keyboard.press('Space')
+  await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(2)
+})

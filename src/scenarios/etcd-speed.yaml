@@ -27,7 +27,7 @@ chapters:
           en: |-
             Every node checks in every 10 seconds, and etcd saves that, too. Three nodes are nothing. With 5,000, it's 500 writes a second before you've started a single Pod.
           zh-CN: |-
-            每个节点每 10 秒报一次平安，这也要存进 etcd。3 个节点不算什么，5000 个节点的话，一个 Pod 都没启动，每秒就有 500 次写入。
+            每个节点每 10 秒发一次心跳，这也要存进 etcd。3 个节点不算什么，5000 个节点的话，一个 Pod 都没启动，每秒就有 500 次写入。
         look: [etcd]
         legs:
           - { type: request, fromKind: kubelet, method: PUT, resource: leases }

@@ -185,7 +185,7 @@ chapters:
     expect:
       - event: { type: storage, resource: deployments, object: default/web, readyReplicas: '198' }
   - id: back
-    title: { en: It's back, zh-CN: 来电 }
+    title: { en: It's back, zh-CN: 恢复供电 }
     intro:
       en: The power is back before the five minutes are over.
       zh-CN: 5 分钟还没到，电就来了。
@@ -193,7 +193,7 @@ chapters:
       - heal: power
     milestones:
       - id: boots
-        short: { en: power on, zh-CN: 来电 }
+        short: { en: power on, zh-CN: 恢复供电 }
         title: { en: The machine boots, zh-CN: 机器启动 }
         text:
           en: The machine boots.

@@ -140,9 +140,9 @@ chapters:
 
             Each check-in renews a small record, the node's **Lease**. The node lifecycle controller keeps an eye on it. It waited 40 s up to Kubernetes 1.31, and 50 s since. It also marks the node's Pods as not ready.
           zh-CN: |-
-            kubelet 每 10 秒报一次平安。50 秒没有消息，控制器就把节点标为 `Unknown`（未知），把上面的 Pod 标为未就绪。不写“坏了”，因为也可能只是断网。
+            kubelet 每 10 秒发一次心跳。50 秒没有消息，控制器就把节点标为 `Unknown`（未知），把上面的 Pod 标为未就绪。不写“坏了”，因为也可能只是断网。
 
-            报平安就是给节点的**租约**（Lease）续期。检查租约的是节点生命周期控制器。Kubernetes 1.31 及之前等 40 秒，之后等 50 秒。
+            心跳就是给节点的**租约**（Lease）续期。检查租约的是节点生命周期控制器。Kubernetes 1.31 及之前等 40 秒，之后等 50 秒。
         look: [records, kube-controller-manager-1, nodes]
         legs:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
@@ -371,7 +371,7 @@ chapters:
     title: { en: The power is back, zh-CN: 恢复供电 }
     intro:
       en: Turn the machine on again.
-      zh-CN: 恢复这台机器的电源。
+      zh-CN: 给这台机器恢复供电。
     do:
       - heal: power
     milestones:
@@ -391,7 +391,7 @@ chapters:
           en: |-
             The kubelet boots and asks which Pods it should run. One is marked for deletion, and its container is long dead. The kubelet confirms that, and only now does the record go. The node itself still counts as unreachable, until the kubelet checks in.
           zh-CN: |-
-            kubelet 启动后，先查自己该运行哪些 Pod。有一个标着删除，容器也早就停了。kubelet 确认以后，记录才真正删除。节点本身还算失联，要等 kubelet 报平安。
+            kubelet 启动后，先查自己该运行哪些 Pod。有一个标着删除，容器也早就停了。kubelet 确认以后，记录才真正删除。节点本身还算失联，要等 kubelet 的心跳。
         look: [records, nodes]
         legs:
           - { type: host, step: up }

@@ -405,7 +405,7 @@ recap:
     text:
       en: At least three were ready at any moment. An old one went only when a new one was ready.
       zh-CN: 任何时候，就绪的都不少于 3 个。新的就绪了，旧的才停。
-  - lead: { en: 0 lost, zh-CN: 0 个流失 }
+  - lead: { en: 0 lost, zh-CN: 0 人流失 }
     text:
       en: Every visitor got a page, even while the update was stuck.
       zh-CN: 更新卡住的时候，每个访客也都能打开页面。

@@ -88,7 +88,7 @@ chapters:
 
             A **Pod** is one copy of your program, running in a container or in several.
           zh-CN: |-
-            每个节点上都有一个 **kubelet**。账本里哪个 Pod 写着自己的节点名，它就把容器启动起来，之后每 10 秒报一次平安。
+            每个节点上都有一个 **kubelet**。账本里哪个 Pod 写着自己的节点名，它就把容器启动起来，之后每 10 秒发一次心跳。
 
             **Pod** 就是一个运行中的副本，里面有一个或几个容器。
         look: [kube-apiserver-1, nodes]

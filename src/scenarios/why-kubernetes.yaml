@@ -184,7 +184,7 @@ chapters:
           en: |-
             Each machine checks in every 10 seconds. node-1 missed five in a row, so it's off the list. Every visitor gets a page again, and your phone never rang.
           zh-CN: |-
-            每台机器每 10 秒报一次平安，node-1 却一连 50 秒没有消息。现在每个访客又都能打开页面，你的手机一声都没响。
+            每台机器每 10 秒发一次心跳，node-1 却一连 50 秒没有消息。现在每个访客又都能打开页面，你的手机一声都没响。
         look: [docker-host, kube-controller-manager-1, nodes]
         legs:
           - { type: request, fromKind: kube-controller-manager, method: [PUT, PATCH], resource: nodes }
@@ -225,7 +225,7 @@ chapters:
     expect:
       - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 3 }
   - id: power-back
-    title: { en: Power again, zh-CN: 来电 }
+    title: { en: Power again, zh-CN: 恢复供电 }
     intro:
       en: The power comes back.
       zh-CN: 来电了。

@@ -38,7 +38,10 @@ export const DEPENDENTS: Phrases<DependentFact> = {
   'wait-for-dependents': ({ kind, name }) =>
     text(`${kind} ${name}: waiting for its dependents to go`, `${kind} ${name}：等它的附属对象先删除`),
   'check-owners': ({ kind, name }) =>
-    text(`${kind} ${name}: an owner is missing or being deleted`, `${kind} ${name}：有属主不在了或正在删除`),
+    text(
+      `${kind} ${name}: an owner is missing or being deleted`,
+      `${kind} ${name} 所属的对象已删除或正在删除`,
+    ),
   'drop-owners': ({ kind, name }) =>
     text(
       `${kind} ${name} has other owners: it no longer names those that go`,

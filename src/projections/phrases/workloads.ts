@@ -15,7 +15,7 @@ export const WORKLOADS: Phrases<WorkloadFact> = {
   'create-pods': ({ have, want, more }) =>
     text(
       `${have} of ${want} replicas: creating ${more}`,
-      `${want} 个副本中已有 ${have} 个：再创建 ${more} 个`,
+      `要 ${want} 个副本，现有 ${have} 个：再创建 ${more} 个`,
     ),
   'delete-pods': ({ have, want, fewer }) =>
     text(
@@ -25,7 +25,7 @@ export const WORKLOADS: Phrases<WorkloadFact> = {
   'report-replicas': ({ have, want, ready }) =>
     text(
       `${have} of ${want} replicas, ${ready} ready: updating status`,
-      `${want} 个副本中已有 ${have} 个，${ready} 个就绪：更新状态`,
+      `记下现状：要 ${want} 个，已建 ${have} 个，就绪 ${ready} 个`,
     ),
   'create-replica-set': ({ replicaSet, replicas, want }) =>
     text(
@@ -59,7 +59,7 @@ export const WORKLOADS: Phrases<WorkloadFact> = {
   'report-rollout': ({ updated, want, available }) =>
     text(
       `${updated} of ${want} replicas updated, ${available} available: updating status`,
-      `${want} 个副本中已更新 ${updated} 个，${available} 个可用：更新状态`,
+      `记下现状：要 ${want} 个，新版 ${updated} 个，可用 ${available} 个`,
     ),
   'create-ordinals'({ pods }) {
     const names = namesOf(pods)

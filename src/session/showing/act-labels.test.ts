@@ -15,7 +15,7 @@ test('the timeline says in the reader’s language what was done, and what makes
   const { timeline } = host.frame() ?? {}
   expect(timeline?.marks.map(({ kind, label }) => [kind, label.en, label['zh-CN']])).toEqual([
     ['fault', 'cut the power to node-2', '切断了 node-2 的电源'],
-    ['heal', 'turned node-2 back on', '恢复了 node-2 的电源'],
+    ['heal', 'turned node-2 back on', '恢复了 node-2 的供电'],
   ])
   host.call('seek', [{ at: 25_000_000 }])
   host.call('addNode', [])

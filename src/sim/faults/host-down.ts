@@ -16,8 +16,8 @@ export const hostDown: Fault = {
     do: { en: 'Cut the power to …', 'zh-CN': '切断 … 的电源' },
     did: { en: 'cut the power to …', 'zh-CN': '切断了 … 的电源' },
     heal: {
-      do: { en: 'Turn … back on', 'zh-CN': '恢复 … 的电源' },
-      did: { en: 'turned … back on', 'zh-CN': '恢复了 … 的电源' },
+      do: { en: 'Turn … back on', 'zh-CN': '恢复 … 的供电' },
+      did: { en: 'turned … back on', 'zh-CN': '恢复了 … 的供电' },
     },
   },
   plan(target, _parameters, machines) {

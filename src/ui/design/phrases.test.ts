@@ -15,6 +15,7 @@ test.each([
   ['a flag stays whole', '“kubectl| |expose| |web| |--type=NodePort| |-n| |shop”|没有成功'],
   ['a word stays whole', '3 个副本|恢复|工作，|node-2| |不可达'],
   ['what stands beside a name in bold keeps its spaces', ' |把它送到| '],
+  ['a verb keeps its object of one character', '然后|让机器|出事'],
   ['a particle begins no line', '程序|自己|说了'],
 ])('%s: %s', (_what, text) => {
   expect(phrasesOf(text.replaceAll('|', ''))).toEqual(text.split('|'))

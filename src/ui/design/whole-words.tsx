@@ -4,9 +4,9 @@ import { useMemo } from 'react'
 import { inPlace } from './in-place.ts'
 import { phrasesOf, widthOf } from './phrases.ts'
 
-/** A number stays with its unit, a name with its parts, and a flag with its hyphens and a short value. */
+/** A number stays with its unit, a name with its parts and the Chinese sign after it, and a flag with its hyphens and a short value. */
 const WHOLE =
-  /((?<!\S)--?[A-Za-z][\w-]*(?:=[\w.:]{0,12}(?![\w.:/]))?|[A-Za-z][A-Za-z0-9]*(?:-[A-Za-z0-9]+)+|\d+ (?:s|ms|min)\b)/
+  /((?<!\S)--?[A-Za-z][\w-]*(?:=[\w.:]{0,12}(?![\w.:/]))?|[A-Za-z][A-Za-z0-9]*(?:-[A-Za-z0-9]+)+[：，。；、）”]*|\d+ (?:s|ms|min)\b)/
 
 const whole = (name: string): ReactNode => <span className="whole">{name}</span>
 

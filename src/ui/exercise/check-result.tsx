@@ -2,6 +2,7 @@
 
 import type { CheckReason, CheckView } from '../../protocol/views.ts'
 import { isTable } from '../design/printed.ts'
+import { WholeWords } from '../design/whole-words.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useTranslated } from '../i18n/use-texts.ts'
 import { OwnTroubles, OwnWay } from './own-acts.tsx'
@@ -21,7 +22,9 @@ export function CheckResult({ check }: { readonly check: CheckView }) {
         {output === '' ? null : isTable(output) ? (
           <pre>{output}</pre>
         ) : (
-          <p className="check-says">{output}</p>
+          <p className="check-says">
+            <WholeWords>{output}</WholeWords>
+          </p>
         )}
         {!isDone && output === '' && reason === null ? <p>{texts.silent(check.exitCode)}</p> : null}
       </div>

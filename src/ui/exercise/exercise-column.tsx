@@ -3,7 +3,7 @@
 import '../lesson/lesson.css'
 import './exercise.css'
 import { useEffect, useRef } from 'react'
-import type { Block, CheckView, ExerciseView, PageView, PracticeView } from '../../protocol/views.ts'
+import type { CheckView, ExerciseView, PageView, PracticeView } from '../../protocol/views.ts'
 import { useHowLong } from '../design/moment.ts'
 import { WholeWords } from '../design/whole-words.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
@@ -26,6 +26,7 @@ import { noteSolved, placeOf } from './solved.ts'
 import { useTimeNeeded } from './time-needed.ts'
 import type { Found } from './use-course.ts'
 import { useCourse, useNextExercise } from './use-course.ts'
+import { withoutTitle } from './without-title.ts'
 
 /** The numbers of the pages that have something to read or to do. */
 const pagesOf = ({ pages }: ExerciseView): readonly number[] =>
@@ -58,19 +59,6 @@ export function ExerciseColumn({ practice: given }: { readonly practice: Practic
 interface TaskProps {
   readonly page: PageView
   readonly check: CheckView | undefined
-}
-
-/** Many authors begin a text with the title that stands above it already. */
-function withoutTitle(blocks: readonly Block[], title: string): readonly Block[] {
-  const [first, ...rest] = blocks
-  const says =
-    first?.kind === 'heading' ? first.content.map((one) => ('text' in one ? one.text : '')).join('') : ''
-  const plain = (text: string): string =>
-    text
-      .replace(/^\W*(?:step \d+\W+)?/i, '')
-      .trim()
-      .toLowerCase()
-  return title !== '' && plain(says) === plain(title) ? rest : blocks
 }
 
 function Task({ page, check }: TaskProps) {

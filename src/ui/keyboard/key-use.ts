@@ -5,8 +5,9 @@ import { wishOf } from './keys.ts'
 
 export interface Place {
   /**
-   * The focused element. `item`: a thing on the stage. `list`: the arrow keys move in it. `over`: a dialog or menu, which uses
-   * all keys that write no text. `closed`: a part of it that uses all keys.
+   * The focused element. `item`: a thing on the stage or a mark of the lesson's progress, which leave Space to the page.
+   * `list`: the arrow keys move in it. `over`: a dialog or menu, which uses all keys that write no text.
+   * `closed`: a part of it that uses all keys.
    */
   readonly focus: 'page' | 'button' | 'item' | 'list' | 'terminal' | 'field' | 'over' | 'closed'
   /** True if the focus came from a click. Space and Enter then don't press the element again. */

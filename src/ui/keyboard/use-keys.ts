@@ -26,7 +26,7 @@ function focusOf(target: Element): Place['focus'] {
     return takesLetters(target) ? 'closed' : 'over'
   if (target === terminalField() && target instanceof HTMLInputElement) return 'terminal'
   if (takesLetters(target)) return 'field'
-  if (target.closest('[data-stage-item]') !== null) return 'item'
+  if (target.closest('[data-stage-item], [data-beat-mark]') !== null) return 'item'
   if (target.closest('[role="grid"], [role="tree"], [role="listbox"]') !== null) return 'list'
   return target.closest('button, input, select, a, summary, [role="tab"], [role="option"]') === null
     ? 'page'

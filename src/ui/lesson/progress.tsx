@@ -36,6 +36,7 @@ export function Progress({
           >
             <button
               type="button"
+              data-beat-mark
               aria-label={texts.goTo(index + 1, translated(beat.title))}
               aria-current={index + 1 === lesson.beat ? 'step' : undefined}
               title={translated(beat.title)}

@@ -3,6 +3,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { NarrationLine, NarrationRemedy } from '../../protocol/views.ts'
 import { useClock } from '../design/moment.ts'
+import { WholeWords } from '../design/whole-words.tsx'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
@@ -84,7 +85,7 @@ export function Line({ line, time, hasHappened, matters, isNewest = false, isSou
           title={texts.goTo(clock(line.at))}
           onClick={() => request('seek', { at: line.at, rest: true })}
         >
-          {time}
+          <WholeWords>{time}</WholeWords>
         </button>
       )}
       <p>

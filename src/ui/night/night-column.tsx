@@ -44,6 +44,7 @@ export function NightColumn() {
         </>
       ) : (
         <>
+          <Where />
           <Signs />
           {night.over === null ? (
             <Until />
@@ -57,6 +58,17 @@ export function NightColumn() {
         </>
       )}
     </div>
+  )
+}
+
+/** kubectl looks in `default`, so the reader has to know where the shop is. */
+function Where() {
+  const texts = usePracticeTexts().night
+  const [namespace = ''] = (useNightText()?.service ?? '').split('/')
+  return (
+    <p className="night-about">
+      <Sentence text={texts.inNamespace(namespace)} />
+    </p>
   )
 }
 

@@ -24,13 +24,13 @@ export function Street() {
   const texts = usePracticeTexts().night
   const night = useNight()
   const service = useNightText()?.service ?? ''
-  const people = usePeople(service)
   const losses = useLosses()
   return (
     <section id="stage" className="night-street" tabIndex={-1}>
       <svg viewBox="0 0 954 300" preserveAspectRatio="xMidYMax slice" aria-hidden="true">
         <Shop name={service.slice(service.indexOf('/') + 1)} />
-        <g ref={people} />
+        {/* The hours before the alarm pass at once, so those who were served then are long gone. */}
+        <People key={night === null ? 'evening' : 'alarm'} service={service} />
       </svg>
       <div className="night-feel" role="status">
         {night === null ? null : (
@@ -76,7 +76,7 @@ function personAt(isServed: boolean, since: number): Person | null {
 }
 
 /** Draws the people straight into the DOM, once for each frame of the screen. */
-function usePeople(service: string) {
+function People({ service }: { readonly service: string }) {
   const box = useRef<SVGGElement>(null)
   useEffect(() => {
     const group = box.current
@@ -125,5 +125,5 @@ function usePeople(service: string) {
       group.replaceChildren()
     }
   }, [service])
-  return box
+  return <g ref={box} />
 }

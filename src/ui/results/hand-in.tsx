@@ -2,6 +2,7 @@
 
 import './hand-in.css'
 import { useId, useState } from 'react'
+import { WholeWords } from '../design/whole-words.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useLanguage } from '../i18n/use-texts.ts'
 import { keep, readKept } from '../store/storage.ts'
@@ -50,14 +51,7 @@ export function HandIn({ says, begun, help = 0, records, search = searchOfPage()
   }
   if (state === 'closed')
     return (
-      <button
-        type="button"
-        className="quiet"
-        onClick={() => {
-          setState('open')
-          copy().catch(() => {})
-        }}
-      >
+      <button type="button" className="quiet" onClick={() => setState('open')}>
         {texts.copy}
       </button>
     )
@@ -84,7 +78,11 @@ export function HandIn({ says, begun, help = 0, records, search = searchOfPage()
       <button type="submit" className="framed">
         {state === 'copied' ? texts.copied : texts.copyNow}
       </button>
-      <p role="status">{state === 'copied' ? texts.paste : texts.holds}</p>
+      {/* Both sentences have the same place, so nothing moves when one follows the other. */}
+      <p aria-hidden={state === 'copied'}>
+        <WholeWords>{texts.holds}</WholeWords>
+      </p>
+      <p role="status">{state === 'copied' ? <WholeWords>{texts.paste}</WholeWords> : null}</p>
     </form>
   )
 }

@@ -2,7 +2,7 @@
 ask() { kubectl -n shop exec client -- wget -qO- -T 2 http://shop 2>&1; }
 
 if ! kubectl -n shop get service shop > /dev/null 2>&1; then
-  echo "Nobody has the name \"shop\" yet."
+  echo "No Service is called \"shop\" yet. A Service's name is its address, so http://shop needs that name."
   exit 1
 fi
 wanted=$(kubectl -n shop get service shop -o jsonpath='{.spec.selector}')

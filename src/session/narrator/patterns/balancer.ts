@@ -10,7 +10,7 @@ import { text } from '../texts.ts'
 
 const WHY = text(
   'Every 2 s the balancer asks kube-proxy on each machine. It leaves a machine out after three checks without an answer, and takes it in again after two good ones.',
-  '负载均衡器每 2 秒询问一次各台机器上的 kube-proxy。连续三次没有回应，就不再用这台机器；连续两次正常，再重新用它。',
+  '负载均衡器每 2 秒询问一次各台机器上的 kube-proxy。连续三次没有响应，就不再用这台机器；连续两次正常，再重新用它。',
 )
 
 export function tellBalancer(
@@ -23,7 +23,7 @@ export function tellBalancer(
       ? leftOut(machine, story)
       : text(
           `${machine} answers the balancer again, and takes visitors.`,
-          `${machine} 又回应负载均衡器了，重新接待访客。`,
+          `${machine} 又响应负载均衡器了，重新接待访客。`,
         )
   return [{ key: `balancer/${machine}`, about: [machine], bySubject: true, why: WHY, say: () => said }]
 }
@@ -31,7 +31,7 @@ export function tellBalancer(
 function leftOut(machine: string, story: Story): Text {
   const said = text(
     `The balancer, which spreads visitors over the machines, gets no answer from ${machine} and now uses the others.`,
-    `负载均衡器负责把访客分给各台机器。它收不到 ${machine} 的回应，就只用别的机器。`,
+    `负载均衡器负责把访客分给各台机器。它收不到 ${machine} 的响应，就只用别的机器。`,
   )
   const share = isCutOff(story, machine) ? shareOf(machine, story) : null
   if (share === null) return said

@@ -56,6 +56,7 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
         ),
       },
     ]
+  const running = `etcd 的 ${all} 个成员${left === all ? '都' : `中有 ${left} 个`}在运行`
   const wasLost = membersOf(before.stage).running < needed
   return [
     {
@@ -65,12 +66,9 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
       say: () =>
         text(
           `${left} of ${all} etcd members ${left === 1 ? 'is' : 'are'} running. ${needed === 1 ? 'One is' : `${needed} are`} enough, so etcd ${wasLost ? 'can read and write again' : 'keeps reading and writing'}.`,
-          `etcd 的 ${all} 个成员中有 ${left} 个在运行，${needed} 个就够，etcd ${wasLost ? '又能读写了' : '照常读写'}。`,
+          `${running}，${left === all ? '' : '已过半数，'}${wasLost ? '又能读写了' : '照常读写'}。`,
         ),
-      was: text(
-        `${left} of ${all} etcd members were running then.`,
-        `当时 etcd 的 ${all} 个成员中有 ${left} 个在运行。`,
-      ),
+      was: text(`${left} of ${all} etcd members were running then.`, `当时 ${running}。`),
     },
   ]
 }

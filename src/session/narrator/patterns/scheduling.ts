@@ -95,7 +95,7 @@ const REASONS: readonly Reason[] = [
 const TAINTS: readonly Reason[] = [
   reason(
     /^node\.kubernetes\.io\/(unreachable|not-ready)$/,
-    text('silent', '没有回应'),
+    text('silent', '没有响应'),
     text(
       'A node that stops reporting gets a taint, which keeps new Pods away until it’s back.',
       '节点不再上报，就会加上一个污点。恢复之前，新的 Pod 不会调度过去。',

@@ -4,6 +4,7 @@ export const night = {
   place: ({ level, number }: { readonly level: number; readonly number: number }) =>
     `Level ${level}, night ${number}`,
   find: 'Something is broken. Find it',
+  inNamespace: (name: string) => `The shop is in the namespace \`${name}\`, so add \`-n ${name}\`.`,
   evening: 'It’s evening, and the shop is open',
   eveningAbout:
     'People come and buy. Sooner or later something will break, as it does at work. You see what visitors see, and you have a terminal.',
@@ -67,7 +68,7 @@ export const night = {
   level: (level: number) => (level === 4 ? 'Level 4: two things at once' : `Level ${level}`),
   levelOpen: (level: number) => `Level ${level} is open${level === 4 ? ': two things at once' : ''}.`,
   towards: (quick: number, enough: number, next: number) =>
-    `${quick} of ${enough} nights fixed within five minutes. Then level ${next} opens.`,
+    `Level ${next} opens when you have fixed ${enough} nights, each within five minutes. So far: ${quick}.`,
   backToTerminal: 'Back to the terminal',
   invitation: 'Something is broken:',
   invitationAbout: 'a shop, its visitors, and a terminal. Find out what it is.',

@@ -6,7 +6,7 @@ import type { Texts } from '../texts.ts'
 export const stage: Texts<typeof english> = {
   stage: '集群',
   etcd: '：集群的记忆',
-  copies: (have, all, isEnough) => `最新一条：${have} / ${all}${isEnough ? '，过半数' : ''}`,
+  copies: (have, all, isEnough) => `新记录已存 ${have} / ${all} 份${isEnough ? ' ✓' : ''}`,
   copyStates: {
     absent: '还没收到',
     waiting: '排队中',
@@ -89,7 +89,7 @@ export const stage: Texts<typeof english> = {
   podKind: 'Pod',
   serviceKind: 'Service',
   service: (name) => `Service ${name}`,
-  leaseAge: (age) => `${age}前报到`,
+  leaseAge: (age) => `上次心跳：${age}前`,
   onList: (count) => `名单上有 ${count} 个 Pod`,
   oldList: '旧名单',
   emptyList: '没有 Pod',
@@ -131,7 +131,7 @@ export const stage: Texts<typeof english> = {
     terminating: 'Terminating',
     notRecorded: '记录已删除',
     gap: (phase) => `记录：${phase}`,
-    gapReal: '什么都没运行',
+    gapReal: '没有在运行',
     ready: '就绪',
   },
   dockerName: (name: string, state: string, where: string) => `容器 ${name}，${state}，${where}`,

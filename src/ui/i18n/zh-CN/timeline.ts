@@ -38,7 +38,7 @@ export const timeline: Texts<typeof english> = {
   skipping: (wait) => `跳过 ${wait}的等待`,
   passed: (wait) => `${wait}后`,
   heartbeats: '心跳',
-  heartbeatsHint: (count) => `组件不断报平安的消息，至今 ${count} 条`,
+  heartbeatsHint: (count) => `组件定期发出心跳，表示自己还在，至今 ${count} 条`,
   branches: '各条时间线',
   branchesHint: '在过去操作，就会另起一条时间线。从这里回到其他几条。',
   branchMain: '最初的',

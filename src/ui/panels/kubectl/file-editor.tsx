@@ -42,7 +42,7 @@ export function FileEditor({ file }: { readonly file: NonNullable<CommandView['e
     <section className="file-editor" aria-label={texts.editing(name)}>
       <div className="file-editor-bar">
         <strong className="mono">{name}</strong>
-        <span>{isVim ? texts.vimKeys : texts.nanoKeys}</span>
+        {isVim ? null : <span>{texts.nanoKeys}</span>}
         <button type="button" onClick={() => close(null)}>
           {texts.closeUnsaved}
         </button>

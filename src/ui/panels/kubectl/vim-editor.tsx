@@ -5,7 +5,9 @@ import { indentUnit } from '@codemirror/language'
 import { Compartment, EditorState } from '@codemirror/state'
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { getCM, Vim, vim } from '@replit/codemirror-vim'
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
+import { useTexts } from '../../i18n/use-texts.ts'
+import { Sentence } from '../../narrator/sentence.tsx'
 import { BACKSPACE, ENTER, useMode } from '../../store/mode.ts'
 import type { EditorProps } from './editor-props.ts'
 import './vim-editor.css'
@@ -100,6 +102,8 @@ function typeEarlyKeys(view: EditorView, cm: NonNullable<ReturnType<typeof getCM
 export function VimEditor(props: EditorProps) {
   const place = useRef<HTMLDivElement>(null)
   const first = useRef(props)
+  const texts = useTexts().kubectl
+  const [isTyping, setTyping] = useState(false)
   useEffect(() => {
     const { current } = first
     if (place.current === null) return
@@ -113,7 +117,8 @@ export function VimEditor(props: EditorProps) {
         columns.of(columnsOf(2)),
         keymap.of([{ key: 'Tab', run: insertSpaces }, ...defaultKeymap]),
         history(),
-        drawSelection(),
+        // A cursor that blinks is away half of the time in which a newcomer looks for it.
+        drawSelection({ cursorBlinkRate: 0 }),
         // A block has a cursor in each of its lines.
         EditorState.allowMultipleSelections.of(true),
         EditorView.contentAttributes.of({ 'aria-label': current.label, 'data-autofocus': '' }),
@@ -128,6 +133,9 @@ export function VimEditor(props: EditorProps) {
       const searchFrom = cm.getSearchCursor.bind(cm)
       cm.getSearchCursor = ({ source, flags }, position) =>
         searchFrom(new RegExp(source, flags.replace('i', '')), position)
+      cm.on('vim-mode-change', ({ mode }: { readonly mode: string }) =>
+        setTyping(mode === 'insert' || mode === 'replace'),
+      )
       typeEarlyKeys(view, cm)
     }
     // Escape ends typing here, and no key means anything to the page.
@@ -140,5 +148,12 @@ export function VimEditor(props: EditorProps) {
       view.destroy()
     }
   }, [])
-  return <div ref={place} className="vim-editor mono" />
+  return (
+    <>
+      <p className="vim-mode" data-typing={isTyping}>
+        <Sentence text={isTyping ? texts.vimTyping : texts.vimKeys} />
+      </p>
+      <div ref={place} className="vim-editor mono" />
+    </>
+  )
 }

@@ -97,7 +97,7 @@ test('every fault of the catalogue has its group, and is explained in one senten
 
 test('what mends a fault is said with what was hit', () => {
   const words = catalogue.flatMap(({ name, heals }) => (heals === null ? [] : [[name, heals] as const]))
-  expect(Object.fromEntries(words)['host-down']).toEqual({ en: 'Turn … back on', 'zh-CN': '恢复 … 的电源' })
+  expect(Object.fromEntries(words)['host-down']).toEqual({ en: 'Turn … back on', 'zh-CN': '恢复 … 的供电' })
   for (const [name, { en, 'zh-CN': chinese }] of words)
     expect(
       [en, chinese].every((text) => text.split('…').length === 2),

@@ -5,6 +5,7 @@ import { lazy, Suspense, useMemo } from 'react'
 import type { ContainerView, PodView } from '../../../protocol/views.ts'
 import { breakable } from '../../design/breakable.tsx'
 import { textWidth } from '../../design/text-width.ts'
+import { WholeWords } from '../../design/whole-words.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { useFocus } from '../focus.ts'
@@ -267,6 +268,9 @@ export function namesOf({
 /** States such as `ContainerCreating` may break where a word begins. */
 const BETWEEN_WORDS = /(?<=[a-z])(?=[A-Z])/
 
+/** A state with more letters needs a second line in a small Pod. */
+const LONG_STATE = 17
+
 interface FaceProps {
   readonly pod: PodView
   readonly names: readonly [name: string, own: string]
@@ -279,6 +283,7 @@ interface FaceProps {
 function PodFace({ pod, names: [name, own], state, says, width, version }: FaceProps) {
   // Commands such as `kubectl set image` need the names of containers.
   const isPractising = useView(({ practice }) => practice !== null)
+  const [said = ''] = says
   return (
     <>
       <strong>{shortPodName(name, width + 20)}</strong>
@@ -287,7 +292,9 @@ function PodFace({ pod, names: [name, own], state, says, width, version }: FaceP
         {version === null ? null : <i className="version">{version}</i>}
       </span>
       {isPlain(state) ? null : (
-        <small className="pod-says">{breakable((says[0] ?? '').split(BETWEEN_WORDS))}</small>
+        <small className={`pod-says${said.length > LONG_STATE ? ' is-long' : ''}`}>
+          {/^\w+$/.test(said) ? breakable(said.split(BETWEEN_WORDS)) : <WholeWords>{said}</WholeWords>}
+        </small>
       )}
       <span className="pod-containers">
         {state.reality === 'nothing' && !state.gap

@@ -1,2 +1,2 @@
-# Nobody has the name "shop" yet.
+# No Service is called "shop" yet.
 kubectl -n shop expose deployment web --port=80
