@@ -23,8 +23,8 @@ export function practiceHint({ branch, length }: Session, { exercise, page }: Pr
   if (found === null) return null
   // Finding the namespace may be the task.
   const known = wordsIn([...toldBy(exercise, page), newest.line, cluster.namespace])
-  const named = wordsIn(found.lines.flatMap(({ line }) => / -n (\S+)/.exec(line)?.[1] ?? []))
-  if ([...named].some((namespace) => !known.has(namespace))) return null
+  const named = found.lines.flatMap(({ line }) => / -n ([\w-]+)/.exec(line)?.[1] ?? [])
+  if (named.some((namespace) => !known.has(namespace))) return null
   const lines = found.lines.map(({ line, does }) => ({ line, text: does }))
   return { command: newest.seq, text: found.say, lines }
 }
@@ -33,4 +33,4 @@ export function practiceHint({ branch, length }: Session, { exercise, page }: Pr
 const toldBy = ({ night, intro, steps }: Exercise, page: number): readonly string[] =>
   night === null ? [intro, ...steps.slice(0, Math.max(1, page))].map(({ text }) => text.en) : [night.service]
 
-const wordsIn = (texts: readonly string[]): ReadonlySet<string> => new Set(texts.join(' ').split(/[^\w-]+/))
+const wordsIn = (texts: readonly string[]): ReadonlySet<string> => new Set(texts.join(' ').match(/[\w-]+/g))

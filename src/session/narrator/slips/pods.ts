@@ -92,7 +92,7 @@ const noSuchPod: Slip = {
     const [thing] = there === null ? cluster.meant(name) : [there]
     if (thing === undefined || cluster.podsOf(thing).length === 0)
       return answer.includes(`pods "${name}" not found`)
-        ? withoutPod(name, thing, flag?.value, cluster)
+        ? withoutPod(name, thing, flag?.value ?? undefined, cluster)
         : null
     const word = thing.resource === 'pods' ? thing.name : `${thing.kind}/${thing.name}`
     const words = flag === undefined ? typed.words : typed.words.toSpliced(flag.at, flag.end - flag.at + 1)

@@ -324,7 +324,7 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
   'name-everywhere': [['kubectl get pod POD -A', 'kubectl get pod POD']],
   'no-such-file': [
     ['kubectl apply -f pod.yml', 'kubectl apply -f pod.yaml'],
-    ['kubectl apply -f web.yaml', 'ls'],
+    ['kubectl apply -f blog.yaml', 'ls'],
   ],
   'only-files': [
     ['kubectl create rs -f pod.yaml', 'kubectl create -f pod.yaml'],
@@ -422,8 +422,8 @@ test('the card of a slip goes with the next line', () => {
 })
 
 test('a missing file: the hint names the files that exist', () => {
-  expect(hintFor('kubectl apply -f web.yaml')?.text.en).toMatch(
-    /^There’s no file web.yaml. You have .*pod.yaml/,
+  expect(hintFor('kubectl apply -f blog.yaml')?.text.en).toMatch(
+    /^There’s no file blog.yaml. You have .*pod.yaml/,
   )
 })
 
