@@ -9,6 +9,8 @@ import type { Recording } from '../history/recording.ts'
 import type { Session } from '../session.ts'
 import { foldStory, storyAt } from './fold.ts'
 import { Foresight } from './foresight.ts'
+import type { Outage } from './outages.ts'
+import { outagesIn, outageText } from './outages.ts'
 import { standstillOf } from './patterns/standstill.ts'
 import { asScripted, isOnlyHint, narrationAt } from './present.ts'
 import type { Story } from './story.ts'
@@ -58,6 +60,7 @@ export function narrate(session: Session): Narration {
       cards: [],
       happenings: [],
       standstill: null,
+      outages: [],
       complete: true,
       suggestions: firstThings(session, done),
       judged: true,
@@ -72,7 +75,8 @@ export function narrate(session: Session): Narration {
   const { cards, happenings } = narrationAt(foresight.story, cursor, wanted)
   // Suggestions wait until no more consequences are coming.
   const isQuiet = isComplete && cards.at(-1)?.next.length === 0
-  const { suggestions, judged } = suggestionsFor(session, future, isQuiet)
+  const outages = outagesAt(session, foresight.story)
+  const { suggestions, judged } = suggestionsFor(session, future, outages, isQuiet)
   const scripted = new Set(branch.commands.flatMap((one) => (one.scripted ? [one.at] : [])))
   const standstill = standstillOf(branch.stage.at(session.length))
   const shown = (card: NarrationCard): NarrationCard =>
@@ -86,6 +90,7 @@ export function narrate(session: Session): Narration {
     cards: cards.filter((card) => !scripted.has(card.at) || !isOnlyHint(card)).map(shown),
     happenings,
     standstill,
+    outages: outages.map(outageText),
     complete: foresight.until >= wanted,
     suggestions,
     judged: isQuiet ? judged : isComplete,
@@ -105,9 +110,21 @@ function firstThings(session: Session, done: number): Narration['suggestions'] {
 const visitedAt = ({ branch, cursor }: Session): ReadonlySet<string> =>
   visitedAfter(branch.commands.flatMap(({ at, command }) => (at <= cursor ? [command] : [])))
 
+function outagesAt(session: Session, { acts, told }: Story): readonly Outage[] {
+  const { branch, cursor, length } = session
+  const isPast = ({ at }: { readonly at: number }): boolean => at <= cursor
+  const present = {
+    objects: branch.folds.objects.at(length),
+    acts: acts.filter(isPast),
+    told: told.filter(isPast),
+  }
+  return outagesIn(present, visitedAt(session))
+}
+
 function suggestionsFor(
   session: Session,
   future: Future,
+  outages: readonly Outage[],
   isQuiet: boolean,
 ): Pick<Narration, 'suggestions' | 'judged'> {
   const { cursor, length, branch } = session
@@ -122,7 +139,7 @@ function suggestionsFor(
   if (standstillOf(stage) !== null) return { suggestions: [], judged: true }
   const visited = visitedAt(session)
   const objects = branch.folds.objects.at(length)
-  const candidates = [...mendingVisits({ objects }, visited), ...candidatesIn(stage, visited)]
+  const candidates = [...mendingVisits({ objects }, outages), ...candidatesIn(stage, visited)]
   if (!isQuiet) return future.judge.suggestions(candidates, acts)
   return future.judge.suggestions(candidates, acts, () => startOf(session, future))
 }

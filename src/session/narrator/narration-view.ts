@@ -58,6 +58,9 @@ export interface NarrationHeal {
 export interface Suggestion {
   readonly id:
     | 'again'
+    | 'reopen'
+    | 'select'
+    | 'anew'
     | 'leave'
     | 'run'
     | 'own'
@@ -88,6 +91,8 @@ export interface Narration {
   readonly happenings: readonly NarrationCard[]
   /** The reason why the whole cluster can't change at the moment; null: it can. */
   readonly standstill: Text | null
+  /** For each visited Service whose records keep it from answering: the reason at this moment. */
+  readonly outages: readonly Text[]
   readonly suggestions: readonly Suggestion[]
   /** False: a later call will have tested more suggestions. */
   readonly judged: boolean

@@ -19,6 +19,8 @@ interface Moment {
   readonly acts: readonly Act[]
   /** The sentences up to the cursor, from all cards. */
   readonly said: readonly Told[]
+  /** The sentences after the cursor that count as results of their acts. */
+  readonly results: readonly Told[]
   /** The Pods that don't exist yet. */
   readonly unborn: readonly string[]
 }
@@ -34,7 +36,8 @@ export function narrationAt(
   const said = told.filter(({ at }) => at <= cursor)
   const majority = said.findLast(({ key }) => key === 'majority')
   const unborn = born.entries().flatMap(([name, at]) => (at > cursor ? [name] : []))
-  const moment: Moment = { cursor, isStuck: majority?.tone === 'trouble', acts, said, unborn }
+  const results = told.filter(({ at, isNoResult }) => at > cursor && !isNoResult)
+  const moment: Moment = { cursor, isStuck: majority?.tone === 'trouble', acts, said, results, unborn }
   const newest = done.findLast(({ what }) => what.kind !== 'happening')
   const cards = done.flatMap((act) => {
     const own = told.filter((one) => one.act === act.seq)
@@ -86,7 +89,7 @@ function cardOf(
   act: Act,
   headline: NarrationCard['act'],
   told: readonly Told[],
-  { cursor, isStuck, acts, said, unborn }: Moment,
+  { cursor, isStuck, acts, said, results, unborn }: Moment,
 ): NarrationCard {
   const all = linesOf(told)
   const past = all.flatMap((line) => soFar(line, cursor) ?? []).map((one) => asItIs(one, said))
@@ -105,7 +108,9 @@ function cardOf(
       text: withoutNewNames(one.text, unborn),
       short: one.short?.en === outcome?.en ? null : one.short,
     })
-  const ahead = all.flatMap((line) => (line[0].at > cursor ? [latestOf(line)] : []))
+  const ahead = all.flatMap((line) =>
+    line[0].at > cursor && !isOwedElsewhere(line[0], results) ? [latestOf(line)] : [],
+  )
   const isNext = (one: Told): boolean => !one.repeats || ahead.find(({ key }) => key === one.key) === one
   return {
     id: act.seq,
@@ -122,6 +127,10 @@ function cardOf(
         : { id: fault.id, text: heal.do, use: helpOf(act, lines, isStuck) },
   }
 }
+
+/** Only the card of a repair announces its result. On the card of the damage it would read as a consequence of that. */
+const isOwedElsewhere = ({ isNoResult, key, seq }: Told, results: readonly Told[]): boolean =>
+  isNoResult && results.some((other) => other.key === key && other.seq === seq)
 
 /** The last sentence of a line, with the time and the event of the first. */
 const latestOf = (line: Line): Told => {

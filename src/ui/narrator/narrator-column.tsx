@@ -30,6 +30,7 @@ export function NarratorColumn() {
   const narration = untilNextAct(useSteady(useNarration()), nextAct)
   const visited = useView(({ views }) => newestVisited(views.visits))
   const isLow = useIsLow()
+  const translated = useTranslated()
   if (narration === null) return null
   return (
     <div className="narrator" data-steady>
@@ -38,6 +39,11 @@ export function NarratorColumn() {
           <VisitsCard name={visited} isShort={isLow} />
         </Suspense>
       )}
+      {narration.outages.map((outage) => (
+        <p key={outage.en} className="narrator-outage" role="status">
+          <Sentence text={translated(outage)} />
+        </p>
+      ))}
       {narration.cards.length === 0 ? (
         <Invitation suggestions={narration.suggestions} />
       ) : (
@@ -142,7 +148,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
         : translated(standstill)
   const rest = complete ? calm : texts.lookingAhead
   // The button for visits is always visible, because a user with a new Service wants to see it work.
-  const visits = suggestions.find(({ id }) => id === 'visits')
+  const visits = suggestions.find(({ id }) => id === 'visits' || id === 'anew')
   return (
     <>
       <div ref={scroller} className="narrator-scroll">

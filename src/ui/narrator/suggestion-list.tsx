@@ -18,6 +18,9 @@ interface Words extends Readonly<Catalogue['narrator']> {
 
 const LABELS: Readonly<Record<Suggestion['id'], (texts: Words, thing: string, number: number) => string>> = {
   again: ({ again }, name) => again(name),
+  reopen: ({ reopen }, name) => reopen(name),
+  select: ({ select }, name) => select(name),
+  anew: ({ anew }, name) => anew(name),
   leave: ({ leave }, name) => leave(name),
   run: ({ run }) => run,
   own: ({ ownPods }) => ownPods,
@@ -32,8 +35,10 @@ const LABELS: Readonly<Record<Suggestion['id'], (texts: Words, thing: string, nu
   member: ({ cutPower, leaderOfEtcd }, member) => cutPower(leaderOfEtcd(member)),
 }
 
-function perform({ does }: Suggestion): void {
+function perform({ id, does }: Suggestion): void {
   if ('fault' in does) void strike(does.fault)
+  else if (id === 'anew' && 'visits' in does)
+    void stopRequests(does.visits).then(() => sendRequests({ service: does.visits }))
   else if ('adds' in does) void addNode()
   else if ('visits' in does)
     void (does.stop === true ? stopRequests(does.visits) : sendRequests({ service: does.visits }))

@@ -5,6 +5,7 @@ import { allOf, ELECTED, missingIn, works } from '../../../projections/standstil
 import { listOfTexts, ON_NODES, processName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
+import { originOf } from '../credit.ts'
 import { hasNoRules } from '../rules.ts'
 import { podsOn } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
@@ -117,7 +118,9 @@ export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling
   if (isInVain || event.reason === 'leaderelection lost') {
     const telling = isInVain ? backInVain(component, missing) : gaveUp(component)
     const card = actBehindStandstill(scene.story)
-    return [card === undefined ? telling : { ...telling, card }]
+    // Who starts it by hand wants to know why nothing happens.
+    const isByHand = isInVain && originOf(scene.story, event.seq, scene.events).act?.what.kind === 'heal'
+    return card === undefined || isByHand ? [telling] : [{ ...telling, card }]
   }
   if (event.step === 'up' || event.step === 'thawed')
     return isToldElsewhere(component, event, scene) ? [] : [back(component)]

@@ -42,7 +42,7 @@ export function tellFault(
         key: 'over',
         about: [target],
         spare: true,
-        say: () => text('The fault is over.', '故障已结束。'),
+        say: () => text('This one fault is over.', '这一处故障结束了。'),
       },
     ]
   const explains = EFFECTS[fault] ?? faults.get(fault)?.explains

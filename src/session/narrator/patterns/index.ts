@@ -73,7 +73,7 @@ const RESOURCES: Readonly<Record<string, readonly StoragePattern[]>> = {
   persistentvolumeclaims: [(event) => tellClaim(changeOf<PersistentVolumeClaim>(event))],
   persistentvolumes: [(event) => tellVolume(changeOf<PersistentVolume>(event))],
   certificatesigningrequests: [(event) => tellSigningRequest(changeOf<CertificateSigningRequest>(event))],
-  services: [(event) => tellService(changeOf<Service>(event))],
+  services: [(event, scene) => tellService(changeOf<Service>(event), scene)],
   endpointslices: [(event, scene) => tellEndpoints(changeOf<EndpointSlice>(event), scene)],
   events: [
     (event, scene) => tellReported(changeOf<Event>(event), scene),

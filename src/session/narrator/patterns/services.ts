@@ -6,17 +6,22 @@ import type { Text } from '../../../protocol/text.ts'
 import { SERVICE_NAME_LABEL } from '../../../sim/api/labels.ts'
 import type { Endpoint, EndpointSlice, Pod, Service } from '../../../sim/api/objects.ts'
 import { isCutOff, originOf } from '../credit.ts'
+import { labelsText, podsOfService } from '../outages.ts'
 import type { ServiceName } from '../scene.ts'
-import { objectAt, objectsOf, readyBehind } from '../scene.ts'
+import { objectAt, readyBehind } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { count, text } from '../texts.ts'
 import type { Change } from './change.ts'
 
 /** A Service gets its address at once. Its Pods follow in the EndpointSlices. */
-export function tellService({ object, previous, key }: Change<Service>): readonly Telling[] {
+export function tellService(
+  { object, previous, key }: Change<Service>,
+  { story }: Scene,
+): readonly Telling[] {
+  if (object !== null && previous !== null) return tellSelector(object, previous, key, story)
   const service = object ?? previous
   const address = service?.spec.clusterIP ?? ''
-  if ((object !== null && previous !== null) || address === '' || address === 'None') return []
+  if (address === '' || address === 'None') return []
   const name = shortName(key)
   return [
     {
@@ -34,6 +39,43 @@ export function tellService({ object, previous, key }: Change<Service>): readonl
             ),
     },
   ]
+}
+
+/** The record says it at once, also while no controller runs that could change the list. */
+function tellSelector(service: Service, before: Service, key: string, story: Story): readonly Telling[] {
+  const labels = labelsText(service.spec.selector)
+  if (labels === '' || labels === labelsText(before.spec.selector)) return []
+  const found = podsOfService(story, service).length
+  const name = shortName(key)
+  const pods = count(found, 'Pod')
+  return [
+    {
+      key: `selector/${key}`,
+      about: [key],
+      tone: found === 0 ? 'trouble' : 'plain',
+      why: found === 0 ? BY_LABELS : ONLY_READY,
+      was: text(
+        `The Service ${name} then selected \`${labels}\`.`,
+        `Service ${name} 当时选择的是 \`${labels}\`。`,
+      ),
+      say: () =>
+        found === 0
+          ? text(
+              `The Service ${name} now selects \`${labels}\`, and no Pod matches.`,
+              `Service ${name} 改为选择 \`${labels}\`，没有一个 Pod 符合。`,
+            )
+          : text(
+              `The Service ${name} now selects \`${labels}\`, and ${pods.en} ${found === 1 ? 'matches' : 'match'}.`,
+              `Service ${name} 改为选择 \`${labels}\`，有 ${pods['zh-CN']} 符合。`,
+            ),
+    },
+  ]
+}
+
+/** @param service `namespace/name` */
+export function endpointsKey(service: string): string {
+  const [namespace, name] = service.split('/')
+  return `endpoints/${name}${namespace === 'default' ? '' : `.${namespace}`}`
 }
 
 const ON_ITS_WAY: ReadonlySet<string> = new Set(['ContainerCreating', 'PodInitializing'])
@@ -55,13 +97,8 @@ function whyNone(own: readonly Pod[], isNew: boolean, story: Story): None {
 }
 
 function podsBehind(story: Story, { namespace, name }: ServiceName): readonly Pod[] {
-  const wanted = Object.entries(
-    objectAt<Service>(story, `services/${namespace}/${name}`)?.spec.selector ?? {},
-  )
-  return objectsOf<Pod>(story, 'pods').filter(
-    ({ metadata }) =>
-      metadata.namespace === namespace && wanted.every(([key, value]) => metadata.labels?.[key] === value),
-  )
+  const service = objectAt<Service>(story, `services/${namespace}/${name}`)
+  return service === undefined ? [] : podsOfService(story, service)
 }
 
 /** The Service `kubernetes` leads to apiservers, and not to Pods. */
@@ -187,7 +224,7 @@ export function tellEndpoints({ object, previous }: Change<EndpointSlice>, scene
   const why = now === 0 ? whyNone(own, previous === null, story) : null
   const state = why === null ? withPods(service, pods) : withoutPods(service, why)
   const telling: Telling = {
-    key: `endpoints/${service}${whose.namespace === 'default' ? '' : `.${whose.namespace}`}`,
+    key: endpointsKey(`${whose.namespace}/${service}`),
     about: [`${object.metadata.namespace}/${service}`],
     tone: why === 'wrong' || why === 'strangers' ? 'trouble' : 'plain',
     short:

@@ -11,10 +11,12 @@ import type { Target, TrafficRequest, Visit } from '../../../sim/net/traffic.ts'
 import { isCutOff, isLasting, originOf, silences } from '../credit.ts'
 import { ownerKey } from '../gaps.ts'
 import { visitedBy } from '../losses.ts'
+import { hasDeleted } from '../outages.ts'
 import { actBehindRules, hasNoRules } from '../rules.ts'
 import { doesNotRun, hostOf, objectAt, readyBehind, timeOf } from '../scene.ts'
 import type { Act, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
+import { endpointsKey } from './services.ts'
 import { actBehindStandstill } from './standstill.ts'
 
 type Ending = Exclude<Visit['kind'], 'answered'>
@@ -179,7 +181,7 @@ function answeredAgain({ before, story }: Scene): readonly Telling[] {
   })
 }
 
-/** The repair that ended the losses: it led to new rules, ended a blamed fault, or gave etcd its majority back. */
+/** The act that ended the losses: it sent the visitors anew, mended the Service, led to new rules, ended a blamed fault, or gave etcd its majority back. */
 function repairOf(
   service: string,
   { acts, told, rules }: Story,
@@ -190,9 +192,13 @@ function repairOf(
     .flatMap(([key, rule]) => (key.endsWith(`/${service}`) ? [rule] : []))
     .sort((a, b) => b.since - a.since)
   const behind = acts.find(({ seq }) => seq === newest?.act)
+  const sent = acts.findLast(({ what }) => what.kind === 'visits' && what.service === service)
+  const deleted = acts.findLast((act) => hasDeleted(act, service))
+  if (sent !== undefined && sent.at > since && blamed.has(deleted?.seq ?? 0)) return [sent.seq]
   if (behind !== undefined && behind.at > since) {
     if (behind.what.kind === 'heal') return [behind.seq]
-    if (behind.what.kind === 'command') return []
+    if (behind.what.kind === 'command')
+      return behind.about.has(service) && !blamed.has(behind.seq) ? [behind.seq] : []
   }
   const faults = acts.filter(({ seq }) => blamed.has(seq))
   const found = acts.findLast(
@@ -384,12 +390,6 @@ const isOldAddress = (story: Story, service: string, address: string): boolean =
 /** Services have addresses in 10.96.0.0/12; visitors from outside ask machines, whose addresses begin differently. */
 const ADDRESS = /^10[.]/
 
-const hasDeleted = ({ what }: Act, service: string): boolean =>
-  what.kind === 'command' &&
-  what.written.some(
-    ({ method, resource, object }) => method === 'DELETE' && resource === 'services' && object === service,
-  )
-
 /** A later fault on the same machine explains more than the act that made the Pod or the rules. */
 function laterFault({ acts }: Story, card: number, nodes: readonly string[], at: number): number {
   const found = acts.findLast(
@@ -400,6 +400,13 @@ function laterFault({ acts }: Story, card: number, nodes: readonly string[], at:
       nodes.some((node) => act.about.has(node)),
   )
   return found?.seq ?? card
+}
+
+/** A repair only lets a controller or kube-proxy go on. Then the act that emptied the Service's list is to blame. */
+function actBehindEmptyRules(story: Story, service: string, { entry, sent }: Way): number {
+  const behind = actBehindRules(story, entry, service, sent)
+  if (story.acts.find(({ seq }) => seq === behind)?.what.kind !== 'heal') return behind
+  return story.told.findLast(({ key }) => key === endpointsKey(service))?.act ?? behind
 }
 
 /** The act to blame, and the rule behind the failure. */
@@ -447,6 +454,6 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
       card: card === 0 ? null : card,
     }
   }
-  const behind = laterFault(story, actBehindRules(story, entry, service, sent), [entry], at)
+  const behind = laterFault(story, actBehindEmptyRules(story, service, way), [entry], at)
   return { about: [service], why: NO_POD, ...(behind === 0 ? {} : { card: behind }) }
 }

@@ -1,27 +1,45 @@
-// Suggestions for a Service that has visitors, but no Pod to answer them: bring its Pods back, or stop the requests.
+// Suggestions for a Service that has visitors, but can't answer them: mend the reason, or stop the requests.
 import { parseRegistryKey } from '../../../projections/facts.ts'
 import type { Suggestion } from '../../../protocol/views.ts'
 import type { Deployment, Service } from '../../../sim/api/objects.ts'
 import { selectorFromMap, selectorMatches } from '../../../sim/api/selectors/label-selector.ts'
+import type { Outage } from '../outages.ts'
+import { labelsText } from '../outages.ts'
 import type { Stored } from '../scene.ts'
-import { objectsOf, readyBehind, scopeOf } from '../scene.ts'
+import { objectsOf, scopeOf } from '../scene.ts'
 
 /** The suggestions that mend something. */
-export const MENDING: ReadonlySet<Suggestion['id']> = new Set(['again', 'leave'])
+export const MENDING: ReadonlySet<Suggestion['id']> = new Set(['again', 'reopen', 'select', 'anew', 'leave'])
 
-/** @param visited Services that get requests, as `namespace/name` */
-export function mendingVisits(stored: Stored, visited: ReadonlySet<string>): readonly Suggestion[] {
-  if (visited.size === 0) return []
-  return objectsOf<Service>(stored, 'services').flatMap((service) => {
-    const { namespace = '', name } = service.metadata
+export const mendingVisits = (stored: Stored, outages: readonly Outage[]): readonly Suggestion[] =>
+  outages.flatMap((outage) => {
+    const { namespace = '', name } = outage.service.metadata
     const visits = `${namespace}/${name}`
-    if (!visited.has(visits) || readyBehind(stored, { namespace, name }).length > 0) return []
-    const line = bringsBack(stored, service)
     return [
-      ...(line === null ? [] : [{ id: 'again', thing: line.name, does: { line: line.line } } as const]),
+      ...cureOf(stored, outage, visits),
       { id: 'leave', thing: name, does: { visits, stop: true } } as const,
     ]
   })
+
+function cureOf(stored: Stored, { reason, service }: Outage, visits: string): readonly Suggestion[] {
+  const { name, namespace } = service.metadata
+  if (reason === 'renewed') return [{ id: 'anew', thing: name, does: { visits } }]
+  const back = reason === 'deleted' ? null : bringsBack(stored, service)
+  if (back !== null) return [{ id: 'again', thing: back.name, does: { line: back.line } }]
+  const own = objectsOf<Deployment>(stored, 'deployments').find(
+    ({ metadata }) => metadata.namespace === namespace && metadata.name === name,
+  )
+  const [port] = service.spec.ports ?? []
+  if (own === undefined || port === undefined || reason === 'empty') return []
+  const scope = scopeOf(namespace)
+  if (reason === 'strangers') {
+    const line = `kubectl set selector service ${name}${scope} ${labelsText(own.spec.selector.matchLabels)}`
+    return [{ id: 'select', thing: name, does: { line } }]
+  }
+  const target = (port.targetPort ?? port.port) === port.port ? '' : ` --target-port=${port.targetPort}`
+  const type = service.spec.type === 'ClusterIP' ? '' : ` --type=${service.spec.type}`
+  const line = `kubectl expose deployment ${name}${scope} --port=${port.port}${target}${type}`
+  return [{ id: 'reopen', thing: name, does: { line } }]
 }
 
 /** The command that brings back the Pods of a Service: they were scaled to zero, or their Deployment was deleted. */

@@ -225,10 +225,12 @@ function visitedNow({ views, clock }: Pick<View, 'views' | 'clock'>): readonly s
 
 /** The one that is chosen or visited is open, and comes first. */
 function servicesIn(view: View, chosen: string | null): readonly string[] {
-  const own = Object.keys(view.views.services ?? {}).filter((name) =>
+  const visited = visitedNow(view)
+  // A deleted Service keeps its place while visitors come. Docker's ports are no Services.
+  const asked = visited.filter((name) => view.stage.hosts[name.split('/')[0] ?? '']?.role !== 'docker')
+  const own = [...new Set([...Object.keys(view.views.services ?? {}), ...asked])].filter((name) =>
     isReaders({ key: `services/${name}`, namespace: name.split('/')[0] ?? '' }),
   )
-  const visited = visitedNow(view)
   const rank = (name: string): number => (name === chosen ? 0 : visited.includes(name) ? 1 : 2)
   return own.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)).slice(0, MOST_BANDS)
 }

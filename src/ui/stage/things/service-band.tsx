@@ -12,16 +12,20 @@ export function ServiceBand({ data: { id, look } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const service = useView(({ views }) => views.services?.[id])
   const isLosing = useIsLosing(id)
-  if (service === undefined) return null
   const name = id.slice(id.indexOf('/') + 1)
-  const isBehind = Object.keys(service.behind).length > 0
-  const isEmpty = service.listed.length === 0
-  const says = isBehind ? texts.oldLists : texts.onList(service.listed.length)
+  const isBehind = Object.keys(service?.behind ?? {}).length > 0
+  const isEmpty = service === undefined || service.listed.length === 0
+  const says =
+    service === undefined
+      ? texts.owners.deleted
+      : isBehind
+        ? texts.oldLists
+        : texts.onList(service.listed.length)
   return (
     <StageItem
       subject={{ kind: 'object', key: `services/${id}` }}
       name={`${texts.service(name)}, ${says}`}
-      className={`band is-${look}${isEmpty ? ' is-empty' : ''}${isLosing ? ' is-losing' : ''}`}
+      className={`band is-${look}${isEmpty ? ' is-empty' : ''}${service === undefined ? ' is-deleted' : ''}${isLosing ? ' is-losing' : ''}`}
       title={texts.service(id)}
     >
       <strong>{name}</strong>

@@ -1,0 +1,95 @@
+// Why visitors are lost right now, where the reason stands in the records of their Service. Cards tell what each act did. After
+// several acts the reason may be on a card that is folded away, so this reads the present state alone.
+import { registryKeyOf } from '../../projections/facts.ts'
+import type { Text } from '../../protocol/text.ts'
+import type { Pod, Service } from '../../sim/api/objects.ts'
+import { selectorFromMap, selectorMatches } from '../../sim/api/selectors/label-selector.ts'
+import type { Stored } from './scene.ts'
+import { objectsOf, readyBehind } from './scene.ts'
+import type { Act, Story } from './story.ts'
+import { text } from './texts.ts'
+
+/**
+ * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
+ * labels that it selects. `empty`: none of its Pods is ready.
+ */
+export interface Outage {
+  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty'
+  /** As it is, or as it was before its deletion. */
+  readonly service: Service
+}
+
+/** The acts and the sentences up to the cursor, and the objects there. */
+type Present = Stored & Pick<Story, 'acts' | 'told'>
+
+/** @param visited Services that get requests, as `namespace/name` */
+export function outagesIn(present: Present, visited: ReadonlySet<string>): readonly Outage[] {
+  return [...visited].flatMap((name) => {
+    const write = present.objects.get(registryKeyOf(`services/${name}`))
+    const service = (write?.op === 'put' ? write.object : write?.previous) as Service | null | undefined
+    if (service == null) return []
+    const reason = write?.op === 'put' ? reasonOf(service, name, present) : 'deleted'
+    return reason === null ? [] : [{ reason, service }]
+  })
+}
+
+function reasonOf(service: Service, name: string, present: Present): Outage['reason'] | null {
+  const { acts, told } = present
+  const sent = acts.findLast(({ what }) => what.kind === 'visits' && what.service === name)?.seq ?? 0
+  const isLosing = told.findLast(({ key }) => `${key}/`.startsWith(`visits/${name}/`))?.tone === 'trouble'
+  if (isLosing && acts.some((act) => act.seq > sent && hasDeleted(act, name))) return 'renewed'
+  if (readyBehind(present, service.metadata).length > 0) return null
+  const hasPods = objectsOf<Pod>(present, 'pods').some(
+    (pod) => pod.metadata.namespace === service.metadata.namespace,
+  )
+  return hasPods && service.spec.selector !== undefined && podsOfService(present, service).length === 0
+    ? 'strangers'
+    : 'empty'
+}
+
+export const hasDeleted = ({ what, refused }: Act, service: string): boolean =>
+  what.kind === 'command' &&
+  !refused &&
+  what.written.some(
+    ({ method, resource, object }) => method === 'DELETE' && resource === 'services' && object === service,
+  )
+
+/** The Pods with the labels that a Service selects, ready or not. */
+export const podsOfService = (stored: Stored, { metadata, spec }: Service): readonly Pod[] =>
+  objectsOf<Pod>(stored, 'pods').filter(
+    (pod) =>
+      pod.metadata.namespace === metadata.namespace &&
+      selectorMatches(selectorFromMap(spec.selector ?? {}), pod.metadata.labels),
+  )
+
+/** As kubectl takes it: `app=web,tier=front`. */
+export const labelsText = (labels: Readonly<Record<string, string>> = {}): string =>
+  Object.entries(labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(',')
+
+export function outageText({ reason, service: { metadata, spec } }: Outage): Text {
+  const { name } = metadata
+  switch (reason) {
+    case 'deleted':
+      return text(
+        `The Service ${name} is deleted, and its address leads nowhere.`,
+        `Service ${name} 已删除，它的地址失效了。`,
+      )
+    case 'renewed':
+      return text(
+        `The Service ${name} is a new one, with a new address. The requests still go to the old address.`,
+        `Service ${name} 是新建的，地址也是新的，请求却还在发往旧地址。`,
+      )
+    case 'strangers':
+      return text(
+        `The Service ${name} selects \`${labelsText(spec.selector)}\`, and no Pod matches.`,
+        `Service ${name} 选择的是 \`${labelsText(spec.selector)}\`，没有一个 Pod 符合。`,
+      )
+    case 'empty':
+      return text(
+        `The Service ${name} has no ready Pod on its list.`,
+        `Service ${name} 的名单上没有就绪的 Pod。`,
+      )
+  }
+}
