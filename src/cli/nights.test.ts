@@ -50,6 +50,10 @@ class NightPage {
     return this.host.call('objection', [])?.en
   }
 
+  get hinted(): string | undefined {
+    return this.host.call('hint', [])?.lines[0]?.line
+  }
+
   skipWait(): void {
     this.host.call('skipWait', [])
   }
@@ -129,4 +133,10 @@ test('a way that takes something away from others counts, and is named', async (
     { kind: 'Job', name: 'report', namespace: 'shop', how: 'gone' },
   ])
   expect(page.objection).toContain('and the board gets no report.')
+})
+
+test('a mistyped line gets its hint on a night, too', async () => {
+  const page = await openNight(filesIn(`${NIGHTS}/an-urgent-report`))
+  page.type('kubectl get pdos')
+  expect(page.hinted).toBe('kubectl get pods')
 })
