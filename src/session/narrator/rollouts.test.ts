@@ -72,3 +72,16 @@ test('no Pods are left only when the last one has gone', () => {
   const line = linesOf().find(({ text }) => text.en === 'db has no Pods left.')
   expect(line?.short?.en).toBe('0 of 0 ready')
 })
+
+test('a power cut in the middle of an update says what becomes of the update, and otherwise does not', () => {
+  const cut = { fault: 'host-down', target: 'node-1' }
+  const said = (): boolean =>
+    lab
+      .cards()
+      .at(-1)
+      ?.lines.some(({ key }) => key.startsWith('update-beside/')) === true
+  lab.try('set image deployment/web nginx=nginx:1.29', cut)
+  expect(said()).toBe(true)
+  lab.try(cut)
+  expect(said()).toBe(false)
+})

@@ -7,7 +7,7 @@ import type { Text } from '../../../protocol/text.ts'
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import { originOf } from '../credit.ts'
 import { hasNoRules } from '../rules.ts'
-import { podsOn } from '../scene.ts'
+import { isGone, podsOn } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { atStart, podsOf, text } from '../texts.ts'
 import { onlyWaited, succeeded, tellMaster } from './masters.ts'
@@ -80,7 +80,30 @@ export function tellHost({ target, step }: HostEvent, { story }: Scene): readonl
         'etcd 里存的是最后一次上报的内容，而这台机器的 kubelet 已经无法再上报。',
       ),
     },
+    ...updatesBeside(target, story),
   ]
+}
+
+/** Who cuts the power in the middle of an update asks what becomes of that. */
+function updatesBeside(node: string, story: Story): readonly Telling[] {
+  if (missingIn(story.stage) !== null || isGone(story, 'kube-controller-manager')) return []
+  const sets = story.stage.workloads
+    .values()
+    .filter(({ kind, progress }) => kind === 'ReplicaSet' && progress?.wanted !== 0)
+  const owners = sets.flatMap(({ namespace, owner }) => (owner === null ? [] : [`${namespace}/${owner}`]))
+  const updated = new Set(owners.filter((owner, index) => owners.indexOf(owner) < index))
+  return [...updated].map((owner) => {
+    const name = owner.slice(owner.lastIndexOf('/') + 1)
+    return {
+      key: `update-beside/${owner}`,
+      about: [node],
+      say: () =>
+        text(
+          `The update of ${name} isn’t called off. The controllers go by the records, and these don’t know yet that ${node} is off.`,
+          `${name} 的更新不会取消。控制器只看记录，而记录里还看不出 ${node} 断电了。`,
+        ),
+    }
+  })
 }
 
 /** The records of a node without power, which are no longer true. */

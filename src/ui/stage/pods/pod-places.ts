@@ -97,7 +97,7 @@ const inRowOfOwner = (rect: Rect): PodPlace => ({
 type Found = readonly (readonly [uid: string, place: PodPlace])[]
 
 /** Lower than this a Pod has one line of text. */
-const LEAST_CARD = 62
+const LEAST_CARD = 54
 
 const card = (rect: Rect): PodPlace => ({
   rect,
