@@ -21,7 +21,8 @@ lab.do('create cronjob nightly --image=busybox --schedule="0 0 * * *" -n shop')
 lab.do('create namespace team-a')
 lab.do('create deployment stuck --image=registry.invalid/stuck:1')
 lab.do('create deployment idle --image=nginx:1.29 --replicas=0')
-lab.do('run box --image=nginx:1.29')
+// An example of the help reads its log. On node-1 it would keep the node from being drained.
+lab.do(`run box --image=nginx:1.29 --overrides='{"spec":{"nodeName":"node-3"}}'`)
 lab.wait(10)
 const { session } = lab
 const base = session.cursor
