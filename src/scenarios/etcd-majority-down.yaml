@@ -344,8 +344,8 @@ challenges:
       zh-CN: '右键点击一个成员，可以停止或重新启动。用 `kubectl create configmap saved` 看写入是否成功。'
     from: caught-up
     compare:
-      en: In the lesson, one member was enough, too.
-      zh-CN: 这一课里，恢复一个也就够了。
+      en: In the lesson, too, one came back, and that made two.
+      zh-CN: 这一课里也是恢复一个，凑够了两个。
     goal:
       - says: { en: etcd has lost its majority, zh-CN: etcd 不过半数了 }
         when:

@@ -115,6 +115,7 @@ function outagesAt(session: Session, { acts, told }: Story): readonly Outage[] {
   const isPast = ({ at }: { readonly at: number }): boolean => at <= cursor
   const present = {
     objects: branch.folds.objects.at(length),
+    stage: branch.stage.at(length),
     acts: acts.filter(isPast),
     told: told.filter(isPast),
   }

@@ -56,3 +56,17 @@ test('a scheduler that is started while etcd has no majority says that it waits'
   lab.try(down('kube-scheduler-1'), down('etcd-1'), down('etcd-2'), 10, { heal: 'fault-1' }, 2)
   expect(textOf(lab.cards().at(-1)!)).toMatch(/has restarted and waits for etcd/)
 })
+
+test('a Service whose deletion is on its way is not called a new one', () => {
+  lab.try(send, 2, { fault: 'host-down', target: lab.pod().node }, 10, 'delete service web')
+  lab.session.seek({ at: (lab.cards().at(-1)?.at ?? 0) + 1 })
+  expect(judged().outages).toEqual([])
+})
+
+test('Pods that are deleted while the controllers are stopped are not replaced, and stay on the list', () => {
+  lab.try(send, 2, down('kube-controller-manager-1'), 'delete pods --all --wait=false', 10)
+  expect(textOf(lab.cards().at(-1)!)).toMatch(/No new Pod comes instead/)
+  expect(judged().outages[0]?.en).toMatch(/still has Pods that were deleted/)
+  for (const step of [{ heal: 'fault-1' }, 60]) lab.do(step)
+  expect(cardsThatSay(/No new Pod comes instead/)).toEqual([])
+})

@@ -5,22 +5,22 @@ import type { Text } from '../../protocol/text.ts'
 import type { Pod, Service } from '../../sim/api/objects.ts'
 import { selectorFromMap, selectorMatches } from '../../sim/api/selectors/label-selector.ts'
 import type { Stored } from './scene.ts'
-import { objectsOf, readyBehind } from './scene.ts'
+import { isGone, objectsOf, readyBehind } from './scene.ts'
 import type { Act, Story } from './story.ts'
 import { text } from './texts.ts'
 
 /**
  * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
- * labels that it selects. `empty`: none of its Pods is ready.
+ * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list has Pods that are gone, and no controller runs.
  */
 export interface Outage {
-  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty'
+  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty' | 'stale'
   /** As it is, or as it was before its deletion. */
   readonly service: Service
 }
 
-/** The acts and the sentences up to the cursor, and the objects there. */
-type Present = Stored & Pick<Story, 'acts' | 'told'>
+/** The acts and the sentences up to the cursor, and the cluster there. */
+type Present = Pick<Story, 'objects' | 'stage' | 'acts' | 'told'>
 
 /** @param visited Services that get requests, as `namespace/name` */
 export function outagesIn(present: Present, visited: ReadonlySet<string>): readonly Outage[] {
@@ -28,17 +28,31 @@ export function outagesIn(present: Present, visited: ReadonlySet<string>): reado
     const write = present.objects.get(registryKeyOf(`services/${name}`))
     const service = (write?.op === 'put' ? write.object : write?.previous) as Service | null | undefined
     if (service == null) return []
-    const reason = write?.op === 'put' ? reasonOf(service, name, present) : 'deleted'
+    const reason = write?.op === 'put' ? reasonOf(service, write.seq, present) : 'deleted'
     return reason === null ? [] : [{ reason, service }]
   })
 }
 
-function reasonOf(service: Service, name: string, present: Present): Outage['reason'] | null {
+/** @param written the `seq` of the newest write to the Service. A deletion that is not stored yet comes after it */
+function reasonOf(service: Service, written: number, present: Present): Outage['reason'] | null {
+  const name = `${service.metadata.namespace}/${service.metadata.name}`
   const { acts, told } = present
   const sent = acts.findLast(({ what }) => what.kind === 'visits' && what.service === name)?.seq ?? 0
   const isLosing = told.findLast(({ key }) => `${key}/`.startsWith(`visits/${name}/`))?.tone === 'trouble'
-  if (isLosing && acts.some((act) => act.seq > sent && hasDeleted(act, name))) return 'renewed'
-  if (readyBehind(present, service.metadata).length > 0) return null
+  if (isLosing && acts.some((act) => act.seq > sent && act.seq < written && hasDeleted(act, name)))
+    return 'renewed'
+  const listed = readyBehind(present, service.metadata)
+  if (listed.length > 0) {
+    const living = new Set(
+      objectsOf<Pod>(present, 'pods').flatMap(({ metadata }) =>
+        metadata.deletionTimestamp === undefined ? [metadata.uid] : [],
+      ),
+    )
+    const isStale = listed.some(
+      ({ targetRef }) => targetRef !== undefined && !living.has(targetRef.uid as Pod['metadata']['uid']),
+    )
+    return isStale && isGone(present, 'kube-controller-manager') ? 'stale' : null
+  }
   const hasPods = objectsOf<Pod>(present, 'pods').some(
     (pod) => pod.metadata.namespace === service.metadata.namespace,
   )
@@ -85,6 +99,11 @@ export function outageText({ reason, service: { metadata, spec } }: Outage): Tex
       return text(
         `The Service ${name} selects \`${labelsText(spec.selector)}\`, and no Pod matches.`,
         `Service ${name} 选择的是 \`${labelsText(spec.selector)}\`，没有一个 Pod 符合。`,
+      )
+    case 'stale':
+      return text(
+        `The list of the Service ${name} still has Pods that were deleted. The controllers would change it, and they aren’t running.`,
+        `Service ${name} 的名单上还有已删除的 Pod。名单由控制器更新，而控制器没有运行。`,
       )
     case 'empty':
       return text(

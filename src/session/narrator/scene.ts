@@ -77,7 +77,7 @@ export function authorOf({ events }: Scene, write: TraceEvent): Author {
 const isRead = (method: string): boolean => method === 'GET'
 
 /** True if the cluster has this kind of component, but none of them works. */
-export function isGone({ stage }: Story, kind: string): boolean {
+export function isGone({ stage }: Pick<Story, 'stage'>, kind: string): boolean {
   const all = allOf(stage, kind)
   return all.length > 0 && !all.some(works)
 }

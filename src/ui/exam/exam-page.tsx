@@ -175,6 +175,9 @@ function ExamHeader({ tasks }: { readonly tasks: readonly Task[] }) {
       </nav>
       {phase === 'running' ? (
         <>
+          {open === null ? null : (
+            <span className="exam-worth">{texts.worth(Math.round(tasks[open]?.points ?? 0))}</span>
+          )}
           <a href={texts.documentation.address} target="_blank" rel="noreferrer noopener">
             {texts.documentation.title}
           </a>

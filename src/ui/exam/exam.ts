@@ -43,6 +43,8 @@ export const focusTask = (): void => openPage()?.focus()
 /** True once the page of the open task has told something, so that it can answer. */
 let canAnswer = false
 let onAnswer = (): void => undefined
+/** A second press during that wait must not close the page sooner. */
+let kept: Promise<void> = Promise.resolve()
 
 function noteTask({ source, origin, data }: MessageEvent<Partial<KeptTask>>): void {
   const { phase, open, records } = useExam.getState()
@@ -55,21 +57,23 @@ function noteTask({ source, origin, data }: MessageEvent<Partial<KeptTask>>): vo
   if (data.isLast === true) onAnswer()
 }
 
-/** A page answers at once, unless a long command keeps its cluster busy. */
-const PATIENCE_MILLIS = 3_000
+/** A page answers as soon as the lines in its terminal have run. */
+const PATIENCE_MILLIS = 20_000
 
 /** Waits for what was done last in the open task. Then its page can be closed. */
 async function keepOpenTask(): Promise<void> {
-  if (!canAnswer) return
+  if (canAnswer)
+    kept = new Promise((resolve) => {
+      const timer = setTimeout(resolve, PATIENCE_MILLIS)
+      onAnswer = () => {
+        clearTimeout(timer)
+        resolve()
+      }
+      openPage()?.postMessage(CLOSING, window.location.origin)
+    })
   canAnswer = false
-  await new Promise<void>((resolve) => {
-    const timer = setTimeout(resolve, PATIENCE_MILLIS)
-    onAnswer = () => {
-      clearTimeout(timer)
-      resolve()
-    }
-    openPage()?.postMessage(CLOSING, window.location.origin)
-  })
+  await kept
+  canAnswer = false
 }
 
 export async function openTask(open: number | null): Promise<void> {

@@ -100,26 +100,34 @@ function ExerciseProgress({
   const translated = useTranslated()
   const { pages, time } = text
   const marks = pagesOf(text)
+  // A single full bar would look like "done".
+  const hasSteps = marks.length > 1
   return (
     <nav className="progress" aria-label={texts.lesson.progress}>
       <p>
         <span>{useTimeNeeded()(time)}</span>
-        <span className="progress-count">
-          {texts.lesson.beatOf(marks.indexOf(practice.page) + 1, marks.length)}
-        </span>
+        {hasSteps ? (
+          <span className="progress-count">
+            {texts.lesson.beatOf(marks.indexOf(practice.page) + 1, marks.length)}
+          </span>
+        ) : null}
       </p>
-      <ol
-        style={{ '--row': Math.min(marks.length, 12), '--narrow-row': Math.min(marks.length, 12) } as object}
-      >
-        {marks.map((index) => (
-          <Mark
-            key={index}
-            index={index}
-            title={pages[index] === undefined ? '' : translated(pages[index].title)}
-            practice={practice}
-          />
-        ))}
-      </ol>
+      {hasSteps ? (
+        <ol
+          style={
+            { '--row': Math.min(marks.length, 12), '--narrow-row': Math.min(marks.length, 12) } as object
+          }
+        >
+          {marks.map((index) => (
+            <Mark
+              key={index}
+              index={index}
+              title={pages[index] === undefined ? '' : translated(pages[index].title)}
+              practice={practice}
+            />
+          ))}
+        </ol>
+      ) : null}
     </nav>
   )
 }

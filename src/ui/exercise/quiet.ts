@@ -31,11 +31,18 @@ async function tell(isLast = false): Promise<void> {
   }
 }
 
+/** A line that was entered counts, also if it still waits for the one before it. */
+async function close(): Promise<void> {
+  const { finishLines } = await import('../panels/kubectl/terminal.ts')
+  await finishLines().catch(() => undefined)
+  await tell(true)
+}
+
 /** Tells the exam from now on what was done. */
 export function keepTask(): void {
   void tell()
   whileItGoesOn(({ practice }) => practice !== null, tell)
   window.addEventListener('message', ({ origin, source, data }) => {
-    if (origin === window.location.origin && source === window.parent && data === CLOSING) void tell(true)
+    if (origin === window.location.origin && source === window.parent && data === CLOSING) void close()
   })
 }

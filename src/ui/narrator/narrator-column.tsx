@@ -91,6 +91,9 @@ const SHOWN = 4
 /** The same for events without an act. */
 const SHOWN_HAPPENINGS = 2
 
+/** The first of these is always visible: a user wants to see his new Service work, and his broken one work again. */
+const IN_SIGHT: ReadonlySet<Suggestion['id']> = new Set(['visits', 'anew', 'reopen', 'select'])
+
 const latest = (cards: readonly NarrationCard[], count: number): readonly NarrationCard[] =>
   cards.slice(Math.max(0, cards.length - count))
 
@@ -147,8 +150,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
         ? texts.nothingMore
         : translated(standstill)
   const rest = complete ? calm : texts.lookingAhead
-  // The button for visits is always visible, because a user with a new Service wants to see it work.
-  const visits = suggestions.find(({ id }) => id === 'visits' || id === 'anew')
+  const visits = suggestions.find(({ id }) => IN_SIGHT.has(id))
   return (
     <>
       <div ref={scroller} className="narrator-scroll">

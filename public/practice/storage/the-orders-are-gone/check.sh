@@ -18,6 +18,8 @@ if [ "$(orders get order-17)" != "a pot" ]; then
     echo "We placed an order and replaced the Pod, and the order is gone: an emptyDir goes with its Pod."
   elif kubectl -n shop get "$(pods)" -o json | grep -q persistentVolumeClaim; then
     echo "We placed an order and replaced the Pod, and the order is gone: the disk is mounted, but not at /data."
+  elif [ -n "$(kubectl -n shop get pvc -o name)" ]; then
+    echo "We placed an order and replaced the Pod, and the order is gone: there is a claim, but the Pod doesn't use it."
   else
     echo "We placed an order and replaced the Pod, and the order is gone."
   fi

@@ -18,7 +18,7 @@ for _ in $(seq 12); do
   fi
   sleep 10
 done
-if ! grep -q 'authorization-mode=Node,RBAC' $manifests/kube-apiserver.yaml; then
+if ! grep -qE 'authorization-mode=(Node,RBAC|RBAC,Node)' $manifests/kube-apiserver.yaml; then
   echo "The API server answers, but not as yesterday: it has another authorization mode."
   exit 1
 fi

@@ -3,7 +3,7 @@
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import type { Deployment, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
-import { authorOf, doesNotRun, objectAt, objectsOf, ownerOf } from '../scene.ts'
+import { authorOf, doesNotRun, isGone, objectAt, objectsOf, ownerOf } from '../scene.ts'
 import type { Scene, Telling } from '../story.ts'
 import { nodesOf, podsOf, text } from '../texts.ts'
 import type { Change } from './change.ts'
@@ -53,7 +53,22 @@ function deletedBy(
   return [
     ...(isSilent ? [] : [{ ...common, ...stopping(pod.metadata.deletionGracePeriodSeconds ?? 0) }]),
     ...(ownerOf(pod) === undefined ? [{ ...common, ...FOR_GOOD }] : []),
+    ...(ownerOf(pod) !== undefined && isGone(scene.story, 'kube-controller-manager')
+      ? [{ about, ...NOT_REPLACED }]
+      : []),
   ]
+}
+
+const NOT_REPLACED: Omit<Telling, 'about'> = {
+  key: 'not-replaced',
+  tone: 'trouble',
+  until: /^(works\/kube-controller-manager|ready\/)/,
+  say: () =>
+    text(
+      'No new Pod comes instead: the controllers aren’t running.',
+      '不会有新的 Pod 来顶替，因为控制器没有运行。',
+    ),
+  was: text('No new Pod came until the controllers ran again.', '控制器恢复之前，没有新的 Pod 来顶替。'),
 }
 
 const COLLECTED: Pick<Telling, 'key' | 'say' | 'why'> = {

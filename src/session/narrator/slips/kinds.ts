@@ -151,7 +151,7 @@ const otherWord: Slip = {
     const line = (NOT_KINDS[word] ?? '').replace('…', typed.words.slice(wrong.at + 1).join(' ')).trim()
     return mended(
       text(
-        `Kubernetes has no kind \`${word}\`. This is the line for it.`,
+        `\`get\` can’t list \`${word}\`. This command shows what you’re looking for.`,
         `Kubernetes 没有叫 \`${word}\` 的资源。要看它，用这条命令。`,
       ),
       text(

@@ -7,7 +7,7 @@ import type { SessionCommand } from '../../playing/commands.ts'
 import { verbOf } from '../acts/commands.ts'
 import { Foresight } from '../foresight.ts'
 import type { Act, Story, Told } from '../story.ts'
-import { MENDING } from './mending.ts'
+import { MENDING, SURE } from './mending.ts'
 
 export const MOST_SUGGESTED = 3
 /** A refused command or a Pod without a node shows up sooner. */
@@ -44,7 +44,7 @@ export class Judge {
       if (suggestions.length >= MOST_SUGGESTED) break
       const command = commandFor(one.does)
       const name = JSON.stringify(one.does)
-      const verdict = command === null || this.verdicts.get(name)
+      const verdict = command === null || SURE.has(one.id) || this.verdicts.get(name)
       if (verdict === undefined) {
         if (start !== undefined && command !== null) this.goOn(name, one, command, start)
         return { suggestions, judged: false }

@@ -11,6 +11,9 @@ import { objectsOf, scopeOf } from '../scene.ts'
 /** The suggestions that mend something. */
 export const MENDING: ReadonlySet<Suggestion['id']> = new Set(['again', 'reopen', 'select', 'anew', 'leave'])
 
+/** These only write the Service, as it was or as its Deployment says, so they need no trial. */
+export const SURE: ReadonlySet<Suggestion['id']> = new Set(['reopen', 'select'])
+
 export const mendingVisits = (stored: Stored, outages: readonly Outage[]): readonly Suggestion[] =>
   outages.flatMap((outage) => {
     const { namespace = '', name } = outage.service.metadata
@@ -23,6 +26,7 @@ export const mendingVisits = (stored: Stored, outages: readonly Outage[]): reado
 
 function cureOf(stored: Stored, { reason, service }: Outage, visits: string): readonly Suggestion[] {
   const { name, namespace } = service.metadata
+  if (reason === 'stale') return []
   if (reason === 'renewed') return [{ id: 'anew', thing: name, does: { visits } }]
   const back = reason === 'deleted' ? null : bringsBack(stored, service)
   if (back !== null) return [{ id: 'again', thing: back.name, does: { line: back.line } }]

@@ -10,6 +10,7 @@ export const exam = {
   otherLength: (tasks: number, minutes: number) => `or ${tasks} tasks in ${minutes} minutes`,
   goOn: 'Another exam is still running. Back to it',
   forClass: 'Anyone who opens this address gets the same tasks.',
+  worth: (points: number) => `This task: ${points} points`,
   task: (number: number) => `Task ${number}`,
   left: 'Time left',
   finish: 'Finish',

@@ -13,6 +13,7 @@ export const exam: Texts<typeof english> = {
   otherLength: (tasks, minutes) => `或者 ${minutes} 分钟 ${tasks} 道题`,
   goOn: '还有一场考试没考完，回去继续',
   forClass: '打开这个地址的人，拿到的题目都一样。',
+  worth: (points) => `本题 ${points} 分`,
   task: (number) => `第 ${number} 题`,
   left: '剩余时间',
   finish: '交卷',

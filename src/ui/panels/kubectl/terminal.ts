@@ -11,7 +11,7 @@ import { goOn } from '../../store/lesson.ts'
 import { BACKSPACE, ENTER, INTERRUPT } from '../../store/mode.ts'
 import { runCommand } from '../../store/run-command.ts'
 import { select, useSelection } from '../../store/selection.ts'
-import { signNow, takesLine } from '../../store/terminal.ts'
+import { isBusy, signNow, takesLine } from '../../store/terminal.ts'
 import type { View } from '../../store/view.ts'
 import { isShown, useView } from '../../store/view.ts'
 
@@ -159,6 +159,19 @@ async function answer(
     throw error
   } finally {
     useTyping.setState(({ asked }) => ({ asked: asked.slice(1) }))
+  }
+}
+
+/** Some commands never end, such as a loop. So many waits are skipped for the lines behind them. */
+const MOST_SKIPS = 20
+
+/** Lets the running command and the lines that wait behind it come to their ends at once. */
+export async function finishLines(): Promise<void> {
+  const runs = ({ stage }: View): boolean => Object.values(stage.terminal).some(isBusy)
+  for (let skips = 0; skips < MOST_SKIPS; skips++) {
+    await Promise.race([answered, isShown(runs)])
+    if (!runs(useView.getState())) return
+    await call('skipWait')
   }
 }
 

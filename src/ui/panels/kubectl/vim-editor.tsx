@@ -2,7 +2,7 @@
 
 import { defaultKeymap, history, insertNewline, insertNewlineKeepIndent } from '@codemirror/commands'
 import { indentUnit } from '@codemirror/language'
-import { Compartment, EditorState } from '@codemirror/state'
+import { Compartment, EditorState, Facet } from '@codemirror/state'
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { getCM, Vim, vim } from '@replit/codemirror-vim'
 import { useEffect, useRef, useState } from 'react'
@@ -63,8 +63,11 @@ const newLines = new Compartment()
 const columns = new Compartment()
 
 const numbersIf = (isOn: boolean) => (isOn ? lineNumbers() : [])
-const newLinesWith = (keepsIndent: boolean) =>
-  keymap.of([{ key: 'Enter', run: keepsIndent ? insertNewlineKeepIndent : insertNewline }])
+const autoIndent = Facet.define<boolean, boolean>({ combine: (all) => all.includes(true) })
+const newLinesWith = (keepsIndent: boolean) => [
+  autoIndent.of(keepsIndent),
+  keymap.of([{ key: 'Enter', run: keepsIndent ? insertNewlineKeepIndent : insertNewline }]),
+]
 const columnsOf = (count: number) => [EditorState.tabSize.of(count), indentUnit.of(' '.repeat(count))]
 
 /** `:set number ts=4`: an option that changes nothing here is taken as well. */
@@ -83,6 +86,26 @@ function setOption(given: string): void {
   if (effects !== null) editor?.view.dispatch({ effects })
 }
 Vim.defineEx('set', 'se', (_cm, { args = [] }) => args.forEach(setOption))
+
+// `o` and `O` take the indent of the cursor's line. The library would give `O` that of the line above.
+Vim.defineAction('newLineAndEnterInsertMode', function (this: VimActions, cm, { after, repeat }, state) {
+  const view = cm.cm6
+  const line = view.state.doc.lineAt(view.state.selection.main.head)
+  const indent = view.state.facet(autoIndent) ? (/^\s*/.exec(line.text)?.[0] ?? '') : ''
+  const [from, insert] = after ? [line.to, `\n${indent}`] : [line.from, `${indent}\n`]
+  state.insertMode = true
+  view.dispatch({
+    changes: { from, insert },
+    selection: { anchor: from + indent.length + (after ? 1 : 0) },
+    scrollIntoView: true,
+  })
+  this.enterInsertMode(cm, { repeat }, state)
+})
+
+type VimAction = Parameters<typeof Vim.defineAction>[1]
+interface VimActions {
+  readonly enterInsertMode: VimAction
+}
 
 const insertSpaces = ({ state, dispatch }: EditorView): boolean => {
   dispatch(state.replaceSelection(state.facet(indentUnit)))
