@@ -2,6 +2,7 @@
 import { CONTENT_JSON_PATCH, CONTENT_MERGE_PATCH, CONTENT_STRATEGIC_MERGE_PATCH } from '../../sim/api/http.ts'
 import type { Json } from '../../sim/api/json.ts'
 import { deepEqual, isJsonArray, isJsonObject, own } from '../../sim/api/json.ts'
+import { apiVersionOf } from '../../sim/api/objects.ts'
 import type { Task } from '../../sim/kernel/task.ts'
 import { readYaml, YamlRefusal } from '../bounded-yaml.ts'
 import type { Command, Invocation } from '../command.ts'
@@ -47,6 +48,10 @@ export const patch: Command = {
       const path = pathOf(targetOfFound(found), flags.text('subresource') || undefined)
       const query = writeQuery(invocation, 'kubectl-patch')
       const result = yield* write('PATCH', path, body, query, content)
+      if (!result.ok && result.status.code === 415) {
+        const kind = `${apiVersionOf(found.type)}, Kind=${found.type.kind}`
+        throw failure(`${content} is not supported by ${kind}: ${result.status.message}`)
+      }
       if (!result.ok) throw apiFailure(result.status)
       const patched = json(result.object)
       const same = deepEqual(found.object, typed(found.type, patched))

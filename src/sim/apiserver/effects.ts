@@ -12,7 +12,7 @@ import type { NetworkAnswer, NetworkRequest } from '../net/requests.ts'
 import type { KubeletAnswer } from './kubelets/kubelet-client.ts'
 import { reject } from './requests/rejection.ts'
 import type { Selection } from './requests/selection.ts'
-import type { Called, Endpoint, HookCall } from './rules/ruled-request.ts'
+import type { Called, Endpoint, HookPlace } from './rules/ruled-request.ts'
 import type { ServerState } from './server-state.ts'
 import type { EtcdAnswer } from './storage/etcd-client.ts'
 import type { ObjectForm } from './watches/watcher.ts'
@@ -58,7 +58,7 @@ export type ServerEffect =
       readonly request: HttpRequest
       readonly client: StreamEnd
     }
-  | { readonly effect: 'webhook'; readonly call: HookCall; readonly body: string }
+  | { readonly effect: 'webhook'; readonly call: HookPlace; readonly body: string }
   | { readonly effect: 'visit'; readonly endpoint: Endpoint; readonly request: NetworkRequest }
   | { readonly effect: 'sleep'; readonly micros: Micros }
   | { readonly effect: 'ready'; readonly kind: string }
@@ -105,7 +105,7 @@ export const openKubeletStream = (node: string, request: HttpRequest, client: St
   ask({ effect: 'kubelet-stream', node, request, client })
 /** Asks webhooks, all at once. */
 export const askWebhooks = (
-  calls: readonly { readonly call: HookCall; readonly body: string }[],
+  calls: readonly { readonly call: HookPlace; readonly body: string }[],
 ): Task<Called[]> =>
   all(calls.map(({ call, body }): ServerEffect & Effect => ({ effect: 'webhook', call, body })))
 /** Passes a request on to a Pod. */

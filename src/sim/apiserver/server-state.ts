@@ -2,6 +2,7 @@
 
 import { RELEASE } from '../api/release.ts'
 import type { RelayedStream } from '../api/stream-relay.ts'
+import type { EtcdWatchResponse } from '../etcd/messages.ts'
 import type { CowMap } from '../kernel/cow-map.ts'
 import { cowMap } from '../kernel/cow-map.ts'
 import type { Micros } from '../kernel/micros.ts'
@@ -42,6 +43,8 @@ export interface DirectWatch {
   /** Null: it waits for one that can be reached. */
   readonly member: ProcessId | null
   readonly sentSeq: number
+  /** Answers of etcd about custom objects. The first one is being converted, and the others wait for it. */
+  readonly unconverted?: readonly EtcdWatchResponse[]
 }
 
 /** A lease in etcd that events share. */

@@ -5,7 +5,7 @@ import { addressOfMachine, machineNamed } from '../api/machine-names.ts'
 import type { CancelMessage, RequestMessage, ResponseMessage, StreamMessage } from '../api/messages.ts'
 import { RELEASE } from '../api/release.ts'
 import { cancelStream, relay } from '../api/stream-relay.ts'
-import type { EtcdResponse, EtcdWatchResponse } from '../etcd/messages.ts'
+import type { EtcdEvent, EtcdResponse, EtcdWatchResponse } from '../etcd/messages.ts'
 import type { Micros } from '../kernel/micros.ts'
 import { minutes, seconds } from '../kernel/micros.ts'
 import type { Context, Delivery, KernelMessage, ProcessDefinition, ProcessId } from '../kernel/process.ts'
@@ -54,8 +54,13 @@ import type { CompactionResult } from './storage/upkeep.ts'
 import { bootstrap, compact, restoreKubernetesService, syncKind } from './storage/upkeep.ts'
 import type { SyncTimer } from './watches/cache-sync.ts'
 import { checkFreshness, moveWatches, rewatch, watchAnswered } from './watches/cache-sync.ts'
-import type { DirectTimer } from './watches/direct-watches.ts'
-import { directAnswered, moveDirectWatches, watchDirectlyAgain } from './watches/direct-watches.ts'
+import type { DirectHost, DirectTimer } from './watches/direct-watches.ts'
+import {
+  directAnswered,
+  directConverted,
+  moveDirectWatches,
+  watchDirectlyAgain,
+} from './watches/direct-watches.ts'
 import { endWatch, forgetWatch, forgetWatchesOf } from './watches/open-watches.ts'
 import { calledBy } from './webhooks/webhook-client.ts'
 
@@ -91,6 +96,8 @@ const runner = new TaskRunner<ServerState>({
     reconcileApiservers,
     restoreKubernetesService,
     keepOwnObjects: (kind: string) => furtherParts().keepOwnObjects(kind),
+    convertEvents: (kind: string, { events }: EtcdWatchResponse) =>
+      furtherParts().convertEvents(kind, events),
   },
   table: (state) => state.tasks,
   perform: (state, effect, token, context) =>
@@ -194,8 +201,13 @@ function kubeletIsSilent(state: ServerState, id: number, context: Context): void
   kubeletSilent(state.kubelets, id, (token, value) => runner.resolve(state, token, value, context))
 }
 
+const directHost = (state: ServerState, context: Context): DirectHost => ({
+  end: (watcher) => endWatch(state, watcher, context),
+  convert: (kind, message) => void runner.start(state, 'convertEvents', [kind, message], context),
+})
+
 function etcdTold(state: ServerState, message: EtcdWatchResponse, context: Context): void {
-  if (directAnswered(state, message, (watcher) => endWatch(state, watcher, context), context)) return
+  if (directAnswered(state, message, directHost(state, context), context)) return
   watchAnswered(
     state,
     message,
@@ -379,6 +391,9 @@ function finished(state: ServerState, task: TaskState, result: unknown, context:
   else if (task.name === 'reconcileApiservers') {
     state.ownLease = result as number
     context.timer(RECONCILE_MICROS, { type: 'reconcile-apiservers' })
+  } else if (task.name === 'convertEvents') {
+    const { id } = task.args[1] as EtcdWatchResponse
+    directConverted(state, id, result as readonly EtcdEvent[] | string, directHost(state, context), context)
   }
 }
 

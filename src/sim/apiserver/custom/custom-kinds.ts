@@ -1,8 +1,8 @@
 // CustomResourceDefinitions add kinds. The id of such a kind holds its whole description, so that a waiting request can
-// be restored without anything else. Models the handler of apiextensions-apiserver; leaves out conversion.
+// be restored without anything else. Models the handler of apiextensions-apiserver.
 
 import type { Json, JsonObject } from '../../api/json.ts'
-import { asJson, extended, own, semanticEqual } from '../../api/json.ts'
+import { asJson, extended, own, semanticEqual, withoutMember } from '../../api/json.ts'
 import { findIn } from '../../api/json-path/find.ts'
 import { parseTemplate } from '../../api/json-path/parser.ts'
 import { TemplateError } from '../../api/json-path/template-error.ts'
@@ -99,7 +99,7 @@ export const customDefinition = remembering(64, (id: string): KindDefinition => 
       withMeta(hasStatus ? withStatusOf(given, undefined) : given, { generation: 1 }),
     prepareForUpdate: (given, old) => {
       const kept = hasStatus ? withStatusOf(given, old) : given
-      return bumpGeneration(kept, old, !semanticEqual(member(kept, 'spec'), member(old, 'spec')))
+      return bumpGeneration(kept, old, !semanticEqual(contentOf(kept), contentOf(old)))
     },
     prepareForStatusUpdate: (given, old) => extended(old, { status: member(given, 'status') }) as KubeObject,
     validate: (given) => ruleParts().objectErrors(given, schema, undefined, ''),
@@ -114,10 +114,14 @@ export const customDefinition = remembering(64, (id: string): KindDefinition => 
 
 const member = (object: KubeObject, name: string): Json | undefined => own(asJson(object), name)
 
-function inShape(given: KubeObject, schema: Schema): KubeObject {
+/** A change of anything but the metadata begins a new generation. */
+const contentOf = (object: KubeObject): JsonObject => withoutMember(asJson(object), 'metadata')
+
+/** The object without unknown fields. */
+export function inShape(given: KubeObject, schema: Schema, hasDefaults = true): KubeObject {
   const { apiVersion, kind, metadata } = given
   return {
-    ...(shaped(asJson(given), schema) as JsonObject),
+    ...(shaped(asJson(given), schema, hasDefaults) as JsonObject),
     apiVersion,
     kind,
     metadata,

@@ -21,10 +21,17 @@ export function routeIn(state: ServerState, request: HttpRequest): Route {
   const routed = routeRequest(request)
   if (routed.type !== 'not-found') return routed
   return routeAmong(request, (group, version, resource) => {
-    const key = keyInEtcd(servedKind(DEFINITIONS), `${resource}.${group}`)
-    const found = cachedObject(cacheOf(state, DEFINITIONS), key) as CustomResourceDefinition | null
+    const found = definitionOf(state, { group, resource })
     return found === null ? undefined : servedIn(found, version)
   })
+}
+
+export function definitionOf(
+  state: ServerState,
+  { group, resource }: Pick<KindDefinition, 'group' | 'resource'>,
+): CustomResourceDefinition | null {
+  const key = keyInEtcd(servedKind(DEFINITIONS), `${resource}.${group}`)
+  return cachedObject(cacheOf(state, DEFINITIONS), key) as CustomResourceDefinition | null
 }
 
 function servedIn(definition: CustomResourceDefinition, version: string): ServedKind | undefined {
@@ -55,6 +62,6 @@ export function customKinds(state: ServerState): readonly KindDefinition[] {
 
 /** The kind whose objects are deleted together with its definition. */
 export function kindOfDefinition(definition: CustomResourceDefinition): ServedKind | undefined {
-  const stored = definition.spec.versions.find(({ storage }) => storage)
-  return servedIn(definition, stored?.name ?? '')
+  const [id] = customIds(definition)
+  return id === undefined ? undefined : servedKind(id)
 }

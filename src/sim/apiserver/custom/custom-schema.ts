@@ -53,10 +53,10 @@ export interface Schema {
 }
 
 /** Applies the schema's defaults and drops fields that it doesn't name. */
-export function shaped(value: Json, schema: Schema): Json {
+export function shaped(value: Json, schema: Schema, hasDefaults = true): Json {
   if (isJsonArray(value)) {
     const items = schema.items ?? (keepsAll(schema) ? undefined : UNKNOWN)
-    return items === undefined ? value : value.map((item) => shaped(item, items))
+    return items === undefined ? value : value.map((item) => shaped(item, items, hasDefaults))
   }
   if (!isJsonObject(value)) return value
   const { properties = {} } = schema
@@ -69,10 +69,10 @@ export function shaped(value: Json, schema: Schema): Json {
     const known = schemaOf(name, schema)
     // A null means that the member is absent, unless the schema lets it be null.
     if (member === null && known !== undefined && known.nullable !== true) continue
-    if (known !== undefined) setMember(result, name, shaped(member, known))
+    if (known !== undefined) setMember(result, name, shaped(member, known, hasDefaults))
     else if (keepsAll(schema)) setMember(result, name, member)
   }
-  for (const [name, property] of Object.entries(properties)) {
+  for (const [name, property] of hasDefaults ? Object.entries(properties) : []) {
     const { default: usual } = property
     // A default may leave out parts that have defaults of their own.
     if (usual !== undefined && own(result, name) === undefined)

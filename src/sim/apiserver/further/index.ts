@@ -1,4 +1,5 @@
 // The code that arrives later; see `further-parts.ts`.
+import { convertEvents, inAskedVersion } from '../custom/stored-versions.ts'
 import type { FurtherParts } from '../further-parts.ts'
 import { metricsOf } from './metrics.ts'
 import { keepOwnObjects } from './own-objects.ts'
@@ -11,5 +12,7 @@ export const FURTHER_PARTS: FurtherParts = {
   passOnByProxy,
   withNewResources,
   keepOwnObjects,
+  inAskedVersion,
+  convertEvents,
   admitByRuntimeClass,
 }

@@ -139,10 +139,23 @@ function groups(added: readonly KindDefinition[]): readonly string[] {
 const STORED_AND_FORMER = [...KINDS.all, ...FORMER_KINDS.map(({ definition }) => definition)]
 const SERVED: readonly KindNames[] = [...STORED_AND_FORMER, ...FURTHER_KINDS, ...VIEWS]
 
+const MATURITY = ['alpha', 'beta', '']
+
+/** Stable versions come before betas and alphas, higher numbers first, and other names last. Models CompareKubeAwareVersionStrings. */
+function byPriority({ version: a }: KindNames, { version: b }: KindNames): number {
+  const [left = [], right = []] = [a, b].map((version) => {
+    const [, major, maturity = '', minor = 0] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? []
+    return major === undefined ? [-1, 0, 0] : [MATURITY.indexOf(maturity), Number(major), Number(minor)]
+  })
+  return (
+    right.map((rank, i) => rank - (left[i] ?? 0)).find((step) => step !== 0) ?? (a < b ? -1 : Number(a > b))
+  )
+}
+
 function groupDocument(group: string, added: readonly KindDefinition[]): object {
   const versions = [
     ...new Set(
-      [...SERVED, ...REVIEW_KINDS, ...added]
+      [...SERVED, ...REVIEW_KINDS, ...[...added].sort(byPriority)]
         .filter((kind) => kind.group === group)
         .map((kind) => kind.version),
     ),

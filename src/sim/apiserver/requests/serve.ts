@@ -7,6 +7,7 @@ import type { Context } from '../../kernel/process.ts'
 import type { Task } from '../../kernel/task.ts'
 import { actionOf, identify, refusalOf } from '../authorization/authorize.ts'
 import { isAdministrator } from '../authorization/users.ts'
+import { isCustom } from '../custom/custom-kinds.ts'
 import { untilReady } from '../effects.ts'
 import { furtherParts } from '../further-parts.ts'
 import { apiServiceKind } from '../kinds/api-service.ts'
@@ -51,7 +52,10 @@ function* answerTo(call: Call, route: ResourceRoute, ready: boolean): Task<HttpR
     // The controllers list every APIService at their start, where nobody needs the cluster's own.
     const isForPeople = resource.definition === apiServiceKind && !call.user.startsWith('system:')
     if (isFurther(resource.served) || isForPeople) yield* furtherParts().keepOwnObjects(route.kind)
-    const response = yield* serveResource(resource)
+    const serving = serveResource(resource)
+    const response = yield* isCustom(route.kind)
+      ? furtherParts().inAskedVersion(resource.served, serving)
+      : serving
     return former === undefined || response === null ? response : inFormerVersion(former, response)
   } catch (error) {
     if (error instanceof Rejection) return respondStatus(error.status, warnings)

@@ -49,10 +49,8 @@ export interface RuleWorld {
   may(user: User, action: Action): boolean
 }
 
-/** A call that a webhook gets. */
-export interface HookCall {
-  readonly kind: 'mutating' | 'validating'
-  readonly name: string
+/** Where a webhook is called, and for how long. */
+export interface HookPlace {
   /** As errors show it, with its timeout. */
   readonly address: string
   /** Null: the webhook is outside of the cluster. */
@@ -60,6 +58,12 @@ export interface HookCall {
   /** PEM in base64, as its configuration has it. Undefined: the apiserver's computer knows whom to trust. */
   readonly caBundle: string | undefined
   readonly timeoutSeconds: number
+}
+
+/** A call that an admission webhook gets. */
+export interface HookCall extends HookPlace {
+  readonly kind: 'mutating' | 'validating'
+  readonly name: string
   /** False: a call that fails is as good as one that allows. */
   readonly isStrict: boolean
   /** True if it is asked again after others have changed the object. */

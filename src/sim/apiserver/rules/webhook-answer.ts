@@ -1,7 +1,7 @@
 // Reads the HTTP answer of a webhook. Models what client-go's REST client makes of answers that no API server would give.
 import type { Json, JsonObject } from '../../api/json.ts'
 import { isJsonArray, isJsonObject, parseJson } from '../../api/json.ts'
-import type { Called } from './ruled-request.ts'
+import type { Called, HookPlace } from './ruled-request.ts'
 
 type Answered = Exclude<Called, { readonly error: string }>
 
@@ -16,6 +16,13 @@ export function objectIn({ status, body, contentType }: Answered): JsonObject | 
       ? 'unexpected end of JSON input'
       : `json: cannot unmarshal ${typeIn(read ?? '')} into Go value of type ${TYPE_META}`
   return `couldn't get version/kind; json parse error: ${why}`
+}
+
+/** True if a program in the cluster answers well, but with something else than a review of this kind. */
+export function isOfUnknownProgram({ service }: HookPlace, answer: Called, kind: string): boolean {
+  if (service === null || 'error' in answer || answer.status >= 400) return false
+  const review = objectIn(answer)
+  return typeof review === 'string' || review.kind !== kind
 }
 
 const TYPE_META = `struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`

@@ -11,9 +11,9 @@ import type { Webhook, WebhookConfiguration } from '../kinds/webhook-configurati
 import type { Names } from './expressions.ts'
 import { areMet, compiled } from './expressions.ts'
 import { fitsRule, fitsSelectors, isExempt } from './matching.ts'
-import type { Called, HookCall, HookVerdict, RuledRequest, RuleWorld } from './ruled-request.ts'
+import type { Called, HookCall, HookPlace, HookVerdict, RuledRequest, RuleWorld } from './ruled-request.ts'
 import { NAMES, requestJson, variablesOf } from './variables.ts'
-import { objectIn } from './webhook-answer.ts'
+import { isOfUnknownProgram, objectIn } from './webhook-answer.ts'
 
 const GROUP = 'admissionregistration.k8s.io'
 const VERSION = 'admission.k8s.io/v1'
@@ -48,14 +48,20 @@ const conditionsOf = ({ matchConditions = [] }: Webhook, names: Names) =>
 
 function callOf(kind: HookCall['kind'], hook: Webhook): HookCall {
   const { name, clientConfig, timeoutSeconds = 10, failurePolicy, reinvocationPolicy } = hook
+  return {
+    ...{ kind, name, isStrict: failurePolicy !== 'Ignore', again: reinvocationPolicy === 'IfNeeded' },
+    ...placeOfWebhook(clientConfig, timeoutSeconds),
+  }
+}
+
+export function placeOfWebhook(clientConfig: Webhook['clientConfig'], timeoutSeconds: number): HookPlace {
   const { service, url = '', caBundle } = clientConfig
   const { path = '/', port = 443 } = service ?? {}
   const base = service === undefined ? url : `https://${service.name}.${service.namespace}.svc:${port}${path}`
   return {
-    ...{ kind, name, timeoutSeconds, isStrict: failurePolicy !== 'Ignore', caBundle },
+    ...{ timeoutSeconds, caBundle },
     address: `${base}${base.includes('?') ? '&' : '?'}timeout=${timeoutSeconds}s`,
     service: service === undefined ? null : { name: service.name, namespace: service.namespace, port },
-    again: reinvocationPolicy === 'IfNeeded',
   }
 }
 
@@ -83,10 +89,9 @@ export function verdictOf(
       ? { ...PASSED, refusal: internalServerError(`failed calling webhook "${call.name}": ${why}`) }
       : PASSED
   if ('error' in answer) return fail(notReached(call, answer.error))
+  // The author of a program that nobody here knows would have it allow what is right.
+  if (isOfUnknownProgram(call, answer, 'AdmissionReview')) return PASSED
   const review = objectIn(answer)
-  // A program that nobody here knows answers something. Its author would have it allow what is right.
-  const isUnknown = call.service !== null && answer.status < 400
-  if (isUnknown && (typeof review === 'string' || review.kind !== 'AdmissionReview')) return PASSED
   if (typeof review === 'string') return fail(`failed to call webhook: ${review}`)
   const { response = null } = review
   const wrong = (why: string): HookVerdict => fail(`received invalid webhook response: ${why}`)

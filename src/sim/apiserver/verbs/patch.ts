@@ -2,7 +2,12 @@
 // came first. Models apiserver/pkg/endpoints/handlers/patch.go. Server-side apply has a file of its own.
 
 import type { HttpResponse } from '../../api/http.ts'
-import { CONTENT_JSON_PATCH, CONTENT_MERGE_PATCH, CONTENT_STRATEGIC_MERGE_PATCH } from '../../api/http.ts'
+import {
+  CONTENT_APPLY_PATCH,
+  CONTENT_JSON_PATCH,
+  CONTENT_MERGE_PATCH,
+  CONTENT_STRATEGIC_MERGE_PATCH,
+} from '../../api/http.ts'
 import type { Json, JsonObject } from '../../api/json.ts'
 import { asJson, isJsonArray, isJsonObject } from '../../api/json.ts'
 import { withManagedFields } from '../../api/managed-fields/managers.ts'
@@ -31,6 +36,7 @@ const CONTENT_TYPES: readonly string[] = [
   CONTENT_MERGE_PATCH,
   CONTENT_STRATEGIC_MERGE_PATCH,
 ]
+const OF_CUSTOM_KINDS: readonly string[] = [CONTENT_JSON_PATCH, CONTENT_MERGE_PATCH, CONTENT_APPLY_PATCH]
 
 export function* patch(call: ResourceCall): Task<HttpResponse> {
   if (isApply(call)) return yield* apply(call)
@@ -111,7 +117,9 @@ export function patchResult(result: PatchResult): Json {
 
 function contentType(call: ResourceCall): string {
   const header = call.request.headers['content-type'] ?? ''
-  if (CONTENT_TYPES.includes(header)) return header
+  // The schema of a custom kind says nothing about strategic merging.
+  const known = call.definition.schema === undefined ? CONTENT_TYPES : OF_CUSTOM_KINDS
+  if (known.includes(header)) return header
   const type = header.split(';')[0]?.trim() ?? ''
-  return CONTENT_TYPES.includes(type) ? type : reject(unsupportedMediaType(CONTENT_TYPES))
+  return known.includes(type) ? type : reject(unsupportedMediaType(known))
 }

@@ -1,9 +1,10 @@
 // Watches on kinds without a watch cache: etcd itself serves each of them, and the apiserver only translates its events for
 // the client's selection. Models apiserver/pkg/storage/etcd3/watcher.go.
-import { resourceExpired } from '../../api/status.ts'
-import type { EtcdWatchCancel, EtcdWatchCreate, EtcdWatchResponse } from '../../etcd/messages.ts'
+import { internalServerError, resourceExpired } from '../../api/status.ts'
+import type { EtcdEvent, EtcdWatchCancel, EtcdWatchCreate, EtcdWatchResponse } from '../../etcd/messages.ts'
 import { prefixEnd } from '../../kernel/cow-map.ts'
 import type { Context } from '../../kernel/process.ts'
+import { isCustom } from '../custom/custom-kinds.ts'
 import { servedKind } from '../served-kinds.ts'
 import type { DirectWatch, ServerState } from '../server-state.ts'
 import { cacheOf, watchPlaceKey } from '../server-state.ts'
@@ -66,11 +67,19 @@ export function watchDirectlyAgain(state: ServerState, context: Context): void {
   }
 }
 
-/** `end` ends a watch whose client has to reconnect. False: the answer belongs to no direct watch. */
+/** What the apiserver's process does for direct watches. */
+export interface DirectHost {
+  /** Ends a watch whose client has to reconnect. */
+  end(watcher: Watcher): void
+  /** Begins a task whose result goes to `directConverted`. */
+  convert(kind: string, message: EtcdWatchResponse): void
+}
+
+/** False: the answer belongs to no direct watch. */
 export function directAnswered(
   state: ServerState,
   message: EtcdWatchResponse,
-  end: (watcher: Watcher) => void,
+  { end, convert }: DirectHost,
   context: Context,
 ): boolean {
   const watch = state.directWatches[message.id]
@@ -78,8 +87,37 @@ export function directAnswered(
   const watcher = findWatcher(cacheOf(state, watch.kind).watchers, watch.watcher)
   if (watcher === undefined) return true
   if (message.cancelled !== null) refused(state, watch, watcher, message, end, context)
-  else takeIn(state, message.id, watch, watcher, message, context)
+  else if (isCustom(watch.kind)) {
+    const { unconverted = [] } = watch
+    state.directWatches[message.id] = Object.freeze({ ...watch, unconverted: [...unconverted, message] })
+    if (unconverted.length === 0) convert(watch.kind, message)
+  } else takeIn(state, message.id, watch, watcher, message, context)
   return true
+}
+
+/** @param events those of the watch's first waiting answer in its client's version, or the reason why there are none */
+export function directConverted(
+  state: ServerState,
+  id: number,
+  events: readonly EtcdEvent[] | string,
+  { end, convert }: DirectHost,
+  context: Context,
+): void {
+  const waiting = state.directWatches[id]
+  const [message, ...unconverted] = waiting?.unconverted ?? []
+  if (waiting === undefined || message === undefined) return
+  const watcher = findWatcher(cacheOf(state, waiting.kind).watchers, waiting.watcher)
+  if (watcher === undefined) return
+  if (typeof events === 'string') {
+    sendEvent(watcher, { type: 'ERROR', object: internalServerError(events) }, context)
+    end(watcher)
+    return
+  }
+  const watch = Object.freeze({ ...waiting, unconverted })
+  state.directWatches[id] = watch
+  takeIn(state, id, watch, watcher, { ...message, events }, context)
+  const [next] = unconverted
+  if (next !== undefined) convert(watch.kind, next)
 }
 
 /** Ends a watch that etcd refused. Compacted events are lost to the client; a member without a leader serves no watch. */

@@ -9,7 +9,7 @@ import { isOfUsersComputer, networkOf, USERS_COMPUTER } from '../../net/addresse
 import { ask, askFromOutside } from '../../net/asking.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../net/requests.ts'
 import type { Asker } from '../../net/traffic.ts'
-import type { Called, Endpoint, HookCall, WaitingCall } from '../rules/ruled-request.ts'
+import type { Called, Endpoint, HookPlace, WaitingCall } from '../rules/ruled-request.ts'
 import { keyInEtcd, servedKind } from '../served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
 import { cacheOf } from '../server-state.ts'
@@ -20,7 +20,7 @@ const SLICES = servedKind('endpointslices.discovery.k8s.io')
 
 export function callWebhook(
   state: ServerState,
-  call: HookCall,
+  call: HookPlace,
   body: string,
   token: Token,
   context: Context,
@@ -88,7 +88,7 @@ function partsOf(address: string): {
 
 function endpointOf(
   state: ServerState,
-  { name, namespace, port }: NonNullable<HookCall['service']>,
+  { name, namespace, port }: NonNullable<HookPlace['service']>,
   context: Context,
 ): Endpoint | string {
   const key = keyInEtcd(SERVICES, `${namespace}/${name}`)

@@ -8,7 +8,11 @@ interface Definition extends KubeObject {
     readonly group: string
     readonly scope: string
     readonly names: { readonly plural: string; readonly kind: string }
-    readonly versions: readonly { readonly name: string; readonly served: boolean }[]
+    readonly versions: readonly {
+      readonly name: string
+      readonly served: boolean
+      readonly storage: boolean
+    }[]
   }
 }
 
@@ -31,7 +35,9 @@ export const customKinds = (definitions: readonly Definition[]): readonly Resour
   })
 
 function kindOf({ group, scope, names, versions }: Definition['spec']): ResourceRef<KubeObject> | null {
-  const version = versions.find(({ served }) => served)?.name
+  const all = versions.filter(({ served }) => served)
+  // The version for storage needs no webhook.
+  const version = (all.find(({ storage }) => storage) ?? all[0])?.name
   if (version === undefined) return null
   const { plural: resource, kind } = names
   const namespaced = scope === 'Namespaced'

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest'
+import { Trial } from '../testing/trial-apiserver.ts'
+
+const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+const doors = (version: string): string => `/apis/example.com/${version}/namespaces/default/doors`
+
+/** Version `v1` is the one for storage. */
+function withDoors(conversion: object): Trial {
+  const trial = new Trial()
+  const versions = ['v1alpha2', 'odd', 'v1', 'v2beta1', 'v2', 'v1beta1'].map((name) => ({
+    ...{ name, served: true, storage: name === 'v1', schema },
+  }))
+  const spec = {
+    group: 'example.com',
+    scope: 'Namespaced',
+    names: { plural: 'doors', kind: 'Door' },
+    versions,
+    conversion,
+  }
+  const body = { metadata: { name: 'doors.example.com' }, spec }
+  expect(trial.call('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { body }).status).toBe(
+    201,
+  )
+  trial.advance(1)
+  return trial
+}
+
+test('discovery lists stable versions before betas and alphas', () => {
+  const order = ['v2', 'v1', 'v2beta1', 'v1beta1', 'v1alpha2', 'odd']
+  expect(withDoors({ strategy: 'None' }).call('GET', '/apis/example.com').body).toMatchObject({
+    versions: order.map((version) => ({ version })),
+  })
+})
+
+test('a watch gets present objects and changes in its own version', () => {
+  const trial = withDoors({ strategy: 'None' })
+  trial.call('POST', doors('v1'), { body: { metadata: { name: 'front' }, open: false } })
+  const watch = trial.watch(doors('v2'))
+  const headers = { 'content-type': 'application/merge-patch+json' }
+  trial.call('PATCH', `${doors('v1beta1')}/front`, { headers, body: { open: true } })
+  trial.call('DELETE', `${doors('v1')}/front`)
+  trial.advance(1)
+  const seen = (type: string, generation: number) => ({
+    type,
+    object: { apiVersion: 'example.com/v2', metadata: { generation } },
+  })
+  expect(watch.events()).toMatchObject([seen('ADDED', 1), seen('MODIFIED', 2), seen('DELETED', 2)])
+})
+
+test('a watch ends with an error when its webhook is out of reach', () => {
+  const clientConfig = { service: { namespace: 'default', name: 'absent' } }
+  const trial = withDoors({
+    strategy: 'Webhook',
+    webhook: { conversionReviewVersions: ['v1'], clientConfig },
+  })
+  const [stored, converted] = [trial.watch(doors('v1')), trial.watch(doors('v2'))]
+  trial.call('POST', doors('v1'), { body: { metadata: { name: 'front' } } })
+  trial.advance(1)
+  expect(stored.events()).toMatchObject([{ type: 'ADDED' }])
+  const message = expect.stringContaining('conversion webhook for example.com/v1, Kind=Door failed')
+  expect(converted.events()).toMatchObject([{ type: 'ERROR', object: { code: 500, message } }])
+  expect(converted.ended()).toBe(true)
+})
