@@ -31,7 +31,7 @@ export const mapOf = (item: Shape): Shape => ({ form: 'map', shapeOf: () => item
 
 /** Structs that are set as a whole. */
 const ATOMIC_STRUCTS: ReadonlySet<string> = new Set(
-  'ConfigMapKeySelector CrossVersionObjectReference EndpointPort FileKeySelector LabelSelector LocalObjectReference NodeSelector NodeSelectorTerm ObjectFieldSelector ObjectReference OwnerReference ResourceFieldSelector RoleRef ScopeSelector SecretKeySelector SecretReference ServiceBackendPort Subject TopologySelectorTerm TypedLocalObjectReference'.split(
+  'ConfigMapKeySelector CrossVersionObjectReference EndpointAddress EndpointPort FileKeySelector LabelSelector LocalObjectReference MatchResources NamedRuleWithOperations NodeSelector NodeSelectorTerm ObjectFieldSelector ObjectReference OwnerReference ParamKind ParamRef ResourceFieldSelector RoleRef ScopeSelector SecretKeySelector SecretReference ServiceBackendPort Subject TopologySelectorTerm TypedLocalObjectReference Variable'.split(
     ' ',
   ),
 )
@@ -40,6 +40,7 @@ const ATOMIC_STRUCTS: ReadonlySet<string> = new Set(
 const ATOMIC_MAPS: ReadonlySet<string> = new Set([
   'PodSpec.nodeSelector',
   'ReplicationControllerSpec.selector',
+  'Scheduling.nodeSelector',
   'ServiceSpec.selector',
 ])
 
@@ -52,6 +53,8 @@ const conditions = { conditions: ['type'] }
 
 /** The keys of lists whose items have owners of their own, by Go type and field. No keys: a set. Other lists are atomic. */
 const LISTS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+  CSIDriverSpec: { volumeLifecycleModes: [] },
+  CSINodeSpec: { drivers: ['name'] },
   CertificateSigningRequestStatus: conditions,
   Container: container,
   ContainerRestartRuleOnExitCodes: { values: [] },
@@ -90,6 +93,8 @@ const LISTS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>
   ServiceStatus: conditions,
   StatefulSetStatus: conditions,
   UncountedTerminatedPods: { failed: [], succeeded: [] },
+  ValidatingAdmissionPolicyBindingSpec: { validationActions: [] },
+  ValidatingAdmissionPolicySpec: { matchConditions: ['name'], variables: ['name'] },
   ValidatingWebhook: { matchConditions: ['name'] },
   ValidatingWebhookConfiguration: { webhooks: ['name'] },
 }

@@ -56,6 +56,15 @@ const STRATEGIES: Readonly<Record<string, Readonly<Record<string, PatchStrategy>
   PersistentVolumeClaimStatus: conditions,
   PodDisruptionBudgetStatus: conditions,
   HorizontalPodAutoscalerStatus: conditions,
+  FlowSchemaStatus: conditions,
+  PriorityLevelConfigurationStatus: conditions,
+  ServiceCIDRStatus: conditions,
+  CSINodeSpec: { drivers: by('name') },
+  MutatingWebhookConfiguration: { webhooks: by('name') },
+  ValidatingWebhookConfiguration: { webhooks: by('name') },
+  MutatingWebhook: { matchConditions: by('name') },
+  ValidatingWebhook: { matchConditions: by('name') },
+  ValidatingAdmissionPolicySpec: { matchConditions: by('name'), variables: by('name') },
 }
 
 const SET_ORDER = '$setElementOrder/'
