@@ -46,6 +46,8 @@ export function garbageCollectorOf(
     serviceAccount: 'generic-garbage-collector',
     component: 'garbage-collector-controller',
     workers: 20,
+    // Each deletion takes several requests, so upstream lets this controller make twice as many.
+    haste: { qps: 2, burst: 1 },
     informers: graph.informers,
     hears: graph.refs,
     customInformer: (ref) => withOwners({ ref }),
