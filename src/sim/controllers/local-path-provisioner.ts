@@ -7,6 +7,7 @@ import {
   classOf,
   PERSISTENT_VOLUME_CLAIMS,
   PERSISTENT_VOLUMES,
+  PROVISIONED,
   PROVISIONED_BY,
   SELECTED_NODE,
   STORAGE_CLASSES,
@@ -20,7 +21,6 @@ import { cache, explain } from './shared/effects.ts'
 const NAME = 'rancher.io/local-path'
 const MINIKUBE = 'k8s.io/minikube-hostpath'
 const NAMES: ReadonlySet<string | undefined> = new Set([NAME, MINIKUBE])
-const DIRECTORY = '/var/local-path-provisioner'
 /** The time that the helper Pod takes. */
 const WORK_MICROS = 2_500_000
 
@@ -123,7 +123,7 @@ function volumeFor(
         name: metadata.name,
         ...{ namespace, uid, resourceVersion },
       },
-      hostPath: { path: `${DIRECTORY}/${name}_${namespace}_${metadata.name}`, type: 'DirectoryOrCreate' },
+      hostPath: { path: `${PROVISIONED}/${name}_${namespace}_${metadata.name}`, type: 'DirectoryOrCreate' },
       nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [isThere] }] } },
       persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
       storageClassName: storageClass.metadata.name,

@@ -111,11 +111,13 @@ export interface ProcessEnd {
   readonly next: ProcessStart | null
 }
 
-/** The answer of a program to everybody who connects: the pages in a directory, or a text. */
+/** The answer of a program to everybody who connects: the pages in a directory, a text, or the verdicts of webhooks. */
 export type Offer =
   /** `lists`: it shows the names of the files in a directory without an index page. */
   | { readonly kind: 'pages'; readonly directory: string; readonly lists?: true }
   | { readonly kind: 'text'; readonly text: string }
+  /** The responses in AdmissionReviews by their paths, without a uid. */
+  | { readonly kind: 'reviews'; readonly responses: Readonly<Record<string, object>> }
 
 export type ProgramEffect =
   /** `user`: somebody else than the process's own user acts, by his name. */

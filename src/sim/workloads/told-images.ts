@@ -1,5 +1,6 @@
 // The behaviour of images that Vitrine does not know, from the user's `images.yaml`, and of a few controllers that other parts of their
 // installation wait for. The program of such an image does as it is told, with the rights of its Pod.
+import { encodeBase64 } from '../api/encodings/base64.ts'
 import { parseDuration } from '../api/formats/duration.ts'
 import { asJson } from '../api/json.ts'
 import type { Container, Labels } from '../api/objects.ts'
@@ -28,6 +29,21 @@ export interface ToldImage {
   readonly configMaps?: Readonly<Record<string, Labels>> | undefined
   /** Its answers to HTTP requests, by their ports. Absent: an answer on every port. */
   readonly answers?: Labels | undefined
+  /** Its verdicts as an admission webhook, by their paths. Elsewhere it allows without changes. */
+  readonly webhooks?: Readonly<Record<string, ToldVerdict>> | undefined
+}
+
+interface ToldVerdict {
+  /** The reason with which it refuses each request. */
+  readonly denies?: string | undefined
+  /** The operations of a JSON patch. */
+  readonly patch?: readonly unknown[] | undefined
+}
+
+function responseOf({ denies, patch }: ToldVerdict): object {
+  if (denies !== undefined) return { allowed: false, status: { code: 403, message: denies } }
+  if (patch === undefined) return { allowed: true }
+  return { allowed: true, patchType: 'JSONPatch', patch: encodeBase64(JSON.stringify(patch)) }
 }
 
 /** By the image's name. Without a tag it counts for all, and `*` at the end stands for any text. */
@@ -85,7 +101,7 @@ export const TOLD_PROGRAM = 'told-image'
 
 export const toldImage: LongProgram = function* ({ environment, streams }): Task<number> {
   const told = JSON.parse(environment.get(ORDERS) ?? '{}') as ToldImage
-  const { after = '0s', exits, log = '', files = {}, secrets = {}, configMaps = {}, answers } = told
+  const { after = '0s', exits, log = '', files = {}, secrets = {}, configMaps = {}, answers, webhooks } = told
   if (log !== '') yield* streams.stdout.write(`${log.replace(/\n$/, '')}\n`)
   yield* sleep(micros(parseDuration(after) ?? 0))
   const objects = [
@@ -106,7 +122,10 @@ export const toldImage: LongProgram = function* ({ environment, streams }): Task
     return 1
   }
   if (exits !== undefined) return exits
-  if (answers === undefined) yield* listen(ANY_PORT)
+  if (webhooks !== undefined) {
+    const responses = Object.entries(webhooks).map(([path, verdict]) => [path, responseOf(verdict)])
+    yield* listen(ANY_PORT, { kind: 'reviews', responses: Object.fromEntries(responses) })
+  } else if (answers === undefined) yield* listen(ANY_PORT)
   for (const [port, text] of Object.entries(answers ?? {}))
     yield* listen(Number(port), { kind: 'text', text })
   yield* step((system) => system.handle(['TERM', 'QUIT', 'INT']))

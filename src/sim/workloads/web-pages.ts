@@ -1,6 +1,7 @@
 // The responses of web servers in containers, by their images: existing pages, the errors of nginx and httpd, and the pages
 // that sample applications of tutorials show about themselves.
 
+import { isJsonObject, own, parseJson } from '../api/json.ts'
 import type { NetworkRequest } from '../net/requests.ts'
 import type { Files } from '../shell/files.ts'
 import { joinPath } from '../shell/files.ts'
@@ -31,6 +32,7 @@ export interface WebRequest {
   readonly host: string
   readonly client: string
   readonly tls?: NetworkRequest['tls']
+  readonly body?: string | undefined
 }
 
 export interface WebPage {
@@ -211,8 +213,18 @@ function listing({ files }: WebServer, root: string, path: string): WebPage {
   )
 }
 
+/** The answer of a webhook repeats the kind and the uid of its question. Other paths, such as those of probes, are well. */
+function review(response: object | undefined, body: string): WebPage {
+  const question = parseJson(body)
+  if (response === undefined || !isJsonObject(question) || !isJsonObject(question.request)) return page('ok')
+  const { kind, apiVersion, request } = question
+  const answer = { kind, apiVersion, response: { uid: request.uid, ...response } }
+  return page(JSON.stringify(answer), 'application/json')
+}
+
 /** A text may be a whole HTTP response. */
-function offered(server: WebServer, offer: Offer, { path }: WebRequest): WebPage {
+function offered(server: WebServer, offer: Offer, { path, body: sent = '' }: WebRequest): WebPage {
+  if (offer.kind === 'reviews') return review(own(offer.responses, `/${fileOf(path)}`), sent)
   if (offer.kind === 'text') {
     const [, status, body] = /^HTTP\/\S+ (\d{3})[\s\S]*?\r?\n\r?\n([\s\S]*)$/.exec(offer.text) ?? []
     return page(body ?? offer.text, 'text/plain', Number(status ?? 200))

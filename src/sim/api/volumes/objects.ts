@@ -93,3 +93,6 @@ export function isFor(
   if (claimRef?.name !== metadata.name || claimRef.namespace !== metadata.namespace) return false
   return claimRef.uid === undefined || claimRef.uid === '' || claimRef.uid === metadata.uid
 }
+
+/** The folder of a node in which the local-path-provisioner makes its volumes. */
+export const PROVISIONED = '/var/local-path-provisioner'

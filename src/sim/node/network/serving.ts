@@ -118,7 +118,7 @@ function answerOf(
       runSeconds: (context.now - container.status.startedAt) / 1_000_000,
     },
     {
-      ...{ method, path, port, host: headers?.host ?? host, client: asker.address },
+      ...{ method, path, port, host: headers?.host ?? host, client: asker.address, body: request.body },
       ...(tls === undefined ? {} : { tls }),
     },
   )

@@ -11,7 +11,7 @@ import {
   isUnprivileged,
   toldFor,
   withPortTaken,
-  withReadOnlyRoot,
+  withUnwritableRoot,
 } from '../../workloads/index.ts'
 import { machineParts } from '../machine-parts.ts'
 import type { Caller } from './caller.ts'
@@ -155,9 +155,13 @@ const writableMounts = ({ mounts = [] }: ContainerConfig): readonly string[] =>
 /** A server whose configuration isn't the usual one does what is written there. */
 function configured(state: ContainerdState, container: ContainerRecord, { clock }: Context): Behaviour {
   const { config, status } = container
+  const isReadOnly = config?.readOnlyRoot === true
   const behaviour =
-    config?.readOnlyRoot === true
-      ? withReadOnlyRoot(container.behaviour, status.image, writableMounts(config))
+    config && (isReadOnly || (config.user?.uid ?? 0) !== 0)
+      ? withUnwritableRoot(container.behaviour, status.image, {
+          isReadOnly,
+          writable: writableMounts(config),
+        })
       : container.behaviour
   if (behaviour !== container.behaviour) return behaviour
   const hasOwn =

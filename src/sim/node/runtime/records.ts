@@ -93,9 +93,11 @@ const isPlain = ({
   tty,
   stdin,
   readOnlyRoot,
+  user,
   ends,
 }: ContainerConfig): boolean =>
   env === undefined &&
+  user === undefined &&
   mounts === undefined &&
   command === undefined &&
   args === undefined &&

@@ -3,7 +3,8 @@
 import { formatDuration } from '../../../api/formats/duration.ts'
 import { named } from '../../../api/frozen-lists.ts'
 import type { Container, ObjectReference, Pod } from '../../../api/objects.ts'
-import { recordEvent } from '../../../client/index.ts'
+import { SECRETS } from '../../../api/resources.ts'
+import { api, recordEvent } from '../../../client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { LocalEvent } from '../../../kernel/trace.ts'
 import { imageNameError, TERMINATION_LOG } from '../../../workloads/index.ts'
@@ -70,6 +71,7 @@ export function* startContainer(
       return { started: false, retryMicros: remaining }
     }
   }
+  yield* checkPullSecrets(pod)
   const image = yield* ensureImage(pod, container, object, sandboxConfig)
   if (!image.started) return image
 
@@ -97,6 +99,16 @@ export function* startContainer(
   return container.lifecycle?.postStart === undefined
     ? STARTED
     : yield* afterStart(pod, container, object, containerId)
+}
+
+/** A missing pull secret stops nothing by itself: the image may be public. Models getPullSecretsForPod. */
+function* checkPullSecrets(pod: Pod): Task<void> {
+  const missing: string[] = []
+  for (const { name = '' } of pod.spec.imagePullSecrets ?? [])
+    if (name !== '' && !(yield* api.get(SECRETS, pod.metadata.namespace, name)).ok) missing.push(name)
+  if (missing.length === 0) return
+  const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`
+  yield* recordEvent({ object: pod, type: 'Warning', reason: 'FailedToRetrieveImagePullSecret', message })
 }
 
 /** Kills a container whose postStart hook has failed. */

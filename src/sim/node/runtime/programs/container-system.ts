@@ -148,13 +148,14 @@ function mountOf(
  */
 export function makeMounts(state: ContainerdState, { mounts = [], fsGroup }: ContainerConfig): void {
   for (const mount of mounts) {
-    const isOfNode = state.disk.programs?.directories.has(mount.volume) === true
-    if (mount.subPath === '' && !isOfNode) continue
+    const ofNode = state.disk.programs?.directories.get(mount.volume)
+    if (mount.subPath === '' && ofNode === undefined) continue
     const made = mountOf(programsOf(state), mount, fsGroup)
     const isNew = !made.tree.has(made.root)
     makeDirectories(made.tree, made.root)
     // The kubelet gives it the rights of the volume.
-    if (isNew && !isOfNode) made.tree.set(made.root, rootOf(made))
+    const rights = ofNode === undefined ? rootOf(made) : made.tree.get(ofNode)
+    if (isNew && rights !== undefined) made.tree.set(made.root, rights)
   }
 }
 

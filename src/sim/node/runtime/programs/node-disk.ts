@@ -2,6 +2,7 @@
 // to the node shows the same files. Models the checks of the hostPath plugin in pkg/volume.
 
 import { KUBELET_CONFIG, KUBELET_CONFIG_PATH } from '../../../api/kubelet-config.ts'
+import { PROVISIONED } from '../../../api/volumes/objects.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import type { Context, Delivery, Message } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
@@ -141,7 +142,11 @@ export function mountDirectory(
   const programs = programsOf(state)
   const path = joinPath('/', given)
   const disk = diskOf(programs)
+  const isNew = !disk.has(path)
   if (type === 'DirectoryOrCreate') makeDirectories(disk, path)
+  // The provisioner's helper Pod, which is left out here, lets every user write to a new volume.
+  if (isNew && disk.has(path) && path.startsWith(`${PROVISIONED}/`))
+    disk.set(path, Object.freeze({ kind: 'directory', mode: 0o777, at: context.clock }))
   if (type === 'FileOrCreate' && !disk.has(path))
     disk.set(path, Object.freeze({ kind: 'file', text: '', mode: 0o644, at: context.clock }))
   const check = CHECKS[type]

@@ -1,4 +1,5 @@
-// Servers that write files when they start. With a read-only root they end, unless a volume is there.
+// Servers that write files when they start. They end if the root is read-only or their user has no right to write, unless a
+// volume is there.
 import { deepFreeze } from '../kernel/plain-data.ts'
 import type { Behaviour } from './behaviour.ts'
 import { hasOwnWay, isUnprivileged } from './image-files.ts'
@@ -7,19 +8,25 @@ import { parseImage } from './image-reference.ts'
 interface Written {
   /** The directory by all its names. */
   readonly places: readonly string[]
-  /** The last lines of the server's log if it can't write there. */
+  /** The last lines of the server's log if it can't write there. `%E` stands for the error. */
   readonly says: readonly string[]
+  /** True if only root may write there. */
+  readonly isOfRoot?: true
 }
 
 const nginxSays = (call: string): readonly string[] =>
-  ['%T [emerg] 1#1:', 'nginx: [emerg]'].map((who) => `${who} ${call} failed (30: Read-only file system)`)
+  ['%T [emerg] 1#1:', 'nginx: [emerg]'].map((who) => `${who} ${call} failed (%E)`)
 
 const PID_FILE = '/usr/local/apache2/logs/httpd.pid'
 
 const WRITTEN: Readonly<Record<string, readonly Written[]>> = {
   nginx: [
-    { places: ['/var/cache/nginx'], says: nginxSays('mkdir() "/var/cache/nginx/client_temp"') },
-    { places: ['/run', '/var/run'], says: nginxSays('open() "/run/nginx.pid"') },
+    {
+      places: ['/var/cache/nginx'],
+      says: nginxSays('mkdir() "/var/cache/nginx/client_temp"'),
+      isOfRoot: true,
+    },
+    { places: ['/run', '/var/run'], says: nginxSays('open() "/run/nginx.pid"'), isOfRoot: true },
   ],
   'nginx-unprivileged': [{ places: ['/tmp'], says: nginxSays('mkdir() "/tmp/client_temp"') }],
   httpd: [
@@ -41,19 +48,26 @@ const WRITTEN: Readonly<Record<string, readonly Written[]>> = {
   ],
 }
 
-/** @param writable the directories of volumes that it may write to */
-export function withReadOnlyRoot(
+interface Rights {
+  /** False: the root can be written, but the container's user isn't root. */
+  readonly isReadOnly: boolean
+  /** The directories of volumes that it may write to. */
+  readonly writable: readonly string[]
+}
+
+export function withUnwritableRoot(
   behaviour: Behaviour,
   image: string,
-  writable: readonly string[],
+  { isReadOnly, writable }: Rights,
 ): Behaviour {
   const { name: usual, repository } = parseImage(image)
   const name = isUnprivileged(image) ? 'nginx-unprivileged' : usual
   const isKnown = !behaviour.isProgram && !hasOwnWay(repository) && Object.hasOwn(WRITTEN, name)
   const needed = isKnown ? (WRITTEN[name] ?? []) : []
   const isCovered = (place: string): boolean => writable.some((path) => `${place}/`.startsWith(`${path}/`))
-  const missing = needed.find(({ places }) => !places.some(isCovered))
+  const missing = needed.find(({ places, isOfRoot }) => (isReadOnly || isOfRoot) && !places.some(isCovered))
   if (missing === undefined) return behaviour
-  const log = missing.says.map((line) => ({ afterSeconds: 0, line }))
+  const error = isReadOnly ? '30: Read-only file system' : '13: Permission denied'
+  const log = missing.says.map((line) => ({ afterSeconds: 0, line: line.replace('%E', error) }))
   return deepFreeze({ ...behaviour, runSeconds: 0.1, exitCode: 1, ready: false, ports: [], log })
 }
