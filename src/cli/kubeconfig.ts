@@ -7,9 +7,11 @@ import type { RunningServer } from '../server/server.ts'
 
 const MARK = '# Written by "vitrine serve", which may replace it.\n'
 
+type Described = Pick<RunningServer, 'url' | 'control' | 'credentials'>
+
 const inBase64 = (pem: string): string => Buffer.from(pem).toString('base64')
 
-function contentFor({ url, credentials }: Pick<RunningServer, 'url' | 'credentials'>): string {
+function contentFor({ url, control, credentials }: Described): string {
   // Without TLS there is nothing to verify, but some client libraries need this option for plain HTTP.
   const trust =
     credentials === null
@@ -22,11 +24,13 @@ function contentFor({ url, credentials }: Pick<RunningServer, 'url' | 'credentia
           'client-certificate-data': inBase64(credentials.certificate),
           'client-key-data': inBase64(credentials.key),
         }
+  // With this address, a test in any language needs only the kubeconfig to move the clock and to break things.
+  const extensions = [{ name: 'vitrine', extension: { control } }]
   const config = {
     apiVersion: 'v1',
     kind: 'Config',
     'current-context': 'vitrine',
-    clusters: [{ name: 'vitrine', cluster: { server: url, ...trust } }],
+    clusters: [{ name: 'vitrine', cluster: { server: url, ...trust, extensions } }],
     contexts: [{ name: 'vitrine', context: { cluster: 'vitrine', user: 'administrator' } }],
     users: [{ name: 'administrator', user }],
   }
@@ -43,10 +47,7 @@ export function isForeign(path: string): boolean {
 }
 
 /** Writes the file, or a temporary one without a path. Returns its path. */
-export function writeKubeconfig(
-  path: string | undefined,
-  server: Pick<RunningServer, 'url' | 'credentials'>,
-): string {
+export function writeKubeconfig(path: string | undefined, server: Described): string {
   const file = resolve(path ?? join(mkdtempSync(join(tmpdir(), 'vitrine-')), 'kubeconfig'))
   writeFileSync(file, contentFor(server), { mode: 0o600 })
   return file

@@ -32,7 +32,8 @@ line of JSON: {"ready":true,"server":URL,"kubeconfig":FILE,"ui":URL,"control":UR
   --seed N             the seed of the simulation
   --speed X            how many times as fast as the wall clock its time goes; default: 1. With 0 it stands, but for what
                        answers take and what the control API asks for. Above 1 the cluster's clock runs ahead of yours, so a
-                       client that computes an age by its own clock gets a negative one
+                       client that computes an age by its own clock gets a negative one: compare with the header Date of an
+                       answer instead
   --start-time TIME    what the cluster's clock shows at first, such as 2026-03-29T00:59:00Z; default: the time of your
                        own clock. With the same time, seed and requests a run repeats itself
   --images FILE        says what images do that nobody here knows: how long they take, if they end, what they write and answer

@@ -7,7 +7,7 @@ import { CLUSTER_CERTIFICATE, CLUSTER_SIGNATURE } from '../../sim/api/cluster-au
 import type { Bytes, Name } from '../../sim/api/encodings/x509.ts'
 import { certificateText, signedAnew } from '../../sim/api/encodings/x509.ts'
 import { parseTime } from '../../sim/api/formats/time.ts'
-import { OF_AUTHORITY } from './certificate-uses.ts'
+import { OF_AUTHORITY, withKeyNames } from './certificate-uses.ts'
 
 const NAME: Name = [['CN', 'kubernetes']]
 const KEY_BITS = 2048
@@ -25,6 +25,7 @@ export interface Identity {
 
 const newKeys = promisify(generateKeyPair)
 
+const bytesOf = (key: KeyObject): Bytes => [...key.export({ type: 'spki', format: 'der' })]
 const inJson = (text: string): string => JSON.stringify(text).slice(1, -1)
 const inBase64 = (text: string): string => Buffer.from(text).toString('base64')
 
@@ -48,17 +49,19 @@ export class Authority {
     return new Authority(publicKey, privateKey)
   }
 
-  async identify(subject: Name, extensions: Bytes): Promise<Identity> {
+  async identify(subject: Name, uses: readonly Bytes[]): Promise<Identity> {
     const { publicKey, privateKey } = await newKeys('rsa', { modulusLength: KEY_BITS })
     const key = String(privateKey.export({ type: 'pkcs1', format: 'pem' }))
-    return { certificate: this.certify(subject, publicKey, extensions), key }
+    return { certificate: this.certify(subject, publicKey, uses), key }
   }
 
-  private certify(subject: Name, key: KeyObject, extensions: Bytes): string {
+  private certify(subject: Name, key: KeyObject, uses: readonly Bytes[]): string {
     const serial = (this.serial++).toString(16).padStart(2, '0')
-    const publicKey = [...key.export({ type: 'spki', format: 'der' })]
+    const publicKey = bytesOf(key)
     const terms = { subject, publicKey, issuer: NAME, serial, ...TERMS, signedBy: CLUSTER_SIGNATURE }
-    return this.signedForClients(certificateText(terms, extensions))
+    return this.signedForClients(
+      certificateText(terms, withKeyNames(uses, publicKey, bytesOf(this.publicKey))),
+    )
   }
 
   /** Puts real certificates in the place of simulated ones. */

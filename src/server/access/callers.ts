@@ -36,13 +36,14 @@ export function overTls(authority: Authority, administrator: string): Identify {
     const marked = Buffer.from(authority.markedForCluster(certificate)).toString('base64')
     return { user, headers: { [CLIENT_CERTIFICATE]: marked } }
   }
-  return ({ socket, headers: { authorization } }) => {
+  return ({ socket, headers: { authorization = '' } }) => {
     let caller = shown.get(socket)
     if (caller === undefined) {
       caller = callerOn(socket as TLSSocket)
       shown.set(socket, caller)
     }
     if (caller !== null) return caller
-    return authorization === undefined ? { user: ANONYMOUS, headers: {} } : byToken(authorization)
+    // As upstream, it passes over passwords and all else that is no token.
+    return /^Bearer\s/i.test(authorization) ? byToken(authorization) : { user: ANONYMOUS, headers: {} }
   }
 }

@@ -1,10 +1,12 @@
 // Writes the X.509 extensions that TLS clients and servers check in a certificate, in DER.
+import { createHash } from 'node:crypto'
 import { isIPv4, isIPv6 } from 'node:net'
 import type { Bytes } from '../../sim/api/encodings/x509.ts'
 import { der, extension } from '../../sim/api/encodings/x509.ts'
 
 const [BOOLEAN, BITS, OBJECT, SEQUENCE, DNS_NAME, IP_ADDRESS] = [0x01, 0x03, 0x06, 0x30, 0x82, 0x87]
 const [KEY_USAGE, ALTERNATIVE_NAMES, BASIC_CONSTRAINTS, EXTENDED_KEY_USAGE] = [15, 17, 19, 37]
+const [OCTETS, KEY_NAME, SUBJECT_KEY, AUTHORITY_KEY] = [0x04, 0x80, 14, 35]
 const [SERVER_AUTH, CLIENT_AUTH] = [1, 2]
 const TRUE = der(BOOLEAN, [0xff])
 
@@ -17,20 +19,27 @@ const SIGNS_CERTIFICATES = critical(KEY_USAGE, der(BITS, [2, 0x84]))
 /** Digital signatures, and the encipherment of keys. */
 const SIGNS = critical(KEY_USAGE, der(BITS, [5, 0xa0]))
 
-export const OF_AUTHORITY = der(
-  SEQUENCE,
-  SIGNS_CERTIFICATES,
-  critical(BASIC_CONSTRAINTS, der(SEQUENCE, TRUE)),
-)
-export const OF_CLIENT = der(SEQUENCE, SIGNS, purpose(CLIENT_AUTH))
+export const OF_AUTHORITY = [SIGNS_CERTIFICATES, critical(BASIC_CONSTRAINTS, der(SEQUENCE, TRUE))]
+export const OF_CLIENT = [SIGNS, purpose(CLIENT_AUTH)]
+
+/** All extensions of a certificate. Strict clients, such as Python since 3.13, demand that it names its own key and its authority's. */
+export function withKeyNames(uses: readonly Bytes[], own: Bytes, authority: Bytes): Bytes {
+  const nameOf = (key: Bytes): Bytes => [...createHash('sha1').update(Buffer.from(key)).digest()]
+  return der(
+    SEQUENCE,
+    ...uses,
+    extension(SUBJECT_KEY, der(OCTETS, nameOf(own))),
+    extension(AUTHORITY_KEY, der(SEQUENCE, der(KEY_NAME, nameOf(authority)))),
+  )
+}
 
 /** @param names DNS names and addresses */
-export function ofServer(names: readonly string[]): Bytes {
+export function ofServer(names: readonly string[]): readonly Bytes[] {
   const written = names.map((name) => {
     const address = addressBytes(name)
     return address === null ? der(DNS_NAME, [...Buffer.from(name)]) : der(IP_ADDRESS, address)
   })
-  return der(SEQUENCE, SIGNS, purpose(SERVER_AUTH), critical(ALTERNATIVE_NAMES, der(SEQUENCE, ...written)))
+  return [SIGNS, purpose(SERVER_AUTH), critical(ALTERNATIVE_NAMES, der(SEQUENCE, ...written))]
 }
 
 /** Null: it is no address. */
