@@ -40,6 +40,6 @@ const env = {
   ...(given === undefined ? {} : { VITRINE_CHARTS: resolve(given) }),
 }
 const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs')
-const only = given === undefined ? ['kubectl', 'helm', 'hour'] : ['installs']
+const only = given === undefined ? ['--exclude', 'clients/installs.test.ts'] : ['installs']
 const args = [vitest, 'run', '--config', join(root, 'clients', 'vitest.config.ts'), ...only]
 process.exitCode = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit', env }).status ?? 1

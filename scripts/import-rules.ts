@@ -216,7 +216,7 @@ export const layers: readonly Layer[] = [
   {
     path: 'src/test-cluster/',
     imports: [],
-    packages: ['node:child_process', 'node:events', 'node:readline', 'node:url'],
+    packages: ['node:child_process', 'node:events', 'node:readline', 'node:url', '@playwright/test'],
     why: 'Tests of other programs load this. The cluster runs in a process of its own.',
   },
   {

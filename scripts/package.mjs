@@ -1,4 +1,4 @@
-// `npm pack`: builds what the package has, the command line, `vitrine/testing` and the page, and writes a package.json for it. All
+// `npm pack`: builds what the package has, the command line, the exports for tests and the page, and writes a package.json for it. All
 // libraries are in the bundles, so the package needs none. Afterwards `package.mjs restore` brings back the own package.json.
 
 import { spawnSync } from 'node:child_process'
@@ -36,7 +36,8 @@ function prepare() {
   run(vite, 'build', '--config', 'scripts/test-cluster.config.ts', '--outDir', 'lib/test-cluster')
   run(
     'typescript/bin/tsc',
-    ...['src/test-cluster/index.ts', '--ignoreConfig', '--declaration', '--emitDeclarationOnly'],
+    ...['src/test-cluster/playwright.ts', '--ignoreConfig', '--declaration', '--emitDeclarationOnly'],
+    '--allowImportingTsExtensions',
     ...['--outDir', 'lib/test-cluster', '--target', 'es2023', '--module', 'esnext'],
     ...['--moduleResolution', 'bundler', '--types', 'node', '--skipLibCheck'],
   )

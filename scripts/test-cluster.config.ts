@@ -1,4 +1,5 @@
-// The Vite configuration for `vitrine/testing`. It lies as deep in the package as in the sources.
+// The Vite configuration for `vitrine/testing` and `vitrine/playwright`. They lie as deep in the package as in the sources. Jest
+// needs CommonJS.
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vite'
 
@@ -7,8 +8,14 @@ export default defineConfig({
   logLevel: 'error',
   publicDir: false,
   build: {
-    ssr: 'src/test-cluster/index.ts',
+    ssr: true,
     target: 'node20',
-    rollupOptions: { output: { entryFileNames: 'index.js' } },
+    rollupOptions: {
+      input: ['src/test-cluster/index.ts', 'src/test-cluster/playwright.ts'],
+      output: [
+        { format: 'es', entryFileNames: '[name].js', chunkFileNames: '[name].js' },
+        { format: 'cjs', entryFileNames: '[name].cjs', chunkFileNames: '[name].cjs' },
+      ],
+    },
   },
 })

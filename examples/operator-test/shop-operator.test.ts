@@ -10,6 +10,7 @@ import {
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Cluster } from 'vitrine/testing'
 import { startCluster } from 'vitrine/testing'
+import definition from './shop-definition.json' with { type: 'json' }
 import type { Shop } from './shop-operator.ts'
 import { ShopOperator } from './shop-operator.ts'
 
@@ -26,34 +27,7 @@ const config = new KubeConfig()
 beforeAll(async () => {
   cluster = await startCluster({ nodes: 3, speed: 10 })
   config.loadFromFile(cluster.kubeconfig)
-  const replicas = { type: 'integer' }
-  await config.makeApiClient(ApiextensionsV1Api).createCustomResourceDefinition({
-    body: {
-      metadata: { name: 'shops.example.com' },
-      spec: {
-        group: 'example.com',
-        scope: 'Namespaced',
-        names: { plural: 'shops', singular: 'shop', kind: 'Shop' },
-        versions: [
-          {
-            name: 'v1',
-            served: true,
-            storage: true,
-            subresources: { status: {} },
-            schema: {
-              openAPIV3Schema: {
-                type: 'object',
-                properties: {
-                  spec: { type: 'object', properties: { replicas, greeting: { type: 'string' } } },
-                  status: { type: 'object', properties: { ready: replicas } },
-                },
-              },
-            },
-          },
-        ],
-      },
-    },
-  })
+  await config.makeApiClient(ApiextensionsV1Api).createCustomResourceDefinition({ body: definition })
   await cluster.advance('2s')
   operator = new ShopOperator(config)
   await operator.start()
