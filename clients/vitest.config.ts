@@ -5,6 +5,7 @@ export default defineConfig({
   test: {
     include: ['clients/*.test.ts'],
     fileParallelism: false,
+    reporters: 'verbose',
     testTimeout: 600_000,
     hookTimeout: 120_000,
   },

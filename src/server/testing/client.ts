@@ -63,8 +63,8 @@ export interface Watch {
   close(): void
 }
 
-export async function watch(url: string, headers: OutgoingHttpHeaders = {}): Promise<Watch> {
-  const response = await begin(url, 'GET', { headers })
+export async function watch(url: string, question: Question = {}): Promise<Watch> {
+  const response = await begin(url, 'GET', question)
   if (response.statusCode !== 200) throw new Error(`${url}: ${response.statusCode}`)
   const lines = createInterface({ input: response })[Symbol.asyncIterator]()
   return {

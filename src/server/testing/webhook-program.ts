@@ -11,6 +11,9 @@ interface Asked {
   readonly operation: string
   readonly dryRun: boolean
   readonly name: string
+  /** These two are in questions to convert. */
+  readonly desiredAPIVersion: string
+  readonly objects: readonly { readonly spec: Readonly<Record<string, unknown>> }[]
 }
 
 export interface WebhookProgram {
@@ -31,11 +34,10 @@ export async function startProgram(
   const program = createServer({ cert: certificate, key }, async (request, response) => {
     let text = ''
     for await (const piece of request.setEncoding('utf8')) text += piece
-    const question = (JSON.parse(text) as { readonly request: Asked }).request
+    const { request: question, ...review } = JSON.parse(text) as { readonly request: Asked }
     asked.push(question)
     const answer = await answers[request.url?.split('?')[0] ?? '']?.(question)
     if (answer === undefined) return response.writeHead(500).end('no such webhook')
-    const review = { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1' }
     response.end(JSON.stringify({ ...review, response: { uid: question.uid, ...answer } }))
   })
   await new Promise<void>((resolve) => program.listen(0, '127.0.0.1', resolve))

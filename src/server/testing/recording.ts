@@ -1,0 +1,92 @@
+// The text in which requests of a real kubectl are kept. Each command has its line, its requests, and what it had to print:
+//
+//   $ LINE · after TIME · STATUS METHOD URL ACCEPT, with indented details · ~ PATTERN
+//
+// `{name}` stands for a value that differs from run to run. A line `NAME=$(…)` gives one its name.
+
+export interface Sent {
+  /** The virtual time to wait before the request. */
+  readonly after: string
+  readonly status: number
+  readonly method: string
+  readonly url: string
+  readonly accept: string
+  readonly contentType?: string | undefined
+  /** Bytes are written in base64, behind `base64:`. */
+  readonly body?: string | undefined
+  /** The header `Authorization` of somebody without the administrator's certificate, or `nobody`. */
+  readonly from?: string | undefined
+  /** The message of a failure, and the header with warnings. */
+  readonly says?: string | undefined
+  readonly warns?: string | undefined
+}
+
+export interface RecordedCommand {
+  readonly line: string
+  readonly requests: readonly Sent[]
+  /** Patterns for what the command printed. */
+  readonly printed: readonly string[]
+}
+
+const REQUEST = /^(?:after (\S+)\n)?(\d+) (\S+) (\S+) (\S+)((?:\n {2}.*)*)/gm
+const DETAILS = ['from', 'says', 'warns'] as const
+
+export const readRecording = (text: string): readonly RecordedCommand[] =>
+  text
+    .split('\n$ ')
+    .slice(1)
+    .map((part) => ({
+      line: part.split('\n')[0] ?? '',
+      requests: [...part.matchAll(REQUEST)].map(readRequest),
+      printed: [...part.matchAll(/^~ (.*)/gm)].map(([, pattern = '']) => pattern),
+    }))
+
+function readRequest(found: RegExpMatchArray): Sent {
+  const [, after = '0', status, method = '', url = '', accept = '', details = ''] = found
+  const [, contentType, body] = /^ {2}(\S+\/\S+) (.*)/m.exec(details) ?? []
+  const [from, says, warns] = DETAILS.map((name) => {
+    const written = new RegExp(`^  ${name} (.*)`, 'm').exec(details)?.[1]
+    return written === undefined ? undefined : (JSON.parse(written) as string)
+  })
+  return { after, status: Number(status), method, url, accept, contentType, body, from, says, warns }
+}
+
+export const commandText = ({ line, requests, printed }: RecordedCommand): string =>
+  [`$ ${line}`, ...requests.flatMap(requestLines), ...printed.map((pattern) => `~ ${pattern}`), ''].join('\n')
+
+function requestLines(sent: Sent): readonly string[] {
+  const { after, status, method, url, accept, contentType, body } = sent
+  return [
+    ...(after === '0' ? [] : [`after ${after}`]),
+    `${status} ${method} ${url} ${accept}`,
+    ...(body === undefined ? [] : [`  ${contentType} ${body}`]),
+    ...DETAILS.flatMap((name) =>
+      sent[name] === undefined ? [] : [`  ${name} ${JSON.stringify(sent[name])}`],
+    ),
+  ]
+}
+
+const BASE64 = 'base64:'
+
+export const bodyText = (bytes: Buffer, contentType: string): string =>
+  contentType.includes('protobuf') ? BASE64 + bytes.toString('base64') : bytes.toString().trim()
+
+export const bodyBytes = (written: string): Buffer =>
+  written.startsWith(BASE64) ? Buffer.from(written.slice(BASE64.length), 'base64') : Buffer.from(written)
+
+/** The message of an answer that is a failure. */
+export const failureIn = (status: number, text: string): string | undefined =>
+  status >= 400 && text.startsWith('{') ? (JSON.parse(text) as { message?: string }).message : undefined
+
+/** The name and the command of a line `NAME=$(COMMAND)`. */
+export function assignmentIn(line: string): readonly [name: string, command: string] | undefined {
+  const [, name, command = ''] = /^([A-Z_]+)=\$\((.*)\)$/.exec(line) ?? []
+  return name === undefined ? undefined : [name, command]
+}
+
+/** How kubectl makes its output of the last answer: by a JSONPath template, or not at all. Undefined: in a way of its own. */
+export function outputOf(line: string): { readonly template: string | null } | undefined {
+  if (/ (?:--raw|logs) /.test(line)) return { template: null }
+  const template = line.includes(' create token ') ? '{.status.token}' : /jsonpath='([^']*)'/.exec(line)?.[1]
+  return template === undefined ? undefined : { template }
+}
