@@ -54,11 +54,17 @@ async function allReady(): Promise<void> {
     .catch(async () => expect.fail(await cluster.explain(shop)))
 }
 
-test('a Shop outlives the node on which it runs', async () => {
+/** Cuts the power to the node of a Pod until the cluster has noticed. Returns the id of the fault. */
+async function loseANode(): Promise<string> {
   const { items } = await core().listNamespacedPod({ namespace: 'default' })
-  const node = items[0]?.spec?.nodeName ?? ''
+  const node = items.find(({ metadata }) => !metadata?.deletionTimestamp)?.spec?.nodeName ?? ''
   const fault = await cluster.fault({ fault: 'host-down', target: node })
   await cluster.advance('1m')
+  return fault
+}
+
+test('a Shop outlives the node on which it runs', async () => {
+  const fault = await loseANode()
   await vi.waitUntil(async () => (await readyPods()) < 2, { timeout: 20_000 })
   // After five minutes, other nodes get the Pods.
   await cluster.advance('6m')
@@ -77,8 +83,8 @@ test('an operator that has missed a change finds out by the conflict', async () 
   expect(await greeting()).toBe('hello')
   const { conflicts } = operator
 
-  await core().deleteCollectionNamespacedPod({ namespace: 'default', labelSelector: 'shop=tea' })
+  // The operator has a new status to write, to a Shop that has changed.
+  await loseANode()
   await vi.waitUntil(async () => (await greeting()) === 'good morning', { timeout: 20_000 })
   expect(operator.conflicts).toBeGreaterThan(conflicts)
-  await allReady()
 })

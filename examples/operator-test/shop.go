@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"os"
 	"regexp"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -33,7 +34,7 @@ type fields = map[string]any
 
 // object has the fields of all kinds that this program reads.
 type object struct {
-	Metadata struct{ Name, UID, ResourceVersion string }
+	Metadata struct{ Name, UID, ResourceVersion, DeletionTimestamp string }
 	Spec     struct {
 		Replicas           int
 		Greeting, NodeName string
@@ -177,11 +178,21 @@ func until(holds func() bool) {
 	}
 }
 
+func advance(duration string) { control("POST", "/clock", fields{"advance": duration}) }
+
+// loseANode cuts the power to the node of a Pod until the cluster has noticed. It returns the id of the fault.
+func loseANode() string {
+	pods := get(core + "/pods").Items
+	node := pods[slices.IndexFunc(pods, func(pod object) bool { return pod.Metadata.DeletionTimestamp == "" })].Spec.NodeName
+	fault := decode[struct{ ID string }](control("POST", "/faults", fields{"fault": "host-down", "target": node}))
+	advance("1m")
+	return fault.ID
+}
+
 func main() {
 	tea := func() object { return get(shops + "/tea") }
 	allReady := func() bool { return tea().Status.Ready == 2 }
 	greeting := func() string { return get(core + "/configmaps/tea").Data["greeting"] }
-	advance := func(duration string) { control("POST", "/clock", fields{"advance": duration}) }
 
 	api("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", plainJSON, json.RawMessage(definition))
 	advance("2s")
@@ -191,14 +202,12 @@ func main() {
 	api("POST", shops, plainJSON, fields{"apiVersion": "example.com/v1", "kind": "Shop", "metadata": fields{"name": "tea"}, "spec": spec})
 	until(allReady)
 
-	node := get(core + "/pods").Items[0].Spec.NodeName
-	fault := decode[struct{ ID string }](control("POST", "/faults", fields{"fault": "host-down", "target": node}))
-	advance("1m")
+	fault := loseANode()
 	until(func() bool { return !allReady() })
 	// After five minutes, other nodes get the Pods.
 	advance("6m")
 	until(allReady)
-	control("DELETE", "/faults/"+fault.ID, nil)
+	control("DELETE", "/faults/"+fault, nil)
 	fmt.Println("ok: a Shop outlives the node on which it runs")
 
 	until(func() bool {
@@ -211,8 +220,9 @@ func main() {
 		log.Fatal("the operator has seen the change")
 	}
 	conflicts := o.conflicts.Load()
-	api("DELETE", core+"/pods?labelSelector=shop%3Dtea", plainJSON, nil)
-	until(func() bool { return greeting() == "good morning" && allReady() })
+	// The operator has a new status to write, to a Shop that has changed.
+	loseANode()
+	until(func() bool { return greeting() == "good morning" })
 	if o.conflicts.Load() == conflicts {
 		log.Fatal("the operator has met no conflict")
 	}

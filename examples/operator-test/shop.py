@@ -121,6 +121,14 @@ def greeting():
     return api("GET", f"{CORE}/configmaps/tea")["data"]["greeting"]
 
 
+def lose_a_node():
+    """Cuts the power to the node of a Pod until the cluster has noticed. Returns the path of the fault."""
+    node = next(pod for pod in api("GET", f"{CORE}/pods")["items"] if "deletionTimestamp" not in pod["metadata"])["spec"]["nodeName"]
+    fault = json.loads(control("POST", "/faults", {"fault": "host-down", "target": node}))
+    control("POST", "/clock", {"advance": "1m"})
+    return f"/faults/{fault['id']}"
+
+
 definition = json.loads(Path(__file__).with_name("shop-definition.json").read_text())
 api("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", definition)
 control("POST", "/clock", {"advance": "2s"})
@@ -129,14 +137,12 @@ tea = {"apiVersion": "example.com/v1", "kind": "Shop", "metadata": {"name": "tea
 api("POST", SHOPS, tea)
 until(lambda: ready() == 2)
 
-node = api("GET", f"{CORE}/pods")["items"][0]["spec"]["nodeName"]
-fault = json.loads(control("POST", "/faults", {"fault": "host-down", "target": node}))
-control("POST", "/clock", {"advance": "1m"})
+fault = lose_a_node()
 until(lambda: ready() < 2)
 # After five minutes, other nodes get the Pods.
 control("POST", "/clock", {"advance": "6m"})
 until(lambda: ready() == 2)
-control("DELETE", f"/faults/{fault['id']}")
+control("DELETE", fault)
 print("ok: a Shop outlives the node on which it runs")
 
 until(lambda: operator.shops["tea"] == api("GET", f"{SHOPS}/tea"))
@@ -144,7 +150,8 @@ control("POST", "/faults", {"fault": "watch-event-lost", "target": "kubectl", "k
 api("PATCH", f"{SHOPS}/tea", {"spec": {"greeting": "good morning"}}, "application/merge-patch+json")
 assert greeting() == "hello"
 conflicts = operator.conflicts
-api("DELETE", f"{CORE}/pods?labelSelector=shop%3Dtea")
-until(lambda: greeting() == "good morning" and ready() == 2)
+# The operator has a new status to write, to a Shop that has changed.
+lose_a_node()
+until(lambda: greeting() == "good morning")
 assert operator.conflicts > conflicts
 print("ok: an operator that has missed a change finds out by the conflict")

@@ -34,7 +34,7 @@ spec:
   initContainers:
     - name: copy
       image: ghcr.io/acme/tools:1
-      command: [sh, -ec, '. /opt/acme/lib.sh; prepare_all; cp /usr/local/bin/tool /shared/tool; cp -r /opt/acme/plugins/ /shared/plugins']
+      command: [sh, -ec, '. /opt/acme/lib.sh; prepare_all; cp /usr/local/bin/tool /shared/tool; cp -r /opt/acme/plugins/ /shared/plugins; fetch_more; cp /tmp/fetched/* /shared']
       volumeMounts: [{ name: shared, mountPath: /shared, subPath: own }]
   containers:
     - name: main

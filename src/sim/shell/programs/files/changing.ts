@@ -69,7 +69,9 @@ function transfer(
   for (const name of names) {
     const from = call.path(name)
     const shown = isInto ? inside(target, baseName(name.replace(/\/+$/, ''))) : target
-    if (call.find(name, false) === undefined && !isAssumed(call, name, options.has('r'))) {
+    if (call.find(name, false) === undefined && !isAssumed(call, name, isRecursive(options))) {
+      // An unknown program may have written files that fit this pattern.
+      if (trustsItsImage(call) && name.includes('*')) continue
       exitCode = call.fail(`${call.isBusybox ? "can't" : 'cannot'} stat '${name}': No such file or directory`)
       continue
     }
@@ -82,15 +84,20 @@ function transfer(
   return exitCode
 }
 
+const isRecursive = (options: Options): boolean => options.has('r') || options.has('R') || options.has('a')
+
+/** True for a script that the author of an unknown image has written for it. */
+const trustsItsImage = ({ system }: Call): boolean =>
+  system.installed.hasOthers === true && system.purpose !== 'show'
+
 /** Programs and folders that the author of an unknown image copies from there are in it. */
 function isAssumed(call: Call, name: string, isDeep: boolean): boolean {
-  const { installed, purpose, files } = call.system
-  if (installed.hasOthers !== true || purpose === 'show') return false
+  if (!trustsItsImage(call)) return false
   const isFolder = /\/\.?$/.test(name) || (isDeep && !baseName(name).includes('.'))
   const entry: FileEntry = isFolder
     ? { kind: 'directory', mode: 0o755, at: 0 as Micros }
     : { kind: 'file', text: MACHINE_CODE, mode: 0o755, at: 0 as Micros }
-  return files.assume(call.path(name), Object.freeze(entry))
+  return call.system.files.assume(call.path(name), Object.freeze(entry))
 }
 
 const COPYING = {
@@ -101,7 +108,7 @@ const COPYING = {
 export const cp: Program = (call) => {
   const options = readOptions(call.args, 'rRapfvdnLuTt:ilsPHx', COPYING)
   if (options.problem !== '') return call.refuse(options.problem)
-  const isDeep = options.has('r') || options.has('R') || options.has('a')
+  const isDeep = isRecursive(options)
   const how = { isDeep, keepsTime: options.has('p') || options.has('a'), isTold: options.has('v') }
   let exitCode = 0
   const result = transfer(call, options, (from, to, names) => {
