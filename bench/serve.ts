@@ -47,6 +47,10 @@ async function serving<T>(flags: string, use: (served: Served) => Promise<T>): P
 const megabytesOf = ({ child }: Served): number =>
   Math.round((Number(execFileSync('ps', ['-o', 'rss=', '-p', String(child.pid)])) * 1_024) / 1e6)
 
+/** A busy machine stretches the time on the clock, and this far less. */
+const cpuOf = ({ child }: Served): string =>
+  `${String(execFileSync('ps', ['-o', 'time=', '-p', String(child.pid)])).trim()} of CPU`
+
 async function start(): Promise<void> {
   const times: number[] = []
   for (let run = 0; run < 5; run++)
@@ -56,7 +60,10 @@ async function start(): Promise<void> {
   await serving('--nodes 3', async (served) => {
     const first = megabytesOf(served)
     await pause(20_000)
-    say('its memory (goal: 200 MB)', `${first} MB when ready, ${megabytesOf(served)} MB after 20 s`)
+    say(
+      'its memory (goal: 200 MB)',
+      `${first} MB when ready, ${megabytesOf(served)} MB and ${cpuOf(served)} after 20 s`,
+    )
   })
 }
 
@@ -99,7 +106,7 @@ async function manyPods(served: Served, count: number, clients: number): Promise
     if (ready.size === count) break
   }
   events.on('error', () => {}).resume()
-  const figure = `posted after ${await posted}, ${ready.size} ready after ${secondsSince(begun)}; ${megabytesOf(served)} MB`
+  const figure = `posted after ${await posted}, ${ready.size} ready after ${secondsSince(begun)}; ${megabytesOf(served)} MB, ${cpuOf(served)} since its start`
   say(`${count} Pods by ${clients} clients, 12 nodes, speed 10 (goal: 20 s)`, figure)
 }
 
