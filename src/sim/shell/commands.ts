@@ -3,7 +3,7 @@ import type { Assignment, Command, CommandArgument } from 'unbash'
 import type { Task } from '../kernel/task.ts'
 import { runAtOnce } from './at-once.ts'
 import { BUILTINS } from './builtins/index.ts'
-import { DEFAULT_PATH, findProgram } from './finding.ts'
+import { ALSO_BUILT_IN, DEFAULT_PATH, findProgram } from './finding.ts'
 import { ExpansionError, ShellError } from './leaving.ts'
 import type { Place } from './program.ts'
 import { redirected } from './redirection.ts'
@@ -128,7 +128,7 @@ function* runProgram(shell: ShellContext, words: readonly string[], streams: Str
   const [name = ''] = words
   const { directory, programs } = shell
   const environment = shell.variables.environment()
-  const search = shell.get('PATH') ?? DEFAULT_PATH
+  const search = ALSO_BUILT_IN.has(name) ? DEFAULT_PATH : (shell.get('PATH') ?? DEFAULT_PATH)
   const { found, purpose, hasOthers } = yield* step(({ files, purpose, installed }) => ({
     found: findProgram(files, name, search, directory),
     purpose,

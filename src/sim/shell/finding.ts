@@ -8,6 +8,9 @@ import { MACHINE_CODE } from './program.ts'
 /** The directories that are searched for programs when `PATH` isn't set. */
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
+/** Programs here, but parts of real shells. So they run whatever `PATH` says. */
+export const ALSO_BUILT_IN: ReadonlySet<string> = new Set(['echo', 'printf', 'pwd', 'true', 'false', 'kill'])
+
 export type Found =
   | { readonly kind: 'program'; readonly name: string }
   | { readonly kind: 'script'; readonly path: string; readonly text: string }

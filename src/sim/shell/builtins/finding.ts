@@ -1,6 +1,6 @@
 // `type`, `command`, `hash` and `alias`: what a name stands for.
 import type { Task } from '../../kernel/task.ts'
-import { DEFAULT_PATH, findProgram } from '../finding.ts'
+import { ALSO_BUILT_IN, DEFAULT_PATH, findProgram } from '../finding.ts'
 import { functionText } from '../printing.ts'
 import type { ShellContext } from '../shell-context.ts'
 import { step } from '../system.ts'
@@ -12,8 +12,6 @@ const KEYWORDS: ReadonlySet<string> = new Set([
   ...['if', 'then', 'else', 'elif', 'fi', 'case', 'esac', 'for', 'select', 'while', 'until', 'do', 'done'],
   ...['in', 'function', 'time', '{', '}', '!', '[[', ']]', 'coproc'],
 ])
-/** Programs here, but parts of real shells. */
-const ALSO_BUILT_IN: ReadonlySet<string> = new Set(['echo', 'printf', 'pwd', 'true', 'false', 'kill'])
 
 type Found =
   | { readonly kind: 'function' | 'keyword' | 'builtin' }

@@ -10,7 +10,7 @@ const QUICK = [
 ].flatMap((names) => names.split(' '))
 
 const LONG = [
-  'awk chroot curl dd dig env find gawk getent host ionice mawk nc netcat nice nohup nslookup ping setsid stdbuf sudo telnet time timeout wget xargs',
+  'awk chroot curl dd dig env find gawk getent host ionice mawk nc netcat nice nohup nslookup ping setsid stdbuf sudo telnet time timeout traceroute wget xargs',
   'mariadb mysql nginx-gateway-fabric psql redis-cli',
 ].flatMap((names) => names.split(' '))
 

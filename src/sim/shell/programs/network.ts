@@ -1,7 +1,10 @@
-// Programs that send network requests: `wget`, `nslookup`, `dig`, `host`, `getent`, `nc`, `ping`. Each prints the answers in its own words. `curl` has
-// a file of its own.
+// Programs that send network requests: `wget`, `nslookup`, `dig`, `host`, `getent`, `nc`, `ping`, `traceroute`. Each prints the answers in its own
+// words. `curl` has a file of its own.
+
+import { machineNameAt } from '../../api/machine-names.ts'
 import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
+import { isAddress } from '../../net/addresses.ts'
 import { isOutside } from '../../net/outside.ts'
 import type { DnsAnswer } from '../../net/requests.ts'
 import { GROUPS_PATH, rowsAt, USERS_PATH } from '../accounts.ts'
@@ -168,25 +171,36 @@ const nc: LongProgram = function* (run) {
   return yield* fail(run, `connect to ${host} (${answer.address}) port ${port} (${protocol}) failed: ${why}`)
 }
 
+/** Undefined: the name has no address. */
+function* addressOf(host: string): Task<string | undefined> {
+  if (isAddress(host)) return host
+  const own = yield* step(({ files }) => addressIn(files.find(HOSTS), host))
+  if (own !== null) return own
+  const found = yield* resolveName({ name: host, type: 'A', search: true, timeoutSeconds: 15 })
+  return found.kind === 'records' ? found.records.find(({ type }) => type === 'A')?.value : undefined
+}
+
+/** The milliseconds until a computer answers a packet. Null: it does not. */
+function* roundTrip(address: string, timeoutSeconds: number): Task<number | null> {
+  const began = yield* step((system) => system.now)
+  const answer = yield* request({ host: address, port: 0, protocol: 'udp', timeoutSeconds })
+  const took = ((yield* step((system) => system.now)) - began) / 1000
+  return answer.kind === 'answered' || answer.kind === 'refused' ? took : null
+}
+
 const ping: LongProgram = function* (run) {
   const options = readOptions(run.args, 'c:W:w:i:qs:46n', {})
   const [host = ''] = options.rest
   const count = Number(options.get('c') ?? Infinity)
-  const isAddress = /^[\d.]+$/.test(host)
-  const found = isAddress
-    ? null
-    : yield* resolveName({ name: host, type: 'A', search: true, timeoutSeconds: 15 })
-  const address = found === null ? host : found.kind === 'records' ? (found.records[0]?.value ?? '') : ''
-  if (found !== null && found.kind !== 'records') return yield* fail(run, `bad address '${host}'`)
+  const address = yield* addressOf(host)
+  if (address === undefined) return yield* fail(run, `bad address '${host}'`)
   yield* run.streams.stdout.write(`PING ${host} (${address}): 56 data bytes\n`)
   let received = 0
   let sent = 0
   for (; sent < count; sent++) {
     if (sent > 0) yield* sleep(seconds(1))
-    const began = yield* step((system) => system.now)
-    const answer = yield* request({ host: address, port: 0, protocol: 'udp', timeoutSeconds: 1 })
-    const took = ((yield* step((system) => system.now)) - began) / 1000
-    if (answer.kind !== 'answered' && answer.kind !== 'refused') continue
+    const took = yield* roundTrip(address, 1)
+    if (took === null) continue
     received++
     yield* run.streams.stdout.write(
       `64 bytes from ${address}: seq=${sent} ttl=62 time=${took.toFixed(3)} ms\n`,
@@ -197,6 +211,45 @@ const ping: LongProgram = function* (run) {
     `\n--- ${host} ping statistics ---\n${sent} packets transmitted, ${received} packets received, ${lost}% packet loss\n`,
   )
   return received > 0 ? 0 : 1
+}
+
+/** 10.96.0.0/12. */
+const OF_SERVICES = /^10\.(?:9[6-9]|10\d|11[01])\./
+
+/** The router of the network that an address is in, as `ip route` names it. */
+const gatewayOf = (address: string): string => address.replace(/\d+$/, '1')
+
+/**
+ * Pods of one node share a bridge. The way to others leads over the own node and theirs. Routers outside the cluster are not simulated,
+ * and no computer has the address of a Service, so nobody answers there.
+ */
+const traceroute: LongProgram = function* (run) {
+  const options = readOptions(run.args, 'm:w:q:p:f:i:nIT46', {})
+  const [host = ''] = options.rest
+  const address = yield* addressOf(host)
+  if (address === undefined) return yield* fail(run, `bad address '${host}'`)
+  const own = yield* step((system) => system.address)
+  const most = Math.min(Number(options.get('m')) || 30, 255)
+  const probes = Math.min(Number(options.get('q')) || 3, 10)
+  const wait = Number(options.get('w')) || 3
+  const { stdout } = run.streams
+  yield* stdout.write(`traceroute to ${host} (${address}), ${most} hops max, 46 byte packets\n`)
+  const took = OF_SERVICES.test(address) ? null : yield* roundTrip(address, wait)
+  const isNear = gatewayOf(address) === gatewayOf(own) || address.startsWith('127.')
+  const isOfPod = !isOutside(address) && machineNameAt(address) === null
+  const beyond = took !== null && isOfPod ? [gatewayOf(address)] : []
+  const way = [...(isNear ? [] : [gatewayOf(own), ...beyond]), ...(took === null ? [] : [address])]
+  const hops = took === null ? most : Math.min(most, way.length)
+  for (let hop = 1; hop <= hops; hop++) {
+    const place = way[hop - 1]
+    if (place === undefined) yield* sleep(seconds(wait))
+    const time = `  ${(((took ?? 0.1) * hop) / way.length).toFixed(3)} ms`
+    const name = options.has('n') ? place : `${place} (${place})`
+    yield* stdout.write(
+      `${String(hop).padStart(2)}${place === undefined ? '  *'.repeat(probes) : `  ${name}${time.repeat(probes)}`}\n`,
+    )
+  }
+  return 0
 }
 
 /** `host web`: the address of a name in a few words. */
@@ -264,4 +317,5 @@ export const NETWORK_PROGRAMS: Readonly<Record<string, LongProgram>> = {
   netcat: nc,
   telnet: nc,
   ping,
+  traceroute,
 }
