@@ -1,186 +1,114 @@
-// Refuses Pods that break the Pod Security Standard of their namespace. Models k8s.io/pod-security-admission; leaves out warnings, audits, older
-// versions of the standards, and Windows.
-import type { Container, Pod } from '../../api/objects.ts'
-import type { AdmissionPlugin } from './shared/plugin.ts'
+// Refuses Pods that break the Pod Security Standard of their namespace, and warns those who write workloads or tighten the standard.
+// Models k8s.io/pod-security-admission; leaves out audits and exemptions.
+import { own } from '../../api/json.ts'
+import type { KubeObject, Labels } from '../../api/objects.ts'
+import { FieldPath, invalid } from '../../api/schema/field-errors.ts'
+import { invalidObject } from '../../api/status.ts'
+import type { AdmissionPlugin, AdmissionRequest, Surroundings } from './shared/plugin.ts'
 import { deniedFor, isPod } from './shared/plugin.ts'
+import type { Pod } from './shared/security-standards.ts'
+import { brokenBy, LEVELS } from './shared/security-standards.ts'
 
-const LABEL = 'pod-security.kubernetes.io/enforce'
+const PREFIX = 'pod-security.kubernetes.io/'
+const MODES = ['enforce', 'audit', 'warn'] as const
+
+interface Standard {
+  readonly level: string
+  /** `restricted:latest`, in quotes. */
+  readonly text: string
+}
+
+function standardOf(labels: Labels, mode: (typeof MODES)[number]): Standard {
+  const level = labels[PREFIX + mode]
+  // Who enforces a level is warned of it, unless he says otherwise.
+  if (level === undefined && mode === 'warn') return standardOf(labels, 'enforce')
+  return { level: level ?? '', text: `"${level}:${labels[`${PREFIX}${mode}-version`] ?? 'latest'}"` }
+}
+
+const labelsOf = ({ namespace }: AdmissionRequest, { list }: Surroundings): Labels =>
+  list('namespaces', '').find(({ metadata }) => metadata.name === namespace)?.metadata.labels ?? {}
+
+const WORKLOADS: readonly string[] = [
+  ...['deployments.apps', 'replicasets.apps', 'statefulsets.apps', 'daemonsets.apps'],
+  ...['jobs.batch', 'cronjobs.batch', 'replicationcontrollers'],
+]
+
+interface Templated {
+  readonly spec?: { readonly template?: Pod; readonly jobTemplate?: Templated }
+}
+
+const templateOf = ({ spec }: Templated): Pod | undefined => (spec?.jobTemplate?.spec ?? spec)?.template
+
+const isNamespace = ({ resource }: AdmissionRequest): boolean => resource === 'namespaces'
 
 export const podSecurity: AdmissionPlugin = {
   name: 'PodSecurity',
-  handles: (request) => request.operation === 'CREATE' && isPod(request),
-  validate(request, { list }) {
-    const { labels = {} } =
-      list('namespaces', '').find(({ metadata }) => metadata.name === request.namespace)?.metadata ?? {}
-    const level = labels[LABEL]
-    if (level !== 'baseline' && level !== 'restricted') return null
-    const pod = request.object as Pod
-    const checks = level === 'baseline' ? BASELINE : [...BASELINE, ...RESTRICTED]
-    const broken = checks.flatMap((check) => check(pod) ?? [])
-    const version = labels[`${LABEL}-version`] ?? 'latest'
+  handles: (request) =>
+    isPod(request)
+      ? request.operation === 'CREATE'
+      : request.object !== null &&
+        request.subresource === '' &&
+        (isNamespace(request) || WORKLOADS.includes(request.resource)),
+  validate(request, surroundings) {
+    if (isNamespace(request)) {
+      const errors = labelErrors(request.object?.metadata.labels ?? {})
+      return errors.length === 0 ? null : invalidObject(request.definition, request.name, errors)
+    }
+    if (!isPod(request)) return null
+    const { level, text } = standardOf(labelsOf(request, surroundings), 'enforce')
+    const broken = brokenBy(request.object as KubeObject & Pod, level)
     return broken.length === 0
       ? null
-      : deniedFor(request, [`violates PodSecurity "${level}:${version}": ${broken.join(', ')}`])
+      : deniedFor(request, [`violates PodSecurity ${text}: ${broken.join(', ')}`])
+  },
+  warnings(request, surroundings) {
+    if (isNamespace(request)) return ofExistingPods(request, surroundings)
+    const pod = isPod(request)
+      ? (request.object as KubeObject & Pod)
+      : templateOf(request.object as Templated)
+    const { level, text } = standardOf(labelsOf(request, surroundings), 'warn')
+    const broken = pod === undefined ? [] : brokenBy(pod, level)
+    return broken.length === 0 ? [] : [`would violate PodSecurity ${text}: ${broken.join(', ')}`]
   },
 }
 
-/** Returns the broken rule, with details in parentheses. Null: the Pod keeps it. */
-type Check = (pod: Pod) => string | null
+const labelErrors = (labels: Labels) =>
+  MODES.flatMap((mode) => {
+    const wrong = (key: string, isRight: (value: string) => boolean, detail: string) => {
+      const value = own(labels, key)
+      const path = FieldPath.root('metadata').child('labels').key(key)
+      return value === undefined || isRight(value) ? [] : [invalid(path, value, detail)]
+    }
+    return [
+      ...wrong(PREFIX + mode, (value) => LEVELS.includes(value), `must be one of ${LEVELS.join(', ')}`),
+      ...wrong(
+        `${PREFIX}${mode}-version`,
+        (value) => /^(?:latest|v1\.(?:0|[1-9]\d*))$/.test(value),
+        'must be "latest" or "v1.x"',
+      ),
+    ]
+  })
 
-const containersOf = ({ spec }: Pod): readonly Container[] => [
-  ...(spec.initContainers ?? []),
-  ...spec.containers,
-]
-
-const quoted = (names: readonly string[]): string => names.map((name) => JSON.stringify(name)).join(', ')
-const named = (what: string, names: readonly string[]): string =>
-  `${what}${names.length === 1 ? '' : 's'} ${quoted(names)}`
-
-const problem = (reason: string, details: readonly string[]): string | null =>
-  details.length === 0 ? null : `${reason} (${details.join('; ')})`
-
-/** The containers that break a rule, in one sentence. */
-function containersThat(
-  pod: Pod,
-  breaks: (container: Container) => boolean,
-  rule: string,
-): readonly string[] {
-  const names = containersOf(pod)
-    .filter(breaks)
-    .map(({ name }) => name)
-  return names.length === 0 ? [] : [`${named('container', names)} ${rule}`]
+/** Pods that run are not evicted by a new standard. Those that break the same rules are named together. */
+function ofExistingPods({ name, object, old }: AdmissionRequest, { list }: Surroundings): readonly string[] {
+  const { level, text } = standardOf(object?.metadata.labels ?? {}, 'enforce')
+  const before = standardOf(old?.metadata.labels ?? {}, 'enforce')
+  if (old === null || text === before.text || LEVELS.indexOf(level) < LEVELS.indexOf(before.level)) return []
+  const names = new Map<string, string[]>()
+  for (const pod of list('pods', name)) {
+    const rules = brokenBy(pod as KubeObject & Pod, level)
+      .map((rule) => rule.slice(0, rule.indexOf(' (')))
+      .join(', ')
+    if (rules !== '') names.set(rules, [...(names.get(rules) ?? []), pod.metadata.name])
+  }
+  const lines = [...names].map(([rules, pods]) => {
+    const others = pods.length - 1
+    return `${pods.sort()[0]}${others === 0 ? '' : ` (and ${others} other pod${others === 1 ? '' : 's'})`}: ${rules}`
+  })
+  return lines.length === 0
+    ? []
+    : [
+        `existing pods in namespace "${name}" violate the new PodSecurity enforce level ${text}`,
+        ...lines.sort(),
+      ]
 }
-
-const added = ({ securityContext }: Container): readonly string[] => securityContext?.capabilities?.add ?? []
-
-/** Containers may add no others than these. */
-const addsOthers = (pod: Pod, allowed: ReadonlySet<string>): readonly string[] => {
-  const others = new Set(
-    containersOf(pod)
-      .flatMap(added)
-      .filter((name) => !allowed.has(name)),
-  )
-  return containersThat(
-    pod,
-    (container) => added(container).some((name) => others.has(name)),
-    `must not include ${quoted([...others].sort())} in securityContext.capabilities.add`,
-  )
-}
-
-const USUAL_CAPABILITIES: ReadonlySet<string> = new Set(
-  'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(
-    ' ',
-  ),
-)
-const ONE_CAPABILITY: ReadonlySet<string> = new Set(['NET_BIND_SERVICE'])
-
-const isUnconfined = (type: string | undefined): boolean => type === 'Unconfined'
-
-const BASELINE: readonly Check[] = [
-  ({ spec }) => {
-    const shared = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((name) => spec[name] === true)
-    return shared.length === 0 ? null : `host namespaces (${shared.map((name) => `${name}=true`).join(', ')})`
-  },
-  ({ spec }) => {
-    const names = (spec.volumes ?? [])
-      .filter(({ hostPath }) => hostPath !== undefined)
-      .map(({ name }) => name)
-    return problem('hostPath volumes', names.length === 0 ? [] : [named('volume', names)])
-  },
-  (pod) => {
-    const ports = containersOf(pod).flatMap((one) =>
-      (one.ports ?? []).flatMap(({ hostPort = 0 }) => hostPort || []),
-    )
-    const uses = containersThat(
-      pod,
-      (one) => (one.ports ?? []).some(({ hostPort = 0 }) => hostPort > 0),
-      `use${ports.length === 1 ? 's' : ''} hostPort${ports.length === 1 ? '' : 's'} ${ports.join(', ')}`,
-    )
-    return problem('hostPort', uses)
-  },
-  (pod) =>
-    problem(
-      'privileged',
-      containersThat(
-        pod,
-        ({ securityContext }) => securityContext?.privileged === true,
-        'must not set securityContext.privileged=true',
-      ),
-    ),
-  (pod) => problem('non-default capabilities', addsOthers(pod, USUAL_CAPABILITIES)),
-  (pod) =>
-    problem('seccompProfile', [
-      ...(isUnconfined(pod.spec.securityContext?.seccompProfile?.type)
-        ? ['pod must not set securityContext.seccompProfile.type to "Unconfined"']
-        : []),
-      ...containersThat(
-        pod,
-        ({ securityContext }) => isUnconfined(securityContext?.seccompProfile?.type),
-        'must not set securityContext.seccompProfile.type to "Unconfined"',
-      ),
-    ]),
-]
-
-const FREE_VOLUMES: ReadonlySet<string> = new Set(
-  'configMap csi downwardAPI emptyDir ephemeral image persistentVolumeClaim projected secret'.split(' '),
-)
-
-const RESTRICTED: readonly Check[] = [
-  (pod) =>
-    problem(
-      'allowPrivilegeEscalation != false',
-      containersThat(
-        pod,
-        ({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false,
-        'must set securityContext.allowPrivilegeEscalation=false',
-      ),
-    ),
-  (pod) =>
-    problem('unrestricted capabilities', [
-      ...containersThat(
-        pod,
-        ({ securityContext }) => securityContext?.capabilities?.drop?.includes('ALL') !== true,
-        'must set securityContext.capabilities.drop=["ALL"]',
-      ),
-      ...addsOthers(pod, ONE_CAPABILITY),
-    ]),
-  ({ spec }) =>
-    problem(
-      'restricted volume types',
-      (spec.volumes ?? []).flatMap(({ name, ...source }) => {
-        const type = Object.keys(source).find((key) => !FREE_VOLUMES.has(key))
-        return type === undefined
-          ? []
-          : [`volume ${quoted([name])} uses restricted volume type ${quoted([type])}`]
-      }),
-    ),
-  (pod) =>
-    problem(
-      'runAsNonRoot != true',
-      containersThat(
-        pod,
-        ({ securityContext }) =>
-          (securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot) !== true,
-        'must set securityContext.runAsNonRoot=true',
-      ).map((text) => `pod or ${text}`),
-    ),
-  (pod) =>
-    problem('runAsUser=0', [
-      ...(pod.spec.securityContext?.runAsUser === 0 ? ['pod must not set runAsUser=0'] : []),
-      ...containersThat(
-        pod,
-        ({ securityContext }) => securityContext?.runAsUser === 0,
-        'must not set runAsUser=0',
-      ),
-    ]),
-  (pod) =>
-    problem(
-      'seccompProfile',
-      containersThat(
-        pod,
-        ({ securityContext }) =>
-          (securityContext?.seccompProfile ?? pod.spec.securityContext?.seccompProfile) === undefined,
-        'must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"',
-      ).map((text) => `pod or ${text}`),
-    ),
-]

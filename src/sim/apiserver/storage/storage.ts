@@ -253,7 +253,7 @@ export function* guaranteedUpdate(
   place: ObjectPlace,
   known: KubeObject | null,
   attempting: Attempting,
-  attempted?: (object: KubeObject) => void,
+  attempted?: (object: KubeObject, current: KubeObject | null) => void,
   rules?: UpdateRules,
 ): Task<Stored<Updated>> {
   const key = place.etcdKey
@@ -281,7 +281,7 @@ export function* guaranteedUpdate(
       answers = withAnswer(answers, result.key, changed)
       continue
     }
-    if (result.next === 'put' || result.next === 'rehearse') attempted?.(result.object)
+    if (result.next === 'put' || result.next === 'rehearse') attempted?.(result.object, current)
     const refusal =
       rules === undefined || !('ruled' in result) || result.ruled === undefined
         ? null

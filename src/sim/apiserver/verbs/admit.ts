@@ -6,7 +6,14 @@ import type { Context } from '../../kernel/process.ts'
 import type { Task } from '../../kernel/task.ts'
 import { ADMISSION } from '../admission/index.ts'
 import type { Claim } from '../admission/shared/chain.ts'
-import { isMutated, judgedRequest, runClaim, runMutating, runValidating } from '../admission/shared/chain.ts'
+import {
+  isMutated,
+  judgedRequest,
+  runClaim,
+  runMutating,
+  runValidating,
+  warningPlugins,
+} from '../admission/shared/chain.ts'
 import type {
   AdmissionRequest,
   Found,
@@ -142,6 +149,17 @@ export function judgeNow(
 
 export const judge = (call: ResourceCall, request: AdmissionRequest): Task<readonly Claim[]> =>
   step((state, context) => judgeNow(state, context, call, request, request.object))
+
+/** Collects the plugins' warnings about an object that they have accepted. A write to `scale` gets none. */
+export function* warn(call: ResourceCall, object: KubeObject, old: KubeObject | null): Task<void> {
+  const request = admissionRequest(call, old === null ? 'CREATE' : 'UPDATE', object, old)
+  const plugins = call.asked === '' ? warningPlugins(ADMISSION, request) : []
+  if (plugins.length === 0) return
+  const warnings = yield* step((state, context) =>
+    plugins.flatMap((plugin) => plugin.warnings?.(request, surroundings(state, context)) ?? []),
+  )
+  call.warnings.push(...warnings)
+}
 
 /**
  * Changes the claimed objects in their latest versions. A deleted one is skipped. Returns the error if the request is

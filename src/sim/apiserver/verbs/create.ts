@@ -33,7 +33,7 @@ import { freshMeta, nameFor, newUid } from '../storage/object-identity.ts'
 import type { Answers, Stored } from '../storage/storage.ts'
 import { createObject, NO_ANSWERS, readObject, toStore, withAnswer } from '../storage/storage.ts'
 import type { Asking } from './admit.ts'
-import { admissionRequest, judgeNow, mutateNow, settle } from './admit.ts'
+import { admissionRequest, judgeNow, mutateNow, settle, warn } from './admit.ts'
 import { changeByWebhooks, isChanged, isRuled, judgeByRules } from './ruled.ts'
 
 /** The number of attempts to find a free generated name. */
@@ -88,7 +88,10 @@ export function* createNew(call: ResourceCall, sent: KubeObject): Task<KubeObjec
       }
       isJudged = true
     }
-    if (call.dryRun) return yield* rehearse(call, object, key)
+    if (call.dryRun) {
+      yield* warn(call, object, null)
+      return yield* rehearse(call, object, key)
+    }
     if (draft.claims.length > 0 && !isSettled) {
       const refusal = yield* settle(call, object, draft.claims)
       if (refusal !== null) {
@@ -102,6 +105,7 @@ export function* createNew(call: ResourceCall, sent: KubeObject): Task<KubeObjec
     if (written.ok && written.value !== null) {
       const { value } = written
       yield* phase(call, 'storage', () => [createdNote(key, value)])
+      yield* warn(call, value, null)
       return value
     }
     yield* giveBack(call, object)

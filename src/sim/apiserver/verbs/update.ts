@@ -25,7 +25,7 @@ import type { ServerState } from '../server-state.ts'
 import { carriedMeta } from '../storage/object-identity.ts'
 import type { Answers, Attempt } from '../storage/storage.ts'
 import { guaranteedUpdate, otherUid, readObject } from '../storage/storage.ts'
-import { admissionRequest, judgeNow, mutateNow } from './admit.ts'
+import { admissionRequest, judgeNow, mutateNow, warn } from './admit.ts'
 import { createNew, otherNamespace, withAddresses } from './create.ts'
 import { changeByWebhooks, isChanged, isRuled, judgeByRules } from './ruled.ts'
 
@@ -77,11 +77,15 @@ export function* present(call: ResourceCall): Task<KubeObject | null> {
 /** Stores the change and returns the object as it then is. */
 export function* changeObject(call: ResourceCall, change: Change): Task<KubeObject> {
   const attempts: KubeObject[] = []
+  let old: KubeObject | null = null
   const result = yield* guaranteedUpdate(
     placeOf(call),
     null,
     (state, context, current, answers) => tryToUpdate(state, context, call, change, current, answers),
-    (object) => attempts.push(object),
+    (object, current) => {
+      attempts.push(object)
+      old = current
+    },
     {
       judge: (object, old) => judgeByRules(call, { operation: 'UPDATE', object, old }),
       change: (object, old) => changeByWebhooks(call, { operation: 'UPDATE', object, old }),
@@ -92,6 +96,7 @@ export function* changeObject(call: ResourceCall, change: Change): Task<KubeObje
   if (!result.ok) return yield* rejectIn(call, 'storage', result.status)
   const { change: kind, object } = result.value
   yield* phase(call, 'storage', () => [changeNote(call.route.etcdKey, kind, object)])
+  if (old !== null) yield* warn(call, object, old)
   return object
 }
 

@@ -103,6 +103,13 @@ export function runValidating(
   return claims.length === 0 ? ALLOWED : { allowed: true, claims }
 }
 
+/** The plugins that may warn the client of this request. */
+export const warningPlugins = (
+  chain: AdmissionChain,
+  request: AdmissionRequest,
+): readonly AdmissionPlugin[] =>
+  chain.validating.filter((plugin) => plugin.warnings !== undefined && plugin.handles(request))
+
 /** Runs the plugin that made a claim on the claimed object. */
 export function runClaim(
   chain: AdmissionChain,

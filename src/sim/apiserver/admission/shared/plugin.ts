@@ -60,6 +60,8 @@ export interface AdmissionPlugin {
   mutate?(request: AdmissionRequest, found: Found, surroundings: Surroundings): Verdict
   /** In the validating phase. */
   validate?(request: AdmissionRequest, surroundings: Surroundings): Status | null
+  /** Warnings to the client of a request that the plugin has accepted. */
+  warnings?(request: AdmissionRequest, surroundings: Surroundings): readonly string[]
   /** After all plugins have accepted a request: the objects that must change before the request's own is stored. */
   claims?(request: AdmissionRequest, surroundings: Surroundings): readonly ObjectName[]
   /** Changes one of the claimed objects. Called again if somebody else has changed the object meanwhile. */
