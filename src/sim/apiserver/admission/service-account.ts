@@ -5,7 +5,7 @@ import type { Open } from '../../api/json.ts'
 import { copied, extended } from '../../api/json.ts'
 import { randomSuffix } from '../../api/names.ts'
 import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../api/objects.ts'
-import { SERVICE_ACCOUNT_PATH } from '../../api/service-account.ts'
+import { ACCOUNT_VOLUME, SERVICE_ACCOUNT_PATH } from '../../api/service-account.ts'
 import { isMirror } from '../../api/static-pods.ts'
 import { forbiddenRequest } from '../../api/status.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
@@ -39,7 +39,7 @@ export const serviceAccount: AdmissionPlugin = {
     if (secrets.length > 0 && (spec.imagePullSecrets ?? []).length === 0) spec.imagePullSecrets = secrets
     const object = extended(pod, { spec })
     if (!wantsToken(pod, account)) return changed(object, `set serviceAccountName ${serviceAccountName}`)
-    mountToken(spec, `kube-api-access-${randomSuffix(5, (below) => Math.floor(random() * below))}`)
+    mountToken(spec, `${ACCOUNT_VOLUME}${randomSuffix(5, (below) => Math.floor(random() * below))}`)
     return changed(object, `set serviceAccountName ${serviceAccountName} and mounted its token`)
   },
 }

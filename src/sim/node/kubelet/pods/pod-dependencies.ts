@@ -1,8 +1,10 @@
 // The ConfigMaps and Secrets that a Pod takes data from. Pure but for the requests. Models the volume manager's and the secret
 // manager's need for them; leaves out watching them, and the token and root certificate that each Pod projects.
+
 import { decodeBase64 } from '../../../api/encodings/base64.ts'
 import type { ConfigMap, Container, Labels, Secret, Volume } from '../../../api/objects.ts'
 import { CONFIG_MAPS, SECRETS } from '../../../api/resources.ts'
+import { isAccount } from '../../../api/service-account.ts'
 import type { ApiResult } from '../../../client/index.ts'
 import { api } from '../../../client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
@@ -31,9 +33,6 @@ interface Source {
   readonly optional?: boolean
 }
 
-/** Each Pod mounts this ConfigMap, which always exists. */
-const ROOT_CERTIFICATE = 'kube-root-ca.crt'
-
 function add(
   references: Reference[],
   kind: Reference['kind'],
@@ -49,13 +48,15 @@ const NO_KEYS: readonly string[] = Object.freeze([])
 const keysOf = (source: Source | undefined): readonly string[] =>
   source?.items?.map(({ key }) => key) ?? NO_KEYS
 
-export function volumeReferences({ configMap, secret, projected }: Volume): readonly Reference[] {
+export function volumeReferences(volume: Volume): readonly Reference[] {
+  const { configMap, secret, projected } = volume
   const references: Reference[] = []
+  // Its ConfigMap always exists.
+  if (isAccount(volume)) return references
   add(references, 'configmap', configMap, keysOf(configMap))
   if (secret !== undefined) add(references, 'secret', { ...secret, name: secret.secretName }, keysOf(secret))
   for (const source of projected?.sources ?? []) {
-    if (source.configMap?.name !== ROOT_CERTIFICATE)
-      add(references, 'configmap', source.configMap, keysOf(source.configMap))
+    add(references, 'configmap', source.configMap, keysOf(source.configMap))
     add(references, 'secret', source.secret, keysOf(source.secret))
   }
   return references

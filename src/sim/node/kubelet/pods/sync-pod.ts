@@ -5,6 +5,7 @@ import { named } from '../../../api/frozen-lists.ts'
 import { own } from '../../../api/json.ts'
 import type { KubeObject, Labels, Pod } from '../../../api/objects.ts'
 import { resourceRef } from '../../../api/resources.ts'
+import { isAccount } from '../../../api/service-account.ts'
 import { api, recordEvent } from '../../../client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { CriCall, PodSandboxConfig } from '../../runtime/cri.ts'
@@ -23,7 +24,6 @@ import {
   stopAll,
   time,
 } from '../effects.ts'
-import { isAccount } from '../volumes/contents.ts'
 import { mountVolumes } from '../volumes/mounting.ts'
 import { limitsOf, restartsToResize } from './container-resources.ts'
 import type { ContainerToKill, PodActions } from './pod-actions.ts'

@@ -1,6 +1,9 @@
 // The contents of volumes that the kubelet fills by itself, and the places where containers see their Pod's volumes. Models
 // the configmap, secret, projected and downwardapi plugins of pkg/volume, and makeMounts of pkg/kubelet.
+import { AUDIENCE, boundToken } from '../../../api/account-token.ts'
+import { parseTime } from '../../../api/formats/time.ts'
 import type { Container, Labels, Pod, Volume } from '../../../api/objects.ts'
+import { isAccount } from '../../../api/service-account.ts'
 import { joinPath } from '../../../shell/files.ts'
 import type { ContainerMount } from '../../runtime/cri.ts'
 import { expanded } from '../containers/container-environment.ts'
@@ -9,19 +12,13 @@ import { fieldOf, resourceFieldOf } from '../containers/downward-api.ts'
 import type { ReferencedData } from '../pods/pod-dependencies.ts'
 
 const DEFAULT_MODE = 0o644
+const TOKEN_SECONDS = 3_600
 
 /** The runtime's name for a volume of a Pod. */
 export const placeOf = ({ metadata }: Pod, volume: string): string => `${metadata.uid}/${volume}`
 
 /** The runtime's name for a copy of the volume: a mounted part of a volume keeps the content from the time of its mount. */
 const partsOf = (place: string): string => `${place}:parts`
-
-/**
- * True for the volume with the service account's token. Every Pod has it, so the runtime knows its contents without being
- * told.
- */
-export const isAccount = ({ projected }: Volume): boolean =>
-  projected?.sources?.some(({ serviceAccountToken }) => serviceAccountToken !== undefined) === true
 
 export const isFilled = ({ configMap, secret, projected, downwardAPI }: Volume): boolean =>
   configMap !== undefined || secret !== undefined || projected !== undefined || downwardAPI !== undefined
@@ -39,8 +36,14 @@ export interface Filling {
   readonly group?: number
 }
 
-export function fillingOf(pod: Pod, volume: Volume, data: ReferencedData, addresses: PodAddresses): Filling {
-  const files = Object.fromEntries(filesOf(pod, volume, data, addresses))
+export function fillingOf(
+  pod: Pod,
+  volume: Volume,
+  data: ReferencedData,
+  addresses: PodAddresses,
+  now: number,
+): Filling {
+  const files = Object.fromEntries([...filesOf(pod, volume, data, addresses), ...tokensOf(pod, volume, now)])
   const group = pod.spec.securityContext?.fsGroup
   const filling = { volume: placeOf(pod, volume.name), files, mode: modeOf(volume) }
   return group === undefined ? filling : { ...filling, group }
@@ -84,6 +87,34 @@ function filesOf(
       return [`/${path}`, resourceFieldOf(pod, first, resourceFieldRef, {})]
     })
   })
+}
+
+const tokenSources = ({ projected }: Volume) =>
+  (projected?.sources ?? []).flatMap(({ serviceAccountToken }) => serviceAccountToken ?? [])
+
+/** True for a volume with tokens that its author has asked for. They expire, so the kubelet has to renew them. */
+export const hasOwnTokens = (volume: Volume): boolean => !isAccount(volume) && tokenSources(volume).length > 0
+
+/** The kubelet renews a token after this share of its life. */
+const RENEWED_AFTER = 0.8
+
+/** When the kubelet has issued each token that the volume has now, in microseconds. */
+export const tokenTimes = (pod: Pod, volume: Volume, now: number): readonly number[] =>
+  tokenSources(volume).map(({ expirationSeconds = TOKEN_SECONDS }) => {
+    const age = Math.max(0, now - (parseTime(pod.metadata.creationTimestamp ?? '') ?? 0))
+    return now - (age % (Math.round(expirationSeconds * RENEWED_AFTER) * 1_000_000))
+  })
+
+function tokensOf(pod: Pod, volume: Volume, now: number): FileEntries {
+  const { metadata, spec } = pod
+  const times = tokenTimes(pod, volume, now)
+  return tokenSources(volume).map(({ path, audience, expirationSeconds = TOKEN_SECONDS }, at) => [
+    `/${path}`,
+    boundToken({
+      ...{ namespace: metadata.namespace, account: spec.serviceAccountName ?? 'default', pod: metadata },
+      ...{ audiences: [audience || AUDIENCE], from: times[at] ?? now, seconds: expirationSeconds },
+    }),
+  ])
 }
 
 const chosen = (

@@ -1,6 +1,7 @@
 // Waits for the volumes of a Pod: no container starts before all of them are ready. Models the volume manager of
 // pkg/kubelet/volumemanager, as a Pod's worker sees it.
 import type { Pod, Volume } from '../../../api/objects.ts'
+import { isAccount } from '../../../api/service-account.ts'
 import type { PersistentVolume } from '../../../api/volumes/objects.ts'
 import { recordEvent } from '../../../client/index.ts'
 import { micros } from '../../../kernel/micros.ts'
@@ -9,7 +10,6 @@ import { perform } from '../../../kernel/task.ts'
 import type { LocalEvent } from '../../../kernel/trace.ts'
 import { rest, tell } from '../effects.ts'
 import { waitForClaims } from './claims.ts'
-import { isAccount } from './contents.ts'
 import { setUp } from './setup.ts'
 
 /** The volume manager's reconciler looks each 100 ms: half of that on average. */

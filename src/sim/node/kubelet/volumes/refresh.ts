@@ -1,12 +1,12 @@
-// Brings changed ConfigMaps and Secrets into the volumes of running Pods. Models the kubelet's periodic sync, which remounts
+// Brings changed ConfigMaps, Secrets and tokens into the volumes of running Pods. Models the kubelet's periodic sync, which remounts
 // such volumes each minute or a little later. A container that mounts only a part of a volume keeps the old content.
-import type { Pod } from '../../../api/objects.ts'
+import type { Pod, Volume } from '../../../api/objects.ts'
 import { micros } from '../../../kernel/micros.ts'
 import type { Context, Message } from '../../../kernel/process.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { PodWorker } from '../kubelet-state.ts'
 import { volumeReferences } from '../pods/pod-dependencies.ts'
-import { isFilled } from './contents.ts'
+import { hasOwnTokens, isFilled } from './contents.ts'
 import { fill } from './setup.ts'
 
 /** The last written version of each volume's data. */
@@ -21,10 +21,12 @@ export interface RefreshMessage extends Message {
 const PERIOD_MICROS = 60_000_000
 const JITTER = 0.5
 
+const mayChange = (volume: Volume): boolean => volumeReferences(volume).length > 0 || hasOwnTokens(volume)
+
 /** Sets the timer for the next look, where the Pod has anything to look for. */
 export function watchVolumes({ uid, pod }: PodWorker, versions: Versions, context: Context): void {
   const { volumes = [] } = pod.spec
-  if (!volumes.some((volume) => volumeReferences(volume).length > 0)) return
+  if (!volumes.some(mayChange)) return
   const message: RefreshMessage = { type: 'refresh-volumes', uid, versions }
   context.timer(micros(Math.ceil(PERIOD_MICROS * (1 + JITTER * context.random()))), message)
 }
@@ -32,7 +34,7 @@ export function watchVolumes({ uid, pod }: PodWorker, versions: Versions, contex
 export function* refreshVolumes(pod: Pod, versions: Versions): Task<Versions> {
   const written: Record<string, string> = { ...versions }
   for (const volume of pod.spec.volumes ?? []) {
-    if (!isFilled(volume) || volumeReferences(volume).length === 0) continue
+    if (!isFilled(volume) || !mayChange(volume)) continue
     const filled = yield* fill(pod, volume, versions[volume.name] ?? 'unknown')
     if ('versions' in filled) written[volume.name] = filled.versions
   }

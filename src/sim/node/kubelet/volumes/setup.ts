@@ -5,9 +5,9 @@ import type { Pod, Volume } from '../../../api/objects.ts'
 import { isReachable } from '../../../api/volumes/matching.ts'
 import type { PersistentVolume } from '../../../api/volumes/objects.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { cri, nodeFacts } from '../effects.ts'
+import { cri, nodeFacts, time } from '../effects.ts'
 import { readReferences, volumeReferences } from '../pods/pod-dependencies.ts'
-import { fillingOf, isFilled, partsFilling, placeOf } from './contents.ts'
+import { fillingOf, hasOwnTokens, isFilled, partsFilling, placeOf, tokenTimes } from './contents.ts'
 
 /** Volumes of clouds are the business of drivers by now. */
 const DRIVERS: Readonly<Record<string, string>> = {
@@ -62,11 +62,14 @@ export function* fill(pod: Pod, volume: Volume, known: string): Task<Filled> {
   const { uid, namespace } = pod.metadata
   const references = volumeReferences(volume)
   const read = yield* readReferences(namespace, references, true)
-  if ('missing' in read || (known !== '' && read.versions === known)) return read
+  if ('missing' in read) return read
+  const now = hasOwnTokens(volume) ? yield* time() : 0
+  const versions = [read.versions, ...tokenTimes(pod, volume, now)].join(' ')
+  if (known !== '' && versions === known) return { versions }
   const { ip: hostIP } = yield* nodeFacts()
-  const filling = fillingOf(pod, volume, read.data, { podIP: '', hostIP })
+  const filling = fillingOf(pod, volume, read.data, { podIP: '', hostIP }, now)
   yield* cri(uid, { method: 'WriteVolume', ...filling })
   const parts = known === '' ? partsFilling(pod, filling, volume.name) : null
   if (parts !== null) yield* cri(uid, { method: 'WriteVolume', ...parts })
-  return read
+  return { versions }
 }
