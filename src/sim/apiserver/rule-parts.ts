@@ -44,7 +44,7 @@ export interface RuleParts {
   verdictOf(call: HookCall, answer: Called, uid: string, object: JsonObject | null): HookVerdict
   /** The definition of one of `FURTHER_KINDS`, by its id. */
   furtherKind(id: string): KindDefinition | undefined
-  /** The fields of the types of `FURTHER_KINDS`. */
+  /** The fields of the types of `FURTHER_KINDS`, and of definitions. */
   readonly furtherTypes: string
   /** A sentence about a type, or about one of its fields. */
   textOfField(type: string, field?: string): string | undefined

@@ -1,5 +1,6 @@
 // Builds the manifests of add-ons from their facts: names, images, ports and kinds.
 import type { JsonObject } from '../../../sim/api/json.ts'
+import { HAS_NO_EFFECT } from '../../../sim/apiserver/custom/custom-kinds.ts'
 
 export const namespace = (name: string): JsonObject => ({
   ...{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
@@ -79,6 +80,15 @@ const APPROVED: JsonObject = {
   },
 }
 
+/** The simulation acts on the kinds of these groups. */
+const AT_WORK = ['gateway.networking.k8s.io', 'metallb.io', 'operator.tigera.io']
+
+/** Tells that an add-on's Pods run, but that nobody acts on its objects. Empty: somebody does. */
+export const noticeFor = (group: string, kind: string): string =>
+  AT_WORK.includes(group)
+    ? ''
+    : `this ${kind} is stored, but ${HAS_NO_EFFECT}: no controller acts on ${group}`
+
 /** `Kind plural`, and `*` at its end for a kind without namespaces. */
 export function definitions(
   group: string,
@@ -91,7 +101,9 @@ export function definitions(
 ): readonly JsonObject[] {
   return kinds.map((written) => {
     const [kind = '', plural = '', sign = ''] = written.split(/[ ]|(?=\*)/)
+    const description = noticeFor(group, kind)
     const schema = {
+      ...(description === '' ? {} : { description }),
       ...{ type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
       properties: {
         spec: {

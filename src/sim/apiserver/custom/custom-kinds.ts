@@ -37,6 +37,9 @@ interface Written {
   readonly schema: Schema
 }
 
+/** A kind whose description has these words tells it to everybody who writes an object. */
+export const HAS_NO_EFFECT = 'has no effect in this simulated cluster'
+
 const MARK = 'custom '
 
 export const isCustom = (id: string): boolean => id.startsWith(MARK)
@@ -105,6 +108,7 @@ export const customDefinition = remembering(64, (id: string): KindDefinition => 
     validate: (given) => ruleParts().objectErrors(given, schema, undefined, ''),
     validateUpdate: (given, old) => ruleParts().objectErrors(given, schema, old, ''),
     validateStatusUpdate: (given, old) => ruleParts().objectErrors(given, schema, old, 'status'),
+    warnings: () => (schema.description?.includes(HAS_NO_EFFECT) === true ? [schema.description] : []),
     row: (given, now) => [
       given.metadata.name,
       ...(printed?.map((column) => cellOf(given, column, now)) ?? [ageOf(given, now)]),

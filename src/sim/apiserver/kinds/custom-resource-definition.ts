@@ -45,7 +45,13 @@ function withNames(spec: Partial<Spec>): Spec {
   const { group = '', scope = '', versions = [], names } = spec
   const { kind = '', plural = '' } = names ?? {}
   const usual = { singular: kind.toLowerCase(), listKind: `${kind}List` }
-  return { ...spec, group, scope, versions, names: { ...usual, ...names, kind, plural } }
+  return {
+    ...spec,
+    group,
+    scope,
+    versions: versions.map((one) => change(one, 'name', one.name ?? '')),
+    names: { ...usual, ...names, kind, plural },
+  }
 }
 
 /** @param stored versions in which objects may still stand in etcd */

@@ -103,3 +103,12 @@ test('of the errors of an object a thousand are told, however many there are', (
   expect(status).toBe(422)
   expect((answer as Status).details?.causes).toHaveLength(1_000)
 })
+
+test('a definition whose version has null or a number for a name is refused', () => {
+  const trial = new Trial({ silent: true })
+  const statusFor = (name: Json): number =>
+    trial.call('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+      body: { metadata: { name: 'shops.example.com' }, spec: { versions: [{ name, schema: null }] } },
+    }).status
+  expect([statusFor(null), statusFor(1)]).toEqual([422, 400])
+})

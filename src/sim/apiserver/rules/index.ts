@@ -1,6 +1,7 @@
 // The table of the code that arrives later; see `rule-parts.ts` and `further-parts.ts`.
 import { textOfField } from '../../api/schema/field-texts.ts'
 import { FURTHER_SCHEMA_TEXT } from '../../api/schema/further-schema.generated.ts'
+import { DEFINITION_TYPES } from '../custom/definition-types.ts'
 import { definitionErrors } from '../custom/validation/definitions.ts'
 import { objectErrors } from '../custom/validation/objects.ts'
 import { furtherKind } from '../further/definitions.ts'
@@ -22,6 +23,6 @@ export const RULE_PARTS: RuleParts = {
   reviewText,
   verdictOf,
   furtherKind,
-  furtherTypes: FURTHER_SCHEMA_TEXT,
+  furtherTypes: FURTHER_SCHEMA_TEXT + DEFINITION_TYPES,
   textOfField,
 }

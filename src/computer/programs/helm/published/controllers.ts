@@ -15,7 +15,7 @@ interface Controller {
 }
 
 const crd = (text: string): { readonly name: string; readonly text: string } => {
-  const [kind = '', plural = '', version = 'v1'] = text.replace('*', '').split(' ')
+  const [kind = '', plural = '', version = 'v1'] = text.replace(' *', '').split(' ')
   const scope = text.includes('*') ? 'Cluster' : 'Namespaced'
   return { name: `crds/${plural}.yaml`, text: definition(plural, kind, version, scope) }
 }

@@ -1,5 +1,6 @@
 // The parts of which published charts are made here: a workload, a Service, an account with its rights. Each value is a template's
 // text, such as `{{ .Values.replicaCount }}`, so that users can set what the real chart lets them set.
+import { noticeFor } from '../../../examples/add-ons/objects.ts'
 import type { ChartFile } from '../chart/chart.ts'
 import { fitsVersion } from '../chart/dependencies.ts'
 import { helpers } from '../chart/starter.ts'
@@ -157,6 +158,7 @@ export const plain = (part: Part, apiVersion: string, kind: string, rest = ''): 
 /** A definition of a custom resource that takes any fields. */
 export function definition(plural: string, kind: string, version = 'v1', scope = 'Namespaced'): string {
   const [name = '', ...group] = plural.split('.')
+  const notice = noticeFor(group.join('.'), kind)
   return `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -174,7 +176,7 @@ spec:
     served: true
     storage: true
     schema:
-      openAPIV3Schema:
+      openAPIV3Schema:${notice === '' ? '' : `\n        description: "${notice}"`}
         type: object
         x-kubernetes-preserve-unknown-fields: true
 `
