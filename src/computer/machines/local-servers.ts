@@ -3,9 +3,11 @@ import { releaseHere } from '../../kubectl/commands/discovery.ts'
 import type { Task } from '../../sim/kernel/task.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../sim/net/requests.ts'
 import type { MachineView, Unit } from '../../sim/node/machine/machine-calls.ts'
+import { baseName } from '../../sim/shell/files.ts'
 import { readOptions } from '../../sim/shell/options.ts'
 import type { LongProgram } from '../../sim/shell/program.ts'
 import { answerOf, HERE } from './ask-here.ts'
+import { ownUnits } from './own-units.ts'
 
 const listensAt = ({ ports }: Unit, port: number): boolean => ports.some((one) => Math.abs(one) === port)
 
@@ -33,7 +35,8 @@ function* listening(): Task<readonly Listening[]> {
   const components = processes.map(({ command: [path = ''], pid, ports = [] }) => ({
     ...{ name: path.slice(path.lastIndexOf('/') + 1), pid, ports },
   }))
-  return [...units.filter(({ state }) => state === 'running'), ...components].flatMap(
+  const own = (yield* ownUnits(units)).map((unit) => ({ ...unit, name: baseName(unit.command[0] ?? '') }))
+  return [...[...units, ...own].filter(({ state }) => state === 'running'), ...components].flatMap(
     ({ name, pid, ports }) =>
       [...new Set(ports)].map((port) => ({ name, pid, port: Math.abs(port), isLocal: port < 0 })),
   )

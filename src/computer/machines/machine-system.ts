@@ -75,6 +75,7 @@ export class MachineSystem implements System {
   readonly signals: { readonly pid: number; readonly signal: Signal }[] = []
   private readonly written: Recorded
   private readonly terminal: System
+  private readonly brought: ReadonlyMap<string, FileEntry>
 
   /**
    * @param terminal the system at the other end of the login. It gets the output, and runs the jobs.
@@ -96,10 +97,15 @@ export class MachineSystem implements System {
     this.user = user === 'root' ? ROOT : (identityOf(all, user) ?? ROOT)
     this.files = user === 'root' ? all : new Files(given, this.written, [], terminal.now, false, this.user)
     this.terminal = terminal
+    this.brought = installed
   }
 
   get changes(): FileChanges {
-    return [...this.written.changes].map(([path, entry]) => [path, withDocument(entry)] as const)
+    return [...this.written.changes].map(([path, entry]) => {
+      // What was installed stays away. Logs and other files that the machine makes itself come back.
+      const comesBack = entry?.kind === 'gone' && !this.brought.has(path)
+      return [path, comesBack ? null : withDocument(entry)] as const
+    })
   }
 
   random(): number {

@@ -3,12 +3,16 @@
 import type { Micros } from '../../sim/kernel/micros.ts'
 import type { Task } from '../../sim/kernel/task.ts'
 import type { Unit, UnitOrder } from '../../sim/node/machine/machine-calls.ts'
+import { groupsOn, usersOn } from '../../sim/shell/accounts.ts'
 import type { Files } from '../../sim/shell/files.ts'
 import { makePath, parentOf } from '../../sim/shell/files.ts'
 import { step } from '../../sim/shell/system.ts'
+import { DOCKERD, daemonStart } from './containers/daemon.ts'
 
-const FOLDERS = ['/etc/systemd/system', '/usr/lib/systemd/system', '/lib/systemd/system']
+const FOLDERS = ['/etc/systemd/system', '/usr/lib/systemd/system']
 const RECORD = '/run/systemd/units'
+/** The ports of a service that runs, as it has read them at its start. */
+const PORTS = '/run/systemd/ports'
 const KINDS = /\.(?:service|socket|timer|target|mount)$/
 const FIRST_PID = 4_000
 
@@ -23,6 +27,14 @@ const textAt = (files: Files, path: string): string | undefined => {
 export const unitPath = (files: Files, name: string): string | undefined =>
   FOLDERS.map((folder) => `${folder}/${fullName(name)}`).find((path) => textAt(files, path) !== undefined)
 
+/** The unit file, and after it the files that override its settings. */
+function unitText(files: Files, name: string): string {
+  const more = `${FOLDERS[0]}/${fullName(name)}.d`
+  const overrides = files.isDirectory(more) ? files.list(more).filter((one) => one.endsWith('.conf')) : []
+  const paths = [unitPath(files, name) ?? '', ...overrides.map((one) => `${more}/${one}`)]
+  return paths.map((path) => textAt(files, path) ?? '').join('\n')
+}
+
 /** The last value of a setting; empty: it isn't set. */
 const settingIn = (text: string, key: string): string =>
   [...text.matchAll(new RegExp(`^\\s*${key}\\s*=[ \\t]*(.*)$`, 'gm'))].at(-1)?.[1]?.trim() ?? ''
@@ -35,14 +47,14 @@ const linksFor = (text: string, name: string): readonly string[] =>
     .map((target) => `${FOLDERS[0]}/${target}.wants/${fullName(name)}`)
 
 function unitIn(files: Files, name: string, place: number): Unit | undefined {
-  const path = unitPath(files, name)
-  if (path === undefined) return undefined
-  const text = textAt(files, path) ?? ''
+  if (unitPath(files, name) === undefined) return undefined
+  const text = unitText(files, name)
+  const ports = (textAt(files, `${PORTS}/${fullName(name)}`)?.match(/\S+/g) ?? []).map(Number)
   const record = files.find(`${RECORD}/${fullName(name)}`)
   const problem = record?.kind === 'file' ? record.text : ''
   const since = record !== undefined && 'at' in record ? record.at : (0 as Micros)
   return {
-    ...{ name, problem, since, bornAt: since, version: '', ports: [], changes: [] },
+    ...{ name, problem, since, bornAt: since, version: '', ports, changes: [] },
     description: settingIn(text, 'Description') || fullName(name),
     command: settingIn(text, 'ExecStart')
       .replace(/^[-@:+!]+/, '')
@@ -73,31 +85,62 @@ function startProblem(files: Files, { command: [program = ''] }: Unit): string {
   return program === '' || mayRun ? '' : `Failed to execute ${program}: ${cause}`
 }
 
-/** Returns what systemd prints. */
-export const manageOwn = (unit: Unit, order: UnitOrder): Task<string> =>
+/** The place of a socket unit's socket; empty: it has none. */
+const socketIn = (text: string): string =>
+  settingIn(text, 'ListenStream')
+    .replace('%t', '/run')
+    .replace(/^[^/].*/, '')
+
+/** @param group undefined: as the unit says */
+function makeSocket(files: Files, text: string, group = settingIn(text, 'SocketGroup')): void {
+  const socket = socketIn(text)
+  if (socket === '') return
+  makePath(files, parentOf(socket))
+  files.write(socket, '')
+  const made = files.find(socket)
+  const uid = usersOn(files).find(({ name }) => name === settingIn(text, 'SocketUser'))?.uid ?? 0
+  const gid = groupsOn(files).find(({ name }) => name === group)?.gid ?? 0
+  const mode = Number.parseInt(settingIn(text, 'SocketMode') || '666', 8)
+  if (made?.kind === 'file') files.replace(socket, { ...made, mode, uid, gid })
+}
+
+/** Returns why the unit has not started; empty: it runs. */
+function start(files: Files, unit: Unit): string {
+  const name = fullName(unit.name)
+  const daemon = unit.command[0] === DOCKERD ? daemonStart(files, unit.command) : undefined
+  const problem = startProblem(files, unit) || (daemon?.problem ?? '')
+  for (const folder of [RECORD, PORTS]) makePath(files, folder)
+  files.write(`${RECORD}/${name}`, problem)
+  files.write(`${PORTS}/${name}`, daemon?.ports.join(' ') ?? '')
+  makeSocket(files, unitText(files, name))
+  // Docker's daemon serves at the socket of its socket unit, and gives it the group of its own settings.
+  if (daemon !== undefined && problem === '')
+    makeSocket(files, unitText(files, 'docker.socket'), daemon.group)
+  return problem
+}
+
+/** Returns what systemctl prints, and its exit code. */
+export const manageOwn = (
+  unit: Unit,
+  order: UnitOrder,
+): Task<{ readonly said: string; readonly exitCode: number }> =>
   step(({ files }) => {
     const name = fullName(unit.name)
     const path = unitPath(files, name)
-    const text = textAt(files, path ?? '') ?? ''
-    const record = `${RECORD}/${name}`
-    // A socket unit makes its socket.
-    const socket = settingIn(text, 'ListenStream').replace('%t', '/run')
+    const text = unitText(files, name)
     if (order === 'start' || order === 'restart') {
-      if (order === 'start' && unit.state === 'running') return ''
-      makePath(files, RECORD)
-      files.write(record, startProblem(files, unit))
-      if (socket.startsWith('/')) {
-        makePath(files, parentOf(socket))
-        files.write(socket, '', { mode: 0o660 })
-      }
-      return ''
+      if (order === 'start' && unit.state === 'running') return { said: '', exitCode: 0 }
+      // systemd waits only for services that report their start.
+      const hasFailed = start(files, unit) !== '' && settingIn(text, 'Type') === 'notify'
+      const said = `Job for ${name} failed because the control process exited with error code.\nSee "systemctl status ${name}" and "journalctl -xeu ${name}" for details.\n`
+      return hasFailed ? { said, exitCode: 1 } : { said: '', exitCode: 0 }
     }
     if (order === 'stop') {
-      for (const one of [record, socket])
-        if (one.startsWith('/') && files.find(one) !== undefined) files.remove(one)
-      return ''
+      for (const one of [`${RECORD}/${name}`, socketIn(text)])
+        if (one !== '' && files.find(one) !== undefined) files.remove(one)
+      return { said: '', exitCode: 0 }
     }
-    return linksFor(text, name)
+    const said = linksFor(text, name)
       .filter((link) => (files.find(link, false) === undefined) === (order === 'enable'))
       .map((link) => {
         if (order === 'disable') {
@@ -109,4 +152,5 @@ export const manageOwn = (unit: Unit, order: UnitOrder): Task<string> =>
         return `Created symlink '${link}' → '${path}'.\n`
       })
       .join('')
+    return { said, exitCode: 0 }
   })

@@ -20,6 +20,7 @@ import { yq } from '../programs/yq/index.ts'
 import { ACCOUNT_PROGRAMS } from './accounts.ts'
 import { APPARMOR_FILES, APPARMOR_PROGRAMS } from './apparmor.ts'
 import { ConnectionLost } from './ask-here.ts'
+import { DAEMON_FILES } from './containers/daemon.ts'
 import { CONTAINER_TOOLS } from './containers/index.ts'
 import { crictl } from './crictl/index.ts'
 import { CRON_FILES, CRON_PROGRAMS } from './cron.ts'
@@ -90,7 +91,7 @@ const DIRECTORIES = [
   ...['/etc/cron.d/', '/etc/ssl/certs/', '/var/spool/', '/var/tmp/', '/home/'],
 ]
 
-const INSTALLED = treeOf(
+const USUAL = treeOf(
   {
     ...Object.fromEntries(DIRECTORIES.map((path) => [path, ''])),
     ...Object.fromEntries(NAMES.map((name) => [`/usr/bin/${name}`, MACHINE_CODE])),
@@ -101,6 +102,8 @@ const INSTALLED = treeOf(
   },
   0o755,
 )
+
+const INSTALLED: FileTree = new Map([...USUAL, ...DAEMON_FILES])
 
 /** Files that kubeadm creates for the administrator of the cluster. */
 const OF_ADMINISTRATORS = treeOf({

@@ -21,6 +21,16 @@ const isOrder = (verb: string): verb is UnitOrder => ORDERS.has(verb)
 
 const look = (): Task<MachineView> => answerOf(HERE, { method: 'Look' })
 
+/** The machine's journal, and the last words of services from unit files that have failed. @param unit empty: of all */
+function* journalOf(unit: string): Task<readonly JournalEntry[]> {
+  const { entries } = yield* answerOf(HERE, { method: 'Journal', unit })
+  const failed = (yield* ownUnits([])).filter(
+    ({ name, problem }) => problem !== '' && (unit || name) === name,
+  )
+  const own = failed.map(({ name, since, pid, problem }) => ({ at: since, source: name, pid, text: problem }))
+  return own.length === 0 ? entries : [...entries, ...own].sort((a, b) => a.at - b.at)
+}
+
 const systemctl: LongProgram = function* (run) {
   const options = readOptions(run.args, 'afln:o:p:qt:', {
     ...{ now: 'N', 'no-pager': 'P', all: 'a', full: 'f', lines: 'n', type: 't', state: 's', quiet: 'q' },
@@ -99,10 +109,10 @@ function* act(run: Run, verb: string, unit: Unit, { hostname, isNow, isOwn }: Ci
     return 1
   }
   if (isOwn) {
-    yield* streams.stderr.write(yield* manageOwn(unit, verb))
-    if (isNow && verb === 'enable') yield* manageOwn(unit, 'start')
-    if (isNow && verb === 'disable') yield* manageOwn(unit, 'stop')
-    return 0
+    const { said, exitCode } = yield* manageOwn(unit, verb)
+    yield* streams.stderr.write(said)
+    if (!isNow || (verb !== 'enable' && verb !== 'disable')) return exitCode
+    return yield* act(run, verb === 'enable' ? 'start' : 'stop', unit, { hostname, isNow, isOwn })
   }
   yield* answerOf(HERE, { method: 'Manage', unit: name, order: verb })
   if (verb !== 'enable' && verb !== 'disable') return 0
@@ -138,7 +148,7 @@ function* statusOf(unit: Unit, hostname: string): Task<string> {
           `             └─${pid} ${command.join(' ')}`,
         ]
       : [`   Main PID: ${pid} (code=exited, status=${state === 'failing' ? '1/FAILURE' : '0/SUCCESS'})`]
-  const { entries } = yield* answerOf(HERE, { method: 'Journal', unit: name })
+  const entries = yield* journalOf(name)
   return [
     `${mark} ${fullName(name)} - ${description}`,
     `     Loaded: loaded (/usr/lib/systemd/system/${fullName(name)}; ${enabled}; preset: enabled)`,
@@ -208,7 +218,7 @@ const journalctl: LongProgram = function* (run) {
   const unit = nameOf(options.get('u') ?? '')
   const { hostname } = yield* look()
   const read = function* (): Task<readonly JournalEntry[]> {
-    const { entries } = yield* answerOf(HERE, { method: 'Journal', unit })
+    const entries = yield* journalOf(unit)
     const wanted = options.has('k') ? 'kernel' : options.get('t')
     return entries.filter(({ source }) => (wanted ?? source) === source)
   }

@@ -61,3 +61,38 @@ test('mistakes in a Dockerfile end the build', () => {
   expect(said('podman build -f Missing app')).toContain('stat: "/none.txt": no such file or directory')
   expect(said('podman run no-such-image-anywhere')).toContain('Error: unable to copy from source')
 })
+
+test('the daemon of Docker has a socket for its group, and listens where its unit says', () => {
+  const unit = '/lib/systemd/system/docker.service'
+  const restart = 'systemctl daemon-reload; systemctl restart docker'
+  expect(said('stat -c "%U:%G %a" /var/run/docker.sock')).toBe('root:docker 660\n')
+  expect(said('useradd ann; sudo -u ann docker ps')).toContain('permission denied')
+  expect(said('usermod -aG docker ann; sudo -u ann docker ps')).toContain('CONTAINER ID')
+  expect(said(`sed -i "s|-H fd://|& -H tcp://0.0.0.0:2375|" ${unit}; ss -tlnp`)).not.toContain('2375')
+  expect(said(`${restart}; ss -tlnp`)).toMatch(/\*:2375 .*dockerd/)
+  expect(said(`sed -i "s| -H tcp://[^ ]*||" ${unit}; ${restart}; ss -tlnp`)).not.toContain('2375')
+  write('/etc/docker/daemon.json', '{"group": "root"}')
+  expect(said(`${restart}; stat -c %G /var/run/docker.sock`)).toBe('root\n')
+})
+
+test('docker needs its daemon, which its socket starts, and podman needs none', () => {
+  expect(said('systemctl stop docker; systemctl is-active docker')).toBe('inactive\n')
+  expect(said('docker ps -q > /dev/null; systemctl is-active docker')).toBe('active\n')
+  expect(said('systemctl stop docker docker.socket; docker ps')).toContain(
+    'Cannot connect to the Docker daemon',
+  )
+  expect(said('podman ps')).toContain('CONTAINER ID')
+  write('/etc/docker/daemon.json', '{"hosts": ["unix:///run/docker.sock"]}')
+  expect(said('systemctl start docker')).toContain('Job for docker.service failed')
+  expect(said('journalctl -u docker')).toContain(
+    'specified both as a flag and in the configuration file: hosts',
+  )
+  said('mkdir /etc/systemd/system/docker.service.d')
+  write(
+    '/etc/systemd/system/docker.service.d/own.conf',
+    '[Service]',
+    'ExecStart=',
+    'ExecStart=/usr/bin/dockerd',
+  )
+  expect(said('systemctl start docker; docker ps')).toMatch(/^CONTAINER ID/)
+})

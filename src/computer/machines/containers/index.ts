@@ -4,9 +4,14 @@ import { CommandFailure } from '../../../kubectl/failure.ts'
 import type { FlagSpec, Flags } from '../../../kubectl/flags.ts'
 import { firstWord, flag, parseFlags } from '../../../kubectl/flags.ts'
 import type { Task } from '../../../sim/kernel/task.ts'
+import { WRITE } from '../../../sim/shell/identity.ts'
 import type { LongProgram, Run } from '../../../sim/shell/program.ts'
+import { step } from '../../../sim/shell/system.ts'
+import { NO_DAEMON } from '../../programs/docker/call.ts'
+import { manageOwn, ownUnits } from '../own-units.ts'
 import { LOAD_FLAGS, load, SAVE_FLAGS, save } from './archives.ts'
 import { BUILD_FLAGS, build } from './build.ts'
+import { DOCKER_SOCKET } from './daemon.ts'
 import { containerTable, imageTable, inspect, LIST_FLAGS, portText, shownName } from './listings.ts'
 import { pullImage } from './pulling.ts'
 import { cri, follow, RUN_FLAGS, remove, start, stop } from './running.ts'
@@ -196,6 +201,21 @@ function withoutGroup([group = '', verb = '', ...rest]: readonly string[]): read
   )
 }
 
+/** `podman` needs no daemon. Docker's own is started by its socket, when a client connects. */
+function* reachDaemon(): Task<void> {
+  const mayWrite = yield* step(({ files }) => {
+    const socket = files.find(DOCKER_SOCKET)
+    return socket === undefined ? undefined : files.may(socket, WRITE)
+  })
+  if (mayWrite === false)
+    throw new CommandFailure(
+      'permission denied while trying to connect to the docker API at unix:///var/run/docker.sock\n',
+    )
+  const daemon = (yield* ownUnits([])).find(({ name }) => name === 'docker')
+  if (mayWrite === undefined || daemon === undefined || (yield* manageOwn(daemon, 'start')).exitCode !== 0)
+    throw new CommandFailure(NO_DAEMON)
+}
+
 const containerTool: LongProgram = function* (run) {
   const { name: program, args, streams } = run
   const [name = '', ...words] = withoutGroup(args)
@@ -206,6 +226,7 @@ const containerTool: LongProgram = function* (run) {
         `Error: unrecognized command \`${program} ${name}\`; there are ${Object.keys(COMMANDS).join(', ')}\n`,
         125,
       )
+    if (program === 'docker' && name !== 'version') yield* reachDaemon()
     const at = command.isRunner === true ? firstWord(words, command.flags) : -1
     const { args: own, flags } = parseFlags(
       `${program} ${name}`,

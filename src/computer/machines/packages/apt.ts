@@ -89,7 +89,9 @@ function* install({ streams, args }: Run, asked: readonly string[]): Task<number
     yield* streams.stderr.write(`E: ${problem}\n`)
     return FAILED
   }
-  const changed = wanted.filter(({ version, before }) => before?.version !== version)
+  const changed = wanted.filter(
+    ({ version, before }) => before?.version !== version || args.includes('--reinstall'),
+  )
   for (const { name, version } of wanted.filter((one) => !changed.includes(one)))
     yield* streams.stdout.write(`${name} is already the newest version (${version}).\n`)
   const held = changed.filter(({ before }) => before?.isHeld === true).map(({ name }) => name)

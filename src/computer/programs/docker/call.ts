@@ -5,15 +5,15 @@ import type { DockerCall, DockerMethod, DockerResult } from '../../../sim/api/do
 import type { Task } from '../../../sim/kernel/task.ts'
 import { askDocker } from '../../effects.ts'
 
+export const NO_DAEMON =
+  'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n'
+
 /** Returns the result. Throws the daemon's error with the client's wording. */
 export function* call<M extends DockerMethod>(
   asked: Extract<DockerCall, { method: M }>,
 ): Task<Extract<DockerResult<M>, { ok: true }>['value']> {
   const result = (yield* askDocker(asked)) as DockerResult<M> | null
-  if (result === null)
-    throw new CommandFailure(
-      'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n',
-    )
+  if (result === null) throw new CommandFailure(NO_DAEMON)
   if (!result.ok) throw new CommandFailure(`Error response from daemon: ${result.error}\n`)
   return result.value
 }

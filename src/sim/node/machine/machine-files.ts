@@ -9,7 +9,7 @@ import type { FileTree } from '../../shell/files.ts'
 import { treeOf } from '../../shell/files.ts'
 import { journalLine } from '../../shell/programs/dates/journal-line.ts'
 import { containerLog } from '../runtime/programs/exec.ts'
-import { filesOfNode, newDisk } from '../runtime/programs/node-disk.ts'
+import { filesOfNode, newDisk, placeOnDisk } from '../runtime/programs/node-disk.ts'
 import { SYSTEM_TEXTS } from '../runtime/programs/node-texts.ts'
 import type { ContainerdDisk } from '../runtime/store.ts'
 import type { FileChanges, JournalEntry } from './machine-calls.ts'
@@ -22,7 +22,7 @@ export const runtimeOf = (context: Context): ContainerdDisk | null =>
 export function filesOfMachine({ files }: SystemdDisk, runtime: ContainerdDisk | null): FileTree {
   const tree = new Map(runtime === null ? newDisk(SYSTEM_TEXTS) : filesOfNode(runtime))
   for (const [path, entry] of files) {
-    if (entry.kind === 'gone') tree.delete(path)
+    if (entry === null) tree.delete(path)
     else tree.set(path, entry)
   }
   return tree
@@ -36,10 +36,8 @@ const FIRST_OF_PRACTICE = machineName({ naming: 'practice', role: 'control-plane
 /** Machines that `/etc/hosts` names. */
 const MOST_NAMED = 15
 
-const GONE = Object.freeze({ kind: 'gone' })
-
 export function noteWritten({ files }: SystemdDisk, changes: FileChanges): void {
-  for (const [path, entry] of changes) files.set(path, entry ?? GONE)
+  for (const [path, entry] of changes) files.set(path, entry)
 }
 
 /** Files that no user writes: they describe the machine and the programs that run there. */
@@ -57,7 +55,7 @@ export function givenFiles(
     '/etc/hostname': `${hostname}\n`,
     '/etc/hosts': `127.0.0.1\tlocalhost\n${address}\t${hostname}${alias(hostname)}\n${otherMachines(hostname, context)}`,
     '/etc/resolv.conf': 'nameserver 127.0.0.53\n',
-    ...(hostname === FIRST_OF_PRACTICE ? { [`${SCRIPTS}/`]: '' } : {}),
+    ...(hostname === FIRST_OF_PRACTICE ? { [`${placeOnDisk(SCRIPTS)}/`]: '' } : {}),
     ...(runtime === null ? {} : podFiles(runtime, context)),
   })
   if (runtime === null) return tree

@@ -1,7 +1,7 @@
 // The state of a machine's systemd. It is created at the first login.
 import type { Micros } from '../../kernel/micros.ts'
 import type { ProcessId } from '../../kernel/process.ts'
-import type { FileTree } from '../../shell/files.ts'
+import type { FileEntry } from '../../shell/files.ts'
 import type { MachineMethod } from './machine-calls.ts'
 
 export interface Failure {
@@ -16,9 +16,9 @@ export interface SystemdDisk {
   readonly failing: Record<string, Failure>
   /**
    * Files that a user has written. On a node, a file stays here until containerd has taken it over, so that containers see
-   * it, too.
+   * it, too. Null: the file was removed.
    */
-  readonly files: FileTree
+  readonly files: Map<string, FileEntry | null>
 }
 
 /** A question that was passed on to another process. */

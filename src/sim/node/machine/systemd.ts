@@ -77,12 +77,7 @@ export const systemd: ProcessDefinition<SystemdState, object, Message> = {
         return saveFiles(state, context)
       case 'node-files-written':
         for (const [path, entry] of message.changes)
-          if (
-            entry === null
-              ? state.disk.files.get(path)?.kind === 'gone'
-              : state.disk.files.get(path) === entry
-          )
-            state.disk.files.delete(path)
+          if (state.disk.files.get(path) === entry) state.disk.files.delete(path)
         return
       case 'cri-result':
         return answerPassed(state, message.id, message.result, context)
@@ -211,9 +206,7 @@ function afterBoot(state: SystemdState, context: Context): void {
 /** A machine without containers keeps them itself. */
 function saveFiles({ disk }: SystemdState, context: Context): void {
   if (runtimeOf(context) === null || disk.files.size === 0) return
-  const changes = [...disk.files].map(
-    ([path, entry]) => [path, entry.kind === 'gone' ? null : entry] as const,
-  )
+  const changes = [...disk.files]
   const message: NodeFilesMessage = { type: 'node-files', changes }
   context.send(processId(`${context.host}/containerd`), message)
 }

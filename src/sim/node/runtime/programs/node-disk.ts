@@ -16,26 +16,30 @@ import { programsOf } from './programs-of.ts'
 
 /** The runtime's name for the node's own files among its volumes. */
 export const NODE_FILES = 'node'
-const SOCKETS: readonly string[] = ['/run/containerd/containerd.sock', '/var/run/containerd/containerd.sock']
+const SOCKETS: readonly string[] = ['/run/containerd/containerd.sock']
 const USUAL = [
+  ...['boot', 'dev', 'etc/kubernetes/manifests', 'home', 'media', 'mnt', 'opt', 'proc', 'root'],
   ...[
-    'boot',
-    'dev',
-    'etc/kubernetes/manifests',
-    'home',
-    'lib/modules',
-    'media',
-    'mnt',
-    'opt',
-    'proc',
-    'root',
+    'run/containerd',
+    'srv',
+    'sys/fs/cgroup',
+    'tmp',
+    'usr/bin',
+    'usr/lib/modules',
+    'usr/local',
+    'usr/share',
   ],
-  ...['run/containerd', 'srv', 'sys/fs/cgroup', 'tmp', 'usr/bin', 'usr/lib', 'usr/local', 'usr/share'],
-  ...['var/lib/containerd', 'var/lib/kubelet', 'var/log/containers', 'var/log/pods', 'var/run'],
+  ...['var/lib/containerd', 'var/lib/kubelet', 'var/log/containers', 'var/log/pods'],
 ]
 
-/** Linux has its programs in one place today, and these paths lead there. */
-const LINKS = { '/bin': 'usr/bin', '/sbin': 'usr/bin' }
+/** Linux has its programs, libraries and sockets in one place each today, and these older paths lead there. */
+const LINKS = { '/bin': 'usr/bin', '/sbin': 'usr/bin', '/lib': 'usr/lib', '/var/run': '/run' }
+
+/** The place on a machine's disk that one of the older paths leads to. */
+export function placeOnDisk(path: string): string {
+  const [link, target] = Object.entries(LINKS).find(([one]) => `${path}/`.startsWith(`${one}/`)) ?? []
+  return link === undefined ? path : joinPath('/', target + path.slice(link.length))
+}
 
 export function diskOf({ volumes }: Programs): FileTree {
   let disk = volumes.get(NODE_FILES)
@@ -139,7 +143,7 @@ export function mountDirectory(
   context: Context,
 ): CriResult {
   const programs = programsOf(state)
-  const path = joinPath('/', given)
+  const path = placeOnDisk(joinPath('/', given))
   const disk = diskOf(programs)
   if (type === 'DirectoryOrCreate') makeDirectories(disk, path)
   if (type === 'FileOrCreate' && !disk.has(path))

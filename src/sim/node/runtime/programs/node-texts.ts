@@ -68,12 +68,15 @@ nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
 sshd:x:101:65534::/run/sshd:/usr/sbin/nologin
 `
 
+export const DOCKER_GROUP = 988
+
 const GROUP = `root:x:0:
 daemon:x:1:
 adm:x:4:
 sudo:x:27:
 www-data:x:33:
 users:x:100:
+docker:x:${DOCKER_GROUP}:
 nogroup:x:65534:
 `
 
