@@ -2,6 +2,7 @@
 
 import type { AddedNode } from './api/added-node.ts'
 import type { JsonObject } from './api/json.ts'
+import { INSTANCE_TYPE_LABEL } from './api/labels.ts'
 import type { Machine, Naming } from './api/machine-names.ts'
 import { addressOfMachine, DOCKER_HOST, machineName, machineNamed } from './api/machine-names.ts'
 import { componentImage } from './api/release.ts'
@@ -109,7 +110,7 @@ const MASTER_MARKS = {
 }
 /** Without nodes, an administrator lets the control plane take Pods. */
 const ONLY_NODE_MARKS = { labels: { [MASTER_ROLE]: '' }, taints: [] }
-const K3S_LABELS = { 'node.kubernetes.io/instance-type': 'k3s' }
+const K3S_LABELS = { [INSTANCE_TYPE_LABEL]: 'k3s' }
 const NODE_MARKS = { labels: {}, taints: [] }
 
 /** Every node has it: it comes with the installation of the runtime. */

@@ -100,7 +100,7 @@ function* applyOne(invocation: Invocation, manifest: Manifest, silent: boolean):
     }
     const current = json(found.object)
     if (isClientDryRun(invocation)) return yield* done(current, 'configured')
-    if (text(members(current, 'metadata', 'annotations'), LAST_APPLIED) === '')
+    if (attempt === 1 && text(members(current, 'metadata', 'annotations'), LAST_APPLIED) === '')
       yield* printError(
         `Warning: resource ${target.type.resource}/${target.name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`,
       )

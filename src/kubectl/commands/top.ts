@@ -3,14 +3,13 @@
 import { print, printError } from '../../computer/effects.ts'
 import { milliValue, unitValue } from '../../sim/api/formats/quantity.ts'
 import type { JsonObject } from '../../sim/api/json.ts'
-import { machineNamed } from '../../sim/api/machine-names.ts'
 import type { KubeObject, Pod } from '../../sim/api/objects.ts'
 import type { ResourceRef } from '../../sim/api/resources.ts'
-import { NODES, PODS, resourceRef } from '../../sim/api/resources.ts'
+import { NODES, PODS } from '../../sim/api/resources.ts'
 import { uidOnNode } from '../../sim/api/static-pods.ts'
 import type { Usage } from '../../sim/api/stats.ts'
 import { usageIn } from '../../sim/api/stats.ts'
-import { api, measure, summaryOf } from '../../sim/client/index.ts'
+import { api, hasMetrics, measure, summaryOf } from '../../sim/client/index.ts'
 import type { Task } from '../../sim/kernel/task.ts'
 import { step } from '../../sim/shell/system.ts'
 import type { Command, Invocation } from '../command.ts'
@@ -61,22 +60,9 @@ export const top: Command = {
   ],
 }
 
-const ADMIN_CONFIG = '/etc/kubernetes/admin.conf'
-const API_SERVICES = resourceRef<KubeObject>('apiregistration.k8s.io', 'apiservices', 'APIService', false)
-
-/**
- * A cluster that kubeadm has made for practice measures nothing until metrics-server runs, as everywhere. All other clusters here
- * have it from the start.
- */
 function* requireMetrics(): Task<void> {
-  const hasToInstall = yield* step(
-    ({ hostname, files }) =>
-      machineNamed(hostname)?.naming === 'practice' && files.find(ADMIN_CONFIG) !== undefined,
-  )
-  if (!hasToInstall) return
-  const found = yield* api.get(API_SERVICES, null, 'v1beta1.metrics.k8s.io')
-  const [condition] = found.ok ? items(json(found.object), 'status', 'conditions') : []
-  if (text(condition, 'status') !== 'True') throw failure('Metrics API not available')
+  if (!(yield* hasMetrics(yield* step(({ hostname }) => hostname))))
+    throw failure('Metrics API not available')
 }
 
 interface Row {

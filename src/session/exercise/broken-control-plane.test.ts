@@ -8,6 +8,7 @@ import { runExercise } from './run-exercise.ts'
 beforeAll(loadTools)
 
 const isScheduled = 'kubectl run web --image=nginx; kubectl wait --for=condition=Ready pod/web --timeout=60s'
+const isControlled = 'kubectl create deployment web --image=nginx; sleep 5; kubectl get pods | grep web-'
 const LAST_LOG = (name: string): string => `crictl logs $(crictl ps -a --name ${name} -q | head -1)`
 
 interface Break {
@@ -117,7 +118,39 @@ test.each<Break>([
     change: ['path: /etc/kubernetes/controller-manager.conf', 'path: /etc/kubernetes/controller.conf'],
     look: 'kubectl logs -n kube-system kube-controller-manager-controlplane',
     sees: 'no configuration has been provided',
-    check: 'kubectl create deployment web --image=nginx; sleep 5; kubectl get pods | grep web-',
+    check: isControlled,
+  },
+  {
+    name: 'a flag that etcd doesn’t know',
+    file: 'etcd',
+    change: ['--data-dir', '--data-folder'],
+    look: LAST_LOG('etcd'),
+    sees: 'flag provided but not defined: -data-folder',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'a flag that the controller manager doesn’t know',
+    file: 'kube-controller-manager',
+    change: ['--leader-elect', '--leader-select'],
+    look: LAST_LOG('kube-controller-manager'),
+    sees: 'unknown flag: --leader-select',
+    check: isControlled,
+  },
+  {
+    name: 'a flag that the scheduler doesn’t know',
+    file: 'kube-scheduler',
+    change: ['--leader-elect', '--leader-select'],
+    look: 'tail /var/log/pods/kube-system_kube-scheduler-*/*/*.log',
+    sees: 'unknown flag: --leader-select',
+    check: isScheduled,
+  },
+  {
+    name: 'a scheduler whose kubeconfig is commented out',
+    file: 'kube-scheduler',
+    change: ['- --kubeconfig', '- #--kubeconfig'],
+    look: LAST_LOG('kube-scheduler'),
+    sees: 'no configuration has been provided',
+    check: isScheduled,
   },
 ])('$name', ({ file, change: [from, to], look, sees, check }) => {
   const edit = (wrong: string, right: string): string =>

@@ -106,4 +106,6 @@ test('a full disk costs Pods, until somebody makes room', () => {
   expect(type('ssh node01 "du -s /var/log/* | sort -n | tail -1"')).toContain('/var/log/old.log')
   type('ssh node01 rm /var/log/old.log', 330)
   expect(type('kubectl describe node node01')).toMatch(/DiskPressure +False/)
+  type('kubectl run next --image=nginx', 15)
+  expect(type('kubectl get pod next -o wide')).toMatch(/ Running .* node01 /)
 })

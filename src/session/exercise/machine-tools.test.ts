@@ -1,4 +1,4 @@
-// Tests cron, hosts files, proxies and metrics as exercises use them.
+// Tests cron, hosts files, proxies, metrics and other tools as exercises use them.
 import { beforeAll, expect, test } from 'vitest'
 import { loadTools } from '../../computer/programs/load-tools.ts'
 import { Terminal } from '../../computer/testing/terminal.ts'
@@ -29,11 +29,19 @@ test('cron runs the lines of a table at their minute, until the table is gone', 
 
 test('metrics are there once metrics-server is', () => {
   expect(on('kubectl top nodes')).toBe('error: Metrics API not available\n')
+  on('kubectl create deployment shop --image=nginx; kubectl set resources deployment shop --requests=cpu=50m')
+  on('kubectl autoscale deployment shop --max=3; sleep 60')
+  expect(on('kubectl get hpa')).toContain('cpu: <unknown>/80%')
+  expect(on('kubectl describe hpa')).toContain(
+    'could not find the requested resource (get pods.metrics.k8s.io)',
+  )
   expect(on('kubectl get apiservices')).toMatch(/^v1\.apps +Local +True /m)
   on(
     'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
   )
-  on('kubectl rollout status -n kube-system deploy/metrics-server; sleep 5')
+  on('kubectl rollout status -n kube-system deploy/metrics-server; sleep 35')
+  expect(on('kubectl get hpa')).toMatch(/cpu: \d+%\/80%/)
+  on('kubectl delete hpa,deployment shop')
   expect(on('kubectl get apiservices')).toMatch(
     /^v1beta1\.metrics\.k8s\.io +kube-system\/metrics-server +True /m,
   )
@@ -84,4 +92,77 @@ test('helm lists packaged charts, and kubeadm refuses an older release', () => {
   expect(on('kubeadm upgrade apply -y v1.34.0')).toContain(
     'can only be used to upgrade to Kubernetes version 1.35',
   )
+})
+
+test('k3s has its metrics from the start', () => {
+  const k3s = new Terminal(1, { practice: true, kubeadm: true, stacked: true, k3s: true })
+  expect(k3s.type('ssh controlplane kubectl top nodes').stdout).toMatch(/^controlplane /m)
+})
+
+test('the commands that are part of a shell need no PATH', () => {
+  expect(on('(PATH=/none; echo a; true && pwd; ls)')).toMatch(/^a\n\/root\n.*ls: command not found\n$/)
+})
+
+test('traceroute shows the way to a Pod, and no answer from a Service', () => {
+  const run = (name: string, node: string): string =>
+    `kubectl run ${name} --image=busybox --overrides="{\\"spec\\":{\\"nodeName\\":\\"${node}\\"}}" -- sleep 999`
+  on(`${run('from', 'node01')}; ${run('near', 'node01')}; ${run('far', 'controlplane')}; sleep 15`)
+  const address = (name: string): string => on(`kubectl get pod ${name} -o jsonpath={.status.podIP}`)
+  const way = (target: string): readonly string[] =>
+    [...on(`kubectl exec from -- traceroute -n -m 3 ${target}`).matchAll(/^ \d {2}(\S+)/gm)].map(
+      ([, hop = '']) => hop,
+    )
+  const gateway = (name: string): string => address(name).replace(/\d+$/, '1')
+  expect(way(address('near'))).toEqual([address('near')])
+  expect(way(address('far'))).toEqual([gateway('from'), gateway('far'), address('far')])
+  expect(way('kubernetes')).toEqual([gateway('from'), '*', '*'])
+  on('kubectl delete pod from near far --now')
+})
+
+test('an object of an add-on says that it has no effect, unless it has one', () => {
+  const create = (group: string, kind: string): string =>
+    on(`echo "{apiVersion: ${group}, kind: ${kind}, metadata: {name: a}, spec: {}}" | kubectl create -f -`)
+  on(
+    'kubectl apply -f https://raw.githubusercontent.com/argoproj/argo-cd/stable/manifests/crds/application-crd.yaml',
+  )
+  expect(create('argoproj.io/v1alpha1', 'Application')).toContain(
+    'Warning: this Application is stored, but has no effect',
+  )
+  on('helm repo add metallb https://metallb.github.io/metallb; helm install lb metallb/metallb')
+  expect(create('metallb.io/v1beta1', 'IPAddressPool')).toBe('ipaddresspool.metallb.io/a created\n')
+  on('helm repo add kyverno https://kyverno.github.io/kyverno; helm install rules kyverno/kyverno')
+  expect(create('kyverno.io/v1', 'Policy')).toContain('no controller acts on kyverno.io')
+})
+
+test('a projected token lies where its Pod wants it, for its audience, and is renewed', () => {
+  const sources =
+    '[{serviceAccountToken: {path: vault, audience: vault, expirationSeconds: 600}}, {configMap: {name: kube-root-ca.crt}}]'
+  const container = '{name: a, image: nginx, volumeMounts: [{name: own, mountPath: /tokens}]}'
+  const spec = `{automountServiceAccountToken: false, containers: [${container}], volumes: [{name: own, projected: {sources: ${sources}}}]}`
+  on(
+    `echo "{apiVersion: v1, kind: Pod, metadata: {name: holder}, spec: ${spec}}" | kubectl apply -f -; sleep 20`,
+  )
+  expect(on('kubectl exec holder -- ls /tokens')).toBe('ca.crt\nvault\n')
+  expect(on('kubectl exec holder -- ls /var/run/secrets')).toContain('No such file')
+  const claims = () =>
+    JSON.parse(
+      Buffer.from(on('kubectl exec holder -- cat /tokens/vault').split('.')[1] ?? '', 'base64url').toString(),
+    )
+  const first = claims()
+  expect(first).toMatchObject({
+    aud: ['vault'],
+    exp: first.iat + 600,
+    sub: 'system:serviceaccount:default:default',
+  })
+  terminal.run(560)
+  expect(claims().exp).toBe(first.exp + 480)
+})
+
+test('kubectl apply warns once of a missing annotation, however often it tries', () => {
+  on(
+    'kubectl create configmap stale; kubectl get configmap stale -o yaml > stale.yaml; kubectl label configmap stale a=b',
+  )
+  const said = on('kubectl apply -f stale.yaml')
+  expect(said).toContain('Conflict')
+  expect(said.match(/Warning/g)).toHaveLength(1)
 })

@@ -17,7 +17,7 @@ export {
   leaderElectionTasks,
   RESTART_MICROS,
 } from './leader-election.ts'
-export { type ContainerUsages, measure, summaryOf } from './measuring.ts'
+export { type ContainerUsages, hasMetrics, measure, summaryOf } from './measuring.ts'
 export { type ChangeType, displaced, type InformerChange, type InformerSpec } from './reflector.ts'
 export {
   type ApiResult,

@@ -4,6 +4,7 @@
 // Leaves out finalizers, load balancer classes and source ranges.
 import { numberOfIPv4, textOfIPv4 } from '../api/formats/ip-formats.ts'
 import type { JsonObject } from '../api/json.ts'
+import { INSTANCE_TYPE_LABEL } from '../api/labels.ts'
 import { machineNamed } from '../api/machine-names.ts'
 import type { Node, Service } from '../api/objects.ts'
 import { objectKey } from '../api/objects.ts'
@@ -76,7 +77,7 @@ const AGAIN_MICROS = 5_000_000
 const POOLS = '/apis/metallb.io/v1beta1/ipaddresspools'
 
 function* syncInPractice(service: Service, nodes: readonly Node[]): Task<SyncResult> {
-  const node = nodes.find(({ metadata }) => metadata.labels?.['node.kubernetes.io/instance-type'] === 'k3s')
+  const node = nodes.find(({ metadata }) => metadata.labels?.[INSTANCE_TYPE_LABEL] === 'k3s')
   const own = node?.status.addresses?.find(({ type }) => type === 'InternalIP')?.address
   if (own !== undefined) return yield* setAddress(service, own)
   const found = yield* api.raw({ method: 'GET', path: POOLS, query: {}, headers: {} })

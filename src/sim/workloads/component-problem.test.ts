@@ -3,6 +3,7 @@ import { componentProblem } from './component-problem.ts'
 
 const FILES: Readonly<Record<string, string>> = {
   '/pki/ca.crt': 'a certificate',
+  '/right.conf': 'server: https://172.30.1.2:6443',
   '/empty.conf': '',
   '/wrong.conf': 'server: https://172.30.1.2:6444',
 }
@@ -25,8 +26,8 @@ const problemOf = (line: string, image = line.split(' ')[0] ?? '') =>
 test.each([
   'kube-apiserver --client-ca-file=/pki/ca.crt --authorization-mode=Node,RBAC --etcd-servers=https://127.0.0.1:2379',
   'kube-apiserver --etcd-servers=https://172.30.1.2:2379 --enable-admission-plugins=NodeRestriction,PodSecurity -v=2',
-  'kube-controller-manager --controllers=*,bootstrapsigner --client-ca-file /pki/ca.crt --leader-elect',
-  '/usr/local/bin/kube-scheduler --v 4',
+  'kube-controller-manager --controllers=*,bootstrapsigner --client-ca-file /pki/ca.crt --leader-elect --kubeconfig=/right.conf',
+  '/usr/local/bin/kube-scheduler --v 4 --kubeconfig /right.conf',
   'etcd --data-dir=/var/lib/etcd-from-backup --trusted-ca-file=/pki/ca.crt',
 ])('%s runs', (line) => {
   expect(problemOf(line, /[\w-]+(?= )/.exec(line)?.[0])).toBeNull()
@@ -46,6 +47,7 @@ test.each([
   ['etcd --listen-client-urls=https://172.30.1.9:2379', 'listen tcp 172.30.1.9:2379: bind'],
   ['kube-scheduler --kubeconfig=/x.conf', 'stat /x.conf: no such file or directory'],
   ['kube-scheduler --kubeconfig=/empty.conf', 'no configuration has been provided'],
+  ['kube-scheduler --leader-elect=true', 'no configuration has been provided'],
   ['etcd --cert-file=/pki/server.crt', 'open /pki/server.crt: no such file or directory'],
   ['etcd --data-directory=/var/lib/etcd', 'flag provided but not defined: -data-directory'],
 ])('%s ends', (line, says) => {
@@ -67,4 +69,10 @@ test('a program that the image doesn’t have cannot start', () => {
 
 test('other images have no such rules', () => {
   expect(problemOf('nginx --wrong')).toBeNull()
+})
+
+test('a second scheduler needs no kubeconfig, as its Pod has a token', () => {
+  const textAt = (path: string): string | undefined => (path.endsWith('/token') ? 'a token' : undefined)
+  const asked = { image: 'registry.k8s.io/kube-scheduler:v1.35.0', command: ['kube-scheduler'], textAt }
+  expect(componentProblem({ ...asked, isOwn: () => true, hasEtcd: () => true })).toBeNull()
 })

@@ -2,6 +2,7 @@
 // component. The other flags have no effect on the simulated processes.
 import { attributesOf, parseCertificate } from '../api/encodings/x509.ts'
 import { machineNameAt, machineNamed } from '../api/machine-names.ts'
+import { SERVICE_ACCOUNT_PATH } from '../api/service-account.ts'
 import { deepFreeze } from '../kernel/plain-data.ts'
 import type { Behaviour } from './behaviour.ts'
 import { ADMISSION_PLUGINS, COMPONENT_FLAGS } from './component-flags.ts'
@@ -50,6 +51,7 @@ const REQUIRED: readonly Flag[] = [
   ['service-account-issuer', FOR_TOKENS],
   ['service-account-signing-key-file', FOR_TOKENS],
 ]
+const FINDS_APISERVER = ['kubeconfig', 'master', 'config']
 const API_PORT = 6443
 const URL = /^(https?):\/\/([^:/]+):(\d+)\/?$/
 
@@ -72,7 +74,14 @@ export function componentProblem(asked: ComponentCommand): ComponentProblem | nu
     const problem = problemOf(flag, asked)
     if (problem !== null) return problem
   }
-  if (component !== 'kube-apiserver') return null
+  if (component === 'etcd') return null
+  if (component !== 'kube-apiserver') {
+    const isTold = flags.some(([name, value]) => FINDS_APISERVER.includes(name) && value !== '')
+    // In a Pod with a token, a component finds the apiserver without being told.
+    return isTold || asked.textAt(`${SERVICE_ACCOUNT_PATH}/token`) !== undefined
+      ? null
+      : problemOfKubeconfig('')
+  }
   const missing = REQUIRED.find(([name]) => !flags.some(([given]) => given === name))
   return missing === undefined ? null : failed(missing[1])
 }

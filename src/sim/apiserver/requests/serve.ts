@@ -49,8 +49,9 @@ function* answerTo(call: Call, route: ResourceRoute, ready: boolean): Task<HttpR
     }
     if (!ready) yield* untilReady(route.kind)
     // The controllers list every APIService at their start, where nobody needs the cluster's own.
-    const isForPeople = resource.definition === apiServiceKind && !call.user.startsWith('system:')
-    if (isFurther(resource.served) || isForPeople) yield* furtherParts().keepOwnObjects(route.kind)
+    const isWanted =
+      resource.definition === apiServiceKind && (route.verb === 'get' || !call.user.startsWith('system:'))
+    if (isFurther(resource.served) || isWanted) yield* furtherParts().keepOwnObjects(route.kind)
     const response = yield* serveResource(resource)
     return former === undefined || response === null ? response : inFormerVersion(former, response)
   } catch (error) {

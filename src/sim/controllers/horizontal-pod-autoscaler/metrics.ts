@@ -30,17 +30,27 @@ export interface Proposals {
   readonly problems: readonly Unreadable[]
 }
 
+const NO_API =
+  'unable to fetch metrics from resource metrics API: the server could not find the requested resource (get pods.metrics.k8s.io)'
+
+/** @param measured null: nobody serves the metrics of Pods */
 export function askMetrics(
   spec: AutoscalerSpec,
   namespace: string,
   present: number,
   pods: readonly Pod[],
-  measured: ReadonlyMap<string, ContainerUsages>,
+  measured: ReadonlyMap<string, ContainerUsages> | null,
   now: number,
 ): Proposals {
   const answers = (spec.metrics ?? []).map((metric) => {
     const question = questionOf(metric, spec)
     if (question === null) return unserved(metric, namespace)
+    if (measured === null)
+      return unmeasured(
+        metric,
+        question,
+        `unable to get metrics for resource ${question.resource}: ${NO_API}`,
+      )
     const need = needOf(question, present, pods, measured, now)
     return 'error' in need ? unmeasured(metric, question, need.error) : proposalOf(metric, question, need)
   })

@@ -12,7 +12,7 @@ import type { AutoscalerStatus } from '../../apiserver/autoscaler-spec/index.ts'
 import type { HorizontalPodAutoscaler } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
 import { AUTOSCALERS } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
 import { KINDS } from '../../apiserver/kinds/index.ts'
-import { api, measure, recordEvent } from '../../client/index.ts'
+import { api, hasMetrics, measure, recordEvent } from '../../client/index.ts'
 import type { Task } from '../../kernel/task.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { customKinds, DEFINITIONS } from '../shared/custom-kinds.ts'
@@ -147,7 +147,8 @@ function* measured(
   const selector = parseLabelSelector(status.selector)
   const pods = 'error' in selector ? [] : yield* selectedPods(metadata.namespace, selector.value)
   const nodes = pods.flatMap(({ spec: { nodeName } }) => (nodeName === undefined ? [] : [nodeName]))
-  return askMetrics(spec, metadata.namespace, replicas, pods, yield* measure(nodes), now)
+  const usages = (yield* hasMetrics(nodes[0] ?? '')) ? yield* measure(nodes) : null
+  return askMetrics(spec, metadata.namespace, replicas, pods, usages, now)
 }
 
 /** The reason for scaling, as the text of an Event and as a fact for the trace. */
