@@ -12,6 +12,7 @@ import { imageProfile, listedProfile } from './image-catalogue.ts'
 import { hasOwnWay } from './image-files.ts'
 import { parseImage } from './image-reference.ts'
 import { nginxPorts } from './nginx-configuration.ts'
+import { isUsualNginx, nginxProblem } from './nginx-problem.ts'
 import { readsEnvironment, refusalOf } from './refusals.ts'
 import { CLIENTS, ENTRYPOINTS, isKnownProgram, onlyServes } from './servers.ts'
 import type { LogLine } from './start-lines.ts'
@@ -186,14 +187,18 @@ const COREFILE = '/etc/coredns/Corefile'
 /** A server that reads its ports from its files, or doesn't start with them. Other servers stay as they are. */
 export function asConfigured(behaviour: Behaviour, image: string, files: () => Files): Behaviour {
   const { name } = parseImage(image)
-  if (behaviour.isProgram || behaviour.ports === undefined) return behaviour
+  if (behaviour.isProgram) return behaviour
+  const refusal = isUsualNginx(image) ? nginxProblem(files()) : null
+  if (refusal !== null) return endingWith(behaviour, refusal)
+  if (behaviour.ports === undefined) return behaviour
   if (name === 'nginx') return deepFreeze({ ...behaviour, ports: nginxPorts(files()) })
   const corefile = name === 'coredns' ? files().find(COREFILE) : undefined
   const problem = corefile?.kind === 'file' ? corefileProblem(COREFILE, corefile.text) : null
-  if (problem === null) return behaviour
-  const log = [{ afterSeconds: 0, line: problem }]
-  return deepFreeze({ ...behaviour, runSeconds: 0.1, exitCode: 1, ready: false, log })
+  return problem === null ? behaviour : endingWith(behaviour, problem)
 }
+
+const endingWith = (behaviour: Behaviour, line: string): Behaviour =>
+  deepFreeze({ ...behaviour, runSeconds: 0.1, exitCode: 1, ready: false, log: [{ afterSeconds: 0, line }] })
 
 const linesOf = (text: string): readonly LogLine[] =>
   text.split('\n').map((line) => ({ afterSeconds: 0, line }))

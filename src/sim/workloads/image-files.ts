@@ -7,7 +7,8 @@ import { treeOf } from '../shell/files.ts'
 import { MACHINE_CODE } from '../shell/program.ts'
 import type { Installation } from '../shell/system.ts'
 import { parseImage } from './image-reference.ts'
-import { NGINX_FILES } from './nginx-files.ts'
+import { MAIN } from './nginx-configuration.ts'
+import { NGINX_FILES, SERVER_BLOCKS } from './nginx-files.ts'
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/)
 
@@ -113,6 +114,8 @@ export const imageFiles = remembering(64, (image: string): ReadonlyMap<string, F
   // `nginxdemos/hello` is an nginx, too.
   if (name === 'nginx' || name === 'hello') Object.assign(texts, NGINX_FILES)
   if (isUnprivileged(image)) texts[DEFAULT_SERVER] = (texts[DEFAULT_SERVER] ?? '').replace(/80;/g, '8080;')
+  if (name === 'nginx' && hasOwnWay(parseImage(image).repository))
+    texts[MAIN] = (texts[MAIN] ?? '').replace(/}\n$/, `    include ${SERVER_BLOCKS}/*.conf;\n}\n`)
   if (name === 'httpd')
     Object.assign(texts, {
       '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',

@@ -12,13 +12,18 @@ interface Directive {
   readonly inside: readonly Directive[]
 }
 
-const MAIN = '/etc/nginx/nginx.conf'
+export const MAIN = '/etc/nginx/nginx.conf'
 const DIRECTORY = '/etc/nginx'
 const DEFAULT_ROOT = '/usr/share/nginx/html'
 /** Files that include each other. */
-const MOST_DEPTH = 5
+export const MOST_DEPTH = 5
 
-const WORDS = /#[^\n]*|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|([{};])|[^\s{};"'#][^\s{};]*/g
+export const WORDS =
+  /#[^\n]*|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|([{};])|(?:\$\{\w+\}|\\.|[^\s{};"'#])(?:\$\{\w+\}|\\.|[^\s{};])*/g
+
+/** The files that a directive `include` names. */
+export const includedBy = (pattern: string, files: Files): readonly string[] =>
+  matchingPaths(pattern, DIRECTORY, files).map((path) => joinPath(DIRECTORY, path))
 
 function read(files: Files, path: string, depth = 0): readonly Directive[] {
   const entry = files.find(path)
@@ -37,8 +42,7 @@ function read(files: Files, path: string, depth = 0): readonly Directive[] {
     words = []
     if (sign === '{') open.push({ name, args, inside: [] })
     else if (sign === ';' && name === 'include')
-      for (const included of matchingPaths(args[0] ?? '', DIRECTORY, files))
-        inner.push(...read(files, joinPath(DIRECTORY, included), depth + 1))
+      for (const included of includedBy(args[0] ?? '', files)) inner.push(...read(files, included, depth + 1))
     else if (sign === ';' && name !== '') inner.push({ name, args, inside: [] })
     else if (sign === '}') {
       const block = open.pop()

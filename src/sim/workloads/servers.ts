@@ -9,6 +9,7 @@ import { listen, sleep, step, waitFor } from '../shell/system.ts'
 import { runUnknown } from '../shell/unknown-program.ts'
 import { listedProfile } from './image-catalogue.ts'
 import { nginxPorts } from './nginx-configuration.ts'
+import { nginxProblem } from './nginx-problem.ts'
 import { digitsOfPi } from './pi.ts'
 import { TOLD_PROGRAM, toldImage } from './told-images.ts'
 import { webhookCertificates } from './webhook-certificates.ts'
@@ -69,6 +70,15 @@ function* serve({ name, streams }: Run, ports: readonly number[], offer: Offer |
 const server: LongProgram = function* (run) {
   const { name, args, streams, environment } = run
   const image = SERVERS[name] ?? ''
+  const isTest = args.includes('-t') || args.includes('-T')
+  const reads =
+    image === 'nginx' && !args.includes('-c') && (isTest || args.includes('-s') || !isQuestion(args))
+  const problem = reads ? yield* step(({ files }) => nginxProblem(files)) : null
+  if (problem !== null) {
+    const verdict = isTest ? 'nginx: configuration file /etc/nginx/nginx.conf test failed\n' : ''
+    yield* streams.stderr.write(`${problem}\n${verdict}`)
+    return 1
+  }
   if (!isQuestion(args)) {
     const ports = image === 'nginx' ? yield* step(({ files }) => nginxPorts(files)) : null
     return yield* serve(run, ports ?? listedProfile(image)?.ports ?? [])
@@ -76,7 +86,7 @@ const server: LongProgram = function* (run) {
   const version = environment.get('NGINX_VERSION') ?? '1.29.4'
   const told = args[args.indexOf('-s') + 1]
   if (args.includes('-s')) yield* step((system) => system.signal(1, told === 'reload' ? 'HUP' : 'QUIT'))
-  else if (args.includes('-t') || args.includes('-T')) {
+  else if (isTest) {
     const file = 'nginx: the configuration file /etc/nginx/nginx.conf syntax is ok'
     yield* streams.stderr.write(
       `${file}\nnginx: configuration file /etc/nginx/nginx.conf test is successful\n`,

@@ -1,5 +1,6 @@
 // Starts a container. Models containerd's internal/cri/server/container_create.go and container_start.go. Each Pod needs
 // these steps, so they use no task: the timer of the work holds all data for the next step.
+
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import type { Context, Message } from '../../kernel/process.ts'
 import type { Behaviour } from '../../workloads/index.ts'
@@ -13,6 +14,7 @@ import {
   withPortTaken,
   withReadOnlyRoot,
 } from '../../workloads/index.ts'
+import { SERVER_BLOCKS } from '../../workloads/nginx-files.ts'
 import { machineParts } from '../machine-parts.ts'
 import type { Caller } from './caller.ts'
 import { isGone, reply } from './callers.ts'
@@ -161,7 +163,8 @@ function configured(state: ContainerdState, container: ContainerRecord, { clock 
       : container.behaviour
   if (behaviour !== container.behaviour) return behaviour
   const hasOwn =
-    isUnprivileged(status.image) || config?.mounts?.some(({ path }) => path.startsWith('/etc/')) === true
+    isUnprivileged(status.image) ||
+    config?.mounts?.some(({ path }) => path.startsWith('/etc/') || path === SERVER_BLOCKS) === true
   return hasOwn ? asConfigured(behaviour, status.image, () => filesOf(state, container, clock)) : behaviour
 }
 
