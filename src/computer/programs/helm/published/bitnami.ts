@@ -1,6 +1,7 @@
 // Charts of Bitnami: web servers and databases. Names, images, ports and the usual values are theirs.
-import type { PublishedChart } from './parts.ts'
-import { plain, service, workload } from './parts.ts'
+import { SERVER_BLOCKS } from '../../../../sim/workloads/nginx-files.ts'
+import type { GivenFile, PublishedChart } from './parts.ts'
+import { givenFile, plain, service, workload } from './parts.ts'
 
 const IMAGE =
   '{{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}'
@@ -17,6 +18,12 @@ nodeSelector: {}
 tolerations: []
 affinity: {}
 ${more}`
+
+const SERVER_BLOCK: GivenFile = {
+  value: '.Values.serverBlock',
+  name: 'server-block',
+  directory: SERVER_BLOCKS,
+}
 
 const webServer = (
   name: string,
@@ -41,10 +48,12 @@ service:
     http: ""
     https: ""
   annotations: {}
-`,
+${name === 'nginx' ? '# A further server for the configuration of nginx.\nserverBlock: ""\n' : ''}`,
   ),
   files: [
+    ...(name === 'nginx' ? [givenFile(SERVER_BLOCK)] : []),
     workload({
+      ...(name === 'nginx' ? { given: SERVER_BLOCK } : {}),
       ...{ replicas: '{{ .Values.replicaCount }}', image: IMAGE, container: name },
       ports: [{ name: 'http', port: '{{ .Values.containerPorts.http }}' }],
     }),

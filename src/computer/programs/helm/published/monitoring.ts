@@ -196,7 +196,12 @@ ${EXPORTER_VALUES}`,
       },
     }),
     workload({
-      ...{ component: 'prometheus', kind: 'StatefulSet', condition: '.Values.prometheus.enabled' },
+      ...{
+        component: 'prometheus',
+        app: 'prometheus',
+        kind: 'StatefulSet',
+        condition: '.Values.prometheus.enabled',
+      },
       named: `prometheus-${STACK}-prometheus`,
       ...{
         replicas: '{{ .Values.prometheus.prometheusSpec.replicas }}',
@@ -207,6 +212,7 @@ ${EXPORTER_VALUES}`,
     service({
       ...{
         component: 'prometheus',
+        app: 'prometheus',
         named: `${STACK}-prometheus`,
         condition: '.Values.prometheus.enabled',
         type: '{{ .Values.prometheus.service.type }}',
@@ -216,6 +222,7 @@ ${EXPORTER_VALUES}`,
     workload({
       ...{
         component: 'alertmanager',
+        app: 'alertmanager',
         named: `alertmanager-${STACK}-alertmanager`,
         kind: 'StatefulSet',
         condition: '.Values.alertmanager.enabled',
@@ -226,6 +233,7 @@ ${EXPORTER_VALUES}`,
     service({
       ...{
         component: 'alertmanager',
+        app: 'alertmanager',
         named: `${STACK}-alertmanager`,
         condition: '.Values.alertmanager.enabled',
         ports: [{ name: 'http-web', port: 9093 }],

@@ -36,6 +36,16 @@ export interface Workload extends Part {
   readonly env?: Readonly<Record<string, string>>
   /** The path of the values with resources, node selector and so on, such as `.Values.controller`. */
   readonly settings?: string
+  /** A value with the text of a file, which the container gets from a ConfigMap. */
+  readonly given?: GivenFile
+}
+
+export interface GivenFile {
+  /** Such as `.Values.serverBlock`. Where it is empty, there is no file. */
+  readonly value: string
+  /** The end of the ConfigMap's name, and the start of the file's. */
+  readonly name: string
+  readonly directory: string
 }
 
 const nameOf = ({ component = '', named }: Part): string =>
@@ -83,6 +93,26 @@ const PULL_POLICY = `        {{- if kindIs "map" .Values.image }}
         {{- end }}
 `
 
+/** The file's text is part of the Pods' template, as a hash, so that a new text brings new Pods. */
+const mounted = ({ value, name, directory }: GivenFile): string => `        {{- if ${value} }}
+        volumeMounts:
+        - name: ${name}-{{ sha256sum ${value} | trunc 8 }}
+          mountPath: ${directory}
+      volumes:
+      - name: ${name}-{{ sha256sum ${value} | trunc 8 }}
+        configMap:
+          name: ${nameOf({ component: name })}
+        {{- end }}
+`
+
+export const givenFile = ({ value, name }: GivenFile): ChartFile =>
+  plain(
+    { component: name, condition: value },
+    'v1',
+    'ConfigMap',
+    `data:\n  ${name}.conf: |-\n    {{- tpl ${value} . | nindent 4 }}\n`,
+  )
+
 export function workload(part: Workload): ChartFile {
   const {
     kind = 'Deployment',
@@ -119,7 +149,7 @@ ${labels(part, '        ')}    spec:
 ${setting(settings, 'nodeSelector', '      ')}${setting(settings, 'tolerations', '      ')}${setting(settings, 'affinity', '      ')}      containers:
       - name: ${container}
         image: "${image}"
-${PULL_POLICY}${args.length === 0 ? '' : `        args:\n${args.map((arg) => `        - ${arg}\n`).join('')}`}${list('env', shownEnv)}${list('ports', shownPorts)}${setting(settings, 'resources', '        ')}`,
+${PULL_POLICY}${args.length === 0 ? '' : `        args:\n${args.map((arg) => `        - ${arg}\n`).join('')}`}${list('env', shownEnv)}${list('ports', shownPorts)}${setting(settings, 'resources', '        ')}${part.given === undefined ? '' : mounted(part.given)}`,
     ),
   )
 }
