@@ -73,11 +73,20 @@ function savedRule({ chain, comment, target, protocol, address, port, chance, op
 export const savedRules = (rules: readonly VirtualServer[]): string =>
   ['*nat', ...rules.flatMap(rulesFor).map(savedRule), 'COMMIT', ''].join('\n')
 
+const BUILT_IN = ['INPUT', 'FORWARD', 'OUTPUT']
+
+/** The same rules as `iptables -S` lists them: the commands that would make them. */
+export function ruleCommands(servers: readonly VirtualServer[]): string {
+  const rules = servers.flatMap(rulesFor)
+  const chains = [...new Set(rules.map(({ chain }) => `-N ${chain}`))]
+  return [...BUILT_IN.map((chain) => `-P ${chain} ACCEPT`), ...chains, ...rules.map(savedRule), ''].join('\n')
+}
+
 const ANYWHERE = '0.0.0.0/0'
 
 /** The same rules as `iptables -L -n` lists them, by their chains. */
 export function chainsText(rules: readonly VirtualServer[]): string {
-  const chains = new Map<string, string[]>(['INPUT', 'FORWARD', 'OUTPUT'].map((name) => [name, []]))
+  const chains = new Map<string, string[]>(BUILT_IN.map((name) => [name, []]))
   for (const { chain, comment, target, protocol = 'all', address = ANYWHERE, port } of rules.flatMap(
     rulesFor,
   )) {

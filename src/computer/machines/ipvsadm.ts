@@ -2,7 +2,7 @@
 import type { VirtualServer } from '../../sim/node/proxy/rules.ts'
 import type { LongProgram } from '../../sim/shell/program.ts'
 import { answerOf, HERE } from './ask-here.ts'
-import { chainsText, savedRules } from './iptables-rules.ts'
+import { chainsText, ruleCommands, savedRules } from './iptables-rules.ts'
 
 function blockOf({
   protocol,
@@ -39,7 +39,9 @@ const iptables: LongProgram = function* ({ name, args, streams }) {
   const { rules } = yield* answerOf(HERE, { method: 'Rules' })
   if (rules.some(({ scheduler }) => scheduler === 'random')) {
     const isNat = name === 'iptables-save' || /(?:-t ?|--table[ =])nat\b/.test(args.join(' '))
-    yield* streams.stdout.write((isTable ? chainsText : savedRules)(isNat ? rules : []))
+    yield* streams.stdout.write(
+      (isTable ? chainsText : name === 'iptables' ? ruleCommands : savedRules)(isNat ? rules : []),
+    )
     return 0
   }
   yield* streams.stderr.write(

@@ -121,6 +121,14 @@ test.each<Break>([
     check: isControlled,
   },
   {
+    name: 'an apiserver that refuses curl while it is down',
+    file: 'kube-apiserver',
+    change: ['--client-ca-file', '--client-ca'],
+    look: 'curl -k https://172.30.1.2:6443/livez',
+    sees: 'curl: (7) Failed to connect',
+    check: 'curl -ksf https://172.30.1.2:6443/livez',
+  },
+  {
     name: 'a flag that etcd doesn’t know',
     file: 'etcd',
     change: ['--data-dir', '--data-folder'],

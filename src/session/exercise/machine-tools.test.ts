@@ -166,3 +166,38 @@ test('kubectl apply warns once of a missing annotation, however often it tries',
   expect(said).toContain('Conflict')
   expect(said.match(/Warning/g)).toHaveLength(1)
 })
+
+test('the apiserver answers curl at the address of its machine, by the rights of a token', () => {
+  const ask = (path: string, token = ''): string =>
+    on(
+      `curl -sk ${token && `-H "Authorization: Bearer $(kubectl create token ${token})"`} https://172.30.1.2:6443${path}`,
+    )
+  on(
+    'kubectl create sa reader; kubectl create clusterrolebinding reader --clusterrole=view --serviceaccount=default:reader',
+  )
+  expect(ask('/api/v1/namespaces/kube-system/pods', 'reader')).toContain('"name": "etcd-controlplane"')
+  expect(ask('/api/v1/namespaces/kube-system/pods')).toContain('"code": 403')
+  expect(ask('/livez')).toBe('ok')
+  expect(on('curl -sk https://localhost:6443/api/v1/pods')).toContain('"code": 403')
+})
+
+test('scripts find the network device of practice platforms, and read rules as commands', () => {
+  expect(on('ip -4 addr show enp1s0')).toContain('inet 172.30.1.2/24')
+  expect(on('iptables -t nat -S')).toMatch(
+    /^-P INPUT ACCEPT\n(?:-.*\n)*-A KUBE-SERVICES -d 10\.96\.0\.1\/32 (?:.*\n)(?:-.*\n)*$/,
+  )
+})
+
+test('the charts of others have the labels and values that instructions name', () => {
+  on('helm repo add p https://prometheus-community.github.io/helm-charts')
+  expect(on('helm template p/kube-prometheus-stack')).toMatch(
+    /kind: StatefulSet\n(?:.*\n){4} +app\.kubernetes\.io\/name: prometheus\n/,
+  )
+  const upgrade = (block: string): string =>
+    on(`helm upgrade --install site oci://registry-1.docker.io/bitnamicharts/nginx --set serverBlock="${block}" > /dev/null; sleep 30
+      kubectl logs -l app.kubernetes.io/instance=site`)
+  expect(upgrade('server { root /a; }')).not.toContain('emerg')
+  expect(upgrade('server { roots /a; }')).toContain(
+    'unknown directive "roots" in /opt/bitnami/nginx/conf/server_blocks/server-block.conf:1',
+  )
+})

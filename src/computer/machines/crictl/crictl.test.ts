@@ -33,6 +33,12 @@ test.each([
   ['crictl logs --tail 1 $(crictl ps -q)', /^.*start worker process \d+\n$/],
   ['crictl inspect $(crictl ps -q) | jq -r .info.runtimeType', /^io\.containerd\.runc\.v2\n$/],
   ['crictl inspectp $(crictl pods -q --name web) | jq -r .status.network.ip', /^10\.244\.0\.\d+\n$/],
+  [
+    'crictl inspect $(crictl ps -q) -o go-template --template {{.status.image.image}}',
+    /^docker\.io\/library\/nginx:1\.28\n$/,
+  ],
+  ['crictl inspectp -o yaml $(crictl pods -q --name web)', /^ {2}state: SANDBOX_READY$/m],
+  ['crictl info -o go-template --template {{', /^FATA\[0000\] .*unclosed action/],
   ['crictl exec $(crictl ps -q) ls -a /usr/share/nginx/html', /index\.html/],
   [
     'crictl exec $(crictl ps -q) false',

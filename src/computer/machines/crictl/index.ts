@@ -1,6 +1,11 @@
 // `crictl`: inspects the container runtime of a node, without the kubelet and the API. Models cri-tools; leaves out commands
 // that create Pods and containers, `stats` and interactive shells.
+import { CommandFailure } from '../../../kubectl/failure.ts'
+import { goTemplate } from '../../../kubectl/print/go-template.ts'
+import { orFailure } from '../../../kubectl/print/template-error.ts'
+import { toYamlText } from '../../../kubectl/print/yaml-text.ts'
 import { formatMicroTime } from '../../../sim/api/formats/time.ts'
+import type { JsonObject } from '../../../sim/api/json.ts'
 import { seconds } from '../../../sim/kernel/micros.ts'
 import type { Task } from '../../../sim/kernel/task.ts'
 import type { PodSandboxConfig } from '../../../sim/node/runtime/cri.ts'
@@ -34,12 +39,29 @@ const LONG = {
     tail: 'n',
     timeout: 't',
   },
-  ...{ timestamps: 't', interactive: 'i', tty: 't', digests: 'D', verbose: 'v', previous: 'P' },
+  ...{
+    timestamps: 't',
+    interactive: 'i',
+    tty: 't',
+    digests: 'D',
+    verbose: 'v',
+    previous: 'P',
+    template: 'G',
+  },
 }
 
 type Command = (options: Options, run: Run) => Task<string>
 
-const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
+/** A value in the format that `--output` asks for. */
+function formatted(options: Options, value: unknown): string {
+  const text = JSON.stringify(value, null, 2)
+  const format = options.get('o') ?? 'json'
+  if (format === 'json') return `${text}\n`
+  const plain = JSON.parse(text) as JsonObject
+  if (format === 'yaml') return toYamlText(plain)
+  if (format !== 'go-template') throw new Fatal(`unsupported output format "${format}"`)
+  return `${orFailure(() => goTemplate(options.get('G') ?? '', '')(plain))}\n`
+}
 
 /** Runs `act` for each name, and joins the outputs. */
 function* each(names: readonly string[], act: (name: string) => Task<string>): Task<string> {
@@ -71,7 +93,7 @@ const inspect: Command = (options) =>
       finishedAt: timeOf(finishedAt),
     }
     const info = { sandboxID: sandboxId, pid, removing: false, runtimeType: 'io.containerd.runc.v2' }
-    return json({ status: { ...rest, ...times, image: { image } }, info })
+    return formatted(options, { status: { ...rest, ...times, image: { image } }, info })
   })
 
 const inspectPod: Command = (options) =>
@@ -79,7 +101,7 @@ const inspectPod: Command = (options) =>
     const pod = named(yield* sandboxes(), written, 'getting the status of the pod sandbox')
     const { id, metadata, state, createdAt, ip, namespaces } = pod
     const linux = { namespaces }
-    return json({
+    return formatted(options, {
       status: { id, metadata, state, createdAt: timeOf(createdAt), network: { ip }, linux },
     })
   })
@@ -144,8 +166,8 @@ const COMMANDS: Readonly<Record<string, { readonly letters: string; readonly act
   images: { letters: 'qvo:DT', act: imageTable },
   logs: { letters: 'ftn:P', act: logs },
   exec: { letters: 'sit', act: exec },
-  inspect: { letters: 'o:q', act: inspect },
-  inspectp: { letters: 'o:q', act: inspectPod },
+  inspect: { letters: 'o:qG:', act: inspect },
+  inspectp: { letters: 'o:qG:', act: inspectPod },
   rm: { letters: 'f', act: remove },
   rmi: { letters: 'q', act: removeImage },
   stop: {
@@ -188,8 +210,8 @@ const COMMANDS: Readonly<Record<string, { readonly letters: string; readonly act
     },
   },
   info: {
-    letters: 'o:q',
-    *act() {
+    letters: 'o:qG:',
+    *act(options) {
       const {
         runtimeReady,
         networkReady,
@@ -198,7 +220,7 @@ const COMMANDS: Readonly<Record<string, { readonly letters: string; readonly act
       } = yield* cri({ method: 'Status' })
       const runtime = { type: 'RuntimeReady', status: runtimeReady, reason: '', message: '' }
       const network = { type: 'NetworkReady', status: networkReady, reason, message }
-      return json({ status: { conditions: [runtime, network] } })
+      return formatted(options, { status: { conditions: [runtime, network] } })
     },
   },
   version: {
@@ -226,8 +248,10 @@ export const crictl: LongProgram = function* (run) {
     yield* run.streams.stdout.write(yield* command.act({ ...options, rest }, run))
     return 0
   } catch (error) {
-    if (!(error instanceof Fatal)) throw error
-    yield* run.streams.stderr.write(`FATA[0000] ${error.message}\n`)
+    if (!(error instanceof Fatal || error instanceof CommandFailure)) throw error
+    yield* run.streams.stderr.write(
+      `FATA[0000] ${error instanceof Fatal ? error.message : error.stderr.trimEnd()}\n`,
+    )
     return 1
   }
 }

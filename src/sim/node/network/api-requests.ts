@@ -1,4 +1,4 @@
-// Requests of programs to the apiserver, by way of the Service `kubernetes`: the way into the API from a Pod. Who has no token is
+// Requests of programs to the apiserver, by way of the Service `kubernetes` or at the address of its machine. Who has no token is
 // anonymous. Leaves out watches, and certificates that are not trusted.
 import type { HttpMethod, HttpRequest, HttpResponse } from '../../api/http.ts'
 import { parseJson } from '../../api/json.ts'
@@ -9,13 +9,21 @@ import type { ProcessId } from '../../kernel/process.ts'
 import { processId } from '../../kernel/process.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../net/requests.ts'
 import type { Target } from '../../net/traffic.ts'
+import type { Served } from './serving.ts'
 
 /** The apiserver on the machine with this address; null: the request is for somebody else. */
-export function apiserverAt({ service, address }: Target): ProcessId | null {
-  const machine = machineNamed(machineNameAt(address) ?? '')
-  return service === 'default/kubernetes' && machine?.role === 'control-plane'
-    ? processId(`kube-apiserver-${machine.number}`)
+export const apiserverAt = ({ service, address }: Target): ProcessId | null =>
+  service === 'default/kubernetes' ? apiserverOf(machineNameAt(address) ?? '') : null
+
+/** The apiserver whose static Pod has taken a request at the address of its machine; null: another Pod has, or it doesn't work. */
+export const apiserverBehind = (node: string, { pod, answer }: Served): ProcessId | null =>
+  pod === `kube-system/kube-apiserver-${node}` && answer.kind === 'answered' && answer.status === 200
+    ? apiserverOf(node)
     : null
+
+function apiserverOf(name: string): ProcessId | null {
+  const machine = machineNamed(name)
+  return machine?.role === 'control-plane' ? processId(`kube-apiserver-${machine.number}`) : null
 }
 
 export function toApi(id: number, asked: NetworkRequest): RequestMessage {

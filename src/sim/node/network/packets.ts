@@ -24,7 +24,7 @@ import { release, routingMemory } from '../proxy/route.ts'
 import type { VirtualServer } from '../proxy/rules.ts'
 import type { AccessLogs } from './access-log.ts'
 import { noteAccess } from './access-log.ts'
-import { apiserverAt, fromApi, toApi } from './api-requests.ts'
+import { apiserverAt, apiserverBehind, fromApi, toApi } from './api-requests.ts'
 import type { AskAgainMessage } from './core-dns.ts'
 import { answerForCoreDns, askAgain, askCoreDns, closeLookup } from './core-dns.ts'
 import {
@@ -462,6 +462,8 @@ function deliver(
   if (message.until < context.now) return
   const served = serve(state.node, target, message, context)
   if (served === null) return
+  const apiserver = apiserverBehind(state.node, served)
+  if (apiserver !== null) return askApi(state, held, message, target, apiserver, context)
   if (served.forwardsBy !== '' && message.request.protocol === 'http')
     return served.forwardsBy === 'Ingress'
       ? enter(state, held, message, context)

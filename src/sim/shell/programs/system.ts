@@ -1,4 +1,5 @@
 // Programs that tell of the computer, its processes and its environment.
+import { machineNamed } from '../../api/machine-names.ts'
 import { groupName, identityOf, identityText, userName } from '../accounts.ts'
 import { readOptions } from '../options.ts'
 import { readPattern } from '../pattern.ts'
@@ -161,17 +162,22 @@ const mount: Program = (call) => {
   return 0
 }
 
+/** Exercises name the device that the machines of practice platforms have. */
+const deviceOf = ({ hostname }: Call['system']): string =>
+  machineNamed(hostname)?.naming === 'practice' ? 'enp1s0' : 'eth0'
+
 /** `ip addr`, `ip link` and `ip route`, for all devices or one. Nothing can be changed. */
 const addresses: Program = (call) => {
   const { address } = call.system
+  const own = deviceOf(call.system)
   const [object = '', ...rest] = call.args.filter((word) => !word.startsWith('-'))
   const named = rest.filter((word) => !['show', 'list', 'ls', 'dev', 'default'].includes(word))
   const isKind = (kind: string): boolean => object !== '' && kind.startsWith(object)
   if (isKind('route')) {
     const gateway = address.replace(/\d+$/, '1')
-    call.out = `default via ${gateway} dev eth0\n`
+    call.out = `default via ${gateway} dev ${own}\n`
     if (!rest.includes('default'))
-      call.out += `${address.replace(/\d+$/, '0')}/24 dev eth0 scope link  src ${address}\n`
+      call.out += `${address.replace(/\d+$/, '0')}/24 dev ${own} scope link  src ${address}\n`
     return 0
   }
   if (!isKind('address') && !isKind('link'))
@@ -188,9 +194,9 @@ const addresses: Program = (call) => {
       'inet 127.0.0.1/8 scope host lo',
     ],
     [
-      'eth0',
-      '2: eth0@if7: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450 qdisc noqueue state UP',
-      `inet ${address}/24 brd ${address.replace(/\d+$/, '255')} scope global eth0`,
+      own,
+      `2: ${own === 'eth0' ? 'eth0@if7' : own}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450 qdisc noqueue state UP`,
+      `inet ${address}/24 brd ${address.replace(/\d+$/, '255')} scope global ${own}`,
     ],
   ] as const
   const shown = devices.filter(([name]) => device === '' || name === device)
@@ -201,7 +207,7 @@ const addresses: Program = (call) => {
 
 const ifconfig: Program = (call) => {
   const { address } = call.system
-  call.out = `eth0      Link encap:Ethernet\n          inet addr:${address}  Bcast:${address.replace(/\d+$/, '255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1450  Metric:1\n\nlo        Link encap:Local Loopback\n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n`
+  call.out = `${deviceOf(call.system).padEnd(10)}Link encap:Ethernet\n          inet addr:${address}  Bcast:${address.replace(/\d+$/, '255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1450  Metric:1\n\nlo        Link encap:Local Loopback\n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n`
   return 0
 }
 
