@@ -111,3 +111,6 @@ export interface DockerResultMessage {
   readonly id: number
   readonly result: DockerResult
 }
+
+/** The number of the group whose members may use the daemon's socket. */
+export const DOCKER_GROUP = 988

@@ -1,5 +1,6 @@
 // The files in an image: its programs, its usual directories, and the files that people look at or change. One tree for each
 // kind of image, which all its containers share.
+import { SERVER_BLOCKS } from '../api/add-ons.ts'
 import { seconds } from '../kernel/micros.ts'
 import { remembering } from '../kernel/remembering.ts'
 import type { FileEntry, FileTree } from '../shell/files.ts'
@@ -8,7 +9,7 @@ import { MACHINE_CODE } from '../shell/program.ts'
 import type { Installation } from '../shell/system.ts'
 import { parseImage } from './image-reference.ts'
 import { MAIN } from './nginx-configuration.ts'
-import { NGINX_FILES, SERVER_BLOCKS } from './nginx-files.ts'
+import { NGINX_FILES } from './nginx-files.ts'
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/)
 

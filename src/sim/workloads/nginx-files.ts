@@ -62,6 +62,3 @@ http {
   '/var/log/nginx/': '',
   '/run/nginx.pid': '1\n',
 }
-
-/** The image of Bitnami reads further servers from here. */
-export const SERVER_BLOCKS = '/opt/bitnami/nginx/conf/server_blocks'

@@ -1,6 +1,7 @@
 // Builds the manifests of add-ons from their facts: names, images, ports and kinds.
+
+import { HAS_NO_EFFECT } from '../../../sim/api/add-ons.ts'
 import type { JsonObject } from '../../../sim/api/json.ts'
-import { HAS_NO_EFFECT } from '../../../sim/apiserver/custom/custom-kinds.ts'
 
 export const namespace = (name: string): JsonObject => ({
   ...{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } },

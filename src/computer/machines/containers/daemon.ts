@@ -1,9 +1,10 @@
 // Docker's daemon on a machine, as far as administrators touch it: its units, its socket, and where it listens. Models the way in which
 // dockerd merges its flags with `daemon.json`; other settings have no effect.
+
+import { DOCKER_GROUP } from '../../../sim/api/docker-engine.ts'
 import type { Json } from '../../../sim/api/json.ts'
 import { isJsonObject } from '../../../sim/api/json.ts'
 import type { Micros } from '../../../sim/kernel/micros.ts'
-import { DOCKER_GROUP } from '../../../sim/node/runtime/programs/node-texts.ts'
 import type { Files, FileTree } from '../../../sim/shell/files.ts'
 import { treeOf } from '../../../sim/shell/files.ts'
 

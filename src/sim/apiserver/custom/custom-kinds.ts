@@ -1,6 +1,7 @@
 // CustomResourceDefinitions add kinds. The id of such a kind holds its whole description, so that a waiting request can
 // be restored without anything else. Models the handler of apiextensions-apiserver; leaves out conversion.
 
+import { HAS_NO_EFFECT } from '../../api/add-ons.ts'
 import type { Json, JsonObject } from '../../api/json.ts'
 import { asJson, extended, own, semanticEqual } from '../../api/json.ts'
 import { findIn } from '../../api/json-path/find.ts'
@@ -36,9 +37,6 @@ interface Written {
   readonly printed: readonly Printed[] | null
   readonly schema: Schema
 }
-
-/** A kind whose description has these words tells it to everybody who writes an object. */
-export const HAS_NO_EFFECT = 'has no effect in this simulated cluster'
 
 const MARK = 'custom '
 

@@ -1,6 +1,7 @@
 // Starts a container. Models containerd's internal/cri/server/container_create.go and container_start.go. Each Pod needs
 // these steps, so they use no task: the timer of the work holds all data for the next step.
 
+import { SERVER_BLOCKS } from '../../api/add-ons.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import type { Context, Message } from '../../kernel/process.ts'
 import type { Behaviour } from '../../workloads/index.ts'
@@ -14,7 +15,6 @@ import {
   withPortTaken,
   withReadOnlyRoot,
 } from '../../workloads/index.ts'
-import { SERVER_BLOCKS } from '../../workloads/nginx-files.ts'
 import { machineParts } from '../machine-parts.ts'
 import type { Caller } from './caller.ts'
 import { isGone, reply } from './callers.ts'

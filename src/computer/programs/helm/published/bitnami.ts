@@ -1,5 +1,5 @@
 // Charts of Bitnami: web servers and databases. Names, images, ports and the usual values are theirs.
-import { SERVER_BLOCKS } from '../../../../sim/workloads/nginx-files.ts'
+import { SERVER_BLOCKS } from '../../../../sim/api/add-ons.ts'
 import type { GivenFile, PublishedChart } from './parts.ts'
 import { givenFile, plain, service, workload } from './parts.ts'
 

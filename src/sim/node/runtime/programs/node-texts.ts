@@ -1,5 +1,7 @@
 // The files of a new node. On a real one, kubeadm and the packages of Debian write them. People read and change them to repair a node.
+
 import { CLUSTER_CERTIFICATE } from '../../../api/cluster-authority.ts'
+import { DOCKER_GROUP } from '../../../api/docker-engine.ts'
 import { KUBELET_CONFIG, KUBELET_CONFIG_PATH } from '../../../api/kubelet-config.ts'
 import { MACHINE_CODE } from '../../../shell/program.ts'
 
@@ -67,8 +69,6 @@ www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
 nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
 sshd:x:101:65534::/run/sshd:/usr/sbin/nologin
 `
-
-export const DOCKER_GROUP = 988
 
 const GROUP = `root:x:0:
 daemon:x:1:
