@@ -7,7 +7,7 @@ import { groupsOn, usersOn } from '../../sim/shell/accounts.ts'
 import type { Files } from '../../sim/shell/files.ts'
 import { makePath, parentOf } from '../../sim/shell/files.ts'
 import { step } from '../../sim/shell/system.ts'
-import { DOCKERD, daemonStart } from './containers/daemon.ts'
+import { DOCKER_SOCKET, DOCKERD, daemonStart } from './containers/daemon.ts'
 
 const FOLDERS = ['/etc/systemd/system', '/usr/lib/systemd/system']
 const RECORD = '/run/systemd/units'
@@ -113,8 +113,12 @@ function start(files: Files, unit: Unit): string {
   files.write(`${RECORD}/${name}`, problem)
   files.write(`${PORTS}/${name}`, daemon?.ports.join(' ') ?? '')
   makeSocket(files, unitText(files, name))
-  // Docker's daemon serves at the socket of its socket unit, and gives it the group of its own settings.
-  if (daemon !== undefined && problem === '')
+  // Docker's daemon requires its socket unit. It makes the socket anew only if it is told to listen there by itself.
+  if (
+    daemon !== undefined &&
+    problem === '' &&
+    (daemon.group !== undefined || files.find(DOCKER_SOCKET) === undefined)
+  )
     makeSocket(files, unitText(files, 'docker.socket'), daemon.group)
   return problem
 }

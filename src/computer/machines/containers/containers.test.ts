@@ -71,8 +71,11 @@ test('the daemon of Docker has a socket for its group, and listens where its uni
   expect(said(`sed -i "s|-H fd://|& -H tcp://0.0.0.0:2375|" ${unit}; ss -tlnp`)).not.toContain('2375')
   expect(said(`${restart}; ss -tlnp`)).toMatch(/\*:2375 .*dockerd/)
   expect(said(`sed -i "s| -H tcp://[^ ]*||" ${unit}; ${restart}; ss -tlnp`)).not.toContain('2375')
-  write('/etc/docker/daemon.json', '{"group": "root"}')
-  expect(said(`${restart}; stat -c %G /var/run/docker.sock`)).toBe('root\n')
+  const group = `${restart}; stat -c %G /var/run/docker.sock`
+  expect(said(`chown root:root /var/run/docker.sock; ${group}`)).toBe('root\n')
+  expect(said(`systemctl restart docker.socket; ${group}`)).toBe('docker\n')
+  write('/etc/docker/daemon.json', '{"group": "users"}')
+  expect(said(`sed -i "s|fd://|unix:///run/docker.sock|" ${unit}; ${group}`)).toBe('users\n')
 })
 
 test('docker needs its daemon, which its socket starts, and podman needs none', () => {

@@ -61,7 +61,7 @@ interface DaemonStart {
   readonly problem: string
   /** Negative for those that only the machine itself reaches. */
   readonly ports: readonly number[]
-  /** The group of its socket, if its settings name one. */
+  /** The group of the socket that it makes. Undefined: it takes the socket of systemd as it is. */
   readonly group?: string | undefined
 }
 
@@ -92,7 +92,9 @@ export function daemonStart(files: Files, command: readonly string[]): DaemonSta
       : Number(port) * (address === '127.0.0.1' || address === 'localhost' ? -1 : 1)
   })
   const group = typeof settings.group === 'string' ? settings.group : valuesOf(command, '-G', '--group')[0]
-  return { problem: '', ports, group }
+  const hosts = [...flagged, ...written]
+  const makesSocket = hosts.length === 0 || hosts.some((host) => host.startsWith('unix://'))
+  return { problem: '', ports, group: makesSocket ? (group ?? 'docker') : undefined }
 }
 
 /** An empty file has no settings. Null: the text is no JSON. */
