@@ -1,6 +1,7 @@
 // CustomResourceDefinitions add kinds. The id of such a kind holds its whole description, so that a waiting request can
 // be restored without anything else. Models the handler of apiextensions-apiserver.
 
+import { HAS_NO_EFFECT } from '../../api/add-ons.ts'
 import type { Json, JsonObject } from '../../api/json.ts'
 import { asJson, extended, own, semanticEqual, withoutMember } from '../../api/json.ts'
 import { findIn } from '../../api/json-path/find.ts'
@@ -105,6 +106,7 @@ export const customDefinition = remembering(64, (id: string): KindDefinition => 
     validate: (given) => ruleParts().objectErrors(given, schema, undefined, ''),
     validateUpdate: (given, old) => ruleParts().objectErrors(given, schema, old, ''),
     validateStatusUpdate: (given, old) => ruleParts().objectErrors(given, schema, old, 'status'),
+    warnings: () => (schema.description?.includes(HAS_NO_EFFECT) === true ? [schema.description] : []),
     row: (given, now) => [
       given.metadata.name,
       ...(printed?.map((column) => cellOf(given, column, now)) ?? [ageOf(given, now)]),

@@ -1,5 +1,7 @@
 // The files of a new node. On a real one, kubeadm and the packages of Debian write them. People read and change them to repair a node.
+
 import { CLUSTER_CERTIFICATE } from '../../../api/cluster-authority.ts'
+import { DOCKER_GROUP } from '../../../api/docker-engine.ts'
 import { KUBELET_CONFIG, KUBELET_CONFIG_PATH } from '../../../api/kubelet-config.ts'
 import { MACHINE_CODE } from '../../../shell/program.ts'
 
@@ -74,6 +76,7 @@ adm:x:4:
 sudo:x:27:
 www-data:x:33:
 users:x:100:
+docker:x:${DOCKER_GROUP}:
 nogroup:x:65534:
 `
 
