@@ -8,7 +8,7 @@ import { dataFileText, readDataFile } from '../../sim/api/etcd-data-file.ts'
 import { formatMicroTime, formatTime } from '../../sim/api/formats/time.ts'
 import { addressOfMachine } from '../../sim/api/machine-names.ts'
 import { ETCD_RELEASE } from '../../sim/api/release.ts'
-import type { EtcdOp, EtcdResponse, KeyValue, RangeOp } from '../../sim/etcd/messages.ts'
+import type { EtcdOp, EtcdResponse, KeyValue } from '../../sim/etcd/messages.ts'
 import type { Micros } from '../../sim/kernel/micros.ts'
 import type { Task } from '../../sim/kernel/task.ts'
 import { atOnce } from '../../sim/kernel/task.ts'
@@ -145,12 +145,11 @@ function* compact(options: Options): Task<string> {
   return `compacted revision ${revision}\n`
 }
 
-/** The store here has no file with gaps that it could close. */
 function* defragment(options: Options): Task<string> {
   let text = ''
   for (const { endpoint, member } of yield* askedMembers(options)) {
     const before = yield* step(({ now }) => now)
-    if ((yield* answerFrom(member, ALL_KEYS)) === null)
+    if ((yield* answerFrom(member, { op: 'defragment' })) === null)
       throw new Failure(`Failed to defragment etcd member[${endpoint}] (context deadline exceeded)`)
     const took = ((yield* step(({ now }) => now)) - before) / 1_000
     text += `Finished defragmenting etcd member[${endpoint}]. took ${took}ms\n`
@@ -288,17 +287,28 @@ function* endpointStatus(options: Options): Task<string> {
   const statuses: unknown[] = []
   const leader = (yield* members()).find(({ isLeader }) => isLeader)?.name ?? ''
   for (const { endpoint, member } of yield* askedMembers(options)) {
-    const response = yield* answerFrom(member, ALL_KEYS)
-    if (member === undefined || response === null)
+    const response = yield* answerFrom(member, STATUS)
+    if (member === undefined || response?.result?.op !== 'status')
       throw new Failure(`failed to get the status of endpoint ${endpoint} (context deadline exceeded)`)
     const { name, isLeader, term, index } = member
-    const dbSize = JSON.stringify(keysOf(response)).length
+    const { bytes: dbSize, inUse: dbSizeInUse, quota: dbSizeQuota } = response.result
+    const errors = yield* alarmsIn(response)
     const size = sizeText(dbSize).replace(/(?=[kM]B)/, ' ')
     const numbers = [String(term), String(index), String(index)]
-    rows.push([endpoint, idOf(name), ETCD_RELEASE, size, String(isLeader), 'false', ...numbers, ''])
+    rows.push([
+      endpoint,
+      idOf(name),
+      ETCD_RELEASE,
+      size,
+      String(isLeader),
+      'false',
+      ...numbers,
+      errors.join(', '),
+    ])
     const header = { member_id: numberOf(name), revision: response.revision, raft_term: term }
     const raft = { leader: numberOf(leader), raftIndex: index, raftTerm: term, raftAppliedIndex: index }
-    const Status = { header, version: ETCD_RELEASE, dbSize, ...raft, dbSizeInUse: dbSize }
+    const sizes = { ...(errors.length > 0 ? { errors } : {}), dbSizeInUse, dbSizeQuota }
+    const Status = { header, version: ETCD_RELEASE, dbSize, ...raft, ...sizes }
     statuses.push({ Endpoint: endpoint, Status })
   }
   if (options.get('w') === 'json') return written(statuses)
@@ -307,7 +317,26 @@ function* endpointStatus(options: Options): Task<string> {
   return gridTable([[...head, 'RAFT TERM', 'RAFT INDEX', 'RAFT APPLIED INDEX', 'ERRORS'], ...rows])
 }
 
-const ALL_KEYS: RangeOp = { op: 'range', key: '/', end: '\uffff', serializable: true }
+const STATUS: EtcdOp = { op: 'status' }
+
+function* alarmsIn({ result }: EtcdResponse): Task<readonly string[]> {
+  const alarms = result?.op === 'status' ? result.alarms : []
+  if (alarms.length === 0) return []
+  const raised = (yield* members()).filter(({ id }) => alarms.includes(id))
+  return raised.map(({ name }) => `memberID:${BigInt(`0x${idOf(name)}`)} alarm:NOSPACE `)
+}
+
+function* listAlarms(options: Options): Task<string> {
+  const alarms = yield* alarmsIn(yield* ask(options, STATUS))
+  return alarms.map((alarm) => `${alarm}\n`).join('')
+}
+
+/** Prints the alarms that it has taken back. A member that is still too large raises its alarm again. */
+function* disarm(options: Options): Task<string> {
+  const text = yield* listAlarms(options)
+  yield* ask(options, { op: 'disarm' })
+  return text
+}
 
 function* endpointHealth(options: Options): Task<string> {
   let text = ''
@@ -318,6 +347,9 @@ function* endpointHealth(options: Options): Task<string> {
     if (response === null || response.error !== null)
       throw new Failure(`${endpoint} is unhealthy: failed to commit proposal: context deadline exceeded`)
     const took = ((yield* step(({ now }) => now)) - before) / 1_000
+    const status = yield* answerFrom(member, STATUS)
+    if (status !== null && (yield* alarmsIn(status)).length > 0)
+      throw new Failure(`${endpoint} is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE `)
     text += `${endpoint} is healthy: successfully committed proposal: took = ${took}ms\n`
     healths.push({ endpoint, health: true, took: `${took}ms` })
   }
@@ -337,7 +369,8 @@ const COMMANDS: Readonly<Record<string, (options: Options, directory: string) =>
   compact,
   compaction: compact,
   defrag: defragment,
-  'alarm list': () => atOnce(''),
+  'alarm list': listAlarms,
+  'alarm disarm': disarm,
   'member list': memberList,
   'endpoint status': endpointStatus,
   'endpoint health': endpointHealth,

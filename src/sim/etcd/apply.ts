@@ -18,6 +18,7 @@ import {
   revokeLease,
   startLease,
 } from './mvcc/index.ts'
+import { statusOf } from './quota.ts'
 import { respond } from './requests.ts'
 
 /** `quiet`: the member does this again after a restart, and had told it before. */
@@ -45,6 +46,9 @@ function change(state: MemberState, { op, lease }: Command, context: Context): R
       return applyOptimisticPut(store, op)
     case 'txn':
       return applyTxn(store, op)
+    case 'disarm':
+      store.alarms = []
+      return { ok: true, value: statusOf(state) }
     case 'compact':
       return answer(compact(store, op.revision), { op: 'compact' })
     case 'lease-grant': {

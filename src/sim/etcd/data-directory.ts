@@ -9,24 +9,32 @@ import { createMember } from './member-state.ts'
 import type { KeyValue } from './messages.ts'
 import type { Store } from './mvcc/index.ts'
 import { range, storeFrom } from './mvcc/index.ts'
+import { setQuota } from './quota.ts'
 import { emptyDisk, logIndex, term } from './raft/index.ts'
 
 /** The runtime that starts etcd's container: it sees the directory. */
 interface Host {
   /** The text of the database file. */
   readonly etcdData?: string
+  readonly etcdQuota?: number | undefined
 }
 
 /** Kubernetes gives its Events an hour. */
 const LEASE_SECONDS = 3_600
 
+export function openData(state: MemberState, context: Context): void {
+  const host = context.diskOf(processId(`${context.host}/containerd`)) as Host | undefined
+  if (host?.etcdData === undefined) return
+  takeData(state, host.etcdData, context)
+  setQuota(state, host.etcdQuota)
+}
+
 /**
  * Takes the data of the directory, if they aren't those that the member has. The revisions go on, and all keys count as written just
  * now, so that no client takes an old revision for a new one. `etcdutl snapshot restore --bump-revision --mark-compacted` does the same.
  */
-export function openData(state: MemberState, context: Context): void {
-  const host = context.diskOf(processId(`${context.host}/containerd`)) as Host | undefined
-  const file = host?.etcdData === undefined ? null : readDataFile<KeyValue>(host.etcdData)
+function takeData(state: MemberState, text: string, context: Context): void {
+  const file = readDataFile<KeyValue>(text)
   const { data = FIRST_DATA, others = {} } = state.disk
   if (file === null || file.id === data) return
   applyLog(state, context)

@@ -1,9 +1,10 @@
 // The state of an etcd member: its Raft, the store that committed entries make, its clients' open business, its disk.
 import { IdMap } from '../kernel/id-map.ts'
 import type { ProcessId, StartConditions } from '../kernel/process.ts'
-import type { EtcdOp, KeyValue, MemberOp, RangeOp, TxnOp } from './messages.ts'
+import type { EtcdOp, KeyValue, MaintenanceOp, MemberOp, RangeOp, TxnOp } from './messages.ts'
 import type { Lessor, Store, WatchHub } from './mvcc/index.ts'
 import { cloneStore, newStore, newWatchHub } from './mvcc/index.ts'
+import type { DatabaseFile } from './quota.ts'
 import type { Raft, RaftDisk, Ready, Snapshot } from './raft/index.ts'
 import { createRaft, emptyDisk, memberId } from './raft/index.ts'
 
@@ -19,7 +20,7 @@ export interface Command {
   readonly id: number
   /** The `seq` of the client's request; 0 for a command that a member starts by itself. */
   readonly cause: number
-  readonly op: Exclude<EtcdOp, RangeOp> | MemberOp
+  readonly op: Exclude<EtcdOp, RangeOp | MaintenanceOp> | MemberOp
   /** The number of the lease to be granted, which all members have to agree on. */
   readonly lease: number
 }
@@ -118,6 +119,8 @@ export interface MemberDisk extends RaftDisk {
   /** The `DataFile`'s id. Absent: it has only had one directory. */
   readonly data?: string
   readonly others?: Readonly<Record<string, readonly KeyValue[]>>
+  /** Absent: nobody has given it a quota, so it isn't measured. */
+  file?: DatabaseFile
 }
 
 /**

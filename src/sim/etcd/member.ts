@@ -1,5 +1,5 @@
 // An etcd member as a process. Models etcd's server (etcdserver, rafthttp): requests, the Raft loop with its disk, the
-// apply loop, watch streams. Left out: authentication, quotas, most of membership changes, and several Readys in flight.
+// apply loop, watch streams. Left out: authentication, most of membership changes, and several Readys in flight.
 import { milliseconds } from '../kernel/micros.ts'
 import type { Context, Delivery, KernelMessage, ProcessDefinition } from '../kernel/process.ts'
 import { openData } from './data-directory.ts'

@@ -1,11 +1,12 @@
 // The members' agreement about themselves. A member without its disk joins again: it gets all entries but isn't counted, and
 // votes only after the others have committed that; with the real etcd, an operator removes it and adds it as a learner. A
-// member without space raises the NOSPACE alarm, which stops all writes; here it disarms the alarm by itself once there is
-// space.
+// member without space raises the NOSPACE alarm, which stops all writes; the alarm stays until somebody disarms it, except
+// that a member without a quota disarms it by itself when the fault that filled its disk has ended.
 import { deepFreeze } from '../kernel/plain-data.ts'
 import type { Context, ProcessId } from '../kernel/process.ts'
 import type { Command, MemberState } from './member-state.ts'
 import type { EtcdJoin, EtcdJoinSeen, EtcdOp, MemberOp } from './messages.ts'
+import { isOverQuota } from './quota.ts'
 import { countAgain, discount, memberId, propose } from './raft/index.ts'
 
 const ASK_EVERY_MICROS = 500_000
@@ -20,8 +21,9 @@ export function tendMembership(state: MemberState, context: Context): void {
     for (const member of state.members) if (member !== state.id) context.send(member, join)
     return
   }
-  const full = isFull(context)
+  const full = isOverQuota(state, context) || isFull(context)
   if (full === state.store.alarms.includes(state.id) || state.raft.leader === null) return
+  if (!full && state.disk.file !== undefined) return
   state.askedAt = context.now
   ask(state, { op: 'alarm', member: state.id, active: full })
 }

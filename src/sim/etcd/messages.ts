@@ -66,7 +66,13 @@ export interface OptimisticPutOp {
   readonly lease?: number
 }
 
+/** A member does these by itself, without the others. Both answer with its status. */
+export type MaintenanceOp = { readonly op: 'status' } | { readonly op: 'defragment' }
+
 export type EtcdOp =
+  | MaintenanceOp
+  /** Takes back the alarms of all members. */
+  | { readonly op: 'disarm' }
   | RangeOp
   | TxnOp
   | OptimisticPutOp
@@ -90,6 +96,14 @@ export type OpResult =
   /** `kv` is the key's current value after a failed put; null: it has none, or the put succeeded. */
   | { readonly op: 'optimistic-put'; readonly succeeded: boolean; readonly kv: KeyValue | null }
   | { readonly op: 'compact' }
+  /** The size of the member's file, its part that holds data, and the members that are out of space. */
+  | {
+      readonly op: 'status'
+      readonly bytes: number
+      readonly inUse: number
+      readonly quota: number
+      readonly alarms: readonly string[]
+    }
   | { readonly op: 'lease-grant'; readonly lease: number; readonly ttlSeconds: number }
   | { readonly op: 'lease-revoke' }
   | { readonly op: 'lease-keepalive'; readonly ttlSeconds: number }

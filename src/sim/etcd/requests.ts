@@ -5,6 +5,7 @@ import type { Context, ProcessId } from '../kernel/process.ts'
 import type { Command, MemberState, PendingRead, PendingRequest } from './member-state.ts'
 import type { EtcdOp, EtcdRequest, EtcdResponse, OpResult, TxnOp } from './messages.ts'
 import { applyTxn, cloneStore, expiredLeases, range, storeErrors, validateTxn } from './mvcc/index.ts'
+import { defragment, statusOf } from './quota.ts'
 import { propose, readIndex } from './raft/index.ts'
 
 /** 5 s, and twice the election time-out: etcd's ReqTimeout. */
@@ -25,6 +26,9 @@ export function receiveRequest(
   const { id, request } = message
   const problem = problemWith(request)
   if (problem !== null) return respond(state, client, id, null, problem, context)
+  if (request.op === 'defragment') defragment(state)
+  if (request.op === 'defragment' || request.op === 'status')
+    return respond(state, client, id, statusOf(state), null, context)
   if (request.op === 'range' || (request.op === 'txn' && isReadOnly(request))) {
     const read: PendingRead = {
       client,

@@ -200,6 +200,10 @@ function run(disk: FakeDisk, op: EtcdOp, events: EtcdEvent[]): OpResult | string
       return { op: 'lease-revoke' }
     case 'lease-keepalive':
       return { op: 'lease-keepalive', ttlSeconds: 1 }
+    case 'status':
+    case 'defragment':
+    case 'disarm':
+      return 'an apiserver does no maintenance'
   }
 }
 

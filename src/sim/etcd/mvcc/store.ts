@@ -1,5 +1,5 @@
 // etcd's multi-version store: the current keys, and their changes since the last compaction. Models mvcc's kvstore with its
-// index and lease attachments. Left out: the file (bbolt) with its quota and defragmentation. All members apply the same
+// index and lease attachments. Left out: the file (bbolt), whose size `quota.ts` counts. All members apply the same
 // operations in the same order, so nothing here may depend on anything else.
 import type { SharedMap } from '../../kernel/shared-map.ts'
 import { sharedMap } from '../../kernel/shared-map.ts'

@@ -8,12 +8,15 @@ import { filesOf } from './programs/container-system.ts'
 import type { ContainerdState } from './runtime-state.ts'
 import type { ContainerRecord } from './store.ts'
 
-/** Notes the file for the etcd that is about to start, which makes one in an empty directory. */
+/** Notes the file and the quota for the etcd that is about to start, which makes one in an empty directory. */
 export function findEtcdData(state: ContainerdState, container: ContainerRecord, context: Context): void {
   const { status, config } = container
   if (parseImage(status.image).name !== 'etcd') return
   const words = [...(config?.command ?? []), ...(config?.args ?? [])]
-  const path = databaseIn(words)
+  const path = `${flagIn(words, 'data-dir') ?? '/default.etcd'}/member/snap/db`
+  const quota = Number(flagIn(words, 'quota-backend-bytes'))
+  if (Number.isNaN(quota)) delete state.disk.etcdQuota
+  else state.disk.etcdQuota = quota
   const files = filesOf(state, container, context.clock)
   if (files.find(path) === undefined)
     tryFiles(() => {
@@ -25,7 +28,5 @@ export function findEtcdData(state: ContainerdState, container: ContainerRecord,
 }
 
 /** @param command of etcd, with its flags */
-function databaseIn(command: readonly string[]): string {
-  const directory = command.find((word) => word.startsWith('--data-dir='))?.slice('--data-dir='.length)
-  return `${directory ?? '/default.etcd'}/member/snap/db`
-}
+const flagIn = (command: readonly string[], name: string): string | undefined =>
+  command.findLast((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)

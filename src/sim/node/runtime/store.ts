@@ -43,6 +43,8 @@ export interface ContainerdDisk {
   podCIDR: string
   /** The database file of the etcd that was started last. Absent: none was. */
   etcdData?: string
+  /** Its flag `--quota-backend-bytes`. Absent: it has none. */
+  etcdQuota?: number
   /** The release of the apiserver that was started last, by the tag of its image. Absent: none was. */
   apiserverRelease?: string
   /** Null: no program has run here yet. */
