@@ -30,8 +30,24 @@ export interface Exercise {
 export interface Night {
   /** The visited Service, `namespace/name`. */
   readonly service: string
+  readonly visitors: NightVisitors
+  /** The memory that the programs of some images use over time, by image: `60Mi,200Mi@20s`. */
+  readonly memory: Readonly<Record<string, string>>
+  /** Nobody misses the objects in this namespace. Empty: there is none. */
+  readonly litter: string
   /** The causes of the trouble, in their order. */
   readonly causes: readonly Cause[]
+}
+
+export interface NightVisitors {
+  /** Default: 4. */
+  readonly perSecond?: number | undefined
+  /** So many come each second once the scripts of the first step have ended. Absent: as many as before. */
+  readonly crowd?: number | undefined
+  /** DNS leads them to these machines in turn. Absent: they come through a balancer. */
+  readonly doors?: readonly string[] | undefined
+  /** They ask for `host` by https, and trust the authority in this file of `controlplane`. Absent: they don't encrypt. */
+  readonly https?: { readonly host: string; readonly authority: string } | undefined
 }
 
 export interface Cause {

@@ -39,6 +39,16 @@ const cause = z.looseObject({
 const night = z.looseObject({
   ...cause.shape,
   service: line,
+  visitors: z.optional(
+    z.object({
+      perSecond: z.optional(within(1, LIMITS.visitorsPerSecond)),
+      crowd: z.optional(within(1, LIMITS.visitorsPerSecond)),
+      doors: z.optional(z.array(line).check(z.maxLength(LIMITS.entries))),
+      https: z.optional(z.object({ host: line, authority: path })),
+    }),
+  ),
+  litter: optional,
+  memory: z.optional(z.record(line, line)),
   second: z.optional(z.looseObject({ ...cause.shape, after: within(1, 600) })),
 })
 

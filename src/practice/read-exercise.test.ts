@@ -31,6 +31,7 @@ describe('an exercise', () => {
   it.each([
     ['kubernetes-kubeadm-2nodes', 'kubeadm', 1],
     ['kubernetes-kubeadm-2nodes-rapid', 'kubeadm', 1],
+    ['kubernetes-kubeadm-4nodes', 'kubeadm', 3],
     ['kubernetes-kubeadm-1node-ubuntu20.04', 'kubeadm', 0],
     ['kubernetes-k3s-1node', 'k3s', 0],
     ['ubuntu:2004', 'none', 0],

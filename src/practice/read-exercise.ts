@@ -67,14 +67,16 @@ export function textOf<Name extends string>(from: Named<Name>, name: Name, other
 function machinesOf(imageid: string): Machines {
   if (imageid.startsWith('kubernetes-k3s')) return { cluster: 'k3s', nodes: 0 }
   if (/^(?:ubuntu|debian|docker|linux)/.test(imageid)) return { cluster: 'none', nodes: 0 }
-  return { cluster: 'kubeadm', nodes: /-2nodes|cluster/.test(imageid) ? 1 : 0 }
+  // The number counts the control plane, too.
+  const machines = Number(/-([2-5])nodes/.exec(imageid)?.[1] ?? (imageid.includes('cluster') ? 2 : 1))
+  return { cluster: 'kubeadm', nodes: machines - 1 }
 }
 
 function nightOf({ night }: Index): Night | null {
   if (night === undefined) return null
-  const { service, second } = night
+  const { service, visitors = {}, memory = {}, litter = '', second } = night
   return {
-    service,
+    ...{ service, visitors, memory, litter },
     causes: [causeOf(night, 0), ...(second === undefined ? [] : [causeOf(second, second.after)])],
   }
 }

@@ -21,6 +21,10 @@ export interface VisitSpec {
   /** Default: 5. */
   readonly perSecond?: number | undefined
   readonly path?: string | undefined
+  /** DNS leads visitors from outside to these machines in turn, whether they answer or not. Absent: a balancer stands before all. */
+  readonly doors?: readonly string[]
+  /** They ask for `host` by https, and trust the authority in this file of the control plane's machine. */
+  readonly https?: { readonly host: string; readonly authority: string }
 }
 
 /** A request that is on its way, or has just ended. */
@@ -117,7 +121,7 @@ function foldVisits(visits: VisitsState, event: TraceEvent): VisitsState {
 function travel(visits: VisitsState, event: Delivery): VisitsState {
   // Only machines have a part for their network, such as `node-1/cni`. This request is for a program beside the cluster.
   if (!event.to.includes('/')) return visits
-  const { asker, visit, target, stream } = event.message as Message & TrafficRequest
+  const { asker, visit, target, stream, by } = event.message as Message & TrafficRequest
   if (visit === 0) {
     const { seq, sentAt: at, from, to, cause } = event
     // The first visitor is caused by the command, whose `seq` is the number of the stream.
@@ -131,8 +135,9 @@ function travel(visits: VisitsState, event: Delivery): VisitsState {
   }
   if (target === null) return visits
   const { service, pod, node } = target
-  // The rules of a machine that only runs Docker name no Service.
-  return changeJourney(visits, visit, { to: { pod, node }, ...(service === '' ? {} : { service }) })
+  // The rules of a machine that only runs Docker name no Service. Visitors of a proxy count for the Service that they asked.
+  const isAsked = service !== '' && by === undefined
+  return changeJourney(visits, visit, { to: { pod, node }, ...(isAsked ? { service } : {}) })
 }
 
 const changeJourney = (visits: VisitsState, seq: number, change: Partial<JourneyView>): VisitsState => ({
@@ -141,13 +146,13 @@ const changeJourney = (visits: VisitsState, seq: number, change: Partial<Journey
 })
 
 function arrive(visits: VisitsState, event: RecordedEvent & { readonly type: 'packet' }): VisitsState {
-  const { visit, status, service: named, pod } = event.packet as Visit
+  const { visit, status, service: named, pod, distrust } = event.packet as Visit
   const journey = visits.journeys.find(({ seq }) => seq === visit)
   if (journey === undefined) return visits
   // Somebody who reads "403 Forbidden" hasn't got what he came for.
   const ok = event.step === 'answered' && status < 400
   const service = journey.service === '' ? named : journey.service
-  const how = event.step === 'answered' && status !== 0 ? String(status) : event.step
+  const how = event.step === 'answered' && status !== 0 ? String(status) : (distrust ?? event.step)
   const next = changeJourney(visits, visit, { service, end: { at: event.at, ok, how } })
   const ended = next.journeys.filter(({ end }) => end !== null)
   const oldest = ended.length > MOST_ENDED ? ended[0] : undefined

@@ -29,6 +29,7 @@ const systemctl: LongProgram = function* (run) {
   const { streams } = run
   if (verb === 'daemon-reload' || verb === 'reset-failed') return 0
   if (verb === 'reboot') return yield* reboot()
+  if (verb === 'poweroff') return yield* poweroff()
   const { units: known, hostname } = yield* look()
   const units = [...known, ...(yield* ownUnits(known))]
   if (verb === 'list-units') return yield* listUnits(run, units)
@@ -192,6 +193,12 @@ function* reboot(): Task<never> {
   throw new ConnectionLost()
 }
 
+/** Nobody in the terminal can switch the machine on again. */
+function* poweroff(): Task<never> {
+  yield* answerOf(HERE, { method: 'PowerOff' })
+  throw new ConnectionLost()
+}
+
 /** `service kubelet restart`: the same in another order. */
 const service: LongProgram = function* (run) {
   const [name = '', verb = ''] = run.args
@@ -230,5 +237,5 @@ const journalctl: LongProgram = function* (run) {
 }
 
 export const SYSTEMD_PROGRAMS: Readonly<Record<string, LongProgram>> = {
-  ...{ systemctl, service, journalctl, reboot },
+  ...{ systemctl, service, journalctl, reboot, poweroff },
 }

@@ -89,6 +89,16 @@ test('where only Pods of the same node count, visitors come in where there is on
   expect(shareOf(cluster)).toBe(100)
 })
 
+test('where DNS leads visitors to all machines, one without a Pod drops them', () => {
+  const cluster = openShop({}, 'Local', 2)
+  cluster.do({ do: 'stop-requests', service: SHOP })
+  cluster.do({ do: 'send-requests', service: SHOP, doors: ['node-1', 'node-2', 'node-3'] })
+  cluster.run(20)
+  expect(shareOf(cluster)).toBe(67)
+  const ends = cluster.visits.journeys.flatMap(({ end }) => end?.how ?? [])
+  expect(new Set(ends)).toEqual(new Set(['200', 'timed-out']))
+})
+
 /** The same Service without access from outside. Programs on the nodes visit it. */
 function openWithin(): Programs {
   const cluster = new Programs(3)

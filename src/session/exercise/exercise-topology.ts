@@ -1,10 +1,11 @@
 // The cluster that an exercise asks for.
-import type { Machines } from '../../practice/exercise.ts'
+import type { Exercise } from '../../practice/exercise.ts'
 import type { Topology } from '../../sim/world.ts'
 
 /** As practice platforms set it up: one control plane with etcd on it, where the reader is root. */
-export const topologyFor = ({ cluster, nodes }: Machines) =>
-  ({
+export function topologyFor({ machines: { cluster, nodes }, night }: Pick<Exercise, 'machines' | 'night'>) {
+  const images = Object.entries(night?.memory ?? {}).map(([image, memory]) => [image, { memory }] as const)
+  return {
     controlPlanes: 1,
     etcd: 1,
     stacked: true,
@@ -12,4 +13,6 @@ export const topologyFor = ({ cluster, nodes }: Machines) =>
     kubeadm: true,
     practice: true,
     ...(cluster === 'k3s' ? { k3s: true } : {}),
-  }) as const satisfies Topology
+    ...(images.length > 0 ? { images: Object.fromEntries(images) } : {}),
+  } as const satisfies Topology
+}

@@ -22,7 +22,7 @@ const SETTLING = 15 * SECOND
 /** The seconds for which everybody has to be served. */
 const SERVED = 60
 
-type Phase = 'closed' | 'quiet' | 'unnoticed' | 'open'
+type Phase = 'closed' | 'quiet' | 'broken' | 'unnoticed' | 'open'
 
 export class NightWatch {
   private readonly session: Session
@@ -61,7 +61,7 @@ export class NightWatch {
     const { branch } = session
     switch (this.phase) {
       case 'closed':
-        session.act({ do: 'send-requests', service: this.night.service, perSecond: PER_SECOND })
+        this.sendVisitors(this.night.visitors.perSecond ?? PER_SECOND)
         this.brokenAt = branch.head + QUIET
         this.phase = 'quiet'
         return
@@ -70,8 +70,15 @@ export class NightWatch {
         session.goTo(branch.head)
         if (branch.head < this.brokenAt) return
         this.lostBefore = this.visited.lost
-        this.phase = 'unnoticed'
+        this.phase = 'broken'
         return this.breakIt()
+      case 'broken': {
+        const { service, visitors } = this.night
+        this.phase = 'unnoticed'
+        if (visitors.crowd === undefined) return
+        session.act({ do: 'stop-requests', service })
+        return this.sendVisitors(visitors.crowd)
+      }
       case 'unnoticed': {
         this.firstLoss ??= this.newestLoss
         const { firstLoss } = this
@@ -84,6 +91,13 @@ export class NightWatch {
         this.phase = 'open'
       }
     }
+  }
+
+  private sendVisitors(perSecond: number): void {
+    const { service, visitors } = this.night
+    const { doors, https } = visitors
+    const way = { ...(doors === undefined ? {} : { doors }), ...(https === undefined ? {} : { https }) }
+    this.session.act({ do: 'send-requests', service, perSecond, ...way })
   }
 
   get view(): NightView | null {
@@ -153,6 +167,11 @@ export class NightWatch {
     // Objects that the second accident has created since the alarm also count as other people's objects.
     const broken = branch.lengthAt(Math.max(this.alarmAt, this.brokenAt + this.breaking))
     const before = new Map([...objectsMadeByPeople(branch.folds.objects.at(broken)), ...this.before])
-    return { at: cursor, mendedAt: cursor - SERVED * SECOND, harm: harmSince(before, this.objects) }
+    const { litter } = this.night
+    const harm = harmSince(before, this.objects).filter(
+      ({ namespace }) => litter === '' || namespace !== litter,
+    )
+    // Where losses come in waves, the alarm may ring between two.
+    return { at: cursor, mendedAt: Math.max(this.alarmAt, cursor - SERVED * SECOND), harm }
   }
 }

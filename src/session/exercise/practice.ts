@@ -22,8 +22,8 @@ import type { PracticeAct, PracticeRecord } from './record.ts'
 const PIECE = 1_000
 
 /** The session's scenario for an exercise: a cluster in which everything is allowed. */
-export const scenarioFor = ({ title, description, machines }: Exercise): Scenario => ({
-  ...{ name: 'exercise', title, about: description, seed: 1, topology: topologyFor(machines) },
+export const scenarioFor = ({ title, description, machines, night }: Exercise): Scenario => ({
+  ...{ name: 'exercise', title, about: description, seed: 1, topology: topologyFor({ machines, night }) },
   ...{ settle: '60s', prepare: [], chapters: [], recap: [], challenges: [] },
 })
 
@@ -169,6 +169,9 @@ export class Practice {
     const { branch, cursor } = this.session
     const { world, kernel } = branch.fork('trial', cursor, '')
     const bench = new Bench({ world, checkpoint: kernel.checkpoint() })
+    // The check of a night brings its own visitors, and a busy shop can't serve both.
+    const { night } = this.exercise
+    if (night !== null) bench.start({ do: 'stop-requests', service: night.service })
     return bench.wait(bench.start(command))
   }
 

@@ -45,8 +45,8 @@ export interface Spoken {
 // cache: a cluster that has come to rest, for each topology.
 const started = new Map<string, BenchStart>()
 
-function startFor({ machines }: Exercise): BenchStart {
-  const topology = topologyFor(machines)
+function startFor(exercise: Exercise): BenchStart {
+  const topology = topologyFor(exercise)
   const key = JSON.stringify(topology)
   const known = started.get(key)
   if (known !== undefined) return known

@@ -3,8 +3,6 @@ import * as z from 'zod/mini'
 import { LIMITS } from '../limits.ts'
 import { upTo } from './outside.ts'
 
-const MOST_A_SECOND = 50
-
 export const visitSpec = z.strictObject({
   service: upTo(LIMITS.name).check(
     z.regex(/^[^/]+\/[^/]+$/, 'has to be namespace/name'),
@@ -18,7 +16,7 @@ export const visitSpec = z.strictObject({
       ),
     ),
   perSecond: z
-    .optional(z.number().check(z.minimum(0.1), z.maximum(MOST_A_SECOND)))
+    .optional(z.number().check(z.minimum(0.1), z.maximum(LIMITS.visitorsPerSecond)))
     .check(z.describe('5 when absent.')),
   path: z.optional(z.string().check(z.startsWith('/'), z.maxLength(LIMITS.name))),
 })

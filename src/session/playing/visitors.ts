@@ -9,11 +9,13 @@ import type { ProcessId } from '../../sim/kernel/process.ts'
 import { processId } from '../../sim/kernel/process.ts'
 import type { Slot } from '../../sim/kernel/slot.ts'
 import type { BalancerSpec } from '../../sim/net/balancer.ts'
+import type { NetworkRequest } from '../../sim/net/requests.ts'
 import type { SendRequestsMessage, StopRequestsMessage, Streams } from '../../sim/net/visitors.ts'
 import type { DockerdState } from '../../sim/node/docker/dockerd.ts'
 import type { KubeProxyState } from '../../sim/node/proxy/index.ts'
 import { takesVisitors } from '../../sim/node/proxy/index.ts'
 import { aPodOf, askerOf } from '../../sim/node/runtime/program-requests.ts'
+import { filesOfNode } from '../../sim/node/runtime/programs/node-disk.ts'
 import type { ContainerdState } from '../../sim/node/runtime/runtime-state.ts'
 import { CommandError } from '../outside/command-error.ts'
 
@@ -27,7 +29,7 @@ const PATIENCE_SECONDS = 1
 
 /** Returns the `seq` of the command. */
 export function sendRequests(kernel: Kernel, spec: VisitSpec): number {
-  const { perSecond = USUAL_RATE, path = '/' } = spec
+  const { perSecond = USUAL_RATE, path = '/', https } = spec
   const { from, entry } = wayTo(kernel, spec)
   const isPod = from.includes('/')
   // Visitors on nodes are controlled by the user's computer. It tells each node when to send its next request.
@@ -39,21 +41,34 @@ export function sendRequests(kernel: Kernel, spec: VisitSpec): number {
       protocol: 'http',
       path,
       timeoutSeconds: PATIENCE_SECONDS,
+      ...(https === undefined ? {} : browsing(kernel, https)),
     },
     perSecond,
     pod: isPod ? from : '',
     machines: isPod || from === 'outside' ? null : machinesAt(kernel, from),
     ...(from === ALL_PODS ? { inPods: true } : {}),
     service: spec.service,
-    balancer: from === 'outside' && !isOfDocker(spec) ? balancerFor(kernel, spec.service) : null,
+    balancer: from === 'outside' && !isOfDocker(spec) ? balancerFor(kernel, spec) : null,
   }
   return kernel.command(process, message)
+}
+
+/** The part of a browser's request that encrypts it. */
+function browsing(
+  kernel: Kernel,
+  { host, authority }: NonNullable<VisitSpec['https']>,
+): Partial<NetworkRequest> {
+  const seat = kernel.hosts().find(({ role }) => role === 'control-plane')?.name
+  const runtime = kernel.stateOf(processId(`${seat}/containerd`)) as ContainerdState | undefined
+  const file = runtime === undefined ? undefined : filesOfNode(runtime.disk).get(authority)
+  return { headers: { host }, tls: { from: 1.2, to: 1.3, trusted: file?.kind === 'file' ? file.text : '' } }
 }
 
 const isOfDocker = ({ service }: VisitSpec): boolean => service.startsWith(`${DOCKER_HOST}/`)
 
 /** The load balancer in front of the cluster, with the health of the machines before the first visitor. */
-function balancerFor(kernel: Kernel, service: string): BalancerSpec {
+function balancerFor(kernel: Kernel, { service, doors }: VisitSpec): BalancerSpec {
+  if (doors !== undefined) return { machines: doors, silent: [], isBlind: true }
   const { entrances = [] } = kernel.slotOf(LAPTOP).config as TerminalConfig
   const silent = kernel
     .slots()

@@ -44,6 +44,13 @@ const toldImage = z.strictObject({
   answers: z
     .optional(z.record(z.string().check(z.regex(/^\d{1,5}$/, 'is not a port')), prose))
     .check(z.describe('Its answers to HTTP requests, by their ports. Absent: a page on every port.')),
+  memory: z
+    .optional(name)
+    .check(
+      z.describe(
+        'Its use of memory over time, such as "60Mi,200Mi@20s". If nothing else is said, it runs its usual program.',
+      ),
+    ),
 })
 const toldImages = z
   .record(name, z.union([toldImage, list(toldImage)]))

@@ -15,7 +15,7 @@ export interface Supervision {
   activate(process: ProcessId, kind: string, host: HostName, cause: number): boolean
   neighbours(host: HostName): readonly Neighbour[]
   manage(process: ProcessId, order: 'start' | 'stop', cause: number): void
-  reboot(host: HostName, bootMicros: Micros, cause: number): void
+  reboot(host: HostName, bootMicros: Micros | null, cause: number): void
 }
 
 /** The kernel's side of a context. */
@@ -111,7 +111,7 @@ export class DeliveryContext implements Context {
     this.services.manage(process, order, this.cause)
   }
 
-  reboot(bootMicros: Micros): void {
+  reboot(bootMicros: Micros | null): void {
     this.services.reboot(this.host, bootMicros, this.cause)
   }
 

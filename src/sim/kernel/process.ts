@@ -65,8 +65,8 @@ export interface Context {
   neighbours(): readonly Neighbour[]
   /** Starts or stops a process of this machine at once. Not this one. */
   manage(process: ProcessId, order: 'start' | 'stop'): void
-  /** Ends all processes of this machine, which say goodbye to their peers, and boots it. */
-  reboot(bootMicros: Micros): void
+  /** Ends all processes of this machine, which say goodbye to their peers, and boots it. Null: it stays off. */
+  reboot(bootMicros: Micros | null): void
 }
 
 /**

@@ -38,6 +38,7 @@ export const supervision = (kernel: Overseer): Supervision => ({
       .filter((slot) => slot.host === host)
       .map(({ id }): Lever => ({ lever: 'crash', process: id, reason: 'stopped' }))
     kernel.schedule([...stops, { lever: 'power-off', host }], FAREWELL_MICROS, cause)
-    kernel.schedule([{ lever: 'power-on', host }], FAREWELL_MICROS + bootMicros, cause)
+    if (bootMicros !== null)
+      kernel.schedule([{ lever: 'power-on', host }], FAREWELL_MICROS + bootMicros, cause)
   },
 })

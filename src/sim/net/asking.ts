@@ -149,6 +149,7 @@ export function heard<W>(state: Asking<W>, delivery: Delivery, context: Context)
       asker,
       kind: answer.kind,
       status: answer.kind === 'answered' ? answer.status : 0,
+      ...(answer.kind === 'refused' && answer.distrust !== undefined ? { distrust: answer.distrust } : {}),
       pod: target?.pod ?? '',
       service: target?.service ?? '',
     }
@@ -164,9 +165,11 @@ export function heard<W>(state: Asking<W>, delivery: Delivery, context: Context)
 }
 
 /** `GET http://web/ → 200 from default/web-5d8f`. */
-function summaryOf(request: NetworkRequest, answer: NetworkAnswer, { pod }: Visit): string {
+function summaryOf(request: NetworkRequest, answer: NetworkAnswer, { pod, distrust }: Visit): string {
   const { protocol, host, port, method = 'GET', path = '/' } = request
   const from = pod === '' ? '' : ` from ${pod}`
+  if (distrust !== undefined)
+    return `${method} https://${host}:${port}${path} → certificate refused: ${distrust}`
   const end = answer.kind === 'answered' ? `${answer.status === 0 ? 'connected' : answer.status}${from}` : ''
   const asked =
     protocol === 'http'

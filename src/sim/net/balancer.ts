@@ -20,6 +20,8 @@ export interface BalancerSpec {
   readonly machines: readonly string[]
   /** Machines that haven't answered lately. The balancer already existed before the visitors came. */
   readonly silent: readonly string[]
+  /** It stands for DNS, which names the machines in turn and checks none. */
+  readonly isBlind?: true
 }
 
 export interface Balancer {

@@ -15,8 +15,11 @@ export interface NetworkRequest {
   /** For HTTP; names in lower case. */
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string
-  /** The versions of TLS that the client speaks, such as 1.2; absent: it doesn't encrypt, or takes any. */
-  readonly tls?: { readonly from: number; readonly to: number }
+  /**
+   * The versions of TLS that the client speaks, such as 1.2; absent: it doesn't encrypt, or takes any. With `trusted`, certificates of
+   * authorities in PEM, it checks the certificate of an ingress controller.
+   */
+  readonly tls?: { readonly from: number; readonly to: number; readonly trusted?: string }
   /** The authorities that the client trusts, PEM in base64. Absent: it trusts those that its computer knows, or doesn't encrypt. */
   readonly authorities?: string
   /** After so many seconds the program gives up. */
@@ -29,6 +32,9 @@ export const goingTo = (address: string, asked: NetworkRequest): NetworkRequest 
   host: address,
   headers: { host: asked.host, ...asked.headers },
 })
+
+/** The reason for which a client refuses the certificate of a server. */
+export type Distrust = 'self-signed' | 'unknown-authority' | 'expired' | 'not-yet-valid' | 'other-name'
 
 /** The result of a request. `address` is the address that the name resolved to, without a port. */
 export type NetworkAnswer =
@@ -47,7 +53,12 @@ export type NetworkAnswer =
    * No program listens there, or the Service has no endpoints. With an `error`, a real program was there, and the connection failed in
    * another way; the words are those of Go's HTTP client.
    */
-  | { readonly kind: 'refused'; readonly address: string; readonly error?: string }
+  | {
+      readonly kind: 'refused'
+      readonly address: string
+      readonly error?: string
+      readonly distrust?: Distrust
+    }
   /** No answer came in time. Without an address, not even DNS answered. */
   | { readonly kind: 'timed-out'; readonly address: string }
   /** The name has no address. */

@@ -1,7 +1,7 @@
 // The messages that carry requests and DNS questions through the simulated cluster: from the sender to a first machine, from
 // there to the machine of a Pod, and back the same way.
 import type { Micros } from '../kernel/micros.ts'
-import type { DnsAnswer, DnsQuestion, NetworkAnswer, NetworkRequest } from './requests.ts'
+import type { Distrust, DnsAnswer, DnsQuestion, NetworkAnswer, NetworkRequest } from './requests.ts'
 
 /** The sender of a request: a Pod; a node, which has an address and no Pod; or a computer outside, which has neither. */
 export interface Asker {
@@ -80,6 +80,8 @@ export interface Visit {
   readonly kind: NetworkAnswer['kind']
   /** The HTTP status; 0: there was no answer. */
   readonly status: number
+  /** The asker has refused the server's certificate. */
+  readonly distrust?: Distrust
   /** The Pod that answered. */
   readonly pod: string
   readonly service: string

@@ -119,7 +119,7 @@ function begin(streams: Streams, message: SendRequestsMessage, context: Context)
   const balancer = message.balancer === null ? null : balancerBefore(message.balancer, context)
   const where = inPods === undefined ? { machines } : { machines, inPods }
   streams[context.cause] = { request, everyMicros, pod, service, ...where, balancer, turns: 0 }
-  if (balancer !== null) checkLater(context.cause, context)
+  if (balancer !== null && message.balancer?.isBlind !== true) checkLater(context.cause, context)
 }
 
 function check(streams: Streams, id: number, context: Context): void {

@@ -175,11 +175,31 @@ function portsOf(
 }
 
 /** A program that does what somebody has said about its image, instead of what its command says. */
-export const asTold = (behaviour: Behaviour, told: ToldImage): Behaviour =>
-  deepFreeze({
+export function asTold(usual: Behaviour, told: ToldImage, memoryLimit: number | undefined): Behaviour {
+  const { memory: written, command: _command, ...orders } = told
+  const behaviour =
+    written !== undefined && Object.keys(orders).length === 0
+      ? usual
+      : {
+          ...usual,
+          told,
+          isProgram: true,
+          ports: [],
+          log: [],
+          startSeconds: 0,
+          runSeconds: null,
+          exitCode: 0,
+        }
+  const memory = usageSteps(written, unitValue)
+  if (memory === undefined) return deepFreeze(behaviour)
+  const runSeconds = outOfMemoryAfter(memory, memoryLimit)
+  const isKilled = runSeconds !== undefined && runSeconds < (behaviour.runSeconds ?? Number.POSITIVE_INFINITY)
+  return deepFreeze({
     ...behaviour,
-    ...{ told, isProgram: true, ports: [], log: [], startSeconds: 0, runSeconds: null, exitCode: 0 },
+    usage: { ...behaviour.usage, memory },
+    ...(isKilled ? { runSeconds, exitCode: 137, endReason: 'OOMKilled' } : {}),
   })
+}
 
 const COREFILE = '/etc/coredns/Corefile'
 

@@ -150,7 +150,7 @@ function askForComponent(name: string, tag: string): RegistryAnswer {
   return COMPONENTS.includes(name) && minorOf(tag) <= minorOf(RELEASE) + 1 ? 'found' : 'no-tag'
 }
 
-const isPublic = (registry: string): boolean =>
+export const isPublicRegistry = (registry: string): boolean =>
   /^(?:docker\.io|quay\.io|ghcr\.io|(?:[\w-]+\.)?gcr\.io|registry\.k8s\.io|mcr\.microsoft\.com)$/.test(
     registry,
   )
@@ -162,7 +162,7 @@ export function askRegistry(image: string): RegistryAnswer {
   if (registry === 'registry.k8s.io' && repository === 'etcd')
     return /^3\.[0-6]\.\d+-\d+$/.test(tag) ? 'found' : 'no-tag'
   if (registry !== 'docker.io' || repository !== `library/${name}`)
-    return isPublic(registry) && MADE_UP.test(tag) ? 'no-tag' : 'found'
+    return isPublicRegistry(registry) && MADE_UP.test(tag) ? 'no-tag' : 'found'
   const official = Object.hasOwn(OFFICIAL, name) ? OFFICIAL[name] : undefined
   if (official === undefined) return 'denied'
   return digest !== '' || hasTag(official, tag) ? 'found' : 'no-tag'

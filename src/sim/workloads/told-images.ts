@@ -28,6 +28,8 @@ export interface ToldImage {
   readonly configMaps?: Readonly<Record<string, Labels>> | undefined
   /** Its answers to HTTP requests, by their ports. Absent: an answer on every port. */
   readonly answers?: Labels | undefined
+  /** Its use of memory over time, such as `60Mi,200Mi@20s`. If nothing else is said, the image runs its usual program. */
+  readonly memory?: string | undefined
 }
 
 /** By the image's name. Without a tag it counts for all, and `*` at the end stands for any text. */

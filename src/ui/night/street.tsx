@@ -47,6 +47,15 @@ export function Street() {
   )
 }
 
+/** Chrome's codes for the certificates that it refuses. */
+const CERTIFICATE_ERRORS: ReadonlyMap<string, string> = new Map([
+  ['self-signed', 'ERR_CERT_AUTHORITY_INVALID'],
+  ['unknown-authority', 'ERR_CERT_AUTHORITY_INVALID'],
+  ['expired', 'ERR_CERT_DATE_INVALID'],
+  ['not-yet-valid', 'ERR_CERT_DATE_INVALID'],
+  ['other-name', 'ERR_CERT_COMMON_NAME_INVALID'],
+])
+
 /** The error that a lost visitor reads in his browser. */
 function Told({ service }: { readonly service: string }) {
   const { told } = usePracticeTexts().night
@@ -54,7 +63,10 @@ function Told({ service }: { readonly service: string }) {
     (view) => presentVisits(view, service).findLast(({ end }) => end?.ok === false)?.end?.how ?? '',
   )
   if (how === '') return null
-  return <q>{/^\d+$/.test(how) ? told.error(how) : how === 'refused' ? told.refused : told.late}</q>
+  if (/^\d+$/.test(how)) return <q>{told.error(how)}</q>
+  const code = CERTIFICATE_ERRORS.get(how)
+  if (code !== undefined) return <q>{told.notPrivate(code)}</q>
+  return <q>{how === 'refused' ? told.refused : told.late}</q>
 }
 
 interface Person {

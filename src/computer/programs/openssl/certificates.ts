@@ -14,6 +14,7 @@ import {
   signatureOf,
   toPem,
 } from '../../../sim/api/encodings/x509.ts'
+import { parseTime } from '../../../sim/api/formats/time.ts'
 import { micros } from '../../../sim/kernel/micros.ts'
 import type { Call } from '../../../sim/shell/program.ts'
 import { strftime } from '../../../sim/shell/programs/dates/strftime.ts'
@@ -67,13 +68,19 @@ export function request(call: Call, words: Words, args: readonly string[]): numb
   return saved || save(call, words.get('out'), text)
 }
 
+/** `20251231224000Z`. */
+const timeFrom = (digits = ''): number | undefined =>
+  parseTime(digits.replace(/^(....)(..)(..)(..)(..)(..)Z$/, '$1-$2-$3T$4:$5:$6Z'))
+
 function signedHere(call: Call, words: Words, asked: CertificateRequest, issuer: Name, key: string): string {
   const { now } = call.system
   const serial = words.has('set_serial') ? Number(words.get('set_serial')).toString(16) : randomHex(call, 16)
-  const notAfter = now + (Number(words.get('days') ?? 30) || 0) * DAY_MICROS
+  const notBefore = timeFrom(words.get('not_before')) ?? now
+  const notAfter =
+    timeFrom(words.get('not_after')) ?? now + (Number(words.get('days') ?? 30) || 0) * DAY_MICROS
   const digits = serial.length % 2 === 1 ? `0${serial}` : serial
   return certificateText({
-    ...{ ...asked, issuer, serial: digits, notBefore: now, notAfter, signedBy: signatureOf(key) },
+    ...{ ...asked, issuer, serial: digits, notBefore, notAfter, signedBy: signatureOf(key) },
   })
 }
 

@@ -83,6 +83,7 @@ interface MachineMethods {
   /** Answers with the machine as it is then. */
   Write: { readonly call: { readonly changes: FileChanges }; readonly result: MachineView }
   Manage: { readonly call: { readonly unit: string; readonly order: UnitOrder }; readonly result: object }
+  PowerOff: { readonly call: object; readonly result: object }
   Reboot: { readonly call: object; readonly result: object }
   Signal: {
     readonly call: { readonly pid: number; readonly signal: Signal }

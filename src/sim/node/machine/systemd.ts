@@ -131,7 +131,8 @@ function answerTo(
       manage(state, call.unit, call.order, context)
       return {}
     case 'Reboot':
-      context.reboot(BOOT_MICROS)
+    case 'PowerOff':
+      context.reboot(call.method === 'Reboot' ? BOOT_MICROS : null)
       return {}
     case 'Signal': {
       const { processes } = viewOf(state, context)

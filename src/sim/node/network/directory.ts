@@ -3,8 +3,8 @@
 
 import { DNS_ADDRESS } from '../../api/kubelet-config.ts'
 import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
-import type { EndpointSlice, KubeObject, Labels, Pod, Service } from '../../api/objects.ts'
-import { ENDPOINT_SLICES, NAMESPACES, NODES, PODS, SERVICES } from '../../api/resources.ts'
+import type { EndpointSlice, KubeObject, Labels, Pod, Secret, Service } from '../../api/objects.ts'
+import { ENDPOINT_SLICES, NAMESPACES, NODES, PODS, SECRETS, SERVICES } from '../../api/resources.ts'
 import type { Ingress, NetworkPolicy } from '../../apiserver/kinds/index.ts'
 import { INGRESSES, NETWORK_POLICIES } from '../../apiserver/kinds/index.ts'
 import type { ClientState, InformerSpec, TransportOptions } from '../../client/index.ts'
@@ -41,6 +41,7 @@ const POLICY_INFORMERS: readonly InformerSpec[] = [
   { ref: PODS, indexes: { [BY_ADDRESS]: addressOf } },
 ]
 const NO_INFORMERS: readonly InformerSpec[] = []
+const SECRET_INFORMER: InformerSpec = { ref: SECRETS }
 
 const client: Client<NetworkState> = new Client<NetworkState>({
   state: (state) => state.client,
@@ -50,7 +51,10 @@ const client: Client<NetworkState> = new Client<NetworkState>({
     { ref: NODES },
     { ref: INGRESSES },
   ],
-  ownInformers: ({ judging }) => (judging === 'nothing' ? NO_INFORMERS : POLICY_INFORMERS),
+  ownInformers: ({ judging, readsSecrets }) => {
+    const policies = judging === 'nothing' ? NO_INFORMERS : POLICY_INFORMERS
+    return readsSecrets ? [...policies, SECRET_INFORMER] : policies
+  },
   onChange() {},
   onSynced() {},
   onResolved() {},
@@ -63,11 +67,20 @@ export function openDirectory(state: NetworkState, context: Context): void {
   if (!state.client.started) client.start(state, context)
 }
 
-/** To be called once `judging` says so. */
-export function watchPolicies(state: NetworkState, context: Context): void {
+/** To be called once `judging` or `readsSecrets` asks for more kinds. */
+export function watchMore(state: NetworkState, context: Context): void {
   if (state.client.started) client.extend(state, context)
   else client.start(state, context)
 }
+
+export function watchSecrets(state: NetworkState, context: Context): void {
+  if (state.readsSecrets) return
+  state.readsSecrets = true
+  watchMore(state, context)
+}
+
+export const secretAt = (state: NetworkState, key: string): Secret | undefined =>
+  state.readsSecrets ? client.get(state, SECRETS, key) : undefined
 
 export const policiesOf = (state: NetworkState): readonly NetworkPolicy[] =>
   client.list(state, NETWORK_POLICIES)

@@ -1,5 +1,4 @@
-// Applies the rules of Ingresses to requests that reach the Pod of an ingress controller. Leaves out certificates and nearly all
-// annotations.
+// Applies the rules of Ingresses to requests that reach the Pod of an ingress controller. Leaves out nearly all annotations.
 import type { Service } from '../../api/objects.ts'
 import type { Ingress, IngressBackend } from '../../apiserver/kinds/index.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../net/requests.ts'
@@ -37,7 +36,7 @@ function rulesOf({ metadata: { namespace = '', annotations }, spec }: Ingress): 
   ]
 }
 
-function fitsHost(rule: string, host: string): boolean {
+export function fitsHost(rule: string, host: string): boolean {
   if (rule === '' || rule === host) return true
   // A star stands for one label.
   return rule.startsWith('*.') && host.slice(host.indexOf('.')) === rule.slice(1)
@@ -100,8 +99,10 @@ export function throughIngress(
   )
   const { clusterIP = '' } = service?.spec ?? {}
   if (found === undefined || clusterIP === '' || clusterIP === 'None') return unavailable(request.host)
+  // The controller has decrypted the request.
+  const { tls: _tls, ...plain } = request
   return {
-    ...request,
+    ...plain,
     ...{ host: clusterIP, port: found.port, headers: { ...request.headers, host } },
     path: rewrittenPath(rule, request.path ?? '/'),
   }

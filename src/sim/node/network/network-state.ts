@@ -53,4 +53,6 @@ export interface NetworkState extends Pick<NetworkConfig, 'node' | 'dns'> {
   judging: 'nothing' | 'soon' | 'all'
   /** The number of lookups of names with several addresses. Each lookup begins with the next address. */
   turn: number
+  /** True once a client has checked the certificate of an ingress controller on this node. */
+  readsSecrets: boolean
 }

@@ -25,6 +25,7 @@ import type { VirtualServer } from '../proxy/rules.ts'
 import type { AccessLogs } from './access-log.ts'
 import { noteAccess } from './access-log.ts'
 import { apiserverAt, fromApi, toApi } from './api-requests.ts'
+import { refusedCertificate } from './certificates.ts'
 import type { AskAgainMessage } from './core-dns.ts'
 import { answerForCoreDns, askAgain, askCoreDns, closeLookup } from './core-dns.ts'
 import {
@@ -34,7 +35,9 @@ import {
   knowsNames,
   nodeOfPod,
   readDirectory,
+  secretAt,
   serviceAt,
+  watchSecrets,
 } from './directory.ts'
 import { throughGateway } from './gateway.ts'
 import { refused, throughIngress, unavailable } from './ingress.ts'
@@ -66,6 +69,7 @@ export const networkState = ({ node, apiserver, dns }: NetworkConfig): NetworkSt
   memory: routingMemory(),
   judging: 'nothing',
   turn: 0,
+  readsSecrets: false,
 })
 
 /** A server has done the work for a request. */
@@ -269,9 +273,13 @@ function passTo(
 
 /** Applies the rules of Ingresses, in the Pod of their controller. */
 function enter(state: NetworkState, held: Held, message: TrafficRequest, context: Context): void {
+  const { request } = message
+  if (request.tls?.trusted !== undefined) watchSecrets(state, context)
   if (!knowsNames(state, held, context)) return
   const ingresses = ingressesOf(state)
-  const next = throughIngress(ingresses, message.request, (key) => serviceAt(state, key))
+  const next =
+    refusedCertificate(ingresses, request, (key) => secretAt(state, key), context.clock) ??
+    throughIngress(ingresses, request, (key) => serviceAt(state, key))
   if ('kind' in next) answer(held, message, next, null, context)
   else pass(state, held, { ...message, request: next, by: 'Ingress' }, context)
 }
@@ -350,11 +358,13 @@ function targetOf(
 ): Target | 'unknown' {
   const { port } = request
   const protocol = request.protocol === 'udp' ? 'UDP' : 'TCP'
-  const packet = { source: asker.address, destination: address, port, protocol }
+  const isFromInside = asker.pod !== '' || asker.address === state.address
+  const packet = { source: asker.address, destination: address, port, protocol, isFromInside }
   const rules = rulesOf(state, context)
   const decision = routeBy(rules, state, packet, context)
   const nowhere: Target = { asked: address, address, port: 0, node: '', pod: '', service: '' }
   if (decision.kind === 'rejected') return { ...nowhere, service: serviceNamed(decision.rule.name) }
+  if (decision.kind === 'dropped') return { ...nowhere, port, service: serviceNamed(decision.rule.name) }
   if (decision.kind === 'forwarded') {
     const { server, rule } = decision
     const target = { ...server, asked: address, service: serviceNamed(rule.name) }

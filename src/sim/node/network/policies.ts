@@ -3,7 +3,7 @@
 import { seconds } from '../../kernel/micros.ts'
 import type { Context, Message } from '../../kernel/process.ts'
 import type { Asker, TrafficRequest } from '../../net/traffic.ts'
-import { knowsNames, labelsOfNamespace, podAt, podNamed, policiesOf, watchPolicies } from './directory.ts'
+import { knowsNames, labelsOfNamespace, podAt, podNamed, policiesOf, watchMore } from './directory.ts'
 import type { Held, NetworkState } from './network-state.ts'
 import type { Party } from './policy-rules.ts'
 import { isAllowed } from './policy-rules.ts'
@@ -27,7 +27,7 @@ export function knowsPolicies(
   if (state.judging === 'nothing' && (stream !== 0 || isOutside)) return true
   if (state.judging === 'nothing') {
     state.judging = 'soon'
-    watchPolicies(state, context)
+    watchMore(state, context)
     const late: PoliciesLateMessage = { type: 'policies-late' }
     context.timer(PATIENCE, late)
   }

@@ -9,6 +9,8 @@ export interface Packet {
   readonly protocol: string
   /** The machine whose rules decide. Machines draw Pods independently of each other. */
   readonly machine?: string
+  /** True if this machine or a Pod has sent it. */
+  readonly isFromInside?: boolean
 }
 
 /** The state that IPVS keeps between packets, by virtual server. */
@@ -26,6 +28,8 @@ export type RouteDecision =
   | { readonly kind: 'direct' }
   /** The Service has no endpoints: the packet is rejected. */
   | { readonly kind: 'rejected'; readonly rule: VirtualServer }
+  /** The Service keeps visitors on their machine, and has endpoints on others only: nobody answers. */
+  | { readonly kind: 'dropped'; readonly rule: VirtualServer }
   | { readonly kind: 'forwarded'; readonly rule: VirtualServer; readonly server: RealServer }
 
 export const routingMemory = (): RoutingMemory => ({ cursors: {}, connections: {}, affinity: {} })
@@ -36,13 +40,17 @@ export function route(
   memory: RoutingMemory,
   now: number,
 ): RouteDecision {
-  const rule = rules.find(
+  const found = rules.find(
     ({ address, port, protocol }) =>
       address === packet.destination && port === packet.port && protocol === packet.protocol,
   )
-  if (rule === undefined) return { kind: 'direct' }
+  if (found === undefined) return { kind: 'direct' }
+  const { everywhere = [] } = found
+  const rule =
+    packet.isFromInside === true && everywhere.length > 0 ? { ...found, realServers: everywhere } : found
   const server = remembered(rule, packet, memory, now) ?? choose(rule, packet, memory)
-  return server === undefined ? { kind: 'rejected', rule } : { kind: 'forwarded', rule, server }
+  if (server !== undefined) return { kind: 'forwarded', rule, server }
+  return { kind: everywhere.length > 0 ? 'dropped' : 'rejected', rule }
 }
 
 /** Notes a forwarded connection, so that the next one may go elsewhere. */

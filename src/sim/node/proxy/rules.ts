@@ -27,6 +27,8 @@ export interface VirtualServer {
   /** The time that a client stays with its real server; null: no session affinity. */
   readonly affinitySeconds: number | null
   readonly realServers: readonly RealServer[]
+  /** With `externalTrafficPolicy: Local`: the servers on all machines, which the machine itself and Pods still reach. */
+  readonly everywhere?: readonly RealServer[]
 }
 
 export interface ProxyNode {
@@ -49,7 +51,8 @@ export function serviceRules(
   return (spec.ports ?? []).flatMap((port) => {
     const all = endpointsOf(slices, port)
     const inside = chooseEndpoints(all, spec.internalTrafficPolicy === 'Local', node.name)
-    const outside = chooseEndpoints(all, spec.externalTrafficPolicy === 'Local', node.name)
+    const isLocal = spec.externalTrafficPolicy === 'Local'
+    const outside = chooseEndpoints(all, isLocal, node.name)
     const server = (
       kind: VirtualServer['kind'],
       address: string,
@@ -64,6 +67,7 @@ export function serviceRules(
       scheduler,
       affinitySeconds: affinityOf(service),
       realServers,
+      ...(isLocal && kind !== 'ClusterIP' ? { everywhere: chooseEndpoints(all, false, node.name) } : {}),
     })
     const rules = [server('ClusterIP', clusterIP, port.port, inside)]
     for (const ip of spec.externalIPs ?? []) rules.push(server('ExternalIP', ip, port.port, outside))

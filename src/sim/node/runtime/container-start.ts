@@ -84,7 +84,9 @@ export function containerMade(
   const made = newContainer(id, call, context.now, repoDigest)
   const told = isAnnotated(call.sandboxConfig.annotations) ? undefined : toldFor(state.told, call.config)
   const container =
-    told === undefined ? made : Object.freeze({ ...made, behaviour: asTold(made.behaviour, told) })
+    told === undefined
+      ? made
+      : Object.freeze({ ...made, behaviour: asTold(made.behaviour, told, call.config.memoryLimit) })
   makeMounts(state, call.config)
   putContainer(state, container, context)
   tell(context, () => tellContainerCreated(container, call))

@@ -5,8 +5,10 @@ import { micros } from '../../kernel/micros.ts'
 import type { Context, Message } from '../../kernel/process.ts'
 import type { Outcome, Token } from '../../kernel/task.ts'
 import type { LocalEvent } from '../../kernel/trace.ts'
-import { askRegistry, fullImageName, parseImage } from '../../workloads/index.ts'
+import { addressIn, HOSTS } from '../../shell/hosts-file.ts'
+import { askRegistry, fullImageName, isPublicRegistry, parseImage } from '../../workloads/index.ts'
 import type { ImageOutcome, PodIdentity } from './effects.ts'
+import { NODE_FILES } from './programs/node-disk.ts'
 import type { ContainerdDisk } from './store.ts'
 import { imageRecord, missingBytes } from './store.ts'
 
@@ -58,7 +60,8 @@ export function requestImage(
     running.waiting.push({ token, cause: context.cause })
     return 'pending'
   }
-  const fails = want.fails || isUnreachable(context) || askRegistry(want.image) !== 'found'
+  const misled = addressInHosts(state.disk, want.image)
+  const fails = want.fails || isUnreachable(context) || misled !== null || askRegistry(want.image) !== 'found'
   const bytes = fails ? 0 : missingBytes(state.disk, want.image)
   context.cause = context.trace({
     type: 'runtime',
@@ -86,6 +89,16 @@ export function requestImage(
 /** The names of registries cannot be resolved here. */
 const isUnreachable = (context: Context): boolean => context.impairment('image-pull-failing') !== undefined
 
+const hostOf = (registry: string): string => (registry === 'docker.io' ? 'registry-1.docker.io' : registry)
+
+/** The address to which the machine's `/etc/hosts` leads a public registry, which isn't there. Null: the file doesn't name it. */
+function addressInHosts({ programs }: ContainerdDisk, image: string): string | null {
+  const hosts = programs?.volumes.get(NODE_FILES)?.get(HOSTS)
+  if (hosts === undefined) return null
+  const { registry } = parseImage(image)
+  return isPublicRegistry(registry) ? addressIn(hosts, hostOf(registry)) : null
+}
+
 /** Ends a pull. The caller gives the result to all waiting requests, each with its own cause. */
 export function finishPull(
   state: PullingState,
@@ -97,7 +110,7 @@ export function finishPull(
   delete state.pulls[name]
   const unreachable = pull.unreachable || isUnreachable(context)
   if (pull.fails || unreachable) {
-    const message = failureText(name, unreachable)
+    const message = failureText(name, unreachable, addressInHosts(state.disk, name))
     const text = `pulling ${name} failed: ${message}`
     trace(pull, { step: 'pull-failed', text }, context)
     return {
@@ -142,13 +155,15 @@ function trace(pull: Pull, end: PullEnd, context: Context): void {
   context.cause = context.trace({ type: 'runtime', ...pull.pod, image: pull.image, ...end })
 }
 
-function failureText(name: string, unreachable: boolean): string {
+function failureText(name: string, unreachable: boolean, misled: string | null): string {
   const { registry, repository, tag, digest } = parseImage(name)
   const start = `failed to pull and unpack image "${name}": failed to resolve reference "${name}": `
-  if (unreachable || registry.endsWith('.invalid')) {
-    const host = registry === 'docker.io' ? 'registry-1.docker.io' : registry
+  const isUnknown = unreachable || registry.endsWith('.invalid')
+  if (isUnknown || misled !== null) {
+    const host = hostOf(registry)
     const manifest = `https://${host}/v2/${repository}/manifests/${digest === '' ? tag : digest}`
-    return `${start}failed to do request: Head "${manifest}": dial tcp: lookup ${host}: no such host`
+    const why = isUnknown ? `: lookup ${host}: no such host` : ` ${misled}:443: connect: connection refused`
+    return `${start}failed to do request: Head "${manifest}": dial tcp${why}`
   }
   if (askRegistry(name) === 'denied')
     return `${start}pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed`

@@ -1,8 +1,9 @@
 // `curl`: sends requests, and prints the answers in its own words. It accepts all options of the real one that exercises use.
 import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
-import type { NetworkAnswer, NetworkRequest } from '../../net/requests.ts'
+import type { Distrust, NetworkAnswer, NetworkRequest } from '../../net/requests.ts'
 import { goingTo } from '../../net/requests.ts'
+import { joinPath } from '../files.ts'
 import type { Options } from '../options.ts'
 import { readOptions } from '../options.ts'
 import type { LongProgram, Run } from '../program.ts'
@@ -89,6 +90,22 @@ function tlsOf(options: Options): { readonly from: number; readonly to: number }
   return { from: least < 0 ? 1.2 : 1 + least / 10, to: Number(options.get('tls-max') ?? 1.3) || 1.3 }
 }
 
+/** The authorities that the machine knows. */
+const BUNDLE = '/etc/ssl/certs/ca-certificates.crt'
+
+function* trustedBy({ directory }: Run, options: Options): Task<string> {
+  const file = yield* step(({ files }) => files.find(joinPath(directory, options.get('cacert') ?? BUNDLE)))
+  return file?.kind === 'file' ? file.text : ''
+}
+
+const DISTRUST: Readonly<Record<Distrust, (host: string) => string>> = {
+  'self-signed': () => 'SSL certificate problem: self-signed certificate',
+  'unknown-authority': () => 'SSL certificate problem: unable to get local issuer certificate',
+  expired: () => 'SSL certificate problem: certificate has expired',
+  'not-yet-valid': () => 'SSL certificate problem: certificate is not yet valid',
+  'other-name': (host) => `SSL: no alternative certificate subject name matches target hostname '${host}'`,
+}
+
 /** The address to which an answer redirects the client. Null: it does not. */
 function redirectIn(answer: NetworkAnswer, { host, port, isSecure }: Address): Address | null {
   if (answer.kind !== 'answered' || answer.status < 300 || answer.status >= 400) return null
@@ -112,12 +129,13 @@ function* fetchWithCurl(run: Run, options: Options, url: string): Task<number> {
     ...(options.has('b') ? { cookie: options.get('b') ?? '' } : {}),
     ...(options.has('oauth2-bearer') ? { authorization: `Bearer ${options.get('oauth2-bearer')}` } : {}),
   }
+  const trust = options.has('k') ? {} : { trusted: yield* trustedBy(run, options) }
   const askedAt = ({ host, port, path, isSecure }: Address): NetworkRequest => ({
     ...{ host, port, method, timeoutSeconds, protocol: 'http' },
     path: isQuery ? `${path}${path.includes('?') ? '&' : '?'}${body}` : path,
     headers: type === undefined || isQuery ? headers : { 'content-type': type, ...headers },
     ...(body === '' || isQuery ? {} : { body }),
-    ...(isSecure ? { tls: tlsOf(options) } : {}),
+    ...(isSecure ? { tls: { ...tlsOf(options), ...trust } } : {}),
   })
   const ask = (place: Address): Task<NetworkAnswer> =>
     request(resolvedAt(askedAt(place), options.all('resolve')))
@@ -168,6 +186,7 @@ function curlProblem(
     case 'unknown-host':
       return [6, `Could not resolve host: ${host}`]
     case 'refused':
+      if (answer.distrust !== undefined) return [60, DISTRUST[answer.distrust](host)]
       return [7, `Failed to connect to ${host} port ${port} after ${took} ms: Could not connect to server`]
     case 'timed-out':
       return [
