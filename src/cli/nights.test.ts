@@ -1,5 +1,5 @@
-// Each night of the page: visitors are lost before anybody acts, the named command shows the clue, and the author's way ends it
-// without harm. So it is with what 1,000 numbers make of them. `npm test` tries a few of both.
+// Each night of the page: visitors are lost before anybody acts, the named command shows the clue, each right way ends it without harm,
+// and no trap passes for a cure. So it is with what 1,000 numbers make of them. `npm test` tries a few of both.
 import { readdirSync, readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { loadTools } from '../computer/programs/load-tools.ts'
@@ -50,13 +50,22 @@ class NightPage {
     return this.host.call('objection', [])?.en
   }
 
+  goTo(micros: number): void {
+    this.host.session.goTo(micros)
+  }
+
   skipWait(): void {
     this.host.call('skipWait', [])
   }
 
-  /** Waits for some minutes at most. */
-  waitForEnd(): NightView {
-    for (let times = 0; times < 20 && this.night.over === null; times++) this.skipWait()
+  typeAll(script: string): void {
+    for (const line of script.split('\n')) if (line !== '' && !line.startsWith('#')) this.type(line)
+  }
+
+  waitForEnd(minutes: number): NightView {
+    const { session } = this.host
+    const end = session.cursor + minutes * 60_000_000
+    while (session.cursor < end && this.night.over === null) this.skipWait()
     return this.night
   }
 }
@@ -71,11 +80,19 @@ async function openNight(exercise: FolderFiles, seed = 1): Promise<NightPage> {
   return new NightPage(host)
 }
 
-const linesOf = (text: string): readonly string[] =>
-  text.split('\n').filter((line) => line !== '' && !line.startsWith('#'))
+/** A program that ended again and again waits for five minutes before its next start. */
+const CURE_MINUTES = 8
+const TRAP_MINUTES = 4
+
+function expectHealed(page: NightPage): void {
+  const { served, over } = page.waitForEnd(CURE_MINUTES)
+  expect(served).toBe(60)
+  // A colleague's program may have to stand still for a while.
+  expect(over?.harm.filter(({ how }) => how !== 'stopped')).toEqual([])
+}
 
 /** Sees the symptoms, looks where the author says, and heals it in his way. */
-async function solve(files: FolderFiles, seed?: number): Promise<void> {
+async function solve(files: FolderFiles, seed?: number): Promise<NightPage> {
   const exercise = readExercise(new Map(Object.entries(files)))
   const causes = exercise.night?.causes ?? []
   const page = await openNight(files, seed)
@@ -84,23 +101,39 @@ async function solve(files: FolderFiles, seed?: number): Promise<void> {
   // The second thing breaks after the alarm.
   if (causes.length > 1) for (let times = 0; times < 8; times++) page.skipWait()
   for (const { look, shows } of causes) expect(page.type(look)).toContain(shows)
-  for (const line of linesOf(exercise.steps[0]?.solution ?? '')) page.type(line)
-  const { served, over } = page.waitForEnd()
-  expect(served).toBe(60)
-  // A colleague's program may have to stand still for a while.
-  expect(over?.harm.filter(({ how }) => how !== 'stopped')).toEqual([])
+  page.typeAll(exercise.steps[0]?.solution ?? '')
+  expectHealed(page)
+  return page
 }
 
 const NIGHTS = 'public/practice/nights'
 
-describe.each(sampled(exercisesIn(NIGHTS), 17))('$name', ({ directory }) => {
-  test('is found by its symptoms, and healed in the way of its author', () => solve(filesIn(directory)))
+describe.each(sampled(exercisesIn(NIGHTS), 25))('$name', ({ directory }) => {
+  const tries = readdirSync(`${directory}/tries`)
+  const named = (start: string) => tries.filter((name) => name.startsWith(start))
+  const scriptOf = (name: string): string => readFileSync(`${directory}/tries/${name}`, 'utf8')
 
-  test('goes on after the usual haste', async () => {
-    const wrong = readdirSync(`${directory}/tries`).filter((name) => name.startsWith('wrong-'))
+  test('is found by its symptoms, and healed in the way of its author', async () => {
+    const page = await solve(filesIn(directory))
+    if (isSweep) expect(page.objection).toBeUndefined()
+  })
+
+  test.each(isSweep ? named('right-') : [])('is healed by %s', async (name) => {
     const page = await openNight(filesIn(directory))
-    for (const line of linesOf(readFileSync(`${directory}/tries/${wrong.at(-1)}`, 'utf8'))) page.type(line)
-    expect(page.waitForEnd().over).toBe(null)
+    page.typeAll(scriptOf(name))
+    expectHealed(page)
+    expect(page.objection).toBeUndefined()
+  })
+
+  test.each(sampled(named('wrong-'), tries.length))('is not fooled by %s', async (name) => {
+    const script = scriptOf(name)
+    const page = await openNight(filesIn(directory))
+    page.typeAll(script)
+    const { over } = page.waitForEnd(TRAP_MINUTES)
+    // Its first line has the check's answer. With some traps visitors are served, and the answer names the price.
+    const answer = /^# (.*)/.exec(script)?.[1] ?? ''
+    if (answer.endsWith('got no page.')) expect(over).toBe(null)
+    else expect([over !== null, page.objection]).toEqual([true, expect.stringContaining(answer)])
   })
 })
 
@@ -118,14 +151,23 @@ describe('from a number', () => {
   const numbers = isSweep ? Array.from({ length: 1_000 }, (_, index) => index + 1) : [11]
   test.each(numbers.map((number) => [number, LEVELS[number % LEVELS.length] ?? 1] as const))(
     '%i, on level %i: something is wrong, and can be healed',
-    async (number, level) => solve(await make(level, number), number),
+    async (number, level) => void (await solve(await make(level, number), number)),
   )
+})
+
+test('where three Pods of nine refuse, a third of 1,000 visitors is lost, within four points', async () => {
+  const page = await openNight(filesIn(`${NIGHTS}/the-newsletter`))
+  expect(page.type('kubectl -n shop get pods -l app=shop -o name').trim().split('\n')).toHaveLength(9)
+  const { alarmAt, lost: before } = page.night
+  // Four visitors come each second.
+  page.goTo(alarmAt + 250_000_000)
+  expect(Math.abs((page.night.lost - before) / 1_000 - 1 / 3)).toBeLessThanOrEqual(0.04)
 })
 
 test('a way that takes something away from others counts, and is named', async () => {
   const page = await openNight(filesIn(`${NIGHTS}/an-urgent-report`))
   page.type('kubectl -n shop delete job report')
-  expect(page.waitForEnd().over?.harm).toEqual([
+  expect(page.waitForEnd(TRAP_MINUTES).over?.harm).toEqual([
     { kind: 'Job', name: 'report', namespace: 'shop', how: 'gone' },
   ])
   expect(page.objection).toContain('and the board gets no report.')

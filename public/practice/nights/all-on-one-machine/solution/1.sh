@@ -1,0 +1,2 @@
+kubectl uncordon node01 node02
+kubectl -n shop rollout restart deployment shop

@@ -1,0 +1,2 @@
+# got no page.
+kubectl -n shop delete pods --all --force

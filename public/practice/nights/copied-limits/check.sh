@@ -1,0 +1,18 @@
+#!/bin/bash
+kubectl -n shop rollout status deployment shop --timeout=45s > /dev/null 2>&1
+log=$(mktemp)
+# 8 visitors a second, and each waits for 1 s. The shop has 10 seconds to adjust, and then a minute counts.
+visitor=0
+while [ "$visitor" -lt 560 ]; do
+  visitor=$((visitor + 1))
+  { curl -sf -m 1 -o /dev/null localhost:30080 || echo "$visitor" >> "$log"; } &
+  sleep 0.125
+done
+wait
+lost=$(awk '$1 > 80' "$log" | wc -l)
+# In a crowd, one visitor in a hundred may be unlucky.
+if [ "$lost" -gt 4 ]; then
+  echo "We watched the door for a minute: of 480 visitors, $lost got no page."
+  exit 1
+fi
+echo "We watched the door for a minute: the shop keeps up with the crowd."

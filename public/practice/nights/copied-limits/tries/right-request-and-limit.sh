@@ -1,0 +1,1 @@
+kubectl -n shop set resources deployment shop --requests=cpu=100m --limits=cpu=1

@@ -1,0 +1,3 @@
+#!/bin/bash
+kubectl -n shop patch service shop -p '{"spec":{"externalTrafficPolicy":"Local"}}'
+sleep 10

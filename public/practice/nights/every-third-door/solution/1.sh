@@ -1,0 +1,1 @@
+kubectl -n shop patch service shop -p '{"spec":{"externalTrafficPolicy":"Cluster"}}'

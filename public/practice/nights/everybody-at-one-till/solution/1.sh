@@ -1,0 +1,1 @@
+kubectl -n shop patch service till -p '{"spec":{"sessionAffinity":"None"}}'

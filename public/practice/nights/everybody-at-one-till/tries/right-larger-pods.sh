@@ -1,0 +1,1 @@
+kubectl -n shop set resources deployment till --limits=cpu=1

@@ -1,0 +1,2 @@
+# got no page.
+kubectl -n shop scale deployment till --replicas=7

@@ -1,0 +1,3 @@
+#!/bin/bash
+# Nobody types anything: the sale begins, and the crowd comes.
+sleep 1

@@ -1,0 +1,2 @@
+#!/bin/bash
+kubectl drain node01 node02 --ignore-daemonsets --delete-emptydir-data

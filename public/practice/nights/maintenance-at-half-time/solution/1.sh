@@ -1,0 +1,1 @@
+kubectl uncordon node01 node02

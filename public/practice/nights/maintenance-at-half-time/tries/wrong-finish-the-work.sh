@@ -1,0 +1,2 @@
+# got no page.
+kubectl drain node03 --ignore-daemonsets --delete-emptydir-data --timeout=20s

@@ -1,0 +1,1 @@
+kubectl -n shop rollout undo deployment shop

@@ -1,0 +1,1 @@
+kubectl -n shop set resources deployment shop --limits=memory=512Mi

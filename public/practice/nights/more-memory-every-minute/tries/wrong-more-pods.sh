@@ -1,0 +1,2 @@
+# got no page.
+kubectl -n shop scale deployment shop --replicas=9

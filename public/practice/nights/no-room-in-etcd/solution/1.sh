@@ -1,0 +1,5 @@
+export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
+kubectl -n builds get configmaps -o name | grep build- | xargs kubectl -n builds delete
+etcdctl compact "$(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')"
+etcdctl defrag
+etcdctl alarm disarm

@@ -1,0 +1,1 @@
+kubeadm init phase control-plane controller-manager

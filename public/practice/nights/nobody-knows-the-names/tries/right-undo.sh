@@ -1,0 +1,1 @@
+kubectl -n kube-system rollout undo deployment coredns

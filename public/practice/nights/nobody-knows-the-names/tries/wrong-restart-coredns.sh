@@ -1,0 +1,2 @@
+# got no page.
+kubectl -n kube-system rollout restart deployment coredns

@@ -1,0 +1,3 @@
+#!/bin/bash
+# Nobody types anything: time passes.
+sleep 60

@@ -1,0 +1,3 @@
+#!/bin/bash
+# Nobody types anything: the advertisement is on television, and the crowd comes.
+sleep 1

@@ -1,0 +1,55 @@
+#!/bin/bash
+kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
+kubectl -n kube-system patch deployment metrics-server --type=json \
+  -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'
+kubectl create namespace shop
+cat > /root/shop.yaml <<'EOF'
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+  namespace: shop
+spec:
+  selector:
+    matchLabels: { app: shop }
+  template:
+    metadata:
+      labels: { app: shop }
+    spec:
+      containers:
+        - name: shop
+          image: registry.k8s.io/hpa-example
+          ports:
+            - { name: http, containerPort: 80 }
+          resources:
+            requests: { cpu: 300m }
+            limits: { cpu: 500m }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+  namespace: shop
+spec:
+  type: NodePort
+  selector: { app: shop }
+  ports:
+    - { port: 80, targetPort: http, nodePort: 30080 }
+---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: shop
+  namespace: shop
+spec:
+  scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop }
+  minReplicas: 1
+  maxReplicas: 2
+  metrics:
+    - type: Resource
+      resource: { name: cpu, target: { type: Utilization, averageUtilization: 50 } }
+EOF
+kubectl apply -f /root/shop.yaml
+kubectl -n shop rollout status deployment shop
+kubectl -n shop scale deployment shop --replicas=2
+kubectl -n shop rollout status deployment shop

@@ -1,0 +1,1 @@
+kubectl -n shop patch hpa shop -p '{"spec":{"maxReplicas":8}}'

@@ -1,0 +1,1 @@
+kubectl -n shop patch cronjob export -p '{"spec":{"concurrencyPolicy":"Replace"}}'

@@ -1,0 +1,2 @@
+# and accounting gets no export any more.
+kubectl -n shop delete cronjob export
