@@ -22,7 +22,7 @@ spec:
           resources:
             requests: { cpu: 200m }
           livenessProbe:
-            exec: { command: [curl, -sf, -m, "0.25", http://localhost/] }
+            exec: { command: [curl, -sf, -m, "0.2", http://localhost/] }
             initialDelaySeconds: 2
             periodSeconds: 2
             failureThreshold: 1

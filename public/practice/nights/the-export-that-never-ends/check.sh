@@ -1,17 +1,31 @@
 #!/bin/bash
 kubectl -n shop rollout status deployment shop --timeout=45s > /dev/null 2>&1
-log=$(mktemp)
-# 11 visitors a second, and each waits for 1 s. The shop has 120 seconds to adjust, and then a minute counts.
-visitor=0
-while [ "$visitor" -lt 1980 ]; do
-  visitor=$((visitor + 1))
-  { curl -sf -m 1 -o /dev/null localhost:30080 || echo "$visitor" >> "$log"; } &
-  sleep 0.0909
+# 11 visitors in a Pod ask once a second each. The shop has 100 seconds to adjust, and then a minute counts.
+crowd='
+visit() {
+  local lost=0 next=$1 pause
+  for second in $(seq -99 60); do
+    pause=$((next - $(date +%s%3N)))
+    sleep "$((pause / 1000)).$(printf %03d $((pause % 1000)))"
+    next=$((next + 1000))
+    curl -sf -m 0.9 -o /dev/null shop.shop.svc.cluster.local || lost=$((lost + (second > 0)))
+  done
+  return $lost
+}
+begin=$(($(date +%s%3N) + 2000))
+for visitor in $(seq 11); do
+  visit $((begin + visitor * 1000 / 11)) &
+  visitors="$visitors $!"
 done
-wait
-lost=$(awk '$1 > 1320' "$log" | wc -l)
+lost=0
+for visitor in $visitors; do
+  wait "$visitor"
+  lost=$((lost + $?))
+done
+echo $lost'
+lost=$(kubectl run visitors --image=nginx:1.28 --restart=Never --rm -i --quiet --command -- bash -c "$crowd" < /dev/null)
 # In a crowd, one visitor in a hundred may be unlucky.
-if [ "$lost" -gt 6 ]; then
+if [ "${lost:=660}" -gt 6 ]; then
   echo "We watched the door for a minute: of 660 visitors, $lost got no page."
   exit 1
 fi
