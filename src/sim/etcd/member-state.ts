@@ -4,7 +4,6 @@ import type { ProcessId, StartConditions } from '../kernel/process.ts'
 import type { EtcdOp, KeyValue, MaintenanceOp, MemberOp, RangeOp, TxnOp } from './messages.ts'
 import type { Lessor, Store, WatchHub } from './mvcc/index.ts'
 import { cloneStore, newStore, newWatchHub } from './mvcc/index.ts'
-import type { DatabaseFile } from './quota.ts'
 import type { Raft, RaftDisk, Ready, Snapshot } from './raft/index.ts'
 import { createRaft, emptyDisk, memberId } from './raft/index.ts'
 
@@ -112,6 +111,13 @@ export interface MemberState {
   /** The last `raft-state` that was recorded. */
   readonly told: ToldState
   readonly disk: MemberDisk
+}
+
+/** See `quota.ts`. */
+interface DatabaseFile {
+  readonly bytes: number
+  readonly quota: number
+  readonly measuredAt: number
 }
 
 /** The member's present data, and those of other directories. */

@@ -10,12 +10,6 @@ import { changesSince, range } from './mvcc/index.ts'
 const USUAL_QUOTA = 2 * 1024 ** 3
 const MEASURE_MICROS = 2_000_000
 
-export interface DatabaseFile {
-  readonly bytes: number
-  readonly quota: number
-  readonly measuredAt: number
-}
-
 /** At the start of a member. @param quota of its flag; undefined or 0: the usual one */
 export function setQuota({ disk }: MemberState, quota: number | undefined): void {
   if (quota === undefined && disk.file === undefined) return

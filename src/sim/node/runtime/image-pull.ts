@@ -8,7 +8,7 @@ import type { LocalEvent } from '../../kernel/trace.ts'
 import { addressIn, HOSTS } from '../../shell/hosts-file.ts'
 import { askRegistry, fullImageName, isPublicRegistry, parseImage } from '../../workloads/index.ts'
 import type { ImageOutcome, PodIdentity } from './effects.ts'
-import { NODE_FILES } from './programs/node-disk.ts'
+import { NODE_FILES } from './programs/program-state.ts'
 import type { ContainerdDisk } from './store.ts'
 import { imageRecord, missingBytes } from './store.ts'
 

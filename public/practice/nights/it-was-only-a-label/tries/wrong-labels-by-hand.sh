@@ -1,2 +1,2 @@
-# nobody gets in any more: the new Pods don't have the label.
+# but the next release undoes it.
 kubectl -n shop label pods -l app=shop tier=web

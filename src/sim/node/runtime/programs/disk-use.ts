@@ -7,8 +7,8 @@ import type { DiskUse } from '../../disk.ts'
 import { bytesOfImages, DISK_BYTES, freeBeside, sumOf } from '../../disk.ts'
 import { identityOf } from '../records.ts'
 import type { ContainerdState } from '../runtime-state.ts'
-import { NODE_FILES } from './node-disk.ts'
 import type { Programs } from './program-state.ts'
+import { NODE_FILES } from './program-state.ts'
 
 /** The uid under which files stand that belong to the node itself. */
 export const OF_NODE = ''

@@ -12,10 +12,9 @@ import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerdDisk } from '../store.ts'
 import { NODE_TEXTS } from './node-texts.ts'
 import type { Programs } from './program-state.ts'
+import { NODE_FILES } from './program-state.ts'
 import { programsOf } from './programs-of.ts'
 
-/** The runtime's name for the node's own files among its volumes. */
-export const NODE_FILES = 'node'
 const SOCKETS: readonly string[] = ['/run/containerd/containerd.sock', '/var/run/containerd/containerd.sock']
 const USUAL = [
   ...[

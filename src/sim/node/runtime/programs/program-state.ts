@@ -110,3 +110,6 @@ export const withoutProcesses = ({ files, logs, volumes, directories, diskUse }:
   ...noPrograms(),
   ...{ files, logs, volumes, directories, diskUse },
 })
+
+/** The runtime's name for the node's own files among its volumes. */
+export const NODE_FILES = 'node'
