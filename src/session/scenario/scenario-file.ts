@@ -4,7 +4,6 @@
 
 import * as z from 'zod/mini'
 import { readYaml, YamlRefusal } from '../../kubectl/bounded-yaml.ts'
-import { parseDuration } from '../../sim/api/formats/duration.ts'
 import { machineNamed } from '../../sim/api/machine-names.ts'
 import { faults } from '../../sim/faults/index.ts'
 import { checkParameters } from '../../sim/faults/shared/fault.ts'
@@ -14,51 +13,8 @@ import { files, hasProtoMember, upTo, within } from '../outside/outside.ts'
 import { visitSpec } from '../outside/visit-spec.ts'
 import { patternProblem } from './pattern-cost.ts'
 import { ScenarioError } from './scenario-error.ts'
+import { duration, durationOf, list, name, text, toldImages } from './scenario-values.ts'
 
-const prose = upTo(LIMITS.text)
-const name = upTo(LIMITS.name)
-const text = z.strictObject({ en: prose, 'zh-CN': prose }).check(z.describe('A text in both languages.'))
-/** A list with a length limit. */
-const list = <Item extends z.ZodMiniType>(item: Item) => z.array(item).check(z.maxLength(LIMITS.entries))
-const durationOf = (mostMicros: number, most: string) =>
-  z.string().check(
-    z.maxLength(32),
-    z.regex(/^(\d+(\.\d+)?(h|m|s|ms))+$/, 'is not a duration such as "40s" or "1m30s"'),
-    z.refine((written) => (parseDuration(written) ?? 0) <= mostMicros, `is longer than ${most}`),
-    z.describe(`A duration of virtual time, such as "40s"; ${most} at most.`),
-  )
-const duration = durationOf(LIMITS.waitMicros, '2h')
-const texts = z.record(name, upTo(LIMITS.file))
-const toldImage = z.strictObject({
-  command: z.optional(name).check(z.describe('Counts only for containers whose command line has this text.')),
-  after: z.optional(duration).check(z.describe('The time until it is ready or ends. Absent: none.')),
-  exits: z
-    .optional(within(0, 255))
-    .check(z.describe('It ends with this exit code. Absent: it serves until it is stopped.')),
-  log: z.optional(prose).check(z.describe('What it prints.')),
-  files: z.optional(texts).check(z.describe('The files that it writes: texts by their paths.')),
-  secrets: z
-    .optional(z.record(name, texts))
-    .check(z.describe('The Secrets that it makes beside its Pod, with the rights of its ServiceAccount.')),
-  configMaps: z.optional(z.record(name, texts)).check(z.describe('The same for ConfigMaps.')),
-  answers: z
-    .optional(z.record(z.string().check(z.regex(/^\d{1,5}$/, 'is not a port')), prose))
-    .check(z.describe('Its answers to HTTP requests, by their ports. Absent: a page on every port.')),
-  memory: z
-    .optional(name)
-    .check(
-      z.describe(
-        'Its use of memory over time, such as "60Mi,200Mi@20s". If nothing else is said, it runs its usual program.',
-      ),
-    ),
-})
-const toldImages = z
-  .record(name, z.union([toldImage, list(toldImage)]))
-  .check(
-    z.describe(
-      'What images do that nobody here knows, by their names. `*` at the end of a name stands for any text. With a list, the first entry whose command fits counts.',
-    ),
-  )
 /** A regular expression that can't run for long on any text. */
 const regularExpression = z.string().check((context) => refusePattern(context, context.value))
 const fact = z.string().check(z.maxLength(LIMITS.pattern + 2), (context) => {

@@ -7,7 +7,7 @@ import type { KeyValue, OpResult } from './messages.ts'
 import type { Store } from './mvcc/index.ts'
 import { changesSince, range } from './mvcc/index.ts'
 
-const USUAL_QUOTA = 2 * 1024 ** 3
+const USUAL_QUOTA = 2 * 1024 * 1024 * 1024
 const MEASURE_MICROS = 2_000_000
 
 /** At the start of a member. @param quota of its flag; undefined or 0: the usual one */

@@ -39,7 +39,7 @@ export const night = {
   told: {
     refused: 'refused to connect',
     late: 'took too long to respond',
-    notPrivate: (code: string) => `Your connection is not private: ${code}`,
+    notPrivate: (code: string) => `Your connection isn’t private: ${code}`,
     error: (code: string) => `HTTP ERROR ${code}`,
   },
   hideStreet: 'Hide the street',

@@ -35,7 +35,7 @@ export const night: Texts<typeof english> = {
   told: {
     refused: '拒绝了连接',
     late: '响应时间过长',
-    notPrivate: (code) => `您的连接不是私密连接：${code}`,
+    notPrivate: (code) => `你的连接不是私密连接：${code}`,
     error: (code) => `HTTP ERROR ${code}`,
   },
   hideStreet: '收起街景',
