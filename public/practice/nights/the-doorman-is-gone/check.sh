@@ -1,5 +1,7 @@
 #!/bin/bash
 kubectl -n shop rollout status deployment shop --timeout=45s > /dev/null 2>&1
+# New Pods need a moment until they listen.
+sleep 5
 # Two visitors a second, for a minute.
 lost=0
 for _ in $(seq 120); do
