@@ -27,6 +27,14 @@ export interface NarrationRemedy {
   readonly or?: NarrationRemedy
 }
 
+/** What was wrong with a typed line, and the lines that were probably meant. */
+export interface LineHint {
+  /** The `seq` of the command. */
+  readonly command: number
+  readonly text: Text
+  readonly lines: readonly NarrationRemedy[]
+}
+
 /** One act: a command, a fault, or the end of a fault. */
 export interface NarrationCard {
   /** The `seq` of its first event. */
@@ -58,6 +66,9 @@ export interface NarrationHeal {
 export interface Suggestion {
   readonly id:
     | 'again'
+    | 'reopen'
+    | 'select'
+    | 'anew'
     | 'leave'
     | 'run'
     | 'own'
@@ -88,6 +99,8 @@ export interface Narration {
   readonly happenings: readonly NarrationCard[]
   /** The reason why the whole cluster can't change at the moment; null: it can. */
   readonly standstill: Text | null
+  /** For each visited Service whose records keep it from answering: the reason at this moment. */
+  readonly outages: readonly Text[]
   readonly suggestions: readonly Suggestion[]
   /** False: a later call will have tested more suggestions. */
   readonly judged: boolean

@@ -30,6 +30,7 @@ export function NarratorColumn() {
   const narration = untilNextAct(useSteady(useNarration()), nextAct)
   const visited = useView(({ views }) => newestVisited(views.visits))
   const isLow = useIsLow()
+  const translated = useTranslated()
   if (narration === null) return null
   return (
     <div className="narrator" data-steady>
@@ -38,6 +39,11 @@ export function NarratorColumn() {
           <VisitsCard name={visited} isShort={isLow} />
         </Suspense>
       )}
+      {narration.outages.map((outage) => (
+        <p key={outage.en} className="narrator-outage" role="status">
+          <Sentence text={translated(outage)} />
+        </p>
+      ))}
       {narration.cards.length === 0 ? (
         <Invitation suggestions={narration.suggestions} />
       ) : (
@@ -84,6 +90,9 @@ function Invitation({ suggestions }: Pick<Narration, 'suggestions'>) {
 const SHOWN = 4
 /** The same for events without an act. */
 const SHOWN_HAPPENINGS = 2
+
+/** The first of these is always visible: a user wants to see his new Service work, and his broken one work again. */
+const IN_SIGHT: ReadonlySet<Suggestion['id']> = new Set(['visits', 'anew', 'reopen', 'select'])
 
 const latest = (cards: readonly NarrationCard[], count: number): readonly NarrationCard[] =>
   cards.slice(Math.max(0, cards.length - count))
@@ -141,8 +150,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
         ? texts.nothingMore
         : translated(standstill)
   const rest = complete ? calm : texts.lookingAhead
-  // The button for visits is always visible, because a user with a new Service wants to see it work.
-  const visits = suggestions.find(({ id }) => id === 'visits')
+  const visits = suggestions.find(({ id }) => IN_SIGHT.has(id))
   return (
     <>
       <div ref={scroller} className="narrator-scroll">

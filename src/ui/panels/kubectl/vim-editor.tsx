@@ -2,10 +2,12 @@
 
 import { defaultKeymap, history, insertNewline, insertNewlineKeepIndent } from '@codemirror/commands'
 import { indentUnit } from '@codemirror/language'
-import { Compartment, EditorState } from '@codemirror/state'
+import { Compartment, EditorState, Facet } from '@codemirror/state'
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { getCM, Vim, vim } from '@replit/codemirror-vim'
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
+import { useTexts } from '../../i18n/use-texts.ts'
+import { Sentence } from '../../narrator/sentence.tsx'
 import { BACKSPACE, ENTER, useMode } from '../../store/mode.ts'
 import type { EditorProps } from './editor-props.ts'
 import './vim-editor.css'
@@ -61,8 +63,11 @@ const newLines = new Compartment()
 const columns = new Compartment()
 
 const numbersIf = (isOn: boolean) => (isOn ? lineNumbers() : [])
-const newLinesWith = (keepsIndent: boolean) =>
-  keymap.of([{ key: 'Enter', run: keepsIndent ? insertNewlineKeepIndent : insertNewline }])
+const autoIndent = Facet.define<boolean, boolean>({ combine: (all) => all.includes(true) })
+const newLinesWith = (keepsIndent: boolean) => [
+  autoIndent.of(keepsIndent),
+  keymap.of([{ key: 'Enter', run: keepsIndent ? insertNewlineKeepIndent : insertNewline }]),
+]
 const columnsOf = (count: number) => [EditorState.tabSize.of(count), indentUnit.of(' '.repeat(count))]
 
 /** `:set number ts=4`: an option that changes nothing here is taken as well. */
@@ -82,6 +87,26 @@ function setOption(given: string): void {
 }
 Vim.defineEx('set', 'se', (_cm, { args = [] }) => args.forEach(setOption))
 
+// `o` and `O` take the indent of the cursor's line. The library would give `O` that of the line above.
+Vim.defineAction('newLineAndEnterInsertMode', function (this: VimActions, cm, { after, repeat }, state) {
+  const view = cm.cm6
+  const line = view.state.doc.lineAt(view.state.selection.main.head)
+  const indent = view.state.facet(autoIndent) ? (/^\s*/.exec(line.text)?.[0] ?? '') : ''
+  const [from, insert] = after ? [line.to, `\n${indent}`] : [line.from, `${indent}\n`]
+  state.insertMode = true
+  view.dispatch({
+    changes: { from, insert },
+    selection: { anchor: from + indent.length + (after ? 1 : 0) },
+    scrollIntoView: true,
+  })
+  this.enterInsertMode(cm, { repeat }, state)
+})
+
+type VimAction = Parameters<typeof Vim.defineAction>[1]
+interface VimActions {
+  readonly enterInsertMode: VimAction
+}
+
 const insertSpaces = ({ state, dispatch }: EditorView): boolean => {
   dispatch(state.replaceSelection(state.facet(indentUnit)))
   return true
@@ -100,6 +125,8 @@ function typeEarlyKeys(view: EditorView, cm: NonNullable<ReturnType<typeof getCM
 export function VimEditor(props: EditorProps) {
   const place = useRef<HTMLDivElement>(null)
   const first = useRef(props)
+  const texts = useTexts().kubectl
+  const [isTyping, setTyping] = useState(false)
   useEffect(() => {
     const { current } = first
     if (place.current === null) return
@@ -113,7 +140,8 @@ export function VimEditor(props: EditorProps) {
         columns.of(columnsOf(2)),
         keymap.of([{ key: 'Tab', run: insertSpaces }, ...defaultKeymap]),
         history(),
-        drawSelection(),
+        // A cursor that blinks is away half of the time in which a newcomer looks for it.
+        drawSelection({ cursorBlinkRate: 0 }),
         // A block has a cursor in each of its lines.
         EditorState.allowMultipleSelections.of(true),
         EditorView.contentAttributes.of({ 'aria-label': current.label, 'data-autofocus': '' }),
@@ -128,6 +156,9 @@ export function VimEditor(props: EditorProps) {
       const searchFrom = cm.getSearchCursor.bind(cm)
       cm.getSearchCursor = ({ source, flags }, position) =>
         searchFrom(new RegExp(source, flags.replace('i', '')), position)
+      cm.on('vim-mode-change', ({ mode }: { readonly mode: string }) =>
+        setTyping(mode === 'insert' || mode === 'replace'),
+      )
       typeEarlyKeys(view, cm)
     }
     // Escape ends typing here, and no key means anything to the page.
@@ -140,5 +171,12 @@ export function VimEditor(props: EditorProps) {
       view.destroy()
     }
   }, [])
-  return <div ref={place} className="vim-editor mono" />
+  return (
+    <>
+      <p className="vim-mode" data-typing={isTyping}>
+        <Sentence text={isTyping ? texts.vimTyping : texts.vimKeys} />
+      </p>
+      <div ref={place} className="vim-editor mono" />
+    </>
+  )
 }
