@@ -39,7 +39,7 @@ prepare:
       - pods: { prefix: blog, phase: Running, ready: true }
       - pods: { prefix: shop, phase: Running, ready: true }
       - pods: { prefix: report, phase: Running, ready: true }
-toScale: choice
+toScale: always
 chapters:
   - id: watching
     title: { en: Everyone watches kube-apiserver, zh-CN: 每个组件都盯着 kube-apiserver }

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { FrameLine } from '../design/frame-line.tsx'
 import { useLanguage, useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { openNotes } from '../notes/use-notes.ts'
+import { addressWith } from '../store/address-with.ts'
 import { lessonAddress } from '../store/use-lesson-address.ts'
 import { lessons } from './lessons.ts'
 
@@ -31,6 +32,7 @@ export function ForTeachers({ first }: { readonly first: string }) {
       <button type="button" onClick={presentWithNotes}>
         {texts.presentWithNotes}
       </button>
+      <a href={addressWith({ results: '1' })}>{texts.readResults}</a>
       <FrameLine address={embedded} />
     </section>
   )

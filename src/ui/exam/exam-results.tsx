@@ -62,6 +62,7 @@ export function ExamResults({ search, areas, tasks, exercises }: ResultsProps) {
         search={search}
         says={handIn.exam(texts.title, points, Math.ceil(seconds / 60))}
         begun={start}
+        claims={{ seconds }}
         records={async () => tasks.map((_, task) => records[task] ?? '')}
       />
     </main>

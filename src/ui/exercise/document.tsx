@@ -9,7 +9,7 @@ import { ScrollBox } from '../design/scroll-box.tsx'
 import { WholeWords } from '../design/whole-words.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useExerciseText } from '../store/exercise.ts'
-import { noteHelp } from './help-opened.ts'
+import { noteHint } from './help-opened.ts'
 import { isQuiet } from './quiet.ts'
 import { runInTerminal, takeIntoTerminal } from './terminal-lines.ts'
 
@@ -72,7 +72,7 @@ function OneBlock({ block }: { readonly block: Block }) {
 function Fold({ summary, blocks }: Pick<Extract<Block, { kind: 'fold' }>, 'summary' | 'blocks'>) {
   if (isQuiet) return null
   return (
-    <details onToggle={() => noteHelp(JSON.stringify(blocks))}>
+    <details onToggle={() => noteHint(JSON.stringify(blocks))}>
       <summary>
         <Inlines content={summary} />
       </summary>

@@ -240,7 +240,7 @@ function HandInExercise({ text, practice }: Pick<NextActProps, 'text' | 'practic
     <HandIn
       says={says(translated(text.title), howLong(micros))}
       begun={Math.round(performance.timeOrigin)}
-      help={helpOpened()}
+      claims={helpOpened()}
       records={async () => [await call('share')]}
     />
   )

@@ -1,10 +1,15 @@
-// The hints and solutions that the reader has opened since the page began. His result tells a teacher how many.
+// The hints and solutions that the reader has opened since the page began. His result tells a teacher.
 
-const opened = new Set<string>()
+const hints = new Set<string>()
+const solutions = new Set<string>()
 
-/** @param what its page and its title, so that nothing counts twice */
-export const noteHelp = (what: string): void => {
-  opened.add(what)
+/** @param text of the hint, so that nothing counts twice */
+export const noteHint = (text: string): void => {
+  hints.add(text)
 }
 
-export const helpOpened = (): number => opened.size
+export const noteSolution = (lines: string): void => {
+  solutions.add(lines)
+}
+
+export const helpOpened = () => ({ help: hints.size, sawSolution: solutions.size > 0 })

@@ -1,11 +1,15 @@
 // The header while somebody practises. The task and the terminal need the attention, so it has little.
 
 import type { ReactNode } from 'react'
+import { useState } from 'react'
+import { reasonOf } from '../i18n/reason-of.ts'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { searchOfPage } from '../results/handed-in.ts'
 import { useExerciseText, useHasNight } from '../store/exercise.ts'
+import { notify } from '../store/notices.ts'
 import { useLessonAddress } from '../store/use-lesson-address.ts'
-import { addressOf } from './folders/index.ts'
+import { addressOf, isOpened } from './folders/index.ts'
 import { isTaskOfExam } from './quiet.ts'
 
 /** @param children the buttons that every header has */
@@ -34,7 +38,31 @@ export function PracticeHeader({ children }: { readonly children: ReactNode }) {
         )}
         <h1>{isNight ? night.title : title === undefined ? '' : translated(title)}</h1>
       </div>
+      {isOpened(exercises ?? '') ? null : <CopyLink />}
       {children}
     </header>
+  )
+}
+
+/** For a teacher: the address that opens this exercise or night at its start. */
+function CopyLink() {
+  const texts = usePracticeTexts().results
+  const [isCopied, setCopied] = useState(false)
+  const copy = (): void => {
+    navigator.clipboard.writeText(new URL(`./?${searchOfPage()}`, window.location.href).href).then(
+      () => setCopied(true),
+      (error: unknown) => notify(reasonOf(error)),
+    )
+  }
+  return (
+    <button
+      type="button"
+      className="quiet header-link"
+      title={texts.linkAbout}
+      onClick={copy}
+      onBlur={() => setCopied(false)}
+    >
+      {isCopied ? texts.copied : texts.copyLink}
+    </button>
   )
 }

@@ -2,13 +2,13 @@
 
 import { CodeLines } from '../design/prose.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
-import { noteHelp } from './help-opened.ts'
+import { noteSolution } from './help-opened.ts'
 import { runInTerminal } from './terminal-lines.ts'
 
 export function Solution({ lines }: { readonly lines: string }) {
   const texts = usePracticeTexts().exercise
   return (
-    <details className="exercise-solution" onToggle={() => noteHelp(lines)}>
+    <details className="exercise-solution" onToggle={() => noteSolution(lines)}>
       <summary>{texts.solution}</summary>
       <button
         type="button"

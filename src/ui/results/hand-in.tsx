@@ -6,6 +6,7 @@ import { WholeWords } from '../design/whole-words.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useLanguage } from '../i18n/use-texts.ts'
 import { keep, readKept } from '../store/storage.ts'
+import type { HandedIn } from './handed-in.ts'
 import { addressOfResult, isReplay, searchOfPage } from './handed-in.ts'
 
 const NAME = 'vitrine.name'
@@ -29,12 +30,12 @@ interface HandInProps {
   readonly says: string
   /** In milliseconds since 1970. */
   readonly begun: number
-  /** The number of hints and solutions that the student opened. */
-  readonly help?: number
+  /** What the student says of his own work. */
+  readonly claims?: Partial<Pick<HandedIn, 'help' | 'sawSolution' | 'seconds'>>
   readonly records: () => Promise<readonly string[]>
 }
 
-export function HandIn({ says, begun, help = 0, records, search = searchOfPage() }: HandInProps) {
+export function HandIn({ says, begun, claims, records, search = searchOfPage() }: HandInProps) {
   const texts = usePracticeTexts().results
   const language = useLanguage()
   const field = useId()
@@ -43,7 +44,16 @@ export function HandIn({ says, begun, help = 0, records, search = searchOfPage()
   if (isReplay) return null
   const copy = async (): Promise<void> => {
     keep(NAME, by)
-    const path = addressOfResult({ search, by: by.trim(), begun, help, records: await records() })
+    const path = addressOfResult({
+      search,
+      by: by.trim(),
+      begun,
+      help: 0,
+      sawSolution: false,
+      seconds: 0,
+      ...claims,
+      records: await records(),
+    })
     const address = new URL(path, window.location.href).href
     const time = new Date(begun).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })
     await navigator.clipboard.writeText(texts.handedIn(by.trim(), says, time, address))

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { results as english } from '../i18n/en/results.ts'
+import { results as chinese } from '../i18n/zh-CN/results.ts'
 import { addressOfResult, readHandedIn } from './handed-in.ts'
 
 const ann = {
@@ -6,9 +8,19 @@ const ann = {
   by: 'Ann & 小明',
   begun: 1_798_000_000_000,
   help: 2,
+  sawSolution: true,
+  seconds: 0,
   records: ['eJ-_1'],
 }
-const bob = { search: 'exam=developer&seed=7', by: '', begun: 5, help: 0, records: ['a', '', 'b'] }
+const bob = {
+  search: 'exam=developer&seed=7',
+  by: '',
+  begun: 5,
+  help: 0,
+  sawSolution: false,
+  seconds: 600,
+  records: ['a', '', 'b'],
+}
 const addressed = (path: string): string => `https://example.org/vitrine${path.slice(1)}`
 
 test('an address may show its letters as they are, and end with a full stop', () => {
@@ -25,5 +37,15 @@ test.each(['', '?#', '?a#did', '?'.repeat(200_000), `?a#${'%'.repeat(500_000)}`]
   '%.20s holds no result',
   (text) => {
     expect(readHandedIn(text)).toEqual([])
+  },
+)
+
+test.each([english, chinese])(
+  'copied results may be pasted straight after each other, and twice',
+  ({ handedIn }) => {
+    const [first, second] = [ann, bob].map((one) =>
+      handedIn('Ann', 'Solved.', 'today', addressed(addressOfResult(one))),
+    )
+    expect(readHandedIn(`${first}${second}${first}`)).toEqual([ann, bob])
   },
 )

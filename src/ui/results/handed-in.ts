@@ -8,8 +8,11 @@ export interface HandedIn {
   readonly by: string
   /** The time at which he began, by his own clock, in milliseconds since 1970. */
   readonly begun: number
-  /** The number of hints and solutions that he opened. */
+  /** The number of hints that he opened. */
   readonly help: number
+  readonly sawSolution: boolean
+  /** The seconds that he worked on an exam, by his own clock. 0 for everything else. */
+  readonly seconds: number
   /** His acts, as the host writes them. An exam has one text for each task. It's empty for a task that he did not open. */
   readonly records: readonly string[]
 }
@@ -21,37 +24,51 @@ const ADDRESS = /\?([^\s#?]{1,600})#([^\s#?<>"]{1,400000})/g
 const MOST_RESULTS = 100
 const MOST_NAME = 60
 
-export const addressOfResult = ({ search, by, begun, help, records }: HandedIn): string => {
+export const addressOfResult = ({
+  search,
+  by,
+  begun,
+  help,
+  sawSolution,
+  seconds,
+  records,
+}: HandedIn): string => {
   const fragment = new URLSearchParams({
     by: by.slice(0, MOST_NAME),
     begun: String(begun),
     help: String(help),
+    ...(sawSolution ? { solution: '1' } : {}),
+    ...(seconds > 0 ? { seconds: String(seconds) } : {}),
     [DID]: records.join('.'),
   })
   return `./?${search}#${fragment}`
 }
 
-/** The results in a text, whatever stands around them. */
+/** The results in a text, whatever stands around them. One that was pasted twice counts once. */
 export const readHandedIn = (text: string): readonly HandedIn[] =>
-  [...text.matchAll(ADDRESS)].slice(0, MOST_RESULTS).flatMap(([, search = '', fragment = '']) => {
-    const given = new URLSearchParams(fragment)
-    const did = given.get(DID)
-    const number = (name: string): number => {
-      const value = Number(given.get(name))
-      return Number.isFinite(value) ? value : 0
-    }
-    if (did === null || did === '') return []
-    return [
-      {
-        search,
-        by: (given.get('by') ?? '').slice(0, MOST_NAME),
-        begun: number('begun'),
-        help: number('help'),
-        // A sign behind an address belongs to the sentence around it.
-        records: (/^[\w.-]*/.exec(did)?.[0] ?? '').replace(/\.$/, '').split('.'),
-      },
-    ]
-  })
+  [...new Map([...text.matchAll(ADDRESS)].map((found) => [found[0], found])).values()]
+    .slice(0, MOST_RESULTS)
+    .flatMap(([, search = '', fragment = '']) => {
+      const given = new URLSearchParams(fragment)
+      const did = given.get(DID)
+      const number = (name: string): number => {
+        const value = Number(given.get(name))
+        return Number.isFinite(value) ? value : 0
+      }
+      if (did === null || did === '') return []
+      return [
+        {
+          search,
+          by: (given.get('by') ?? '').slice(0, MOST_NAME),
+          begun: number('begun'),
+          help: number('help'),
+          sawSolution: number('solution') === 1,
+          seconds: number('seconds'),
+          // A sign behind an address belongs to the sentence around it.
+          records: (/^[\w.-]*/.exec(did)?.[0] ?? '').replace(/\.$/, '').split('.'),
+        },
+      ]
+    })
 
 /** True if the page shows what somebody else did. */
 export const isReplay = new URLSearchParams(globalThis.location?.hash.slice(1)).has(DID)

@@ -18,6 +18,10 @@ const addressAt = ({ search, record }: Done, at: number): string =>
   `${addressWith({ ...Object.fromEntries(new URLSearchParams(search)), at: `${at}us` })}#did=${record}`
 
 interface OneResultProps {
+  /** The student's name. It may be empty. */
+  readonly by: string
+  /** What this task of an exam is worth. Null: it is no exam. */
+  readonly points: number | null
   readonly done: Done
   /** Undefined: it isn't played yet. */
   readonly played: Played | undefined
@@ -32,11 +36,11 @@ interface Act {
   readonly isCheck: boolean
 }
 
-export function OneResult({ done, played }: OneResultProps) {
-  const texts = usePracticeTexts().results
+export function OneResult({ by, points, done, played }: OneResultProps) {
+  const { results: texts, exam } = usePracticeTexts()
   const translated = useTranslated()
   if (played === undefined) return null
-  const { title, causes, problem, lines, checks, start, end } = played
+  const { title, causes, problem, lines, checks, start, end, outcome } = played
   const acts: readonly Act[] = [
     ...lines.map(({ at, line, printed, exitCode }) => ({
       ...{ at, line, says: printed.map(({ text }) => text).join(''), isCheck: false },
@@ -59,8 +63,14 @@ export function OneResult({ done, played }: OneResultProps) {
       <h2>
         {causes.length === 0 ? <WholeWords>{translated(title)}</WholeWords> : inPlace(causes.map(causeOf))}
       </h2>
+      <p className="result-whose">
+        {by === '' ? texts.unnamed : by}
+        {points === null
+          ? null
+          : ` · ${exam.of(Math.round((outcome?.share ?? 0) * points), Math.round(points))}`}
+      </p>
       {problem === '' ? null : <p className="result-problem">{texts.unplayable(problem)}</p>}
-      {acts.length === 0 ? <p>{texts.noLines}</p> : <ol>{inPlace(acts.map(row))}</ol>}
+      {acts.length === 0 ? problem === '' && <p>{texts.noLines}</p> : <ol>{inPlace(acts.map(row))}</ol>}
       {problem === '' ? (
         <a className="framed" href={addressAt(done, end)} target="_blank" rel="noreferrer">
           {texts.seeEnd}
@@ -101,7 +111,8 @@ function ActRow({ act: { line, says, isDone, isCheck }, time, address }: ActRowP
           </pre>
         )}
       </div>
-      <span aria-hidden="true">{isDone === null ? '' : isDone ? '✓' : '✕'}</span>
+      {/* A command that ran without an error may still be the wrong one. Only a check can say yes. */}
+      <span aria-hidden="true">{isDone === false ? '✕' : isCheck ? '✓' : ''}</span>
     </li>
   )
 }

@@ -60,12 +60,18 @@ function useResults(text: string): readonly Result[] {
   })
 }
 
+/** The browser keeps the text with this page of its history, so a reload finds it and no other visitor does. */
+function pastedBefore(): string {
+  const pasted: unknown = history.state?.pasted
+  return typeof pasted === 'string' ? pasted : ''
+}
+
 export function ResultsPage() {
   const texts = usePracticeTexts().results
   const { app } = useTexts()
   const start = useLessonAddress()(null)
   const field = useId()
-  const [text, setText] = useState(isReplay ? window.location.href : '')
+  const [text, setText] = useState(isReplay ? window.location.href : pastedBefore)
   const [open, setOpen] = useState<number | null>(null)
   const results = useResults(text)
   const played = useReplays(results.flatMap(({ parts }) => parts.filter(({ record }) => record !== '')))
@@ -89,6 +95,7 @@ export function ResultsPage() {
           spellCheck={false}
           onChange={({ target }) => {
             setText(target.value)
+            if (!isReplay) history.replaceState({ pasted: target.value }, '')
             setOpen(null)
           }}
         />
@@ -104,14 +111,26 @@ export function ResultsPage() {
 }
 
 /** The student's acts, and the tasks that he left alone. */
-function Parts({ result: { parts }, played }: { readonly result: Result; readonly played: AllPlayed }) {
+function Parts({
+  result: { parts, by, isExam },
+  played,
+}: {
+  readonly result: Result
+  readonly played: AllPlayed
+}) {
   const texts = usePracticeTexts().results
   const translated = useTranslated()
   const left = parts.flatMap(({ record, title }) => (record === '' && title !== undefined ? [title] : []))
   return (
     <>
       {parts.map((part) => (
-        <OneResult key={part.search} done={part} played={played.get(keyOf(part))} />
+        <OneResult
+          key={part.search}
+          by={by}
+          points={isExam ? part.points : null}
+          done={part}
+          played={played.get(keyOf(part))}
+        />
       ))}
       {left.length === 0 ? null : <p>{texts.notOpened(left.map(translated).join(' · '))}</p>}
     </>
@@ -130,6 +149,7 @@ function Table({ results, played, open, choose }: TableProps) {
   const row = (result: Result, index: number) => (
     <Row
       result={result}
+      twin={results.find((other) => other !== result && other.records.join() === result.records.join())}
       played={played}
       isOpen={open === index || results.length === 1}
       choose={results.length === 1 ? null : () => choose(open === index ? null : index)}
@@ -156,12 +176,14 @@ function Table({ results, played, open, choose }: TableProps) {
 interface RowProps {
   readonly result: Result
   readonly played: AllPlayed
+  /** Another result with the same lines at the same microseconds. One of the two is a copy. */
+  readonly twin: Result | undefined
   readonly isOpen: boolean
   /** Null: it's the only one, and always open. */
   readonly choose: (() => void) | null
 }
 
-function Row({ result, played, isOpen, choose }: RowProps) {
+function Row({ result, twin, played, isOpen, choose }: RowProps) {
   const texts = usePracticeTexts().results
   const howLong = useHowLong()
   const language = useLanguage()
@@ -187,11 +209,13 @@ function Row({ result, played, isOpen, choose }: RowProps) {
       </td>
       <td>
         {isPlayed ? <Verdict result={result} played={played} /> : <em>{texts.playing}</em>}
+        {twin === undefined ? null : <small> {texts.sameAs(twin.by === '' ? texts.unnamed : twin.by)}</small>}
+        {result.sawSolution ? <small> {texts.sawSolution}</small> : null}
         {result.help > 0 ? <small> {texts.help(result.help)}</small> : null}
       </td>
       <td>
         {isPlayed && outcomes.length > 0
-          ? howLong(outcomes.reduce((sum, { micros }) => sum + micros, 0))
+          ? howLong(result.seconds * 1_000_000 || outcomes.reduce((sum, { micros }) => sum + micros, 0))
           : ''}
       </td>
       <td>{isPlayed && lost.length > 0 ? lost[0] : ''}</td>

@@ -123,10 +123,13 @@ function recordOf(node: string, story: Story): Text {
   }
   if (others.length === 0)
     return text(`The record still says ${first.phase}.`, `记录里仍然写着 ${first.phase}。`)
-  const each = listOfTexts(
-    phases.map(({ phase, pods }) => text(`${phase} for ${pods.en}`, `${pods['zh-CN']} 是 ${phase}`)),
+  const each = phases.map(({ phase, pods }) =>
+    text(`${phase} for ${pods.en}`, `${pods['zh-CN']} 是 ${phase}`),
   )
-  return text(`The record still says ${each.en}.`, `记录里仍然写着：${each['zh-CN']}。`)
+  return text(
+    `The record still says ${listOfTexts(each).en}.`,
+    `记录里仍然写着：${each.map((one) => one['zh-CN']).join('，')}。`,
+  )
 }
 
 export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling[] {

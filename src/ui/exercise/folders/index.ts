@@ -19,11 +19,14 @@ export interface Place {
 /** @param name of a folder that the reader has opened */
 export const placeOfOpened = (name: string): string => OPENED + name
 
+/** True for a folder from the reader's own disk. No link opens it for somebody else. */
+export const isOpened = (exercises: string): boolean => exercises.startsWith(OPENED)
+
 export const nameOf = (exercises: string): string => exercises.replace(OPENED, '')
 
 /** Null: there is no such folder, or its server has no list of its files. */
 export const findFolder = (exercises: string): Promise<ExerciseFolder | null> =>
-  exercises.startsWith(OPENED) ? openedFolder(exercises.slice(OPENED.length)) : servedFolder(exercises)
+  isOpened(exercises) ? openedFolder(exercises.slice(OPENED.length)) : servedFolder(exercises)
 
 /** The files of the exercise that the address names. Null: it is not there. */
 export async function findExercise({ exercise, exercises }: Place): Promise<FolderFiles | null> {

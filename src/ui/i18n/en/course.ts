@@ -30,6 +30,7 @@ export const course = {
     startAnew: 'A new cluster',
   },
   openPicture: (title: string) => `A preview of the lesson. Open it: ${title}`,
+  readResults: 'Read students’ results',
   teachers: 'For teachers',
   lessonToShow: 'Lesson to show',
   present: 'Present',

@@ -32,6 +32,7 @@ export const course: Texts<typeof english> = {
     startAnew: '换一个新集群',
   },
   openPicture: (title: string) => `课程预览，点击打开：${title}`,
+  readResults: '查看学生的成绩',
   teachers: '给老师',
   lessonToShow: '要展示的课程',
   present: '投影讲解',

@@ -132,7 +132,8 @@ export function layOut(scene: Scene): Layout {
         ? null
         : { x: cluster.x, y: low + TIMING_GAP, width: cluster.width, height: heights.timing - TIMING_GAP },
     seats: Math.max(1, scene.seats),
-    isToScale: scene.isToScale,
+    // Strips beside a close-up are too narrow to be compared.
+    isToScale: scene.isToScale && scene.closeUp.length === 0,
     processes: { ...programs, ...control.processes },
     ...below,
   }
