@@ -261,9 +261,9 @@ chapters:
         title: { en: There's no Docker here, zh-CN: 这里没有 Docker }
         text:
           en: |-
-            **containerd** runs the containers. Images that you build with Docker work all the same, because Docker uses containerd, too.
+            **containerd** runs the containers. Images that you build with Docker work all the same, because images follow a common standard.
           zh-CN: |-
-            运行容器的是 **containerd**。用 Docker 构建的镜像照样能用，因为 Docker 自己也靠 containerd 运行容器。
+            运行容器的是 **containerd**。用 Docker 构建的镜像照样能用，因为镜像有统一的标准。
         look: [programs, node-1, node-1/containerd]
         proof: { kind: object, key: nodes/node-1, fields: [status.nodeInfo.containerRuntimeVersion] }
         on: { type: output, stdout: '/containerd:/' }

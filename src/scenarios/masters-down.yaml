@@ -179,6 +179,8 @@ chapters:
         as: second
       - fault: { fault: host-down, target: $master }
         as: last
+      # Longer than the 50 seconds after which a living control plane would give a node up.
+      - wait: 1m
       - kubectl: get pods --request-timeout=5s
     milestones:
       - id: none-left

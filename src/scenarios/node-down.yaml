@@ -386,29 +386,37 @@ chapters:
       - id: confirmed
         joins: true
         short: { en: gone, zh-CN: 删除 }
+        title: { en: The record goes, zh-CN: 记录删除 }
+        text:
+          en: The kubelet confirms that the container has stopped.
+          zh-CN: kubelet 确认容器已经停了。
+        on: { type: storage, op: delete, resource: pods, object: $terminating.object }
+        after: power-back
+      - id: checked-in
+        joins: true
+        short: { en: back, zh-CN: 恢复 }
         title: { en: The old Pod is gone at last, zh-CN: 旧 Pod 终于删除了 }
         text:
           en: |-
-            The kubelet boots and asks which Pods it should run. One is marked for deletion, and its container is long dead. The kubelet confirms that, and only now does the record go. The node itself still counts as unreachable, until the kubelet checks in.
+            The kubelet boots, checks in, and asks which Pods it should run. One is marked for deletion, and its container is long dead. The kubelet confirms that, and only now does the record go.
           zh-CN: |-
-            kubelet 启动后，先查自己该运行哪些 Pod。有一个标着删除，容器也早就停了。kubelet 确认以后，记录才真正删除。节点本身还算失联，要等 kubelet 的心跳。
+            kubelet 启动后，恢复心跳，再查自己该运行哪些 Pod。有一个标着删除，容器也早就停了。kubelet 确认以后，记录才真正删除。
         look: [records, nodes]
         legs:
           - { type: host, step: up }
           - { type: request, fromKind: kubelet, method: GET, watch: 'false', resource: pods }
           - { type: request, fromKind: kubelet, method: DELETE, resource: pods }
-        on: { type: storage, op: delete, resource: pods, object: $terminating.object }
+        on: { type: storage, op: put, resource: nodes, object: $power-lost.target, ready: 'True' }
         after: power-back
       - id: ready-again
         short: { en: Ready, zh-CN: Ready }
         title: { en: The node can take Pods again, zh-CN: 节点又能接收 Pod 了 }
         text:
           en: |-
-            The kubelet checks in, the taints go, and the scheduler may use the node again. But the shop doesn't move back. A Pod is placed once, and there it stays.
+            The controllers see that the node is back and take its taints away. So the scheduler may use the node again. But the shop doesn't move back. A Pod is placed once, and there it stays.
           zh-CN: |-
-            kubelet 恢复上报，污点随之去掉，调度器又能用这个节点了。不过小店不会搬回来，因为 Pod 只安排一次，之后就留在那里。
+            控制器看到节点恢复了，就去掉污点，调度器又能用这个节点了。不过小店不会搬回来，因为 Pod 只安排一次，之后就留在那里。
         legs:
-          - { type: request, fromKind: kubelet, method: PATCH, resource: nodes }
           - { type: request, fromKind: kube-controller-manager, method: [PATCH, PUT], resource: nodes }
           - { type: watch, resource: nodes, toKind: kube-scheduler }
         look: [records, kube-controller-manager-1, kube-scheduler-1, nodes]

@@ -249,7 +249,7 @@ interface NodeSite {
   readonly told?: ToldImages | undefined
 }
 
-const OLD_RELEASE = { kubelet: 'v1.23.17', runtime: 'docker://20.10.24' }
+const OLD_RELEASE = { kubelet: 'v1.23.17', runtime: 'docker://20.10.7' }
 
 /** Puts the adapter and Docker between the kubelet and containerd. Returns the process that the kubelet calls. */
 function buildDetour(kernel: Kernel, host: HostName, runtime: ProcessId, boot: number): ProcessId {

@@ -6,7 +6,7 @@ import type { NodeProps } from '@xyflow/react'
 import { Fragment } from 'react'
 import type { ContainerView, PodView } from '../../../protocol/views.ts'
 import { breakable } from '../../design/breakable.tsx'
-import { useLateTexts } from '../../i18n/use-texts.ts'
+import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import type { ProcessNode } from '../things/ends.tsx'
 
@@ -22,13 +22,14 @@ interface FaceProps {
 
 export function OpenPodFace({ pod, name, says }: FaceProps) {
   const texts = useLateTexts().podInside
+  const kind = useTexts().stage.podKind
   const { containers, sandbox, sandboxIp } = pod
   const volumes = [...new Set(containers.flatMap(({ mounts = [] }) => mounts.map((mount) => mount.name)))]
   return (
     <>
       <span className="open-head">
         <strong>{name}</strong>
-        <span>Pod</span>
+        <span>{kind}</span>
         {says === null ? null : <small className="pod-says">{says}</small>}
       </span>
       <span className="open-containers">
