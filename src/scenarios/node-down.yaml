@@ -406,8 +406,8 @@ chapters:
           - { type: host, step: up }
           - { type: request, fromKind: kubelet, method: GET, watch: 'false', resource: pods }
           - { type: request, fromKind: kubelet, method: DELETE, resource: pods }
-        on: { type: storage, op: put, resource: nodes, object: $power-lost.target, ready: 'True' }
-        after: power-back
+        on: { type: storage, op: put, resource: leases, object: '/^kube-node-lease/' }
+        after: confirmed
       - id: ready-again
         short: { en: Ready, zh-CN: Ready }
         title: { en: The node can take Pods again, zh-CN: 节点又能接收 Pod 了 }

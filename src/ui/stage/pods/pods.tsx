@@ -72,11 +72,13 @@ export function PodLayer({ layout }: { readonly layout: Layout }) {
   )
 }
 
-/** Below the machines, where nothing else is. */
+const NOTE_HEIGHT = 26
+
+/** Below the machines, if there is room. */
 function ScaleNote({ layout }: { readonly layout: Layout }) {
   const texts = useTexts().stage
   const [first] = Object.values(layout.nodes)
-  return first === undefined ? null : (
+  return first === undefined || first.y + first.height + NOTE_HEIGHT > layout.height ? null : (
     <small className="pods-scale" style={{ left: first.x, top: first.y + first.height + 7 }}>
       {texts.toScale}
     </small>
