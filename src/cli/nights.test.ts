@@ -112,7 +112,7 @@ async function solve(files: FolderFiles, seed?: number): Promise<NightPage> {
 
 const NIGHTS = 'public/practice/nights'
 
-describe.each(sampled(exercisesIn(NIGHTS), 25))('$name', ({ directory }) => {
+describe.each(sampled(exercisesIn(NIGHTS), 50))('$name', ({ directory }) => {
   const tries = readdirSync(`${directory}/tries`)
   const named = (start: string) => tries.filter((name) => name.startsWith(start))
   const scriptOf = (name: string): string => readFileSync(`${directory}/tries/${name}`, 'utf8')

@@ -133,6 +133,11 @@ async function openExercise(address: PageAddress): Promise<void> {
     throw new Error(texts.notThere(address.exercise ?? ''))
   }
   const text = await call('exercise', files)
+  // From the moment at which one can type, the exam has to wait for the typed lines.
+  if (window.parent !== window) {
+    const { isTaskOfExam, keepTask } = await import('../exercise/quiet.ts')
+    if (isTaskOfExam) keepTask()
+  }
   useExerciseText.setState({ text })
   const { scenario: _scenario, ...options } = openOptions(address, '')
   const seed = address.seed ?? address.night
@@ -146,8 +151,6 @@ async function openExercise(address: PageAddress): Promise<void> {
   if (address.shared !== null) await call('play', { speed: 1, mode: 'real' })
   // On a night, the scripts of the first step break something at their own time.
   else if (!hasIntroduction && text.night === null) await call('turnTo', 1)
-  const { isTaskOfExam, keepTask } = await import('../exercise/quiet.ts')
-  if (isTaskOfExam) keepTask()
 }
 
 /** Shows the cluster of the server that has sent this page. */

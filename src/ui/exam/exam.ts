@@ -51,8 +51,8 @@ function noteTask({ source, origin, data }: MessageEvent<Partial<KeptTask>>): vo
   // After the exam the student may try more in a task. The result that he hands in doesn't change.
   if (phase === 'over') return
   if (open === null || source !== openPage() || origin !== window.location.origin) return
-  if (data.type !== 'vitrine:task-kept' || data.record === undefined) return
-  useExam.setState({ records: { ...records, [open]: data.record } })
+  if (data.type !== 'vitrine:task-kept') return
+  if (typeof data.record === 'string') useExam.setState({ records: { ...records, [open]: data.record } })
   canAnswer = true
   if (data.isLast === true) onAnswer()
 }

@@ -16,19 +16,15 @@ export const CLOSING = 'vitrine:task-closes'
 /** From the page of a task to the exam. */
 export interface KeptTask {
   readonly type: 'vitrine:task-kept'
-  /** What was done, for the address of the task's next page. */
-  readonly record: string
+  /** What was done, for the address of the task's next page. Null: the cluster isn't there yet, or the record is too long. */
+  readonly record: string | null
   /** True for the answer to `CLOSING`. */
   readonly isLast: boolean
 }
 
 async function tell(isLast = false): Promise<void> {
-  try {
-    const kept: KeptTask = { type: 'vitrine:task-kept', record: await call('share'), isLast }
-    window.parent.postMessage(kept, window.location.origin)
-  } catch {
-    // The record is too long. The older one stays.
-  }
+  const kept: KeptTask = { type: 'vitrine:task-kept', record: await call('share').catch(() => null), isLast }
+  window.parent.postMessage(kept, window.location.origin)
 }
 
 /** A line that was entered counts, also if it still waits for the one before it. */

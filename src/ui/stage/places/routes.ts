@@ -25,8 +25,8 @@ type Thing = readonly [id: string, rect: Rect]
 export const isServer = (id: string): boolean => id.startsWith('kube-apiserver')
 
 function wayOf(layout: Layout, [idA, a]: Thing, [idB, b]: Thing, turn: number | undefined): Path {
-  if (isServer(idA)) return toLine(layout, b, a, turn)
-  if (isServer(idB)) return reversed(toLine(layout, a, b, turn))
+  if (isServer(idA)) return toLine(layout, besideName(layout, idB, b), a, turn)
+  if (isServer(idB)) return reversed(toLine(layout, besideName(layout, idA, a), b, turn))
   if (isOnMachine(layout, idA) && isOnMachine(layout, idB)) {
     const isNear = Math.abs(a.y - b.y) < 4 && hostOf(idA) === hostOf(idB)
     return pathOf([isNear ? arch(a, b) : line(centre(a), centre(b))])
@@ -34,6 +34,10 @@ function wayOf(layout: Layout, [idA, a]: Thing, [idB, b]: Thing, turn: number | 
   if (isOnMachine(layout, idA) || isOnMachine(layout, idB)) return down(a, b)
   return beside(a, b)
 }
+
+/** A program inside its machine stands under the machine's name, so its line begins at its right end. */
+const besideName = ({ stacks }: Layout, id: string, rect: Rect): Rect =>
+  hostOf(id) in stacks ? { ...rect, x: rect.x + rect.width - 24, width: 24 } : rect
 
 /** From you straight to a program of a machine, as to Docker's. */
 function down(a: Rect, b: Rect): Path {
