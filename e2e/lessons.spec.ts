@@ -80,8 +80,6 @@ const lookOf = (beat: (typeof lessons)[number]['beats'][number] | undefined): re
 /** Things that the beat speaks of and the picture doesn't show. A large cluster is one canvas, without things of their own. */
 async function missing({ stage }: VitrinePage, names: readonly string[]): Promise<string[]> {
   if ((await stage.locator('canvas').count()) > 0) return []
-  // The first beat about a subject fetches the code that draws it.
-  await expect(stage.locator('.react-flow__node-windows:empty')).toHaveCount(0)
   const shown = await stage
     .locator('[data-stage-item]')
     .evaluateAll((items) => items.map((item) => item.getAttribute('aria-label') ?? ''))

@@ -53,6 +53,8 @@ export class VitrinePage {
   }
 
   async settled(): Promise<void> {
+    // The first beat about a subject fetches the code that draws it.
+    await expect(this.stage.locator('.react-flow__node-windows:empty, .pod-open:empty')).toHaveCount(0)
     await isSettled(this.page)
   }
 
