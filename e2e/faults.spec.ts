@@ -67,8 +67,10 @@ test('whatever can be broken is broken and restored from its context menu, in bo
 test('with two of three etcd members down the terminal shows what kubectl really says', async ({ open }) => {
   const vitrine = await open()
   for (const member of ['etcd-2', 'etcd-3']) await vitrine.choose(member, words['process-down'].act.en)
+  // While the last member still takes itself for the leader, the error is another one.
+  await vitrine.pass(10)
   const output = await vitrine.kubectl('kubectl create configmap greeting --from-literal=hello=world')
-  expect(output).toContain('error: failed to create configmap: etcdserver: request timed out')
+  expect(output).toContain('error: failed to create configmap: Timeout: request did not complete')
   expect(output).toContain(vitrine.texts.kubectl.exit(1))
 
   await vitrine.choose('etcd-2', words['process-down'].heal.en('etcd-2'))

@@ -18,7 +18,7 @@ test('the same calls take a detour, and a Pod cannot tell', () => {
   const node = addNode(terminal.kernel, true)
   terminal.run(40)
   expect(terminal.type('kubectl get nodes -o wide').stdout).toMatch(
-    /node-2 +Ready +<none> +\d+s +v1\.23\.17 .* docker:\/\/20\.10\.24\n/,
+    /node-2 +Ready +<none> +\d+s +v1\.23\.17 .* docker:\/\/20\.10\.7\n/,
   )
   terminal.type(`kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"${node}"}}'`)
   terminal.run(20)
