@@ -367,7 +367,7 @@ chapters:
     milestones:
       - id: evicted
         short: { en: evicted, zh-CN: 驱逐 }
-        title: { en: 'No images are left, so the greediest Pod goes', zh-CN: 没有镜像可删，最占地方的 Pod 被驱逐 }
+        title: { en: 'No unused image is left, so the greediest Pod goes', zh-CN: 没有镜像可删，最占地方的 Pod 被驱逐 }
         text:
           en: |-
             That's an **eviction**, and the Pod's files go with it. It hits the Pod that uses most beyond what it asked for, so your shop was never in danger.
