@@ -1,4 +1,4 @@
-// What no story can show: these need a clock that runs, a key of their own, or many objects.
+// These tests need a clock that runs, a key of their own, or many objects.
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { startStoryWebhooks } from '../src/server/testing/story-cluster.ts'
 import type { Cluster } from '../src/test-cluster/index.ts'

@@ -1,4 +1,4 @@
-// What each running command has asked of kube-apiserver and heard from it, so that polling can be compared with watching.
+// Counts the requests and the answers of each running command, so that a lesson can compare polling with watching.
 import type { ApiMessage } from '../sim/api/messages.ts'
 import type { Delivery } from '../sim/kernel/process.ts'
 import type { TraceEvent } from '../sim/kernel/trace.ts'

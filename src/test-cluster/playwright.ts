@@ -1,4 +1,4 @@
-// `vitrine/playwright`: Playwright's `test` with a cluster and its page as fixtures. It uses the `@playwright/test` of whoever installs it.
+// `vitrine/playwright`: Playwright's `test` with a cluster and its page as fixtures. It uses the user's own `@playwright/test`.
 import type { Page } from '@playwright/test'
 import { test as base } from '@playwright/test'
 import type { Cluster, ClusterOptions } from './index.ts'

@@ -102,7 +102,7 @@ export class MachineSystem implements System {
 
   get changes(): FileChanges {
     return [...this.written.changes].map(([path, entry]) => {
-      // What was installed stays away. Logs and other files that the machine makes itself come back.
+      // Removed programs stay away. Logs and other files that the machine makes itself come back.
       const comesBack = entry?.kind === 'gone' && !this.brought.has(path)
       return [path, comesBack ? null : withDocument(entry)] as const
     })

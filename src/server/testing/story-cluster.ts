@@ -1,4 +1,4 @@
-// What the stories of `clients/stories/` find when they begin, with a real kubectl and when its requests are played again.
+// The stories of `clients/stories/` begin in this cluster, both with a real kubectl and in a replay of its requests.
 import { fileURLToPath } from 'node:url'
 import { ask } from './client.ts'
 import type { WebhookProgram } from './webhook-program.ts'

@@ -1,4 +1,4 @@
-// What nights break on the machines of a practice cluster: certificates, and etcd's quota.
+// Tests the parts of a practice cluster that nights break: certificates, and etcd's quota.
 import { beforeAll, expect, test } from 'vitest'
 import { loadTools } from '../../computer/programs/load-tools.ts'
 import { readExercise } from '../../practice/read-exercise.ts'

@@ -1,4 +1,4 @@
-// What the records say about a machine and its Pods, as a paper in kube-apiserver's line straight above that machine. A sign between
+// A paper in kube-apiserver's line shows the records of a machine and its Pods, straight above that machine. A sign between
 // the two says where the record is wrong, or admits that it doesn't know.
 
 import './node-record.css'
