@@ -1,12 +1,15 @@
 // Installs each chart and manifest of the folder in `npm run clients -- FOLDER`. Each has a cluster to itself, and has arrived when its
-// workloads are ready and no container had to be restarted. Then it loses what its Pods need, and must not come up again.
+// workloads are ready and no container had to be restarted. Then it loses what its Pods need, and must not come up again. A chart is also
+// installed without each of these objects, and helm must wait in vain.
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { afterEach, beforeEach, test } from 'vitest'
+import { fileURLToPath } from 'node:url'
+import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { Cluster } from '../src/test-cluster/index.ts'
 import { startCluster } from '../src/test-cluster/index.ts'
-import { takeNeedsAway } from './needs.ts'
-import { noRestarts, runWell } from './programs.ts'
+import type { Need } from './needs.ts'
+import { needsIn, staysDown, takeAway } from './needs.ts'
+import { noRestarts, run, runWell } from './programs.ts'
 
 const inFolder = (folder: string): readonly string[] => readdirSync(folder).map((name) => join(folder, name))
 const isFolder = (path: string): boolean => statSync(path).isDirectory()
@@ -20,9 +23,10 @@ const entries = inFolder(folder).filter(
 )
 
 let cluster: Cluster
-beforeEach(async () => {
+async function begin(): Promise<void> {
   cluster = await startCluster({ nodes: 6, speed: 10, ...(existsSync(images) ? { images } : {}) })
-})
+}
+beforeEach(begin)
 afterEach(() => cluster.stop())
 
 /** In a folder of manifests, the folders inside come first: they have the definitions and namespaces. */
@@ -43,12 +47,32 @@ async function installManifests(path: string): Promise<void> {
   }
 }
 
+const helmInstall = (chart: string, seconds: number): string =>
+  `helm install trial "${chart}" -n trial --create-namespace --wait --timeout ${seconds}s`
+
+/** Installs a chart in a new cluster, without an object that it needs. Returns what the Event said. */
+async function installWithout(chart: string, need: Need, seconds: number): Promise<string> {
+  await cluster.stop()
+  await begin()
+  const without = `--post-renderer without --post-renderer-args ${need.kind}/${need.name}`
+  const HELM_PLUGINS = fileURLToPath(new URL('helm-plugins', import.meta.url))
+  const { code, text } = await run(cluster, `${helmInstall(chart, seconds)} ${without}`, '', { HELM_PLUGINS })
+  expect(text).toMatch(/INSTALLATION FAILED: .*not ready/)
+  expect(code).toBe(1)
+  return staysDown(cluster, need)
+}
+
 test.for(entries.map((path) => [basename(path), path] as const))('%s', async ([, path], { annotate }) => {
-  if (isChart(path))
-    await runWell(cluster, `helm install trial "${path}" -n trial --create-namespace --wait --timeout 2m`)
+  const begun = performance.now()
+  if (isChart(path)) await runWell(cluster, helmInstall(path, 120))
   else await installManifests(path)
+  const seconds = Math.ceil((performance.now() - begun) / 1_000)
   // A liveness probe needs some time to fail.
   await cluster.advance('3m')
   await noRestarts(cluster)
-  for (const said of await takeNeedsAway(cluster)) await annotate(said)
+  const needs = await needsIn(cluster)
+  for (const need of needs) await annotate(`taken away: ${await takeAway(cluster, need)}`)
+  // helm waits twice as long as the whole chart has needed.
+  for (const need of isChart(path) ? needs : [])
+    await annotate(`left out: ${await installWithout(path, need, 2 * seconds)}`)
 })

@@ -8,6 +8,13 @@ import { run, runWell } from './programs.ts'
 const KINDS = ['secret', 'configmap', 'persistentvolumeclaim'] as const
 type Kind = (typeof KINDS)[number]
 
+/** An object of an installation without which some of its Pods cannot start. */
+export interface Need {
+  readonly kind: Kind
+  readonly namespace: string
+  readonly name: string
+}
+
 interface Reference {
   readonly name?: string | undefined
   readonly optional?: boolean | undefined
@@ -45,48 +52,63 @@ async function lastingPods(cluster: Cluster): Promise<readonly Pod[]> {
   return items.filter(({ metadata }) => (metadata?.ownerReferences?.[0]?.kind ?? 'Job') !== 'Job')
 }
 
-/** `namespace/name` of the objects that the installation has brought. The cluster and programs would make their own again. */
-async function installed(cluster: Cluster, kind: Kind): Promise<readonly string[]> {
-  const line = '{.metadata.namespace}/{.metadata.name} {.metadata.managedFields[*].manager}{"\\n"}'
+/** The objects that the installation has brought. The cluster and programs would make their own again. */
+async function installed(cluster: Cluster, kind: Kind): Promise<readonly Need[]> {
+  const line = '{.metadata.namespace} {.metadata.name} {.metadata.managedFields[*].manager}{"\\n"}'
   const list = `kubectl get ${kind} -A --show-managed-fields -o jsonpath='{range .items[*]}${line}{end}'`
   const rows = (await runWell(cluster, list)).split('\n').map((row) => row.split(' '))
-  return rows.flatMap(([key = '', ...by]) => (by.includes('helm') || by.includes('kubectl') ? [key] : []))
+  return rows.flatMap(([namespace = '', name = '', ...by]) =>
+    by.includes('helm') || by.includes('kubectl') ? [{ kind, namespace, name }] : [],
+  )
 }
 
 const isReady = ({ status }: Pod): boolean =>
   status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true
 
-/** Takes one needed object of each kind away, and lets its Pods start anew. Returns what the Events said. */
-export async function takeNeedsAway(cluster: Cluster): Promise<readonly string[]> {
-  const said: string[] = []
+const isNeeded = (pod: Pod, { kind, namespace, name }: Need): boolean =>
+  pod.metadata?.namespace === namespace && neededBy(pod, kind).includes(name)
+
+const needyPods = async (cluster: Cluster, need: Need): Promise<readonly Pod[]> =>
+  (await lastingPods(cluster)).filter((pod) => isNeeded(pod, need))
+
+/** One need of each kind, if the installation has one. */
+export async function needsIn(cluster: Cluster): Promise<readonly Need[]> {
+  const pods = await lastingPods(cluster)
+  const needs: Need[] = []
   for (const kind of KINDS) {
-    const needs = (pod: Pod): readonly string[] =>
-      neededBy(pod, kind).map((name) => `${pod.metadata?.namespace}/${name}`)
-    const pods = await lastingPods(cluster)
-    const key = (await installed(cluster, kind)).find((one) => pods.flatMap(needs).includes(one))
-    if (key === undefined) continue
-    const [namespace, name] = key.split('/')
-    const kubectl = `kubectl -n ${namespace}`
-    const needy = (all: readonly Pod[]): readonly Pod[] => all.filter((pod) => needs(pod).includes(key))
-    const names = needy(pods).map(({ metadata }) => `pod/${metadata?.name}`)
-    const saved = await runWell(cluster, `${kubectl} get ${kind} ${name} -o json`)
-    await runWell(cluster, `${kubectl} delete --wait=false ${kind}/${name} ${names.join(' ')}`)
-    await cluster.advance('3m')
-
-    const successors = needy(await lastingPods(cluster))
-    expect(successors.length, `Pods that need ${kind} ${key}`).toBeGreaterThan(0)
-    expect(successors.filter(isReady), `Pods that are ready without ${kind} ${key}`).toEqual([])
-    const events = await runWell(cluster, `${kubectl} events --types=Warning --no-headers`)
-    const why = new RegExp(`${kind} "${name}" (?:not found|is being deleted)`)
-    expect(events).toMatch(why)
-    said.push(why.exec(events)?.[0] ?? '')
-    if (kind === 'persistentvolumeclaim') continue
-
-    const back = await run(cluster, 'kubectl create -f -', saved.replace(/"resourceVersion": "\d+",?/, ''))
-    expect(back.text).toContain('created')
-    await cluster.advance('5m')
-    const waiting = needy(await lastingPods(cluster)).filter((pod) => !isReady(pod))
-    expect(waiting, `Pods that are not ready with ${kind} ${key} back`).toEqual([])
+    const need = (await installed(cluster, kind)).find((one) => pods.some((pod) => isNeeded(pod, one)))
+    if (need !== undefined) needs.push(need)
   }
+  return needs
+}
+
+/** Fails unless the Pods that need a missing object go on waiting, and an Event says why. Returns its words. */
+export async function staysDown(cluster: Cluster, need: Need): Promise<string> {
+  const { kind, namespace, name } = need
+  await cluster.advance('3m')
+  const pods = await needyPods(cluster, need)
+  expect(pods.length, `Pods that need ${kind} ${name}`).toBeGreaterThan(0)
+  expect(pods.filter(isReady), `Pods that are ready without ${kind} ${name}`).toEqual([])
+  const events = await runWell(cluster, `kubectl -n ${namespace} events --types=Warning --no-headers`)
+  const why = new RegExp(`${kind} "${name}" (?:not found|is being deleted)`)
+  expect(events).toMatch(why)
+  return why.exec(events)?.[0] ?? ''
+}
+
+/** Takes a needed object away from a running installation, and lets its Pods start anew. Returns what the Event said. */
+export async function takeAway(cluster: Cluster, need: Need): Promise<string> {
+  const { kind, namespace, name } = need
+  const kubectl = `kubectl -n ${namespace}`
+  const pods = (await needyPods(cluster, need)).map(({ metadata }) => `pod/${metadata?.name}`)
+  const saved = await runWell(cluster, `${kubectl} get ${kind} ${name} -o json`)
+  await runWell(cluster, `${kubectl} delete --wait=false ${kind}/${name} ${pods.join(' ')}`)
+  const said = await staysDown(cluster, need)
+  if (kind === 'persistentvolumeclaim') return said
+
+  const back = await run(cluster, 'kubectl create -f -', saved.replace(/"resourceVersion": "\d+",?/, ''))
+  expect(back.text).toContain('created')
+  await cluster.advance('5m')
+  const waiting = (await needyPods(cluster, need)).filter((pod) => !isReady(pod))
+  expect(waiting, `Pods that are not ready with ${kind} ${name} back`).toEqual([])
   return said
 }

@@ -1,0 +1,10 @@
+// A post-renderer for helm. It passes on all objects of a chart but the one in its argument, such as `secret/password`.
+import { text } from 'node:stream/consumers'
+import { parse } from 'yaml'
+
+const documents = (await text(process.stdin)).split(/^---$/m)
+const others = documents.filter((document) => {
+  const object = parse(document)
+  return `${object?.kind?.toLowerCase()}/${object?.metadata?.name}` !== process.argv[2]
+})
+process.stdout.write(others.join('---'))
