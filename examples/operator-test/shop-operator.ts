@@ -26,6 +26,8 @@ export class ShopOperator {
   private readonly deployments
   /** Shops are reconciled one after the other. */
   private work = Promise.resolve()
+  /** The Shops in line. One turn serves all changes that came before it. */
+  private readonly waiting = new Set<string>()
   private isStopped = false
 
   constructor(config: KubeConfig) {
@@ -60,10 +62,15 @@ export class ShopOperator {
 
   /** A Deployment has the name of its Shop. */
   private enqueue({ name = '', namespace = '' }: KubernetesObject['metadata'] = {}): void {
-    if (this.isStopped) return
+    const key = `${namespace}/${name}`
+    if (this.waiting.has(key)) return
+    this.waiting.add(key)
     this.work = this.work
-      .then(() => this.reconcile(this.shops.get(name, namespace)))
-      .catch((error: unknown) => console.error(`${namespace}/${name}:`, error))
+      .then(async () => {
+        this.waiting.delete(key)
+        if (!this.isStopped) await this.reconcile(this.shops.get(name, namespace))
+      })
+      .catch((error: unknown) => console.error(`${key}:`, error))
   }
 
   private async reconcile(shop: Shop | undefined): Promise<void> {
