@@ -28,6 +28,7 @@ export class Foresight {
     this.kernel = Kernel.restore(
       {
         ...branch.world.options,
+        digests: false,
         onEvent: (event) => {
           events.note(event)
           this.story = foldStory(this.story, event, events)

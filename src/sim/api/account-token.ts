@@ -81,7 +81,7 @@ export function secretToken(namespace: string, account: Named, secret: string): 
 /** Undefined: the cluster has not made this token. */
 export function ownerIn(token: string): TokenOwner | undefined {
   const [head = '', body = '', signature] = token.split('.')
-  if (signature !== signatureFor(`${head}.${body}`)) return undefined
+  if (signature === undefined || signature !== signatureFor(`${head}.${body}`)) return undefined
   const claims = JSON.parse(
     decodeBase64(body.replaceAll('-', '+').replaceAll('_', '/')) ?? '{}',
   ) as JsonObject

@@ -211,4 +211,5 @@ export type RecordedEvent = EventHeader & (LocalEvent | KernelEvent)
 /** A message or something recorded. Tell them apart with `isMessage`. */
 export type TraceEvent = Delivery | RecordedEvent
 
-export const isMessage = (event: TraceEvent): event is Delivery => 'deliveredAt' in event
+export const isMessage = (event: TraceEvent): event is Delivery =>
+  (event as Partial<Delivery>).deliveredAt !== undefined

@@ -39,6 +39,7 @@ import { assert } from '../../kernel/assert.ts'
 import { IdMap } from '../../kernel/id-map.ts'
 import { micros } from '../../kernel/micros.ts'
 import type { Context, Delivery, KernelMessage, ProcessDefinition } from '../../kernel/process.ts'
+import { remembering } from '../../kernel/remembering.ts'
 import type { Effect, Outcome, TaskState, TaskTable } from '../../kernel/task.ts'
 import { TaskRunner, taskTable } from '../../kernel/task.ts'
 import { Tools } from './change-tools.ts'
@@ -50,6 +51,8 @@ import type { Sync } from './settle.ts'
 import { settle, traceEnd } from './settle.ts'
 import type { ControllerState, SyncHost } from './sync-host.ts'
 import { controllerState, performSyncEffect } from './sync-host.ts'
+
+const MOST_LATER_INFORMERS = 1_000
 
 export interface ControllerManagerConfig {
   readonly apiserver: Address
@@ -333,10 +336,12 @@ class ControllerRuntime implements SyncHost<S> {
     this.client.follow(state, this.laterInformer(ref), context)
   }
 
-  /** The informer of a kind that was added while the controllers ran. */
-  private laterInformer(ref: ResourceRef<KubeObject>): InformerSpec {
-    return this.controllers[this.followers[0] ?? -1]?.customInformer?.(ref) ?? { ref }
-  }
+  /** The informer of a kind that was added while the controllers ran. Each watch event asks for all of them. */
+  private readonly laterInformer = remembering(
+    MOST_LATER_INFORMERS,
+    (ref: ResourceRef<KubeObject>): InformerSpec =>
+      this.controllers[this.followers[0] ?? -1]?.customInformer?.(ref) ?? { ref },
+  )
 
   private runningPart(state: S, name: string): ControllerState | null {
     const place = this.places.get(name)
