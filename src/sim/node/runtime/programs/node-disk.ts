@@ -59,9 +59,12 @@ export function newDisk(texts: Readonly<Record<string, string>>): FileTree {
   return disk
 }
 
-/** The same to look at, for other processes of the node. */
-export const filesOfNode = ({ programs }: ContainerdDisk): FileTree =>
-  programs?.volumes.get(NODE_FILES) ?? newDisk(NODE_TEXTS)
+/** All nodes on which nobody has written share these files. Each kubelet looks at them every few seconds. */
+const UNTOUCHED: ReadonlyMap<string, FileEntry> = newDisk(NODE_TEXTS)
+
+/** The files to look at, for other processes of the node. */
+export const filesOfNode = ({ programs }: ContainerdDisk): ReadonlyMap<string, FileEntry> =>
+  programs?.volumes.get(NODE_FILES) ?? UNTOUCHED
 
 /** A user on the node has written files, or removed them (null). */
 export interface NodeFilesMessage extends Message {
@@ -79,7 +82,7 @@ export interface NodeFilesWrittenMessage extends Message {
 export const PLUGINS = '/etc/cni/net.d'
 
 /** True if the runtime finds the configuration of a network plugin. */
-export function hasNetworkPlugin(files: FileTree): boolean {
+export function hasNetworkPlugin(files: ReadonlyMap<string, FileEntry>): boolean {
   for (const path of files.keys())
     if (parentOf(path) === PLUGINS && /\.(?:conf|conflist|json)$/.test(path)) return true
   return false
@@ -89,7 +92,7 @@ export function hasNetworkPlugin(files: FileTree): boolean {
  * The directory of static Pods' manifests, as the kubelet's configuration names it; undefined: there is none. A kubelet whose file was
  * removed goes on with what it has read.
  */
-export function manifestDirectory(files: FileTree): string | undefined {
+export function manifestDirectory(files: ReadonlyMap<string, FileEntry>): string | undefined {
   const config = files.get(KUBELET_CONFIG_PATH)
   const text = config?.kind === 'file' ? config.text : KUBELET_CONFIG
   return /^staticPodPath: *["']?([^"'\s]+?)\/?["']? *$/m.exec(text)?.[1]
