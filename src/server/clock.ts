@@ -46,6 +46,10 @@ export class ServerClock {
     return this.paused || this.speed === 0
   }
 
+  private get isBusy(): boolean {
+    return this.cluster.isAsked || this.behind > 0
+  }
+
   setSpeed(speed: number): void {
     this.catchUp()
     this.behind = 0
@@ -81,7 +85,8 @@ export class ServerClock {
 
   /** Runs an action at the present moment. While the clock is paused, advances time until the answer is there. */
   act<T>(deed: () => T): T {
-    this.catchUp()
+    // A busy clock catches up all the time. If each request waited for a slice of its own, clients would have to take turns.
+    if (!this.isBusy) this.catchUp()
     const result = this.done(deed)
     if (this.isStanding) this.guard(() => this.cluster.answerAll())
     else this.schedule()
@@ -101,8 +106,7 @@ export class ServerClock {
   private schedule(): void {
     clearTimeout(this.timer)
     if (this.hasEnded || this.isStanding) return
-    const isBusy = this.cluster.isAsked || this.behind > 0
-    this.timer = setTimeout(this.tick, isBusy ? BUSY_MILLIS : IDLE_MILLIS)
+    this.timer = setTimeout(this.tick, this.isBusy ? BUSY_MILLIS : IDLE_MILLIS)
   }
 
   /** Advances virtual time to match the wall clock. */

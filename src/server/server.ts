@@ -21,8 +21,8 @@ import { callProgram } from './programs/call-program.ts'
 import { Upgrades } from './streams/upgrade.ts'
 
 const CONTROL = '/vitrine'
-/** Memory limits. A server may run for days, and its users never go back in time. */
-const KEPT = { events: 50_000, checkpoints: 20 }
+/** Memory limits. A server may run for days. Its users never go back in time, so checkpoints are rare: each costs a copy of all states. */
+const KEPT = { events: 50_000, deliveries: 8_000, checkpoints: 3 }
 const LOOPBACK = '127.0.0.1'
 
 export interface ServerOptions extends OpenOptions {
