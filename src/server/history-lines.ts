@@ -8,8 +8,8 @@ import { endIfUnread } from './answers.ts'
 import type { ServerClock } from './clock.ts'
 import type { Cluster } from './cluster.ts'
 
-/** Fast enough that a page starts to move within a fifth of a second. */
-const MILLIS_BETWEEN_NEWS = 20
+/** A command waits at most this long for its line. While the clock has not moved, nothing is sent. */
+const MILLIS_BETWEEN_NEWS = 5
 
 export function sendHistory(
   { session }: Cluster,

@@ -1,6 +1,6 @@
 // The certificate authority of a served cluster. The simulation only marks what it signs, and clients outside check signatures. So
 // this authority has a real key, and stands for the simulated one wherever a certificate leaves the cluster or enters it.
-import type { KeyObject } from 'node:crypto'
+import type { KeyObject, KeyPairKeyObjectResult } from 'node:crypto'
 import { generateKeyPair, sign, verify } from 'node:crypto'
 import { promisify } from 'node:util'
 import { CLUSTER_CERTIFICATE, CLUSTER_SIGNATURE } from '../../sim/api/cluster-authority.ts'
@@ -23,7 +23,9 @@ export interface Identity {
   readonly key: string
 }
 
-const newKeys = promisify(generateKeyPair)
+/** Another thread makes them, in some tenths of a second. */
+export const newKeys = (): Promise<KeyPairKeyObjectResult> =>
+  promisify(generateKeyPair)('rsa', { modulusLength: KEY_BITS })
 
 const bytesOf = (key: KeyObject): Bytes => [...key.export({ type: 'spki', format: 'der' })]
 const inJson = (text: string): string => JSON.stringify(text).slice(1, -1)
@@ -45,12 +47,12 @@ export class Authority {
   }
 
   static async create(): Promise<Authority> {
-    const { publicKey, privateKey } = await newKeys('rsa', { modulusLength: KEY_BITS })
+    const { publicKey, privateKey } = await newKeys()
     return new Authority(publicKey, privateKey)
   }
 
-  async identify(subject: Name, uses: readonly Bytes[]): Promise<Identity> {
-    const { publicKey, privateKey } = await newKeys('rsa', { modulusLength: KEY_BITS })
+  async identify(subject: Name, uses: readonly Bytes[], keys = newKeys()): Promise<Identity> {
+    const { publicKey, privateKey } = await keys
     const key = String(privateKey.export({ type: 'pkcs1', format: 'pem' }))
     return { certificate: this.certify(subject, publicKey, uses), key }
   }

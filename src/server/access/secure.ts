@@ -1,6 +1,6 @@
 // Creates the certificates for TLS: a new authority, the server's certificate, and the administrator's certificate.
 import type { ServerOptions } from 'node:https'
-import { Authority } from './authority.ts'
+import { Authority, newKeys } from './authority.ts'
 import type { Identify } from './callers.ts'
 import { ADMINISTRATOR, overTls } from './callers.ts'
 import { OF_CLIENT, ofServer } from './certificate-uses.ts'
@@ -39,15 +39,18 @@ interface Secured {
 }
 
 export async function secure({ names }: TlsOptions): Promise<Secured> {
+  // All keys are asked for at once, so they are made while the cluster comes up.
+  const [serverKeys, administratorKeys] = [newKeys(), newKeys()]
   const authority = await Authority.create()
   const [server, administrator] = await Promise.all([
-    authority.identify([['CN', 'kube-apiserver']], ofServer([...USUAL_NAMES, ...names])),
+    authority.identify([['CN', 'kube-apiserver']], ofServer([...USUAL_NAMES, ...names]), serverKeys),
     authority.identify(
       [
         ['O', 'system:masters'],
         ['CN', ADMINISTRATOR],
       ],
       OF_CLIENT,
+      administratorKeys,
     ),
   ])
   const { certificate } = authority
