@@ -159,7 +159,13 @@ async function firstMotion(page: Page, served: Served): Promise<void> {
     motions.push(((await since(enter)) ?? Number.POSITIVE_INFINITY) - enter)
   }
   const { median, longest } = summary(motions)
-  const figure = `median ${median} ms, longest ${longest} ms; kubectl itself ends after ${summary(commands).median} ms`
+  const starts: number[] = []
+  while (starts.length < motions.length) {
+    const enter = Date.now()
+    await kubectl('version --client')
+    starts.push(Date.now() - enter)
+  }
+  const figure = `median ${median} ms, longest ${longest} ms; kubectl itself ends after ${summary(commands).median} ms, and after ${summary(starts).median} ms when it asks no server`
   say('from the start of `kubectl run` to the first motion on the page (goal: 200 ms)', figure)
 }
 
