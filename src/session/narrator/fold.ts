@@ -105,7 +105,7 @@ function noteArrival(story: Story, { from, to, deliveredAt }: Delivery): Story {
 
 function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLookup): Story {
   const { root, act: cause } = originOf(story, event.seq, events)
-  const first = telling.tone === 'good' ? menderOf(story, cause) : cause
+  const first = telling.tone === 'good' || telling.ofRepair === true ? menderOf(story, cause) : cause
   const explaining = explainingFaults(story, telling)
   const isElsewhere = first !== undefined && explaining.length > 0 && isBystander(first, telling)
   const origin = isElsewhere ? undefined : first
@@ -249,6 +249,7 @@ function toldOn({ told }: Story, act: Act, event: TraceEvent, telling: Telling):
     was: telling.was ?? null,
     wasShort: telling.wasShort ?? null,
     until: telling.until ?? null,
+    ends: telling.ends ?? null,
     awaits: telling.awaits === true,
     short: telling.short ?? null,
     why: telling.why ?? null,

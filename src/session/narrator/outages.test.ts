@@ -70,3 +70,54 @@ test('Pods that are deleted while the controllers are stopped are not replaced, 
   for (const step of [{ heal: 'fault-1' }, 60]) lab.do(step)
   expect(cardsThatSay(/No new Pod comes instead/)).toEqual([])
 })
+
+test('stopped controllers prolong the losses of a power cut, and a restarted scheduler only places Pods', () => {
+  const cut = { fault: 'host-down', target: 'node-2' }
+  const stopped = [down('kube-scheduler-1'), down('kube-controller-manager-1')]
+  lab.try(send, 2, cut, 5, ...stopped, 'scale deployment web --replicas=5', 40)
+  expect(cardsThatSay(/keep failing while/)).toEqual(['You stopped kube-controller-manager-1'])
+  expect(judged().outages[0]?.en).toMatch(/a machine that doesn’t answer/)
+  for (const step of [{ heal: 'fault-3' }, 40]) lab.do(step)
+  expect(textOf(lab.cards().at(-1)!)).toMatch(/begin to wait 50 s for a heartbeat of node-2/)
+  for (const step of [{ heal: 'fault-1' }, 20, { heal: 'fault-2' }, 30]) lab.do(step)
+  expect(cardsThatSay(/creates 2 Pods/)).toEqual(['You started kube-controller-manager-1 again'])
+  expect(textOf(lab.cards().at(-1)!)).toMatch(/for 2 Pods, which had waited for a node/)
+})
+
+test('a machine that comes back while the controllers are stopped leaves an old address on the list', () => {
+  lab.try(send, 2, down('kube-controller-manager-1'), { fault: 'host-down', target: 'node-2' }, 10)
+  for (const step of [{ heal: 'fault-2' }, 20]) lab.do(step)
+  expect(judged().outages[0]?.en).toMatch(/got a new address/)
+})
+
+test('the return of one machine does not end the losses at another one', () => {
+  const cut = (target: string): Step => ({ fault: 'host-down', target })
+  lab.try(send, 2, cut('node-2'), 4, cut('node-1'), 30, { heal: 'fault-1' }, 40)
+  expect(cardsThatSay(/gets an answer again/)).toEqual([
+    'You cut the power to node-2',
+    'You cut the power to node-1',
+  ])
+  expect(cardsThatSay(/after you turned node-2/)).toEqual([])
+})
+
+test('a power cut is not blamed for losses after the last Pod has left the list', () => {
+  lab.try(send, 2, { fault: 'host-down', target: 'node-2' }, 10, 'scale deployment web --replicas=0', 60)
+  expect(cardsThatSay(/requests to web (are refused|get no answer)/)).toEqual([
+    'You scaled Deployment web to 0',
+  ])
+})
+
+test('a kube-proxy that waits for its next try is named after kube-apiserver is back', () => {
+  lab.try(
+    send,
+    3,
+    down('kube-apiserver-1'),
+    4,
+    { fault: 'host-down', target: 'node-2' },
+    10,
+    down('etcd-2'),
+    25,
+  )
+  for (const step of [{ heal: 'fault-2' }, 10, { heal: 'fault-3' }, 25, { heal: 'fault-1' }, 70]) lab.do(step)
+  expect(cardsThatSay(/read the Service’s new list/)).toEqual(['You stopped kube-apiserver-1'])
+})

@@ -1,9 +1,11 @@
 // Why visitors are lost right now, where the reason stands in the records of their Service. Cards tell what each act did. After
 // several acts the reason may be on a card that is folded away, so this reads the present state alone.
 import { registryKeyOf } from '../../projections/facts.ts'
+import { missingIn } from '../../projections/standstill.ts'
 import type { Text } from '../../protocol/text.ts'
-import type { Pod, Service } from '../../sim/api/objects.ts'
+import type { Endpoint, Pod, Service } from '../../sim/api/objects.ts'
 import { selectorFromMap, selectorMatches } from '../../sim/api/selectors/label-selector.ts'
+import { isCutOff } from './credit.ts'
 import type { Stored } from './scene.ts'
 import { isGone, objectsOf, readyBehind } from './scene.ts'
 import type { Act, Story } from './story.ts'
@@ -12,9 +14,10 @@ import { text } from './texts.ts'
 /**
  * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
  * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list has Pods that are gone, and no controller runs.
+ * `unnoticed` and `moved`: its list has a Pod on a silent machine, or a Pod's old address, and the controllers can't work.
  */
 export interface Outage {
-  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty' | 'stale'
+  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty' | 'stale' | 'unnoticed' | 'moved'
   /** As it is, or as it was before its deletion. */
   readonly service: Service
 }
@@ -42,23 +45,30 @@ function reasonOf(service: Service, written: number, present: Present): Outage['
   if (isLosing && acts.some((act) => act.seq > sent && act.seq < written && hasDeleted(act, name)))
     return 'renewed'
   const listed = readyBehind(present, service.metadata)
-  if (listed.length > 0) {
-    const living = new Set(
-      objectsOf<Pod>(present, 'pods').flatMap(({ metadata }) =>
-        metadata.deletionTimestamp === undefined ? [metadata.uid] : [],
-      ),
-    )
-    const isStale = listed.some(
-      ({ targetRef }) => targetRef !== undefined && !living.has(targetRef.uid as Pod['metadata']['uid']),
-    )
-    return isStale && isGone(present, 'kube-controller-manager') ? 'stale' : null
-  }
+  if (listed.length > 0) return wrongIn(listed, present)
   const hasPods = objectsOf<Pod>(present, 'pods').some(
     (pod) => pod.metadata.namespace === service.metadata.namespace,
   )
   return hasPods && service.spec.selector !== undefined && podsOfService(present, service).length === 0
     ? 'strangers'
     : 'empty'
+}
+
+/** Working controllers mend a list within a minute, and the card of the cause says so. */
+function wrongIn(listed: readonly Endpoint[], present: Present): Outage['reason'] | null {
+  const isStopped = isGone(present, 'kube-controller-manager')
+  if (!isStopped && missingIn(present.stage) === null) return null
+  const addresses = new Map<string | undefined, string | undefined>(
+    objectsOf<Pod>(present, 'pods').flatMap(({ metadata, status }) =>
+      metadata.deletionTimestamp === undefined ? [[metadata.uid, status.podIP]] : [],
+    ),
+  )
+  const pods = listed.filter(({ targetRef }) => targetRef !== undefined)
+  if (isStopped && pods.some(({ targetRef }) => !addresses.has(targetRef?.uid))) return 'stale'
+  if (pods.some(({ nodeName = '' }) => isCutOff(present, nodeName))) return 'unnoticed'
+  const hasMoved = (one: Endpoint): boolean =>
+    addresses.has(one.targetRef?.uid) && one.addresses[0] !== addresses.get(one.targetRef?.uid)
+  return pods.some(hasMoved) ? 'moved' : null
 }
 
 export const hasDeleted = ({ what, refused }: Act, service: string): boolean =>
@@ -104,6 +114,16 @@ export function outageText({ reason, service: { metadata, spec } }: Outage): Tex
       return text(
         `The list of the Service ${name} still has Pods that were deleted. The controllers would change it, and they aren’t running.`,
         `Service ${name} 的名单上还有已删除的 Pod。名单由控制器更新，而控制器没有运行。`,
+      )
+    case 'unnoticed':
+      return text(
+        `The list of the Service ${name} still has a Pod on a machine that doesn’t answer. The controllers would take it off, and they aren’t working.`,
+        `Service ${name} 的名单上还有一个 Pod，它所在的机器没有响应。名单由控制器更新，而控制器没有在工作。`,
+      )
+    case 'moved':
+      return text(
+        `A Pod got a new address when its machine came back, and the list of the Service ${name} has the old one. The controllers would change it, and they aren’t running.`,
+        `机器恢复后，Pod 换了地址，Service ${name} 的名单上却还是旧的。名单由控制器更新，而控制器没有运行。`,
       )
     case 'empty':
       return text(

@@ -17,7 +17,7 @@ describe('a node without power', () => {
     const [card] = lab.cards()
     const foretold = [
       /marks it Unknown/,
-      new RegExp(`${node} is still missing after 5 min.*evicts its Pod ${name}`),
+      new RegExp(`${node} has been marked as lost for 5 min.*evicts its Pod ${name}`),
       /creates a new Pod as a replacement; the scheduler chooses node-\d/,
       /All 3 Pods of web are ready/,
     ].map((pattern) => find(card?.next ?? [], pattern))

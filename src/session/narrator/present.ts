@@ -109,7 +109,7 @@ function cardOf(
       short: one.short?.en === outcome?.en ? null : one.short,
     })
   const ahead = all.flatMap((line) =>
-    line[0].at > cursor && !isOwedElsewhere(line[0], results) ? [latestOf(line)] : [],
+    line[0].at > cursor && !isOwedElsewhere(line[0], results, acts) ? [latestOf(line)] : [],
   )
   const isNext = (one: Told): boolean => !one.repeats || ahead.find(({ key }) => key === one.key) === one
   return {
@@ -129,8 +129,16 @@ function cardOf(
 }
 
 /** Only the card of a repair announces its result. On the card of the damage it would read as a consequence of that. */
-const isOwedElsewhere = ({ isNoResult, key, seq }: Told, results: readonly Told[]): boolean =>
-  isNoResult && results.some((other) => other.key === key && other.seq === seq)
+function isOwedElsewhere(one: Told, results: readonly Told[], acts: readonly Act[]): boolean {
+  const kindOf = ({ act }: Told) => acts.find(({ seq }) => seq === act)?.what.kind
+  const isMended = one.tone === 'good' && kindOf(one) === 'fault'
+  return results.some(
+    (other) =>
+      other.key === one.key &&
+      other.seq === one.seq &&
+      (one.isNoResult || (isMended && kindOf(other) === 'heal')),
+  )
+}
 
 /** The last sentence of a line, with the time and the event of the first. */
 const latestOf = (line: Line): Told => {
@@ -158,7 +166,7 @@ function asItIs(one: Told, said: readonly Told[]): Shown {
       other.seq > seq &&
       (other.key === key
         ? other.text.en !== text.en
-        : other.tone === 'good' && until?.test(other.key) === true),
+        : other.ends?.test(key) === true || (other.tone === 'good' && until?.test(other.key) === true)),
   )
   return isOver ? { ...one, text: was, remedy: null, result: wasShort } : { ...one, result: one.short }
 }
@@ -173,9 +181,10 @@ function afterRepair(one: Shown, said: readonly Told[], acts: readonly Act[]): S
   )
   const deed = repair === undefined || one.tone === 'trouble' ? null : headlineOf(repair)
   if (deed === null) return one
+  // The repair belongs to the first sentence. Later ones tell what follows from that.
   const text = {
-    en: `${one.text.en.replace(/\.$/, '')}, after ${deed.en.replace(/^You/, 'you')}.`,
-    'zh-CN': `${deed['zh-CN']}后，${one.text['zh-CN']}`,
+    en: one.text.en.replace(/\.(?= |$)/, () => `, after ${deed.en.replace(/^You/, 'you')}.`),
+    'zh-CN': one.text['zh-CN'].replace('。', () => `，因为${deed['zh-CN']}。`),
   }
   return { ...one, text, result: null }
 }

@@ -50,6 +50,12 @@ export const readyBehind = (story: Stored, { namespace, name }: ServiceName): re
     .flatMap(({ endpoints }) => endpoints ?? [])
     .filter(({ conditions }) => conditions?.ready === true)
 
+/** @param service `namespace/name` */
+export function isListed(stored: Stored, service: string, address: string): boolean {
+  const [namespace = '', name = ''] = service.split('/')
+  return readyBehind(stored, { namespace, name }).some(({ addresses }) => addresses.includes(address))
+}
+
 export const ownerOf = ({ metadata }: KubeObject): OwnerReference | undefined =>
   metadata.ownerReferences?.find(({ controller }) => controller === true)
 

@@ -80,6 +80,8 @@ export interface Telling {
   readonly wasShort?: Text
   /** Matches other keys whose good news end the state, too. */
   readonly until?: RegExp
+  /** Matches the keys of earlier states that this sentence ends. */
+  readonly ends?: RegExp
   /** Something is still missing. The next sentence with this key is told on this card, too. */
   readonly awaits?: boolean
   /** A name for the moment: "Unknown", "3 of 3 ready". */
@@ -98,6 +100,8 @@ export interface Telling {
    * a loop mix the chains of several acts.
    */
   readonly bySubject?: boolean
+  /** If a user has ended the fault behind it, the sentence belongs to that repair. Good news always does. */
+  readonly ofRepair?: true
   /** Things got worse. Cards that wait for better news don't tell it. */
   readonly isSetback?: boolean
   /** The sentence follows from sentences on other cards, and so do its consequences. */
@@ -183,6 +187,7 @@ export interface Told {
   readonly was: Text | null
   readonly wasShort: Text | null
   readonly until: RegExp | null
+  readonly ends: RegExp | null
   readonly awaits: boolean
   readonly short: Text | null
   readonly why: Text | null

@@ -3,7 +3,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { NarrationLine, NarrationRemedy } from '../../protocol/views.ts'
 import { useClock } from '../design/moment.ts'
-import { WholeWords } from '../design/whole-words.tsx'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
@@ -39,6 +38,9 @@ function Remedy({ remedy: { line, text }, isQuiet = false }: RemedyProps) {
     </button>
   )
 }
+
+/** A long time may take two lines, but no number is parted from its unit. */
+const withUnits = (time: string): string => time.replace(/(\d) /g, '$1\u00a0')
 
 interface LineProps {
   readonly line: NarrationLine
@@ -85,7 +87,7 @@ export function Line({ line, time, hasHappened, matters, isNewest = false, isSou
           title={texts.goTo(clock(line.at))}
           onClick={() => request('seek', { at: line.at, rest: true })}
         >
-          <WholeWords>{time}</WholeWords>
+          {withUnits(time)}
         </button>
       )}
       <p>

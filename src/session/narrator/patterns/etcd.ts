@@ -68,7 +68,12 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
           `${left} of ${all} etcd members ${left === 1 ? 'is' : 'are'} running. ${needed === 1 ? 'One is' : `${needed} are`} enough, so etcd ${wasLost ? 'can read and write again' : 'keeps reading and writing'}.`,
           `${running}，${left === all ? '' : '已过半数，'}${wasLost ? '又能读写了' : '照常读写'}。`,
         ),
-      was: text(`${left} of ${all} etcd members were running then.`, `当时 ${running}。`),
+      was: wasLost
+        ? text(
+            `With ${left} of ${all} members, etcd could read and write again.`,
+            `当时 ${running}，又能读写了。`,
+          )
+        : text(`${left} of ${all} etcd members were running then.`, `当时 ${running}。`),
     },
   ]
 }

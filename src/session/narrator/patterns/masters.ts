@@ -5,6 +5,7 @@ import type { Text } from '../../../protocol/text.ts'
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { lasting, text } from '../texts.ts'
+import { countsAnew } from './idle-controllers.ts'
 
 type ProcessEvent = RecordedEvent & { readonly type: 'process' }
 type LeadershipEvent = RecordedEvent & { readonly type: 'leadership' }
@@ -125,13 +126,14 @@ export function tellLeadership(
     about: [process, kind, 'kube-apiserver', 'etcd'],
     tone: 'good',
   } as const
+  const anew = countsAnew(kind, story)
   if (last === undefined || last.id === process || last.lostAt === null)
     return [
       {
         ...telling,
         about: mendedSince(before, process) ?? telling.about,
         short: text(`${process} works again`, `${process} 恢复工作`),
-        say: () => text(`${process} is back at work.`, `${process} 恢复工作。`),
+        say: () => text(`${process} is back at work.${anew.en}`, `${process} 恢复工作。${anew['zh-CN']}`),
       },
     ]
   const gap = lasting(at - last.lostAt)
@@ -142,8 +144,8 @@ export function tellLeadership(
       why: LEASE,
       say: () =>
         text(
-          `${process} takes over. For ${gap.en}, ${wasIdle(kind).en}.`,
-          `${process} 接替工作。中断的 ${gap['zh-CN']}里，${wasIdle(kind)['zh-CN']}。`,
+          `${process} takes over. For ${gap.en}, ${wasIdle(kind).en}.${anew.en}`,
+          `${process} 接替工作。中断的 ${gap['zh-CN']}里，${wasIdle(kind)['zh-CN']}。${anew['zh-CN']}`,
         ),
     },
   ]

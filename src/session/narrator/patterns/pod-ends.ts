@@ -185,8 +185,17 @@ function gone(change: Change<Pod>, pod: Pod, scene: Scene): Telling {
     short: text('Pod gone', 'Pod 已删除'),
   }
   const { nodeName: node } = pod.spec
-  const isForced = node !== undefined && doesNotRun(scene.story, `${node}/kubelet`)
-  return isForced ? { ...common, ...FORCED } : { ...common, ...STOPPED }
+  if (node === undefined) return { ...common, ...UNPLACED }
+  return doesNotRun(scene.story, `${node}/kubelet`) ? { ...common, ...FORCED } : { ...common, ...STOPPED }
+}
+
+const UNPLACED: Pick<Telling, 'key' | 'say'> = {
+  key: 'gone/unplaced',
+  say: (pods) =>
+    text(
+      `${podsOf(pods).en} had no node, so there is nothing to stop: deleted from etcd at once.`,
+      `${podsOf(pods)['zh-CN']} 还没有节点，没有容器要停，直接从 etcd 中删除。`,
+    ),
 }
 
 const FORCED: Pick<Telling, 'key' | 'say'> = {

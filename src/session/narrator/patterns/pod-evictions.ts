@@ -111,7 +111,7 @@ function lostFor(node: string, time: Text, isLate: boolean, pods: Items): Text {
         `${node} is still missing ${time.en} after kube-controller-manager went back to work: it started counting again.`,
         `kube-controller-manager 恢复工作后重新计时，${node} 又过了 ${time['zh-CN']}仍没有恢复。`,
       )
-    : text(`${node} is still missing after ${time.en}.`, `${node} 在 ${time['zh-CN']}内没有恢复。`)
+    : text(`${node} has been marked as lost for ${time.en}.`, `${node} 被标记为失联已有 ${time['zh-CN']}。`)
   return text(
     `${missing.en} kube-controller-manager evicts its ${kind}${podsOf(pods).en}.`,
     `${missing['zh-CN']}kube-controller-manager 删除上面的 ${kind}${podsOf(pods)['zh-CN']}。`,

@@ -24,12 +24,23 @@ export function tellPodStart(change: Change<Pod>, scene: Scene): readonly Tellin
   if (previous === null)
     return [...(tellMember(change, pod, scene) ?? made(change, pod, scene)), ...nobodyPlaces(change, scene)]
   if (node !== undefined && previous.spec.nodeName === undefined) {
-    const hasWaited = conditionOf(previous, 'PodScheduled')?.status === 'False'
-    const placing = hasWaited ? [hasPlace(change, pod, node)] : made(change, pod, scene)
-    return [...(isMember(pod, scene) ? [] : placing), ...nobodyStarts(change, node, scene)]
+    return [
+      ...(isMember(pod, scene) ? [] : placing(change, pod, node, scene)),
+      ...nobodyStarts(change, node, scene),
+    ]
   }
   return isReady(pod) && !isReady(previous) ? began(change, pod) : []
 }
+
+/** A node that is chosen at once is told together with the creation. */
+function placing(change: Change<Pod>, pod: Pod, node: string, scene: Scene): readonly Telling[] {
+  if (conditionOf(change.previous, 'PodScheduled')?.status === 'False') return [hasPlace(change, pod, node)]
+  const written = scene.before.objects.get(change.event.key)?.at ?? change.event.at
+  return change.event.at - written > LATE_MICROS ? [placedLate(change, pod, node)] : made(change, pod, scene)
+}
+
+/** A scheduler at work chooses a node within this time, even for hundreds of Pods. */
+const LATE_MICROS = 10_000_000
 
 export const isReady = (pod: Pod | null): boolean => conditionOf(pod, 'Ready')?.status === 'True'
 
@@ -136,6 +147,24 @@ function hasPlace(change: Change<Pod>, pod: Pod, node: string): Telling {
   }
 }
 
+/** No scheduler worked when the Pod was created. */
+const placedLate = (change: Change<Pod>, pod: Pod, node: string): Telling => ({
+  key: `placed-late/${ownerOf(pod)?.name ?? shortName(change.key)}`,
+  items: { [shortName(change.key)]: node },
+  about: ownersOf(change, pod),
+  why: text(
+    'A Pod without a node waits in etcd. A scheduler that begins to work asks for all such Pods, so it misses none.',
+    '没有节点的 Pod 一直存在 etcd 里。调度器开始工作时会先查出所有这样的 Pod，一个也不会漏掉。',
+  ),
+  say: (items) => {
+    const [pods, where] = [podsOf(items), nodesOf(Object.values(items))]
+    return text(
+      `The scheduler chooses ${where.en} for ${pods.en}, which had waited for a node.`,
+      `调度器为一直在等节点的 ${pods['zh-CN']} 选择了 ${where['zh-CN']}。`,
+    )
+  },
+})
+
 const whyMade = (kind: string): Text =>
   kind === 'DaemonSet'
     ? text(
@@ -219,7 +248,7 @@ function nobodyPlaces({ key }: Change<Pod>, { story }: Scene): readonly Telling[
         const pods = count(Object.keys(items).length, 'Pod')
         return text(
           `${pods.en} without a node: kube-scheduler isn’t running, and nothing else chooses one.`,
-          `${pods['zh-CN']}没有节点：只有 kube-scheduler 会选择节点，而它没有运行。`,
+          `${pods['zh-CN']} 没有节点：只有 kube-scheduler 会选择节点，而它没有运行。`,
         )
       },
     },

@@ -134,7 +134,8 @@ function howEnded(pod: string, exitCode: number | null, restarts: boolean): Text
 /** A running Pod reports that it is not ready. The sentence about a lost node covers its Pods. */
 function notReady(change: Change<Pod>, pod: Pod, previous: Pod, { story }: Scene): readonly Telling[] {
   const runs = pod.status.containerStatuses?.every(({ state }) => state?.running !== undefined) === true
-  if (isReady(pod) || !isReady(previous) || !runs) return []
+  if (isReady(pod)) return isReady(previous) ? [] : readyAgain(change, pod, story)
+  if (!isReady(previous) || !runs) return []
   if (story.stage.nodes.get(pod.spec.nodeName ?? '')?.ready !== 'True') return []
   const name = shortName(change.key)
   return [
@@ -150,6 +151,24 @@ function notReady(change: Change<Pod>, pod: Pod, previous: Pod, { story }: Scene
           `${name} is running but not ready any more. Until it’s ready, Services send it nothing.`,
           `${name} 还在运行，但变成了未就绪。重新就绪之前，Service 不会把请求转给它。`,
         ),
+      was: text(`${name} was not ready for a while.`, `${name} 有一段时间未就绪。`),
+    },
+  ]
+}
+
+/** Ends the sentence that the Pod is not ready. */
+function readyAgain(change: Change<Pod>, pod: Pod, { told }: Story): readonly Telling[] {
+  const key = `not-ready/${change.key}`
+  if (told.findLast((one) => one.key === key)?.tone !== 'trouble') return []
+  const name = shortName(change.key)
+  return [
+    {
+      key,
+      about: concerns(change, pod),
+      tone: 'good',
+      spare: true,
+      short: text('ready again', '重新就绪'),
+      say: () => text(`${name} is ready again.`, `${name} 重新就绪。`),
     },
   ]
 }

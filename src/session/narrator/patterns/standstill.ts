@@ -28,13 +28,14 @@ function missing(stage: Picture): Text | null {
 }
 
 /** The act that stopped kube-apiserver or took the majority from etcd, while the cluster can't be changed. */
-export const actBehindStandstill = ({ stage, told }: Story): number | undefined =>
-  missingIn(stage) === null
-    ? undefined
-    : told.findLast(
-        ({ key, tone }) =>
-          tone === 'trouble' && (key === 'majority' || key.startsWith('works/kube-apiserver')),
-      )?.act
+export const actBehindStandstill = (story: Story): number | undefined =>
+  missingIn(story.stage) === null ? undefined : actBehindLastStandstill(story)
+
+/** The same act, also after the end of the standstill. */
+export const actBehindLastStandstill = ({ told }: Story): number | undefined =>
+  told.findLast(
+    ({ key, tone }) => tone === 'trouble' && (key === 'majority' || key.startsWith('works/kube-apiserver')),
+  )?.act
 
 /** The reason why nothing else can happen; null: the cluster can be changed. */
 export function standstillOf(stage: Picture): Text | null {

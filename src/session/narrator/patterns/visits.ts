@@ -13,11 +13,21 @@ import { ownerKey } from '../gaps.ts'
 import { visitedBy } from '../losses.ts'
 import { hasDeleted } from '../outages.ts'
 import { actBehindRules, hasNoRules } from '../rules.ts'
-import { doesNotRun, hostOf, objectAt, readyBehind, timeOf } from '../scene.ts'
+import { doesNotRun, hostOf, isListed, objectAt, readyBehind, timeOf } from '../scene.ts'
 import type { Act, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
+import { prolonged } from './idle-controllers.ts'
+import type { Reason, Said } from './loss-reasons.ts'
+import {
+  lostAtTheDoor,
+  lostToLateRules,
+  lostToNoAddress,
+  lostToOldAddress,
+  lostToOldRules,
+  lostWithoutRules,
+} from './loss-reasons.ts'
 import { endpointsKey } from './services.ts'
-import { actBehindStandstill } from './standstill.ts'
+import { actBehindLastStandstill, actBehindStandstill } from './standstill.ts'
 
 type Ending = Exclude<Visit['kind'], 'answered'>
 
@@ -41,14 +51,9 @@ const UNKNOWN_NAME = text(
 /** A machine without power or network can't report it. */
 const silent = (node: string, isOff: boolean): Text =>
   text(
-    `The cluster doesn’t know yet that ${node} is ${isOff ? 'off' : 'cut off'}. Until its heartbeat has been missing for about 50 s, the rules still name its Pod.`,
-    `集群还不知道 ${node} 已经${isOff ? '断电' : '断网'}。要等心跳中断约 50 秒，转发规则才会去掉它上面的 Pod。`,
+    `The cluster doesn’t know yet that ${node} is ${isOff ? 'off' : 'cut off'}. Until kube-controller-manager has missed its heartbeat for about 50 s, the rules still name its Pod.`,
+    `集群还不知道 ${node} 已经${isOff ? '断电' : '断网'}。要等 kube-controller-manager 约 50 秒收不到心跳，转发规则才会去掉它上面的 Pod。`,
   )
-
-interface Said {
-  readonly is: Text
-  readonly was: Text
-}
 
 const SAYS: Readonly<Record<Ending, (service: string) => Said>> = {
   refused: (service) => ({
@@ -123,10 +128,42 @@ export function tellVisit(
   const service = visitedBy(stream, story, events)
   if (service === '') return []
   const begins = `${over(service)}/${story.losses.get(service)?.since}/`
-  const key = `${begins}${kind}`
-  if (story.told.some((one) => one.key === `${key}/all`)) return []
   const way = wayOf(visit, story, events)
   const blamed = blameFor(kind, service, way, scene)
+  const longer = way.target === null ? undefined : prolonged(service, way.target, blamed.card, story)
+  return [
+    ...lost({ kind, service, begins }, blamed, scene),
+    ...(longer === undefined
+      ? []
+      : [{ ...lossOf(service), key: `${begins}prolonged`, about: [], ...longer }]),
+  ]
+}
+
+/** The parts that all sentences about losses share. */
+const lossOf = (service: string) =>
+  ({
+    once: true,
+    tone: 'trouble',
+    short: text('requests are lost', '有请求失败'),
+    wasShort: text('requests were lost', '有过请求失败'),
+    until: new RegExp(`^${over(service)}$`),
+    ends: new RegExp(`^${over(service)}$`),
+  }) as const
+
+interface Lost {
+  readonly kind: Ending
+  readonly service: string
+  /** The start of the keys of this time of losses. */
+  readonly begins: string
+}
+
+function lost({ kind, service, begins }: Lost, blamed: Blame, scene: Scene): readonly Telling[] {
+  const { story } = scene
+  const key = `${begins}${kind}`
+  if (story.told.some((one) => one.key === `${key}/all`)) return []
+  // The list is empty. Requests that were on their way, or that go to a Pod that is being deleted, are no news.
+  const isEmpty = story.told.some((one) => one.key === `${begins}refused/all`)
+  if (isEmpty && losesAll('refused', service, scene)) return []
   // The cluster still has the old address of a Pod whose machine or etcd is back. The sentence about the fault covers that.
   if (blamed.why === POD_GONE && kind === 'timed-out' && story.told.some((one) => one.key.startsWith(begins)))
     return []
@@ -139,17 +176,17 @@ export function tellVisit(
   const how = all !== undefined ? 'all' : (said?.how ?? 'some')
   return [
     {
+      ...lossOf(service),
       key: `${key}/${how}`,
-      once: true,
+      // Without any Pod on the list, no earlier reason holds.
+      ...(all !== undefined && kind === 'refused' ? { ends: new RegExp(`^${over(service)}(/|$)`) } : {}),
+      ...(how === 'late-rules' ? { ends: /[/]prolonged$/ } : {}),
+      ...(how === 'address' ? { until: new RegExp(`^(${over(service)}|ready/${service})$`) } : {}),
       happened: {
         of: service,
         say: text(`Requests to ${shortName(service)} got lost`, `发往 ${shortName(service)} 的请求有失败`),
       },
-      tone: 'trouble',
-      short: text('requests are lost', '有请求失败'),
-      until: new RegExp(`^${over(service)}$`),
       was,
-      wasShort: text('requests were lost', '有过请求失败'),
       say: () => is,
       ...blame,
     },
@@ -177,6 +214,10 @@ function answeredAgain({ before, story }: Scene): readonly Telling[] {
       repeats: true,
       isNoResult: !repair.includes(card),
       say: () => text(`Every request to ${name} gets an answer again.`, `发往 ${name} 的请求又都有响应了。`),
+      was: text(
+        `Every request to ${name} then got an answer again.`,
+        `当时发往 ${name} 的请求又都有了响应。`,
+      ),
     }))
   })
 }
@@ -200,7 +241,9 @@ function repairOf(
     if (behind.what.kind === 'command')
       return behind.about.has(service) && !blamed.has(behind.seq) ? [behind.seq] : []
   }
-  const faults = acts.filter(({ seq }) => blamed.has(seq))
+  // The new rules leave out a machine that is still silent. The return of another one has ended nothing.
+  const isLeftOut = behind !== undefined && isLasting(behind) && silences(behind)
+  const faults = acts.filter((act) => blamed.has(act.seq) && !(isLeftOut && silences(act)))
   const found = acts.findLast(
     ({ what, at, seq }) =>
       what.kind === 'heal' &&
@@ -247,127 +290,7 @@ function wayOf(visit: number, story: Story, events: CauseLookup): Way {
   return way
 }
 
-type Blame = Pick<Telling, 'about'> &
-  Partial<Pick<Telling, 'why' | 'card'>> & {
-    /** Words for a special reason. */
-    readonly said?: Said & { readonly how: string; readonly once?: true }
-  }
-
-const lostAtTheDoor = (service: string, node: string): Pick<Blame, 'said' | 'why'> => ({
-  said: {
-    how: 'balancer',
-    is: text(
-      `Some requests to ${shortName(service)} get no answer: the balancer, which spreads visitors over the machines, still sends them to ${node}.`,
-      `发往 ${shortName(service)} 的一些请求没有响应：负责把访客分给各台机器的负载均衡器，仍然把它们转给 ${node}。`,
-    ),
-    was: text(
-      `Some requests to ${shortName(service)} got no answer: the balancer, which spreads visitors over the machines, still sent them to ${node}.`,
-      `当时发往 ${shortName(service)} 的一些请求没有响应，因为负责把访客分给各台机器的负载均衡器仍然把它们转给 ${node}。`,
-    ),
-  },
-  why: text(
-    'The balancer checks each machine every 2 s, and leaves it out after three checks without an answer.',
-    '负载均衡器每 2 秒检查一次每台机器，连续三次没有响应才不再转给它。',
-  ),
-})
-
-/** The Pod's machine had no power. The cluster still has the address from before. */
-const lostToOldAddress = (
-  service: string,
-  node: string,
-  runsAgain: boolean,
-): Pick<Blame, 'said' | 'why'> => ({
-  said: {
-    how: 'address',
-    once: true,
-    is: runsAgain
-      ? text(
-          `Some requests to ${shortName(service)} get no answer: the Pod on ${node} has a new address, and the rules still have the old one.`,
-          `发往 ${shortName(service)} 的一些请求没有响应：${node} 上的 Pod 换了地址，转发规则里还是旧的。`,
-        )
-      : text(
-          `Some requests to ${shortName(service)} get no answer: ${node} is back, but its Pod isn’t running yet.`,
-          `发往 ${shortName(service)} 的一些请求没有响应：${node} 恢复了，但它上面的 Pod 还没有运行。`,
-        ),
-    was: runsAgain
-      ? text(
-          `Some requests to ${shortName(service)} got no answer: the Pod on ${node} had a new address, and the rules still had the old one.`,
-          `当时发往 ${shortName(service)} 的一些请求没有响应，因为 ${node} 上的 Pod 换了地址，转发规则里还是旧的。`,
-        )
-      : text(
-          `Some requests to ${shortName(service)} got no answer: ${node} was back, but its Pod wasn’t running yet.`,
-          `当时发往 ${shortName(service)} 的一些请求没有响应，因为 ${node} 恢复后，它上面的 Pod 还没有运行。`,
-        ),
-  },
-  why: runsAgain
-    ? text(
-        'After a power cut, a Pod gets a new address. kube-proxy reads it from kube-apiserver, and nothing new can be stored there now.',
-        '断电以后，Pod 会换一个地址。kube-proxy 从 kube-apiserver 读取地址，而现在那里什么都存不进去。',
-      )
-    : text(
-        'A kubelet asks kube-apiserver which Pods belong to its node. Until it gets an answer, it starts nothing.',
-        'kubelet 要先向 kube-apiserver 问清自己的节点上有哪些 Pod。得到响应之前，它什么都不启动。',
-      ),
-})
-
-/** kube-proxy doesn't run on the machine that forwards the request. */
-const lostToOldRules = (service: string, node: string): Pick<Blame, 'said' | 'why'> => ({
-  said: {
-    how: 'old-rules',
-    once: true,
-    is: text(
-      `Some requests to ${shortName(service)} fail: ${node} still has its old rules, which lead to Pods that are gone.`,
-      `发往 ${shortName(service)} 的一些请求失败：${node} 的转发规则还是旧的，指向已经不在的 Pod。`,
-    ),
-    was: text(
-      `Some requests to ${shortName(service)} failed: ${node} still had its old rules, which led to Pods that were gone.`,
-      `当时发往 ${shortName(service)} 的一些请求失败，因为 ${node} 的转发规则还是旧的，指向已经不在的 Pod。`,
-    ),
-  },
-  why: text(
-    'The rules are in the kernel, and only the kube-proxy of the same machine changes them.',
-    '转发规则在内核里，只有本机的 kube-proxy 会更新。',
-  ),
-})
-
-/** The Service was deleted, and its address with it. */
-const lostToNoAddress = (service: string, address: string): Pick<Blame, 'said' | 'why'> => ({
-  said: {
-    how: 'deleted',
-    once: true,
-    is: text(
-      `No request gets an answer any more: all go to ${address}, the address that ${shortName(service)} had before it was deleted.`,
-      `请求全都没有响应：访客用的还是 ${shortName(service)} 被删除之前的地址 ${address}。`,
-    ),
-    was: text(
-      `Requests went to ${address}, the address that ${shortName(service)} had before it was deleted, and got no answer.`,
-      `访客当时用的还是 ${shortName(service)} 被删除之前的地址 ${address}，所以没有响应。`,
-    ),
-  },
-  why: text(
-    'An address belongs to one Service. A new one gets another address, even under the same name. So programs in Pods ask DNS for the name.',
-    '地址只属于一个 Service。重新创建的 Service 即使同名，地址也不同。所以 Pod 里的程序应该用名字，由 DNS 查出地址。',
-  ),
-})
-
-const lostWithoutRules = (service: string, node: string): Pick<Blame, 'said' | 'why'> => ({
-  said: {
-    how: 'rules',
-    once: true,
-    is: text(
-      `Some requests to ${shortName(service)} get no answer: ${node} has no forwarding rules yet, so those that begin there lead nowhere.`,
-      `发往 ${shortName(service)} 的一些请求没有响应：${node} 上还没有转发规则，从那里发出的请求无处可去。`,
-    ),
-    was: text(
-      `Some requests to ${shortName(service)} got no answer: ${node} had no forwarding rules yet, so those that began there led nowhere.`,
-      `当时发往 ${shortName(service)} 的一些请求没有响应，因为 ${node} 上还没有转发规则。`,
-    ),
-  },
-  why: text(
-    'The kernel loses its rules with the power. kube-proxy writes new ones as soon as it can read the Services from kube-apiserver.',
-    '断电后，内核里的转发规则就丢失了。kube-proxy 要先从 kube-apiserver 读到 Service，才能重新写规则。',
-  ),
-})
+type Blame = Pick<Telling, 'about'> & Partial<Pick<Telling, 'card'>> & Partial<Reason>
 
 const isOff = ({ what }: Act): boolean => what.kind === 'fault' && what.fault === 'host-down'
 
@@ -382,6 +305,23 @@ function actBehindPod({ pod, node }: Target, { story, events }: Scene): number |
   const set = objectAt<ReplicaSet>(story, `replicasets/${pods}`)
   const asked = story.gaps.get(ownerKey(set ?? null) ?? '') ?? 0
   return originOf(story, asked, events).act?.seq ?? null
+}
+
+function isLeaving(story: Story, { pod }: Target): boolean {
+  const stored = objectAt<Pod>(story, `pods/${pod}`)
+  return stored === undefined || stored.metadata.deletionTimestamp !== undefined
+}
+
+/** A kube-proxy that is connected follows a list within this time. */
+const FOLLOWED_MICROS = 3_000_000
+
+/** True if the rules chose an address that has been off the Service's list for a while. */
+function lagsBehind(story: Story, service: string, { address }: Target, at: number): boolean {
+  const slices = registryKeyOf(`endpointslices/${service}-`)
+  return (
+    !isListed(story, service, address) &&
+    story.objects.values().every((write) => !write.key.startsWith(slices) || write.at < at - FOLLOWED_MICROS)
+  )
 }
 
 const isOldAddress = (story: Story, service: string, address: string): boolean =>
@@ -446,11 +386,14 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
       ? story.acts.findLast((act) => isLasting(act) && act.about.has(proxy))
       : undefined
   if (stopped !== undefined) return { about: [service], card: stopped.seq, ...lostToOldRules(service, entry) }
+  const past =
+    target !== null && lagsBehind(story, service, target, at) ? actBehindLastStandstill(story) : undefined
+  if (past !== undefined) return { about: [service], card: past, ...lostToLateRules(service, entry) }
   if (target !== null) {
     const card = laterFault(story, actBehindPod(target, scene) ?? 0, [target.node], at)
     return {
       about: [target.pod],
-      why: kind === 'refused' ? NOT_LISTENING : POD_GONE,
+      why: kind === 'refused' && !isLeaving(story, target) ? NOT_LISTENING : POD_GONE,
       card: card === 0 ? null : card,
     }
   }

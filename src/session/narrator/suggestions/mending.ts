@@ -26,7 +26,7 @@ export const mendingVisits = (stored: Stored, outages: readonly Outage[]): reado
 
 function cureOf(stored: Stored, { reason, service }: Outage, visits: string): readonly Suggestion[] {
   const { name, namespace } = service.metadata
-  if (reason === 'stale') return []
+  if (reason === 'stale' || reason === 'unnoticed' || reason === 'moved') return []
   if (reason === 'renewed') return [{ id: 'anew', thing: name, does: { visits } }]
   const back = reason === 'deleted' ? null : bringsBack(stored, service)
   if (back !== null) return [{ id: 'again', thing: back.name, does: { line: back.line } }]

@@ -2,13 +2,14 @@
 // lost ones below it. Columns stand for equal time.
 
 import { useShallow } from 'zustand/react/shallow'
-import type { VisitedColumn } from '../../../protocol/views.ts'
+import type { VisitedColumn, Visits } from '../../../protocol/views.ts'
 import { textWidth } from '../../design/text-width.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import type { Rect } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
 import { useLightPods } from '../pods/versions.ts'
+import { namePlaces } from './mark-names.ts'
 import { visitedName } from './ways.ts'
 
 /** The least number of columns. They leave room for the next seconds. */
@@ -72,14 +73,7 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
       <path className="floor-light" d={paths.light} />
       <path className="floor-lost" d={paths.lost} />
       <path className="floor-axis" d={`M${x} ${axis}H${x + width}`} />
-      <Marks
-        name={name}
-        rect={rect}
-        letter={letter}
-        step={step}
-        from={service.whole.from}
-        length={service.whole.length}
-      />
+      <Marks name={name} rect={rect} letter={letter} step={step} whole={service.whole} />
       <text x={x + width} y={rect.y + 14} className="floor-sum">
         <tspan className="floor-served">{served}</tspan>
         {isWide ? <tspan dx="5">{texts.served}</tspan> : null}
@@ -99,12 +93,11 @@ interface MarksProps {
   /** The size of the letters in pixels. */
   readonly letter: number
   readonly step: number
-  readonly from: number
-  readonly length: number
+  readonly whole: Visits['services'][string]['whole']
 }
 
 /** Acts that broke or mended something, at their second. */
-function Marks({ name, rect, letter, step, from, length }: MarksProps) {
+function Marks({ name, rect, letter, step, whole }: MarksProps) {
   const translated = useTranslated()
   const marks = useView(
     useShallow(({ timeline, clock }) => timeline.marks.filter(({ at }) => at <= clock.now)),
@@ -112,26 +105,30 @@ function Marks({ name, rect, letter, step, from, length }: MarksProps) {
   const docker = useView(
     ({ stage }) => Object.values(stage.hosts).find(({ role }) => role === 'docker')?.name,
   )
-  // The newest act explains the present. Without room for its name, an older name would get the blame.
-  let free = rect.x + rect.width
-  return marks.toReversed().map(({ id, kind, at, label, target = '' }) => {
-    if (kind !== 'fault' && kind !== 'heal') return null
-    if ((target.split('/')[0] === docker) !== (name === docker)) return null
-    const x = rect.x + ((at / 1_000_000 - from) / length) * step
-    if (x < rect.x || x > rect.x + rect.width) return null
+  const shown = marks.flatMap(({ id, kind, at, label, target = '' }) => {
+    if (kind !== 'fault' && kind !== 'heal') return []
+    if ((target.split('/')[0] === docker) !== (name === docker)) return []
+    const column = (at / 1_000_000 - whole.from) / whole.length
+    const x = rect.x + column * step
+    if (x < rect.x || x > rect.x + rect.width) return []
     const text = translated(label)
-    const width = textWidth(text, letter)
-    const [before, after] = [x - 4 - width >= rect.x, x + 4 + width <= free]
-    const isTold = x <= free && (before || after)
-    free = isTold ? (after ? x : x - 4 - width) : Number.NEGATIVE_INFINITY
+    return [{ key: `${id} ${at}`, kind, column, x, text, width: textWidth(text, letter) }]
+  })
+  const places = namePlaces(shown, whole.columns, rect)
+  const bottom = rect.y + rect.height
+  return shown.map((mark) => {
+    const place = places.get(mark)
+    // Only a line with a name reaches down to the names, so none is crossed out.
     return (
-      <g key={`${id} ${at}`} className={`floor-mark is-${kind}`}>
-        <path d={`M${x.toFixed(1)} ${rect.y + HEAD - 4}V${rect.y + rect.height}`} />
-        {isTold ? (
-          <text x={after ? x + 4 : x - 4 - width} y={rect.y + rect.height - 2}>
-            {text}
+      <g key={mark.key} className={`floor-mark is-${mark.kind}`}>
+        <path
+          d={`M${mark.x.toFixed(1)} ${rect.y + HEAD - 4}V${place === undefined ? bottom - FOOT : bottom}`}
+        />
+        {place === undefined ? null : (
+          <text x={place} y={bottom - 2}>
+            {mark.text}
           </text>
-        ) : null}
+        )}
       </g>
     )
   })

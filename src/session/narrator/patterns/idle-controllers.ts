@@ -1,0 +1,69 @@
+// A Service's list is mended by kube-controller-manager. While that doesn't work, a Pod that can't answer stays on the list, and
+// losses that would end within a minute go on.
+import { shortName } from '../../../protocol/names.ts'
+import type { Text } from '../../../protocol/text.ts'
+import type { Target } from '../../../sim/net/traffic.ts'
+import { isCutOff } from '../credit.ts'
+import { isGone, isListed } from '../scene.ts'
+import type { Story, Telling } from '../story.ts'
+import { nodesOf, text } from '../texts.ts'
+import { actBehindStandstill } from './standstill.ts'
+
+const CONTROLLERS = 'kube-controller-manager'
+
+/** The act that keeps the controllers from working; undefined: they work, or will in a few seconds. */
+const actBehindIdleControllers = (story: Story): number | undefined =>
+  isGone(story, CONTROLLERS)
+    ? story.acts.findLast(
+        ({ seq, endedAt }) =>
+          endedAt === null &&
+          story.told.some(
+            ({ act, key, tone }) =>
+              act === seq && tone === 'trouble' && key.startsWith(`works/${CONTROLLERS}`),
+          ),
+      )?.seq
+    : actBehindStandstill(story)
+
+/**
+ * Tells on the card of the idle controllers that they prolong the losses of another act.
+ * @param blamed the act that made the Pod unable to answer
+ */
+export function prolonged(
+  service: string,
+  target: Target,
+  blamed: number | null | undefined,
+  story: Story,
+): Pick<Telling, 'card' | 'say' | 'was' | 'why'> | undefined {
+  const card = actBehindIdleControllers(story)
+  if (card === undefined || card === blamed || !isListed(story, service, target.address)) return undefined
+  const name = shortName(service)
+  return {
+    card,
+    say: () =>
+      text(
+        `Requests to ${name} keep failing while the controllers aren’t working: only they would take the Pod that doesn’t answer off the Service’s list.`,
+        `控制器不工作，发往 ${name} 的请求就会一直有失败：只有控制器会把不响应的 Pod 从 Service 的名单上去掉。`,
+      ),
+    was: text(
+      `Requests to ${name} failed for longer because of this: the controllers didn’t work, so the Pod that didn’t answer stayed on the Service’s list.`,
+      `发往 ${name} 的请求因此失败得更久：控制器当时没有工作，不响应的 Pod 一直留在 Service 的名单上。`,
+    ),
+    why: text(
+      'kube-controller-manager watches the heartbeats of the nodes, and writes the list of each Service. Nothing else does.',
+      '检查节点的心跳、更新每个 Service 的名单，都只由 kube-controller-manager 来做。',
+    ),
+  }
+}
+
+/** The words for a controller-manager that begins to work while machines are silent and still count as Ready. */
+export function countsAnew(kind: string, story: Story): Text {
+  const silent = story.stage.nodes
+    .values()
+    .flatMap(({ name, ready }) => (ready === 'True' && isCutOff(story, name) ? [name] : []))
+  if (kind !== CONTROLLERS || silent.length === 0) return text('', '')
+  const nodes = nodesOf(silent)
+  return text(
+    ` Only now does it begin to wait 50 s for a heartbeat of ${nodes.en}.`,
+    `它从现在才开始等 ${nodes['zh-CN']} 的心跳，要等 50 秒。`,
+  )
+}

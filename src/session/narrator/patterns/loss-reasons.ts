@@ -1,0 +1,148 @@
+// Words for requests that are lost for a special reason. `visits.ts` decides which reason holds.
+import { shortName } from '../../../protocol/names.ts'
+import type { Text } from '../../../protocol/text.ts'
+import { text } from '../texts.ts'
+
+/** A sentence while the losses last, and after their end. */
+export interface Said {
+  readonly is: Text
+  readonly was: Text
+}
+
+export interface Reason {
+  /** `how` tells the reasons apart. `once`: it is told on one card only, however long the losses last. */
+  readonly said: Said & { readonly how: string; readonly once?: true }
+  readonly why: Text
+}
+
+export const lostAtTheDoor = (service: string, node: string): Reason => ({
+  said: {
+    how: 'balancer',
+    is: text(
+      `Some requests to ${shortName(service)} get no answer: the balancer, which spreads visitors over the machines, still sends them to ${node}.`,
+      `发往 ${shortName(service)} 的一些请求没有响应：负责把访客分给各台机器的负载均衡器，仍然把它们转给 ${node}。`,
+    ),
+    was: text(
+      `Some requests to ${shortName(service)} got no answer: the balancer, which spreads visitors over the machines, still sent them to ${node}.`,
+      `当时发往 ${shortName(service)} 的一些请求没有响应，因为负责把访客分给各台机器的负载均衡器仍然把它们转给 ${node}。`,
+    ),
+  },
+  why: text(
+    'The balancer checks each machine every 2 s, and leaves it out after three checks without an answer.',
+    '负载均衡器每 2 秒检查一次每台机器，连续三次没有响应才不再转给它。',
+  ),
+})
+
+/** The Pod's machine had no power. The cluster still has the address from before. */
+export const lostToOldAddress = (service: string, node: string, runsAgain: boolean): Reason => ({
+  said: {
+    how: 'address',
+    once: true,
+    is: runsAgain
+      ? text(
+          `Some requests to ${shortName(service)} get no answer: the Pod on ${node} has a new address, and the rules still have the old one.`,
+          `发往 ${shortName(service)} 的一些请求没有响应：${node} 上的 Pod 换了地址，转发规则里还是旧的。`,
+        )
+      : text(
+          `Some requests to ${shortName(service)} get no answer: ${node} is back, but its Pod isn’t running yet.`,
+          `发往 ${shortName(service)} 的一些请求没有响应：${node} 恢复了，但它上面的 Pod 还没有运行。`,
+        ),
+    was: runsAgain
+      ? text(
+          `Some requests to ${shortName(service)} got no answer: the Pod on ${node} had a new address, and the rules still had the old one.`,
+          `当时发往 ${shortName(service)} 的一些请求没有响应，因为 ${node} 上的 Pod 换了地址，转发规则里还是旧的。`,
+        )
+      : text(
+          `Some requests to ${shortName(service)} got no answer: ${node} was back, but its Pod wasn’t running yet.`,
+          `当时发往 ${shortName(service)} 的一些请求没有响应，因为 ${node} 恢复后，它上面的 Pod 还没有运行。`,
+        ),
+  },
+  why: runsAgain
+    ? text(
+        'After a power cut, a Pod gets a new address. kube-proxy reads it from kube-apiserver, and nothing new can be stored there now.',
+        '断电以后，Pod 会换一个地址。kube-proxy 从 kube-apiserver 读取地址，而现在那里什么都存不进去。',
+      )
+    : text(
+        'A kubelet asks kube-apiserver which Pods belong to its node. Until it gets an answer, it starts nothing.',
+        'kubelet 要先向 kube-apiserver 问清自己的节点上有哪些 Pod。得到响应之前，它什么都不启动。',
+      ),
+})
+
+/** kube-proxy doesn't run on the machine that forwards the request. */
+export const lostToOldRules = (service: string, node: string): Reason => ({
+  said: {
+    how: 'old-rules',
+    once: true,
+    is: text(
+      `Some requests to ${shortName(service)} fail: ${node} still has its old rules, which lead to Pods that are gone.`,
+      `发往 ${shortName(service)} 的一些请求失败：${node} 的转发规则还是旧的，指向已经不在的 Pod。`,
+    ),
+    was: text(
+      `Some requests to ${shortName(service)} failed: ${node} still had its old rules, which led to Pods that were gone.`,
+      `当时发往 ${shortName(service)} 的一些请求失败，因为 ${node} 的转发规则还是旧的，指向已经不在的 Pod。`,
+    ),
+  },
+  why: text(
+    'The rules are in the kernel, and only the kube-proxy of the same machine changes them.',
+    '转发规则在内核里，只有本机的 kube-proxy 会更新。',
+  ),
+})
+
+/** The Service was deleted, and its address with it. */
+export const lostToNoAddress = (service: string, address: string): Reason => ({
+  said: {
+    how: 'deleted',
+    once: true,
+    is: text(
+      `No request gets an answer any more: all go to ${address}, the address that ${shortName(service)} had before it was deleted.`,
+      `请求全都没有响应：访客用的还是 ${shortName(service)} 被删除之前的地址 ${address}。`,
+    ),
+    was: text(
+      `Requests went to ${address}, the address that ${shortName(service)} had before it was deleted, and got no answer.`,
+      `访客当时用的还是 ${shortName(service)} 被删除之前的地址 ${address}，所以没有响应。`,
+    ),
+  },
+  why: text(
+    'An address belongs to one Service. A new one gets another address, even under the same name. So programs in Pods ask DNS for the name.',
+    '地址只属于一个 Service。重新创建的 Service 即使同名，地址也不同。所以 Pod 里的程序应该用名字，由 DNS 查出地址。',
+  ),
+})
+
+export const lostWithoutRules = (service: string, node: string): Reason => ({
+  said: {
+    how: 'rules',
+    once: true,
+    is: text(
+      `Some requests to ${shortName(service)} get no answer: ${node} has no forwarding rules yet, so those that begin there lead nowhere.`,
+      `发往 ${shortName(service)} 的一些请求没有响应：${node} 上还没有转发规则，从那里发出的请求无处可去。`,
+    ),
+    was: text(
+      `Some requests to ${shortName(service)} got no answer: ${node} had no forwarding rules yet, so those that began there led nowhere.`,
+      `当时发往 ${shortName(service)} 的一些请求没有响应，因为 ${node} 上还没有转发规则。`,
+    ),
+  },
+  why: text(
+    'The kernel loses its rules with the power. kube-proxy writes new ones as soon as it can read the Services from kube-apiserver.',
+    '断电后，内核里的转发规则就丢失了。kube-proxy 要先从 kube-apiserver 读到 Service，才能重新写规则。',
+  ),
+})
+
+/** kube-proxy runs, but has not reached kube-apiserver since the cluster could not be read. */
+export const lostToLateRules = (service: string, node: string): Reason => ({
+  said: {
+    how: 'late-rules',
+    once: true,
+    is: text(
+      `Some requests to ${shortName(service)} still fail: the kube-proxy on ${node} hasn’t read the Service’s new list yet.`,
+      `发往 ${shortName(service)} 的一些请求仍然失败：${node} 的 kube-proxy 还没有读到 Service 的新名单。`,
+    ),
+    was: text(
+      `Some requests to ${shortName(service)} still failed: the kube-proxy on ${node} hadn’t read the Service’s new list yet.`,
+      `当时发往 ${shortName(service)} 的一些请求仍然失败，因为 ${node} 的 kube-proxy 还没有读到 Service 的新名单。`,
+    ),
+  },
+  why: text(
+    'After each failed try, a client of kube-apiserver waits longer before the next one: up to a minute.',
+    '每失败一次，kube-apiserver 的客户端就要等更久才再试，最长一分钟。',
+  ),
+})
