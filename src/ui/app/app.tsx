@@ -27,6 +27,7 @@ import { Failure, HostFailed } from './failure.tsx'
 import { Header } from './header.tsx'
 import { LastCommand } from './last-command.tsx'
 import { Notices } from './notices.tsx'
+import { PracticeBar } from './practice-parts.ts'
 import { TerminalStrip } from './terminal-strip.tsx'
 import { Transcript } from './transcript.tsx'
 
@@ -34,9 +35,6 @@ import { Transcript } from './transcript.tsx'
 const Drawer = lazy(() => import('./drawer.tsx').then((module) => ({ default: module.Drawer })))
 const NightPicture = lazy(() =>
   import('../night/index.tsx').then((module) => ({ default: module.NightPicture })),
-)
-const PracticeBar = lazy(() =>
-  import('../exercise/practice-bar.tsx').then((module) => ({ default: module.PracticeBar })),
 )
 const SequenceView = lazy(() =>
   import('../sequence/sequence-view.tsx').then((module) => ({ default: module.SequenceView })),

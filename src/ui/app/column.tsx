@@ -11,14 +11,12 @@ import { comeBack, useFollowed } from '../store/lesson.ts'
 import { select, useSelection } from '../store/selection.ts'
 import { isInPast, useView } from '../store/view.ts'
 import { PanelBody } from './panel-body.tsx'
+import { ExerciseColumn } from './practice-parts.ts'
 import { Resizer } from './resizer.tsx'
 
 // Loaded when the user leaves the lesson.
 const NarratorColumn = lazy(() =>
   import('../narrator/narrator-column.tsx').then((module) => ({ default: module.NarratorColumn })),
-)
-const ExerciseColumn = lazy(() =>
-  import('../exercise/exercise-column.tsx').then((module) => ({ default: module.ExerciseColumn })),
 )
 const Night = lazy(() => import('../night/index.tsx').then((module) => ({ default: module.Night })))
 const PastBar = lazy(() => import('../timeline/past-bar.tsx').then((module) => ({ default: module.PastBar })))

@@ -12,14 +12,11 @@ import { changeSettings, useSettings } from '../store/settings.ts'
 import { useIsLab } from '../store/use-is-lab.ts'
 import { useLessonAddress } from '../store/use-lesson-address.ts'
 import { useView } from '../store/view.ts'
+import { PracticeHeader } from './practice-parts.ts'
 
 // Only the lab has it.
 const ClusterSize = lazy(() =>
   import('./cluster-size.tsx').then((module) => ({ default: module.ClusterSize })),
-)
-
-const PracticeHeader = lazy(() =>
-  import('../exercise/practice-header.tsx').then((module) => ({ default: module.PracticeHeader })),
 )
 
 export function Header() {

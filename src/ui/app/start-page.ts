@@ -22,6 +22,7 @@ import { useView } from '../store/view.ts'
 import { keepForOffline } from './offline.ts'
 import type { PageAddress } from './page-address.ts'
 import { asksForNothing, defaultScenario, explain, openOptions, parseAddress } from './page-address.ts'
+import { loadPracticeParts } from './practice-parts.ts'
 
 /**
  * Resolves with the component to draw, when its texts are loaded. The simulation starts at the same time, and the start page
@@ -126,7 +127,9 @@ function sharedOrKept({ scenario, shared, embed }: PageAddress): string | null {
 /** Opens the exercise that the address names. With somebody's result, it begins where he was. */
 async function openExercise(address: PageAddress): Promise<void> {
   const { filesFor } = await import('../exercise/files-for.ts')
-  const files = await filesFor(address)
+  const found = filesFor(address)
+  const parts = loadPracticeParts()
+  const files = await found
   if (files === null) {
     const { practiceTexts } = await import('../i18n/practice-texts.ts')
     const { exercise: texts } = practiceTexts[useSettings.getState().language]
@@ -138,15 +141,15 @@ async function openExercise(address: PageAddress): Promise<void> {
     const { isTaskOfExam, keepTask } = await import('../exercise/quiet.ts')
     if (isTaskOfExam) keepTask()
   }
-  useExerciseText.setState({ text })
   const { scenario: _scenario, ...options } = openOptions(address, '')
   const seed = address.seed ?? address.night
-  await call('open', {
+  const opened = call('open', {
     ...options,
     scenario: 'exercise',
     exercise: files,
     ...(seed === null ? {} : { seed }),
   })
+  await Promise.all([opened, parts.then(() => useExerciseText.setState({ text }))])
   const hasIntroduction = (text.pages[0]?.blocks.en.length ?? 0) > 0
   if (address.shared !== null) await call('play', { speed: 1, mode: 'real' })
   // On a night, the scripts of the first step break something at their own time.

@@ -3,15 +3,13 @@
 import { lazy } from 'react'
 import type { Panel } from '../app/panel.ts'
 import { checkPanels } from '../app/panel.ts'
+import { KubectlPanel } from '../app/practice-parts.ts'
 
 const events = lazy(() =>
   import('./events/events-panel.tsx').then(({ EventsPanel }) => ({ default: EventsPanel })),
 )
 const inspector = lazy(() =>
   import('./inspector/inspector-panel.tsx').then(({ InspectorPanel }) => ({ default: InspectorPanel })),
-)
-const kubectl = lazy(() =>
-  import('./kubectl/kubectl-panel.tsx').then(({ KubectlPanel }) => ({ default: KubectlPanel })),
 )
 const yaml = lazy(() => import('./yaml/yaml-panel.tsx').then(({ YamlPanel }) => ({ default: YamlPanel })))
 const faults = lazy(() =>
@@ -30,7 +28,7 @@ const share = lazy(() =>
 
 export const panels: readonly Panel[] = checkPanels([
   { id: 'inspector', place: 'inspector', title: (texts) => texts.app.inspector, component: inspector },
-  { id: 'kubectl', place: 'terminal', title: (texts) => texts.kubectl.title, component: kubectl },
+  { id: 'kubectl', place: 'terminal', title: (texts) => texts.kubectl.title, component: KubectlPanel },
   { id: 'events', place: 'drawer', title: (texts) => texts.events.title, component: events },
   { id: 'yaml', place: 'drawer', title: (texts) => texts.yaml.title, component: yaml, isTypedIn: true },
   { id: 'faults', place: 'drawer', title: (texts) => texts.faults.title, component: faults },

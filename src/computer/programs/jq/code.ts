@@ -8,6 +8,9 @@ export async function compileJq(): Promise<void> {
   if (hasJqArrived()) return
   const [, code] = /data:application\/octet-stream;base64,([A-Za-z0-9+/=]+)/.exec(glue) ?? []
   if (code === undefined) throw new Error('the package jq-wasm has no program where it had one')
-  const bytes = Uint8Array.from(atob(code), (character) => character.charCodeAt(0))
+  const characters = atob(code)
+  // `Uint8Array.from` takes 150 ms for this megabyte, and every exercise waits for it.
+  const bytes = new Uint8Array(characters.length)
+  for (let at = 0; at < bytes.length; at++) bytes[at] = characters.charCodeAt(at)
   jqArrives(await WebAssembly.compile(metered(bytes)))
 }

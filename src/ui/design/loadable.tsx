@@ -1,0 +1,25 @@
+// A component whose code comes later, as with `lazy`, and can be asked for ahead. React keeps a fallback on the screen for 300 ms
+// once it has shown it, even if the code was there already.
+
+import type { ComponentType } from 'react'
+import { lazy, useState } from 'react'
+
+type Loadable<Props> = ComponentType<Props> & {
+  /** After this has resolved, the component is drawn without suspending. */
+  readonly load: () => Promise<unknown>
+}
+
+export function loadable<Props extends object>(fetch: () => Promise<ComponentType<Props>>): Loadable<Props> {
+  let loaded: ComponentType<Props> | undefined
+  const load = async () => {
+    loaded = await fetch()
+    return { default: loaded }
+  }
+  const Lazy = lazy(load)
+  function Part(props: Props) {
+    // Another type would lose the component's state.
+    const [Chosen] = useState<ComponentType<Props>>(() => loaded ?? Lazy)
+    return <Chosen {...props} />
+  }
+  return Object.assign(Part, { load })
+}
