@@ -4,7 +4,7 @@ import { namePlaces } from './mark-names.ts'
 const floor = { x: 0, width: 200 }
 const mark = (kind: 'fault' | 'heal', column: number) => ({ kind, column, x: column * 10, width: 70 })
 const lostFrom = (first: number) =>
-  Array.from({ length: 20 }, (_, index) => ({ lost: index >= first ? 3 : 0 }))
+  Array.from({ length: 20 }, (_, index) => ({ lost: index >= first && index % 2 === 0 ? 3 : 0 }))
 const marks = [mark('fault', 2.5), mark('fault', 4), mark('fault', 6), mark('heal', 19.5)]
 
 test('the act with which the losses began keeps its name among newer ones', () => {

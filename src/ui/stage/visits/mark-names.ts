@@ -10,6 +10,9 @@ export interface Mark {
   readonly width: number
 }
 
+/** Columns before and after an act. Where some visitors are lost, a single column may have none of them. */
+const AROUND = 3
+
 /** Between a line and its name, and between two names. */
 const GAP = 4
 
@@ -22,11 +25,13 @@ export function namePlaces<One extends Mark>(
   columns: readonly { readonly lost: number }[],
   floor: { readonly x: number; readonly width: number },
 ): ReadonlyMap<One, number> {
-  const began = columns.findLastIndex(({ lost }, index) => lost > 0 && !columns[index - 1]?.lost)
-  const near = marks.filter(
-    ({ kind, column }) => kind === 'fault' && column < began + 1 && column >= began - 1,
+  const loses = (from: number): boolean =>
+    columns.slice(Math.max(0, from), from + AROUND).some(({ lost }) => lost > 0)
+  const begin = marks.filter(
+    ({ kind, column }) =>
+      kind === 'fault' && loses(Math.floor(column)) && !loses(Math.floor(column) - AROUND),
   )
-  const [cause] = near
+  const cause = begin.find(({ column }) => column > (begin.at(-1)?.column ?? 0) - AROUND)
   const order = [
     ...(cause === undefined ? [] : [cause]),
     ...marks.toReversed().filter((one) => one !== cause),
