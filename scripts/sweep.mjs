@@ -5,7 +5,6 @@ import { spawnSync } from 'node:child_process'
 import { ensureChromium } from './chromium.mjs'
 import { ensureInstalled, root } from './install.mjs'
 
-/** The steps of the sweep. vitest.config.ts lists the files for the first one. */
 const steps = [['unit'], ['build'], ['e2e:built']]
 
 ensureInstalled()

@@ -3,12 +3,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { loadTools } from '../computer/programs/load-tools.ts'
 import { loadScenarios } from '../session/scenario/scenarios.ts'
 import { endWhenUnread, terminalOf } from './terminal.ts'
 import { vitrine } from './testing/vitrine.ts'
 
-await Promise.all([loadScenarios(), loadTools()])
+await loadScenarios()
 
 const directory = mkdtempSync(join(tmpdir(), 'cli-'))
 afterAll(() => rmSync(directory, { recursive: true }))

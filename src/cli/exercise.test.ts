@@ -2,7 +2,6 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../computer/programs/load-tools.ts'
 import { exerciseFolder } from '../practice/testing/exercise-folder.ts'
 import { readFolder } from './exercise-folders.ts'
 import { vitrine } from './testing/vitrine.ts'
@@ -16,7 +15,6 @@ function write(path: string, text: string): void {
 }
 
 beforeAll(async () => {
-  await loadTools()
   const other = { details: { steps: [{ text: 'step1/text.md' }, { verify: 'step1/verify.sh' }] } }
   for (const [path, text] of exerciseFolder()) write(join(root, 'pods/first', path), String(text))
   for (const [path, text] of exerciseFolder(other, { 'solution/1.sh': 'helmfile sync' }))

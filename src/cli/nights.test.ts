@@ -1,8 +1,7 @@
 // Each night of the page: visitors are lost before anybody acts, the named command shows the clue, each right way ends it without harm,
 // and no trap passes for a cure. So it is with what 1,000 numbers make of them. `npm test` tries a few of both.
 import { readdirSync, readFileSync } from 'node:fs'
-import { beforeAll, describe, expect, test } from 'vitest'
-import { loadTools } from '../computer/programs/load-tools.ts'
+import { describe, expect, test } from 'vitest'
 import { readExercise } from '../practice/read-exercise.ts'
 import type { CallArguments, FolderFiles } from '../protocol/calls.ts'
 import type { NightView, PracticeView } from '../protocol/views.ts'
@@ -12,8 +11,6 @@ import { LEVELS } from '../ui/night/choose-night.ts'
 import type { Order } from '../ui/night/make-night.ts'
 import { makeNight } from '../ui/night/make-night.ts'
 import { exercisesIn, readFolder } from './exercise-folders.ts'
-
-beforeAll(loadTools)
 
 /** A page that shows a night after its alarm. */
 class NightPage {

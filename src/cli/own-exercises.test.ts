@@ -2,8 +2,7 @@
 // `npm test` tries some solutions and some wrong answers, `npm run sweep` tries all.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { beforeAll, describe, expect, test } from 'vitest'
-import { loadTools } from '../computer/programs/load-tools.ts'
+import { describe, expect, test } from 'vitest'
 import { shareDone, translateLines } from '../practice/answers.ts'
 import type { Exercise } from '../practice/exercise.ts'
 import { readExercise } from '../practice/read-exercise.ts'
@@ -17,8 +16,6 @@ interface Try {
   readonly name: string
   readonly lines: string
 }
-
-beforeAll(loadTools)
 
 /** In `tries/`: `right-*.sh`, and `wrong-*.sh` with a part of the check's answer in their first line. */
 function triesIn(directory: string): readonly Try[] {

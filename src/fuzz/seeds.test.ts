@@ -14,8 +14,8 @@ describe('nothing is violated', () => {
     ['masters', [101, 102, 103]],
     ['calm', [101, 102]],
   ] as const
-  const table = profiles.map(([profile, seeds]) => [profile, sampled<number>(seeds, 3)] as const)
-  test.each(table)('profile %s, seeds %j', { timeout: 300_000 }, (profile, seeds) => {
+  const table = profiles.map(([profile, seeds]) => [profile, sampled<number>(seeds, 6)] as const)
+  test.each(sampled(table, 2))('profile %s, seeds %j', { timeout: 300_000 }, (profile, seeds) => {
     for (const seed of seeds) expect(violationOf(seed, profile), `seed ${seed}`).toBeUndefined()
   })
 })

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { Violation } from '../checks/check.ts'
 import { playScenario } from '../session/headless.ts'
 import { parseScenario } from '../session/scenario/scenario-file.ts'
+import { sampled } from '../session/testing/sweep.ts'
 import { faults } from '../sim/faults/index.ts'
 import { causesOf } from './explain.ts'
 import { generateStory } from './generate.ts'
@@ -43,7 +44,7 @@ test('every fault of the catalogue is chosen sooner or later, but for those that
   expect([...chosen, ...aimed].sort()).toEqual([...faults.keys()].sort())
 })
 
-test.each([2, 6, 14])(
+test.each(sampled([2, 6, 14], 3))(
   'seed %i is the same history played alone and as a scenario',
   { timeout: 300_000 },
   (seed) => {

@@ -123,8 +123,8 @@ describe.each(lessonNames())('%s', (name) => {
     expect(nodes.filter(({ ready }) => ready !== 'True')).toEqual([])
   })
 
-  // The checks cost as much as the story itself, so `npm test` judges every other lesson.
-  if (sampled(lessonNames(), 2).includes(name))
+  // The checks cost as much as the story itself, so `npm test` judges every fourth lesson.
+  if (sampled(lessonNames(), 4).includes(name))
     test('nothing is violated', () => {
       const { branch } = first.session
       expect(judge(branch.fork('judged', branch.head, ''))).toEqual([])

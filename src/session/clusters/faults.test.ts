@@ -2,6 +2,7 @@
 // nothing, and after healing the cluster recovers within a stated time.
 import { expect, test } from 'vitest'
 import { faults } from '../../sim/faults/index.ts'
+import { sampled } from '../testing/sweep.ts'
 import type { Size, TrialCluster } from '../testing/trial-cluster.ts'
 import { nameOfRunningPod, startCluster } from '../testing/trial-cluster.ts'
 
@@ -257,7 +258,7 @@ const runs = cases.flatMap((each) =>
   (each.etcd ?? ([1, 3] as const)).map((etcd) => [each.fault, etcd, each] as const),
 )
 
-test.each(runs)(
+test.each(sampled(runs, 3))(
   '%s, etcd of %i: strikes, is restored in the middle, heals',
   { timeout: 60_000 },
   (_f, etcd, c) => {

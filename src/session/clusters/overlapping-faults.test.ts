@@ -1,5 +1,6 @@
 // Two faults at once: healing one leaves the other in effect, in either order, and healing both restores the cluster.
 import { expect, test } from 'vitest'
+import { sampled } from '../testing/sweep.ts'
 import type { TrialCluster } from '../testing/trial-cluster.ts'
 import { nameOfRunningPod, startCluster } from '../testing/trial-cluster.ts'
 
@@ -128,24 +129,28 @@ const runs = pairs.flatMap((pair) =>
   ([0, 1] as const).map((first) => [`${pair[0].fault} and ${pair[1].fault}`, first, pair] as const),
 )
 
-test.each(runs)('%s: healing number %i first leaves the other', { timeout: 30_000 }, (_pair, first, pair) => {
-  const cluster = startCluster(3)
-  const ids = pair.map(({ fault, target, parameters }) =>
-    cluster.fault({
-      fault,
-      target: typeof target === 'string' ? target : target(cluster),
-      ...parameters,
-    }),
-  )
-  cluster.run(5)
-  expect(pair.map(({ holds }) => holds(cluster))).toEqual([true, true])
-  cluster.heal(ids[first] ?? '')
-  cluster.run(5)
-  expect(pair[1 - first]?.holds(cluster)).toBe(true)
-  expect(cluster.kernel.faults.map(({ id }) => id)).toEqual([ids[1 - first]])
-  cluster.heal(ids[1 - first] ?? '')
-  expect(cluster.runUntil(420, () => cluster.isWell())).toBe(true)
-  expect(pair.map(({ holds }) => holds(cluster))).toEqual([false, false])
-  cluster.createUntilAccepted('after', 2)
-  expect(cluster.runUntil(120, () => cluster.isAvailable('after', 2) && cluster.membersAgree())).toBe(true)
-})
+test.each(sampled(runs, 3))(
+  '%s: healing number %i first leaves the other',
+  { timeout: 30_000 },
+  (_pair, first, pair) => {
+    const cluster = startCluster(3)
+    const ids = pair.map(({ fault, target, parameters }) =>
+      cluster.fault({
+        fault,
+        target: typeof target === 'string' ? target : target(cluster),
+        ...parameters,
+      }),
+    )
+    cluster.run(5)
+    expect(pair.map(({ holds }) => holds(cluster))).toEqual([true, true])
+    cluster.heal(ids[first] ?? '')
+    cluster.run(5)
+    expect(pair[1 - first]?.holds(cluster)).toBe(true)
+    expect(cluster.kernel.faults.map(({ id }) => id)).toEqual([ids[1 - first]])
+    cluster.heal(ids[1 - first] ?? '')
+    expect(cluster.runUntil(420, () => cluster.isWell())).toBe(true)
+    expect(pair.map(({ holds }) => holds(cluster))).toEqual([false, false])
+    cluster.createUntilAccepted('after', 2)
+    expect(cluster.runUntil(120, () => cluster.isAvailable('after', 2) && cluster.membersAgree())).toBe(true)
+  },
+)

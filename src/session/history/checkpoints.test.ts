@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { TEACHING_START } from '../playing/teaching-time.ts'
 import { bareCheckpoint } from '../testing/bare-checkpoint.ts'
+import { sampled } from '../testing/sweep.ts'
 import { thinCheckpoints } from './checkpoints.ts'
 import { Recording } from './recording.ts'
 import { scaleOf } from './scale.ts'
@@ -8,7 +9,7 @@ import { scaleOf } from './scale.ts'
 /** The distance of a jump back, as a number of intervals between checkpoints. */
 const FAR = 160
 
-test.each([3, 100, 1_000, 5_000])(
+test.each(sampled([3, 100, 1_000, 5_000], 3))(
   'of %i nodes so many checkpoints are kept that going back replays no more than it is far',
   (nodes) => {
     const scale = scaleOf(nodes)

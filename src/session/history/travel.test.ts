@@ -17,6 +17,7 @@ import { Session } from '../session.ts'
 import { rowAt } from '../showing/row-at.ts'
 import { queryRows } from '../showing/rows.ts'
 import { Screen } from '../showing/screen.ts'
+import { isSweep, sampled } from '../testing/sweep.ts'
 import { worldFor } from '../world.ts'
 import { replay } from './replay.ts'
 
@@ -70,7 +71,9 @@ function told(name = 'pod-creation'): Session {
 /** A finished story for tests that only read. */
 const known = told()
 
-test.each(SIZES.flatMap((size) => ['start', '8', '13.1'].map((from) => [size, from] as const)))(
+const journeys = SIZES.flatMap((size) => ['start', '8', '13.1'].map((from) => [size, from] as const))
+
+test.each(sampled(journeys, 2))(
   'steps of size %s from %s: as many back as forward show the same moments again',
   (size, from) => {
     const session = known
@@ -111,7 +114,7 @@ test.each(['message', 'write'] as const)(
   (size) => {
     const session = known
     const forward: number[] = []
-    for (let n = 0; n < 40; n++) {
+    for (let n = 0; n < (isSweep ? 40 : 10); n++) {
       session.step(size, 1)
       forward.push(session.cursor)
     }
@@ -125,13 +128,10 @@ test.each(['message', 'write'] as const)(
 
 test('every event has a row with a label, and every answer to a client has its request', () => {
   const { recording } = known.branch
-  recording.all().forEach((event, index) => {
-    expect(rowAt(recording, index, new Map())?.label, `event ${event.seq} of type ${event.type}`).toMatch(
-      /\S/,
-    )
-    if (event.type === 'response' && 'from' in event)
-      expect(recording.requestOf(event as Delivery)?.type, `response ${event.seq}`).toBe('request')
-  })
+  const events = recording.all()
+  expect(events.filter((_, index) => !/\S/.test(rowAt(recording, index, new Map())?.label ?? ''))).toEqual([])
+  const answers = events.filter((event) => event.type === 'response' && 'from' in event)
+  expect(answers.filter((event) => recording.requestOf(event as Delivery)?.type !== 'request')).toEqual([])
 })
 
 test('acting where nothing lies ahead does not fork; acting in the past does, and leaves the parent as it was', () => {

@@ -5,7 +5,7 @@ import type { Command } from '../../kubectl/command.ts'
 import { COMMANDS } from '../../kubectl/commands/index.ts'
 import type { NarrationCard } from '../../protocol/views.ts'
 import { faults } from '../../sim/faults/index.ts'
-import { isSweep } from '../testing/sweep.ts'
+import { isSweep, sampled } from '../testing/sweep.ts'
 import type { Step } from './testing/lab.ts'
 import { Lab, textOf } from './testing/lab.ts'
 
@@ -412,10 +412,10 @@ const tableOf = (stories: Stories) =>
   )
 
 describe('a fault', () => {
-  test.each(tableOf(FAULTS))('%s', (_name, one) => expectStory(one))
+  test.each(sampled(tableOf(FAULTS), 3))('%s', (_name, one) => expectStory(one))
 })
 describe('a command', () => {
-  test.each(tableOf(WRITES))('%s', (_name, one) => expectStory(one))
+  test.each(sampled(tableOf(WRITES), 3))('%s', (_name, one) => expectStory(one))
 })
 
 test('a node that somebody adds registers, gets addresses, is Ready and takes Pods', () => {

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest'
 import { HELP_EXAMPLES } from '../../../kubectl/help-examples.ts'
 import type { NarrationLine } from '../../../protocol/views.ts'
+import { sampled } from '../../testing/sweep.ts'
 import { narrate } from '../narrate.ts'
 import { Lab } from '../testing/lab.ts'
 import { SLIPS } from './index.ts'
@@ -352,7 +353,7 @@ const cases = Object.entries(ROWS).flatMap(([name, rows]) =>
   rows.map(([typed, line, or]) => ({ name, typed, offered: or === undefined ? [line] : [line, or] })),
 )
 
-test.each(cases)('$name: $typed', ({ name, typed, offered }) => {
+test.each(sampled(cases, 3))('$name: $typed', ({ name, typed, offered }) => {
   const hint = hintFor(named(typed))
   const lines = [hint?.remedy, hint?.remedy?.or].flatMap((one) => one?.line ?? [])
   expect({ key: hint?.key, lines }).toEqual({ key: `slip/${name}`, lines: offered.map(named) })
