@@ -279,8 +279,8 @@ const invalidName: Slip = {
       return null
     return mended(
       text(
-        'Names have small letters, digits and hyphens, and nothing else.',
-        '名字只能用小写字母、数字和连字符。',
+        'This name isn’t allowed. Small letters, digits and hyphens between them always work.',
+        '不能用这个名字。用小写字母和数字，中间可以加连字符。',
       ),
       text(
         'Names become part of addresses in the cluster’s DNS, and addresses know no capitals or underscores.',

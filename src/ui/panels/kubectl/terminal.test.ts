@@ -92,6 +92,12 @@ test('history keeps each line once in a row, and clear keeps the history', async
   expect(useTyping.getState()).toMatchObject({ clearedUntil: 100, history: ['kubectl get pods', 'clear'] })
 })
 
+test('clear before another command clears, and the line runs', async () => {
+  useTyping.setState({ clearedUntil: 0 })
+  await runLine('clear; kubectl get pods', null)
+  expect([useTyping.getState().clearedUntil, ran]).toEqual([100, ['clear; kubectl get pods']])
+})
+
 test('a command that is run before what was cleared is shown', async () => {
   clearTerminal()
   standAt(50)

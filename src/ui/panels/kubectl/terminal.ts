@@ -137,6 +137,9 @@ export function runLine(
   return run
 }
 
+/** `clear` alone, or before other commands. */
+const CLEARS = /^clear\s*($|;|&&)/
+
 async function answer(
   line: string,
   ready: string | null,
@@ -144,10 +147,8 @@ async function answer(
 ): Promise<OutputView | null> {
   try {
     await isShown(takesLine)
-    if (line === 'clear') {
-      clearTerminal()
-      return NOTHING
-    }
+    if (CLEARS.test(line)) clearTerminal()
+    if (line === 'clear') return NOTHING
     // The user may have gone back to a moment before the last `clear`. Without this, the terminal would hide the new command.
     useTyping.setState(({ clearedUntil }) => ({ clearedUntil: Math.min(clearedUntil, now()) }))
     const isReady = ready !== null && withoutKubectl(line) === withoutKubectl(ready)
