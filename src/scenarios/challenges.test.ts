@@ -182,6 +182,25 @@ test.each([
   expect(attempt(findScenario('why-this-node'), 'let-it-run', deeds)).toMatchObject({ outcome: 'reached' })
 })
 
+test('the drain that the hint names loses no visitor, at whichever moment', () => {
+  const outcomes = Array.from({ length: 40 }, (_, index) => {
+    const deeds = [
+      ...(index % 2 === 0 ? [] : ['get pods']),
+      { wait: `${100 + index * 337}ms` },
+      'drain node-2',
+      { wait: '5s' },
+    ]
+    return attempt(findScenario('why-kubernetes'), 'without-a-loss', deeds, 0).outcome
+  })
+  expect(new Set(outcomes)).toEqual(new Set(['open']))
+})
+
+test('a step that only needs time says when it is due', () => {
+  const deeds = ['drain node-2', { wait: '20s' }, { fault: 'host-down', target: 'node-2' }]
+  const { dueAt, begunAt } = attempt(findScenario('why-kubernetes'), 'without-a-loss', deeds, 0)
+  expect(Math.round(((dueAt ?? 0) - (begunAt ?? 0)) / 1_000_000)).toBe(81)
+})
+
 test('fifty Pods are late while the disks of etcd are slow', () => {
   const deeds = ['create deployment shop --image=nginx:1.29 --replicas=50', { wait: '10s' }]
   expect(attempt(findScenario('etcd-speed'), 'fifty-sooner', deeds)).toMatchObject({ outcome: 'late' })

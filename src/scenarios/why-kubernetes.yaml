@@ -8,7 +8,14 @@ about:
   zh-CN: >-
     这家小店用 Docker 开在一台机器上，访客一来就能打开页面，挺好的。那 Kubernetes 有什么用？用它把同样的店再开一家，然后让机器出事，看哪家还开着。
 seed: 6
-topology: { controlPlanes: 1, etcd: 3, nodes: 3, docker: true, balancer: [node-3] }
+topology:
+  controlPlanes: 1
+  etcd: 3
+  nodes: 3
+  docker: true
+  balancer: [node-3]
+  # A shop that closes at once would lose a visitor to one drain in ten. The lesson about Services teaches that.
+  images: { 'nginx:1.29': { lingers: 2s } }
 settle: 20s
 look: [docker-host]
 prepare:

@@ -22,6 +22,9 @@ interface Verdict {
   readonly at: number
 }
 
+const lastsMicros = (part: Given['goal'][number]): number =>
+  'says' in part && part.lasts !== undefined ? durationMicros(part.lasts) : 0
+
 export class Challenge {
   private readonly session: Session
   private readonly text: Given
@@ -66,7 +69,12 @@ export class Challenge {
     const known = verdict !== undefined && verdict.at <= cursor ? verdict : undefined
     const { goal, hint } = this.text
     const stage = branch.stage.at(branch.lengthAt(cursor))
-    const reached = this.progressOn(branch, cursor)?.reached
+    const progress = this.progressOn(branch, cursor)
+    const reached = progress?.reached
+    const due = goal.flatMap((one, index) => {
+      const since = progress?.since[index] ?? null
+      return since === null || reached?.[index] === true ? [] : [since + lastsMicros(one)]
+    })
     return {
       id: this.text.id,
       hint: { en: resolveNames(hint.en, stage), 'zh-CN': resolveNames(hint['zh-CN'], stage) },
@@ -74,6 +82,7 @@ export class Challenge {
       held: goal.flatMap((one, index) => ('says' in one ? [reached?.[index] === true] : [])),
       outcome: known?.outcome ?? (this.isLate(branch, cursor) ? 'late' : 'open'),
       at: known?.at ?? null,
+      dueAt: due.length === 0 ? null : Math.min(...due),
     }
   }
 
@@ -107,8 +116,7 @@ export class Challenge {
     })
     const reached = this.text.goal.map((one, index) => {
       const begun = since[index] ?? null
-      const lasts = 'says' in one && one.lasts !== undefined ? durationMicros(one.lasts) : 0
-      return begun !== null && at - begun >= lasts
+      return begun !== null && at - begun >= lastsMicros(one)
     })
     if (before?.reached.join() === reached.join() && before.since.join() === since.join()) return reached
     // An act in the past replaces the future, so what happened in that future does not count.

@@ -135,6 +135,8 @@ export interface ChallengeView {
   readonly outcome: 'open' | 'reached' | 'late' | 'broken'
   /** The moment of the outcome. */
   readonly at: number | null
+  /** The moment at which a step that only has to last is reached, in microseconds. Null: no step waits for time. */
+  readonly dueAt: number | null
 }
 
 export interface LessonView {

@@ -21,7 +21,9 @@ test('a Service whose Pods were scaled away has Pods again', () => {
   const [, after, again] = soFar()
   expect(said(after)).toContain('All requests to web were refused: the Service had no ready Pod.')
   expect(said(after)).toContain('The Service web stayed, but for a while it had no Pods to answer requests.')
-  expect(said(after)).toContain('Every request to web gets an answer again.')
+  expect(said(after)).toContain(
+    'Every request to web gets an answer again, after you scaled Deployment web to 2.',
+  )
   expect(after?.outcome?.en).toBe('requests were lost')
   expect(said(again)).toContain('The Service web now sends requests to 2 Pods.')
 })

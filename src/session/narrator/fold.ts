@@ -120,17 +120,14 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
   const waits = telling.waits ?? waitingFor(event, telling, explaining)
   const known = waits === undefined ? story : noteWaiting(story, waits)
   if (told.length === 0) return known
+  const isTurned = origin === undefined && telling.card === undefined && telling.aside !== true
+  const turn =
+    isElsewhere || telling.takesOver === true ? requestOf(event, events) : turnOf(act, event, root, events)
   return {
     ...known,
     told: [...withoutItems(story.told, told), ...told],
     acts: act === origin ? withMade(story.acts, act, event) : story.acts,
-    turns:
-      origin === undefined && telling.card === undefined && telling.aside !== true
-        ? new Map(story.turns).set(
-            isElsewhere ? requestOf(event, events) : turnOf(act, event, root, events),
-            act.seq,
-          )
-        : story.turns,
+    turns: isTurned || telling.takesOver === true ? new Map(story.turns).set(turn, act.seq) : story.turns,
   }
 }
 
@@ -242,7 +239,7 @@ function toldOn({ told }: Story, act: Act, event: TraceEvent, telling: Telling):
   return {
     act: act.seq,
     key: telling.key,
-    at: now,
+    at: telling.at ?? now,
     seq: event.seq,
     headline,
     text,

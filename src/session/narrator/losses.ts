@@ -4,12 +4,13 @@ import type { RecordedEvent } from '../../sim/kernel/trace.ts'
 import { isMessage } from '../../sim/kernel/trace.ts'
 import type { Visit } from '../../sim/net/traffic.ts'
 import type { SendRequestsMessage } from '../../sim/net/visitors.ts'
+import { actBehindRulesAfter } from './rules.ts'
 import type { Loss, Story } from './story.ts'
 
 type PacketEvent = RecordedEvent & { readonly type: 'packet' }
 
 export function noteVisit(story: Story, event: PacketEvent, events: CauseLookup): Story {
-  const { kind, stream } = event.packet as Visit
+  const { kind, stream, visit } = event.packet as Visit
   if (event.step === 'routed' || stream === 0) return story
   if (kind === 'answered' && story.losses.size === 0) return story
   const service = visitedBy(stream, story, events)
@@ -19,7 +20,7 @@ export function noteVisit(story: Story, event: PacketEvent, events: CauseLookup)
   const now: Loss =
     kind === 'answered' && last !== undefined
       ? { ...last, answered: last.answered + 1 }
-      : { since: last?.since ?? at, at, answered: 0 }
+      : { since: last?.since ?? at, at, answered: 0, mendedBy: actBehindRulesAfter(story, service, visit) }
   const losses = new Map(story.losses).set(service, now)
   if (isOver(now, at)) losses.delete(service)
   return { ...story, losses }

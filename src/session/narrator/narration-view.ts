@@ -47,6 +47,8 @@ export interface NarrationCard {
   /** The result so far, in a few words. */
   readonly outcome: Text | null
   readonly refused: boolean
+  /** The act's part in lost requests, up to the cursor. Null: it has none. */
+  readonly losses: 'caused' | 'prolonged' | 'ended' | null
   /** The consequences up to the cursor, oldest first. */
   readonly lines: readonly NarrationLine[]
   /** The future consequences, if nobody acts. */
@@ -68,6 +70,7 @@ export interface Suggestion {
     | 'again'
     | 'reopen'
     | 'select'
+    | 'port'
     | 'anew'
     | 'leave'
     | 'run'

@@ -121,3 +121,64 @@ test('a kube-proxy that waits for its next try is named after kube-apiserver is 
   for (const step of [{ heal: 'fault-2' }, 10, { heal: 'fault-3' }, 25, { heal: 'fault-1' }, 70]) lab.do(step)
   expect(cardsThatSay(/read the Service’s new list/)).toEqual(['You stopped kube-apiserver-1'])
 })
+
+test('a wrong port is told at once, gets the blame, and is mended by the line that is offered', () => {
+  lab.try('delete service web', 'expose deployment web --port=8080')
+  expect(textOf(lab.cards().at(-1)!)).toMatch(/to port 8080 of its Pods, and they listen on port 80/)
+  for (const step of [send, 10]) lab.do(step)
+  expect(cardsThatSay(/requests to web are refused/)).toEqual(['You created Service web'])
+  const { outages, suggestions } = judged()
+  expect(outages[0]?.en).toMatch(/port 8080/)
+  const [{ does } = { does: {} }] = suggestions
+  for (const step of ['line' in does ? String(does.line) : '', 10]) lab.do(step)
+  expect(judged().outages).toEqual([])
+  expect(lab.cards().map(({ losses }) => losses)).toEqual([null, 'caused', null, 'ended'])
+})
+
+test('a deleted Service is not offered again with its wrong port', () => {
+  lab.try('delete service web', 'expose deployment web --port=8080', send, 2, 'delete service web', 5)
+  expect(judged().suggestions[0]?.does).toEqual({
+    line: 'kubectl expose deployment web --port=8080 --target-port=80',
+  })
+})
+
+test('the member of etcd that makes the majority gets the credit, and not the one after it', () => {
+  lab.try(send, 2, down('etcd-1'), { fault: 'host-down', target: 'node-2' }, 5, down('etcd-2'), 20)
+  for (const step of [{ heal: 'fault-1' }, 25, { heal: 'fault-3' }, 90]) lab.do(step)
+  expect(lab.cards().flatMap(({ act, losses }) => (losses === 'ended' ? [act.en] : []))).toEqual([
+    'You started etcd-1 again',
+  ])
+})
+
+test('more Pods end the losses, and not a restart that comes a moment later', () => {
+  lab.try(send, 2, 'scale deployment web --replicas=0', 10, 'scale deployment web --replicas=2', 2)
+  for (const step of [down('node-1/kubelet'), { heal: 'fault-1' }, 20]) lab.do(step)
+  expect(lab.cards().map(({ losses }) => losses)).toEqual([null, 'caused', 'ended', null, null])
+})
+
+test('no machine is said to be back that never was away', () => {
+  lab.try(
+    send,
+    2,
+    down('kube-controller-manager-1'),
+    'delete pods --all --wait=false',
+    15,
+    down('kube-apiserver-1'),
+    20,
+  )
+  expect(cardsThatSay(/node-\d is back/)).toEqual([])
+  expect(cardsThatSay(/No request to web gets an answer/)).toEqual(['You deleted 3 Pods'])
+})
+
+test('a Service that no kube-proxy has read yet is not said to lead to a Pod', () => {
+  lab.try('delete service web', down('node-3/kube-proxy'), 'expose deployment web --port=80', send, 10)
+  expect(cardsThatSay(/hasn’t written rules for this Service/)).toEqual([
+    'You stopped the kube-proxy on node-3',
+  ])
+})
+
+test('the Pods of a deleted node, and their replacements, follow from the deletion', () => {
+  lab.try('scale deployment web --replicas=4', 10, 'delete node node-2', 120)
+  expect(cardsThatSay(/has no node-2 any more/)).toEqual(['You deleted node-2'])
+  expect(cardsThatSay(/as a replacement/)).toEqual(['You deleted node-2'])
+})

@@ -10,16 +10,21 @@ import type { Stored } from './scene.ts'
 import { isGone, objectsOf, readyBehind } from './scene.ts'
 import type { Act, Story } from './story.ts'
 import { text } from './texts.ts'
+import type { WrongPort } from './wrong-port.ts'
+import { wrongPortOf, wrongPortText } from './wrong-port.ts'
 
 /**
  * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
  * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list has Pods that are gone, and no controller runs.
  * `unnoticed` and `moved`: its list has a Pod on a silent machine, or a Pod's old address, and the controllers can't work.
+ * `port`: its Pods listen on another port.
  */
 export interface Outage {
-  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty' | 'stale' | 'unnoticed' | 'moved'
+  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty' | 'stale' | 'unnoticed' | 'moved' | 'port'
   /** As it is, or as it was before its deletion. */
   readonly service: Service
+  /** Whatever the reason is: null if its port is right. */
+  readonly port: WrongPort | null
 }
 
 /** The acts and the sentences up to the cursor, and the cluster there. */
@@ -27,12 +32,14 @@ type Present = Pick<Story, 'objects' | 'stage' | 'acts' | 'told'>
 
 /** @param visited Services that get requests, as `namespace/name` */
 export function outagesIn(present: Present, visited: ReadonlySet<string>): readonly Outage[] {
-  return [...visited].flatMap((name) => {
+  return [...visited].flatMap((name): Outage[] => {
     const write = present.objects.get(registryKeyOf(`services/${name}`))
     const service = (write?.op === 'put' ? write.object : write?.previous) as Service | null | undefined
     if (service == null) return []
+    const port = wrongPortOf(service, podsOfService(present, service))
     const reason = write?.op === 'put' ? reasonOf(service, write.seq, present) : 'deleted'
-    return reason === null ? [] : [{ reason, service }]
+    if (reason !== null) return [{ reason, service, port }]
+    return port === null ? [] : [{ reason: 'port', service, port }]
   })
 }
 
@@ -92,8 +99,9 @@ export const labelsText = (labels: Readonly<Record<string, string>> = {}): strin
     .map(([key, value]) => `${key}=${value}`)
     .join(',')
 
-export function outageText({ reason, service: { metadata, spec } }: Outage): Text {
+export function outageText({ reason, service: { metadata, spec }, port }: Outage): Text {
   const { name } = metadata
+  if (reason === 'port' && port !== null) return wrongPortText(name, port)
   switch (reason) {
     case 'deleted':
       return text(
@@ -125,7 +133,7 @@ export function outageText({ reason, service: { metadata, spec } }: Outage): Tex
         `A Pod got a new address when its machine came back, and the list of the Service ${name} has the old one. The controllers would change it, and they aren’t running.`,
         `机器恢复后，Pod 换了地址，Service ${name} 的名单上却还是旧的。名单由控制器更新，而控制器没有运行。`,
       )
-    case 'empty':
+    default:
       return text(
         `The Service ${name} has no ready Pod on its list.`,
         `Service ${name} 的名单上没有就绪的 Pod。`,

@@ -108,9 +108,13 @@ function cardOf(
       text: withoutNewNames(one.text, unborn),
       short: one.short?.en === outcome?.en ? null : one.short,
     })
-  const ahead = all.flatMap((line) =>
-    line[0].at > cursor && !isOwedElsewhere(line[0], results, acts) ? [latestOf(line)] : [],
+  // Other cards name this act as the cause of what it announces.
+  const isNewest = !acts.some(
+    ({ seq, at, what }) => seq > act.seq && at <= cursor && what.kind !== 'happening',
   )
+  const isAhead = (one: Told): boolean =>
+    one.at > cursor && (isNewest || !one.isNoResult) && !isOwedElsewhere(one, results, acts)
+  const ahead = all.flatMap((line) => (isAhead(line[0]) ? [latestOf(line)] : []))
   const isNext = (one: Told): boolean => !one.repeats || ahead.find(({ key }) => key === one.key) === one
   return {
     id: act.seq,
@@ -119,6 +123,7 @@ function cardOf(
     own: true,
     outcome,
     refused: act.refused,
+    losses: partInLosses(past),
     lines: lines.map(lineOf),
     next: ahead.filter(isNext).slice(0, MOST_AHEAD).map(lineAhead),
     heal:
@@ -126,6 +131,13 @@ function cardOf(
         ? null
         : { id: fault.id, text: heal.do, use: helpOf(act, lines, isStuck) },
   }
+}
+
+function partInLosses(lines: readonly Told[]): NarrationCard['losses'] {
+  const own = lines.filter(({ key }) => key.startsWith('visits/'))
+  const lost = own.filter(({ tone }) => tone === 'trouble')
+  if (lost.length > 0) return lost.every(({ key }) => key.endsWith('/prolonged')) ? 'prolonged' : 'caused'
+  return own.some(({ tone, isNoResult }) => tone === 'good' && !isNoResult) ? 'ended' : null
 }
 
 /** Only the card of a repair announces its result. On the card of the damage it would read as a consequence of that. */
@@ -173,11 +185,14 @@ function asItIs(one: Told, said: readonly Told[]): Shown {
 
 /** If a repair ended this card's trouble, the sentence names the repair, and doesn't count as a result of this card's act. */
 function afterRepair(one: Shown, said: readonly Told[], acts: readonly Act[]): Shown {
+  const isOwed = one.isNoResult || one.key.startsWith('port/')
   const repair = acts.find(
     ({ seq, what }) =>
-      what.kind === 'heal' &&
+      (what.kind === 'heal' || isOwed) &&
       seq > one.act &&
-      said.some((other) => other.act === seq && other.key === one.key && other.seq === one.seq),
+      said.some(
+        (other) => other.act === seq && other.key === one.key && other.seq === one.seq && !other.isNoResult,
+      ),
   )
   const deed = repair === undefined || one.tone === 'trouble' ? null : headlineOf(repair)
   if (deed === null) return one

@@ -15,11 +15,14 @@ export function noteRules(story: Story, event: NetworkEvent, events: CauseLookup
   const services = new Set(changed.map(({ name }) => serviceNamed(name)))
   const act = originOf(story, event.seq, events).act?.seq ?? 0
   const rules = new Map(story.rules)
+  const losses = new Map(story.losses)
   for (const service of services) {
+    const loss = losses.get(service)
+    if (loss?.mendedBy === null) losses.set(service, { ...loss, mendedBy: act })
     const key = `${hostOf(story, event.process)}/${service}`
     rules.set(key, { since: event.seq, act, before: rules.get(key)?.act ?? 0 })
   }
-  return { ...story, rules }
+  return { ...story, rules, losses }
 }
 
 /**
@@ -45,3 +48,7 @@ export function actBehindRules({ rules }: Story, node: string, service: string, 
   if (known === undefined) return 0
   return known.since < sent ? known.act : known.before
 }
+
+/** The act behind rules for the Service that some node got after this event; 0: no act. Null: none got any. */
+export const actBehindRulesAfter = ({ rules }: Story, service: string, seq: number): number | null =>
+  [...rules].find(([key, { since }]) => key.endsWith(`/${service}`) && since > seq)?.[1].act ?? null

@@ -111,8 +111,12 @@ export interface Telling {
    * only has a card if it `happened`.
    */
   readonly card?: number | null
+  /** The consequences of the event belong to that `card`, too. */
+  readonly takesOver?: true
   /** The event that explains this one, if the trace has no link between them. "Why?" begins there. */
   readonly from?: number
+  /** The moment that the sentence tells of, if that is earlier than the event that proves it. */
+  readonly at?: number
   /** Tell it only the first time. */
   readonly once?: true
   /** The sentence contains a running count, so only the last value matters. `items` imply it. */
@@ -168,6 +172,8 @@ export interface Loss {
   readonly at: number
   /** The number of requests that were answered since then. */
   readonly answered: number
+  /** The act behind the first new rules since the last lost request was sent; 0: no act. Null: there are no new rules. */
+  readonly mendedBy: number | null
 }
 
 export interface Remedy {

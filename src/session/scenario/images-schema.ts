@@ -27,6 +27,13 @@ const toldImage = z.strictObject({
         'Its use of memory over time, such as "60Mi,200Mi@20s". If nothing else is said, it runs its usual program.',
       ),
     ),
+  lingers: z
+    .optional(duration)
+    .check(
+      z.describe(
+        'The time for which it goes on serving after SIGTERM. If nothing else is said, it runs its usual program.',
+      ),
+    ),
   webhooks: z
     .optional(
       z.record(

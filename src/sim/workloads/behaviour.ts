@@ -54,6 +54,8 @@ export interface Behaviour {
   readonly ports: readonly number[] | undefined
   /** The time that it takes to end on SIGTERM; null: the process is PID 1 without a handler and ignores it. */
   readonly stopSeconds: number | null
+  /** True if it takes new requests until then. */
+  readonly lingers?: true
   readonly stopExitCode: number
   /** The command with its arguments. */
   readonly command: readonly string[]
@@ -177,9 +179,9 @@ function portsOf(
 
 /** A program that does what somebody has said about its image, instead of what its command says. */
 export function asTold(usual: Behaviour, told: ToldImage, memoryLimit: number | undefined): Behaviour {
-  const { memory: written, command: _command, ...orders } = told
-  const behaviour =
-    written !== undefined && Object.keys(orders).length === 0
+  const { memory: written, lingers, command: _command, ...orders } = told
+  const running =
+    (written ?? lingers) !== undefined && Object.keys(orders).length === 0
       ? usual
       : {
           ...usual,
@@ -191,6 +193,9 @@ export function asTold(usual: Behaviour, told: ToldImage, memoryLimit: number | 
           runSeconds: null,
           exitCode: 0,
         }
+  const stopSeconds = secondsOf(lingers)
+  const behaviour: Behaviour =
+    stopSeconds === undefined ? running : { ...running, stopSeconds, lingers: true }
   const memory = usageSteps(written, unitValue)
   if (memory === undefined) return deepFreeze(behaviour)
   const runSeconds = outOfMemoryAfter(memory, memoryLimit)

@@ -31,6 +31,8 @@ export interface ToldImage {
   readonly answers?: Labels | undefined
   /** Its use of memory over time, such as `60Mi,200Mi@20s`. If nothing else is said, the image runs its usual program. */
   readonly memory?: string | undefined
+  /** The time for which it goes on serving after SIGTERM, such as `2s`. Like `memory`, it leaves the image its usual program. */
+  readonly lingers?: string | undefined
   /** Its verdicts as an admission webhook, by their paths. Elsewhere it allows without changes. */
   readonly webhooks?: Readonly<Record<string, ToldVerdict>> | undefined
 }

@@ -33,7 +33,8 @@ test.each<[string, Partial<Place>, KeyUse]>([
   [' ', { focus: 'item', isPointed: false }, 'play-pause'],
   [' ', { focus: 'item', isPointed: false, line: 'begun' }, null],
   ['Enter', { focus: 'item', isPointed: false }, null],
-  ['Enter', { focus: 'button' }, null],
+  ['Enter', { focus: 'button', isPointed: false }, null],
+  ['Enter', { focus: 'button' }, 'type'],
   // Enter runs the typed line, and doesn't press the button again.
   ['Enter', { focus: 'button', line: 'begun' }, 'type'],
   ['Backspace', {}, null],

@@ -66,6 +66,8 @@ function outside(press: KeyPress, wish: Wish | null, { focus, isPointed, line }:
   const isPress = key === ' ' || key === 'Enter'
   const isButton = focus === 'button' || (focus === 'item' && (isBegun || key === 'Enter'))
   if (isPress && isButton && !isPointed) return null
+  // The button may mean the opposite by now.
+  if (key === 'Enter' && isButton && line === 'empty') return 'type'
   if (focus === 'list' && (key.startsWith('Arrow') || key === 'Enter')) return null
   if (isPaste(press)) return line === 'none' ? null : 'type'
   if (press.ctrlKey || press.metaKey) return isBegun ? null : wish

@@ -3,7 +3,7 @@
 import { useEffect, useRef } from 'react'
 import type { ChallengeView } from '../../protocol/views.ts'
 import { parseLightMarkdown } from '../design/light-markdown.ts'
-import { useDuration } from '../design/moment.ts'
+import { useDuration, useHowLong } from '../design/moment.ts'
 import { Prose } from '../design/prose.tsx'
 import { WholeWords } from '../design/whole-words.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
@@ -14,15 +14,19 @@ import { useProgress } from '../store/progress.ts'
 import { useView } from '../store/view.ts'
 import { NextLesson } from './next-lesson.tsx'
 
+/** The goal is checked at the cluster's next event, which comes within this time. */
+const JUDGED_MICROS = 2_000_000
+
 export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
   const duration = useDuration()
+  const howLong = useHowLong()
   const text = useView(({ scenario }) => scenario?.challenges.find(({ id }) => id === challenge.id))
   const now = useView(({ clock }) => clock.now)
   const lesson = useView(({ scenario }) => scenario?.name ?? '')
   const isTyping = useMode(({ typing }) => typing)
-  const { outcome, begunAt, at } = challenge
+  const { outcome, begunAt, at, dueAt } = challenge
   const actions = useRef<HTMLElement>(null)
   // The user may have scrolled down. The buttons for the next step come into view with the verdict.
   useEffect(() => {
@@ -66,6 +70,15 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
         )}
         {outcome === 'open' ? (
           <>
+            {dueAt === null || dueAt <= now ? null : (
+              <button
+                type="button"
+                className="framed"
+                onClick={() => request('seek', { at: dueAt + JUDGED_MICROS })}
+              >
+                {texts.letPass(howLong(dueAt - now))}
+              </button>
+            )}
             <Hint challenge={challenge.id} source={translated(challenge.hint)} />
             {isTyping ? null : (
               <button type="button" className="framed" onClick={openTerminal}>

@@ -3,10 +3,11 @@
 
 import './narrator.css'
 import { domAnimation, LazyMotion, MotionConfig } from 'framer-motion'
-import { lazy, Suspense, useRef, useState } from 'react'
+import { lazy, Suspense, useEffect, useRef, useState } from 'react'
 import type { Narration, NarrationCard, Suggestion, Visits } from '../../protocol/views.ts'
 import { useClock } from '../design/moment.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { noteBlame } from '../store/blame.ts'
 import { request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
 import { useSteady } from '../store/steady.ts'
@@ -31,6 +32,10 @@ export function NarratorColumn() {
   const visited = useView(({ views }) => newestVisited(views.visits))
   const isLow = useIsLow()
   const translated = useTranslated()
+  const cards = narration?.cards
+  useEffect(() => {
+    if (cards !== undefined) noteBlame(scopeOf(useView.getState()), cards)
+  }, [cards])
   if (narration === null) return null
   return (
     <div className="narrator" data-steady>
@@ -92,7 +97,7 @@ const SHOWN = 4
 const SHOWN_HAPPENINGS = 2
 
 /** The first of these is always visible: a user wants to see his new Service work, and his broken one work again. */
-const IN_SIGHT: ReadonlySet<Suggestion['id']> = new Set(['visits', 'anew', 'reopen', 'select'])
+const IN_SIGHT: ReadonlySet<Suggestion['id']> = new Set(['visits', 'anew', 'reopen', 'select', 'port'])
 
 const latest = (cards: readonly NarrationCard[], count: number): readonly NarrationCard[] =>
   cards.slice(Math.max(0, cards.length - count))

@@ -20,6 +20,7 @@ const LABELS: Readonly<Record<Suggestion['id'], (texts: Words, thing: string, nu
   again: ({ again }, name) => again(name),
   reopen: ({ reopen }, name) => reopen(name),
   select: ({ select }, name) => select(name),
+  port: ({ port }, name) => port(name),
   anew: ({ anew }, name) => anew(name),
   leave: ({ leave }, name) => leave(name),
   run: ({ run }) => run,

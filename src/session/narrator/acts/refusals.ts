@@ -176,6 +176,11 @@ export function failureText(stdout: string, stderr: string): Text {
   )
 }
 
+export function outcomeOf(stdout: string, stderr: string): Text {
+  if (isPartlyDone(stdout)) return text('in part', '部分成功')
+  return UNANSWERED.test(stderr) ? text('no answer', '没有响应') : text('refused', '被拒绝')
+}
+
 /** The component that refused the command, with its own words. */
 export function refusedBy(stderr: string): Text {
   const said = firstLine(stderr).replace(/^Error from server( \(\w+\))?: /, '')

@@ -2,6 +2,7 @@
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { text } from '../texts.ts'
+import { TWO_PORTS } from '../wrong-port.ts'
 
 /** A sentence while the losses last, and after their end. */
 export interface Said {
@@ -144,5 +145,61 @@ export const lostToLateRules = (service: string, node: string): Reason => ({
   why: text(
     'After each failed try, a client of kube-apiserver waits longer before the next one: up to a minute.',
     '每失败一次，kube-apiserver 的客户端就要等更久才再试，最长一分钟。',
+  ),
+})
+
+export const lostToWrongPort = (service: string, port: number): Reason => ({
+  said: {
+    how: 'port',
+    once: true,
+    is: text(
+      `All requests to ${shortName(service)} are refused: nothing listens on port ${port} of its Pods.`,
+      `发往 ${shortName(service)} 的请求全部被拒绝：Pod 的 ${port} 端口上没有程序在监听。`,
+    ),
+    was: text(
+      `All requests to ${shortName(service)} were refused: nothing listened on port ${port} of its Pods.`,
+      `当时发往 ${shortName(service)} 的请求全部被拒绝，因为 Pod 的 ${port} 端口上没有程序在监听。`,
+    ),
+  },
+  why: TWO_PORTS,
+})
+
+/**
+ * The machine has no rule for the Service's address.
+ * @param runs true if its kube-proxy runs
+ */
+export const lostToUnknownService = (service: string, node: string, runs: boolean): Reason => ({
+  said: {
+    how: 'unknown',
+    once: true,
+    is: text(
+      `Requests to ${shortName(service)} that begin on ${node} get no answer: the kube-proxy there hasn’t written rules for this Service yet.`,
+      `从 ${node} 发往 ${shortName(service)} 的请求没有响应：那里的 kube-proxy 还没有为这个 Service 写好转发规则。`,
+    ),
+    was: text(
+      `Requests to ${shortName(service)} that began on ${node} got no answer: the kube-proxy there hadn’t written rules for this Service yet.`,
+      `当时从 ${node} 发往 ${shortName(service)} 的请求没有响应，因为那里的 kube-proxy 还没有为这个 Service 写好转发规则。`,
+    ),
+  },
+  why: (runs ? lostToLateRules : lostToOldRules)(service, node).why,
+})
+
+/** The Service's list has Pods, and the rules of this machine have none yet. */
+export const lostToEmptyRules = (service: string, node: string): Reason => ({
+  said: {
+    how: 'empty-rules',
+    once: true,
+    is: text(
+      `Some requests to ${shortName(service)} are refused: the rules on ${node} have no Pod for it yet.`,
+      `发往 ${shortName(service)} 的一些请求被拒绝：${node} 的转发规则里还没有它的 Pod。`,
+    ),
+    was: text(
+      `Some requests to ${shortName(service)} were refused: the rules on ${node} had no Pod for it yet.`,
+      `当时发往 ${shortName(service)} 的一些请求被拒绝，因为 ${node} 的转发规则里还没有它的 Pod。`,
+    ),
+  },
+  why: text(
+    'Each machine has its own rules. Its kube-proxy changes them when it has read the Service’s new list.',
+    '每台机器有自己的转发规则。本机的 kube-proxy 读到 Service 的新名单以后，才会更新。',
   ),
 })

@@ -9,12 +9,13 @@ import type { Act, Scene, Story, Telling } from '../story.ts'
 import { text } from '../texts.ts'
 import type { Change } from './change.ts'
 import { conditionOf } from './change.ts'
+import { tellNodeDeleted } from './deleted-node.ts'
 
 export function tellNode(
   { object: node, previous, key, event }: Change<Node>,
   { story, events }: Scene,
 ): readonly Telling[] {
-  if (node === null) return []
+  if (node === null) return [tellNodeDeleted(key)]
   const about = [key]
   if (previous === null)
     return [

@@ -8,6 +8,7 @@ import type { Scene, Telling } from '../story.ts'
 import { nodesOf, podsOf, text } from '../texts.ts'
 import type { Change } from './change.ts'
 import { conditionOf } from './change.ts'
+import { tellOrphan } from './deleted-node.ts'
 import { scheduleOfPod } from './jobs.ts'
 import { FOR_GOOD } from './pod-evictions.ts'
 import { concerns, ownersOf } from './pod-starts.ts'
@@ -17,8 +18,11 @@ import { versionOf } from './versions.ts'
 
 export function tellPodEnd(change: Change<Pod>, scene: Scene): readonly Telling[] {
   const { object: pod, previous } = change
-  if (pod === null) return previous === null ? [] : [gone(change, previous, scene)]
   if (previous === null) return []
+  const isEnding = pod === null || pod.status.phase === 'Failed'
+  const orphan = isEnding ? tellOrphan(change.key, previous, scene.story) : undefined
+  if (orphan !== undefined) return [orphan]
+  if (pod === null) return [gone(change, previous, scene)]
   if (pod.metadata.deletionTimestamp === undefined) return completed(change, pod, previous, scene)
   const isEvicted = conditionOf(pod, 'DisruptionTarget') !== undefined
   return previous.metadata.deletionTimestamp === undefined && !isEvicted ? deleted(change, pod, scene) : []

@@ -1,7 +1,7 @@
 // Sentences about refused commands: the probable intention of the user, or the meaning of the error.
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import { isMessage } from '../../../sim/kernel/trace.ts'
-import { failureText, isPartlyDone, refusedBy } from '../acts/refusals.ts'
+import { failureText, outcomeOf, refusedBy } from '../acts/refusals.ts'
 import { Cluster, slipIn } from '../slips/index.ts'
 import type { Remedy, Scene, Telling } from '../story.ts'
 import { text } from '../texts.ts'
@@ -29,7 +29,7 @@ export function tellRefusal({ command, exitCode }: Output, scene: Scene): readon
       card: command,
       about: [],
       tone: 'trouble',
-      short: isPartlyDone(what.stdout) ? text('in part', '部分成功') : text('refused', '被拒绝'),
+      short: outcomeOf(what.stdout, what.stderr),
       say: () => failureText(what.stdout, what.stderr),
       why: refusedBy(what.stderr),
       ...remedyOf(what.line, what.stderr),

@@ -11,6 +11,7 @@ import type { ServiceName } from '../scene.ts'
 import { objectAt, readyBehind } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { count, text } from '../texts.ts'
+import { lineForPort, TWO_PORTS, wrongPortOf, wrongPortText } from '../wrong-port.ts'
 import type { Change } from './change.ts'
 
 /** A Service gets its address at once. Its Pods follow in the EndpointSlices. */
@@ -18,8 +19,45 @@ export function tellService(
   { object, previous, key }: Change<Service>,
   { story }: Scene,
 ): readonly Telling[] {
-  if (object !== null && previous !== null) return tellSelector(object, previous, key, story)
-  const service = object ?? previous
+  const port = object === null ? [] : tellPort(object, key, story)
+  if (object !== null && previous !== null) return [...tellSelector(object, previous, key, story), ...port]
+  return [...tellAddress(object ?? previous, key, object === null), ...port]
+}
+
+/** The port is wrong, or right again. */
+function tellPort(service: Service, key: string, story: Story): readonly Telling[] {
+  const wrong = wrongPortOf(service, podsOfService(story, service))
+  const name = shortName(key)
+  const telling = { key: `port/${key}`, about: [key], why: TWO_PORTS }
+  if (wrong === null) {
+    const wasWrong = story.told.findLast((one) => one.key === telling.key)?.tone === 'trouble'
+    const right = text(
+      `The Service ${name} now sends requests to the port on which its Pods listen.`,
+      `Service ${name} 现在把请求转到 Pod 监听的端口。`,
+    )
+    return wasWrong ? [{ ...telling, tone: 'good', say: () => right }] : []
+  }
+  const { sent, open } = wrong
+  return [
+    {
+      ...telling,
+      tone: 'trouble',
+      short: text('wrong port', '端口不对'),
+      wasShort: text('wrong port', '端口不对'),
+      say: () => wrongPortText(name, wrong),
+      was: text(
+        `The Service ${name} sent requests to port ${sent} of its Pods, which listened on port ${open}.`,
+        `Service ${name} 当时把请求转到 Pod 的 ${sent} 端口，而 Pod 监听的是 ${open} 端口。`,
+      ),
+      remedy: {
+        line: lineForPort(service, wrong),
+        text: text(`Send them to port ${open}`, `改为转到 ${open} 端口`),
+      },
+    },
+  ]
+}
+
+function tellAddress(service: Service | null, key: string, isDeleted: boolean): readonly Telling[] {
   const address = service?.spec.clusterIP ?? ''
   if (address === '' || address === 'None') return []
   const name = shortName(key)
@@ -27,8 +65,9 @@ export function tellService(
     {
       key: `address/${key}`,
       about: [key],
+      ...(isDeleted ? { ends: new RegExp(`^port/${key}$`) } : {}),
       say: () =>
-        object === null
+        isDeleted
           ? text(
               `The address ${address} no longer leads anywhere. The Pods behind it keep running.`,
               `地址 ${address} 失效了，后面的 Pod 继续运行。`,

@@ -11,19 +11,24 @@ import type { Target, TrafficRequest, Visit } from '../../../sim/net/traffic.ts'
 import { isCutOff, isLasting, originOf, silences } from '../credit.ts'
 import { ownerKey } from '../gaps.ts'
 import { visitedBy } from '../losses.ts'
-import { hasDeleted } from '../outages.ts'
+import { hasDeleted, podsOfService } from '../outages.ts'
 import { actBehindRules, hasNoRules } from '../rules.ts'
 import { doesNotRun, hostOf, isListed, objectAt, readyBehind, timeOf } from '../scene.ts'
 import type { Act, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
+import { wrongPortOf } from '../wrong-port.ts'
+import { answeredAgain, over } from './answered-again.ts'
 import { prolonged } from './idle-controllers.ts'
 import type { Reason, Said } from './loss-reasons.ts'
 import {
   lostAtTheDoor,
+  lostToEmptyRules,
   lostToLateRules,
   lostToNoAddress,
   lostToOldAddress,
   lostToOldRules,
+  lostToUnknownService,
+  lostToWrongPort,
   lostWithoutRules,
 } from './loss-reasons.ts'
 import { endpointsKey } from './services.ts'
@@ -114,7 +119,13 @@ function losesAll(kind: Ending, service: string, { story }: Scene): boolean {
   const [namespace = '', name = ''] = service.split('/')
   const ready = readyBehind(story, { namespace, name })
   if (ready.length === 0) return kind === 'refused'
-  return ready.every(({ nodeName = '' }) => isCutOff(story, nodeName))
+  return ready.every(
+    ({ nodeName = '', targetRef }) =>
+      isCutOff(story, nodeName) ||
+      (kind === 'timed-out' &&
+        targetRef !== undefined &&
+        objectAt(story, `pods/${namespace}/${targetRef.name}`) === undefined),
+  )
 }
 
 export function tellVisit(
@@ -163,10 +174,10 @@ function lost({ kind, service, begins }: Lost, blamed: Blame, scene: Scene): rea
   if (story.told.some((one) => one.key === `${key}/all`)) return []
   // The list is empty. Requests that were on their way, or that go to a Pod that is being deleted, are no news.
   const isEmpty = story.told.some((one) => one.key === `${begins}refused/all`)
-  if (isEmpty && losesAll('refused', service, scene)) return []
+  if (isEmpty && (losesAll('refused', service, scene) || blamed.said?.how === 'empty-rules')) return []
   // The cluster still has the old address of a Pod whose machine or etcd is back. The sentence about the fault covers that.
-  if (blamed.why === POD_GONE && kind === 'timed-out' && story.told.some((one) => one.key.startsWith(begins)))
-    return []
+  const isStale = blamed.why === POD_GONE && kind === 'timed-out' && !losesAll(kind, service, scene)
+  if (isStale && story.told.some((one) => one.key.startsWith(begins))) return []
   const { said, ...blame } = blamed
   // It is told once, even if the act to blame has ended and the losses go on.
   const isTold = ({ key: told }: Told): boolean => told.startsWith(begins) && told.endsWith(`/${said?.how}`)
@@ -191,72 +202,6 @@ function lost({ kind, service, begins }: Lost, blamed: Blame, scene: Scene): rea
       ...blame,
     },
   ]
-}
-
-/** The key of the sentence that the losses are over. Those of the losses begin with it. */
-const over = (service: string): string => `visits/${service}`
-
-/** The losses of a Service are over. Each card that told of them says so. */
-function answeredAgain({ before, story }: Scene): readonly Telling[] {
-  return [...before.losses].flatMap(([service, { since }]) => {
-    if (story.losses.has(service)) return []
-    const begins = `${over(service)}/${since}/`
-    const blamed = new Set(story.told.flatMap(({ key, act }) => (key.startsWith(begins) ? [act] : [])))
-    const repair = repairOf(service, story, blamed, since)
-    const cards = new Set([...blamed, ...repair])
-    const name = shortName(service)
-    return [...cards].map((card) => ({
-      key: over(service),
-      card,
-      about: [service],
-      tone: 'good',
-      short: text('no more losses', '不再有请求失败'),
-      repeats: true,
-      isNoResult: !repair.includes(card),
-      say: () => text(`Every request to ${name} gets an answer again.`, `发往 ${name} 的请求又都有响应了。`),
-      was: text(
-        `Every request to ${name} then got an answer again.`,
-        `当时发往 ${name} 的请求又都有了响应。`,
-      ),
-    }))
-  })
-}
-
-/** The act that ended the losses: it sent the visitors anew, mended the Service, led to new rules, ended a blamed fault, or gave etcd its majority back. */
-function repairOf(
-  service: string,
-  { acts, told, rules }: Story,
-  blamed: ReadonlySet<number>,
-  since: number,
-): readonly number[] {
-  const [newest] = [...rules]
-    .flatMap(([key, rule]) => (key.endsWith(`/${service}`) ? [rule] : []))
-    .sort((a, b) => b.since - a.since)
-  const behind = acts.find(({ seq }) => seq === newest?.act)
-  const sent = acts.findLast(({ what }) => what.kind === 'visits' && what.service === service)
-  const deleted = acts.findLast((act) => hasDeleted(act, service))
-  if (sent !== undefined && sent.at > since && blamed.has(deleted?.seq ?? 0)) return [sent.seq]
-  if (behind !== undefined && behind.at > since) {
-    if (behind.what.kind === 'heal') return [behind.seq]
-    if (behind.what.kind === 'command')
-      return behind.about.has(service) && !blamed.has(behind.seq) ? [behind.seq] : []
-  }
-  // The new rules leave out a machine that is still silent. The return of another one has ended nothing.
-  const isLeftOut = behind !== undefined && isLasting(behind) && silences(behind)
-  const faults = acts.filter((act) => blamed.has(act.seq) && !(isLeftOut && silences(act)))
-  const found = acts.findLast(
-    ({ what, at, seq }) =>
-      what.kind === 'heal' &&
-      at > since &&
-      (faults.some(({ endedAt }) => endedAt === at) || hasMajorityAgain(told, seq)),
-  )
-  return found === undefined ? [] : [found.seq]
-}
-
-/** True if etcd had no majority before this act, and has one since. */
-function hasMajorityAgain(told: Story['told'], act: number): boolean {
-  const now = told.findIndex((one) => one.act === act && one.key === 'majority' && one.tone === 'good')
-  return now > 0 && told.slice(0, now).findLast(({ key }) => key === 'majority')?.tone === 'trouble'
 }
 
 /** The entry point of a request, and the target that the rules chose there. */
@@ -324,6 +269,23 @@ function lagsBehind(story: Story, service: string, { address }: Target, at: numb
   )
 }
 
+/** The act that wrote the Service, if it sends requests to a port on which its Pods don't listen. */
+function actBehindWrongPort(
+  story: Story,
+  service: string,
+  { port }: Target,
+  { events }: Scene,
+): number | null | undefined {
+  const write = story.objects.get(registryKeyOf(`services/${service}`))
+  // Rules follow a repair a moment later.
+  const wrong = [write?.op === 'put' ? write.object : null, write?.previous].some(
+    (one) => one != null && wrongPortOf(one as Service, podsOfService(story, one as Service))?.sent === port,
+  )
+  if (!wrong || write === undefined) return undefined
+  const told = story.told.findLast(({ key, tone }) => key === `port/${service}` && tone === 'trouble')
+  return told?.act ?? originOf(story, write.seq, events).act?.seq ?? null
+}
+
 const isOldAddress = (story: Story, service: string, address: string): boolean =>
   ADDRESS.test(address) && objectAt<Service>(story, `services/${service}`)?.spec.clusterIP !== address
 
@@ -354,6 +316,10 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
   const { story } = scene
   const { sent, at, entry, target } = way
   if (kind === 'unknown-host') return { about: [service], why: UNKNOWN_NAME }
+  const misled =
+    kind === 'refused' && target !== null ? actBehindWrongPort(story, service, target, scene) : undefined
+  if (misled !== undefined && target !== null)
+    return { about: [service], card: misled, ...lostToWrongPort(service, target.port) }
   if (kind === 'timed-out') {
     const node = target?.node ?? entry
     const fault = story.acts.findLast(
@@ -365,7 +331,12 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     }
   }
   const standstill = kind === 'timed-out' ? actBehindStandstill(story) : undefined
-  if (standstill !== undefined && target !== null) {
+  if (
+    standstill !== undefined &&
+    target !== null &&
+    story.cuts.has(target.node) &&
+    !isLeaving(story, target)
+  ) {
     const pod = story.stage.pods.values().find((one) => `${one.namespace}/${one.name}` === target.pod)
     const runsAgain = pod?.containers.some(({ state }) => state === 'running') === true
     return { about: [service], card: standstill, ...lostToOldAddress(service, target.node, runsAgain) }
@@ -381,11 +352,15 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     return { about: [service], card: deletion?.seq ?? null, ...lostToNoAddress(service, way.host) }
   }
   const proxy = `${entry}/kube-proxy`
-  const stopped =
-    target !== null && doesNotRun(story, proxy)
-      ? story.acts.findLast((act) => isLasting(act) && act.about.has(proxy))
-      : undefined
-  if (stopped !== undefined) return { about: [service], card: stopped.seq, ...lostToOldRules(service, entry) }
+  const stopped = doesNotRun(story, proxy)
+    ? story.acts.findLast((act) => isLasting(act) && act.about.has(proxy))
+    : undefined
+  if (kind === 'timed-out' && target === null) {
+    const card = stopped?.seq ?? actBehindLastStandstill(story) ?? null
+    return { about: [service], card, ...lostToUnknownService(service, entry, stopped === undefined) }
+  }
+  if (stopped !== undefined && target !== null)
+    return { about: [service], card: stopped.seq, ...lostToOldRules(service, entry) }
   const past =
     target !== null && lagsBehind(story, service, target, at) ? actBehindLastStandstill(story) : undefined
   if (past !== undefined) return { about: [service], card: past, ...lostToLateRules(service, entry) }
@@ -398,5 +373,7 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     }
   }
   const behind = laterFault(story, actBehindEmptyRules(story, service, way), [entry], at)
-  return { about: [service], why: NO_POD, ...(behind === 0 ? {} : { card: behind }) }
+  // The list has Pods by now.
+  const reason = losesAll(kind, service, scene) ? { why: NO_POD } : lostToEmptyRules(service, entry)
+  return { about: [service], ...reason, ...(behind === 0 ? {} : { card: behind }) }
 }

@@ -5,7 +5,7 @@ import type { Text } from '../../../protocol/text.ts'
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
 import { isCutOff, wishFor } from '../credit.ts'
-import { isGone, objectsOf, ownerOf, scopeOf } from '../scene.ts'
+import { isGone, objectAt, objectsOf, ownerOf, scopeOf } from '../scene.ts'
 import type { Remedy, Scene, Story, Telling } from '../story.ts'
 import { text } from '../texts.ts'
 import type { Change } from './change.ts'
@@ -68,6 +68,9 @@ function ready(
   const name = shortName(key)
   const isWhole = ready >= wanted
   if (isWhole && keepsEnding(story, name)) return []
+  const deployment =
+    isWhole && kind === 'Deployment' ? objectAt<Deployment>(story, `${resource}/${key}`) : undefined
+  const lost = deployment === undefined ? 0 : unreachable(deployment, story)
   const short = text(`${ready} of ${wanted} ready`, `${ready}/${wanted} 就绪`)
   return [
     {
@@ -81,7 +84,7 @@ function ready(
       ...(isWhole ? { wasShort: short } : {}),
       // The sentence about the deletion already covers the loss.
       ...(ready < before && !isWhole ? { spare: true } : {}),
-      say: () => sentence(kind, name, ready, wanted),
+      say: () => (lost > 0 ? onlyByRecords(name, wanted, lost) : sentence(kind, name, ready, wanted)),
       was: sentenceThen(kind, name, ready, wanted),
     },
   ]
@@ -117,6 +120,12 @@ function sentence(kind: string, name: string, ready: number, wanted: number): Te
     ? text(`The Pod of ${name} is ready.`, `${name} 的 Pod 已就绪。`)
     : text(`All ${wanted} Pods of ${name} are ready.`, `${name} 的 ${wanted} 个 Pod 全部就绪。`)
 }
+
+const onlyByRecords = (name: string, wanted: number, lost: number): Text =>
+  text(
+    `All ${wanted} Pods of ${name} count as ready, but ${lost} can’t be reached: the cluster doesn’t know yet that ${lost === 1 ? 'its machine is' : 'their machines are'} gone.`,
+    `${name} 的 ${wanted} 个 Pod 都算作就绪，但有 ${lost} 个连不上：集群还不知道所在的机器已经失联。`,
+  )
 
 /** The same sentence after the number has changed. */
 function sentenceThen(kind: string, name: string, ready: number, wanted: number): Text {

@@ -96,6 +96,9 @@ export class Cluster {
     const exact = this.named(name, resources)
     if (exact.length > 0) return exact
     const all = resources.flatMap((resource) => this.all(resource)).filter((one) => this.isOwn(one))
+    // The picture shows only the end of a Pod's name.
+    const ending = all.filter((one) => one.resource === 'pods' && one.name.endsWith(`-${name}`))
+    if (ending.length > 0) return ending.slice(0, 1)
     const near = nearest(
       name,
       all.map((one) => one.name),

@@ -416,6 +416,11 @@ test.each([
   expect(hintFor(named(line))).toBeUndefined()
 })
 
+test('the end of a name, as the picture shows it, finds its Pod', () => {
+  const pod = named('POD')
+  expect(hintFor(`kubectl delete pod ${pod.slice(-5)}`)?.remedy?.line).toBe(`kubectl delete pod ${pod}`)
+})
+
 test('the card of a slip goes with the next line', () => {
   hintFor('kubctl get pods')
   expect(narrate(session).cards.at(-1)?.act.en).toBe('“kubctl get pods” didn’t work')

@@ -7,12 +7,20 @@ import type { Outage } from '../outages.ts'
 import { labelsText } from '../outages.ts'
 import type { Stored } from '../scene.ts'
 import { objectsOf, scopeOf } from '../scene.ts'
+import { lineForPort } from '../wrong-port.ts'
 
 /** The suggestions that mend something. */
-export const MENDING: ReadonlySet<Suggestion['id']> = new Set(['again', 'reopen', 'select', 'anew', 'leave'])
+export const MENDING: ReadonlySet<Suggestion['id']> = new Set([
+  'again',
+  'reopen',
+  'select',
+  'port',
+  'anew',
+  'leave',
+])
 
 /** These only write the Service, as it was or as its Deployment says, so they need no trial. */
-export const SURE: ReadonlySet<Suggestion['id']> = new Set(['reopen', 'select'])
+export const SURE: ReadonlySet<Suggestion['id']> = new Set(['reopen', 'select', 'port'])
 
 export const mendingVisits = (stored: Stored, outages: readonly Outage[]): readonly Suggestion[] =>
   outages.flatMap((outage) => {
@@ -24,9 +32,15 @@ export const mendingVisits = (stored: Stored, outages: readonly Outage[]): reado
     ]
   })
 
-function cureOf(stored: Stored, { reason, service }: Outage, visits: string): readonly Suggestion[] {
+function cureOf(
+  stored: Stored,
+  { reason, service, port: wrong }: Outage,
+  visits: string,
+): readonly Suggestion[] {
   const { name, namespace } = service.metadata
   if (reason === 'stale' || reason === 'unnoticed' || reason === 'moved') return []
+  if (reason === 'port' && wrong !== null)
+    return [{ id: 'port', thing: name, does: { line: lineForPort(service, wrong) } }]
   if (reason === 'renewed') return [{ id: 'anew', thing: name, does: { visits } }]
   const back = reason === 'deleted' ? null : bringsBack(stored, service)
   if (back !== null) return [{ id: 'again', thing: back.name, does: { line: back.line } }]
@@ -40,7 +54,8 @@ function cureOf(stored: Stored, { reason, service }: Outage, visits: string): re
     const line = `kubectl set selector service ${name}${scope} ${labelsText(own.spec.selector.matchLabels)}`
     return [{ id: 'select', thing: name, does: { line } }]
   }
-  const target = (port.targetPort ?? port.port) === port.port ? '' : ` --target-port=${port.targetPort}`
+  const targetPort = wrong?.open ?? port.targetPort ?? port.port
+  const target = targetPort === port.port ? '' : ` --target-port=${targetPort}`
   const type = service.spec.type === 'ClusterIP' ? '' : ` --type=${service.spec.type}`
   const line = `kubectl expose deployment ${name}${scope} --port=${port.port}${target}${type}`
   return [{ id: 'reopen', thing: name, does: { line } }]

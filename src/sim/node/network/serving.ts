@@ -168,7 +168,7 @@ interface Listener {
   readonly offer: Offer | null
 }
 
-/** The running container that has opened the port. One that was told to end takes nothing new. */
+/** The running container that has opened the port. One that was told to end takes nothing new, unless it lingers. */
 function findListener(
   disk: ContainerdDisk,
   sandboxes: readonly SandboxRecord[],
@@ -178,7 +178,8 @@ function findListener(
   for (const container of disk.containers.values()) {
     const { status, behaviour, config, stopping } = container
     const sandbox = sandboxes.find((one) => one.status.id === status.sandboxId)
-    if (sandbox === undefined || status.state !== 'CONTAINER_RUNNING' || stopping) continue
+    if (sandbox === undefined || status.state !== 'CONTAINER_RUNNING') continue
+    if (stopping && behaviour.lingers !== true) continue
     const servesAt = status.startedAt + behaviour.startSeconds * 1_000_000
     // Nobody knows the ports of an unlisted image. On the machine's own address, it has those that it declares.
     const declares = config?.ports?.some(({ containerPort }) => containerPort === port) === true

@@ -27,6 +27,7 @@ export const lesson = {
   tryIt: 'Try it',
   tryAgain: 'Try again',
   hint: 'Show a hint',
+  letPass: (time: string) => `Skip the remaining ${time}`,
   typeCommand: 'Open the terminal',
   takeCommand: 'Copy to terminal',
   nextLesson: 'Next lesson',

@@ -31,6 +31,7 @@ export const narrator = {
   again: (name: string) => `Bring ${name} back`,
   reopen: (service: string) => `Create the Service ${service} again`,
   select: (service: string) => `Let ${service} select its Pods`,
+  port: (service: string) => `Let ${service} send to the right port`,
   anew: (service: string) => `Send the requests to the new ${service}`,
   leave: (service: string) => `Stop the requests to ${service}`,
   run: 'Run three web servers',

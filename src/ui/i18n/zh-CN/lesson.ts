@@ -30,6 +30,7 @@ export const lesson: Texts<typeof english> = {
   tryIt: '试一试',
   tryAgain: '再试一次',
   hint: '看提示',
+  letPass: (time) => `跳过剩下的 ${time}`,
   typeCommand: '打开终端',
   takeCommand: '填入终端',
   nextLesson: '下一课',

@@ -34,6 +34,7 @@ export const narrator: Texts<typeof english> = {
   again: (name) => `恢复 ${name}`,
   reopen: (service) => `重新创建 Service ${service}`,
   select: (service) => `让 ${service} 选中自己的 Pod`,
+  port: (service) => `让 ${service} 转到正确的端口`,
   anew: (service) => `把请求改发到新的 ${service}`,
   leave: (service) => `停止向 ${service} 发送请求`,
   run: '运行三个 Web 服务器',

@@ -5,7 +5,8 @@ import { useShallow } from 'zustand/react/shallow'
 import type { VisitedColumn, Visits } from '../../../protocol/views.ts'
 import { textWidth } from '../../design/text-width.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
-import { useView } from '../../store/view.ts'
+import { useBlame } from '../../store/blame.ts'
+import { scopeOf, useView } from '../../store/view.ts'
 import type { Rect } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
 import { useLightPods } from '../pods/versions.ts'
@@ -105,16 +106,27 @@ function Marks({ name, rect, letter, step, whole }: MarksProps) {
   const docker = useView(
     ({ stage }) => Object.values(stage.hosts).find(({ role }) => role === 'docker')?.name,
   )
+  const scope = useView(scopeOf)
+  const parts = useBlame((blame) => (blame.scope === scope ? blame.parts : undefined))
   const shown = marks.flatMap(({ id, kind, at, label, target = '' }) => {
-    if (kind !== 'fault' && kind !== 'heal') return []
+    const part = parts?.get(at) ?? null
+    if (kind !== 'fault' && kind !== 'heal' && (kind !== 'command' || part === null)) return []
     if ((target.split('/')[0] === docker) !== (name === docker)) return []
-    const column = (at / 1_000_000 - whole.from) / whole.length
-    const x = rect.x + column * step
+    const x = rect.x + ((at / 1_000_000 - whole.from) / whole.length) * step
     if (x < rect.x || x > rect.x + rect.width) return []
     const text = translated(label)
-    return [{ key: `${id} ${at}`, kind, column, x, text, width: textWidth(text, letter) }]
+    return [
+      {
+        key: `${id} ${at}`,
+        kind: part === 'ended' || kind === 'heal' ? 'heal' : 'fault',
+        part,
+        x,
+        text,
+        width: textWidth(text, letter),
+      },
+    ]
   })
-  const places = namePlaces(shown, whole.columns, rect)
+  const places = namePlaces(shown, rect)
   const bottom = rect.y + rect.height
   return shown.map((mark) => {
     const place = places.get(mark)

@@ -1,0 +1,93 @@
+// The sentence that a Service loses no more requests, and the act that gets the credit for it.
+import { shortName } from '../../../protocol/names.ts'
+import type { Text } from '../../../protocol/text.ts'
+import { isLasting, silences } from '../credit.ts'
+import { hasDeleted } from '../outages.ts'
+import type { Act, Loss, Scene, Story, Telling } from '../story.ts'
+import { text } from '../texts.ts'
+
+/** The key of the sentence that the losses are over. Those of the losses begin with it. */
+export const over = (service: string): string => `visits/${service}`
+
+/** The losses of a Service are over. Each card that told of them says so. */
+export function answeredAgain({ before, story }: Scene): readonly Telling[] {
+  return [...before.losses].flatMap(([service, loss]) => {
+    if (story.losses.has(service)) return []
+    const begins = `${over(service)}/${loss.since}/`
+    const blamed = new Set(story.told.flatMap(({ key, act }) => (key.startsWith(begins) ? [act] : [])))
+    const behind = story.acts.find(({ seq }) => seq === loss.mendedBy)
+    const repair = repairOf(service, story, { blamed, behind, loss })
+    const name = shortName(service)
+    const how = leftOut(behind)
+    return [...new Set([...blamed, ...(repair === undefined ? [] : [repair.seq])])].map((card) => ({
+      key: over(service),
+      card,
+      // It takes some seconds to be sure, but the graph shows the end at once.
+      at: Math.max(loss.at + 1, repair?.at ?? 0),
+      about: [service],
+      tone: 'good',
+      short: text('no more losses', '不再有请求失败'),
+      repeats: true,
+      isNoResult: card !== repair?.seq,
+      say: () =>
+        text(
+          `Every request to ${name} gets an answer again.${how.en}`,
+          `发往 ${name} 的请求又都有响应了。${how['zh-CN']}`,
+        ),
+      was: text(
+        `Every request to ${name} then got an answer again.`,
+        `当时发往 ${name} 的请求又都有了响应。`,
+      ),
+    }))
+  })
+}
+
+/** True if the cluster has taken a machine off the list that is still silent. */
+const isLeftOut = (behind: Act | undefined): boolean =>
+  behind !== undefined && isLasting(behind) && silences(behind)
+
+function leftOut(behind: Act | undefined): Text {
+  if (behind?.what.kind !== 'fault' || !isLeftOut(behind)) return text('', '')
+  const { target } = behind.what
+  return text(` None goes to ${target} any more.`, `请求不再转给 ${target}。`)
+}
+
+interface Ending {
+  /** The acts whose cards told of the losses. */
+  readonly blamed: ReadonlySet<number>
+  /** The act behind the first new rules after the last lost request. */
+  readonly behind: Act | undefined
+  readonly loss: Loss
+}
+
+/** The act that ended the losses: it sent the visitors anew, led to new rules, ended a blamed fault, or gave etcd its majority back. */
+function repairOf(service: string, { acts, told }: Story, { blamed, behind, loss }: Ending): Act | undefined {
+  const sent = acts.findLast(({ what }) => what.kind === 'visits' && what.service === service)
+  const deleted = acts.findLast((act) => hasDeleted(act, service))
+  if (sent !== undefined && sent.at > loss.since && blamed.has(deleted?.seq ?? 0)) return sent
+  if (behind !== undefined && behind.at > loss.since) {
+    if (behind.what.kind === 'heal') return behind
+    if (behind.what.kind === 'command') return blamed.has(behind.seq) ? undefined : behind
+  }
+  // A member of etcd helps only if it makes the majority. A machine that returns ends nothing if another one had to be left out.
+  const faults = acts.filter(
+    (act) => blamed.has(act.seq) && !act.about.has('etcd') && !(isLeftOut(behind) && silences(act)),
+  )
+  return acts.findLast(
+    ({ what, at, seq, about }) =>
+      what.kind === 'heal' &&
+      at > loss.since &&
+      at <= loss.at + STARTING_MICROS &&
+      (faults.some((fault) => fault.endedAt === at && [...fault.about].some((name) => about.has(name))) ||
+        hasMajorityAgain(told, seq)),
+  )
+}
+
+/** The last lost request may have come this long before the repair. */
+const STARTING_MICROS = 1_000_000
+
+/** True if etcd had no majority before this act, and has one since. */
+function hasMajorityAgain(told: Story['told'], act: number): boolean {
+  const now = told.findIndex((one) => one.act === act && one.key === 'majority' && one.tone === 'good')
+  return now > 0 && told.slice(0, now).findLast(({ key }) => key === 'majority')?.tone === 'trouble'
+}
