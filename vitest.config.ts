@@ -22,7 +22,7 @@ const onlySwept = [
   'src/session/first-frames.test.ts',
   'src/session/history/ring.test.ts',
   'src/session/narrator/{credit,dark-machines,ended-states,failed-commands,happenings,lines}.test.ts',
-  'src/session/narrator/{masters,one-fewer,outages,powerless-node,reasons,restored,rollouts,true-words,visits}.test.ts',
+  'src/session/narrator/{masters,one-fewer,outages,own-acts,powerless-node,reasons,restored,rollouts,true-words,visits}.test.ts',
   'src/session/narrator/suggestions/*.test.ts',
   'src/sim/apiserver/requests/any-field.test.ts',
   'src/sim/node/every-message.test.ts',

@@ -77,8 +77,9 @@ export const isCutOff = ({ acts }: Pick<Story, 'acts'>, machine: string): boolea
 /** The last command that asked for it. */
 export function wishFor({ acts }: Story, { workload, field }: Wish): Act | undefined {
   return acts.findLast(
-    ({ what }) =>
+    ({ what, refused }) =>
       what.kind === 'command' &&
+      !refused &&
       what.written.some(
         ({ method, resource, object, body }) =>
           `${resource}/${object}` === workload && (method !== 'PATCH' || asksFor(body, field)),

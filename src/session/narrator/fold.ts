@@ -15,7 +15,7 @@ import { isMessage } from '../../sim/kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
 import { beginCommand, beginNode, noteDocker, noteFault, noteOutput, noteRequest } from './acts/index.ts'
 import { concerned, isBystander, isLasting, menderOf, originOf, wishFor } from './credit.ts'
-import { noteGap } from './gaps.ts'
+import { commandBehind, noteGap } from './gaps.ts'
 import { SETTLED_MICROS } from './lines.ts'
 import { noteVisit } from './losses.ts'
 import { noteHealed, noteWaiting, noteWrite, requestOf } from './obstacles.ts'
@@ -105,7 +105,7 @@ function noteArrival(story: Story, { from, to, deliveredAt }: Delivery): Story {
 
 function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLookup): Story {
   const { root, act: cause } = originOf(story, event.seq, events)
-  const first = telling.tone === 'good' || telling.ofRepair === true ? menderOf(story, cause) : cause
+  const first = actFor(story, cause, telling, events)
   const explaining = explainingFaults(story, telling)
   const isElsewhere = first !== undefined && explaining.length > 0 && isBystander(first, telling)
   const origin = isElsewhere ? undefined : first
@@ -129,6 +129,18 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
     acts: act === origin ? withMade(story.acts, act, event) : story.acts,
     turns: isTurned || telling.takesOver === true ? new Map(story.turns).set(turn, act.seq) : story.turns,
   }
+}
+
+/** Good news belongs to the repair of a fault. Trouble in a Pod does not belong to the repair that let it show. */
+function actFor(
+  story: Story,
+  cause: Act | undefined,
+  telling: Telling,
+  events: CauseLookup,
+): Act | undefined {
+  if (telling.tone === 'good' || telling.ofRepair === true) return menderOf(story, cause)
+  const isShown = telling.ofPod === true && cause?.what.kind === 'heal'
+  return (isShown ? commandBehind(story, telling.about[0] ?? '', events) : undefined) ?? cause
 }
 
 /** An event without an act gets its own card if it is important enough. */

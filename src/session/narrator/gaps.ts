@@ -6,8 +6,8 @@ import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { KubeObject, Pod } from '../../sim/api/objects.ts'
 import { originOf } from './credit.ts'
 import { requestOf } from './obstacles.ts'
-import { ownerOf } from './scene.ts'
-import type { Story } from './story.ts'
+import { objectAt, ownerOf } from './scene.ts'
+import type { Act, Story } from './story.ts'
 
 interface Scaled extends KubeObject {
   readonly spec?: { readonly replicas?: number }
@@ -33,10 +33,12 @@ function notePod(
   before: Pod | null,
   events: CauseLookup,
 ): Story {
-  const owner = ownerKey(now ?? before)
+  const owner = ownerKey(now) ?? ownerKey(before)
   if (owner === undefined) return story
   if (before === null) return withReason(story, event, owner, events)
-  return counts(before) && !counts(now) ? withGap(story, owner, event.seq) : story
+  return counts(before) && (!counts(now) || ownerKey(now) === undefined)
+    ? withGap(story, owner, event.seq)
+    : story
 }
 
 /** Controllers replace Pods that don't count. */
@@ -70,3 +72,18 @@ export function wasMissing(story: Story, event: StorageEvent, owner: string, eve
   const asked = actBehind(story, story.gaps.get(owner) ?? 0, events)
   return asked > 0 && asked < actBehind(story, event.seq, events)
 }
+
+/** The command that asked for a Pod (`namespace/name`), by itself or through its owner. */
+export function commandBehind(story: Story, pod: string, events: CauseLookup): Act | undefined {
+  const owner = ownerKey(objectAt(story, `pods/${pod}`) ?? null)
+  if (owner === undefined) return story.acts.findLast((act) => hasCreated(act, pod))
+  const { act } = originOf(story, story.gaps.get(owner) ?? 0, events)
+  return act?.what.kind === 'command' ? act : undefined
+}
+
+export const hasCreated = ({ what, refused }: Act, pod: string): boolean =>
+  what.kind === 'command' &&
+  !refused &&
+  what.written.some(
+    ({ method, resource, object }) => method === 'POST' && resource === 'pods' && object === pod,
+  )

@@ -18,9 +18,6 @@ function judged(): Narration {
   }
 }
 
-const cardsThatSay = (pattern: RegExp): readonly string[] =>
-  lab.cards().flatMap((card) => (pattern.test(textOf(card)) ? [card.act.en] : []))
-
 test('a deleted Service is named until it is back, and then its old address, each with the way out', () => {
   lab.try(send, 2, 'delete service web', 10)
   expect(judged().outages[0]?.en).toMatch(/is deleted/)
@@ -42,9 +39,9 @@ test('a wrong selector is to blame, and not the restart of the controllers that 
   lab.try(send, 2, controllers, 'scale deployment web --replicas=5', 'set selector service web app=wbe', 2)
   expect(textOf(lab.cards().at(-1)!)).toMatch(/selects `app=wbe`, and no Pod matches/)
   for (const step of [{ heal: 'fault-1' }, 40]) lab.do(step)
-  const [selecting] = cardsThatSay(/app=wbe/)
-  expect(cardsThatSay(/All requests to web are refused/)).toEqual([selecting])
-  expect(cardsThatSay(/has no ready Pod to send/)).toEqual([selecting])
+  const [selecting] = lab.cardsThatSay(/app=wbe/)
+  expect(lab.cardsThatSay(/All requests to web are refused/)).toEqual([selecting])
+  expect(lab.cardsThatSay(/has no ready Pod to send/)).toEqual([selecting])
   const { outages, suggestions } = judged()
   expect(outages[0]?.en).toMatch(/app=wbe/)
   expect(suggestions[0]?.does).toEqual({ line: 'kubectl set selector service web app=web' })
@@ -68,19 +65,19 @@ test('Pods that are deleted while the controllers are stopped are not replaced, 
   expect(textOf(lab.cards().at(-1)!)).toMatch(/No new Pod comes instead/)
   expect(judged().outages[0]?.en).toMatch(/still has Pods that were deleted/)
   for (const step of [{ heal: 'fault-1' }, 60]) lab.do(step)
-  expect(cardsThatSay(/No new Pod comes instead/)).toEqual([])
+  expect(lab.cardsThatSay(/No new Pod comes instead/)).toEqual([])
 })
 
 test('stopped controllers prolong the losses of a power cut, and a restarted scheduler only places Pods', () => {
   const cut = { fault: 'host-down', target: 'node-2' }
   const stopped = [down('kube-scheduler-1'), down('kube-controller-manager-1')]
   lab.try(send, 2, cut, 5, ...stopped, 'scale deployment web --replicas=5', 40)
-  expect(cardsThatSay(/keep failing while/)).toEqual(['You stopped kube-controller-manager-1'])
+  expect(lab.cardsThatSay(/keep failing while/)).toEqual(['You stopped kube-controller-manager-1'])
   expect(judged().outages[0]?.en).toMatch(/a machine that doesn’t answer/)
   for (const step of [{ heal: 'fault-3' }, 40]) lab.do(step)
   expect(textOf(lab.cards().at(-1)!)).toMatch(/begin to wait 50 s for a heartbeat of node-2/)
   for (const step of [{ heal: 'fault-1' }, 20, { heal: 'fault-2' }, 30]) lab.do(step)
-  expect(cardsThatSay(/creates 2 Pods/)).toEqual(['You started kube-controller-manager-1 again'])
+  expect(lab.cardsThatSay(/creates 2 Pods/)).toEqual(['You started kube-controller-manager-1 again'])
   expect(textOf(lab.cards().at(-1)!)).toMatch(/for 2 Pods, which had waited for a node/)
 })
 
@@ -93,16 +90,16 @@ test('a machine that comes back while the controllers are stopped leaves an old 
 test('the return of one machine does not end the losses at another one', () => {
   const cut = (target: string): Step => ({ fault: 'host-down', target })
   lab.try(send, 2, cut('node-2'), 4, cut('node-1'), 30, { heal: 'fault-1' }, 40)
-  expect(cardsThatSay(/gets an answer again/)).toEqual([
+  expect(lab.cardsThatSay(/gets an answer again/)).toEqual([
     'You cut the power to node-2',
     'You cut the power to node-1',
   ])
-  expect(cardsThatSay(/after you turned node-2/)).toEqual([])
+  expect(lab.cardsThatSay(/after you turned node-2/)).toEqual([])
 })
 
 test('a power cut is not blamed for losses after the last Pod has left the list', () => {
   lab.try(send, 2, { fault: 'host-down', target: 'node-2' }, 10, 'scale deployment web --replicas=0', 60)
-  expect(cardsThatSay(/requests to web (are refused|get no answer)/)).toEqual([
+  expect(lab.cardsThatSay(/requests to web (are refused|get no answer)/)).toEqual([
     'You scaled Deployment web to 0',
   ])
 })
@@ -119,14 +116,14 @@ test('a kube-proxy that waits for its next try is named after kube-apiserver is 
     25,
   )
   for (const step of [{ heal: 'fault-2' }, 10, { heal: 'fault-3' }, 25, { heal: 'fault-1' }, 70]) lab.do(step)
-  expect(cardsThatSay(/read the Service’s new list/)).toEqual(['You stopped kube-apiserver-1'])
+  expect(lab.cardsThatSay(/read the Service’s new list/)).toEqual(['You stopped kube-apiserver-1'])
 })
 
 test('a wrong port is told at once, gets the blame, and is mended by the line that is offered', () => {
   lab.try('delete service web', 'expose deployment web --port=8080')
   expect(textOf(lab.cards().at(-1)!)).toMatch(/to port 8080 of its Pods, and they listen on port 80/)
   for (const step of [send, 10]) lab.do(step)
-  expect(cardsThatSay(/requests to web are refused/)).toEqual(['You created Service web'])
+  expect(lab.cardsThatSay(/requests to web are refused/)).toEqual(['You created Service web'])
   const { outages, suggestions } = judged()
   expect(outages[0]?.en).toMatch(/port 8080/)
   const [{ does } = { does: {} }] = suggestions
@@ -166,19 +163,19 @@ test('no machine is said to be back that never was away', () => {
     down('kube-apiserver-1'),
     20,
   )
-  expect(cardsThatSay(/node-\d is back/)).toEqual([])
-  expect(cardsThatSay(/No request to web gets an answer/)).toEqual(['You deleted 3 Pods'])
+  expect(lab.cardsThatSay(/node-\d is back/)).toEqual([])
+  expect(lab.cardsThatSay(/No request to web gets an answer/)).toEqual(['You deleted 3 Pods'])
 })
 
 test('a Service that no kube-proxy has read yet is not said to lead to a Pod', () => {
   lab.try('delete service web', down('node-3/kube-proxy'), 'expose deployment web --port=80', send, 10)
-  expect(cardsThatSay(/hasn’t written rules for this Service/)).toEqual([
+  expect(lab.cardsThatSay(/hasn’t written rules for this Service/)).toEqual([
     'You stopped the kube-proxy on node-3',
   ])
 })
 
 test('the Pods of a deleted node, and their replacements, follow from the deletion', () => {
   lab.try('scale deployment web --replicas=4', 10, 'delete node node-2', 120)
-  expect(cardsThatSay(/has no node-2 any more/)).toEqual(['You deleted node-2'])
-  expect(cardsThatSay(/as a replacement/)).toEqual(['You deleted node-2'])
+  expect(lab.cardsThatSay(/has no node-2 any more/)).toEqual(['You deleted node-2'])
+  expect(lab.cardsThatSay(/as a replacement/)).toEqual(['You deleted node-2'])
 })

@@ -11,6 +11,7 @@ import type { Act, Story, Told } from './story.ts'
 import { withoutNewNames } from './unborn.ts'
 
 const MOST_AHEAD = 7
+const OUTLASTING_MICROS = 5_000_000
 
 interface Moment {
   readonly cursor: number
@@ -92,13 +93,18 @@ function cardOf(
   { cursor, isStuck, acts, said, results, unborn }: Moment,
 ): NarrationCard {
   const all = linesOf(told)
-  const past = all.flatMap((line) => soFar(line, cursor) ?? []).map((one) => asItIs(one, said))
+  const mended = mendedAt(act, acts)
+  // Losses that outlast the repair have another reason by now.
+  const isMended = ({ key, at, tone }: Told): boolean =>
+    key.startsWith('visits/') && tone === 'trouble' && at < mended && mended + OUTLASTING_MICROS <= cursor
+  const past = all
+    .flatMap((line) => soFar(line, cursor) ?? [])
+    .map((one) => (isMended(one) ? asItWas(one) : asItIs(one, said)))
   const lines = past
     .filter((one) => !one.repeats || past.findLast(({ key }) => key === one.key) === one)
     .map((one) => afterRepair(one, said, acts))
   const fault = act.what.kind === 'fault' && (act.endedAt === null || act.endedAt > cursor) ? act.what : null
   const heal = fault === null ? undefined : faultDeed(fault).heal
-  const mended = mendedAt(act, acts)
   const named = lines.filter(({ result, at, isNoResult }) => result !== null && !isNoResult && at < mended)
   const outcome = (named.findLast(({ tone }) => tone !== 'plain') ?? named.at(-1))?.result ?? null
   // A future sentence needs no name if the card already has the same result.
@@ -168,9 +174,16 @@ interface Shown extends Told {
   readonly result: Text | null
 }
 
+const asItWas = (one: Told): Shown => ({
+  ...one,
+  text: one.was ?? one.text,
+  remedy: null,
+  result: one.wasShort,
+})
+
 /** Tells a state that has ended in the past. */
 function asItIs(one: Told, said: readonly Told[]): Shown {
-  const { was, wasShort, until, key, seq, text } = one
+  const { was, until, key, seq, text } = one
   if (was === null) return { ...one, result: one.short }
   // The same trouble may be back, because of other acts.
   const isOver = said.some(
@@ -180,7 +193,7 @@ function asItIs(one: Told, said: readonly Told[]): Shown {
         ? other.text.en !== text.en
         : other.ends?.test(key) === true || (other.tone === 'good' && until?.test(other.key) === true)),
   )
-  return isOver ? { ...one, text: was, remedy: null, result: wasShort } : { ...one, result: one.short }
+  return isOver ? asItWas(one) : { ...one, result: one.short }
 }
 
 /** If a repair ended this card's trouble, the sentence names the repair, and doesn't count as a result of this card's act. */

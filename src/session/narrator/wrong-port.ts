@@ -26,7 +26,7 @@ function portsOf(container: Container, { metadata }: Pod): readonly number[] | u
 export function wrongPortOf({ spec }: Service, pods: readonly Pod[]): WrongPort | null {
   const [port, ...others] = spec.ports ?? []
   const sent = port?.targetPort ?? port?.port
-  if (typeof sent !== 'number' || others.length > 0) return null
+  if (typeof sent !== 'number' || others.length > 0 || spec.selector === undefined) return null
   const each = pods.flatMap((pod) => pod.spec.containers.map((container) => portsOf(container, pod)))
   const open = each[0]?.[0]
   return open !== undefined && each.every((ports) => ports?.includes(sent) === false) ? { sent, open } : null

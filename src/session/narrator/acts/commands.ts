@@ -101,7 +101,7 @@ function headline(verb: string, written: readonly Written[]): Text | null {
     ({ method, resource }) => method === first.method && resource === first.resource,
   )
   const how = Object.hasOwn(VERBS, verb) ? VERBS[verb] : undefined
-  const things = thingsOf(verb === 'apply' || verb === 'create' ? written : same)
+  const things = thingsOf(verb === 'apply' || verb === 'create' || verb === 'delete' ? written : same)
   return (how ?? METHODS[first.method] ?? CHANGED)(things, written)
 }
 

@@ -61,6 +61,7 @@ export function tellHost({ target, step }: HostEvent, { story }: Scene): readonl
     return [
       {
         ...telling,
+        ends: new RegExp(`^nobody-starts/${target}$`),
         say: () =>
           text(`${target} starts, and so does everything on it.`, `${target} 开机，上面的组件也随之启动。`),
       },

@@ -203,3 +203,23 @@ export const lostToEmptyRules = (service: string, node: string): Reason => ({
     '每台机器有自己的转发规则。本机的 kube-proxy 读到 Service 的新名单以后，才会更新。',
   ),
 })
+
+/** A single Pod has the labels of the Service, and refuses. */
+export const lostToStranger = (service: string, pod: string): Reason => ({
+  said: {
+    how: 'stranger',
+    once: true,
+    is: text(
+      `Some requests to ${shortName(service)} are refused: they go to the Pod ${shortName(pod)}, where no program listens.`,
+      `发往 ${shortName(service)} 的一些请求被拒绝：它们被转给了 Pod ${shortName(pod)}，而那里没有程序在监听。`,
+    ),
+    was: text(
+      `Some requests to ${shortName(service)} were refused: they went to the Pod ${shortName(pod)}, where no program listened.`,
+      `当时发往 ${shortName(service)} 的一些请求被拒绝，因为它们被转给了 Pod ${shortName(pod)}，而那里没有程序在监听。`,
+    ),
+  },
+  why: text(
+    'A Service takes every ready Pod with its labels. Without a readiness probe, a Pod is ready as soon as its container runs.',
+    '带有对应标签的 Pod，只要就绪，Service 就会用。没有就绪探针时，容器一运行就算就绪。',
+  ),
+})

@@ -10,8 +10,8 @@ import type { Delivery } from '../../../sim/kernel/process.ts'
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import { isMessage } from '../../../sim/kernel/trace.ts'
 import { UNHEARD } from '../acts/index.ts'
-import { isLasting } from '../credit.ts'
-import { doesNotRun, requestBehind } from '../scene.ts'
+import { isCutOff, isLasting } from '../credit.ts'
+import { doesNotRun, hostOf, requestBehind } from '../scene.ts'
 import type { Act, Items, Scene, Story, Telling } from '../story.ts'
 import { atStart, lasting, text } from '../texts.ts'
 
@@ -182,7 +182,7 @@ function tellFull(event: Delivery): Telling | undefined {
 
 /** A client opens its watches again after it has lost a connection. */
 function tellWatchAgain(event: Delivery<RequestMessage>, { story, events }: Scene): readonly Telling[] {
-  if (doesNotRun(story, event.to)) return []
+  if (doesNotRun(story, event.to) || isCutOff(story, hostOf(story, event.from))) return []
   const cause = event.message.request.method === 'GET' ? events.find(event.cause)?.type : undefined
   if (cause !== 'fault' && cause !== 'reset') return []
   return [
@@ -212,7 +212,7 @@ export function tellLoss(
   const lost = events.find(message)
   if ((reason !== 'dropped' && reason !== 'partition') || lost === undefined || !isMessage(lost)) return []
   // Lost requests of visitors have their own sentences.
-  if (lost.type === 'traffic-request' || lost.type === 'traffic-answer') return []
+  if (['traffic-request', 'traffic-answer', 'visitor-turn'].includes(lost.type)) return []
   const [from, to] = [processName(lost.from), processName(lost.to)]
   const [en, zh] = [`${from.en} to ${to.en}`, `${from['zh-CN']} 发给 ${to['zh-CN']} `]
   const cut = story.acts.findLast(

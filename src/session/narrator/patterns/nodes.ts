@@ -4,7 +4,7 @@ import type { Text } from '../../../protocol/text.ts'
 import type { Node } from '../../../sim/api/objects.ts'
 import { verbOf } from '../acts/commands.ts'
 import { originOf } from '../credit.ts'
-import { podsOn } from '../scene.ts'
+import { isGone, podsOn } from '../scene.ts'
 import type { Act, Scene, Story, Telling } from '../story.ts'
 import { text } from '../texts.ts'
 import type { Change } from './change.ts'
@@ -33,6 +33,7 @@ export function tellNode(
           '机器不用手工登记。kubelet 知道 kube-apiserver 的地址，自己创建 Node。',
         ),
       },
+      ...(isGone(story, 'kube-controller-manager') ? [waitsForAddresses(key)] : []),
     ]
   const isAdded = story.acts.some(({ what }) => what.kind === 'node' && what.name === key)
   const isNew = isAdded && conditionOf(previous, 'Ready')?.status !== 'Unknown'
@@ -44,6 +45,23 @@ export function tellNode(
     ...tainted(key, node, previous),
   ]
 }
+
+const waitsForAddresses = (node: string): Telling => ({
+  key: `addresses/${node}`,
+  about: [node],
+  bySubject: true,
+  tone: 'trouble',
+  short: text('waits', '等待中'),
+  say: () =>
+    text(
+      `${node} waits for a range of addresses for its Pods: kube-controller-manager gives them out, and it isn’t running.`,
+      `${node} 在等一段 Pod 地址。地址由 kube-controller-manager 分配，而它没有运行。`,
+    ),
+  was: text(
+    `${node} had to wait until kube-controller-manager was back.`,
+    `${node} 一直等到 kube-controller-manager 恢复运行。`,
+  ),
+})
 
 /** The parts that a new node needs before it can run Pods. */
 function equipped(key: string, node: Node, previous: Node): readonly Telling[] {

@@ -23,6 +23,8 @@ export function tellPodEnd(change: Change<Pod>, scene: Scene): readonly Telling[
   const orphan = isEnding ? tellOrphan(change.key, previous, scene.story) : undefined
   if (orphan !== undefined) return [orphan]
   if (pod === null) return [gone(change, previous, scene)]
+  if (ownerOf(pod) === undefined && ownerOf(previous)?.kind === 'ReplicaSet')
+    return [{ about: ownersOf(change, previous), items: { [shortName(change.key)]: '' }, ...RELEASED }]
   if (pod.metadata.deletionTimestamp === undefined) return completed(change, pod, previous, scene)
   const isEvicted = conditionOf(pod, 'DisruptionTarget') !== undefined
   return previous.metadata.deletionTimestamp === undefined && !isEvicted ? deleted(change, pod, scene) : []
@@ -61,6 +63,19 @@ function deletedBy(
       ? [{ about, ...NOT_REPLACED }]
       : []),
   ]
+}
+
+const RELEASED: Pick<Telling, 'key' | 'say' | 'why'> = {
+  key: 'released',
+  say: (pods) =>
+    text(
+      `No ReplicaSet counts ${podsOf(pods).en} any more. Nothing is stopped.`,
+      `${podsOf(pods)['zh-CN']} 不再属于任何 ReplicaSet，但仍继续运行。`,
+    ),
+  why: text(
+    'A ReplicaSet owns a Pod only while the Pod has the labels that it selects.',
+    'Pod 带有 ReplicaSet 选择的标签，才归它管。',
+  ),
 }
 
 const NOT_REPLACED: Omit<Telling, 'about'> = {

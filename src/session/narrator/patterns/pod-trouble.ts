@@ -62,6 +62,7 @@ function waits(
       key: `waits/${isImage ? 'image' : reason}/${ownerOf(pod)?.name ?? change.key}`,
       items: { [shortName(change.key)]: '' },
       about: concerns(change, pod),
+      ofPod: true,
       explainedBy: isImage ? ['image-pull-failing'] : ['container-crash', 'container-oom', 'probe-failing'],
       tone: 'trouble',
       happened: happenedTo(change, pod, (name) =>

@@ -155,6 +155,7 @@ export function tellUnschedulable(
       key: 'unschedulable',
       items: { [shortName(pod)]: '' },
       about: [pod],
+      ofPod: true,
       happened: {
         of: owner === undefined ? pod : `${pod.slice(0, pod.indexOf('/'))}/${owner.name}`,
         say: text(`${shortName(pod)} fits on no node`, `${shortName(pod)} 没有合适的节点`),

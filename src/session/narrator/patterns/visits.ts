@@ -9,7 +9,7 @@ import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import { isMessage } from '../../../sim/kernel/trace.ts'
 import type { Target, TrafficRequest, Visit } from '../../../sim/net/traffic.ts'
 import { isCutOff, isLasting, originOf, silences } from '../credit.ts'
-import { ownerKey } from '../gaps.ts'
+import { hasCreated, ownerKey } from '../gaps.ts'
 import { visitedBy } from '../losses.ts'
 import { hasDeleted, podsOfService } from '../outages.ts'
 import { actBehindRules, hasNoRules } from '../rules.ts'
@@ -27,6 +27,7 @@ import {
   lostToNoAddress,
   lostToOldAddress,
   lostToOldRules,
+  lostToStranger,
   lostToUnknownService,
   lostToWrongPort,
   lostWithoutRules,
@@ -37,8 +38,8 @@ import { actBehindLastStandstill, actBehindStandstill } from './standstill.ts'
 type Ending = Exclude<Visit['kind'], 'answered'>
 
 const NOT_LISTENING = text(
-  'Without a readiness probe, a Pod gets requests as soon as its container starts, even if the program in it isn’t listening yet.',
-  '没有就绪探针时，容器一启动就会收到请求，哪怕里面的程序还没开始监听。',
+  'Without a readiness probe, a Pod gets requests as soon as its container starts, even if the program in it isn’t listening, or not yet.',
+  '没有就绪探针时，容器一启动就会收到请求，哪怕里面的程序没有监听，或者还没开始监听。',
 )
 const NO_POD = text(
   'Every node knows which Pods are ready and have the labels that the Service selects. There are none, so it refuses the request at once.',
@@ -171,10 +172,12 @@ interface Lost {
 function lost({ kind, service, begins }: Lost, blamed: Blame, scene: Scene): readonly Telling[] {
   const { story } = scene
   const key = `${begins}${kind}`
-  if (story.told.some((one) => one.key === `${key}/all`)) return []
+  const isDeleted = blamed.said?.how === 'deleted'
+  if (!isDeleted && story.told.some((one) => one.key === `${key}/all`)) return []
   // The list is empty. Requests that were on their way, or that go to a Pod that is being deleted, are no news.
   const isEmpty = story.told.some((one) => one.key === `${begins}refused/all`)
-  if (isEmpty && (losesAll('refused', service, scene) || blamed.said?.how === 'empty-rules')) return []
+  if (!isDeleted && isEmpty && (losesAll('refused', service, scene) || blamed.said?.how === 'empty-rules'))
+    return []
   // The cluster still has the old address of a Pod whose machine or etcd is back. The sentence about the fault covers that.
   const isStale = blamed.why === POD_GONE && kind === 'timed-out' && !losesAll(kind, service, scene)
   if (isStale && story.told.some((one) => one.key.startsWith(begins))) return []
@@ -182,7 +185,7 @@ function lost({ kind, service, begins }: Lost, blamed: Blame, scene: Scene): rea
   // It is told once, even if the act to blame has ended and the losses go on.
   const isTold = ({ key: told }: Told): boolean => told.startsWith(begins) && told.endsWith(`/${said?.how}`)
   if (said?.once === true && story.told.some(isTold)) return []
-  const all = losesAll(kind, service, scene) ? ALL_LOST[kind]?.(shortName(service)) : undefined
+  const all = !isDeleted && losesAll(kind, service, scene) ? ALL_LOST[kind]?.(shortName(service)) : undefined
   const { is, was } = all ?? said ?? SAYS[kind](shortName(service))
   const how = all !== undefined ? 'all' : (said?.how ?? 'some')
   return [
@@ -190,8 +193,9 @@ function lost({ kind, service, begins }: Lost, blamed: Blame, scene: Scene): rea
       ...lossOf(service),
       key: `${key}/${how}`,
       // Without any Pod on the list, no earlier reason holds.
-      ...(all !== undefined && kind === 'refused' ? { ends: new RegExp(`^${over(service)}(/|$)`) } : {}),
-      ...(how === 'late-rules' ? { ends: /[/]prolonged$/ } : {}),
+      ...(isDeleted || (all !== undefined && kind === 'refused')
+        ? { ends: new RegExp(`^${over(service)}(/|$)`) }
+        : {}),
       ...(how === 'address' ? { until: new RegExp(`^(${over(service)}|ready/${service})$`) } : {}),
       happened: {
         of: service,
@@ -364,6 +368,13 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
   const past =
     target !== null && lagsBehind(story, service, target, at) ? actBehindLastStandstill(story) : undefined
   if (past !== undefined) return { about: [service], card: past, ...lostToLateRules(service, entry) }
+  // The command that made a Pod has put it on the list, even if a repair let it start.
+  const maker =
+    kind === 'refused' && target !== null && !isLeaving(story, target)
+      ? story.acts.findLast((act) => hasCreated(act, target.pod))
+      : undefined
+  if (target !== null && maker !== undefined)
+    return { about: [target.pod], card: maker.seq, ...lostToStranger(service, target.pod) }
   if (target !== null) {
     const card = laterFault(story, actBehindPod(target, scene) ?? 0, [target.node], at)
     return {

@@ -134,6 +134,11 @@ export class Lab {
     return own(this.narration((narration) => isEnough(own(narration))))
   }
 
+  /** The headlines of the cards of this trial that tell or announce something. */
+  cardsThatSay(pattern: RegExp): readonly string[] {
+    return this.cards().flatMap((card) => (pattern.test(textOf(card)) ? [card.act.en] : []))
+  }
+
   /** Waits for a request on its way, and drops it. */
   readonly loseRequest = (): void => {
     const { session } = this

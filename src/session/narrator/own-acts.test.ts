@@ -1,0 +1,74 @@
+// Acts that come together with others by chance: no card tells more than its own act did.
+import { expect, test } from 'vitest'
+import type { Step } from './testing/lab.ts'
+import { Lab } from './testing/lab.ts'
+
+const lab = new Lab()
+const send: Step = ({ session }) =>
+  session.act({ do: 'send-requests', service: 'default/web', from: 'node-3', perSecond: 10 })
+const down = (target: string): Step => ({ fault: 'process-down', target })
+const cut = (target: string): Step => ({ fault: 'host-down', target })
+const CONTROLLERS = down('kube-controller-manager-1')
+const MEND = { heal: 'fault-1' }
+const STRANGER = `run other --image=busybox --labels=app=web --overrides='{"spec":{"nodeName":"node-2"}}' -- sleep 999`
+
+test.each<[string, readonly Step[], RegExp, readonly string[]]>([
+  [
+    'a node that is cut off does not reconnect',
+    [{ fault: 'partition', target: 'node-2' }, 70],
+    /reconnect and ask/,
+    [],
+  ],
+  [
+    'a refused command has no results',
+    [down('node-1/kubelet'), 'create deployment web --image=nginx:1.29', 70, MEND, 10],
+    /All 3 Pods of web are ready/,
+    ['You started the kubelet on node-1 again'],
+  ],
+  ['Pods that lose their labels were not missing before', ['label pods --all app-', 5], /had to wait/, []],
+  [
+    'and their ReplicaSet lets them go',
+    ['label pods --all app-', 5],
+    /No ReplicaSet counts 3 Pods/,
+    ['You changed the labels of 3 Pods'],
+  ],
+  [
+    'a Pod that does not listen is the fault of its command',
+    [send, cut('node-2'), 2, STRANGER, 5, MEND, 30],
+    /requests to web are refused/,
+    ['You created Pod other'],
+  ],
+  [
+    'a machine that is back loses and holds up nothing',
+    [send, STRANGER, 5, cut('node-2'), 'scale deployment web --replicas=6', 5, MEND, 20],
+    /get no answer|Nothing new starts/,
+    [],
+  ],
+  [
+    'a new node says that it waits for the controllers',
+    [CONTROLLERS, ({ session }) => session.act({ do: 'add-node' }), 10],
+    /waits for a range of addresses/,
+    ['You added node-4'],
+  ],
+  [
+    'a wrong image is not the fault of the restart that let it show',
+    [CONTROLLERS, 'set image deployment/web nginx=nginx:9.99', 5, MEND, 30],
+    /no image nginx:9.99/,
+    ['You changed the image of Deployment web to nginx:9.99'],
+  ],
+  [
+    'nor is a Pod that is too large',
+    [down('kube-scheduler-1'), 'set resources deployment web --requests=cpu=3', 5, MEND, 30],
+    /finds no node/,
+    ['You changed what Deployment web requests'],
+  ],
+  ['the Service of the API has no Pods to judge', ['delete service kubernetes', 20], /listen on port/, []],
+])('%s', (_name, steps, pattern, acts) => {
+  lab.try(...steps)
+  expect(lab.cardsThatSay(pattern)).toEqual(acts)
+})
+
+test('the deletion of everything names every kind', () => {
+  lab.try('delete all --all --wait=false', 2)
+  expect(lab.cards().at(-1)?.act.en).toMatch(/3 Pods, 2 Services.* Deployment web/)
+})
