@@ -15,7 +15,7 @@ import { isMessage } from '../../sim/kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
 import { beginCommand, beginNode, noteDocker, noteFault, noteOutput, noteRequest } from './acts/index.ts'
 import { concerned, isBystander, isLasting, menderOf, originOf, wishFor } from './credit.ts'
-import { noteGap } from './gaps.ts'
+import { commandBehind, noteGap } from './gaps.ts'
 import { SETTLED_MICROS } from './lines.ts'
 import { noteVisit } from './losses.ts'
 import { noteHealed, noteWaiting, noteWrite, requestOf } from './obstacles.ts'
@@ -105,7 +105,7 @@ function noteArrival(story: Story, { from, to, deliveredAt }: Delivery): Story {
 
 function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLookup): Story {
   const { root, act: cause } = originOf(story, event.seq, events)
-  const first = telling.tone === 'good' || telling.ofRepair === true ? menderOf(story, cause) : cause
+  const first = actFor(story, cause, telling, events)
   const explaining = explainingFaults(story, telling)
   const isElsewhere = first !== undefined && explaining.length > 0 && isBystander(first, telling)
   const origin = isElsewhere ? undefined : first
@@ -120,18 +120,27 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
   const waits = telling.waits ?? waitingFor(event, telling, explaining)
   const known = waits === undefined ? story : noteWaiting(story, waits)
   if (told.length === 0) return known
+  const isTurned = origin === undefined && telling.card === undefined && telling.aside !== true
+  const turn =
+    isElsewhere || telling.takesOver === true ? requestOf(event, events) : turnOf(act, event, root, events)
   return {
     ...known,
     told: [...withoutItems(story.told, told), ...told],
     acts: act === origin ? withMade(story.acts, act, event) : story.acts,
-    turns:
-      origin === undefined && telling.card === undefined && telling.aside !== true
-        ? new Map(story.turns).set(
-            isElsewhere ? requestOf(event, events) : turnOf(act, event, root, events),
-            act.seq,
-          )
-        : story.turns,
+    turns: isTurned || telling.takesOver === true ? new Map(story.turns).set(turn, act.seq) : story.turns,
   }
+}
+
+/** Good news belongs to the repair of a fault. Trouble in a Pod does not belong to the repair that let it show. */
+function actFor(
+  story: Story,
+  cause: Act | undefined,
+  telling: Telling,
+  events: CauseLookup,
+): Act | undefined {
+  if (telling.tone === 'good' || telling.ofRepair === true) return menderOf(story, cause)
+  const isShown = telling.ofPod === true && cause?.what.kind === 'heal'
+  return (isShown ? commandBehind(story, telling.about[0] ?? '', events) : undefined) ?? cause
 }
 
 /** An event without an act gets its own card if it is important enough. */
@@ -242,7 +251,7 @@ function toldOn({ told }: Story, act: Act, event: TraceEvent, telling: Telling):
   return {
     act: act.seq,
     key: telling.key,
-    at: now,
+    at: telling.at ?? now,
     seq: event.seq,
     headline,
     text,
