@@ -10,6 +10,8 @@ import { isSweep, sampled } from '../session/testing/sweep.ts'
 import { LEVELS } from '../ui/night/choose-night.ts'
 import type { Order } from '../ui/night/make-night.ts'
 import { makeNight } from '../ui/night/make-night.ts'
+import type { Varies } from '../ui/night/vary.ts'
+import { vary } from '../ui/night/vary.ts'
 import { exercisesIn, readFolder } from './exercise-folders.ts'
 
 /** A page that shows a night after its alarm. */
@@ -117,6 +119,12 @@ describe.each(sampled(exercisesIn(NIGHTS), 50))('$name', ({ directory }) => {
   test('is found by its symptoms, and healed in the way of its author', async () => {
     const page = await solve(filesIn(directory))
     if (isSweep) expect(page.objection).toBeUndefined()
+  })
+
+  const varies: Varies = JSON.parse(readFileSync(`${directory}/index.json`, 'utf8')).night.varies ?? {}
+  const [others = []] = Object.values(varies)
+  test.each(isSweep ? [...others.entries()] : [])('and so is its variant %i, with %s', async (index) => {
+    await solve(vary(filesIn(directory), varies, (index + 1.5) / (others.length + 1)))
   })
 
   test.each(isSweep ? named('right-') : [])('is healed by %s', async (name) => {

@@ -35,7 +35,7 @@ export function wrongPortOf({ spec }: Service, pods: readonly Pod[]): WrongPort 
 export const wrongPortText = (service: string, { sent, open }: WrongPort): Text =>
   text(
     `The Service ${service} sends requests to port ${sent} of its Pods, and they listen on port ${open}. So they refuse every request.`,
-    `Service ${service} 把请求转到 Pod 的 ${sent} 端口，而 Pod 监听的是 ${open} 端口，所以请求全部被拒绝。`,
+    `Service ${service} 把请求转到 Pod 的 ${sent} 端口，而程序在监听 ${open} 端口，所以请求全部被拒绝。`,
   )
 
 export const TWO_PORTS = text(

@@ -152,7 +152,7 @@ function notReady(change: Change<Pod>, pod: Pod, previous: Pod, { story }: Scene
           `${name} is running but not ready any more. Until it’s ready, Services send it nothing.`,
           `${name} 还在运行，但变成了未就绪。重新就绪之前，Service 不会把请求转给它。`,
         ),
-      was: text(`${name} was not ready for a while.`, `${name} 有一段时间未就绪。`),
+      was: text(`${name} wasn’t ready for a while.`, `${name} 有一段时间未就绪。`),
     },
   ]
 }

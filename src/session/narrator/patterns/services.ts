@@ -33,7 +33,7 @@ function tellPort(service: Service, key: string, story: Story): readonly Telling
     const wasWrong = story.told.findLast((one) => one.key === telling.key)?.tone === 'trouble'
     const right = text(
       `The Service ${name} now sends requests to the port on which its Pods listen.`,
-      `Service ${name} 现在把请求转到 Pod 监听的端口。`,
+      `Service ${name} 现在把请求转到正确的端口，那里有程序在监听。`,
     )
     return wasWrong ? [{ ...telling, tone: 'good', say: () => right }] : []
   }
@@ -47,7 +47,7 @@ function tellPort(service: Service, key: string, story: Story): readonly Telling
       say: () => wrongPortText(name, wrong),
       was: text(
         `The Service ${name} sent requests to port ${sent} of its Pods, which listened on port ${open}.`,
-        `Service ${name} 当时把请求转到 Pod 的 ${sent} 端口，而 Pod 监听的是 ${open} 端口。`,
+        `Service ${name} 当时把请求转到 Pod 的 ${sent} 端口，而程序在监听 ${open} 端口。`,
       ),
       remedy: {
         line: lineForPort(service, wrong),

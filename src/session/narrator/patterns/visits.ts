@@ -39,7 +39,7 @@ type Ending = Exclude<Visit['kind'], 'answered'>
 
 const NOT_LISTENING = text(
   'Without a readiness probe, a Pod gets requests as soon as its container starts, even if the program in it isn’t listening, or not yet.',
-  '没有就绪探针时，容器一启动就会收到请求，哪怕里面的程序没有监听，或者还没开始监听。',
+  '没有就绪探针时，容器一启动就会收到请求，哪怕里面还没有程序在监听。',
 )
 const NO_POD = text(
   'Every node knows which Pods are ready and have the labels that the Service selects. There are none, so it refuses the request at once.',
