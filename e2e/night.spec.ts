@@ -5,7 +5,7 @@ import { expect, test, VitrinePage } from './vitrine-page.ts'
 
 test('one sees symptoms, mends them in the terminal, and reads what it was', async ({ page }) => {
   await page.goto('./?night=1&lang=en')
-  const { night } = new VitrinePage(page, 'en').texts
+  const { night, results } = new VitrinePage(page, 'en').texts
   const column = page.getByRole('complementary')
   await expect(column).toContainText(night.fails(1, 1, 'shop'), { timeout: 60_000 })
   await expect(page.getByText(night.leave(1, 1))).toBeVisible()
@@ -21,6 +21,11 @@ test('one sees symptoms, mends them in the terminal, and reads what it was', asy
   await expect(page.getByText(night.clueHere)).toBeVisible()
   await expect(page.getByRole('main')).toContainText('Somebody scaled the shop to 0')
   await expectAccessible(page)
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await column.getByRole('button', { name: results.copy }).click()
+  await column.getByRole('button', { name: results.copyNow, exact: true }).click()
+  await expect(column.getByRole('button', { name: results.copied })).toBeVisible()
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('help=1')
   await column.getByRole('button', { name: night.backToTerminal }).click()
   await expect(page.getByRole('log').first()).toContainText('0/0')
   await expect(column.getByRole('link', { name: night.next })).toHaveCount(0)

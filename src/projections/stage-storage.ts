@@ -1,7 +1,8 @@
 // The fold of the recorded cluster: it reads only the objects that etcd stores.
 
 import { milliValue, unitValue } from '../sim/api/formats/quantity.ts'
-import type { Event, KubeObject, Node, Pod } from '../sim/api/objects.ts'
+import { parseTime } from '../sim/api/formats/time.ts'
+import type { Event, KubeObject, Lease, Node, Pod } from '../sim/api/objects.ts'
 import { controllerOf } from '../sim/api/owner-references.ts'
 import { podStatus } from '../sim/api/pod-cells.ts'
 import { taintText } from '../sim/api/selectors/tolerations.ts'
@@ -225,11 +226,13 @@ function foldNode(stage: Picture, event: StorageEvent, name: string): Picture {
 const NODE_LEASES = 'kube-node-lease/'
 
 /** Each kubelet renews the Lease of its node every 10 s. */
-function renew(stage: Picture, { op, at }: StorageEvent, lease: string): Picture {
+function renew(stage: Picture, { op, at, object }: StorageEvent, lease: string): Picture {
   const node = lease.startsWith(NODE_LEASES) ? stage.nodes.get(lease.slice(NODE_LEASES.length)) : undefined
-  return node === undefined || op === 'delete'
-    ? stage
-    : change(stage, 'nodes', stage.nodes.put(node.name, { ...node, renewedAt: at }))
+  if (node === undefined || op === 'delete') return stage
+  // etcd may save a renewal long after its machine has lost power, when it has a majority again.
+  const isLate = stage.hosts.get(node.name)?.up === false
+  const renewedAt = (isLate ? parseTime((object as Lease).spec?.renewTime ?? '') : undefined) ?? at
+  return change(stage, 'nodes', stage.nodes.put(node.name, { ...node, renewedAt: Math.min(at, renewedAt) }))
 }
 
 function takenBy({ spec }: Node): NodeView['takes'] {

@@ -489,8 +489,8 @@ chapters:
 recap:
   - lead: { en: 2 of 3, zh-CN: 3 个里有 2 个 }
     text:
-      en: That many members of etcd had your request on disk when kubectl said `created`. `web` wasn't running yet.
-      zh-CN: kubectl 显示 `created` 时，etcd 有两个成员存好了你的要求。那时 `web` 还没有运行。
+      en: That many members of etcd needed your request on disk before kubectl could say `created`. `web` wasn't running yet.
+      zh-CN: etcd 有两个成员存好了你的要求，kubectl 就可以显示 `created`。那时 `web` 还没有运行。
   - lead: { en: 0 orders, zh-CN: 0 条命令 }
     text:
       en: The scheduler sent nothing to node-1. It saved its choice, and node-1 was watching.

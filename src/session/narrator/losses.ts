@@ -5,6 +5,7 @@ import { isMessage } from '../../sim/kernel/trace.ts'
 import type { Visit } from '../../sim/net/traffic.ts'
 import type { SendRequestsMessage } from '../../sim/net/visitors.ts'
 import { actBehindRulesAfter } from './rules.ts'
+import { readyBehind } from './scene.ts'
 import type { Loss, Story } from './story.ts'
 
 type PacketEvent = RecordedEvent & { readonly type: 'packet' }
@@ -20,18 +21,34 @@ export function noteVisit(story: Story, event: PacketEvent, events: CauseLookup)
   const now: Loss =
     kind === 'answered' && last !== undefined
       ? { ...last, answered: last.answered + 1 }
-      : { since: last?.since ?? at, at, answered: 0, mendedBy: actBehindRulesAfter(story, service, visit) }
+      : {
+          since: last?.since ?? at,
+          at,
+          answered: 0,
+          mendedAt: at,
+          mendedBy: actBehindRulesAfter(story, service, visit),
+        }
   const losses = new Map(story.losses).set(service, now)
-  if (isOver(now, at)) losses.delete(service)
+  if (isOver(now, at) && isNoLuck(now, service, story)) losses.delete(service)
   return { ...story, losses }
 }
 
-/** With one broken Pod in ten, every tenth request is lost. */
 const ENOUGH_ANSWERED = 20
 const QUIET_MICROS = 3_000_000
 
 const isOver = ({ at, answered }: Loss, now: number): boolean =>
   answered >= ENOUGH_ANSWERED && now - at >= QUIET_MICROS
+
+/** If one Pod of the list is still broken, so many answers for each Pod come in a row once in 160,000 times. */
+const ANSWERED_PER_POD = 12
+const MOST_ANSWERED = 600
+
+function isNoLuck({ answered }: Loss, service: string, story: Story): boolean {
+  const [namespace = '', name = ''] = service.split('/')
+  return (
+    answered >= Math.min(MOST_ANSWERED, ANSWERED_PER_POD * readyBehind(story, { namespace, name }).length)
+  )
+}
 
 /** The Service of a stream of visitors. Visitors that a scenario sent before the first act have no act. */
 export function visitedBy(stream: number, { acts }: Story, events: CauseLookup): string {

@@ -126,7 +126,7 @@ export function outageText({ reason, service: { metadata, spec }, port }: Outage
     case 'unnoticed':
       return text(
         `The list of the Service ${name} still has a Pod on a machine that doesn’t answer. The controllers would take it off, and they aren’t working.`,
-        `Service ${name} 的名单上还有一个 Pod，它所在的机器没有响应。名单由控制器更新，而控制器没有在工作。`,
+        `Service ${name} 的名单上还有 Pod 在没有响应的机器上。名单由控制器更新，而控制器没有在工作。`,
       )
     case 'moved':
       return text(

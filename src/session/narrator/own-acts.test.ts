@@ -9,6 +9,8 @@ const send: Step = ({ session }) =>
 const down = (target: string): Step => ({ fault: 'process-down', target })
 const cut = (target: string): Step => ({ fault: 'host-down', target })
 const CONTROLLERS = down('kube-controller-manager-1')
+const { name: pod, node } = lab.pod()
+const CRASH = { fault: 'container-crash', target: `default/${pod}` }
 const MEND = { heal: 'fault-1' }
 const STRANGER = `run other --image=busybox --labels=app=web --overrides='{"spec":{"nodeName":"node-2"}}' -- sleep 999`
 
@@ -63,6 +65,18 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     ['You changed what Deployment web requests'],
   ],
   ['the Service of the API has no Pods to judge', ['delete service kubernetes', 20], /listen on port/, []],
+  [
+    'a stopped kubelet restarts nothing, and its repair has crashed nothing',
+    [send, down(`${node}/kubelet`), CRASH, 20, MEND, 20],
+    /container .*(exits|end)|Some requests/,
+    [`You crashed the container in ${pod}`],
+  ],
+  [
+    'some lucky seconds are no recovery',
+    ['scale deployment web --replicas=8', 10, send, CONTROLLERS, down(`${node}/kubelet`), CRASH, 5],
+    /an answer again/,
+    [],
+  ],
 ])('%s', (_name, steps, pattern, acts) => {
   lab.try(...steps)
   expect(lab.cardsThatSay(pattern)).toEqual(acts)
@@ -71,4 +85,12 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
 test('the deletion of everything names every kind', () => {
   lab.try('delete all --all --wait=false', 2)
   expect(lab.cards().at(-1)?.act.en).toMatch(/3 Pods, 2 Services.* Deployment web/)
+})
+
+test('a heartbeat that etcd saves late is not taken for a new one', () => {
+  lab.try(down('etcd-2'), down('etcd-3'), 12, cut('node-2'), 25)
+  const before = lab.session.cursor - 25_000_000
+  for (const step of [MEND, 10]) lab.do(step)
+  const { branch, length } = lab.session
+  expect(branch.stage.at(length).nodes.get('node-2')?.renewedAt).toBeLessThan(before)
 })

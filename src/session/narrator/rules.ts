@@ -18,7 +18,7 @@ export function noteRules(story: Story, event: NetworkEvent, events: CauseLookup
   const losses = new Map(story.losses)
   for (const service of services) {
     const loss = losses.get(service)
-    if (loss?.mendedBy === null) losses.set(service, { ...loss, mendedBy: act })
+    if (loss?.mendedBy === null) losses.set(service, { ...loss, mendedBy: act, mendedAt: event.at })
     const key = `${hostOf(story, event.process)}/${service}`
     rules.set(key, { since: event.seq, act, before: rules.get(key)?.act ?? 0 })
   }

@@ -176,6 +176,8 @@ export interface Loss {
   readonly answered: number
   /** The act behind the first new rules since the last lost request was sent; 0: no act. Null: there are no new rules. */
   readonly mendedBy: number | null
+  /** The time of those rules, or of the last lost request if that is later. */
+  readonly mendedAt: number
 }
 
 export interface Remedy {

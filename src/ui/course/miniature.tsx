@@ -1,7 +1,7 @@
 // The small picture on the start page: the real stage, on which a lesson plays. All of it is one link into that lesson.
 
-import { WholeWords } from '../design/whole-words.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { Sentence } from '../narrator/sentence.tsx'
 import { Stage } from '../stage/stage.tsx'
 import { useView } from '../store/view.ts'
 import type { Invitation } from './next-lesson.ts'
@@ -42,7 +42,7 @@ function Caption({ invitation: { lesson, beat: reached } }: { readonly invitatio
   return (
     <div className="miniature-caption" data-asks={isAsked}>
       <span className="miniature-says">
-        <WholeWords>{isAsked ? lastSentence(translated(question.ask)) : translated(title)}</WholeWords>
+        <Sentence text={isAsked ? lastSentence(translated(question.ask)) : translated(title)} />
       </span>
       <span className="miniature-touch">{isAsked ? texts.findOut : texts.playYourself}</span>
     </div>

@@ -73,11 +73,13 @@ function Invitations() {
       <ul className="night-levels">
         {LEVELS.map((level) => (
           <li key={level}>
-            {level > openLevel(fixed) ? (
-              night.level(level)
-            ) : (
-              <a href={addressOfNight(nextNight(fixed, level))}>{night.level(level)}</a>
-            )}
+            {/* A teacher may hand out any level. */}
+            <a
+              href={addressOfNight(nextNight(fixed, level))}
+              data-ahead={level > openLevel(fixed) || undefined}
+            >
+              {night.level(level)}
+            </a>
           </li>
         ))}
       </ul>

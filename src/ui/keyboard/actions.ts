@@ -73,7 +73,7 @@ async function alongActs(direction: Direction): Promise<void> {
   if (isAway() !== wasAway) return
   if (moment === null) return wasAway ? comeBack() : undefined
   expectStep()
-  request('seek', { at: moment, rest: direction === 1 })
+  request('seek', { at: moment, rest: moment >= (told.cards.at(-1)?.at ?? 0) })
 }
 
 /** For the page keys of a clicker: goes to the next or previous milestone of the story. */

@@ -5,10 +5,13 @@ import { momentInDetour } from './detour.ts'
 
 const SECOND = 1_000_000
 
-const card = (own: boolean, at: number, next: readonly number[]) => ({
+const lineAt = (second: number) => ({ at: second * SECOND, short: null }) as NarrationLine
+
+const card = (own: boolean, at: number, next: readonly number[], past: readonly number[] = []) => ({
   own,
   at: at * SECOND,
-  next: next.map((each) => ({ at: each * SECOND, short: null }) as NarrationLine),
+  lines: past.map(lineAt),
+  next: next.map(lineAt),
 })
 
 test('a lesson has more to come, and a detour does not give it away', () => {
@@ -29,4 +32,10 @@ test('back is just before the last act', () => {
   expect(momentInDetour([card(true, 2, [50]), card(true, 4, [])], 60 * SECOND, -1)).toBe(
     4 * SECOND - BEFORE_MICROS,
   )
+})
+
+test('but first it visits the moments that were skipped to', () => {
+  expect(momentInDetour([card(true, 2, [], [2, 50, 50.5, 300, 301])], 301 * SECOND, -1)).toBe(50.5 * SECOND)
+  expect(momentInDetour([card(true, 2, [300], [2, 50, 50.5])], 51 * SECOND, -1)).toBe(2 * SECOND)
+  expect(momentInDetour([card(true, 2, [50], [2])], 3 * SECOND, -1)).toBe(2 * SECOND - BEFORE_MICROS)
 })

@@ -3,16 +3,21 @@
 
 import type { Direction } from '../../protocol/calls.ts'
 import type { NarrationCard } from '../../protocol/views.ts'
-import { BEFORE_MICROS, nextMoment } from '../narrator/times.ts'
+import { BEFORE_MICROS, momentsOf, nextMoment } from '../narrator/times.ts'
 
-/** The moment of the next effect of the reader's own acts, or just before his last act. Null if there is none. */
+/** The moment of the next or the previous effect of the reader's own acts, or just before his last act. Null if there is none. */
 export function momentInDetour(
-  cards: readonly Pick<NarrationCard, 'own' | 'at' | 'next'>[],
+  cards: readonly Pick<NarrationCard, 'own' | 'at' | 'lines' | 'next'>[],
   now: number,
   direction: Direction,
 ): number | null {
   const own = cards.filter((card) => card.own)
   const last = own.at(-1)
   if (last === undefined) return null
-  return direction === 1 ? (nextMoment(own, last, now)?.at ?? null) : last.at - BEFORE_MICROS
+  if (direction === 1) return nextMoment(own, last, now)?.at ?? null
+  const lines = own.flatMap((card) => card.lines).filter(({ at }) => at >= last.at)
+  const marked = momentsOf(lines.toSorted((a, b) => a.at - b.at))
+  // The reader sees the newest moment, so the one before it is wanted.
+  const newest = marked.findLastIndex(({ isFirst }) => isFirst)
+  return marked[newest - 1]?.line.at ?? last.at - BEFORE_MICROS
 }

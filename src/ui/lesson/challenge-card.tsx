@@ -53,6 +53,15 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
           <span aria-hidden="true">{sign}</span>
           {state}
         </p>
+        {outcome !== 'open' || dueAt === null || dueAt <= now ? null : (
+          <button
+            type="button"
+            className="framed challenge-due"
+            onClick={() => request('seek', { at: dueAt + JUDGED_MICROS })}
+          >
+            {texts.letPass(howLong(dueAt - now))}
+          </button>
+        )}
       </header>
       <section className="challenge" ref={actions} aria-label={texts.tryYourself}>
         {text.steps.length === 0 ? null : (
@@ -70,15 +79,6 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
         )}
         {outcome === 'open' ? (
           <>
-            {dueAt === null || dueAt <= now ? null : (
-              <button
-                type="button"
-                className="framed"
-                onClick={() => request('seek', { at: dueAt + JUDGED_MICROS })}
-              >
-                {texts.letPass(howLong(dueAt - now))}
-              </button>
-            )}
             <Hint challenge={challenge.id} source={translated(challenge.hint)} />
             {isTyping ? null : (
               <button type="button" className="framed" onClick={openTerminal}>

@@ -30,13 +30,19 @@ export function NarratorColumn() {
   const nextAct = useNextAct()
   const narration = untilNextAct(useSteady(useNarration()), nextAct)
   const visited = useView(({ views }) => newestVisited(views.visits))
+  const hasActed = useView(({ timeline }) => timeline.marks.length > 0)
   const isLow = useIsLow()
   const translated = useTranslated()
   const cards = narration?.cards
   useEffect(() => {
     if (cards !== undefined) noteBlame(scopeOf(useView.getState()), cards)
   }, [cards])
-  if (narration === null) return null
+  if (narration === null)
+    return hasActed ? null : (
+      <div className="narrator">
+        <Invitation suggestions={[]} />
+      </div>
+    )
   return (
     <div className="narrator" data-steady>
       {visited === undefined ? null : (

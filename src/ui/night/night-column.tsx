@@ -6,6 +6,7 @@ import './night.css'
 import { useState } from 'react'
 import { useHowLong } from '../design/moment.ts'
 import { WholeWords } from '../design/whole-words.tsx'
+import { noteHint } from '../exercise/help-opened.ts'
 import { runInTerminal } from '../exercise/terminal-lines.ts'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useTranslated } from '../i18n/use-texts.ts'
@@ -158,7 +159,10 @@ function Until() {
           type="button"
           className="quiet"
           disabled={hints >= 2 * causes.length}
-          onClick={() => setHints(hints + 1)}
+          onClick={() => {
+            noteHint(`night ${hints}`)
+            setHints(hints + 1)
+          }}
         >
           {hints === 0 ? texts.hint : texts.anotherHint}
         </button>

@@ -7,6 +7,7 @@ import type { Text } from '../../protocol/text.ts'
 import { inPlace } from '../design/in-place.ts'
 import { useHowLong } from '../design/moment.ts'
 import { WholeWords } from '../design/whole-words.tsx'
+import { helpOpened } from '../exercise/help-opened.ts'
 import { OwnWay } from '../exercise/own-acts.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useTranslated } from '../i18n/use-texts.ts'
@@ -69,6 +70,7 @@ export function NightResult() {
             <HandIn
               says={results.night(texts.place(place), outcome, lost)}
               begun={Math.round(performance.timeOrigin)}
+              claims={helpOpened()}
               records={async () => [await call('share')]}
             />
           )}

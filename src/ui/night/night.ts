@@ -3,6 +3,7 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
 import type { NightView, VisitedService } from '../../protocol/views.ts'
+import { helpOpened, noteSolution } from '../exercise/help-opened.ts'
 import { isReplay } from '../results/handed-in.ts'
 import { addressWith } from '../store/address-with.ts'
 import { useExerciseText, usePractice } from '../store/exercise.ts'
@@ -51,7 +52,7 @@ export function useIsTold(): boolean {
 }
 
 export function tellStory(): void {
-  hasGivenUp ||= (useView.getState().practice?.night?.over ?? null) === null
+  if ((useView.getState().practice?.night?.over ?? null) === null) noteSolution('night')
   request('pause')
   usePlace.setState({ place: 'story' })
 }
@@ -72,16 +73,14 @@ export function nightPlace(): NightPlace {
 export const addressOfNight = ({ level, number }: NightPlace): string =>
   addressWith({ night: String(number), ...(level === 1 ? {} : { level: String(level) }) })
 
-/** Whoever has read the story first has fixed nothing. */
-let hasGivenUp = false
-
-/** Counts the night for the levels when it's over. */
+/** Counts the night for the levels when it's over, unless the reader has read its story first. */
 export function useNoteFixed(): void {
   const night = useNight()
   const over = night?.over ?? null
   const micros = over === null || night === null ? null : over.mendedAt - night.alarmAt
   useEffect(() => {
     const place = nightPlace()
-    if (micros !== null && place.number > 0 && !hasGivenUp && !isReplay) noteFixed(place, micros)
+    if (micros !== null && place.number > 0 && !helpOpened().sawSolution && !isReplay)
+      noteFixed(place, micros)
   }, [micros])
 }

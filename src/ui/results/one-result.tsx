@@ -37,10 +37,10 @@ interface Act {
 }
 
 export function OneResult({ by, points, done, played }: OneResultProps) {
-  const { results: texts, exam } = usePracticeTexts()
+  const { results: texts, exam, night } = usePracticeTexts()
   const translated = useTranslated()
   if (played === undefined) return null
-  const { title, causes, problem, lines, checks, start, end, outcome } = played
+  const { title, causes, problem, lines, checks, start, end, outcome, harm, objection } = played
   const acts: readonly Act[] = [
     ...lines.map(({ at, line, printed, exitCode }) => ({
       ...{ at, line, says: printed.map(({ text }) => text).join(''), isCheck: false },
@@ -70,6 +70,12 @@ export function OneResult({ by, points, done, played }: OneResultProps) {
           : ` · ${exam.of(Math.round((outcome?.share ?? 0) * points), Math.round(points))}`}
       </p>
       {problem === '' ? null : <p className="result-problem">{texts.unplayable(problem)}</p>}
+      {harm.map(({ kind, name, how }) => (
+        <p key={`${kind}/${name}`} className="result-problem">
+          <Sentence text={night.harm[how](kind, name)} />
+        </p>
+      ))}
+      {objection === null ? null : <p className="result-problem">{translated(objection)}</p>}
       {acts.length === 0 ? problem === '' && <p>{texts.noLines}</p> : <ol>{inPlace(acts.map(row))}</ol>}
       {problem === '' ? (
         <a className="framed" href={addressAt(done, end)} target="_blank" rel="noreferrer">

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react'
 import type { Text } from '../../protocol/text.ts'
-import type { Cause, CheckView, CommandView } from '../../protocol/views.ts'
+import type { Cause, CheckView, CommandView, NightView } from '../../protocol/views.ts'
 import { parseAddress } from '../app/page-address.ts'
 import { filesFor } from '../exercise/files-for.ts'
 import { reasonOf } from '../i18n/reason-of.ts'
@@ -34,6 +34,10 @@ export interface Played {
   readonly checks: readonly CheckView[]
   /** The cause of a night's trouble. */
   readonly causes: readonly Cause[]
+  /** What others lost by the way in which a night was ended. */
+  readonly harm: NonNullable<NightView['over']>['harm']
+  /** The night's check has this against that way. Null: nothing. */
+  readonly objection: Text | null
 }
 
 export const keyOf = ({ search, record }: Done): string => `${search}#${record}`
@@ -41,7 +45,15 @@ export const keyOf = ({ search, record }: Done): string => `${search}#${record}`
 async function play({ search, record }: Done): Promise<Played> {
   const files = await filesFor(parseAddress(`?${search}`, ''))
   const text = files === null ? null : await call('exercise', files)
-  const nothing = { outcome: null, start: 0, end: 0, checks: [], causes: text?.night?.causes ?? [] }
+  const nothing = {
+    outcome: null,
+    start: 0,
+    end: 0,
+    checks: [],
+    harm: [],
+    objection: null,
+    causes: text?.night?.causes ?? [],
+  }
   const title = text?.title ?? { en: search, 'zh-CN': search }
   try {
     if (files === null || text === null) throw new Error(search)
@@ -54,8 +66,11 @@ async function play({ search, record }: Done): Promise<Played> {
   }
   const { practice, clock, timeline, stage } = useView.getState()
   if (practice === null) throw new Error('an open exercise has its state')
+  const over = practice.night?.over ?? null
   return {
     ...nothing,
+    harm: over?.harm ?? [],
+    objection: over === null ? null : await call('objection').catch(() => null),
     title,
     outcome: outcomeOf(text, practice, clock.now),
     problem: '',

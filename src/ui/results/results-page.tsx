@@ -210,6 +210,9 @@ function Row({ result, twin, played, isOpen, choose }: RowProps) {
       <td>
         {isPlayed ? <Verdict result={result} played={played} /> : <em>{texts.playing}</em>}
         {twin === undefined ? null : <small> {texts.sameAs(twin.by === '' ? texts.unnamed : twin.by)}</small>}
+        {all.some(({ harm, objection }) => harm.length > 0 || objection !== null) ? (
+          <small> {texts.atAPrice}</small>
+        ) : null}
         {result.sawSolution ? <small> {texts.sawSolution}</small> : null}
         {result.help > 0 ? <small> {texts.help(result.help)}</small> : null}
       </td>

@@ -16,7 +16,7 @@ kubectl -n shop rollout restart deployment shop > /dev/null
 kubectl -n shop rollout status deployment shop --timeout=60s > /dev/null
 sleep 3
 if ! curl -sf -m 2 -o /dev/null localhost:30080; then
-  echo "Everybody got a page, but the next release undoes it. We tried a restart, and nobody gets in any more: the new Pods don't have the label."
+  echo "Everybody got a page, but the next release undoes it. In a trial of a restart nobody got in: the new Pods don't have the label."
   exit 1
 fi
 echo "We watched the door for a minute: everybody got a page."

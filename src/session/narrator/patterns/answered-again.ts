@@ -9,6 +9,9 @@ import { text } from '../texts.ts'
 /** The key of the sentence that the losses are over. Those of the losses begin with it. */
 export const over = (service: string): string => `visits/${service}`
 
+/** It takes longer to be sure, but after this time the page shows that all are answered. */
+const SHOWN_MICROS = 2_000_000
+
 /** The losses of a Service are over. Each card that told of them says so. */
 export function answeredAgain({ before, story }: Scene): readonly Telling[] {
   return [...before.losses].flatMap(([service, loss]) => {
@@ -22,8 +25,7 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     return [...new Set([...blamed, ...(repair === undefined ? [] : [repair.seq])])].map((card) => ({
       key: over(service),
       card,
-      // It takes some seconds to be sure, but the graph shows the end at once.
-      at: Math.max(loss.at + 1, repair?.at ?? 0),
+      at: Math.max(loss.mendedAt, repair?.at ?? 0) + SHOWN_MICROS,
       about: [service],
       tone: 'good',
       short: text('no more losses', '不再有请求失败'),
@@ -74,11 +76,14 @@ function repairOf(service: string, { acts, told }: Story, { blamed, behind, loss
     (act) => blamed.has(act.seq) && !act.about.has('etcd') && !(isLeftOut(behind) && silences(act)),
   )
   return acts.findLast(
-    ({ what, at, seq, about }) =>
+    ({ what, at, seq }) =>
       what.kind === 'heal' &&
       at > loss.since &&
       at <= loss.at + STARTING_MICROS &&
-      (faults.some((fault) => fault.endedAt === at && [...fault.about].some((name) => about.has(name))) ||
+      (faults.some(
+        ({ endedAt, what: fault }) =>
+          endedAt === at && fault.kind === 'fault' && fault.target === what.target,
+      ) ||
         hasMajorityAgain(told, seq)),
   )
 }

@@ -109,7 +109,7 @@ function updatesBeside(node: string, story: Story): readonly Telling[] {
 
 /** The records of a node without power, which are no longer true. */
 function recordOf(node: string, story: Story): Text {
-  const pods = podsOn(story, node)
+  const pods = podsOn(story, node).filter(({ namespace }) => namespace !== 'kube-system')
   const phases = ['Running', 'Pending'].flatMap((phase) => {
     const names = pods.flatMap((pod) => (pod.phase === phase ? [pod.name] : []))
     return names.length === 0

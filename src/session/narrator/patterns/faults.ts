@@ -1,9 +1,11 @@
 // Sentences about faults without an immediate event in the trace. The words come from the catalogue.
 
 import type { Text } from '../../../protocol/text.ts'
+import type { Pod } from '../../../sim/api/objects.ts'
 import { faults } from '../../../sim/faults/index.ts'
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
-import type { Scene, Telling } from '../story.ts'
+import { doesNotRun, objectAt } from '../scene.ts'
+import type { Act, Scene, Story, Telling } from '../story.ts'
 import { text } from '../texts.ts'
 
 /** Faults that stop hosts or processes. These have sentences of their own. */
@@ -31,9 +33,40 @@ const EFFECTS: Readonly<Record<string, Text>> = {
   ),
 }
 
+const ENDS_CONTAINER: ReadonlySet<string> = new Set(['container-crash', 'container-oom'])
+
+/** Undefined: the Pod's kubelet runs. */
+function nobodyRestarts(pod: string, story: Story): Telling | undefined {
+  const node = objectAt<Pod>(story, `pods/${pod}`)?.spec.nodeName
+  if (node === undefined || !doesNotRun(story, `${node}/kubelet`)) return undefined
+  return {
+    key: 'effect',
+    about: [pod],
+    tone: 'trouble',
+    short: text('not restarted', '没有重启'),
+    until: new RegExp(`^works/${node}/kubelet$`),
+    say: () =>
+      text(
+        `The container ends. The kubelet on ${node} would restart it and report that, and it isn’t running.`,
+        `容器退出了。重启容器、上报情况都靠 ${node} 的 kubelet，而它没有运行。`,
+      ),
+    was: text(
+      `The container ended, and had to wait for the kubelet on ${node}.`,
+      `容器退出了，一直等到 ${node} 的 kubelet 恢复。`,
+    ),
+  }
+}
+
+/** The last fault that ended a container of this Pod (`namespace/name`). */
+export const crashOf = ({ acts }: Story, pod: string): Act | undefined =>
+  acts.findLast(
+    ({ what }) =>
+      what.kind === 'fault' && ENDS_CONTAINER.has(what.fault) && `${what.target}/`.startsWith(`${pod}/`),
+  )
+
 export function tellFault(
   event: RecordedEvent & { readonly type: 'fault' },
-  _scene: Scene,
+  { story }: Scene,
 ): readonly Telling[] {
   const { fault, target, step } = event
   if (step === 'healed')
@@ -45,6 +78,8 @@ export function tellFault(
         say: () => text('This one fault is over.', '这一处故障结束了。'),
       },
     ]
+  const unseen = ENDS_CONTAINER.has(fault) ? nobodyRestarts(target.split('/', 2).join('/'), story) : undefined
+  if (unseen !== undefined) return [unseen]
   const explains = EFFECTS[fault] ?? faults.get(fault)?.explains
   if (explains === undefined) return []
   return [

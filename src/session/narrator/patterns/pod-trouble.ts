@@ -2,12 +2,14 @@
 
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
+import { parseTime } from '../../../sim/api/formats/time.ts'
 import type { Container, Event, Pod } from '../../../sim/api/objects.ts'
 import { objectAt, ownerOf } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { plain, podsOf, text } from '../texts.ts'
 import type { Change } from './change.ts'
 import { crashTrouble } from './crash-trouble.ts'
+import { crashOf } from './faults.ts'
 import { foundDead, UNKNOWN_END } from './found-dead.ts'
 import { imageTrouble } from './image-trouble.ts'
 import { concerns, happenedTo, isReady, ownersOf } from './pod-starts.ts'
@@ -77,6 +79,15 @@ function waits(
   ]
 }
 
+const SECOND = 1_000_000
+const LATE_MICROS = 5_000_000
+
+const foundEnded = (pod: string): Text =>
+  text(
+    `Only now can the kubelet report that the container in ${pod} has ended.`,
+    `kubelet 到现在才能上报：${pod} 的容器已经退出。`,
+  )
+
 function ended(
   change: Change<Pod>,
   pod: Pod,
@@ -93,6 +104,12 @@ function ended(
   )
     return []
   if (end.exitCode === UNKNOWN_END && end.reason === 'Unknown') return [foundDead(change, pod, story)]
+  const crash = crashOf(story, change.key)
+  // A kubelet that was stopped reports the end later.
+  const isLate =
+    crash !== undefined &&
+    Math.abs((parseTime(end.finishedAt ?? '') ?? 0) - crash.at) < SECOND &&
+    change.event.at - crash.at > LATE_MICROS
   const isOom = end.reason === 'OOMKilled'
   const restarts = pod.spec.restartPolicy !== 'Never'
   const word = restarts ? text('restarted', '已重启') : text('failed', '失败')
@@ -110,7 +127,11 @@ function ended(
           : text(`The container in ${name} exited`, `${name} 的容器退出了`),
       ),
       short: isOom ? plain('OOMKilled') : word,
-      say: () => howEnded(shortName(change.key), isOom ? null : end.exitCode, restarts),
+      ...(isLate ? { card: crash.seq } : {}),
+      say: () =>
+        isLate
+          ? foundEnded(shortName(change.key))
+          : howEnded(shortName(change.key), isOom ? null : end.exitCode, restarts),
     },
   ]
 }

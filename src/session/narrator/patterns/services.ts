@@ -19,18 +19,18 @@ export function tellService(
   { object, previous, key }: Change<Service>,
   { story }: Scene,
 ): readonly Telling[] {
-  const port = object === null ? [] : tellPort(object, key, story)
+  const port = object === null ? [] : tellPort(object, previous, key, story)
   if (object !== null && previous !== null) return [...tellSelector(object, previous, key, story), ...port]
   return [...tellAddress(object ?? previous, key, object === null), ...port]
 }
 
 /** The port is wrong, or right again. */
-function tellPort(service: Service, key: string, story: Story): readonly Telling[] {
+function tellPort(service: Service, before: Service | null, key: string, story: Story): readonly Telling[] {
   const wrong = wrongPortOf(service, podsOfService(story, service))
   const name = shortName(key)
   const telling = { key: `port/${key}`, about: [key], why: TWO_PORTS }
   if (wrong === null) {
-    const wasWrong = story.told.findLast((one) => one.key === telling.key)?.tone === 'trouble'
+    const wasWrong = before !== null && wrongPortOf(before, podsOfService(story, service)) !== null
     const right = text(
       `The Service ${name} now sends requests to the port on which its Pods listen.`,
       `Service ${name} 现在把请求转到正确的端口，那里有程序在监听。`,

@@ -18,6 +18,7 @@ import type { Act, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
 import { wrongPortOf } from '../wrong-port.ts'
 import { answeredAgain, over } from './answered-again.ts'
+import { crashOf } from './faults.ts'
 import { prolonged } from './idle-controllers.ts'
 import type { Reason, Said } from './loss-reasons.ts'
 import {
@@ -75,11 +76,11 @@ const SAYS: Readonly<Record<Ending, (service: string) => Said>> = {
   'timed-out': (service) => ({
     is: text(
       `Some requests to ${service} get no answer: the rules still lead to a Pod that can’t be reached.`,
-      `发往 ${service} 的一些请求没有响应：转发规则仍然指向一个连不上的 Pod。`,
+      `发往 ${service} 的一些请求没有响应：转发规则仍然指向连不上的 Pod。`,
     ),
     was: text(
       `Some requests to ${service} got no answer: the rules still led to a Pod that couldn’t be reached.`,
-      `当时发往 ${service} 的一些请求没有响应，因为转发规则仍然指向一个连不上的 Pod。`,
+      `当时发往 ${service} 的一些请求没有响应，因为转发规则仍然指向连不上的 Pod。`,
     ),
   }),
   'unknown-host': (service) => ({
@@ -376,7 +377,10 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
   if (target !== null && maker !== undefined)
     return { about: [target.pod], card: maker.seq, ...lostToStranger(service, target.pod) }
   if (target !== null) {
-    const card = laterFault(story, actBehindPod(target, scene) ?? 0, [target.node], at)
+    const behind = actBehindPod(target, scene) ?? 0
+    const crash = isLeaving(story, target) ? undefined : crashOf(story, target.pod)
+    const card =
+      crash !== undefined && crash.seq >= behind ? crash.seq : laterFault(story, behind, [target.node], at)
     return {
       about: [target.pod],
       why: kind === 'refused' && !isLeaving(story, target) ? NOT_LISTENING : POD_GONE,

@@ -33,6 +33,7 @@ export const results = {
   isSolved: 'Solved',
   isNotSolved: 'Not solved',
   help: (count: number) => (count === 1 ? 'with 1 hint' : `with ${count} hints`),
+  atAPrice: 'at a price',
   sawSolution: 'saw the solution',
   sameAs: (name: string) => `exactly the same as ${name}’s`,
   linkAbout: 'For your students: they start here, and can copy a result for you at the end.',

@@ -21,7 +21,7 @@ export const narrator: Texts<typeof english> = {
   nothingMore: '接下来没有别的变化。',
   skip: (time, moment) => `跳过 ${time}，到“${moment}”`,
   skipOnly: (time) => `跳过 ${time}`,
-  reached: (moment) => `已跳到“${moment}”`,
+  reached: (moment) => `现在：“${moment}”`,
   reachedOnly: '等待结束',
   from: (act) => `起因：${act}`,
   fromAt: (act, time) => `起因：${act}（${time}）`,

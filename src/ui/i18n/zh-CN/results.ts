@@ -35,6 +35,7 @@ export const results: Texts<typeof english> = {
   isSolved: '完成',
   isNotSolved: '没有完成',
   help: (count) => `看过 ${count} 处提示`,
+  atAPrice: '但有代价',
   sawSolution: '看过参考答案',
   sameAs: (name) => `与“${name}”的完全相同`,
   linkAbout: '发给学生：打开就从头做，做完可以复制成绩交给你。',

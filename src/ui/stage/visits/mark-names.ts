@@ -21,7 +21,8 @@ export function namePlaces<One extends Mark>(
   floor: { readonly x: number; readonly width: number },
 ): ReadonlyMap<One, number> {
   const newest = marks.toReversed()
-  const causes = newest.filter(({ part }) => part === 'caused')
+  // Of two causes that are close together, the losses began with the first.
+  const causes = marks.filter(({ part }) => part === 'caused')
   const others = newest.filter(({ part }) => part !== 'caused' && (part !== null || causes.length === 0))
   const order = [...causes, ...others]
   const taken: (readonly [from: number, to: number])[] = []
@@ -38,6 +39,8 @@ export function namePlaces<One extends Mark>(
         to <= floor.x + floor.width &&
         taken.every(([left, right]) => to + GAP <= left || from - GAP >= right),
     )
+    // Without this name, an older one would get the blame.
+    if (side === undefined && places.size === 0) break
     if (side === undefined) continue
     taken.push(side)
     places.set(mark, side[0] === x ? x + GAP : side[0])
