@@ -1,8 +1,7 @@
 // Measures the page's speed: frames while it plays, and jumps in a long session. `npm run perf` runs this file alone. The
 // measurements are printed and saved with the test's result.
 
-import type { VitrinePage } from './vitrine-page.ts'
-import { expect, test } from './vitrine-page.ts'
+import { expect, test, VitrinePage } from './vitrine-page.ts'
 
 const quantile = (values: readonly number[], share: number): number => {
   const sorted = [...values].sort((a, b) => a - b)
@@ -162,4 +161,43 @@ test('a thousand nodes run without a hitch of the page', async ({ open }) => {
     expect({ isSmooth, median, p95, longestTask }).toMatchObject({ isSmooth: true })
     return
   }
+})
+
+// `EXERCISES=FOLDER npm run perf` measures somebody else's.
+test('an exercise from a folder can be read after a second, and its terminal answers after two', async ({
+  page,
+}) => {
+  await page.goto('./?lang=en')
+  const { exercise } = new VitrinePage(page, 'en').texts
+  const [chosen] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByRole('button', { name: exercise.open }).click(),
+  ])
+  await chosen.setFiles(process.env.EXERCISES ?? 'public/practice/first-steps')
+  await page.waitForURL(/exercises=opened/)
+  const address = (await page.getByRole('main').getByRole('link').first().getAttribute('href')) ?? ''
+  /** The page's own time at which it shows a text there, in milliseconds. */
+  const shownAfter = async (selector: string, text: string): Promise<number> =>
+    Number(
+      await (
+        await page.waitForFunction(
+          ([place = '', wanted = '']) =>
+            document.querySelector(place)?.textContent.includes(wanted) && performance.now(),
+          [selector, text],
+        )
+      ).jsonValue(),
+    )
+  const [tasks, answers]: [number[], number[]] = [[], []]
+  for (let run = 0; run < 5; run++) {
+    await page.goto('about:blank')
+    await page.goto(address, { waitUntil: 'commit' })
+    tasks.push(await shownAfter('.exercise article', ''))
+    await page.locator('#terminal-line').fill('echo $((40 + 2))x')
+    await page.keyboard.press('Enter')
+    answers.push(await shownAfter('.terminal-strip', '42x'))
+  }
+  const figures = { 'task, ms': quantile(tasks, 0.5), 'answer, ms': quantile(answers, 0.5) }
+  report('median of 5', figures)
+  expect(figures['task, ms']).toBeLessThan(1_000)
+  expect(figures['answer, ms']).toBeLessThan(2_000)
 })

@@ -429,7 +429,7 @@ challenges:
         when:
           - pods: { prefix: web-, phase: Running, ready: true, deleting: false, count: 3 }
           - pods: { prefix: web-, count: 3 }
-    broken: { en: A visitor waited in vain, zh-CN: 有一个访客白等了 }
+    broken: { en: A visitor waited in vain, zh-CN: 有访客白等了 }
     keep:
       - answered: default/web
   - id: two-at-a-time

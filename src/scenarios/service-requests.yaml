@@ -371,7 +371,7 @@ challenges:
       zh-CN: 这一课里，那个 Pod 被删除了。
     goal:
       - pods: { prefix: shop-, phase: Running, ready: true, count: 4 }
-    broken: { en: A visitor waited in vain, zh-CN: 有一个访客白等了 }
+    broken: { en: A visitor waited in vain, zh-CN: 有访客白等了 }
     keep:
       - answered: default/shop
   - id: bakery

@@ -465,6 +465,6 @@ challenges:
           - event: { type: process, step: up, target: kube-controller-manager-1 }
           - event: { type: process, step: up, target: kube-apiserver-1 }
           - node: { name: node-1, ready: 'True' }
-    broken: { en: A visitor waited in vain, zh-CN: 有一个访客白等了 }
+    broken: { en: A visitor waited in vain, zh-CN: 有访客白等了 }
     keep:
       - answered: default/shop

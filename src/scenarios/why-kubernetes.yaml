@@ -354,14 +354,15 @@ challenges:
       - says: { en: node-2 has no power, zh-CN: node-2 已断电 }
         when:
           - host: { name: node-2, up: false }
-      - says: { en: All three copies run, zh-CN: 三份都在运行 }
+      - says: { en: Three copies run on other machines, zh-CN: 三份都在别的机器上运行 }
         when:
+          - pods: { prefix: shop-, node: node-2, count: 0 }
           - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 3 }
       # By then, a visitor who was still sent there has timed out.
       - says: { en: 'A minute without power, and no visitor lost', zh-CN: 断电满一分钟，访客一个没丢 }
         when:
           - host: { name: node-2, up: false }
         lasts: 60s
-    broken: { en: A visitor waited in vain, zh-CN: 有一个访客白等了 }
+    broken: { en: A visitor waited in vain, zh-CN: 有访客白等了 }
     keep:
       - answered: default/shop

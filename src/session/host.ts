@@ -452,7 +452,8 @@ export class SessionHost {
         player.jumped()
       }
     } else {
-      const isPlayed = changes && (output.exitCode ?? 0) === 0
+      // A command that goes on, such as a watch, must not take the clock along to the end of the simulation.
+      const isPlayed = (changes && (output.exitCode ?? 0) === 0) || (follow && !output.isOver)
       if (!isPlayed) session.goTo(session.branch.head)
       player.moved()
       if (isPlayed || practice !== null) player.play(undefined, undefined)

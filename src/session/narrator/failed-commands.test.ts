@@ -24,7 +24,7 @@ test('without kube-apiserver, a question has a card, too', () => {
   lab.try({ fault: 'process-down', target: 'kube-apiserver-1' }, 'get pods')
   expect(newest()?.act.en).toBe('“kubectl get pods” got no answer')
   expect(newest()?.lines.map(({ text }) => text.en)).toEqual([
-    'No answer: kube-apiserver isn’t running, and without it you can’t change anything.',
+    'No answer: kube-apiserver isn’t running, and without it you can’t see or change anything.',
   ])
 })
 

@@ -179,3 +179,15 @@ test('the Pods of a deleted node, and their replacements, follow from the deleti
   expect(lab.cardsThatSay(/has no node-2 any more/)).toEqual(['You deleted node-2'])
   expect(lab.cardsThatSay(/as a replacement/)).toEqual(['You deleted node-2'])
 })
+
+test('a port that is mended while the controllers are stopped waits for them, and their restart ends the losses', () => {
+  const patch = `patch service web -p '{"spec":{"ports":[{"port":8080,"targetPort":80}]}}'`
+  lab.try(send, 2, 'delete service web', 'expose deployment web --port=8080', 3, stop, send, 3)
+  for (const step of [down('kube-controller-manager-1'), patch, 5]) lab.do(step)
+  expect(textOf(lab.cards().at(-1)!)).toMatch(/its list still has the old one/)
+  expect(judged().outages[0]?.en).toMatch(/its list still has the old one/)
+  for (const step of [{ heal: 'fault-1' }, 40]) lab.do(step)
+  expect(lab.cards().flatMap(({ act, losses }) => (losses === 'ended' ? [act.en] : []))).toEqual([
+    'You started kube-controller-manager-1 again',
+  ])
+})

@@ -11,16 +11,25 @@ import { isGone, objectsOf, readyBehind } from './scene.ts'
 import type { Act, Story } from './story.ts'
 import { text } from './texts.ts'
 import type { WrongPort } from './wrong-port.ts'
-import { wrongPortOf, wrongPortText } from './wrong-port.ts'
+import { hasOldPort, oldPortText, wrongPortOf, wrongPortText } from './wrong-port.ts'
 
 /**
  * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
  * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list has Pods that are gone, and no controller runs.
  * `unnoticed` and `moved`: its list has a Pod on a silent machine, or a Pod's old address, and the controllers can't work.
- * `port`: its Pods listen on another port.
+ * `port`: its Pods listen on another port. `old-port`: its list has an earlier port, and no controller runs.
  */
 export interface Outage {
-  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty' | 'stale' | 'unnoticed' | 'moved' | 'port'
+  readonly reason:
+    | 'deleted'
+    | 'renewed'
+    | 'strangers'
+    | 'empty'
+    | 'stale'
+    | 'unnoticed'
+    | 'moved'
+    | 'port'
+    | 'old-port'
   /** As it is, or as it was before its deletion. */
   readonly service: Service
   /** Whatever the reason is: null if its port is right. */
@@ -51,6 +60,8 @@ function reasonOf(service: Service, written: number, present: Present): Outage['
   const isLosing = told.findLast(({ key }) => `${key}/`.startsWith(`visits/${name}/`))?.tone === 'trouble'
   if (isLosing && acts.some((act) => act.seq > sent && act.seq < written && hasDeleted(act, name)))
     return 'renewed'
+  const isLate = isLosing && isGone(present, 'kube-controller-manager') && hasOldPort(service, present)
+  if (isLate) return 'old-port'
   const listed = readyBehind(present, service.metadata)
   if (listed.length > 0) return wrongIn(listed, present)
   const hasPods = objectsOf<Pod>(present, 'pods').some(
@@ -128,6 +139,8 @@ export function outageText({ reason, service: { metadata, spec }, port }: Outage
         `The list of the Service ${name} still has a Pod on a machine that doesn’t answer. The controllers would take it off, and they aren’t working.`,
         `Service ${name} 的名单上还有 Pod 在没有响应的机器上。名单由控制器更新，而控制器没有在工作。`,
       )
+    case 'old-port':
+      return oldPortText(name)
     case 'moved':
       return text(
         `A Pod got a new address when its machine came back, and the list of the Service ${name} has the old one. The controllers would change it, and they aren’t running.`,

@@ -77,6 +77,12 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     /an answer again/,
     [],
   ],
+  [
+    'a third member of etcd does not bring the controllers back',
+    [cut('etcd-1'), 3, CONTROLLERS, 5, { heal: 'fault-2' }, 5, MEND, 30],
+    /is back at work\./,
+    ['You started kube-controller-manager-1 again'],
+  ],
 ])('%s', (_name, steps, pattern, acts) => {
   lab.try(...steps)
   expect(lab.cardsThatSay(pattern)).toEqual(acts)

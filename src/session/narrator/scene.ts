@@ -41,12 +41,15 @@ export const podsOn = ({ stage }: Story, node: string): readonly PodView[] =>
 
 export type ServiceName = Pick<KubeObject['metadata'], 'namespace' | 'name'>
 
-/** The ready endpoints of a Service. A slice holds at most a hundred, so a Service can have several slices. */
-export const readyBehind = (story: Stored, { namespace, name }: ServiceName): readonly Endpoint[] =>
-  objectsOf<EndpointSlice>(story, 'endpointslices')
-    .filter(
-      ({ metadata }) => metadata.namespace === namespace && metadata.labels?.[SERVICE_NAME_LABEL] === name,
-    )
+/** A slice holds at most a hundred endpoints, so a Service can have several. */
+export const slicesOf = (story: Stored, { namespace, name }: ServiceName): readonly EndpointSlice[] =>
+  objectsOf<EndpointSlice>(story, 'endpointslices').filter(
+    ({ metadata }) => metadata.namespace === namespace && metadata.labels?.[SERVICE_NAME_LABEL] === name,
+  )
+
+/** The ready endpoints of a Service. */
+export const readyBehind = (story: Stored, service: ServiceName): readonly Endpoint[] =>
+  slicesOf(story, service)
     .flatMap(({ endpoints }) => endpoints ?? [])
     .filter(({ conditions }) => conditions?.ready === true)
 

@@ -2,7 +2,8 @@
 import type { Text } from '../../protocol/text.ts'
 import type { Container, Pod, Service } from '../../sim/api/objects.ts'
 import { containerBehaviour } from '../../sim/workloads/behaviour.ts'
-import { scopeOf } from './scene.ts'
+import type { Stored } from './scene.ts'
+import { scopeOf, slicesOf } from './scene.ts'
 import { text } from './texts.ts'
 
 export interface WrongPort {
@@ -37,6 +38,20 @@ export const wrongPortText = (service: string, { sent, open }: WrongPort): Text 
     `The Service ${service} sends requests to port ${sent} of its Pods, and they listen on port ${open}. So they refuse every request.`,
     `Service ${service} 把请求转到 Pod 的 ${sent} 端口，而程序在监听 ${open} 端口，所以请求全部被拒绝。`,
   )
+
+export const oldPortText = (service: string): Text =>
+  text(
+    `The Service ${service} has a new port, but its list still has the old one. The controllers would change it, and they aren’t running.`,
+    `Service ${service} 的端口改了，名单上却还是旧端口。名单由控制器更新，而控制器没有运行。`,
+  )
+
+/** True if the Service's list has another port than the Service sends to. Services with several ports are not judged. */
+export function hasOldPort({ metadata, spec }: Service, stored: Stored): boolean {
+  const [port, ...others] = spec.ports ?? []
+  const sent = port?.targetPort ?? port?.port
+  if (typeof sent !== 'number' || others.length > 0 || spec.selector === undefined) return false
+  return slicesOf(stored, metadata).some(({ ports }) => ports?.length === 1 && ports[0]?.port !== sent)
+}
 
 export const TWO_PORTS = text(
   '`--port` is the port of the Service, and `--target-port` that of the Pods. Without the second, both are the same. Nothing checks that a program listens there.',

@@ -77,15 +77,13 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
             ))}
           </ul>
         )}
+        {outcome === 'reached' ? null : <Hint challenge={challenge.id} source={translated(challenge.hint)} />}
         {outcome === 'open' ? (
-          <>
-            <Hint challenge={challenge.id} source={translated(challenge.hint)} />
-            {isTyping ? null : (
-              <button type="button" className="framed" onClick={openTerminal}>
-                {texts.typeCommand}
-              </button>
-            )}
-          </>
+          isTyping ? null : (
+            <button type="button" className="framed" onClick={openTerminal}>
+              {texts.typeCommand}
+            </button>
+          )
         ) : (
           <button type="button" className="framed" onClick={() => request('challenge', challenge.id)}>
             {texts.tryAgain}

@@ -127,6 +127,9 @@ function noteWritten(story: Story, { seq }: Delivery, written: Written, events: 
 /** The first characters of the output are enough to see if the command found anything. */
 const MOST_PRINTED = 200
 
+/** The exit code after ^C. Nobody has refused such a command. */
+const INTERRUPTED = 130
+
 export function noteOutput(story: Story, event: RecordedEvent & { readonly type: 'output' }): Story {
   const { stdout, stderr, exitCode, editor } = event
   // The cluster refused what was saved, so the editor opens again. After an accepted change, kubectl names the object first.
@@ -138,7 +141,7 @@ export function noteOutput(story: Story, event: RecordedEvent & { readonly type:
   return changeCommand(story, event.command, (act, what) => ({
     ...act,
     what: { ...what, stderr: what.stderr + stderr, stdout: (what.stdout + stdout).slice(0, MOST_PRINTED) },
-    refused: act.refused || (exitCode ?? 0) !== 0,
+    refused: act.refused || ![0, INTERRUPTED].includes(exitCode ?? 0),
   }))
 }
 

@@ -60,8 +60,8 @@ const REFUSALS: readonly (readonly [RegExp, Explain])[] = [
     /The connection to the server (\S+) was refused/,
     () =>
       text(
-        'No answer: kube-apiserver isn’t running, and without it you can’t change anything.',
-        '没有响应：kube-apiserver 没有运行，什么都改不了。',
+        'No answer: kube-apiserver isn’t running, and without it you can’t see or change anything.',
+        '没有响应：kube-apiserver 没有运行，集群看不了，也改不了。',
       ),
   ],
   [

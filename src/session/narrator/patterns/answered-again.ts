@@ -66,7 +66,8 @@ interface Ending {
 function repairOf(service: string, { acts, told }: Story, { blamed, behind, loss }: Ending): Act | undefined {
   const sent = acts.findLast(({ what }) => what.kind === 'visits' && what.service === service)
   const deleted = acts.findLast((act) => hasDeleted(act, service))
-  if (sent !== undefined && sent.at > loss.since && blamed.has(deleted?.seq ?? 0)) return sent
+  const isLast = sent !== undefined && sent.at > loss.since && sent.seq > (behind?.seq ?? 0)
+  if (isLast && blamed.has(deleted?.seq ?? 0)) return sent
   if (behind !== undefined && behind.at > loss.since) {
     if (behind.what.kind === 'heal') return behind
     if (behind.what.kind === 'command') return blamed.has(behind.seq) ? undefined : behind

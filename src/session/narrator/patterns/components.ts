@@ -63,7 +63,17 @@ export function tellHost({ target, step }: HostEvent, { story }: Scene): readonl
         ...telling,
         ends: new RegExp(`^nobody-starts/${target}$`),
         say: () =>
-          text(`${target} starts, and so does everything on it.`, `${target} 开机，上面的组件也随之启动。`),
+          isNode && missingIn(story.stage) !== null
+            ? text(
+                `${target} starts. Its kubelet can’t find out which Pods belong there, so it starts none.`,
+                `${target} 开机了，但 kubelet 查不到这里该有哪些 Pod，所以一个也不启动。`,
+              )
+            : text(
+                `${target} starts, and so does everything on it.`,
+                `${target} 开机，上面的组件也随之启动。`,
+              ),
+        was: text(`${target} started.`, `${target} 开机了。`),
+        until: /^(majority$|works\/kube-apiserver)/,
       },
     ]
   if (!isNode) return tellMaster(target, story)
@@ -140,6 +150,7 @@ export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling
   // The sentence about a node without power covers its components.
   if (event.reason === 'power lost' && (ON_NODES.has(component.kind) || onlyWaited(component, scene.before)))
     return []
+  if (isWithoutItsPod(component, event, scene)) return [withoutItsPod(component)]
   const missing = ELECTED.has(component.kind) ? missingIn(stage) : null
   const isInVain = event.step === 'up' && missing !== null
   if (isInVain || event.reason === 'leaderelection lost') {
@@ -160,6 +171,34 @@ export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling
  */
 const isToldElsewhere = ({ kind }: ProcessView, { step, cause }: ProcessEvent, { events }: Scene): boolean =>
   (step === 'up' && ELECTED.has(kind)) || (ON_NODES.has(kind) && events.find(cause)?.type === 'host')
+
+/** True for the kube-proxy of a machine that has started while the cluster can't be read. */
+const isWithoutItsPod = (
+  { kind, host }: ProcessView,
+  { step, cause }: ProcessEvent,
+  { story, events }: Scene,
+): boolean =>
+  kind === 'kube-proxy' &&
+  step === 'down' &&
+  events.find(cause)?.type !== 'fault' &&
+  missingIn(story.stage) !== null &&
+  hasNoRules(story, host)
+
+const withoutItsPod = ({ id, host }: ProcessView): Telling => ({
+  key: `works/${id}`,
+  about: [id, host],
+  tone: 'trouble',
+  short: text('no kube-proxy', '没有 kube-proxy'),
+  say: () =>
+    text(
+      `kube-proxy runs in a Pod, too. ${withoutRules(host).en}`,
+      `kube-proxy 也运行在 Pod 里。${withoutRules(host)['zh-CN']}`,
+    ),
+  was: text(
+    `The kube-proxy on ${host} had to wait for its Pod.`,
+    `${host} 的 kube-proxy 要等它的 Pod 启动。`,
+  ),
+})
 
 function undone(component: ProcessView, event: ProcessEvent, { story }: Scene): Telling {
   const { id, kind, host } = component

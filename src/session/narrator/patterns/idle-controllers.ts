@@ -33,12 +33,14 @@ export function prolonged(
   target: Target,
   blamed: number | null | undefined,
   story: Story,
-): Pick<Telling, 'card' | 'say' | 'was' | 'why'> | undefined {
+): Pick<Telling, 'card' | 'short' | 'wasShort' | 'say' | 'was' | 'why'> | undefined {
   const card = actBehindIdleControllers(story)
   if (card === undefined || card === blamed || !isListed(story, service, target.address)) return undefined
   const name = shortName(service)
   return {
     card,
+    short: text('losses go on', '失败持续'),
+    wasShort: text('losses lasted longer', '失败拖得更久'),
     say: () =>
       text(
         `Requests to ${name} keep failing while the controllers aren’t working: only they would take the Pod that doesn’t answer off the Service’s list.`,

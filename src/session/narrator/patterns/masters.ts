@@ -114,6 +114,13 @@ function mendedSince({ acts, told }: Story, process: string): readonly string[] 
   return [isOwn ? process : act.what.target]
 }
 
+/** True if a user has started the component again, and nothing has held it up since. */
+function isMendedItself({ acts, told }: Story, process: string): boolean {
+  const repair = acts.findLast(({ what, about }) => what.kind === 'heal' && about.has(process))
+  const stopped = told.findLast(({ key, tone }) => key === `works/${process}` && tone === 'trouble')
+  return repair !== undefined && (stopped?.seq ?? 0) < repair.seq
+}
+
 export function tellLeadership(
   { leader, process, at }: LeadershipEvent,
   { before, story }: Scene,
@@ -131,7 +138,7 @@ export function tellLeadership(
     return [
       {
         ...telling,
-        about: mendedSince(before, process) ?? telling.about,
+        about: mendedSince(before, process) ?? (isMendedItself(before, process) ? [process] : telling.about),
         short: text(`${process} works again`, `${process} 恢复工作`),
         say: () => text(`${process} is back at work.${anew.en}`, `${process} 恢复工作。${anew['zh-CN']}`),
       },

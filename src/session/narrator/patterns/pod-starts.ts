@@ -261,11 +261,12 @@ function nobodyStarts({ key }: Change<Pod>, node: string, { story }: Scene): rea
     {
       key: `nobody-starts/${node}`,
       about: [key, node],
+      explainedBy: ['host-down'],
       tone: 'trouble',
       say: () =>
         text(
-          `Nothing new starts on ${node}: its kubelet isn’t running.`,
-          `${node} 的 kubelet 没有运行，分到那里的 Pod 启动不了。`,
+          `The scheduler has put a new Pod on ${node}, where no kubelet runs. Nothing new starts there.`,
+          `调度器把新的 Pod 分到了 ${node}，可那里的 kubelet 没有运行，Pod 启动不了。`,
         ),
       until: new RegExp(`^(ready|works)/${node}(/kubelet)?$`),
       was: text(

@@ -8,10 +8,10 @@ import type { Endpoint, EndpointSlice, Pod, Service } from '../../../sim/api/obj
 import { isCutOff, originOf } from '../credit.ts'
 import { labelsText, podsOfService } from '../outages.ts'
 import type { ServiceName } from '../scene.ts'
-import { objectAt, readyBehind } from '../scene.ts'
+import { isGone, objectAt, readyBehind } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { count, text } from '../texts.ts'
-import { lineForPort, TWO_PORTS, wrongPortOf, wrongPortText } from '../wrong-port.ts'
+import { lineForPort, oldPortText, TWO_PORTS, wrongPortOf, wrongPortText } from '../wrong-port.ts'
 import type { Change } from './change.ts'
 
 /** A Service gets its address at once. Its Pods follow in the EndpointSlices. */
@@ -35,6 +35,20 @@ function tellPort(service: Service, before: Service | null, key: string, story: 
       `The Service ${name} now sends requests to the port on which its Pods listen.`,
       `Service ${name} 现在把请求转到正确的端口，那里有程序在监听。`,
     )
+    if (wasWrong && isGone(story, 'kube-controller-manager'))
+      return [
+        {
+          ...telling,
+          tone: 'trouble',
+          short: text('waits', '等待中'),
+          until: /^works\/kube-controller-manager/,
+          say: () => oldPortText(name),
+          was: text(
+            `The Service ${name} had the right port then, and had to wait for the controllers.`,
+            `Service ${name} 的端口改对了，但要等控制器恢复运行才生效。`,
+          ),
+        },
+      ]
     return wasWrong ? [{ ...telling, tone: 'good', say: () => right }] : []
   }
   const { sent, open } = wrong

@@ -32,13 +32,16 @@ export const mendingVisits = (stored: Stored, outages: readonly Outage[]): reado
     ]
   })
 
+/** The button that ends the fault mends these. */
+const NEED_CONTROLLERS: ReadonlySet<Outage['reason']> = new Set(['stale', 'unnoticed', 'moved', 'old-port'])
+
 function cureOf(
   stored: Stored,
   { reason, service, port: wrong }: Outage,
   visits: string,
 ): readonly Suggestion[] {
   const { name, namespace } = service.metadata
-  if (reason === 'stale' || reason === 'unnoticed' || reason === 'moved') return []
+  if (NEED_CONTROLLERS.has(reason)) return []
   if (reason === 'port' && wrong !== null)
     return [{ id: 'port', thing: name, does: { line: lineForPort(service, wrong) } }]
   if (reason === 'renewed') return [{ id: 'anew', thing: name, does: { visits } }]

@@ -9,7 +9,7 @@ export const narrator = {
   goTo: (time: string) => `Go to ${time}`,
   why: 'why?',
   whyOf: (sentence: string) => `Why? ${sentence}`,
-  chain: 'causes',
+  chain: 'events',
   causes: 'See the events that led to it',
   next: 'What happens if you wait',
   counted: (time: string) => `Still to come, counted from ${time}:`,

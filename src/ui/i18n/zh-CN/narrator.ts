@@ -12,7 +12,7 @@ export const narrator: Texts<typeof english> = {
   goTo: (time) => `转到 ${time}`,
   why: '为什么？',
   whyOf: (sentence) => `为什么？${sentence}`,
-  chain: '起因',
+  chain: '原始事件',
   causes: '查看起因事件',
   next: '什么都不做，接下来会',
   counted: (time) => `接下来（从 ${time} 算起）：`,

@@ -44,7 +44,13 @@ function down(a: Rect, b: Rect): Path {
   const [upper, lower] = a.y < b.y ? [a, b] : [b, a]
   const [from, to] = [bottomOf(upper), topOf(lower)]
   const middle = (from.y + to.y) / 2
-  const path = pathOf(corners([from, { x: from.x, y: middle }, { x: to.x, y: middle }, to]))
+  const side = { x: upper.x, y: upper.y + upper.height / 2 }
+  // Beside a cluster, the way downwards would lead through kube-apiserver.
+  const points =
+    to.x < upper.x
+      ? [side, { x: to.x, y: side.y }, to]
+      : [from, { x: from.x, y: middle }, { x: to.x, y: middle }, to]
+  const path = pathOf(corners(points))
   return upper === a ? path : reversed(path)
 }
 
