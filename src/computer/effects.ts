@@ -97,6 +97,11 @@ export interface OpenStreamEffect extends Effect {
   readonly body?: unknown
 }
 
+interface OnInterruptEffect extends Effect {
+  readonly effect: 'on-interrupt'
+  readonly call: DockerCall | null
+}
+
 /** Connects the user's terminal to a program in a container of Docker. */
 export interface OpenDockerStreamEffect extends Effect {
   readonly effect: 'open-docker-stream'
@@ -174,6 +179,7 @@ export interface StreamPart extends Omit<StreamMessage, 'type' | 'id' | 'stdin'>
 export type ComputerEffect =
   | OpenStreamEffect
   | OpenDockerStreamEffect
+  | OnInterruptEffect
   | NextPartEffect
   | SendInputEffect
   | ReadLineEffect
@@ -246,6 +252,9 @@ export const logIn = (machine: string, shell: ShellSnapshot, user?: string): Tas
 /** Returns the stream's number. Its first part says if it could be opened. */
 export const openStream = (stream: Omit<OpenStreamEffect, 'effect'>): Task<number> =>
   ask({ effect: 'open-stream', ...stream })
+
+/** Names the request that goes to Docker's daemon if the user presses ^C. Null: none. */
+export const onInterrupt = (call: DockerCall | null): Task<void> => ask({ effect: 'on-interrupt', call })
 
 export const openDockerStream = (container: string, command: readonly string[]): Task<number> =>
   ask({ effect: 'open-docker-stream', container, command })

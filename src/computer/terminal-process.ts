@@ -14,9 +14,10 @@ import type { TrafficRequest } from '../sim/net/traffic.ts'
 import { isForVisitors } from '../sim/net/visitors.ts'
 import { baseName } from '../sim/shell/files.ts'
 import type { ProcessStart, ProgramEffect } from '../sim/shell/system.ts'
-import { END_OF_INPUT } from '../sim/shell/system.ts'
+import { END_OF_INPUT, INTERRUPT } from '../sim/shell/system.ts'
 import type { CallEnd } from './connections/daemon-calls.ts'
 import { askDocker, askMachine, daemonCalls, endCall, isCallEnd } from './connections/daemon-calls.ts'
+import { passInterruptOn, setOnInterrupt } from './connections/interrupts.ts'
 import type { ForwardMessage } from './connections/open-ports.ts'
 import {
   askPod,
@@ -167,6 +168,8 @@ function perform(
       return nextPart(state, own.streams, token)
     case 'open-docker-stream':
       return { value: openDockerStream(state, own, token, context) }
+    case 'on-interrupt':
+      return setOnInterrupt(state.daemons, token.task, own.call)
     case 'send-input':
       sendInput(state, own.stream, own.stdin, context)
       return { value: undefined }
@@ -377,12 +380,10 @@ function interrupt(
   for (const [id, running] of Object.entries(state.commands)) {
     if (running !== command) continue
     parts.runner.cancel(state, Number(id))
+    passInterruptOn(state.daemons, Number(id), context)
     end(parts, state, Number(id), command, INTERRUPTED, context)
   }
 }
-
-/** The character for ^C. */
-const INTERRUPT = '\u0003'
 
 /** ^C ends the newest command that still runs in the foreground. */
 function interruptNewest(parts: Parts, state: TerminalState, context: Context): void {

@@ -21,6 +21,8 @@ const MACHINE_PATIENCE = seconds(3)
 export interface DaemonCalls {
   nextId: number
   readonly open: Record<number, Token>
+  /** The request that ^C sends for a command, by its task. */
+  readonly onInterrupt: Record<number, DockerCall>
 }
 
 export interface CallLateMessage extends Message {
@@ -28,7 +30,7 @@ export interface CallLateMessage extends Message {
   readonly id: number
 }
 
-export const daemonCalls = (now: number): DaemonCalls => ({ nextId: now + 1, open: {} })
+export const daemonCalls = (now: number): DaemonCalls => ({ nextId: now + 1, open: {}, onInterrupt: {} })
 
 /** The result is null if no answer comes. */
 export function askDocker(calls: DaemonCalls, call: DockerCall, token: Token, context: Context): Outcome {

@@ -8,7 +8,7 @@ import type { StampedCommand } from '../playing/commands.ts'
 import type { Session } from '../session.ts'
 
 /** Increase it when a change of the simulation alters the result of old links. */
-export const BUILD = 17
+export const BUILD = 18
 
 /** Stands before links that are packed; see `packed-link.ts`. */
 export const PACKED = '~'

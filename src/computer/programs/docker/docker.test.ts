@@ -158,3 +158,15 @@ test('--format prints columns by their names, and a wrong template is an error',
     exitCode: 1,
   })
 })
+
+test.each([
+  ['', /Exited \(0\)/],
+  ['--rm ', /^CONTAINER ID.*\n$/],
+])('^C ends the container of `docker run %s`', (flag, listed) => {
+  const terminal = terminalWithDocker()
+  terminal.start(`docker run ${flag}nginx:1.28`)
+  terminal.run(20)
+  terminal.type('\u0003')
+  terminal.run(2)
+  expect(terminal.type('docker ps -a').stdout).toMatch(listed)
+})

@@ -7,7 +7,7 @@ import { show, talk } from '../../../kubectl/streaming.ts'
 import type { DockerContainerConfig, PublishedPort, RestartPolicy } from '../../../sim/api/docker-engine.ts'
 import { sleep } from '../../../sim/client/index.ts'
 import type { Task } from '../../../sim/kernel/task.ts'
-import { openDockerStream, print, printError } from '../../effects.ts'
+import { onInterrupt, openDockerStream, print, printError } from '../../effects.ts'
 import { call, endWith } from './call.ts'
 
 export const RUN_FLAGS = [
@@ -39,9 +39,7 @@ export function* run([image = '', ...command]: readonly string[], flags: Flags):
     if (flags.bool('detach')) {
       return yield* print(`${id}\n`)
     }
-    const exitCode = config.isInteractive
-      ? yield* typeAt(id, [])
-      : yield* follow(id, { tailLines: null, timestamps: false })
+    const exitCode = config.isInteractive ? yield* typeAt(id, []) : yield* attend(id, flags.bool('rm'))
     if (flags.bool('rm')) yield* call({ method: 'Remove', container: id, force: true })
     ended = exitCode
   } catch (error) {
@@ -49,6 +47,16 @@ export function* run([image = '', ...command]: readonly string[], flags: Flags):
     throw new CommandFailure(`docker: ${error.stderr}`, CANNOT_RUN)
   }
   endWith(ended)
+}
+
+/** Prints the container's log until it ends. ^C ends the container, too. */
+function* attend(container: string, isRemoved: boolean): Task<number> {
+  yield* onInterrupt(
+    isRemoved ? { method: 'Remove', container, force: true } : { method: 'Stop', container, seconds: 1 },
+  )
+  const exitCode = yield* follow(container, { tailLines: null, timestamps: false })
+  yield* onInterrupt(null)
+  return exitCode
 }
 
 /**
