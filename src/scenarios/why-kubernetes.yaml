@@ -356,7 +356,7 @@ challenges:
           - host: { name: node-2, up: false }
       - says: { en: Three copies run on other machines, zh-CN: 三份都在别的机器上运行 }
         when:
-          - pods: { prefix: shop-, node: node-2, count: 0 }
+          - pods: { prefix: shop-, node: node-2, deleting: false, count: 0 }
           - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 3 }
       # By then, a visitor who was still sent there has timed out.
       - says: { en: 'A minute without power, and no visitor lost', zh-CN: 断电满一分钟，访客一个没丢 }

@@ -453,13 +453,12 @@ export class SessionHost {
       }
     } else {
       // A command that goes on, such as a watch, must not take the clock along to the end of the simulation.
-      const isPlayed = (changes && (output.exitCode ?? 0) === 0) || (follow && !output.isOver)
+      const isPlayed = output.isOver ? changes && output.exitCode === 0 : follow
       if (!isPlayed) session.goTo(session.branch.head)
       player.moved()
       if (isPlayed || practice !== null) player.play(undefined, undefined)
     }
-    const { stdout, stderr, exitCode } = output
-    return { stdout, stderr, exitCode }
+    return { stdout: output.stdout, stderr: output.stderr, exitCode: output.exitCode }
   }
 
   /** A bug of the program stops the session where it is and is shown. */
