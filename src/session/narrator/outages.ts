@@ -32,7 +32,7 @@ export interface Outage {
     | 'old-port'
   /** As it is, or as it was before its deletion. */
   readonly service: Service
-  /** Whatever the reason is: null if its port is right. */
+  /** Null if its port is right. It is set for every reason. */
   readonly port: WrongPort | null
 }
 

@@ -34,7 +34,7 @@ export interface Played {
   readonly checks: readonly CheckView[]
   /** The cause of a night's trouble. */
   readonly causes: readonly Cause[]
-  /** What others lost by the way in which a night was ended. */
+  /** The objects of others that the student's cure has harmed. */
   readonly harm: NonNullable<NightView['over']>['harm']
   /** The night's check has this against that way. Null: nothing. */
   readonly objection: Text | null

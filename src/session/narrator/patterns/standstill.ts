@@ -32,10 +32,20 @@ export const actBehindStandstill = (story: Story): number | undefined =>
   missingIn(story.stage) === null ? undefined : actBehindLastStandstill(story)
 
 /** The same act, also after the end of the standstill. */
-export const actBehindLastStandstill = ({ told }: Story): number | undefined =>
+const actBehindLastStandstill = ({ told }: Story): number | undefined =>
   told.findLast(
     ({ key, tone }) => tone === 'trouble' && (key === 'majority' || key.startsWith('works/kube-apiserver')),
   )?.act
+
+/** A client of kube-apiserver has tried twice by then. */
+const AFTERMATH_MICROS = 150_000_000
+
+/** The same act, as long as clients may still be waiting for their next try. */
+export function actBehindRecentStandstill(story: Story, now: number): number | undefined {
+  const act = actBehindLastStandstill(story)
+  const last = story.told.findLast(({ key }) => key === 'majority' || key.startsWith('works/kube-apiserver'))
+  return missingIn(story.stage) !== null || now - (last?.at ?? 0) < AFTERMATH_MICROS ? act : undefined
+}
 
 /** The reason why nothing else can happen; null: the cluster can be changed. */
 export function standstillOf(stage: Picture): Text | null {

@@ -34,7 +34,7 @@ import {
   lostWithoutRules,
 } from './loss-reasons.ts'
 import { endpointsKey } from './services.ts'
-import { actBehindLastStandstill, actBehindStandstill } from './standstill.ts'
+import { actBehindRecentStandstill, actBehindStandstill } from './standstill.ts'
 
 type Ending = Exclude<Visit['kind'], 'answered'>
 
@@ -361,13 +361,15 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     ? story.acts.findLast((act) => isLasting(act) && act.about.has(proxy))
     : undefined
   if (kind === 'timed-out' && target === null) {
-    const card = stopped?.seq ?? actBehindLastStandstill(story) ?? null
+    const card = stopped?.seq ?? actBehindRecentStandstill(story, at) ?? null
     return { about: [service], card, ...lostToUnknownService(service, entry, stopped === undefined) }
   }
   if (stopped !== undefined && target !== null)
     return { about: [service], card: stopped.seq, ...lostToOldRules(service, entry) }
   const past =
-    target !== null && lagsBehind(story, service, target, at) ? actBehindLastStandstill(story) : undefined
+    target !== null && lagsBehind(story, service, target, at)
+      ? actBehindRecentStandstill(story, at)
+      : undefined
   if (past !== undefined) return { about: [service], card: past, ...lostToLateRules(service, entry) }
   // The command that made a Pod has put it on the list, even if a repair let it start.
   const maker =
