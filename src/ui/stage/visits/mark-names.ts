@@ -21,7 +21,7 @@ export function namePlaces<One extends Mark>(
   floor: { readonly x: number; readonly width: number },
 ): ReadonlyMap<One, number> {
   const newest = marks.toReversed()
-  // Of two causes that are close together, the losses began with the first.
+  // The older cause gets its name first, because the losses began with it.
   const causes = marks.filter(({ part }) => part === 'caused')
   const others = newest.filter(({ part }) => part !== 'caused' && (part !== null || causes.length === 0))
   const order = [...causes, ...others]
