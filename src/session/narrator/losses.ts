@@ -39,7 +39,7 @@ const QUIET_MICROS = 3_000_000
 const isOver = ({ at, answered }: Loss, now: number): boolean =>
   answered >= ENOUGH_ANSWERED && now - at >= QUIET_MICROS
 
-/** If one Pod of the list is still broken, so many answers for each Pod come in a row once in 160,000 times. */
+/** The answers in a row that prove a recovery, for each Pod of the list. Luck gives as many once in 160,000 times. */
 const ANSWERED_PER_POD = 12
 const MOST_ANSWERED = 600
 

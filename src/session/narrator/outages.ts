@@ -146,7 +146,8 @@ export function outageText({ reason, service: { metadata, spec }, port }: Outage
         `A Pod got a new address when its machine came back, and the list of the Service ${name} has the old one. The controllers would change it, and they aren’t running.`,
         `机器恢复后，Pod 换了地址，Service ${name} 的名单上却还是旧的。名单由控制器更新，而控制器没有运行。`,
       )
-    default:
+    case 'port':
+    case 'empty':
       return text(
         `The Service ${name} has no ready Pod on its list.`,
         `Service ${name} 的名单上没有就绪的 Pod。`,

@@ -114,7 +114,7 @@ function cardOf(
       text: withoutNewNames(one.text, unborn),
       short: one.short?.en === outcome?.en ? null : one.short,
     })
-  // Other cards name this act as the cause of what it announces.
+  // The page names an older act as the cause of its forecasts, so only the newest act may announce a recovery that it didn't cause.
   const isNewest = !acts.some(
     ({ seq, at, what }) => seq > act.seq && at <= cursor && what.kind !== 'happening',
   )

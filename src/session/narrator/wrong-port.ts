@@ -13,6 +13,13 @@ export interface WrongPort {
   readonly open: number
 }
 
+/** Undefined: the Service has several ports, a named one, or no selector. Such Services are not judged. */
+function targetPortOf({ ports, selector }: Service['spec']): number | undefined {
+  const [port, ...others] = ports ?? []
+  const sent = port?.targetPort ?? port?.port
+  return typeof sent === 'number' && others.length === 0 && selector !== undefined ? sent : undefined
+}
+
 /** Undefined: only the running program knows, because a command or a mounted file may choose the ports. */
 function portsOf(container: Container, { metadata }: Pod): readonly number[] | undefined {
   const { ports, isProgram } = containerBehaviour(container, metadata.annotations)
@@ -21,13 +28,12 @@ function portsOf(container: Container, { metadata }: Pod): readonly number[] | u
 }
 
 /**
- * Null: the port is right, or it can't be told from the records. Services with several ports are not judged.
+ * Null: the port is right, or it can't be told from the records.
  * @param pods those that the Service selects
  */
 export function wrongPortOf({ spec }: Service, pods: readonly Pod[]): WrongPort | null {
-  const [port, ...others] = spec.ports ?? []
-  const sent = port?.targetPort ?? port?.port
-  if (typeof sent !== 'number' || others.length > 0 || spec.selector === undefined) return null
+  const sent = targetPortOf(spec)
+  if (sent === undefined) return null
   const each = pods.flatMap((pod) => pod.spec.containers.map((container) => portsOf(container, pod)))
   const open = each[0]?.[0]
   return open !== undefined && each.every((ports) => ports?.includes(sent) === false) ? { sent, open } : null
@@ -45,11 +51,10 @@ export const oldPortText = (service: string): Text =>
     `Service ${service} 的端口改了，名单上却还是旧端口。名单由控制器更新，而控制器没有运行。`,
   )
 
-/** True if the Service's list has another port than the Service sends to. Services with several ports are not judged. */
+/** True if the Service's list has another port than the Service sends to. */
 export function hasOldPort({ metadata, spec }: Service, stored: Stored): boolean {
-  const [port, ...others] = spec.ports ?? []
-  const sent = port?.targetPort ?? port?.port
-  if (typeof sent !== 'number' || others.length > 0 || spec.selector === undefined) return false
+  const sent = targetPortOf(spec)
+  if (sent === undefined) return false
   return slicesOf(stored, metadata).some(({ ports }) => ports?.length === 1 && ports[0]?.port !== sent)
 }
 

@@ -36,7 +36,7 @@ export interface Played {
   readonly causes: readonly Cause[]
   /** The objects of others that the student's cure has harmed. */
   readonly harm: NonNullable<NightView['over']>['harm']
-  /** The night's check has this against that way. Null: nothing. */
+  /** The objection of the night's check to that cure. Null: it has none. */
   readonly objection: Text | null
 }
 

@@ -9,7 +9,7 @@ import { text } from '../texts.ts'
 /** The key of the sentence that the losses are over. Those of the losses begin with it. */
 export const over = (service: string): string => `visits/${service}`
 
-/** It takes longer to be sure, but after this time the page shows that all are answered. */
+/** The page's percentage reaches 100 this long after the last loss, so the sentence gets that time. */
 const SHOWN_MICROS = 2_000_000
 
 /** The losses of a Service are over. Each card that told of them says so. */
@@ -80,7 +80,7 @@ function repairOf(service: string, { acts, told }: Story, { blamed, behind, loss
     ({ what, at, seq }) =>
       what.kind === 'heal' &&
       at > loss.since &&
-      at <= loss.at + STARTING_MICROS &&
+      at <= loss.at + BEFORE_REPAIR_MICROS &&
       (faults.some(
         ({ endedAt, what: fault }) =>
           endedAt === at && fault.kind === 'fault' && fault.target === what.target,
@@ -90,7 +90,7 @@ function repairOf(service: string, { acts, told }: Story, { blamed, behind, loss
 }
 
 /** The last lost request may have come this long before the repair. */
-const STARTING_MICROS = 1_000_000
+const BEFORE_REPAIR_MICROS = 1_000_000
 
 /** True if etcd had no majority before this act, and has one since. */
 function hasMajorityAgain(told: Story['told'], act: number): boolean {

@@ -39,7 +39,7 @@ export function namePlaces<One extends Mark>(
         to <= floor.x + floor.width &&
         taken.every(([left, right]) => to + GAP <= left || from - GAP >= right),
     )
-    // Without this name, an older one would get the blame.
+    // If the most important act has no room for its name, another name would get the blame.
     if (side === undefined && places.size === 0) break
     if (side === undefined) continue
     taken.push(side)
