@@ -1,5 +1,6 @@
 // How the unit tests run: two threads, in Node.js. Most layers hold no module state that a test could notice, so their files share
 // one module graph in a thread, which saves most of the start-up time. The rest is isolated file by file.
+// `npx vitest run FILE` runs the sources. `npm run unit` compiles them first, which pays only for many tests.
 
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
@@ -7,31 +8,17 @@ import { commandNames } from './scripts/command-names.ts'
 import { firstFrames } from './scripts/first-frames.ts'
 import { lessonSummaries } from './scripts/lesson-summaries.ts'
 import { scenarioModules } from './scripts/scenario-modules.ts'
-
-/** The page keeps its state in modules, the worker in globals, and `added-kind.test.ts` mocks modules. */
-const isolated = ['src/{ui,worker}/**/*.test.{ts,tsx}', 'src/session/clusters/added-kind.test.ts']
-
-/** Only `npm run sweep` runs these. They guard what changes seldom, and they simulate or build much. */
-const onlySwept = [
-  'scripts/package.test.ts',
-  'src/fuzz/planted/hunt.test.ts',
-  'src/fuzz/found-seeds.test.ts',
-  'src/scenarios/challenges.test.ts',
-  'src/server/slow-readers.test.ts',
-  'src/session/clusters/{checked,stateful-sets,survival}.test.ts',
-  'src/session/first-frames.test.ts',
-  'src/session/history/ring.test.ts',
-  'src/session/narrator/{credit,dark-machines,ended-states,failed-commands,happenings,lines}.test.ts',
-  'src/session/narrator/{masters,one-fewer,outages,own-acts,powerless-node,reasons,restored,rollouts,true-words,visits}.test.ts',
-  'src/session/narrator/suggestions/*.test.ts',
-  'src/sim/apiserver/requests/any-field.test.ts',
-  'src/sim/node/every-message.test.ts',
-]
+import { compiled, ISOLATED, NEVER_COMPILED, ONLY_SWEPT, SETUP } from './scripts/unit-tests.ts'
 
 export default defineConfig(({ mode }) => {
   // This is asked again for each project, where the mode is another one: the first answer counts.
   process.env.SWEEP ??= String(mode === 'sweep')
-  const leftOut = ['**/node_modules/**', ...(process.env.SWEEP === 'true' ? [] : onlySwept)]
+  process.env.VITRINE_COMPILED ??= String(mode === 'compiled')
+  const isCompiled = process.env.VITRINE_COMPILED === 'true'
+  const leftOut = ['**/node_modules/**', ...(process.env.SWEEP === 'true' ? [] : ONLY_SWEPT)]
+  const toRun = (sources: readonly string[]): string[] => (isCompiled ? sources.map(compiled) : [...sources])
+  const runner = isCompiled ? { experimental: { viteModuleRunner: false, nodeLoader: false } } : {}
+  const others = [...NEVER_COMPILED, ...leftOut]
   return {
     plugins: [react(), scenarioModules(), lessonSummaries(), commandNames(), firstFrames()],
     test: {
@@ -43,17 +30,16 @@ export default defineConfig(({ mode }) => {
       passWithNoTests: false,
       projects: [
         {
-          extends: true,
-          test: {
-            name: 'shared',
-            include: ['{src,scripts}/**/*.test.ts'],
-            exclude: [...isolated, ...leftOut],
-            isolate: false,
-            setupFiles: ['src/computer/testing/load-tools.ts'],
-          },
+          name: 'shared',
+          include: toRun(['src/**/*.test.ts']),
+          exclude: toRun([...ISOLATED, ...others]),
+          isolate: false,
+          setupFiles: toRun([SETUP]),
+          ...runner,
         },
-        { extends: true, test: { name: 'isolated', include: isolated, exclude: leftOut } },
-      ],
+        { name: 'isolated', include: toRun(ISOLATED), exclude: toRun(others), ...runner },
+        { name: 'sources', include: ['scripts/**/*.test.ts', ...NEVER_COMPILED], exclude: leftOut },
+      ].map((test) => ({ extends: true as const, test })),
     },
   }
 })

@@ -89,9 +89,9 @@ test('presenting, blanking and coming back', async ({ open }) => {
   await expect(page.getByRole('banner')).toBeVisible()
 })
 
-test("a lesson's motion waits behind a blank screen, and while somebody looks into a thing", async ({
-  open,
-}) => {
+test("a lesson's motion waits behind a blank screen, and while somebody looks into a thing", {
+  tag: '@rare',
+}, async ({ open }) => {
   const vitrine = await open({ query: { step: '6.3', present: '1' } })
   const { page, column, texts } = vitrine
   const stands = async () => {

@@ -64,7 +64,7 @@ test('the rest of the menu fits into the window, wherever it is opened', async (
   }
 })
 
-test('another cluster is opened in the size that one chooses', async ({ open, page }) => {
+test('another cluster is opened in the size that one chooses', { tag: '@rare' }, async ({ open, page }) => {
   const vitrine = await open({ language: 'en', query: { scenario: 'lab' } })
   await page.getByRole('button', { name: late.en.scale.another }).click()
   const form = page.getByRole('dialog', { name: late.en.scale.anotherTitle })
@@ -76,10 +76,9 @@ test('another cluster is opened in the size that one chooses', async ({ open, pa
   expect((await vitrine.state()).etcd).toHaveLength(7)
 })
 
-test('the page stays where it is, however much the terminal and the narrator have to say', async ({
-  open,
-  page,
-}) => {
+test('the page stays where it is, however much the terminal and the narrator have to say', {
+  tag: '@rare',
+}, async ({ open, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   const vitrine = await open({ query: { scenario: 'lab' } })
   for (const line of ['kubectl create deployment web --image=nginx', 'kubectl get pods -A', 'kubectl ps'])

@@ -72,7 +72,7 @@ test('Skip never leads to another moment than the one that somebody saw', async 
   await expect.poll(now).toBeGreaterThan(at)
 })
 
-test('the second press of a double click skips nothing more', async ({ page, open }) => {
+test('the second press of a double click skips nothing more', { tag: '@rare' }, async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const now = async (): Promise<number> => (await vitrine.state()).now
   await page.evaluate(async () => {

@@ -79,9 +79,9 @@ const groups = [
     { title: 'Types', run: besideOthers('typecheck') },
     { title: 'Import rules', run: besideOthers('imports') },
     { title: 'Dead code', run: besideOthers('deadcode') },
+    { title: 'Build', run: besideOthers('build') },
   ],
   [{ title: 'Unit tests', run: unit }],
-  [{ title: 'Build', run: alone('build') }],
   [{ title: 'Bundle size', run: alone('size') }],
   [{ title: 'End-to-end tests', run: endToEnd }],
 ]

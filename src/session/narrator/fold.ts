@@ -268,6 +268,7 @@ function toldOn({ told }: Story, act: Act, event: TraceEvent, telling: Telling):
     grows: telling.grows === true || telling.items !== undefined || telling.repeats === true,
     repeats: telling.repeats === true,
     isNoResult: telling.isNoResult === true,
+    loss: telling.loss ?? null,
     items,
     since,
     from: telling.from ?? null,

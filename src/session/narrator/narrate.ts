@@ -1,7 +1,7 @@
 // The narrator's answer at the cursor: the acts so far, their consequences, and the future without further acts. Each call
 // simulates a piece of the future, so no call takes long.
 import type { Picture } from '../../projections/picture.ts'
-import type { Narration, NarrationCard } from '../../protocol/views.ts'
+import type { Narration, NarrationCard, Suggestion } from '../../protocol/views.ts'
 import type { Branch } from '../history/branch.ts'
 import type { Timeline } from '../history/fold-timeline.ts'
 import { FoldTimeline } from '../history/fold-timeline.ts'
@@ -11,6 +11,7 @@ import { foldStory, storyAt } from './fold.ts'
 import { Foresight } from './foresight.ts'
 import type { Outage } from './outages.ts'
 import { outagesIn, outageText } from './outages.ts'
+import { firstRulesKey } from './patterns/first-rules.ts'
 import { standstillOf } from './patterns/standstill.ts'
 import { asScripted, isOnlyHint, narrationAt } from './present.ts'
 import type { Story } from './story.ts'
@@ -140,9 +141,23 @@ function suggestionsFor(
   if (standstillOf(stage) !== null) return { suggestions: [], judged: true }
   const visited = visitedAt(session)
   const objects = branch.folds.objects.at(length)
-  const candidates = [...mendingVisits({ objects }, outages), ...candidatesIn(stage, visited)]
+  const candidates = [...mendingVisits({ objects }, outages), ...candidatesIn(stage, visited)].map((one) =>
+    whenItWorks(one, future.foresight.story, cursor),
+  )
   if (!isQuiet) return future.judge.suggestions(candidates, acts)
   return future.judge.suggestions(candidates, acts, () => startOf(session, future))
+}
+
+/** Visitors wait at most this long for a new Service. */
+const SOON_MICROS = 30_000_000
+
+/** Visitors for a new Service begin with its first rules, so that a quick click loses none. */
+function whenItWorks(suggestion: Suggestion, { told }: Story, cursor: number): Suggestion {
+  const { id, does } = suggestion
+  if (!('visits' in does) || id === 'leave') return suggestion
+  const rules = told.find(({ key, at }) => key === firstRulesKey(does.visits) && at > cursor)
+  const isSoon = rules !== undefined && rules.at - cursor <= SOON_MICROS
+  return isSoon ? { ...suggestion, does: { ...does, from: rules.at } } : suggestion
 }
 
 /** The starting point for a trial. */

@@ -35,6 +35,13 @@ export interface LineHint {
   readonly lines: readonly NarrationRemedy[]
 }
 
+/** The part of an act in a time of lost requests. */
+export interface PartInLoss {
+  readonly part: 'caused' | 'prolonged' | 'ended'
+  /** The time of the first lost request. */
+  readonly since: number
+}
+
 /** One act: a command, a fault, or the end of a fault. */
 export interface NarrationCard {
   /** The `seq` of its first event. */
@@ -47,8 +54,8 @@ export interface NarrationCard {
   /** The result so far, in a few words. */
   readonly outcome: Text | null
   readonly refused: boolean
-  /** The act's part in lost requests, up to the cursor. Null: it has none. */
-  readonly losses: 'caused' | 'prolonged' | 'ended' | null
+  /** The act's part in the latest lost requests, up to the cursor. Null: it has none. */
+  readonly losses: PartInLoss | null
   /** The consequences up to the cursor, oldest first. */
   readonly lines: readonly NarrationLine[]
   /** The future consequences, if nobody acts. */
@@ -91,8 +98,8 @@ export interface Suggestion {
     | { readonly line: string }
     | { readonly fault: FaultSpec }
     | { readonly adds: 'node' }
-    /** The Service to visit, as `namespace/name`. `stop`: no more requests. */
-    | { readonly visits: string; readonly stop?: true }
+    /** The Service to visit, as `namespace/name`. `stop`: no more requests. `from`: the Service is new, and works from this time on. */
+    | { readonly visits: string; readonly stop?: true; readonly from?: number }
 }
 
 export interface Narration {

@@ -129,7 +129,7 @@ test('a wrong port is told at once, gets the blame, and is mended by the line th
   const [{ does } = { does: {} }] = suggestions
   for (const step of ['line' in does ? String(does.line) : '', 10]) lab.do(step)
   expect(judged().outages).toEqual([])
-  expect(lab.cards().map(({ losses }) => losses)).toEqual([null, 'caused', null, 'ended'])
+  expect(lab.cards().map(({ losses }) => losses?.part ?? null)).toEqual([null, 'caused', null, 'ended'])
 })
 
 test('a deleted Service is not offered again with its wrong port', () => {
@@ -142,7 +142,7 @@ test('a deleted Service is not offered again with its wrong port', () => {
 test('the member of etcd that makes the majority gets the credit, and not the one after it', () => {
   lab.try(send, 2, down('etcd-1'), { fault: 'host-down', target: 'node-2' }, 5, down('etcd-2'), 20)
   for (const step of [{ heal: 'fault-1' }, 25, { heal: 'fault-3' }, 90]) lab.do(step)
-  expect(lab.cards().flatMap(({ act, losses }) => (losses === 'ended' ? [act.en] : []))).toEqual([
+  expect(lab.cards().flatMap(({ act, losses }) => (losses?.part === 'ended' ? [act.en] : []))).toEqual([
     'You started etcd-1 again',
   ])
 })
@@ -150,7 +150,7 @@ test('the member of etcd that makes the majority gets the credit, and not the on
 test('more Pods end the losses, and not a restart that comes a moment later', () => {
   lab.try(send, 2, 'scale deployment web --replicas=0', 10, 'scale deployment web --replicas=2', 2)
   for (const step of [down('node-1/kubelet'), { heal: 'fault-1' }, 20]) lab.do(step)
-  expect(lab.cards().map(({ losses }) => losses)).toEqual([null, 'caused', 'ended', null, null])
+  expect(lab.cards().map(({ losses }) => losses?.part ?? null)).toEqual([null, 'caused', 'ended', null, null])
 })
 
 test('no machine is said to be back that never was away', () => {
@@ -187,7 +187,7 @@ test('a port that is mended while the controllers are stopped waits for them, an
   expect(textOf(lab.cards().at(-1)!)).toMatch(/its list still has the old one/)
   expect(judged().outages[0]?.en).toMatch(/its list still has the old one/)
   for (const step of [{ heal: 'fault-1' }, 40]) lab.do(step)
-  expect(lab.cards().flatMap(({ act, losses }) => (losses === 'ended' ? [act.en] : []))).toEqual([
+  expect(lab.cards().flatMap(({ act, losses }) => (losses?.part === 'ended' ? [act.en] : []))).toEqual([
     'You started kube-controller-manager-1 again',
   ])
 })

@@ -7,6 +7,7 @@ import { headlineOf, slipHeadline } from './acts/index.ts'
 import { isPartlyDone } from './acts/refusals.ts'
 import type { Line } from './lines.ts'
 import { linesOf } from './lines.ts'
+import type { PartInLoss } from './narration-view.ts'
 import type { Act, Story, Told } from './story.ts'
 import { withoutNewNames } from './unborn.ts'
 
@@ -95,8 +96,8 @@ function cardOf(
   const all = linesOf(told)
   const mended = mendedAt(act, acts)
   // Losses that outlast the repair have another reason by now.
-  const isMended = ({ key, at, tone }: Told): boolean =>
-    key.startsWith('visits/') && tone === 'trouble' && at < mended && mended + OUTLASTING_MICROS <= cursor
+  const isMended = ({ loss, at, tone }: Told): boolean =>
+    loss !== null && tone === 'trouble' && at < mended && mended + OUTLASTING_MICROS <= cursor
   const past = all
     .flatMap((line) => soFar(line, cursor) ?? [])
     .map((one) => (isMended(one) ? asItWas(one) : asItIs(one, said)))
@@ -129,7 +130,7 @@ function cardOf(
     own: true,
     outcome,
     refused: act.refused,
-    losses: partInLosses(past),
+    losses: partInLosses(act, past),
     lines: lines.map(lineOf),
     next: ahead.filter(isNext).slice(0, MOST_AHEAD).map(lineAhead),
     heal:
@@ -139,11 +140,11 @@ function cardOf(
   }
 }
 
-function partInLosses(lines: readonly Told[]): NarrationCard['losses'] {
-  const own = lines.filter(({ key }) => key.startsWith('visits/'))
-  const lost = own.filter(({ tone }) => tone === 'trouble')
-  if (lost.length > 0) return lost.every(({ key }) => key.endsWith('/prolonged')) ? 'prolonged' : 'caused'
-  return own.some(({ tone, isNoResult }) => tone === 'good' && !isNoResult) ? 'ended' : null
+/** Visitors who come too early are told on their own card, but sending them breaks nothing. */
+function partInLosses({ what }: Act, lines: readonly Told[]): NarrationCard['losses'] {
+  const own = lines.flatMap(({ loss, isNoResult }) => (loss === null || isNoResult ? [] : [loss]))
+  const last = (wanted: PartInLoss['part']) => own.findLast(({ part }) => part === wanted)
+  return (what.kind === 'visits' ? undefined : (last('caused') ?? last('prolonged'))) ?? last('ended') ?? null
 }
 
 /** Only the card of a repair announces its result. On the card of the damage it would read as a consequence of that. */

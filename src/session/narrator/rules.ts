@@ -3,6 +3,7 @@
 import type { CauseLookup } from '../../projections/lookup.ts'
 import type { RecordedEvent } from '../../sim/kernel/trace.ts'
 import { serviceNamed } from '../../sim/node/network/rules-in-force.ts'
+import type { VirtualServer } from '../../sim/node/proxy/rules.ts'
 import { originOf } from './credit.ts'
 import { hostOf } from './scene.ts'
 import type { Story } from './story.ts'
@@ -11,7 +12,7 @@ type NetworkEvent = RecordedEvent & { readonly type: 'network' }
 
 export function noteRules(story: Story, event: NetworkEvent, events: CauseLookup): Story {
   if (event.step !== 'rules-synced') return story
-  const changed = (event.rules ?? []) as readonly { readonly name: string }[]
+  const changed = (event.rules ?? []) as readonly VirtualServer[]
   const services = new Set(changed.map(({ name }) => serviceNamed(name)))
   const act = originOf(story, event.seq, events).act?.seq ?? 0
   const rules = new Map(story.rules)
@@ -20,7 +21,8 @@ export function noteRules(story: Story, event: NetworkEvent, events: CauseLookup
     const loss = losses.get(service)
     if (loss?.mendedBy === null) losses.set(service, { ...loss, mendedBy: act, mendedAt: event.at })
     const key = `${hostOf(story, event.process)}/${service}`
-    rules.set(key, { since: event.seq, act, before: rules.get(key)?.act ?? 0 })
+    const leads = changed.some((one) => serviceNamed(one.name) === service && one.realServers.length > 0)
+    rules.set(key, { since: event.seq, act, before: rules.get(key)?.act ?? 0, leads })
   }
   return { ...story, rules, losses }
 }

@@ -11,7 +11,7 @@ const EXPOSE = 'create service clusterip shop --tcp=80'
 const toldOf = (session: Session) =>
   narrate(session)
     .cards.flatMap(({ lines }) => lines)
-    .filter(({ text }) => /The Service shop (can’t|stays|has no|now)/.test(text.en))
+    .filter(({ text }) => /The Service shop (can’t|stays|has|now)/.test(text.en))
     .map(({ text, tone }) => [text.en, tone])
 
 async function after(...lines: readonly (string | number)[]): Promise<ReturnType<typeof toldOf>> {
@@ -25,7 +25,7 @@ async function after(...lines: readonly (string | number)[]): Promise<ReturnType
 }
 
 const NOT_YET = ['The Service shop can’t answer yet: its Pods aren’t ready.', 'plain']
-const NOW = ['The Service shop now sends requests to 1 Pod.', 'plain']
+const NOW = ['The Service shop has 1 Pod on its list.', 'plain']
 
 test.each([
   ['after its Deployment', [SHOP, EXPOSE, 10]],

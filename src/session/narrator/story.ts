@@ -5,6 +5,7 @@ import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { Picture } from '../../projections/picture.ts'
 import type { Table } from '../../projections/tables.ts'
 import type { Text } from '../../protocol/text.ts'
+import type { PartInLoss } from './narration-view.ts'
 
 /** An object that a command wrote or tried to write. */
 export interface Written {
@@ -133,6 +134,8 @@ export interface Telling {
   readonly spare?: true
   /** A repair: a command line, and its effect. */
   readonly remedy?: Remedy
+  /** The sentence tells of lost requests. */
+  readonly loss?: PartInLoss
   /** Faults that explain the event while they last. Their cards show the sentence, too. */
   readonly explainedBy?: readonly string[]
 }
@@ -165,6 +168,8 @@ export interface Rules {
   readonly since: number
   readonly act: number
   readonly before: number
+  /** True if they lead to a Pod. */
+  readonly leads: boolean
 }
 
 /** A time in which requests to a Service are lost. */
@@ -207,6 +212,7 @@ export interface Told {
   readonly grows: boolean
   readonly repeats: boolean
   readonly isNoResult: boolean
+  readonly loss: PartInLoss | null
   readonly items: Items
   /** The time of the first sentence with these items. */
   readonly since: number

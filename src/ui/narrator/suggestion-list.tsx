@@ -6,9 +6,12 @@ import type { Catalogue } from '../i18n/catalogue.ts'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useFaultWords } from '../stage/menu/fault-words.ts'
+import { request } from '../store/host.ts'
+import { useMode } from '../store/mode.ts'
 import { notify } from '../store/notices.ts'
 import { runCommand, tellsOnly } from '../store/run-command.ts'
 import { addNode, sendRequests, stopRequests, strike } from '../store/strike.ts'
+import { useView } from '../store/view.ts'
 import { CommandLine } from './command-line.tsx'
 
 interface Words extends Readonly<Catalogue['narrator']> {
@@ -36,13 +39,20 @@ const LABELS: Readonly<Record<Suggestion['id'], (texts: Words, thing: string, nu
   member: ({ cutPower, leaderOfEtcd }, member) => cutPower(leaderOfEtcd(member)),
 }
 
+/** @param isAnew visitors are there already, and have an old address */
+async function visit(does: Extract<Suggestion['does'], { visits: string }>, isAnew: boolean): Promise<void> {
+  const { visits: service, stop = false, from = 0 } = does
+  if (stop || isAnew) await stopRequests(service)
+  if (stop) return
+  // Nobody can skip the time of a cluster that others use.
+  if (from > useView.getState().clock.now && !useMode.getState().attached) request('seek', { at: from })
+  await sendRequests({ service })
+}
+
 function perform({ id, does }: Suggestion): void {
   if ('fault' in does) void strike(does.fault)
-  else if (id === 'anew' && 'visits' in does)
-    void stopRequests(does.visits).then(() => sendRequests({ service: does.visits }))
   else if ('adds' in does) void addNode()
-  else if ('visits' in does)
-    void (does.stop === true ? stopRequests(does.visits) : sendRequests({ service: does.visits }))
+  else if ('visits' in does) void visit(does, id === 'anew')
   else runCommand(does.line, {}).catch((error: unknown) => notify(reasonOf(error)))
 }
 

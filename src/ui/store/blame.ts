@@ -12,6 +12,6 @@ export const useBlame = create<{
 export function noteBlame(scope: string, cards: readonly NarrationCard[]): void {
   const parts = new Map(cards.flatMap(({ at, losses }) => (losses === null ? [] : [[at, losses] as const])))
   const known = useBlame.getState()
-  if (known.scope !== scope || [...parts].join() !== [...known.parts].join())
+  if (known.scope !== scope || JSON.stringify([...parts]) !== JSON.stringify([...known.parts]))
     useBlame.setState({ scope, parts })
 }

@@ -67,7 +67,7 @@ const VERBS: Readonly<Record<string, Say>> = {
   },
   cordon: say('You cordoned …', '你隔离了 …'),
   uncordon: say('You uncordoned …', '你解除了 … 的隔离'),
-  drain: say('You drained …', '你腾空了 …'),
+  drain: say('You began to drain …', '你开始腾空 …'),
   taint: say('You changed the taints of …', '你修改了 … 的污点'),
   label: say('You changed the labels of …', '你修改了 … 的标签'),
   annotate: say('You changed the annotations of …', '你修改了 … 的注解'),

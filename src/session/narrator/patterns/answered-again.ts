@@ -22,6 +22,9 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     const repair = repairOf(service, story, { blamed, behind, loss })
     const name = shortName(service)
     const how = leftOut(behind)
+    // Visitors who came before the Service worked have had no answer before.
+    const isFirst = story.acts.every(({ seq, what }) => !blamed.has(seq) || what.kind === 'visits')
+    const [again, chinese] = isFirst && blamed.size > 0 ? ['now', '现在'] : ['again', '又']
     return [...new Set([...blamed, ...(repair === undefined ? [] : [repair.seq])])].map((card) => ({
       key: over(service),
       card,
@@ -30,16 +33,14 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
       tone: 'good',
       short: text('no more losses', '不再有请求失败'),
       repeats: true,
+      loss: { part: 'ended', since: loss.since },
       isNoResult: card !== repair?.seq,
       say: () =>
         text(
-          `Every request to ${name} gets an answer again.${how.en}`,
-          `发往 ${name} 的请求又都有响应了。${how['zh-CN']}`,
+          `Every request to ${name} gets an answer ${again}.${how.en}`,
+          `发往 ${name} 的请求${chinese}都有响应了。${how['zh-CN']}`,
         ),
-      was: text(
-        `Every request to ${name} then got an answer again.`,
-        `当时发往 ${name} 的请求又都有了响应。`,
-      ),
+      was: text(`Every request to ${name} then got an answer.`, `当时发往 ${name} 的请求都有了响应。`),
     }))
   })
 }

@@ -31,8 +31,10 @@ import { tellHost, tellProcess } from './components.ts'
 import { tellCronJob } from './cron-jobs.ts'
 import { tellBudget, tellForbidden } from './disruption-budgets.ts'
 import { tellDocker } from './docker.ts'
+import { tellDrained } from './drains.ts'
 import { tellElection, tellMajority } from './etcd.ts'
 import { tellFault } from './faults.ts'
+import { tellFirstRules } from './first-rules.ts'
 import { tellPulled } from './images.ts'
 import { tellJob } from './jobs.ts'
 import { tellLeadership } from './masters.ts'
@@ -121,9 +123,14 @@ export function tellingsOf(event: TraceEvent, scene: Scene): readonly Telling[] 
     case 'runtime':
       return tellPulled(event)
     case 'output':
-      return [...tellForbidden(event), ...tellRefusal(event, scene), ...tellDocker(event, scene)]
+      return [
+        ...tellForbidden(event),
+        ...tellDrained(event, scene.story),
+        ...tellRefusal(event, scene),
+        ...tellDocker(event, scene),
+      ]
     case 'network':
-      return tellBalancer(event, scene)
+      return event.step === 'rules-synced' ? tellFirstRules(scene) : tellBalancer(event, scene)
     case 'packet':
       return tellVisit(event, scene)
     default:

@@ -13,6 +13,7 @@ import type { Scene, Story, Telling } from '../story.ts'
 import { count, text } from '../texts.ts'
 import { lineForPort, oldPortText, TWO_PORTS, wrongPortOf, wrongPortText } from '../wrong-port.ts'
 import type { Change } from './change.ts'
+import { addressKey, stillNew } from './first-rules.ts'
 
 /** A Service gets its address at once. Its Pods follow in the EndpointSlices. */
 export function tellService(
@@ -77,7 +78,7 @@ function tellAddress(service: Service | null, key: string, isDeleted: boolean): 
   const name = shortName(key)
   return [
     {
-      key: `address/${key}`,
+      key: addressKey(key),
       about: [key],
       ...(isDeleted ? { ends: new RegExp(`^port/${key}$`) } : {}),
       say: () =>
@@ -233,6 +234,18 @@ const withPods = (service: string, pods: Text): State => ({
   ),
 })
 
+/** No node has rules for a new Service at this moment. */
+const withFirstPods = (service: string, pods: Text): State => ({
+  is: text(
+    `The Service ${service} has ${pods.en} on its list.`,
+    `Service ${service} 的名单上有 ${pods['zh-CN']}。`,
+  ),
+  was: text(
+    `The Service ${service} then had ${pods.en} on its list.`,
+    `Service ${service} 的名单上当时有 ${pods['zh-CN']}。`,
+  ),
+})
+
 const ONLY_READY = text(
   'The EndpointSlice controller lists the Pods and notes which are ready. The rules that kube-proxy writes on each node lead only to those.',
   'EndpointSlice 控制器列出 Pod 的地址，标明是否就绪。kube-proxy 在每个节点上写的规则，只转给就绪的 Pod。',
@@ -275,7 +288,8 @@ export function tellEndpoints({ object, previous }: Change<EndpointSlice>, scene
   const own = podsBehind(story, whose)
   const staying = own.filter(({ metadata }) => metadata.deletionTimestamp === undefined)
   const why = now === 0 ? whyNone(own, previous === null, story) : null
-  const state = why === null ? withPods(service, pods) : withoutPods(service, why)
+  const isNew = stillNew(story, `${whose.namespace}/${service}`) !== undefined
+  const state = why === null ? (isNew ? withFirstPods : withPods)(service, pods) : withoutPods(service, why)
   const telling: Telling = {
     key: endpointsKey(`${whose.namespace}/${service}`),
     about: [`${object.metadata.namespace}/${service}`],

@@ -11,6 +11,7 @@ import type { Target, TrafficRequest, Visit } from '../../../sim/net/traffic.ts'
 import { isCutOff, isLasting, originOf, silences } from '../credit.ts'
 import { hasCreated, ownerKey } from '../gaps.ts'
 import { visitedBy } from '../losses.ts'
+import type { PartInLoss } from '../narration-view.ts'
 import { hasDeleted, podsOfService } from '../outages.ts'
 import { actBehindRules, hasNoRules } from '../rules.ts'
 import { doesNotRun, hostOf, isListed, objectAt, readyBehind, timeOf } from '../scene.ts'
@@ -19,6 +20,7 @@ import { text } from '../texts.ts'
 import { wrongPortOf } from '../wrong-port.ts'
 import { answeredAgain, over } from './answered-again.ts'
 import { crashOf } from './faults.ts'
+import { stillNew } from './first-rules.ts'
 import { prolonged } from './idle-controllers.ts'
 import type { Reason, Said } from './loss-reasons.ts'
 import {
@@ -140,21 +142,33 @@ export function tellVisit(
   if (kind === 'answered') return answeredAgain(scene)
   const service = visitedBy(stream, story, events)
   if (service === '') return []
-  const begins = `${over(service)}/${story.losses.get(service)?.since}/`
-  const way = wayOf(visit, story, events)
+  const since = story.losses.get(service)?.since ?? event.at
+  const begins = `${over(service)}/${since}/`
+  const way = wayOf(visit, stream, story, events)
   const blamed = blameFor(kind, service, way, scene)
-  const longer = way.target === null ? undefined : prolonged(service, way.target, blamed.card, story)
+  // Working controllers would keep such a Pod on the list, too.
+  const staysListed = blamed.said?.how === 'port' || blamed.said?.how === 'stranger'
+  const longer =
+    way.target === null || staysListed ? undefined : prolonged(service, way.target, blamed.card, story)
   return [
-    ...lost({ kind, service, begins }, blamed, scene),
+    ...lost({ kind, service, since, begins }, blamed, scene),
     ...(longer === undefined
       ? []
-      : [{ ...lossOf(service), key: `${begins}prolonged`, about: [], ...longer }]),
+      : [
+          {
+            ...lossOf(service, { part: 'prolonged', since }),
+            key: `${begins}prolonged`,
+            about: [],
+            ...longer,
+          },
+        ]),
   ]
 }
 
 /** The parts that all sentences about losses share. */
-const lossOf = (service: string) =>
+const lossOf = (service: string, loss: PartInLoss) =>
   ({
+    loss,
     once: true,
     tone: 'trouble',
     short: text('requests are lost', '有请求失败'),
@@ -166,11 +180,12 @@ const lossOf = (service: string) =>
 interface Lost {
   readonly kind: Ending
   readonly service: string
-  /** The start of the keys of this time of losses. */
+  /** The start of this time of losses, and of its keys. */
+  readonly since: number
   readonly begins: string
 }
 
-function lost({ kind, service, begins }: Lost, blamed: Blame, scene: Scene): readonly Telling[] {
+function lost({ kind, service, since, begins }: Lost, blamed: Blame, scene: Scene): readonly Telling[] {
   const { story } = scene
   const key = `${begins}${kind}`
   const isDeleted = blamed.said?.how === 'deleted'
@@ -191,7 +206,7 @@ function lost({ kind, service, begins }: Lost, blamed: Blame, scene: Scene): rea
   const how = all !== undefined ? 'all' : (said?.how ?? 'some')
   return [
     {
-      ...lossOf(service),
+      ...lossOf(service, { part: 'caused', since }),
       key: `${key}/${how}`,
       // Without any Pod on the list, no earlier reason holds.
       ...(isDeleted || (all !== undefined && kind === 'refused')
@@ -211,6 +226,8 @@ function lost({ kind, service, begins }: Lost, blamed: Blame, scene: Scene): rea
 
 /** The entry point of a request, and the target that the rules chose there. */
 interface Way {
+  /** The `seq` of the act that sent these visitors. */
+  readonly stream: number
   /** The first message, and its time. */
   readonly sent: number
   readonly at: number
@@ -224,10 +241,10 @@ interface Way {
 const FORWARDED_MICROS = 50_000
 const MOST_BETWEEN = 1_000
 
-function wayOf(visit: number, story: Story, events: CauseLookup): Way {
+function wayOf(visit: number, stream: number, story: Story, events: CauseLookup): Way {
   const first = events.find(visit)
   const at = first !== undefined && isMessage(first) ? first.deliveredAt : 0
-  let way: Way = { sent: visit, at, entry: '', host: '', target: null }
+  let way: Way = { stream, sent: visit, at, entry: '', host: '', target: null }
   for (let seq = visit; visit !== 0 && seq <= visit + MOST_BETWEEN && way.target === null; seq++) {
     const event = events.find(seq)
     if (event !== undefined && timeOf(event) > at + FORWARDED_MICROS) break
@@ -316,6 +333,12 @@ function actBehindEmptyRules(story: Story, service: string, { entry, sent }: Way
   return story.told.findLast(({ key }) => key === endpointsKey(service))?.act ?? behind
 }
 
+/** The act that sent the visitors, if it came after their Service was created and before it had ever worked. */
+function sentTooEarly(story: Story, service: string, { stream, sent }: Way): number | undefined {
+  const created = stillNew(story, service, sent)
+  return created !== undefined && created.seq < stream ? stream : undefined
+}
+
 /** The act to blame, and the rule behind the failure. */
 function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame {
   const { story } = scene
@@ -361,7 +384,8 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     ? story.acts.findLast((act) => isLasting(act) && act.about.has(proxy))
     : undefined
   if (kind === 'timed-out' && target === null) {
-    const card = stopped?.seq ?? actBehindRecentStandstill(story, at) ?? null
+    const card =
+      stopped?.seq ?? actBehindRecentStandstill(story, at) ?? sentTooEarly(story, service, way) ?? null
     return { about: [service], card, ...lostToUnknownService(service, entry, stopped === undefined) }
   }
   if (stopped !== undefined && target !== null)
@@ -389,7 +413,9 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
       card: card === 0 ? null : card,
     }
   }
-  const behind = laterFault(story, actBehindEmptyRules(story, service, way), [entry], at)
+  const behind =
+    sentTooEarly(story, service, way) ??
+    laterFault(story, actBehindEmptyRules(story, service, way), [entry], at)
   // The list has Pods by now.
   const reason = losesAll(kind, service, scene) ? { why: NO_POD } : lostToEmptyRules(service, entry)
   return { about: [service], ...reason, ...(behind === 0 ? {} : { card: behind }) }

@@ -109,8 +109,8 @@ function Marks({ name, rect, letter, step, whole }: MarksProps) {
   const scope = useView(scopeOf)
   const parts = useBlame((blame) => (blame.scope === scope ? blame.parts : undefined))
   const shown = marks.flatMap(({ id, kind, at, label, target = '' }) => {
-    const part = parts?.get(at) ?? null
-    if (kind !== 'fault' && kind !== 'heal' && (kind !== 'command' || part === null)) return []
+    const losses = parts?.get(at) ?? null
+    if (kind !== 'fault' && kind !== 'heal' && (kind !== 'command' || losses === null)) return []
     if ((target.split('/')[0] === docker) !== (name === docker)) return []
     const x = rect.x + ((at / 1_000_000 - whole.from) / whole.length) * step
     if (x < rect.x || x > rect.x + rect.width) return []
@@ -118,8 +118,8 @@ function Marks({ name, rect, letter, step, whole }: MarksProps) {
     return [
       {
         key: `${id} ${at}`,
-        kind: part === 'ended' || kind === 'heal' ? 'heal' : 'fault',
-        part,
+        kind: losses?.part === 'ended' || kind === 'heal' ? 'heal' : 'fault',
+        losses,
         x,
         text,
         width: textWidth(text, letter),

@@ -2,10 +2,12 @@ import { expect, test } from 'vitest'
 import type { Mark } from './mark-names.ts'
 import { namePlaces } from './mark-names.ts'
 
-const placesOf = (...marks: readonly (readonly [x: number, part: Mark['part']])[]) =>
+type Part = NonNullable<Mark['losses']>['part']
+
+const placesOf = (...marks: readonly (readonly [x: number, part: Part | null, since?: number])[]) =>
   [
     ...namePlaces(
-      marks.map(([x, part]) => ({ x, part, width: 70 })),
+      marks.map(([x, part, since = 0]) => ({ x, losses: part === null ? null : { part, since }, width: 70 })),
       { x: 0, width: 300 },
     ),
   ].map(([{ x }, left]) => [x, left])
@@ -15,6 +17,10 @@ test('the cause of losses keeps its name among newer acts, and a harmless act ge
     [25, 29],
     [290, 216],
   ])
+})
+
+test('the cause of earlier losses does not take the room of the latest one', () => {
+  expect(placesOf([5, 'caused', 1], [40, 'caused', 9], [50, 'caused', 9])).toEqual([[40, 44]])
 })
 
 test('without losses the newest acts have names, and no name covers another one or its line', () => {

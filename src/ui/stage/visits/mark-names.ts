@@ -3,7 +3,7 @@
 import type { NarrationCard } from '../../../protocol/views.ts'
 
 export interface Mark {
-  readonly part: NarrationCard['losses']
+  readonly losses: NarrationCard['losses']
   /** Its place, and the width of its name, in pixels. */
   readonly x: number
   readonly width: number
@@ -21,9 +21,13 @@ export function namePlaces<One extends Mark>(
   floor: { readonly x: number; readonly width: number },
 ): ReadonlyMap<One, number> {
   const newest = marks.toReversed()
-  // The older cause gets its name first, because the losses began with it.
-  const causes = marks.filter(({ part }) => part === 'caused')
-  const others = newest.filter(({ part }) => part !== 'caused' && (part !== null || causes.length === 0))
+  // The latest losses come first. Among their causes the oldest does, because they began with it.
+  const causes = marks
+    .filter(({ losses }) => losses?.part === 'caused')
+    .toSorted((a, b) => (b.losses?.since ?? 0) - (a.losses?.since ?? 0))
+  const others = newest.filter(
+    (mark) => !causes.includes(mark) && (mark.losses !== null || causes.length === 0),
+  )
   const order = [...causes, ...others]
   const taken: (readonly [from: number, to: number])[] = []
   const places = new Map<One, number>()
