@@ -22,6 +22,7 @@ import { noteHealed, noteWaiting, noteWrite, requestOf } from './obstacles.ts'
 import { tellingsOf } from './patterns/index.ts'
 import { noteRules } from './rules.ts'
 import { timeOf } from './scene.ts'
+import { noteSize } from './sizes.ts'
 import type { Act, Items, Story, Telling, Told, Waiting } from './story.ts'
 import { noteBirth } from './unborn.ts'
 
@@ -36,6 +37,7 @@ export const storyAt = (branch: Branch, length: number): Story => ({
   turns: new Map(),
   obstacles: [],
   gaps: new Map(),
+  sizes: new Map(),
   losses: new Map(),
   rules: new Map(),
   arrivals: new Map(),
@@ -83,7 +85,7 @@ function keepUp(story: Story, event: TraceEvent, events: CauseLookup): Story {
     case 'packet':
       return noteVisit(story, event, events)
     case 'storage':
-      return noteWrite(noteGap(noteBirth(story, event), event, events), event, events)
+      return noteWrite(noteGap(noteSize(noteBirth(story, event), event), event, events), event, events)
     default:
       return story
   }

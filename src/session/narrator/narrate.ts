@@ -141,9 +141,10 @@ function suggestionsFor(
   if (standstillOf(stage) !== null) return { suggestions: [], judged: true }
   const visited = visitedAt(session)
   const objects = branch.folds.objects.at(length)
-  const candidates = [...mendingVisits({ objects }, outages), ...candidatesIn(stage, visited)].map((one) =>
-    whenItWorks(one, future.foresight.story, cursor),
-  )
+  const candidates = [
+    ...mendingVisits({ objects, sizes: future.foresight.story.sizes }, outages),
+    ...candidatesIn(stage, visited),
+  ].map((one) => whenItWorks(one, future.foresight.story, cursor))
   if (!isQuiet) return future.judge.suggestions(candidates, acts)
   return future.judge.suggestions(candidates, acts, () => startOf(session, future))
 }

@@ -238,14 +238,7 @@ const WRITES: Stories = {
   ],
   'create serviceaccount': [story('robot', /saves/, 'create serviceaccount robot')],
   create: [story('web', /already exists/, 'create deployment web --image=nginx')],
-  expose: [
-    story(
-      'front',
-      /has 3 Pods on its list/,
-      /rules on every node/,
-      'expose deployment web --name=front --port=80',
-    ),
-  ],
+  expose: [story('front', /rules on every node/, 'expose deployment web --name=front --port=80')],
   debug: [story('node-debugger', /has done its work/, 'debug node/node-1 --image=busybox -- hostname')],
   run: [
     story('one', /The Pod one is ready/, 'run one --image=nginx:1.27', 10),

@@ -63,7 +63,7 @@ test('a Service whose deletion is on its way is not called a new one', () => {
 test('Pods that are deleted while the controllers are stopped are not replaced, and stay on the list', () => {
   lab.try(send, 2, down('kube-controller-manager-1'), 'delete pods --all --wait=false', 10)
   expect(textOf(lab.cards().at(-1)!)).toMatch(/No new Pod comes instead/)
-  expect(judged().outages[0]?.en).toMatch(/still has Pods that were deleted/)
+  expect(judged().outages[0]?.en).toMatch(/at least one deleted Pod/)
   for (const step of [{ heal: 'fault-1' }, 60]) lab.do(step)
   expect(lab.cardsThatSay(/No new Pod comes instead/)).toEqual([])
 })

@@ -131,12 +131,12 @@ export function outageText({ reason, service: { metadata, spec }, port }: Outage
       )
     case 'stale':
       return text(
-        `The list of the Service ${name} still has Pods that were deleted. The controllers would change it, and they aren’t running.`,
+        `The list of the Service ${name} still leads to at least one deleted Pod. The controllers would change it, and they aren’t running.`,
         `Service ${name} 的名单上还有已删除的 Pod。名单由控制器更新，而控制器没有运行。`,
       )
     case 'unnoticed':
       return text(
-        `The list of the Service ${name} still has a Pod on a machine that doesn’t answer. The controllers would take it off, and they aren’t working.`,
+        `The list of the Service ${name} still leads to a machine that doesn’t answer. The controllers would change it, and they aren’t working.`,
         `Service ${name} 的名单上还有 Pod 在没有响应的机器上。名单由控制器更新，而控制器没有在工作。`,
       )
     case 'old-port':

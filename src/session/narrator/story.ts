@@ -42,7 +42,13 @@ export interface Act {
     | { readonly kind: 'heal'; readonly fault: string; readonly target: string }
     | { readonly kind: 'node'; readonly name: string }
     /** Somebody starts or stops visits to a Service (`namespace/name`). */
-    | { readonly kind: 'visits'; readonly service: string; readonly stop: boolean }
+    | {
+        readonly kind: 'visits'
+        readonly service: string
+        readonly stop: boolean
+        /** The nodes that send the requests; empty: all. Null: none. */
+        readonly machines: readonly string[] | null
+      }
     /** An event without an author: a clock, a program or a scenario caused it. `of` is the thing that it happened to. */
     | { readonly kind: 'happening'; readonly of: string }
   /** Hosts, processes and objects (`namespace/name`) that the act hit, wrote or created. */
@@ -238,6 +244,8 @@ export interface Story {
   readonly obstacles: readonly Obstacle[]
   /** The last write that made Pods of an owner (`namespace/name`) missing. */
   readonly gaps: ReadonlyMap<string, number>
+  /** The number of Pods that a workload (`resource/namespace/name`) wanted before it was scaled to zero. */
+  readonly sizes: ReadonlyMap<string, number>
   /** The Services that lose requests at the moment. */
   readonly losses: ReadonlyMap<string, Loss>
   /** Keyed by node and Service: `node-1/default/web`. */

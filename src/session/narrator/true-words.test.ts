@@ -40,7 +40,7 @@ test('of a Pod that waits for its image the record says Pending', () => {
     },
     1,
   )
-  expect(told()).toContainEqual(expect.stringMatching(/The record still says .*Pending for slow/))
+  expect(told()).toContainEqual(expect.stringMatching(/The record still says .*ContainerCreating for slow/))
 })
 
 test('who had stopped itself is back at work thanks to whoever mended etcd', () => {

@@ -35,9 +35,17 @@ const begin = ({ seq, at }: RecordedEvent, what: Act['what'], about: readonly st
 })
 
 export function beginCommand(story: Story, event: CommandEvent): Story {
-  const { type, line, service, method, path } = event.command as CommandEvent['command'] & {
+  const {
+    type,
+    line,
+    service,
+    machines = null,
+    method,
+    path,
+  } = event.command as CommandEvent['command'] & {
     readonly line?: unknown
     readonly service?: string
+    readonly machines?: readonly string[] | null
     readonly method?: string
     readonly path?: string
   }
@@ -46,7 +54,7 @@ export function beginCommand(story: Story, event: CommandEvent): Story {
   if ((type === 'send-requests' || type === 'stop-requests') && service !== undefined)
     return withAct(
       story,
-      begin(event, { kind: 'visits', service, stop: type === 'stop-requests' }, [service]),
+      begin(event, { kind: 'visits', service, stop: type === 'stop-requests', machines }, [service]),
     )
   if (event.command.type !== 'kubectl' || typeof line !== 'string') return story
   return withAct(story, begin(event, { kind: 'command', line, written: [], stderr: '', stdout: '' }))

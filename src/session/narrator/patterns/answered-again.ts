@@ -1,10 +1,11 @@
 // The sentence that a Service loses no more requests, and the act that gets the credit for it.
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
-import { isLasting, silences } from '../credit.ts'
+import { isLasting, menderOf, silences } from '../credit.ts'
 import { hasDeleted } from '../outages.ts'
-import type { Act, Loss, Scene, Story, Telling } from '../story.ts'
+import type { Act, Loss, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
+import { endpointsKey } from './services.ts'
 
 /** The key of the sentence that the losses are over. Those of the losses begin with it. */
 export const over = (service: string): string => `visits/${service}`
@@ -17,9 +18,11 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
   return [...before.losses].flatMap(([service, loss]) => {
     if (story.losses.has(service)) return []
     const begins = `${over(service)}/${loss.since}/`
-    const blamed = new Set(story.told.flatMap(({ key, act }) => (key.startsWith(begins) ? [act] : [])))
+    const told = story.told.filter(({ key }) => key.startsWith(begins))
+    const blamed = new Set(told.map(({ act }) => act))
+    const causes = told.filter((one) => one.loss?.part === 'caused')
     const behind = story.acts.find(({ seq }) => seq === loss.mendedBy)
-    const repair = repairOf(service, story, { blamed, behind, loss })
+    const repair = repairOf(service, story, { blamed, causes, behind, loss })
     const name = shortName(service)
     const how = leftOut(behind)
     // Visitors who came before the Service worked have had no answer before.
@@ -58,40 +61,68 @@ function leftOut(behind: Act | undefined): Text {
 interface Ending {
   /** The acts whose cards told of the losses. */
   readonly blamed: ReadonlySet<number>
+  /** The sentences about the reasons of the losses, oldest first. */
+  readonly causes: readonly Told[]
   /** The act behind the first new rules after the last lost request. */
   readonly behind: Act | undefined
   readonly loss: Loss
 }
 
 /** The act that ended the losses: it sent the visitors anew, led to new rules, ended a blamed fault, or gave etcd its majority back. */
-function repairOf(service: string, { acts, told }: Story, { blamed, behind, loss }: Ending): Act | undefined {
+function repairOf(service: string, story: Story, ending: Ending): Act | undefined {
+  const { acts, told } = story
+  const { blamed, behind, loss } = ending
   const sent = acts.findLast(({ what }) => what.kind === 'visits' && what.service === service)
   const deleted = acts.findLast((act) => hasDeleted(act, service))
   const isLast = sent !== undefined && sent.at > loss.since && sent.seq > (behind?.seq ?? 0)
   if (isLast && blamed.has(deleted?.seq ?? 0)) return sent
-  if (behind !== undefined && behind.at > loss.since) {
-    if (behind.what.kind === 'heal') return behind
-    if (behind.what.kind === 'command') return blamed.has(behind.seq) ? undefined : behind
+  const direct = directRepair(story, ending)
+  if (direct !== undefined) return direct
+  const isInTime = ({ at }: Act): boolean => at > loss.since && at <= loss.at + BY_CHANCE_MICROS
+  if (behind !== undefined && isInTime(behind)) {
+    if (behind.what.kind === 'heal') return wasLeftOut(service, behind, story) ? undefined : behind
+    if (behind.what.kind === 'command')
+      return blamed.has(behind.seq) || behind.at > loss.at + TAKES_EFFECT_MICROS ? undefined : behind
   }
   // A member of etcd helps only if it makes the majority. A machine that returns ends nothing if another one had to be left out.
-  const faults = acts.filter(
-    (act) => blamed.has(act.seq) && !act.about.has('etcd') && !(isLeftOut(behind) && silences(act)),
+  const repairs = acts.flatMap((act) =>
+    blamed.has(act.seq) && !act.about.has('etcd') && !(isLeftOut(behind) && silences(act))
+      ? [menderOf(story, act)]
+      : [],
   )
   return acts.findLast(
-    ({ what, at, seq }) =>
-      what.kind === 'heal' &&
-      at > loss.since &&
-      at <= loss.at + BEFORE_REPAIR_MICROS &&
-      (faults.some(
-        ({ endedAt, what: fault }) =>
-          endedAt === at && fault.kind === 'fault' && fault.target === what.target,
-      ) ||
-        hasMajorityAgain(told, seq)),
+    (act) =>
+      act.what.kind === 'heal' && isInTime(act) && (repairs.includes(act) || hasMajorityAgain(told, act.seq)),
   )
 }
 
-/** The last lost request may have come this long before the repair. */
-const BEFORE_REPAIR_MICROS = 1_000_000
+/** Requests may be answered by chance for this long before a repair. */
+const BY_CHANCE_MICROS = 2_000_000
+/** A command that comes later than this after the last loss has not ended the losses. */
+const TAKES_EFFECT_MICROS = 1_000_000
+/** A request that was sent before a repair is given up at most this long after it. */
+const GIVEN_UP_MICROS = 2_500_000
+
+/** The repair of a cause, if the losses ended with it and before any new rules, or if only a kube-proxy had to catch up after it. */
+function directRepair(story: Story, { causes, loss }: Ending): Act | undefined {
+  const repairFor = (cause: Told): Act | undefined => {
+    const fault = story.acts.find(({ seq }) => seq === cause.act)
+    const mender = menderOf(story, fault)
+    return mender === fault ? undefined : mender
+  }
+  const last = causes.at(-1)
+  if (last?.key.endsWith('/late-rules') === true) return repairFor(last)
+  return causes
+    .flatMap((cause) => repairFor(cause) ?? [])
+    .findLast(({ at }) => at >= loss.at - GIVEN_UP_MICROS && (loss.mendedBy === null || at <= loss.mendedAt))
+}
+
+/** True if the cluster had taken the machine off the list before this repair, and other Pods were left. */
+function wasLeftOut(service: string, repair: Act, story: Story): boolean {
+  const list = story.told.findLast(({ key, at }) => key === endpointsKey(service) && at < repair.at)
+  const fault = story.acts.find(({ seq }) => seq === list?.act)
+  return fault !== undefined && silences(fault) && menderOf(story, fault) === repair && list?.tone === 'plain'
+}
 
 /** True if etcd had no majority before this act, and has one since. */
 function hasMajorityAgain(told: Story['told'], act: number): boolean {

@@ -11,7 +11,8 @@ import { isGone, podsOn } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { atStart, podsOf, text } from '../texts.ts'
 import { onlyWaited, succeeded, tellMaster } from './masters.ts'
-import { actBehindStandstill } from './standstill.ts'
+import { actBehindRecentStandstill } from './standstill.ts'
+import { fewerVisitors } from './visitors.ts'
 
 type HostEvent = RecordedEvent & { readonly type: 'host' }
 type ProcessEvent = RecordedEvent & { readonly type: 'process' }
@@ -92,6 +93,7 @@ export function tellHost({ target, step }: HostEvent, { story }: Scene): readonl
       ),
     },
     ...updatesBeside(target, story),
+    ...fewerVisitors(target, story),
   ]
 }
 
@@ -119,29 +121,30 @@ function updatesBeside(node: string, story: Story): readonly Telling[] {
 
 /** The records of a node without power, which are no longer true. */
 function recordOf(node: string, story: Story): Text {
-  const pods = podsOn(story, node).filter(({ namespace }) => namespace !== 'kube-system')
-  const phases = ['Running', 'Pending'].flatMap((phase) => {
-    const names = pods.flatMap((pod) => (pod.phase === phase ? [pod.name] : []))
-    return names.length === 0
-      ? []
-      : [{ phase, pods: podsOf(Object.fromEntries(names.map((name) => [name, '']))) }]
+  const pods = podsOn(story, node).filter(({ namespace, ended }) => namespace !== 'kube-system' && !ended)
+  const states = [...new Set(pods.map(({ status }) => status))].map((status) => {
+    const names = pods.flatMap((pod) => (pod.status === status ? [[pod.name, '']] : []))
+    return { status, pods: podsOf(Object.fromEntries(names)) }
   })
-  const [first, ...others] = phases
+  const [first, ...others] = states
   if (first === undefined) {
     return story.stage.nodes.get(node)?.ready === 'True'
       ? text(`The record still says that ${node} is Ready.`, `记录里它仍然是 Ready。`)
       : text('', '')
   }
   if (others.length === 0)
-    return text(`The record still says ${first.phase}.`, `记录里仍然写着 ${first.phase}。`)
-  const each = phases.map(({ phase, pods }) =>
-    text(`${phase} for ${pods.en}`, `${pods['zh-CN']} 是 ${phase}`),
+    return text(`The record still says ${first.status}.`, `记录里仍然写着 ${first.status}。`)
+  const each = states.map(({ status, pods }) =>
+    text(`${status} for ${pods.en}`, `${pods['zh-CN']} 是 ${status}`),
   )
   return text(
     `The record still says ${listOfTexts(each).en}.`,
     `记录里仍然写着：${each.map((one) => one['zh-CN']).join('，')}。`,
   )
 }
+
+/** A component that couldn’t renew its Lease may stop this long after the cluster is back. */
+const GIVES_UP_MICROS = 15_000_000
 
 export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling[] {
   const { stage } = scene.story
@@ -155,7 +158,7 @@ export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling
   const isInVain = event.step === 'up' && missing !== null
   if (isInVain || event.reason === 'leaderelection lost') {
     const telling = isInVain ? backInVain(component, missing) : gaveUp(component)
-    const card = actBehindStandstill(scene.story)
+    const card = actBehindRecentStandstill(scene.story, event.at, GIVES_UP_MICROS)
     // Who starts it by hand wants to know why nothing happens.
     const isByHand = isInVain && originOf(scene.story, event.seq, scene.events).act?.what.kind === 'heal'
     return card === undefined || isByHand ? [telling] : [{ ...telling, card }]

@@ -7,6 +7,7 @@ import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import { doesNotRun, objectAt } from '../scene.ts'
 import type { Act, Scene, Story, Telling } from '../story.ts'
 import { text } from '../texts.ts'
+import { fewerVisitors } from './visitors.ts'
 
 /** Faults that stop hosts or processes. These have sentences of their own. */
 const SEEN_AT_ONCE: ReadonlySet<string> = new Set([
@@ -64,11 +65,27 @@ export const crashOf = ({ acts }: Story, pod: string): Act | undefined =>
       what.kind === 'fault' && ENDS_CONTAINER.has(what.fault) && `${what.target}/`.startsWith(`${pod}/`),
   )
 
+const nodeCutOff = (node: string, isOver: boolean): Telling => ({
+  key: isOver ? 'over' : 'effect',
+  about: [node],
+  say: () =>
+    isOver
+      ? text(`The messages of ${node} get through again.`, `${node} 的消息又能送达了。`)
+      : text(
+          `The containers on ${node} keep running. To the cluster, a cut network looks the same as a power cut.`,
+          `${node} 上的容器继续运行。在集群看来，断网和断电没有区别。`,
+        ),
+})
+
 export function tellFault(
   event: RecordedEvent & { readonly type: 'fault' },
   { story }: Scene,
 ): readonly Telling[] {
   const { fault, target, step } = event
+  if (fault === 'partition' && story.stage.nodes.has(target))
+    return step === 'healed'
+      ? [nodeCutOff(target, true)]
+      : [nodeCutOff(target, false), ...fewerVisitors(target, story)]
   if (step === 'healed')
     return [
       {

@@ -40,15 +40,15 @@ export function prolonged(
   return {
     card,
     short: text('losses go on', '失败持续'),
-    wasShort: text('losses lasted longer', '失败拖得更久'),
+    wasShort: text('list stayed old', '名单没有更新'),
     say: () =>
       text(
         `Requests to ${name} keep failing while the controllers aren’t working: only they would take the Pod that doesn’t answer off the Service’s list.`,
         `控制器不工作，发往 ${name} 的请求就会一直有失败：只有控制器会把不响应的 Pod 从 Service 的名单上去掉。`,
       ),
     was: text(
-      `Requests to ${name} failed for longer because of this: the controllers didn’t work, so the Pod that didn’t answer stayed on the Service’s list.`,
-      `发往 ${name} 的请求因此失败得更久：控制器当时没有工作，不响应的 Pod 一直留在 Service 的名单上。`,
+      `Meanwhile the controllers didn’t work, so nothing could take the Pod that didn’t answer off the list of ${name}.`,
+      `这期间控制器没有工作，不响应的 Pod 就没法从 ${name} 的名单上去掉。`,
     ),
     why: text(
       'kube-controller-manager watches the heartbeats of the nodes, and writes the list of each Service. Nothing else does.',

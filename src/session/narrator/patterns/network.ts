@@ -211,8 +211,9 @@ export function tellLoss(
 ): readonly Telling[] {
   const lost = events.find(message)
   if ((reason !== 'dropped' && reason !== 'partition') || lost === undefined || !isMessage(lost)) return []
-  // Lost requests of visitors have their own sentences.
+  // Lost requests of visitors have their own sentences, and so do the reports about them.
   if (['traffic-request', 'traffic-answer', 'visitor-turn'].includes(lost.type)) return []
+  if (lost.to === 'kubectl' && lost.from.endsWith('/containerd')) return []
   const [from, to] = [processName(lost.from), processName(lost.to)]
   const [en, zh] = [`${from.en} to ${to.en}`, `${from['zh-CN']} 发给 ${to['zh-CN']} `]
   const cut = story.acts.findLast(

@@ -16,6 +16,7 @@ import { keepsData } from './claims.ts'
 import { scheduleOfPod } from './jobs.ts'
 import { oneFewer } from './one-fewer.ts'
 import { isMember, tellMember } from './stateful-sets.ts'
+import { rolloutWith } from './versions.ts'
 
 export function tellPodStart(change: Change<Pod>, scene: Scene): readonly Telling[] {
   const { object: pod, previous } = change
@@ -231,6 +232,7 @@ function madeBy(kind: string, items: Items, how: How, isGradual = false): Text {
 
 function nobodyPlaces({ key }: Change<Pod>, { story }: Scene): readonly Telling[] {
   if (!isGone(story, 'kube-scheduler')) return []
+  const all = objectsOf<Pod>(story, 'pods').filter(({ spec }) => spec.nodeName === undefined).length
   return [
     {
       key: 'nobody-places',
@@ -245,28 +247,39 @@ function nobodyPlaces({ key }: Change<Pod>, { story }: Scene): readonly Telling[
         'kube-scheduler 恢复之前，新的 Pod 一直在等节点。',
       ),
       say: (items) => {
-        const pods = count(Object.keys(items).length, 'Pod')
+        const own = Object.keys(items).length
+        const pods = count(own, 'Pod')
+        const [inAll, chinese] = all > own ? [`, ${all} in all`, `（一共 ${all} 个）`] : ['', '']
         return text(
-          `${pods.en} without a node: kube-scheduler isn’t running, and nothing else chooses one.`,
-          `${pods['zh-CN']} 没有节点：只有 kube-scheduler 会选择节点，而它没有运行。`,
+          `${pods.en} without a node${inAll}: kube-scheduler isn’t running, and nothing else chooses one.`,
+          `${pods['zh-CN']} 没有节点${chinese}：只有 kube-scheduler 会选择节点，而它没有运行。`,
         )
       },
     },
   ]
 }
 
-function nobodyStarts({ key }: Change<Pod>, node: string, { story }: Scene): readonly Telling[] {
+function nobodyStarts({ key, object }: Change<Pod>, node: string, { story }: Scene): readonly Telling[] {
   if (!doesNotRun(story, `${node}/kubelet`)) return []
+  const updated = object === null ? undefined : rolloutWith(object, story)
+  const stalled =
+    updated === undefined
+      ? plain('')
+      : text(
+          ` The rollout of ${updated} can’t finish without this Pod.`,
+          `少了它，${updated} 的上线就完成不了。`,
+        )
   return [
     {
       key: `nobody-starts/${node}`,
       about: [key, node],
       explainedBy: ['host-down'],
       tone: 'trouble',
+      ...(updated === undefined ? {} : { short: text('rollout waits', '上线在等待') }),
       say: () =>
         text(
-          `The scheduler has put a new Pod on ${node}, where no kubelet runs. Nothing new starts there.`,
-          `调度器把新的 Pod 分到了 ${node}，可那里的 kubelet 没有运行，Pod 启动不了。`,
+          `The scheduler has put a new Pod on ${node}, where no kubelet runs. Nothing new starts there.${stalled.en}`,
+          `调度器把新的 Pod 分到了 ${node}，可那里的 kubelet 没有运行，Pod 启动不了。${stalled['zh-CN']}`,
         ),
       until: new RegExp(`^(ready|works)/${node}(/kubelet)?$`),
       was: text(

@@ -40,11 +40,15 @@ const actBehindLastStandstill = ({ told }: Story): number | undefined =>
 /** A client of kube-apiserver has tried twice by then. */
 const AFTERMATH_MICROS = 150_000_000
 
-/** The same act, as long as clients may still be waiting for their next try. */
-export function actBehindRecentStandstill(story: Story, now: number): number | undefined {
+/** The same act, for some time after the end: by default as long as clients may still be waiting for their next try. */
+export function actBehindRecentStandstill(
+  story: Story,
+  now: number,
+  within = AFTERMATH_MICROS,
+): number | undefined {
   const act = actBehindLastStandstill(story)
   const last = story.told.findLast(({ key }) => key === 'majority' || key.startsWith('works/kube-apiserver'))
-  return missingIn(story.stage) !== null || now - (last?.at ?? 0) < AFTERMATH_MICROS ? act : undefined
+  return missingIn(story.stage) !== null || now - (last?.at ?? 0) < within ? act : undefined
 }
 
 /** The reason why nothing else can happen; null: the cluster can be changed. */
@@ -95,7 +99,10 @@ export function tellBegunInVain(
   const isWaiting =
     event.type === 'command'
       ? isAddedNode(event.command)
-      : event.from === 'kubectl' && event.message.request.method !== 'GET'
+      : // A stopped kube-apiserver refuses the connection at once.
+        event.from === 'kubectl' &&
+        event.message.request.method !== 'GET' &&
+        story.stage.processes.get(event.to)?.up !== false
   const what = isWaiting ? missing(story.stage) : null
   const act = what === null ? undefined : originOf(story, event.seq, events).act
   return what === null || act === undefined ? [] : [waits(act, what)]

@@ -3,9 +3,9 @@
 
 import { listOf } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
-import type { Deployment, ReplicaSet } from '../../../sim/api/objects.ts'
+import type { Deployment, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
 import { findNew, revisionOf } from '../../../sim/controllers/deployment/revisions.ts'
-import { objectsOf, ownerOf } from '../scene.ts'
+import { objectAt, objectsOf, ownerOf } from '../scene.ts'
 import type { Story } from '../story.ts'
 import { text } from '../texts.ts'
 
@@ -61,3 +61,13 @@ export const newSetOf = (deployment: Deployment, story: Story): ReplicaSet | und
 /** The number of ready Pods with the current template. */
 export const readyNow = (deployment: Deployment, story: Story): number =>
   newSetOf(deployment, story)?.status.readyReplicas ?? 0
+
+/** The name of the Deployment that replaces its older Pods with this one. */
+export function rolloutWith(pod: Pod, story: Story): string | undefined {
+  const { namespace } = pod.metadata
+  const set = objectAt<ReplicaSet>(story, `replicasets/${namespace}/${ownerOf(pod)?.name}`)
+  const name = set === undefined ? undefined : ownerOf(set)?.name
+  const deployment = objectAt<Deployment>(story, `deployments/${namespace}/${name}`)
+  if (deployment === undefined || newSetOf(deployment, story) !== set) return undefined
+  return setsOf(deployment, story).some((one) => one !== set && one.spec.replicas !== 0) ? name : undefined
+}

@@ -7,7 +7,7 @@ import type { Service } from '../../../sim/api/objects.ts'
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import type { SendRequestsMessage } from '../../../sim/net/visitors.ts'
 import { objectAt } from '../scene.ts'
-import type { Scene, Telling } from '../story.ts'
+import type { Scene, Story, Telling } from '../story.ts'
 import { nodesOf, text } from '../texts.ts'
 
 export function tellVisitors(
@@ -31,6 +31,28 @@ export function tellVisitors(
               `${shortName(service)} 只能在集群内部访问，所以请求由${where['zh-CN']}发出。`,
             )
           : text(`The requests come from ${where.en}.`, `请求由${where['zh-CN']}发出。`),
+    },
+  ]
+}
+
+/** A silent node takes no turn in sending, so the graph gets lower. */
+export function fewerVisitors(node: string, { acts }: Story): readonly Telling[] {
+  const last = new Map(acts.flatMap(({ what }) => (what.kind === 'visits' ? [[what.service, what]] : [])))
+  const isSender = [...last.values()].some(
+    ({ machines }) => machines !== null && (machines.length === 0 || machines.includes(node)),
+  )
+  if (!isSender) return []
+  return [
+    {
+      key: `sender/${node}`,
+      about: [node],
+      until: new RegExp(`^ready/${node}$`),
+      say: () =>
+        text(
+          `${node} also sent requests. Those are missing in the graph now: they count neither as served nor as lost.`,
+          `${node} 本来也在发请求。图上少了这一部分，既不算成功，也不算失败。`,
+        ),
+      was: text(`Meanwhile ${node} sent no requests.`, `这期间 ${node} 没有发出请求。`),
     },
   ]
 }

@@ -326,11 +326,21 @@ function laterFault({ acts }: Story, card: number, nodes: readonly string[], at:
   return found?.seq ?? card
 }
 
-/** A repair only lets a controller or kube-proxy go on. Then the act that emptied the Service's list is to blame. */
-function actBehindEmptyRules(story: Story, service: string, { entry, sent }: Way): number {
+/**
+ * If the Service's list is empty, the act that emptied it is to blame. Others only let a controller or kube-proxy go on, or ended
+ * the last Pod that was being deleted.
+ */
+function actBehindEmptyRules(
+  story: Story,
+  service: string,
+  { entry, sent, at }: Way,
+  isEmpty: boolean,
+): number {
   const behind = actBehindRules(story, entry, service, sent)
-  if (story.acts.find(({ seq }) => seq === behind)?.what.kind !== 'heal') return behind
-  return story.told.findLast(({ key }) => key === endpointsKey(service))?.act ?? behind
+  const emptied = story.told.findLast(({ key }) => key === endpointsKey(service))?.act
+  if (isEmpty && emptied !== undefined) return emptied
+  const isRepair = story.acts.find(({ seq }) => seq === behind)?.what.kind === 'heal'
+  return laterFault(story, isRepair ? (emptied ?? behind) : behind, [entry], at)
 }
 
 /** The act that sent the visitors, if it came after their Service was created and before it had ever worked. */
@@ -388,7 +398,7 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
       stopped?.seq ?? actBehindRecentStandstill(story, at) ?? sentTooEarly(story, service, way) ?? null
     return { about: [service], card, ...lostToUnknownService(service, entry, stopped === undefined) }
   }
-  if (stopped !== undefined && target !== null)
+  if (stopped !== undefined && target !== null && !isListed(story, service, target.address))
     return { about: [service], card: stopped.seq, ...lostToOldRules(service, entry) }
   const past =
     target !== null && lagsBehind(story, service, target, at)
@@ -413,10 +423,8 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
       card: card === 0 ? null : card,
     }
   }
-  const behind =
-    sentTooEarly(story, service, way) ??
-    laterFault(story, actBehindEmptyRules(story, service, way), [entry], at)
-  // The list has Pods by now.
-  const reason = losesAll(kind, service, scene) ? { why: NO_POD } : lostToEmptyRules(service, entry)
+  const isEmpty = losesAll(kind, service, scene)
+  const behind = sentTooEarly(story, service, way) ?? actBehindEmptyRules(story, service, way, isEmpty)
+  const reason = isEmpty ? { why: NO_POD } : lostToEmptyRules(service, entry)
   return { about: [service], ...reason, ...(behind === 0 ? {} : { card: behind }) }
 }

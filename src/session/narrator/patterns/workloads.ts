@@ -4,10 +4,12 @@ import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
+import { maxUnavailable } from '../../../sim/controllers/deployment/arithmetic.ts'
 import { isCutOff, wishFor } from '../credit.ts'
 import { isGone, objectAt, objectsOf, ownerOf, scopeOf } from '../scene.ts'
+import { formerSize } from '../sizes.ts'
 import type { Remedy, Scene, Story, Telling } from '../story.ts'
-import { text } from '../texts.ts'
+import { count, text } from '../texts.ts'
 import type { Change } from './change.ts'
 import { conditionOf } from './change.ts'
 import type { Versions } from './versions.ts'
@@ -37,7 +39,13 @@ export function tellDeployment(change: Change<Deployment>, scene: Scene): readon
   const { uid } = object.metadata
   const last = scene.story.told.findLast((one) => one.key === rolloutOf(uid))
   if (now.wanted > 0 && (now.total > now.updated || last?.tone === 'plain')) {
-    const rollout = { key, uid, ...now, versions: versionsOf(object, scene.story) }
+    const rollout = {
+      key,
+      uid,
+      ...now,
+      versions: versionsOf(object, scene.story),
+      spared: maxUnavailable(object),
+    }
     if (isComplete(now)) return [rolledOut(rollout, unreachable(object, scene.story))]
     return now.ready === before.ready && now.updated === before.updated && now.total === before.total
       ? []
@@ -78,7 +86,9 @@ function ready(
       about: [key],
       grows: true,
       ...(ready > before ? { fulfils: { workload: `${resource}/${key}`, field: 'replicas' } } : {}),
-      ...(wanted === 0 && SCALABLE.has(kind) ? { remedy: backFromZero(kind, key) } : {}),
+      ...(wanted === 0 && SCALABLE.has(kind)
+        ? { remedy: backFromZero(kind, key, formerSize(story, `${resource}/${key}`)) }
+        : {}),
       tone: wanted === 0 ? 'plain' : isWhole ? 'good' : ready < before ? 'trouble' : 'plain',
       short,
       ...(isWhole ? { wasShort: short } : {}),
@@ -91,11 +101,10 @@ function ready(
 }
 
 const SCALABLE: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet'])
-const USUAL_REPLICAS = 3
 
-const backFromZero = (kind: string, key: string): Remedy => ({
-  line: `kubectl scale ${kind.toLowerCase()} ${shortName(key)}${scopeOf(key.split('/')[0])} --replicas=${USUAL_REPLICAS}`,
-  text: text(`Run ${USUAL_REPLICAS} Pods again`, `恢复到 ${USUAL_REPLICAS} 个 Pod`),
+const backFromZero = (kind: string, key: string, size: number): Remedy => ({
+  line: `kubectl scale ${kind.toLowerCase()} ${shortName(key)}${scopeOf(key.split('/')[0])} --replicas=${size}`,
+  text: text(`Run ${count(size, 'Pod').en} again`, `恢复到 ${size} 个 Pod`),
 })
 
 /** True if a Pod of the workload crashes again and again, and is ready only in between. */
@@ -144,6 +153,8 @@ interface Rollout extends Counts {
   readonly key: string
   readonly uid: string
   readonly versions: Versions | null
+  /** The number of Pods that the update may do without. */
+  readonly spared: number
 }
 
 /**
@@ -179,7 +190,7 @@ const newFirst: Strategy = (rollout, replaced) => ({
 })
 
 /** This line begins with the first new Pod, and stays true while the number grows. */
-function stepByStep({ key, wanted: all, total, updated, versions }: Rollout, replaced: number): Text {
+function stepByStep({ key, wanted: all, total, updated, versions, spared }: Rollout, replaced: number): Text {
   const name = shortName(key)
   const { wanted, before } = versions ?? PRESENT
   const isAlone = total === updated
@@ -188,7 +199,7 @@ function stepByStep({ key, wanted: all, total, updated, versions }: Rollout, rep
       `The Pod of ${name} has ${wanted.en} now, and isn’t ready yet.`,
       `${name} 的 Pod 换成了 ${wanted['zh-CN']}，还没就绪。`,
     )
-  if (all === 1)
+  if (all === 1 && spared === 0)
     return text(
       `${name} replaces its Pod. The one with ${before.en} stays until the one with ${wanted.en} is ready.`,
       `${name} 更换 Pod。${wanted['zh-CN']} 的就绪之前，${before['zh-CN']} 的先留着。`,
@@ -200,8 +211,13 @@ function stepByStep({ key, wanted: all, total, updated, versions }: Rollout, rep
           `${replaced} of ${all} ${replaced === 1 ? 'is' : 'are'} ready with ${wanted.en} so far`,
           `${all} 个中已有 ${replaced} 个换成 ${wanted['zh-CN']} 并就绪`,
         ]
-  if (isAlone)
+  if (isAlone || replaced === all)
     return text(`${name} replaces its Pods step by step: ${soFar}.`, `${name} 逐步更换 Pod：${chinese}。`)
+  if (spared > 0)
+    return text(
+      `${name} replaces its Pods step by step: ${soFar}. It may do without ${spared} of ${all} meanwhile, and keeps enough old Pods for the rest.`,
+      `${name} 逐步更换 Pod：${chinese}。期间 ${all} 个里允许缺 ${spared} 个，其余的由旧 Pod 顶着。`,
+    )
   return text(
     `${name} replaces its Pods step by step: ${soFar}. Old Pods that work stay until others are ready.`,
     `${name} 逐步更换 Pod：${chinese}。能用的旧 Pod 先留着，等新的就绪。`,

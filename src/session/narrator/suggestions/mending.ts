@@ -5,9 +5,12 @@ import type { Deployment, Service } from '../../../sim/api/objects.ts'
 import { selectorFromMap, selectorMatches } from '../../../sim/api/selectors/label-selector.ts'
 import type { Outage } from '../outages.ts'
 import { labelsText } from '../outages.ts'
-import type { Stored } from '../scene.ts'
 import { objectsOf, scopeOf } from '../scene.ts'
+import { formerSize } from '../sizes.ts'
+import type { Story } from '../story.ts'
 import { lineForPort } from '../wrong-port.ts'
+
+type Stored = Pick<Story, 'objects' | 'sizes'>
 
 /** The suggestions that mend something. */
 export const MENDING: ReadonlySet<Suggestion['id']> = new Set([
@@ -79,7 +82,7 @@ function bringsBack(
   const kept = objectsOf<Deployment>(stored, 'deployments').find(isBehind)
   if (kept !== undefined) {
     const { name } = kept.metadata
-    const line = `kubectl scale deployment ${name}${scope} --replicas=${USUAL_REPLICAS}`
+    const line = `kubectl scale deployment ${name}${scope} --replicas=${formerSize(stored, `deployments/${metadata.namespace}/${name}`)}`
     return kept.spec.replicas === 0 ? { name, line } : null
   }
   const deleted = deletedDeployments(stored).findLast(isBehind)
@@ -88,14 +91,12 @@ function bringsBack(
   const { name } = deleted.metadata
   // `kubectl create deployment` gives the Pods this label only.
   if (Object.entries(spec.selector).some(([label, value]) => label !== 'app' || value !== name)) return null
-  const replicas = deleted.spec.replicas || USUAL_REPLICAS
+  const replicas = deleted.spec.replicas || formerSize(stored, `deployments/${metadata.namespace}/${name}`)
   return {
     name,
     line: `kubectl create deployment ${name}${scope} --image=${container.image} --replicas=${replicas}`,
   }
 }
-
-const USUAL_REPLICAS = 3
 
 const deletedDeployments = ({ objects }: Stored): readonly Deployment[] =>
   objects

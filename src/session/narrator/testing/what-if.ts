@@ -62,7 +62,7 @@ export const nameOf = ({ act }: Move): string =>
 /** A cluster that was mended has settled after this many seconds. */
 const AFTERMATH = 90
 
-/** Plays the moves except those at the places in `without`. Returns the time of each act, and the number of lost requests. */
+/** Plays the moves except those at the places in `without`. Returns the time of each act, and the lost requests. */
 export function play(lab: Lab, plan: readonly Move[], without: readonly number[] = []) {
   const { session } = lab
   lab.try(() => session.act({ do: 'send-requests', service: 'default/web', perSecond: 5 }), 3)
@@ -82,13 +82,15 @@ export function play(lab: Lab, plan: readonly Move[], without: readonly number[]
     return at
   })
   lab.wait(AFTERMATH)
-  let lost = 0
+  const lost = { all: 0, unanswered: 0 }
   for (let index = first; index < session.length; index++) {
     const event = session.branch.recording.event(index)
     if (event === undefined || isMessage(event) || event.type !== 'packet' || event.step === 'routed')
       continue
     const { kind, stream } = event.packet as Visit
-    if (stream !== 0 && kind !== 'answered') lost++
+    if (stream === 0 || kind === 'answered') continue
+    lost.all++
+    if (kind === 'timed-out') lost.unanswered++
   }
   return { times, lost }
 }
@@ -100,13 +102,16 @@ const isMore = (some: number, others: number): boolean =>
 const subsetsOf = ([first, ...more]: readonly number[]): readonly (readonly number[])[] =>
   first === undefined ? [[]] : subsetsOf(more).flatMap((some) => [some, [...some, first]])
 
+/** An act begins a moment after the cursor. */
+const SAME_MICROS = 1_000
+
 /** The verdicts of the narrator that no history bears out. */
 export function misjudged(lab: Lab, plan: readonly Move[]): readonly string[] {
   const { times, lost } = play(lab, plan)
   const cards = lab.cards()
-  const parts = times.map((at) => cards.find((card) => card.at === at)?.losses?.part)
+  const parts = times.map((at) => cards.find((card) => Math.abs(card.at - at) < SAME_MICROS)?.losses?.part)
   const known = new Map([['', lost]])
-  const lostWithout = (places: readonly number[]): number => {
+  const lostWithout = (places: readonly number[]): typeof lost => {
     const key = places.toSorted().join()
     const count = known.get(key) ?? play(lab, plan, places).lost
     known.set(key, count)
@@ -116,11 +121,12 @@ export function misjudged(lab: Lab, plan: readonly Move[]): readonly string[] {
     const part = parts[place]
     if (part === undefined) return []
     // Two acts can each be enough for the same losses, so the others are left out in turn.
-    const isBorneOut = subsetsOf([0, 1, 2].filter((other) => other !== place)).some((others) => {
+    const isBorneOut = subsetsOf([...plan.keys()].filter((other) => other !== place)).some((others) => {
       const [done, undone] = [lostWithout(others), lostWithout([...others, place])]
-      return part === 'ended' ? isMore(undone, done) : isMore(done, undone)
+      if (part === 'ended') return isMore(undone.all, done.all)
+      return isMore(done.all, undone.all) || isMore(done.unanswered, undone.unanswered)
     })
     return isBorneOut ? [] : [`${nameOf(move)}: ${part}`]
   })
-  return lost > 0 && !parts.includes('caused') ? [...wrong, `nobody caused ${lost} losses`] : wrong
+  return lost.all > 0 && !parts.includes('caused') ? [...wrong, `nobody caused ${lost.all} losses`] : wrong
 }
