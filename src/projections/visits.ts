@@ -100,7 +100,7 @@ const nobody: VisitedService = {
   whole: noColumns,
 }
 /** After this many visitors, two or three machines with three Pods in turn have sent equally many to each Pod. */
-const SHARED_BY = 18
+export const SHARED_BY = 18
 /** The most finished requests that are kept for the stage. */
 const MOST_ENDED = 48
 

@@ -202,6 +202,8 @@ chapters:
           - { type: network, step: rules-synced, process: node-3/kube-proxy }
           # The record of the Deployment counts two, too.
           - { type: storage, op: put, resource: deployments, object: default/shop }
+          # This comes 5 s later. By then the last lost visitor has left the street.
+          - { type: storage, op: put, resource: nodes, object: node-1, taints: '/unreachable:NoExecute/' }
         after: silent
   - id: replaced
     title: { en: Three again, zh-CN: 又是三份 }

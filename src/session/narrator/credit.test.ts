@@ -296,16 +296,9 @@ test('with several machines off at once, each card keeps its own losses and says
   const repair = 'You turned etcd-1 back on'
   expect(telling(/got no answer: the rules still led to/)).toEqual([`You cut the power to ${node}`])
   expect(telling(/got no answer: the Pod on .* had a new address/)).toEqual(['You cut the power to etcd-3'])
-  expect(telling(/gets an answer again/)).toEqual([
-    'You cut the power to etcd-3',
-    `You cut the power to ${node}`,
-    repair,
-  ])
+  expect(telling(/gets an answer again/)).toEqual(['You cut the power to etcd-3', repair])
   expect(telling(/kube-scheduler-1 is back at work/)).toEqual(['You cut the power to etcd-3', repair])
-  expect(telling(/, after you turned etcd-1 back on\.$/)).toEqual([
-    'You cut the power to etcd-3',
-    `You cut the power to ${node}`,
-  ])
+  expect(telling(/, after you turned etcd-1 back on\.$/)).toEqual(['You cut the power to etcd-3'])
 })
 
 test('a component that is started after etcd has its majority back works because of that', () => {

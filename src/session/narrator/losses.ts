@@ -1,5 +1,6 @@
 // The time in which visitors of a Service are lost. It is over when all of them have been answered for a while.
 import type { CauseLookup } from '../../projections/lookup.ts'
+import { SHARED_BY } from '../../projections/visits.ts'
 import type { RecordedEvent } from '../../sim/kernel/trace.ts'
 import { isMessage } from '../../sim/kernel/trace.ts'
 import type { Visit } from '../../sim/net/traffic.ts'
@@ -20,11 +21,12 @@ export function noteVisit(story: Story, event: PacketEvent, events: CauseLookup)
   const { at } = event
   const now: Loss =
     kind === 'answered' && last !== undefined
-      ? { ...last, answered: last.answered + 1 }
+      ? { ...last, answered: last.answered + 1, wholeAt: last.answered < SHARED_BY ? at : last.wholeAt }
       : {
           since: last?.since ?? at,
           at,
           answered: 0,
+          wholeAt: at,
           mendedAt: at,
           mendedBy: actBehindRulesAfter(story, service, visit),
         }
@@ -39,15 +41,14 @@ const QUIET_MICROS = 3_000_000
 const isOver = ({ at, answered }: Loss, now: number): boolean =>
   answered >= ENOUGH_ANSWERED && now - at >= QUIET_MICROS
 
-/** The answers in a row that prove a recovery, for each Pod of the list. Luck gives as many once in 160,000 times. */
+/** The answers in a row that prove a recovery, for each Pod of the list. Luck gives as many once in 160,000 times. After new rules, half as many are enough. */
 const ANSWERED_PER_POD = 12
 const MOST_ANSWERED = 600
 
-function isNoLuck({ answered }: Loss, service: string, story: Story): boolean {
+function isNoLuck({ answered, mendedBy }: Loss, service: string, story: Story): boolean {
   const [namespace = '', name = ''] = service.split('/')
-  return (
-    answered >= Math.min(MOST_ANSWERED, ANSWERED_PER_POD * readyBehind(story, { namespace, name }).length)
-  )
+  const each = mendedBy === null ? ANSWERED_PER_POD : ANSWERED_PER_POD / 2
+  return answered >= Math.min(MOST_ANSWERED, each * readyBehind(story, { namespace, name }).length)
 }
 
 /** The Service of a stream of visitors. Visitors that a scenario sent before the first act have no act. */

@@ -77,7 +77,11 @@ export function narrate(session: Session): Narration {
   // Suggestions wait until no more consequences are coming.
   const isQuiet = isComplete && cards.at(-1)?.next.length === 0
   const outages = outagesAt(session, foresight.story)
-  const { suggestions, judged } = suggestionsFor(session, future, outages, isQuiet)
+  // Somebody who has only looked around is still at the beginning.
+  const { suggestions, judged } =
+    cards.length === 0
+      ? { suggestions: firstThings(session, done), judged: true }
+      : suggestionsFor(session, future, outages, isQuiet)
   const scripted = new Set(branch.commands.flatMap((one) => (one.scripted ? [one.at] : [])))
   const standstill = standstillOf(branch.stage.at(session.length))
   const shown = (card: NarrationCard): NarrationCard =>

@@ -90,10 +90,7 @@ test('a machine that comes back while the controllers are stopped leaves an old 
 test('the return of one machine does not end the losses at another one', () => {
   const cut = (target: string): Step => ({ fault: 'host-down', target })
   lab.try(send, 2, cut('node-2'), 4, cut('node-1'), 30, { heal: 'fault-1' }, 40)
-  expect(lab.cardsThatSay(/gets an answer again/)).toEqual([
-    'You cut the power to node-2',
-    'You cut the power to node-1',
-  ])
+  expect(lab.cardsThatSay(/gets an answer again/)).toEqual(['You cut the power to node-1'])
   expect(lab.cardsThatSay(/after you turned node-2/)).toEqual([])
 })
 

@@ -83,6 +83,44 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     /is back at work\./,
     ['You started kube-controller-manager-1 again'],
   ],
+  [
+    'a member of etcd that has long been off does not stop the scheduler',
+    [cut('etcd-1'), 30, down('kube-apiserver-1'), 9, { heal: 'fault-2' }, 30],
+    /stop(s|ped) itself/,
+    ['You stopped kube-apiserver-1'],
+  ],
+  [
+    'a Pod that is deleted without controllers loses requests, also soon after other losses',
+    [send, cut('node-1'), 5, MEND, 3, CONTROLLERS, `delete pod ${pod} --wait=false`, 10],
+    /the rules still lead to a Pod/,
+    [`You deleted Pod ${pod}`],
+  ],
+  [
+    'an update that may do without a Pod does not promise to keep them all',
+    ['scale deployment web --replicas=5', 10, 'set image deployment/web nginx=nginx:9.99', 5],
+    /may do without 1 of 5/,
+    ['You changed the image of Deployment web to nginx:9.99'],
+  ],
+  [
+    'an update says that it waits for a machine without power',
+    [cut('node-1'), cut('node-2'), cut('node-3'), 'rollout restart deployment web', 5],
+    /rollout of web can’t finish/,
+    ['You cut the power to node-1', 'You restarted Deployment web'],
+  ],
+  [
+    'a node without power sends no requests',
+    [send, cut('node-3'), 5],
+    /also sent requests/,
+    ['You cut the power to node-3'],
+  ],
+  ['one that sent none is not missed', [send, cut('node-1'), 5], /also sent requests/, []],
+  ['a drain ends', ['drain node-2 --ignore-daemonsets', 40], /is drained/, ['You began to drain node-2']],
+  [
+    'but not without its kubelet',
+    [down('node-2/kubelet'), 'drain node-2 --ignore-daemonsets', 40],
+    /is drained/,
+    [],
+  ],
 ])('%s', (_name, steps, pattern, acts) => {
   lab.try(...steps)
   expect(lab.cardsThatSay(pattern)).toEqual(acts)
@@ -99,4 +137,10 @@ test('a heartbeat that etcd saves late is not taken for a new one', () => {
   for (const step of [MEND, 10]) lab.do(step)
   const { branch, length } = lab.session
   expect(branch.stage.at(length).nodes.get('node-2')?.renewedAt).toBeLessThan(before)
+})
+
+test('a workload comes back with the size that it had', () => {
+  lab.try('scale deployment web --replicas=2', 5, 'scale deployment web --replicas=0', 5)
+  const remedies = lab.cards().flatMap(({ lines }) => lines.flatMap(({ remedy }) => remedy?.line ?? []))
+  expect(remedies).toEqual(['kubectl scale deployment web --replicas=2'])
 })

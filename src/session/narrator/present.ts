@@ -8,11 +8,11 @@ import { isPartlyDone } from './acts/refusals.ts'
 import type { Line } from './lines.ts'
 import { linesOf } from './lines.ts'
 import type { PartInLoss } from './narration-view.ts'
+import { OUTLASTING_MICROS } from './patterns/answered-again.ts'
 import type { Act, Story, Told } from './story.ts'
 import { withoutNewNames } from './unborn.ts'
 
 const MOST_AHEAD = 7
-const OUTLASTING_MICROS = 5_000_000
 
 interface Moment {
   readonly cursor: number

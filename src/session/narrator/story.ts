@@ -185,6 +185,8 @@ export interface Loss {
   readonly at: number
   /** The number of requests that were answered since then. */
   readonly answered: number
+  /** The time of the answer with which the page's percentage is 100 again, or of the last one before that. */
+  readonly wholeAt: number
   /** The act behind the first new rules since the last lost request was sent; 0: no act. Null: there are no new rules. */
   readonly mendedBy: number | null
   /** The time of those rules, or of the last lost request if that is later. */

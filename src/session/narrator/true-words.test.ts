@@ -27,7 +27,7 @@ test('a machine without Pods: nothing is said of Pods', () => {
   expect(lines).toContainEqual(expect.stringMatching(/marks it Unknown\.$/))
 })
 
-test('of a Pod that waits for its image the record says Pending', () => {
+test('of a Pod that waits for its image the record says what its tile says', () => {
   lab.try(
     'run slow --image=registry.invalid/slow:1',
     3,
@@ -40,7 +40,7 @@ test('of a Pod that waits for its image the record says Pending', () => {
     },
     1,
   )
-  expect(told()).toContainEqual(expect.stringMatching(/The record still says .*ContainerCreating for slow/))
+  expect(told()).toContainEqual(expect.stringMatching(/The record still says .*ImagePullBackOff for slow/))
 })
 
 test('who had stopped itself is back at work thanks to whoever mended etcd', () => {

@@ -17,6 +17,9 @@ import { NextLesson } from './next-lesson.tsx'
 /** The goal is checked at the cluster's next event, which comes within this time. */
 const JUDGED_MICROS = 2_000_000
 
+/** So many steps stay in sight while the column scrolls. */
+const MOST_IN_HEAD = 3
+
 export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
@@ -43,6 +46,21 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
     broken: text.broken === null ? texts.broken : translated(text.broken),
   }[outcome]
   const sign = { open: '', reached: '✓ ', late: '✕ ', broken: '✕ ' }[outcome]
+  const steps =
+    text.steps.length === 0 ? null : (
+      <ul className="challenge-steps">
+        {text.steps.map((step, index) => (
+          <li key={step.en} data-held={challenge.held[index] === true}>
+            <span aria-hidden="true">{challenge.held[index] === true ? '✓' : '○'}</span>{' '}
+            <WholeWords>{translated(step)}</WholeWords>
+            <span className="visually-hidden">
+              {challenge.held[index] === true ? texts.isSo : texts.notYet}
+            </span>
+          </li>
+        ))}
+      </ul>
+    )
+  const isShort = text.steps.length <= MOST_IN_HEAD
   return (
     <>
       <header className="challenge-head" data-outcome={outcome}>
@@ -53,6 +71,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
           <span aria-hidden="true">{sign}</span>
           {state}
         </p>
+        {isShort ? steps : null}
         {outcome !== 'open' || dueAt === null || dueAt <= now ? null : (
           <button
             type="button"
@@ -64,19 +83,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
         )}
       </header>
       <section className="challenge" ref={actions} aria-label={texts.tryYourself}>
-        {text.steps.length === 0 ? null : (
-          <ul className="challenge-steps">
-            {text.steps.map((step, index) => (
-              <li key={step.en} data-held={challenge.held[index] === true}>
-                <span aria-hidden="true">{challenge.held[index] === true ? '✓' : '○'}</span>{' '}
-                <WholeWords>{translated(step)}</WholeWords>
-                <span className="visually-hidden">
-                  {challenge.held[index] === true ? texts.isSo : texts.notYet}
-                </span>
-              </li>
-            ))}
-          </ul>
-        )}
+        {isShort ? null : steps}
         {outcome === 'reached' ? null : <Hint challenge={challenge.id} source={translated(challenge.hint)} />}
         {outcome === 'open' ? (
           isTyping ? null : (

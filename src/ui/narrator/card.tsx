@@ -72,7 +72,9 @@ function Ahead({ card, cards, rest }: Omit<CardProps, 'skippedAt'>) {
   const next = nextMoment(cards, card, now)
   const isOther = card.next.length === 0
   const cause = isOther && next !== undefined ? next.card : card
-  const since = useSince(cause)
+  const since = useSince(card)
+  // Under this card's heading, a time since another act would be misread. The clock's time can't be.
+  const timeOf = isOther ? clock : since
   if (next === undefined) return <p className="narrator-rest">{rest}</p>
   const lines = isOther ? next.card.next.filter(({ at }) => at <= next.at) : card.next
   return (
@@ -89,7 +91,7 @@ function Ahead({ card, cards, rest }: Omit<CardProps, 'skippedAt'>) {
           <Line
             key={`${line.key} ${line.seq}`}
             line={line}
-            time={isFirst ? since(line.at) : null}
+            time={isFirst ? timeOf(line.at) : null}
             hasHappened={false}
             matters={false}
           />

@@ -10,9 +10,6 @@ import { endpointsKey } from './services.ts'
 /** The key of the sentence that the losses are over. Those of the losses begin with it. */
 export const over = (service: string): string => `visits/${service}`
 
-/** The page's percentage reaches 100 this long after the last loss, so the sentence gets that time. */
-const SHOWN_MICROS = 2_000_000
-
 /** The losses of a Service are over. Each card that told of them says so. */
 export function answeredAgain({ before, story }: Scene): readonly Telling[] {
   return [...before.losses].flatMap(([service, loss]) => {
@@ -28,10 +25,11 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     // Visitors who came before the Service worked have had no answer before.
     const isFirst = story.acts.every(({ seq, what }) => !blamed.has(seq) || what.kind === 'visits')
     const [again, chinese] = isFirst && blamed.size > 0 ? ['now', '现在'] : ['again', '又']
-    return [...new Set([...blamed, ...(repair === undefined ? [] : [repair.seq])])].map((card) => ({
+    const open = [...blamed].filter((act) => act === causes.at(-1)?.act || !wasLongOver(act, loss, story))
+    return [...new Set([...open, ...(repair === undefined ? [] : [repair.seq])])].map((card) => ({
       key: over(service),
       card,
-      at: Math.max(loss.mendedAt, repair?.at ?? 0) + SHOWN_MICROS,
+      at: Math.max(loss.wholeAt, repair?.at ?? 0),
       about: [service],
       tone: 'good',
       short: text('no more losses', '不再有请求失败'),
@@ -47,6 +45,13 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     }))
   })
 }
+
+/** Losses that go on this long after the end of a fault have another reason. */
+export const OUTLASTING_MICROS = 5_000_000
+
+/** True for a fault that had ended well before the last loss. */
+const wasLongOver = (act: number, { at }: Loss, { acts }: Story): boolean =>
+  acts.some(({ seq, endedAt }) => seq === act && endedAt !== null && endedAt + OUTLASTING_MICROS < at)
 
 /** True if the cluster has taken a machine off the list that is still silent. */
 const isLeftOut = (behind: Act | undefined): boolean =>

@@ -63,16 +63,7 @@ export function tellHost({ target, step }: HostEvent, { story }: Scene): readonl
       {
         ...telling,
         ends: new RegExp(`^nobody-starts/${target}$`),
-        say: () =>
-          isNode && missingIn(story.stage) !== null
-            ? text(
-                `${target} starts. Its kubelet can’t find out which Pods belong there, so it starts none.`,
-                `${target} 开机了，但 kubelet 查不到这里该有哪些 Pod，所以一个也不启动。`,
-              )
-            : text(
-                `${target} starts, and so does everything on it.`,
-                `${target} 开机，上面的组件也随之启动。`,
-              ),
+        say: () => starts(target, isNode ? missingIn(story.stage) : null),
         was: text(`${target} started.`, `${target} 开机了。`),
         until: /^(majority$|works\/kube-apiserver)/,
       },
@@ -95,6 +86,21 @@ export function tellHost({ target, step }: HostEvent, { story }: Scene): readonl
     ...updatesBeside(target, story),
     ...fewerVisitors(target, story),
   ]
+}
+
+/** kube-apiserver answers a kubelet's first question from its cache, so that works without etcd. */
+function starts(host: string, missing: ReturnType<typeof missingIn>): Text {
+  if (missing === null)
+    return text(`${host} starts, and so does everything on it.`, `${host} 开机，上面的组件也随之启动。`)
+  return missing === 'kube-apiserver'
+    ? text(
+        `${host} starts. Its kubelet can’t find out which Pods belong there, so it starts none.`,
+        `${host} 开机了，但 kubelet 查不到这里该有哪些 Pod，所以一个也不启动。`,
+      )
+    : text(
+        `${host} starts, but its record stays as it is: etcd can’t save what the kubelet reports.`,
+        `${host} 开机了，但它的记录不会更新：kubelet 上报的内容存不进 etcd。`,
+      )
 }
 
 /** Who cuts the power in the middle of an update asks what becomes of that. */

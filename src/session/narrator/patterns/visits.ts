@@ -195,9 +195,9 @@ function lost({ kind, service, since, begins }: Lost, blamed: Blame, scene: Scen
   if (!isDeleted && isEmpty && (losesAll('refused', service, scene) || blamed.said?.how === 'empty-rules'))
     return []
   // The cluster still has the old address of a Pod whose machine or etcd is back. The sentence about the fault covers that.
-  const isStale = blamed.why === POD_GONE && kind === 'timed-out' && !losesAll(kind, service, scene)
+  const isStale = blamed.isStaying === true && kind === 'timed-out' && !losesAll(kind, service, scene)
   if (isStale && story.told.some((one) => one.key.startsWith(begins))) return []
-  const { said, ...blame } = blamed
+  const { said, isStaying: _, ...blame } = blamed
   // It is told once, even if the act to blame has ended and the losses go on.
   const isTold = ({ key: told }: Told): boolean => told.startsWith(begins) && told.endsWith(`/${said?.how}`)
   if (said?.once === true && story.told.some(isTold)) return []
@@ -257,7 +257,10 @@ function wayOf(visit: number, stream: number, story: Story, events: CauseLookup)
   return way
 }
 
-type Blame = Pick<Telling, 'about'> & Partial<Pick<Telling, 'card'>> & Partial<Reason>
+interface Blame extends Pick<Telling, 'about' | 'card'>, Partial<Reason> {
+  /** The request went to a Pod that nobody has deleted, and no special reason holds. */
+  readonly isStaying?: boolean
+}
 
 const isOff = ({ what }: Act): boolean => what.kind === 'fault' && what.fault === 'host-down'
 
@@ -421,6 +424,7 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
       about: [target.pod],
       why: kind === 'refused' && !isLeaving(story, target) ? NOT_LISTENING : POD_GONE,
       card: card === 0 ? null : card,
+      isStaying: !isLeaving(story, target),
     }
   }
   const isEmpty = losesAll(kind, service, scene)

@@ -53,6 +53,7 @@ export function OutputSheet() {
   const isShown = (isOpen || isPractising) && entries.length + asked.length > 0
   const sheet = useRef<HTMLDivElement>(null)
   useFolding(sheet)
+  useFoldingAfterChange(sheet, entries.at(-1))
   // The newest command is at the end, as in every terminal. The sheet has room for it, and covers no more of the picture.
   useEffect(() => {
     const box = sheet.current
@@ -80,28 +81,49 @@ export function OutputSheet() {
   )
 }
 
-/** The commands that change the cluster, or tell more about a thing in the picture. */
-const ACTS = '#stage, [role="menu"], [data-acts]'
+/** The buttons that change the cluster or the time, or tell more about a thing in the picture. */
+const ACTS = '#stage, [role="menu"], [data-acts], .narrator-skip'
 
-/**
- * Folds the sheet with the next act on the stage, so that its effects are seen; but not while the user types, or reads the sheet. A
- * button whose command only prints something opens it.
- */
-function useFolding(sheet: { readonly current: HTMLElement | null }): void {
+type Sheet = { readonly current: HTMLElement | null }
+
+/** The sheet stays while the user types, or reads it. */
+function foldUnlessUsed({ current: box }: Sheet): void {
+  const selection = document.getSelection()
+  const isRead =
+    box?.matches(':hover') === true ||
+    (selection?.isCollapsed === false && box?.contains(selection.anchorNode) === true)
+  if (!isRead && useTyping.getState().draft === '') showOutput(false)
+}
+
+/** Folds the sheet with the next act on the stage, so that its effects are seen. A button whose command only prints something opens it. */
+function useFolding(sheet: Sheet): void {
   useEffect(() => {
     const onClick = ({ target }: MouseEvent): void => {
       const act = target instanceof Element ? target.closest(ACTS) : null
       if (act === null) return
-      if (act.matches('[data-tells]')) return showOutput(true)
-      const selection = document.getSelection()
-      const isRead =
-        sheet.current?.matches(':hover') === true ||
-        (selection?.isCollapsed === false && sheet.current?.contains(selection.anchorNode) === true)
-      if (!isRead && useTyping.getState().draft === '') showOutput(false)
+      if (act.matches('[data-tells]')) showOutput(true)
+      else foldUnlessUsed(sheet)
     }
     document.addEventListener('click', onClick, true)
     return () => document.removeEventListener('click', onClick, true)
   }, [sheet])
+}
+
+/** kubectl ends with such a line after a change: `deployment.apps/web scaled`. */
+const CONFIRMED = /^[\w.-]+(?:\/\S+| "[^"]+") (?:[a-z]+ )*[a-z]+ed\b.*\n?$/m
+const READ_MILLIS = 3_000
+
+/** The sheet covers the lost visitors of the floor. So a mere confirmation folds when it has been read. */
+function useFoldingAfterChange(sheet: Sheet, newest: Entry | undefined): void {
+  const isVisited = useView(({ views }) => Object.keys(views.visits?.services ?? {}).length > 0)
+  const isOver = newest !== undefined && 'seq' in newest && newest.exitCode === 0
+  const isChange = isOver && newest.printed.length > 0 && !newest.printed.some(({ text }) => isTable(text))
+  const confirmed = isChange && CONFIRMED.test(newest.printed.at(-1)?.text ?? '') ? newest.seq : null
+  useEffect(() => {
+    if (!isVisited || confirmed === null) return
+    const timer = setTimeout(foldUnlessUsed, READ_MILLIS, sheet)
+    return () => clearTimeout(timer)
+  }, [sheet, isVisited, confirmed])
 }
 
 interface LineProps {

@@ -37,12 +37,14 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
       >
         <span className="machine-head">
           <strong>{id}</strong>
-          {host.up || notes.length > 1 ? null : <b>{texts.powerless}</b>}
+          {host.up ? null : <b>{texts.powerless}</b>}
           {host.up && isCutOff ? <b className="ready-False">{texts.cutOff}</b> : null}
           {systemPods === 0 || !host.up ? null : <small>{texts.systemPods(systemPods)}</small>}
           {host.role === 'docker' && host.up ? <small>{texts.besideCluster}</small> : null}
           {node === undefined || notes.length === 0 ? null : (
-            <span className={`ready ready-${node.isNew ? 'new' : node.ready}`}>{notes.join(' · ')}</span>
+            <span className={`ready ready-${node.isNew ? 'new' : node.ready}`}>
+              {(host.up ? notes : notes.slice(0, 1)).join(' · ')}
+            </span>
           )}
         </span>
       </StageItem>

@@ -37,10 +37,13 @@ export function useNodeWords(id: string): NodeWords | null {
   const cordoned = node?.unschedulable === true ? [texts.cordoned] : []
   // A cordoned node has a taint that says the same.
   const keys = taints.map((taint) => taint.slice(0, taint.lastIndexOf(':')))
+  const own = keys.filter((key) => cordoned.length === 0 || key !== 'unschedulable')
+  // A node that is back keeps this taint for some seconds, and its name would contradict "Ready".
+  const words = own.map((key) => (key === 'unreachable' ? texts.stillTainted : key))
   const endsPods = taints.some((taint) => taint.endsWith(':NoExecute'))
   const notes =
     node === undefined || node.ready === 'True'
-      ? [...cordoned, ...new Set(keys.filter((key) => cordoned.length === 0 || key !== 'unschedulable'))]
+      ? [...cordoned, ...new Set(words)]
       : [texts.ready[node.ready], ...(endsPods ? [texts.tainted] : [])]
   const told = [...cordoned, ...taints]
   const said = [
