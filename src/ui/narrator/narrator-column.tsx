@@ -12,6 +12,7 @@ import { request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
 import { useSteady } from '../store/steady.ts'
 import { scopeOf, useView } from '../store/view.ts'
+import { LookedBackBar } from '../timeline/past-bar.tsx'
 import { Card, isOnlyHint } from './card.tsx'
 import { HealButtons } from './heal-buttons.tsx'
 import { Sentence } from './sentence.tsx'
@@ -26,7 +27,14 @@ const VisitsCard = lazy(() =>
   import('../visits/visits-card.tsx').then((module) => ({ default: module.VisitsCard })),
 )
 
-export function NarratorColumn() {
+export const NarratorColumn = () => (
+  <>
+    <LookedBackBar />
+    <Narrator />
+  </>
+)
+
+function Narrator() {
   const nextAct = useNextAct()
   const narration = untilNextAct(useSteady(useNarration()), nextAct)
   const visited = useView(({ views }) => newestVisited(views.visits))

@@ -13,7 +13,7 @@ import { shareOf } from './axis.ts'
 const MOST = 2
 
 /** To the end of that history, where he left it. */
-function backTo(branch: string): void {
+export function backTo(branch: string): void {
   call('switchBranch', branch).then(
     () => request('seek', { end: 'head' }),
     (error: unknown) => notify(reasonOf(error)),

@@ -6,7 +6,9 @@ import { useClock } from '../design/moment.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
-import { useView } from '../store/view.ts'
+import { isInPast, useView } from '../store/view.ts'
+import { backTo } from './histories.tsx'
+import { leftToLook } from './looked-back.ts'
 
 /** The key's name on a keyboard, the same in every language. */
 const KEY = 'End'
@@ -24,6 +26,21 @@ export function PastBar() {
         {texts.back} <kbd>{KEY}</kbd>
       </button>
       <p role="status">{isAttached ? texts.goesOn : texts.kept}</p>
+    </section>
+  )
+}
+
+/** The way back stays in sight for somebody who went to the past and only looked at things there. */
+export function LookedBackBar() {
+  const texts = useLateTexts().past
+  const left = useView((view) => (view.lesson !== null || isInPast(view) ? null : leftToLook(view.timeline)))
+  return left === null ? null : (
+    <section className="past" aria-label={texts.name}>
+      <strong>{texts.second}</strong>
+      <button type="button" onClick={() => backTo(left)}>
+        {texts.back}
+      </button>
+      <p role="status">{texts.looked}</p>
     </section>
   )
 }

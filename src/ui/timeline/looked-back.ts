@@ -1,0 +1,13 @@
+// A question to the cluster is an act, too, so `kubectl get` in the past begins a second history. Nobody who only looks means that.
+import type { TimelineView } from '../../protocol/frame.ts'
+import { tellsOnly } from '../store/run-command.ts'
+
+/** The history that the user has left, if he has only looked at things since; otherwise null. */
+export function leftToLook({ branches, marks }: Pick<TimelineView, 'branches' | 'marks'>): string | null {
+  const branch = branches.find(({ current }) => current)
+  if (branch === undefined) return null
+  const own = marks.filter(({ at, kind }) => at >= branch.forkedAt && kind !== 'milestone')
+  const isLooking =
+    own.length > 0 && own.every(({ kind, label }) => kind === 'command' && tellsOnly(label.en))
+  return isLooking ? branch.parent : null
+}
