@@ -454,7 +454,12 @@ challenges:
       - says: { en: A machine has lost its power, zh-CN: 一台机器断电了 }
         when:
           - event: { type: host, step: down }
-      - says: { en: 'Its Pod was given up, after some 6 minutes', zh-CN: 大约 6 分钟后，上面的 Pod 被驱逐 }
+      - says:
+          en: For a minute some visitors are lost. Then the other Pod serves them all
+          zh-CN: 头一分钟会流失一部分访客，之后全由另一个 Pod 接待
+        when:
+          - event: { type: storage, op: put, resource: nodes, ready: Unknown }
+      - says: { en: 'The lost Pod was given up, after some 6 minutes', zh-CN: 大约 6 分钟后，失联的 Pod 被驱逐 }
         when:
           - event: { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
     broken: { en: The shop was closed for a moment, zh-CN: 小店关了一会儿门 }

@@ -58,6 +58,8 @@ export interface NarrationCard {
   readonly losses: PartInLoss | null
   /** The consequences up to the cursor, oldest first. */
   readonly lines: readonly NarrationLine[]
+  /** True if one of these lines is about to count further: "1 Pod" becomes "2 Pods". */
+  readonly goesOn: boolean
   /** The future consequences, if nobody acts. */
   readonly next: readonly NarrationLine[]
   /** The repair of a lasting fault: an id for `heal`, and a label. */

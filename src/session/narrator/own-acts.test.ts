@@ -114,6 +114,18 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     ['You cut the power to node-3'],
   ],
   ['one that sent none is not missed', [send, cut('node-1'), 5], /also sent requests/, []],
+  [
+    'the return of a machine places no Pod that waited for the scheduler',
+    [down('kube-scheduler-1'), cut('node-2'), 380, MEND, { heal: 'fault-2' }, 30],
+    /had waited for a node/,
+    ['You started kube-scheduler-1 again'],
+  ],
+  [
+    'the replacement of a lost Pod is no result of the scheduler’s restart',
+    [down('kube-scheduler-1'), 'scale deployment web --replicas=5', cut('node-1'), 60, MEND, 30],
+    /sends requests to 5 Pods/,
+    ['You cut the power to node-1'],
+  ],
   ['a drain ends', ['drain node-2 --ignore-daemonsets', 40], /is drained/, ['You began to drain node-2']],
   [
     'but not without its kubelet',
@@ -143,4 +155,9 @@ test('a workload comes back with the size that it had', () => {
   lab.try('scale deployment web --replicas=2', 5, 'scale deployment web --replicas=0', 5)
   const remedies = lab.cards().flatMap(({ lines }) => lines.flatMap(({ remedy }) => remedy?.line ?? []))
   expect(remedies).toEqual(['kubectl scale deployment web --replicas=2'])
+})
+
+test('a power cut is not summed up by the recovery from it', () => {
+  lab.try(cut('node-1'), 380)
+  expect(lab.cards()[0]?.outcome?.en).toBe('evicted')
 })

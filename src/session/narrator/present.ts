@@ -6,7 +6,7 @@ import { faultDeed } from '../fault-words.ts'
 import { headlineOf, slipHeadline } from './acts/index.ts'
 import { isPartlyDone } from './acts/refusals.ts'
 import type { Line } from './lines.ts'
-import { linesOf } from './lines.ts'
+import { linesOf, SETTLED_MICROS } from './lines.ts'
 import type { PartInLoss } from './narration-view.ts'
 import { OUTLASTING_MICROS } from './patterns/answered-again.ts'
 import type { Act, Story, Told } from './story.ts'
@@ -106,7 +106,12 @@ function cardOf(
     .map((one) => afterRepair(one, said, acts))
   const fault = act.what.kind === 'fault' && (act.endedAt === null || act.endedAt > cursor) ? act.what : null
   const heal = fault === null ? undefined : faultDeed(fault).heal
-  const named = lines.filter(({ result, at, isNoResult }) => result !== null && !isNoResult && at < mended)
+  // "5 of 5 ready" would sum a fault up as if it had helped.
+  const isRecovery = ({ key, tone }: Told): boolean =>
+    act.what.kind === 'fault' && tone === 'good' && key.startsWith('ready/')
+  const named = lines.filter(
+    (one) => one.result !== null && !one.isNoResult && one.at < mended && !isRecovery(one),
+  )
   const outcome = (named.findLast(({ tone }) => tone !== 'plain') ?? named.at(-1))?.result ?? null
   // A future sentence needs no name if the card already has the same result.
   const lineAhead = (one: Told): NarrationLine =>
@@ -132,6 +137,10 @@ function cardOf(
     refused: act.refused,
     losses: partInLosses(act, past),
     lines: lines.map(lineOf),
+    goesOn: all.some(
+      ([first, ...more]) =>
+        first.at <= cursor && more.some(({ at }) => at > cursor && at < cursor + SETTLED_MICROS),
+    ),
     next: ahead.filter(isNext).slice(0, MOST_AHEAD).map(lineAhead),
     heal:
       fault === null || heal === undefined

@@ -168,7 +168,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
       : standstill === null
         ? texts.nothingMore
         : translated(standstill)
-  const rest = complete ? calm : texts.lookingAhead
+  const rest = complete ? (cards.some(({ goesOn }) => goesOn) ? '' : calm) : texts.lookingAhead
   const visits = suggestions.find(({ id }) => IN_SIGHT.has(id))
   return (
     <>

@@ -19,7 +19,8 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     const blamed = new Set(told.map(({ act }) => act))
     const causes = told.filter((one) => one.loss?.part === 'caused')
     const behind = story.acts.find(({ seq }) => seq === loss.mendedBy)
-    const repair = repairOf(service, story, { blamed, causes, behind, loss })
+    const found = repairOf(service, story, { blamed, causes, behind, loss })
+    const repair = found !== undefined && wasLeftOut(service, found, story) ? undefined : found
     const name = shortName(service)
     const how = leftOut(behind)
     // Visitors who came before the Service worked have had no answer before.
@@ -85,7 +86,7 @@ function repairOf(service: string, story: Story, ending: Ending): Act | undefine
   if (direct !== undefined) return direct
   const isInTime = ({ at }: Act): boolean => at > loss.since && at <= loss.at + BY_CHANCE_MICROS
   if (behind !== undefined && isInTime(behind)) {
-    if (behind.what.kind === 'heal') return wasLeftOut(service, behind, story) ? undefined : behind
+    if (behind.what.kind === 'heal') return behind
     if (behind.what.kind === 'command')
       return blamed.has(behind.seq) || behind.at > loss.at + TAKES_EFFECT_MICROS ? undefined : behind
   }

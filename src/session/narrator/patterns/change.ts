@@ -30,6 +30,7 @@ interface Condition {
   readonly status: string
   readonly reason?: string | undefined
   readonly message?: string | undefined
+  readonly lastTransitionTime?: string | null | undefined
 }
 
 export const conditionOf = (

@@ -88,8 +88,9 @@ function byTaint(pod: Pod, node: string, story: Story, now: number): Cause {
         ),
     }
   const time = lasting(patience * 1_000_000)
-  const since = parseTime(lost.timeAdded ?? '') ?? now
-  const isLate = now - since > patience * 1_000_000 + USUAL_DELAY_MICROS
+  const isLate =
+    wasInterrupted(node, story) &&
+    now - lostSince(node, story, now) > patience * 1_000_000 + USUAL_DELAY_MICROS
   return {
     tone: 'trouble',
     explainedBy: SILENCING,
@@ -101,8 +102,21 @@ function byTaint(pod: Pod, node: string, story: Story, now: number): Cause {
   }
 }
 
-/** A longer delay means that the controller-manager was down meanwhile, because it starts to count again after each restart. */
+/** The taint comes this long after the node's state at most, if the controllers work. */
 const USUAL_DELAY_MICROS = 10_000_000
+
+function lostSince(node: string, story: Story, now: number): number {
+  const ready = conditionOf(objectAt<Node>(story, `nodes/${node}`) ?? null, 'Ready')
+  return parseTime(ready?.lastTransitionTime ?? '') ?? now
+}
+
+/** True if a controller-manager has begun to work since the node was lost. It counts from its own start. */
+function wasInterrupted(node: string, { told }: Story): boolean {
+  const lost = told.findLast(({ key }) => key === `ready/${node}`)?.seq ?? 0
+  return told.some(
+    ({ key, seq, tone }) => seq > lost && tone === 'good' && key.startsWith('works/kube-controller-manager'),
+  )
+}
 
 function lostFor(node: string, time: Text, isLate: boolean, pods: Items): Text {
   const kind = Object.keys(pods).length === 1 ? 'Pod ' : ''

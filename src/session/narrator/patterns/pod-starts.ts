@@ -232,13 +232,14 @@ function madeBy(kind: string, items: Items, how: How, isGradual = false): Text {
 
 function nobodyPlaces({ key }: Change<Pod>, { story }: Scene): readonly Telling[] {
   if (!isGone(story, 'kube-scheduler')) return []
-  const all = objectsOf<Pod>(story, 'pods').filter(({ spec }) => spec.nodeName === undefined).length
+  const all = objectsOf<Pod>(story, 'pods').filter(
+    ({ metadata, spec }) => spec.nodeName === undefined && metadata.namespace !== 'kube-system',
+  ).length
   return [
     {
       key: 'nobody-places',
       items: { [shortName(key)]: '' },
       about: [key],
-      explainedBy: ['process-down', 'process-frozen', 'host-down', 'process-crash'],
       tone: 'trouble',
       short: text('waits for a node', '等待节点'),
       until: /^works\/kube-scheduler/,
@@ -249,7 +250,8 @@ function nobodyPlaces({ key }: Change<Pod>, { story }: Scene): readonly Telling[
       say: (items) => {
         const own = Object.keys(items).length
         const pods = count(own, 'Pod')
-        const [inAll, chinese] = all > own ? [`, ${all} in all`, `（一共 ${all} 个）`] : ['', '']
+        const [inAll, chinese] =
+          all > own ? [` (${all} with the earlier ones)`, `（加上之前的共 ${all} 个）`] : ['', '']
         return text(
           `${pods.en} without a node${inAll}: kube-scheduler isn’t running, and nothing else chooses one.`,
           `${pods['zh-CN']} 没有节点${chinese}：只有 kube-scheduler 会选择节点，而它没有运行。`,

@@ -5,7 +5,7 @@ import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { SERVICE_NAME_LABEL } from '../../../sim/api/labels.ts'
 import type { Endpoint, EndpointSlice, Pod, Service } from '../../../sim/api/objects.ts'
-import { isCutOff, originOf } from '../credit.ts'
+import { isCutOff, menderOf, originOf } from '../credit.ts'
 import { labelsText, podsOfService } from '../outages.ts'
 import type { ServiceName } from '../scene.ts'
 import { isGone, objectAt, readyBehind } from '../scene.ts'
@@ -134,7 +134,7 @@ export function endpointsKey(service: string): string {
 
 const ON_ITS_WAY: ReadonlySet<string> = new Set(['ContainerCreating', 'PodInitializing'])
 
-const isStarting = ({ metadata, status }: Pod): boolean =>
+export const isStarting = ({ metadata, status }: Pod): boolean =>
   metadata.deletionTimestamp === undefined &&
   status.phase === 'Pending' &&
   (status.containerStatuses ?? []).every(({ state }) => ON_ITS_WAY.has(state?.waiting?.reason ?? ''))
@@ -270,7 +270,8 @@ function actsBehind(
   const service = story.objects.get(registryKeyOf(`services/${namespace}/${name}`))?.seq ?? 0
   const acts = changed.map((pod) => {
     const written = story.objects.get(registryKeyOf(`pods/${namespace}/${pod}`))?.seq ?? 0
-    return originOf(story, Math.max(written, service), events).act?.seq ?? 0
+    const { act } = originOf(story, Math.max(written, service), events)
+    return (now.length > before.length ? menderOf(story, act) : act)?.seq ?? 0
   })
   return [...new Set(acts)].filter((act) => act > 0)
 }
@@ -286,7 +287,10 @@ export function tellEndpoints({ object, previous }: Change<EndpointSlice>, scene
   if (service === 'kubernetes') return [tellApiservers(now)]
   const pods = count(now, 'Pod')
   const own = podsBehind(story, whose)
-  const staying = own.filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+  // A Pod on a silent machine is not on its way. Its replacement belongs to that fault.
+  const staying = own.filter(
+    ({ metadata, spec }) => metadata.deletionTimestamp === undefined && !isCutOff(story, spec.nodeName ?? ''),
+  )
   const why = now === 0 ? whyNone(own, previous === null, story) : null
   const isNew = stillNew(story, `${whose.namespace}/${service}`) !== undefined
   const state = why === null ? (isNew ? withFirstPods : withPods)(service, pods) : withoutPods(service, why)

@@ -12,6 +12,7 @@ import type { Remedy, Scene, Story, Telling } from '../story.ts'
 import { count, text } from '../texts.ts'
 import type { Change } from './change.ts'
 import { conditionOf } from './change.ts'
+import { isStarting } from './services.ts'
 import type { Versions } from './versions.ts'
 import { newSetOf, PRESENT, readyNow, versionsOf } from './versions.ts'
 
@@ -91,6 +92,7 @@ function ready(
         : {}),
       tone: wanted === 0 ? 'plain' : isWhole ? 'good' : ready < before ? 'trouble' : 'plain',
       short,
+      awaits: ready > before && !isWhole && running(story, key) >= wanted,
       ...(isWhole ? { wasShort: short } : {}),
       // The sentence about the deletion already covers the loss.
       ...(ready < before && !isWhole ? { spare: true } : {}),
@@ -99,6 +101,16 @@ function ready(
     },
   ]
 }
+
+/** The number of a workload's Pods that run or start, on machines that can be reached. */
+const running = (story: Story, workload: string): number =>
+  objectsOf<Pod>(story, 'pods').filter(
+    (pod) =>
+      `${pod.metadata.namespace}/${pod.metadata.name}`.startsWith(`${workload}-`) &&
+      pod.spec.nodeName !== undefined &&
+      !isCutOff(story, pod.spec.nodeName) &&
+      (isStarting(pod) || (pod.status.phase === 'Running' && pod.metadata.deletionTimestamp === undefined)),
+  ).length
 
 const SCALABLE: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet'])
 

@@ -10,7 +10,7 @@ import { scopeOf, useView } from '../../store/view.ts'
 import type { Rect } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
 import { useLightPods } from '../pods/versions.ts'
-import { namePlaces } from './mark-names.ts'
+import { ARROW, namePlaces } from './mark-names.ts'
 import { visitedName } from './ways.ts'
 
 /** The least number of columns. They leave room for the next seconds. */
@@ -24,6 +24,8 @@ const HEAD = 26
 const FOOT = 16
 /** The size of their letters, as in the style sheets. */
 const LETTER = { usual: 13, large: 16 }
+/** The room of the two sums, in such letters. */
+const SUMS = 17
 
 export function Floors({ layout }: { readonly layout: Layout }) {
   return (
@@ -126,19 +128,18 @@ function Marks({ name, rect, letter, step, whole }: MarksProps) {
       },
     ]
   })
-  const places = namePlaces(shown, rect)
+  const places = namePlaces(shown, { ...rect, sums: SUMS * letter })
   const bottom = rect.y + rect.height
   return shown.map((mark) => {
     const place = places.get(mark)
-    // Only a line with a name reaches down to the names, so none is crossed out.
+    // Only a line with a name reaches into the row of that name, so none is crossed out.
+    const top = place?.isAbove === true ? rect.y + 2 : rect.y + HEAD - 4
     return (
       <g key={mark.key} className={`floor-mark is-${mark.kind}`}>
-        <path
-          d={`M${mark.x.toFixed(1)} ${rect.y + HEAD - 4}V${place === undefined ? bottom - FOOT : bottom}`}
-        />
+        <path d={`M${mark.x.toFixed(1)} ${top}V${place?.isAbove === false ? bottom : bottom - FOOT}`} />
         {place === undefined ? null : (
-          <text x={place} y={bottom - 2}>
-            {mark.text}
+          <text x={place.left} y={place.isAbove ? rect.y + 14 : bottom - 2}>
+            {place.isBefore ? `${mark.text}${ARROW}` : mark.text}
           </text>
         )}
       </g>

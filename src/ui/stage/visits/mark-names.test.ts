@@ -8,24 +8,34 @@ const placesOf = (...marks: readonly (readonly [x: number, part: Part | null, si
   [
     ...namePlaces(
       marks.map(([x, part, since = 0]) => ({ x, losses: part === null ? null : { part, since }, width: 70 })),
-      { x: 0, width: 300 },
+      { x: 0, width: 300, sums: 100 },
     ),
-  ].map(([{ x }, left]) => [x, left])
+  ].map(([{ x }, { left, isAbove }]) => (isAbove ? [x, left, 'above'] : [x, left]))
 
 test('the cause of losses keeps its name among newer acts, and a harmless act gets none', () => {
   expect(placesOf([20, null], [25, 'caused'], [40, 'prolonged'], [150, null], [290, 'ended'])).toEqual([
     [25, 29],
-    [290, 216],
+    [290, 196],
   ])
 })
 
 test('the cause of earlier losses does not take the room of the latest one', () => {
-  expect(placesOf([5, 'caused', 1], [40, 'caused', 9], [50, 'caused', 9])).toEqual([[40, 44]])
+  expect(placesOf([5, 'caused', 1], [40, 'caused', 9], [50, 'caused', 9])).toEqual([
+    [40, 44],
+    [50, 54, 'above'],
+  ])
+})
+
+test('a late cause whose name lies under earlier losses leaves those their name', () => {
+  expect(placesOf([120, 'caused', 1], [250, 'caused', 9])).toEqual([
+    [250, 156],
+    [120, 124, 'above'],
+  ])
 })
 
 test('without losses the newest acts have names, and no name covers another one or its line', () => {
   expect(placesOf([25, null], [40, null], [290, null])).toEqual([
-    [290, 216],
+    [290, 196],
     [40, 44],
   ])
 })

@@ -1,4 +1,5 @@
-// Chooses the acts that get a name under the floor. There is one row for names. Once some act has lost requests, only those with a part
+// Chooses the acts that get a name on the floor. Names stand in a row below it; a cause without room there gets its name above.
+// Once some act has lost requests, only those with a part
 // in that are named: a harmless name where the losses begin would get the blame.
 import type { NarrationCard } from '../../../protocol/views.ts'
 
@@ -11,43 +12,61 @@ export interface Mark {
 
 /** Between a line and its name, and between two names. */
 const GAP = 4
+/** A name that stands before its line has an arrow to it, because it may lie under earlier losses. */
+export const ARROW = ' →'
+const ARROW_WIDTH = 20
+
+export interface NamePlace {
+  readonly left: number
+  readonly isAbove: boolean
+  readonly isBefore: boolean
+}
+
+type Span = readonly [from: number, to: number]
 
 /**
  * @param marks oldest first
- * @returns the left edge of each name that has room
+ * @param floor `sums` is the width of the numbers at the end of the upper row
+ * @returns the place of each name that has room
  */
 export function namePlaces<One extends Mark>(
   marks: readonly One[],
-  floor: { readonly x: number; readonly width: number },
-): ReadonlyMap<One, number> {
-  const newest = marks.toReversed()
+  floor: { readonly x: number; readonly width: number; readonly sums: number },
+): ReadonlyMap<One, NamePlace> {
   // The latest losses come first. Among their causes the oldest does, because they began with it.
   const causes = marks
     .filter(({ losses }) => losses?.part === 'caused')
     .toSorted((a, b) => (b.losses?.since ?? 0) - (a.losses?.since ?? 0))
-  const others = newest.filter(
-    (mark) => !causes.includes(mark) && (mark.losses !== null || causes.length === 0),
-  )
-  const order = [...causes, ...others]
-  const taken: (readonly [from: number, to: number])[] = []
-  const places = new Map<One, number>()
-  for (const mark of order) {
+  const others = marks
+    .toReversed()
+    .filter((mark) => !causes.includes(mark) && (mark.losses !== null || causes.length === 0))
+  const end = floor.x + floor.width
+  const below: Span[] = []
+  const above: Span[] = [[end - floor.sums, end]]
+  const places = new Map<One, NamePlace>()
+  for (const mark of [...causes, ...others]) {
     const { x, width } = mark
-    const sides = [
-      [x, x + GAP + width],
-      [x - GAP - width, x],
-    ] as const
-    const side = sides.find(
-      ([from, to]) =>
-        from >= floor.x &&
-        to <= floor.x + floor.width &&
-        taken.every(([left, right]) => to + GAP <= left || from - GAP >= right),
-    )
+    const after: Span = [x, x + GAP + width]
+    const before: Span = [x - GAP - width - ARROW_WIDTH, x]
+    const rows = causes.includes(mark) ? [below, above] : [below]
+    const found = [after, before]
+      .flatMap((span) => rows.map((row) => ({ span, row })))
+      .find(
+        ({ span: [from, to], row }) =>
+          from >= floor.x &&
+          to <= end &&
+          row.every(([left, right]) => to + GAP <= left || from - GAP >= right),
+      )
     // If the most important act has no room for its name, another name would get the blame.
-    if (side === undefined && places.size === 0) break
-    if (side === undefined) continue
-    taken.push(side)
-    places.set(mark, side[0] === x ? x + GAP : side[0])
+    if (found === undefined && places.size === 0) break
+    if (found === undefined) continue
+    const { span, row } = found
+    row.push(span)
+    places.set(mark, {
+      left: span === after ? x + GAP : span[0],
+      isAbove: row === above,
+      isBefore: span === before,
+    })
   }
   return places
 }
