@@ -113,6 +113,7 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     /also sent requests/,
     ['You cut the power to node-3'],
   ],
+  ['until it is back', [send, cut('node-3'), 5, MEND, 5], /also sent requests/, []],
   ['one that sent none is not missed', [send, cut('node-1'), 5], /also sent requests/, []],
   [
     'the return of a machine places no Pod that waited for the scheduler',

@@ -62,7 +62,7 @@ export function tellHost({ target, step }: HostEvent, { story }: Scene): readonl
     return [
       {
         ...telling,
-        ends: new RegExp(`^nobody-starts/${target}$`),
+        ends: new RegExp(`^(nobody-starts|sender)/${target}$`),
         say: () => starts(target, isNode ? missingIn(story.stage) : null),
         was: text(`${target} started.`, `${target} 开机了。`),
         until: /^(majority$|works\/kube-apiserver)/,

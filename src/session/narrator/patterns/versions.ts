@@ -28,7 +28,7 @@ export interface Versions {
 /** Words for versions with the same images. */
 export const PRESENT: Versions = {
   wanted: text('the present template', '现在的模板'),
-  before: text('the template before', '之前的模板'),
+  before: text('the earlier template', '之前的模板'),
 }
 
 const setsOf = (deployment: Deployment, story: Story): readonly ReplicaSet[] =>

@@ -46,7 +46,6 @@ export function fewerVisitors(node: string, { acts }: Story): readonly Telling[]
     {
       key: `sender/${node}`,
       about: [node],
-      until: new RegExp(`^ready/${node}$`),
       say: () =>
         text(
           `${node} also sent requests. Those are missing in the graph now: they count neither as served nor as lost.`,
