@@ -12,6 +12,7 @@ import { Foresight } from './foresight.ts'
 import type { Outage } from './outages.ts'
 import { outagesIn, outageText } from './outages.ts'
 import { firstRulesKey } from './patterns/first-rules.ts'
+import { withStuckPods } from './patterns/pod-trouble.ts'
 import { standstillOf } from './patterns/standstill.ts'
 import { asScripted, isOnlyHint, narrationAt } from './present.ts'
 import type { Story } from './story.ts'
@@ -21,8 +22,8 @@ import { Judge, MOST_SUGGESTED } from './suggestions/judge.ts'
 import { mendingVisits } from './suggestions/mending.ts'
 import { Offers } from './suggestions/offers.ts'
 
-/** The narrator tells this much of the future. */
-const AHEAD_MICROS = 600_000_000
+/** The narrator tells this much of the future: a bit more than the 10 minutes after which a rollout counts as failed. */
+const AHEAD_MICROS = 620_000_000
 const SPARE_MICROS = 20_000_000
 /** The clock runs between two calls. The next piece of the future makes up for that. */
 const CAUGHT_UP_MICROS = 5_000_000
@@ -83,7 +84,8 @@ export function narrate(session: Session): Narration {
       ? { suggestions: firstThings(session, done), judged: true }
       : suggestionsFor(session, future, outages, isQuiet)
   const scripted = new Set(branch.commands.flatMap((one) => (one.scripted ? [one.at] : [])))
-  const standstill = standstillOf(branch.stage.at(session.length))
+  const stage = branch.stage.at(session.length)
+  const standstill = standstillOf(stage)
   const shown = (card: NarrationCard): NarrationCard =>
     scripted.has(card.at)
       ? asScripted(card)
@@ -92,7 +94,9 @@ export function narrate(session: Session): Narration {
         : card
   return {
     // Lessons make some mistakes on purpose, so they get no hints.
-    cards: cards.filter((card) => !scripted.has(card.at) || !isOnlyHint(card)).map(shown),
+    cards: cards
+      .filter((card) => !scripted.has(card.at) || !isOnlyHint(card))
+      .map((card) => withStuckPods(shown(card), stage)),
     happenings,
     standstill,
     outages: outages.map(outageText),

@@ -60,6 +60,8 @@ export interface NarrationCard {
   readonly lines: readonly NarrationLine[]
   /** True if one of these lines is about to count further: "1 Pod" becomes "2 Pods". */
   readonly goesOn: boolean
+  /** Pods of this act still can't start, so its card must stay within reach. */
+  readonly hasStuckPods?: true
   /** The future consequences, if nobody acts. */
   readonly next: readonly NarrationLine[]
   /** The repair of a lasting fault: an id for `heal`, and a label. */

@@ -127,6 +127,25 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     /sends requests to 5 Pods/,
     ['You cut the power to node-1'],
   ],
+  [
+    'a command that had its result waits for nothing',
+    ['scale deployment web --replicas=4', 5, cut('node-1'), 60, down('kube-apiserver-1'), 5],
+    /This waits for/,
+    [],
+  ],
+  [
+    'a scheduler that is back soon places all waiting Pods itself',
+    [
+      down('kube-scheduler-1'),
+      20,
+      'scale deployment web --replicas=4',
+      MEND,
+      'scale deployment web --replicas=5',
+      20,
+    ],
+    /scheduler chooses/,
+    ['You started kube-scheduler-1 again'],
+  ],
   ['a drain ends', ['drain node-2 --ignore-daemonsets', 40], /is drained/, ['You began to drain node-2']],
   [
     'but not without its kubelet',
@@ -161,4 +180,12 @@ test('a workload comes back with the size that it had', () => {
 test('a power cut is not summed up by the recovery from it', () => {
   lab.try(cut('node-1'), 380)
   expect(lab.cards()[0]?.outcome?.en).toBe('evicted')
+})
+
+test('a wrong image stays within reach under later acts, until it is mended', () => {
+  const stuck = () => lab.cards().flatMap(({ act, hasStuckPods }) => (hasStuckPods ? [act.en] : []))
+  lab.try('set image deployment/web nginx=nginx:9.99', 10, 'cordon node-1')
+  expect(stuck()).toEqual(['You changed the image of Deployment web to nginx:9.99'])
+  for (const step of ['rollout undo deployment/web', 5]) lab.do(step)
+  expect(stuck()).toEqual([])
 })

@@ -6,10 +6,12 @@ import { domAnimation, LazyMotion, MotionConfig } from 'framer-motion'
 import { lazy, Suspense, useEffect, useRef, useState } from 'react'
 import type { Narration, NarrationCard, Suggestion, Visits } from '../../protocol/views.ts'
 import { useClock } from '../design/moment.ts'
+import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { noteBlame } from '../store/blame.ts'
-import { request } from '../store/host.ts'
+import { call, request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
+import { notify } from '../store/notices.ts'
 import { useSteady } from '../store/steady.ts'
 import { scopeOf, useView } from '../store/view.ts'
 import { LookedBackBar } from '../timeline/past-bar.tsx'
@@ -142,6 +144,8 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   const [chosen, setChosen] = useState<{ readonly id: number; readonly newest: number | undefined } | null>(
     null,
   )
+  // A task says itself what to do next.
+  const hasTask = useView(({ lesson }) => lesson?.challenge?.outcome === 'open')
   const [isLong, setLong] = useState(false)
   const [skippedAt, setSkippedAt] = useState<number | null>(null)
   // A new act opens its card, even if the user had opened another one.
@@ -152,15 +156,16 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   if (open === undefined) return null
   const shown = new Set([
     ...latest(cards, 1 + few),
+    ...cards.filter(({ hasStuckPods }) => hasStuckPods),
     ...latest(happenings, Math.min(few, SHOWN_HAPPENINGS)),
     open,
   ])
   const hidden = all.length - shown.size
   // Open the card that describes the skipped moment.
-  const skip = ({ at, card }: Ahead): void => {
+  const skip = ({ at, card }: Ahead): Promise<unknown> => {
     setSkippedAt(useView.getState().clock.now)
     if (card !== open) setChosen({ id: card.id, newest })
-    request('seek', { at, rest: true })
+    return call('seek', { at, rest: true }).catch((error: unknown) => notify(reasonOf(error)))
   }
   const calm =
     nextAct !== undefined
@@ -196,7 +201,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
             />
           ),
         )}
-        {complete && judged && open.next.length === 0 && !isOnlyHint(open) ? (
+        {complete && judged && open.next.length === 0 && !isOnlyHint(open) && !hasTask ? (
           <SuggestionList title={texts.tryNext} suggestions={suggestions.filter((one) => one !== visits)} />
         ) : null}
       </div>
@@ -221,6 +226,7 @@ function Row({ card, isAct, isNewest, choose }: RowProps) {
       type="button"
       className="narrator-row"
       data-act={isAct}
+      data-stuck={card.hasStuckPods}
       data-newest={isNewest || undefined}
       onClick={choose}
     >
@@ -236,7 +242,7 @@ function Row({ card, isAct, isNewest, choose }: RowProps) {
 interface FootProps {
   readonly card: NarrationCard
   readonly cards: readonly NarrationCard[]
-  readonly skip: (to: Ahead) => void
+  readonly skip: (to: Ahead) => Promise<unknown>
   /** True if the user can return to the moment before it and do something else. */
   readonly isAct: boolean
   readonly visits: Suggestion | undefined

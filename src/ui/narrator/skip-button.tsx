@@ -31,7 +31,8 @@ function useWaitForClass(wait: number): void {
 interface SkipButtonProps {
   readonly card: NarrationCard
   readonly cards: readonly NarrationCard[]
-  readonly skip: (to: Moment<NarrationCard>) => void
+  /** Resolves when time is there. Minutes with visitors take seconds. */
+  readonly skip: (to: Moment<NarrationCard>) => Promise<unknown>
 }
 
 export function SkipButton({ card, cards, skip }: SkipButtonProps) {
@@ -46,13 +47,16 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
   const pressed = useRef<Offer<Moment<NarrationCard>> | null>(null)
   /** The first offer after an act, if the key was pressed before a press could count. */
   const wanted = useRef<Moment<NarrationCard> | null>(null)
-  const { to, phase } = offer
+  const [isBusy, setBusy] = useState(false)
+  const { to } = offer
+  const phase = isBusy ? 'sought' : offer.phase
   useWaitForClass(to === undefined || phase !== 'open' ? 0 : to.at - now)
   const go = (moment: Moment<NarrationCard>): void => {
     wanted.current = null
     noteSkip()
     setOffer({ ...offer, phase: 'sought' })
-    skip(moment)
+    setBusy(true)
+    void skip(moment).finally(() => setBusy(false))
   }
   useEffect(() => {
     if (to !== undefined && to === wanted.current && phase === 'open') go(to)
@@ -86,7 +90,7 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
       onClick={({ detail }) => press(detail === 0)}
     >
       <span>
-        {says}
+        {isBusy && !isReached ? texts.skipping : says}
         {to.card.id === card.id ? null : (
           <small>
             <Sentence text={texts.from(translated(to.card.act))} />

@@ -109,13 +109,14 @@ export const lostToNoAddress = (service: string, address: string): Reason => ({
   ),
 })
 
-export const lostWithoutRules = (service: string, node: string): Reason => ({
+/** @param isStuck the cluster can't be changed */
+export const lostWithoutRules = (service: string, node: string, isStuck: boolean): Reason => ({
   said: {
     how: 'rules',
     once: true,
     is: text(
-      `Some requests to ${shortName(service)} get no answer: ${node} has no forwarding rules yet, so those that begin there lead nowhere.`,
-      `发往 ${shortName(service)} 的一些请求没有响应：${node} 上还没有转发规则，从那里发出的请求无处可去。`,
+      `Some requests to ${shortName(service)} get no answer: ${node} has no forwarding rules yet, so those that begin there lead nowhere.${isStuck ? ' It gets them only when the cluster works again.' : ''}`,
+      `发往 ${shortName(service)} 的一些请求没有响应：${node} 上还没有转发规则，从那里发出的请求无处可去。${isStuck ? '要等集群恢复正常，它才会有规则。' : ''}`,
     ),
     was: text(
       `Some requests to ${shortName(service)} got no answer: ${node} had no forwarding rules yet, so those that began there led nowhere.`,

@@ -37,7 +37,12 @@ export function tellPodStart(change: Change<Pod>, scene: Scene): readonly Tellin
 function placing(change: Change<Pod>, pod: Pod, node: string, scene: Scene): readonly Telling[] {
   if (conditionOf(change.previous, 'PodScheduled')?.status === 'False') return [hasPlace(change, pod, node)]
   const written = scene.before.objects.get(change.event.key)?.at ?? change.event.at
-  return change.event.at - written > LATE_MICROS ? [placedLate(change, pod, node)] : made(change, pod, scene)
+  const isBack = scene.story.told.some(
+    ({ key, tone, at }) => tone === 'good' && at > written && key.startsWith('works/kube-scheduler'),
+  )
+  return isBack || change.event.at - written > LATE_MICROS
+    ? [placedLate(change, pod, node)]
+    : made(change, pod, scene)
 }
 
 /** A scheduler at work chooses a node within this time, even for hundreds of Pods. */
@@ -150,7 +155,7 @@ function hasPlace(change: Change<Pod>, pod: Pod, node: string): Telling {
 
 /** No scheduler worked when the Pod was created. */
 const placedLate = (change: Change<Pod>, pod: Pod, node: string): Telling => ({
-  key: `placed-late/${ownerOf(pod)?.name ?? shortName(change.key)}`,
+  key: 'placed-late',
   items: { [shortName(change.key)]: node },
   about: ownersOf(change, pod),
   why: text(

@@ -1,9 +1,11 @@
 // Sentences about trouble of Pods: images, crashes, probes, networks.
 
+import type { Picture } from '../../../projections/picture.ts'
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { parseTime } from '../../../sim/api/formats/time.ts'
 import type { Container, Event, Pod } from '../../../sim/api/objects.ts'
+import type { NarrationCard } from '../narration-view.ts'
 import { objectAt, ownerOf } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { plain, podsOf, text } from '../texts.ts'
@@ -77,6 +79,20 @@ function waits(
       ...(trouble?.remedy == null ? {} : { remedy: trouble.remedy }),
     },
   ]
+}
+
+const STUCK = /Image|CrashLoop|ConfigError/
+
+/** Marks a card that tells of Pods which still can't start. */
+export function withStuckPods(card: NarrationCard, { pods }: Picture): NarrationCard {
+  const told = card.lines.filter(({ key }) => key.startsWith('waits/'))
+  const isStuck =
+    told.length > 0 &&
+    pods.values().some(({ namespace, name, owner, status, deleting }) => {
+      const whose = owner?.split('/')[1] ?? `${namespace}/${name}`
+      return !deleting && STUCK.test(status) && told.some(({ key }) => key.endsWith(`/${whose}`))
+    })
+  return isStuck ? { ...card, hasStuckPods: true } : card
 }
 
 const SECOND = 1_000_000

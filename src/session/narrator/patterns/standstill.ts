@@ -111,7 +111,9 @@ export function tellBegunInVain(
 function isUnderWay({ seq, what, refused }: Act, story: Story): boolean {
   if (what.kind === 'node')
     return !story.told.some(({ act, key }) => act === seq && key === `takes/${what.name}`)
-  if (what.kind !== 'command' || refused) return false
+  // Pods that are lost after the command had its result are not its business.
+  const isDone = story.told.some(({ act, tone }) => act === seq && tone === 'good')
+  if (what.kind !== 'command' || refused || isDone) return false
   return what.written.some(({ resource, object }) => {
     const stored = objectAt(story, `${resource}/${object}`)
     const progress = stored === undefined ? undefined : KINDS.find(resource)?.progress?.(stored)

@@ -386,7 +386,7 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     return {
       about: [entry],
       card: standstill ?? story.acts.findLast((act) => isOff(act) && act.about.has(entry))?.seq ?? null,
-      ...lostWithoutRules(service, entry),
+      ...lostWithoutRules(service, entry, standstill !== undefined),
     }
   if (kind === 'timed-out' && target === null && isOldAddress(story, service, way.host)) {
     const deletion = story.acts.findLast((act) => hasDeleted(act, service))

@@ -223,7 +223,9 @@ function stepByStep({ key, wanted: all, total, updated, versions, spared }: Roll
           `${replaced} of ${all} ${replaced === 1 ? 'is' : 'are'} ready with ${wanted.en} so far`,
           `${all} 个中已有 ${replaced} 个换成 ${wanted['zh-CN']} 并就绪`,
         ]
-  if (isAlone || replaced === all)
+  // The line stands before those about single Pods, so the final count would come too early.
+  if (replaced === all) return text(`${name} replaces its Pods step by step.`, `${name} 逐步更换 Pod。`)
+  if (isAlone)
     return text(`${name} replaces its Pods step by step: ${soFar}.`, `${name} 逐步更换 Pod：${chinese}。`)
   if (spared > 0)
     return text(

@@ -63,7 +63,7 @@ export const nameOf = ({ act }: Move): string =>
 const AFTERMATH = 90
 
 /** Plays the moves except those at the places in `without`. Returns the time of each act, and the lost requests. */
-export function play(lab: Lab, plan: readonly Move[], without: readonly number[] = []) {
+function play(lab: Lab, plan: readonly Move[], without: readonly number[] = []) {
   const { session } = lab
   lab.try(() => session.act({ do: 'send-requests', service: 'default/web', perSecond: 5 }), 3)
   const first = session.length

@@ -19,6 +19,7 @@ export const narrator = {
   skip: (time: string, moment: string) => `Skip ${time}, to “${moment}”`,
   skipOnly: (time: string) => `Skip ${time}`,
   reached: (moment: string) => `Now: “${moment}”`,
+  skipping: 'Skipping…',
   reachedOnly: 'The wait is over',
   from: (act: string) => `from: ${act}`,
   fromAt: (act: string, time: string) => `from: ${act} (${time})`,

@@ -22,6 +22,7 @@ export const narrator: Texts<typeof english> = {
   skip: (time, moment) => `跳过 ${time}，到“${moment}”`,
   skipOnly: (time) => `跳过 ${time}`,
   reached: (moment) => `现在：“${moment}”`,
+  skipping: '正在跳过……',
   reachedOnly: '等待结束',
   from: (act) => `起因：${act}`,
   fromAt: (act, time) => `起因：${act}（${time}）`,
