@@ -134,14 +134,15 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     [],
   ],
   [
-    'a scheduler that is back soon places all waiting Pods itself',
+    'a scheduler that is back places all waiting Pods itself, also those that waited only seconds',
     [
       down('kube-scheduler-1'),
       20,
       'scale deployment web --replicas=4',
       MEND,
+      10,
       'scale deployment web --replicas=5',
-      20,
+      30,
     ],
     /scheduler chooses/,
     ['You started kube-scheduler-1 again'],

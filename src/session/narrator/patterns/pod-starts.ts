@@ -7,7 +7,7 @@ import { isRequest } from '../../../sim/api/messages.ts'
 import type { Pod } from '../../../sim/api/objects.ts'
 import { wasMissing } from '../gaps.ts'
 import { doesNotRun, isGone, objectsOf, ownerOf } from '../scene.ts'
-import type { Happened, Items, Scene, Telling } from '../story.ts'
+import type { Happened, Items, Scene, Story, Telling } from '../story.ts'
 import { count, nodesOf, plain, podsOf, text } from '../texts.ts'
 import type { Change } from './change.ts'
 import { conditionOf } from './change.ts'
@@ -37,12 +37,17 @@ export function tellPodStart(change: Change<Pod>, scene: Scene): readonly Tellin
 function placing(change: Change<Pod>, pod: Pod, node: string, scene: Scene): readonly Telling[] {
   if (conditionOf(change.previous, 'PodScheduled')?.status === 'False') return [hasPlace(change, pod, node)]
   const written = scene.before.objects.get(change.event.key)?.at ?? change.event.at
-  const isBack = scene.story.told.some(
-    ({ key, tone, at }) => tone === 'good' && at > written && key.startsWith('works/kube-scheduler'),
+  const repair = repairOfScheduler(scene.story, written)
+  if (repair !== undefined) return [{ ...placedLate(change, pod, node), card: repair, takesOver: true }]
+  return change.event.at - written > LATE_MICROS ? [placedLate(change, pod, node)] : made(change, pod, scene)
+}
+
+/** The last repair that has brought a scheduler back to work since this time. */
+function repairOfScheduler({ acts, told }: Story, since: number): number | undefined {
+  const backs = told.filter(
+    ({ key, tone, at }) => tone === 'good' && at > since && key.startsWith('works/kube-scheduler'),
   )
-  return isBack || change.event.at - written > LATE_MICROS
-    ? [placedLate(change, pod, node)]
-    : made(change, pod, scene)
+  return acts.findLast(({ seq, what }) => what.kind === 'heal' && backs.some(({ act }) => act === seq))?.seq
 }
 
 /** A scheduler at work chooses a node within this time, even for hundreds of Pods. */
