@@ -135,6 +135,29 @@ test('the terminal is one line; its output folds with the next act on the stage,
   await expect(output).toBeHidden()
 })
 
+test('a confirmation folds off the graph of the visitors, and a table stays', { tag: '@rare' }, async ({
+  open,
+  page,
+}) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const { texts } = vitrine
+  const output = page.getByRole('log', { name: texts.kubectl.output })
+  await page.evaluate(async () => {
+    await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
+    await window.vitrine!.kubectl('expose deployment web --port=80')
+  })
+  // The Pods aren't ready yet. The visitors wait for them and for the rules.
+  await vitrine.narration.getByRole('button', { name: texts.narrator.visits('web') }).click()
+  await expect(vitrine.column.getByRole('button', { name: texts.visits.unfold })).toBeVisible()
+  await vitrine.pass(5)
+  await expect(page.locator('.floor-none')).toHaveText('0')
+  expect(await vitrine.kubectl('kubectl scale deployment web --replicas=4')).toContain('scaled')
+  await expect(output).toBeHidden()
+  await vitrine.kubectl('kubectl get pods')
+  await page.waitForTimeout(4_000)
+  await expect(output).toBeVisible()
+})
+
 test('one door leads to the tools for experts, and whoever opened it finds it open again', async ({
   open,
   page,
