@@ -41,7 +41,10 @@ const QUIET_MICROS = 3_000_000
 const isOver = ({ at, answered }: Loss, now: number): boolean =>
   answered >= ENOUGH_ANSWERED && now - at >= QUIET_MICROS
 
-/** The answers in a row that prove a recovery, for each Pod of the list. Luck gives as many once in 160,000 times. After new rules, half as many are enough. */
+/**
+ * The answers in a row that prove a recovery, for each Pod of the list. Luck gives as many once in 160,000 times. After new rules,
+ * half as many are enough.
+ */
 const ANSWERED_PER_POD = 12
 const MOST_ANSWERED = 600
 

@@ -1,4 +1,4 @@
-// A question to the cluster is an act, too, so `kubectl get` in the past begins a second history. Nobody who only looks means that.
+// A question to the cluster is an act, too, so `kubectl get` in the past begins a second history. A reader who only looks doesn't expect that.
 import type { TimelineView } from '../../protocol/frame.ts'
 import { tellsOnly } from '../store/run-command.ts'
 

@@ -65,6 +65,7 @@ export const crashOf = ({ acts }: Story, pod: string): Act | undefined =>
       what.kind === 'fault' && ENDS_CONTAINER.has(what.fault) && `${what.target}/`.startsWith(`${pod}/`),
   )
 
+/** The sentence about a node that loses its network, or gets it back. */
 const nodeCutOff = (node: string, isOver: boolean): Telling => ({
   key: isOver ? 'over' : 'effect',
   about: [node],

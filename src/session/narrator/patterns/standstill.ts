@@ -111,7 +111,7 @@ export function tellBegunInVain(
 function isUnderWay({ seq, what, refused }: Act, story: Story): boolean {
   if (what.kind === 'node')
     return !story.told.some(({ act, key }) => act === seq && key === `takes/${what.name}`)
-  // Pods that are lost after the command had its result are not its business.
+  // A command that has had its result doesn't wait for Pods that are lost later.
   const isDone = story.told.some(({ act, tone }) => act === seq && tone === 'good')
   if (what.kind !== 'command' || refused || isDone) return false
   return what.written.some(({ resource, object }) => {

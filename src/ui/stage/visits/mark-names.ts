@@ -1,6 +1,5 @@
 // Chooses the acts that get a name on the floor. Names stand in a row below it; a cause without room there gets its name above.
-// Once some act has lost requests, only those with a part
-// in that are named: a harmless name where the losses begin would get the blame.
+// Once some act has lost requests, only those with a part in that are named: a harmless name where the losses begin would get the blame.
 import type { NarrationCard } from '../../../protocol/views.ts'
 
 export interface Mark {
