@@ -190,3 +190,8 @@ test('a wrong image stays within reach under later acts, until it is mended', ()
   for (const step of ['rollout undo deployment/web', 5]) lab.do(step)
   expect(stuck()).toEqual([])
 })
+
+test('a warning about a Pod that only counts as ready stays in the past form', () => {
+  lab.try(cut('node-2'), 'cordon node-2', 'scale deployment web --replicas=4', 70)
+  expect(lab.cardsThatSay(/counted as ready, but 1/)).toEqual(['You scaled Deployment web to 4'])
+})

@@ -45,7 +45,7 @@ test('a moment of a rollout is named by how many Pods of the new template are re
 test('a Deployment that is scaled to none in the middle of a rollout has no Pods left, and has not rolled out', () => {
   lab.try(BAD, 5, 'scale deployment/web --replicas=0', 40)
   const told = linesOf().map(bothOf).join()
-  expect(told).toMatch(/web has no Pods left/)
+  expect(told).toMatch(/web has no ready Pods left/)
   expect(told).not.toMatch(/rollout|all 0/i)
 })
 
@@ -69,7 +69,7 @@ test('one Pod is not spoken of as all', () => {
 
 test('no Pods are left only when the last one has gone', () => {
   lab.try('apply -f db.yaml', 40, 'scale statefulset/db --replicas=0')
-  const line = linesOf().find(({ text }) => text.en === 'db has no Pods left.')
+  const line = linesOf().find(({ text }) => text.en === 'db has no ready Pods left.')
   expect(line?.short?.en).toBe('0 of 0 ready')
 })
 

@@ -6,7 +6,7 @@ import type { VisitedService } from '../../protocol/views.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { sendRequests, stopRequests } from '../store/strike.ts'
 import { useView } from '../store/view.ts'
-import { useIsLosing } from './is-losing.ts'
+import { isLosing } from './is-losing.ts'
 import { useIsSilent } from './is-silent.ts'
 import { shortened } from './short-names.ts'
 import { podsOf } from './who-answered.ts'
@@ -35,7 +35,9 @@ export function VisitsCard({ name, acts = true, isCompared = false, isShort = fa
   const isVisited = (service?.perSecond ?? 0) > 0
   const isSilent = useIsSilent(name)
   const share = isSilent ? null : (service?.share ?? null)
-  const isInTrouble = useIsLosing(name)
+  const isInTrouble = useView(
+    ({ stage }) => service !== undefined && isLosing(service, name.slice(0, name.indexOf('/')), stage.pods),
+  )
   const [isOpen, setOpen] = useState(false)
   const isFolded = isShort && !isOpen
   const chart = service === undefined ? null : <Chart service={service} second={second} />

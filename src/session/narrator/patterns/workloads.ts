@@ -97,7 +97,7 @@ function ready(
       // The sentence about the deletion already covers the loss.
       ...(ready < before && !isWhole ? { spare: true } : {}),
       say: () => (lost > 0 ? onlyByRecords(name, wanted, lost) : sentence(kind, name, ready, wanted)),
-      was: sentenceThen(kind, name, ready, wanted),
+      was: lost > 0 ? onlyByRecordsThen(name, wanted, lost) : sentenceThen(kind, name, ready, wanted),
     },
   ]
 }
@@ -131,7 +131,7 @@ const keepsEnding = (story: Story, workload: string): boolean =>
   )
 
 function sentence(kind: string, name: string, ready: number, wanted: number): Text {
-  if (wanted === 0) return text(`${name} has no Pods left.`, `${name} 已经没有 Pod。`)
+  if (wanted === 0) return text(`${name} has no ready Pods left.`, `${name} 已经没有就绪的 Pod。`)
   if (ready < wanted)
     return text(
       `The ${kind} ${name} has ${ready} of ${wanted} Pods ready.`,
@@ -148,9 +148,15 @@ const onlyByRecords = (name: string, wanted: number, lost: number): Text =>
     `${name} 的 ${wanted} 个 Pod 都算作就绪，但有 ${lost} 个连不上：集群还不知道所在的机器已经失联。`,
   )
 
+const onlyByRecordsThen = (name: string, wanted: number, lost: number): Text =>
+  text(
+    `All ${wanted} Pods of ${name} counted as ready, but ${lost} couldn’t be reached.`,
+    `${name} 的 ${wanted} 个 Pod 当时都算作就绪，但有 ${lost} 个连不上。`,
+  )
+
 /** The same sentence after the number has changed. */
 function sentenceThen(kind: string, name: string, ready: number, wanted: number): Text {
-  if (wanted === 0) return text(`${name} had no Pods left.`, `${name} 当时没有 Pod。`)
+  if (wanted === 0) return text(`${name} had no ready Pods left.`, `${name} 当时没有就绪的 Pod。`)
   if (ready < wanted)
     return text(
       `The ${kind} ${name} had ${ready} of ${wanted} Pods ready.`,
