@@ -33,6 +33,10 @@ test('a late cause whose name lies under earlier losses leaves those their name'
   ])
 })
 
+test('a cause that comes just before the earlier losses are over gets its name', () => {
+  expect(placesOf([230, 'caused', 1], [290, 'caused', 1])).toEqual([[290, 196]])
+})
+
 test('without losses the newest acts have names, and no name covers another one or its line', () => {
   expect(placesOf([25, null], [40, null], [290, null])).toEqual([
     [290, 196],

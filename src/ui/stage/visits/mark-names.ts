@@ -14,6 +14,8 @@ const GAP = 4
 /** A name that stands before its line has an arrow to it, because it may lie under earlier losses. */
 export const ARROW = ' →'
 const ARROW_WIDTH = 20
+/** Lines of the same losses that are closer than this stand together. */
+const TOGETHER = 20
 
 export interface NamePlace {
   readonly left: number
@@ -32,10 +34,11 @@ export function namePlaces<One extends Mark>(
   marks: readonly One[],
   floor: { readonly x: number; readonly width: number; readonly sums: number },
 ): ReadonlyMap<One, NamePlace> {
-  // The latest losses come first. Among their causes the oldest does, because they began with it.
-  const causes = marks
-    .filter(({ losses }) => losses?.part === 'caused')
-    .toSorted((a, b) => (b.losses?.since ?? 0) - (a.losses?.since ?? 0))
+  const all = marks.filter(({ losses }) => losses?.part === 'caused')
+  const startOf = (mark: One): number =>
+    all.find(({ x, losses }) => losses?.since === mark.losses?.since && mark.x - x < TOGETHER)?.x ?? mark.x
+  // The latest cause comes first. Among causes that stand together the oldest does, because the losses began with it.
+  const causes = all.toSorted((a, b) => startOf(b) - startOf(a))
   const others = marks
     .toReversed()
     .filter((mark) => !causes.includes(mark) && (mark.losses !== null || causes.length === 0))
