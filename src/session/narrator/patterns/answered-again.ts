@@ -10,7 +10,7 @@ import { endpointsKey } from './services.ts'
 /** The key of the sentence that the losses are over. Those of the losses begin with it. */
 export const over = (service: string): string => `visits/${service}`
 
-/** The losses of a Service are over. Each card that told of them says so. */
+/** The losses of a Service are over. Each card that told of them says so, unless its fault had ended long before. */
 export function answeredAgain({ before, story }: Scene): readonly Telling[] {
   return [...before.losses].flatMap(([service, loss]) => {
     if (story.losses.has(service)) return []

@@ -10,7 +10,7 @@ export const addressKey = (service: string): string => `address/${service}`
 export const firstRulesKey = (service: string): string => `first-rules/${service}`
 
 /**
- * The sentence about the address of a Service whose rules have never led to a Pod.
+ * The last sentence about the address of a Service, if no rules have led to a Pod since. A deletion is such a sentence, too.
  * @param before the `seq` of the event at which that is asked
  */
 export function stillNew(

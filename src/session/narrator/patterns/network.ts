@@ -211,8 +211,9 @@ export function tellLoss(
 ): readonly Telling[] {
   const lost = events.find(message)
   if ((reason !== 'dropped' && reason !== 'partition') || lost === undefined || !isMessage(lost)) return []
-  // Lost requests of visitors have their own sentences, and so do the reports about them.
+  // Lost requests of visitors have their own sentences.
   if (['traffic-request', 'traffic-answer', 'visitor-turn'].includes(lost.type)) return []
+  // A message from a runtime to kubectl would puzzle a reader who has typed nothing.
   if (lost.to === 'kubectl' && lost.from.endsWith('/containerd')) return []
   const [from, to] = [processName(lost.from), processName(lost.to)]
   const [en, zh] = [`${from.en} to ${to.en}`, `${from['zh-CN']} 发给 ${to['zh-CN']} `]
