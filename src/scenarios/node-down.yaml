@@ -25,7 +25,7 @@ prepare:
             metadata: { labels: { app: web } }
             spec:
               containers:
-                - name: web
+                - name: nginx
                   image: nginx:1.29
                   ports: [{ containerPort: 80 }]
         ---
@@ -202,7 +202,7 @@ chapters:
 
             `kubectl describe pod` 的 Conditions 里能看到。`kubectl get nodes` 也会显示 `NotReady`。
         look: [records, kubectl, nodes]
-        proof: { kind: object, key: pods/default/$pod(web-), fields: ['status.containerStatuses[web].ready', 'status.conditions[Ready].status'] }
+        proof: { kind: object, key: pods/default/$pod(web-), fields: ['status.containerStatuses[nginx].ready', 'status.conditions[Ready].status'] }
         on: { type: output, stdout: '/1.1 +Running/' }
         after: none-ready
       - id: no-execute

@@ -4,9 +4,9 @@ name: pod-creation
 title: { en: What happens when you create a Pod?, zh-CN: 创建一个 Pod，要经过哪些步骤？ }
 about:
   en: >-
-    These machines are busy, and you want one more thing to run there: a copy of `web`. One command will do. But 13 steps lie between that command and a running **Pod**. Follow them one by one.
+    These machines are busy, and you want one more thing to run there: a copy of `web`. One command will do. But about ten steps lie between that command and a running **Pod**. Follow them one by one.
   zh-CN: >-
-    这三台机器都有活干，你还想运行一份 `web`。敲一条命令就够了，可从这条命令到 **Pod** 运行起来，中间有 13 步。一步一步跟着看。
+    这三台机器都有活干，你还想运行一份 `web`。敲一条命令就够了，可从这条命令到 **Pod** 运行起来，中间有十来步。一步一步跟着看。
 seed: 11
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

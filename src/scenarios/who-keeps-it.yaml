@@ -98,8 +98,8 @@ chapters:
             text: { en: A new Pod with a new name, zh-CN: 来一个新 Pod，名字也新 }
             right: true
             because:
-              en: The ReplicaSet only counts, and one was missing.
-              zh-CN: ReplicaSet 只管数量，发现少了一个，就补一个。
+              en: A controller only counts, and one was missing.
+              zh-CN: 控制器只管数量，发现少了一个，就补一个。
           - id: one
             text: { en: Only one Pod is left, zh-CN: 只剩一个 Pod }
             right: false

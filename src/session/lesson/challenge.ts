@@ -28,7 +28,7 @@ const lastsMicros = (part: Given['goal'][number]): number =>
 export class Challenge {
   private readonly session: Session
   private readonly text: Given
-  private readonly begunAt: number
+  private readonly takenAt: number
   /** The number of events before the task began. */
   private readonly begun: number
   private readonly verdicts = new Map<string, Verdict>()
@@ -39,7 +39,7 @@ export class Challenge {
   constructor(session: Session, text: Given) {
     this.session = session
     this.text = text
-    this.begunAt = session.cursor
+    this.takenAt = session.cursor
     this.begun = session.branch.recording.length
   }
 
@@ -78,6 +78,7 @@ export class Challenge {
     return {
       id: this.text.id,
       hint: { en: resolveNames(hint.en, stage), 'zh-CN': resolveNames(hint['zh-CN'], stage) },
+      takenAt: this.takenAt,
       begunAt: this.timedFrom(branch, cursor) ?? null,
       held: goal.flatMap((one, index) => ('says' in one ? [reached?.[index] === true] : [])),
       outcome: known?.outcome ?? (this.isLate(branch, cursor) ? 'late' : 'open'),
@@ -89,10 +90,10 @@ export class Challenge {
   /** Returns undefined until the user gives the command that starts the clock. */
   private timedFrom(branch: Branch, at: number): number | undefined {
     const { since } = this.text
-    if (since === undefined) return this.begunAt
+    if (since === undefined) return this.takenAt
     return branch.commands.findLast(
       (given) =>
-        given.at >= this.begunAt &&
+        given.at >= this.takenAt &&
         given.at <= at &&
         given.command.do === 'kubectl' &&
         given.command.line.includes(since),

@@ -127,6 +127,8 @@ export interface ChallengeView {
   readonly id: string
   /** A hint with the current names of this cluster, so its commands can be run unchanged. */
   readonly hint: Text
+  /** The moment at which the reader took the task. What came before is the lesson's. */
+  readonly takenAt: number
   /** The start of the task's clock. Null: a command starts it. */
   readonly begunAt: number | null
   /** For each step: true if it holds. */

@@ -127,6 +127,7 @@ function outagesAt(session: Session, { acts, told }: Story): readonly Outage[] {
     stage: branch.stage.at(length),
     acts: acts.filter(isPast),
     told: told.filter(isPast),
+    story: () => storyOf(session, length),
   }
   return outagesIn(present, visitedAt(session))
 }

@@ -188,3 +188,18 @@ test('a port that is mended while the controllers are stopped waits for them, an
     'You started kube-controller-manager-1 again',
   ])
 })
+
+test('a machine that returns while kube-apiserver is down shares the blame with that', () => {
+  const cut: Step = { fault: 'host-down', target: 'node-3' }
+  lab.try(send, 2, cut, 10, down('kube-apiserver-1'), 10, { heal: 'fault-1' }, 10)
+  const latest = lab.cards().at(-1)?.losses
+  expect(latest?.part).toBe('caused')
+  const blamed = lab.cards().filter(({ losses }) => losses?.since === latest?.since)
+  expect(blamed.map(({ act }) => act.en)).toEqual([
+    'You stopped kube-apiserver-1',
+    'You turned node-3 back on',
+  ])
+  expect(judged().outages[0]?.en).toMatch(/without forwarding rules/)
+  for (const step of [{ heal: 'fault-2' }, 60]) lab.do(step)
+  expect(judged().outages).toEqual([])
+})

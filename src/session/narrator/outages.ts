@@ -6,6 +6,7 @@ import type { Text } from '../../protocol/text.ts'
 import type { Endpoint, Pod, Service } from '../../sim/api/objects.ts'
 import { selectorFromMap, selectorMatches } from '../../sim/api/selectors/label-selector.ts'
 import { isCutOff } from './credit.ts'
+import { hasNoRules } from './rules.ts'
 import type { Stored } from './scene.ts'
 import { isGone, objectsOf, readyBehind } from './scene.ts'
 import type { Act, Story } from './story.ts'
@@ -17,6 +18,7 @@ import { hasOldPort, oldPortText, wrongPortOf, wrongPortText } from './wrong-por
  * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
  * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list has Pods that are gone, and no controller runs.
  * `unnoticed` and `moved`: its list has a Pod on a silent machine, or a Pod's old address, and the controllers can't work.
+ * `no-rules`: a machine is back without forwarding rules, and the cluster can't be read.
  * `port`: its Pods listen on another port. `old-port`: its list has an earlier port, and no controller runs.
  */
 export interface Outage {
@@ -28,6 +30,7 @@ export interface Outage {
     | 'stale'
     | 'unnoticed'
     | 'moved'
+    | 'no-rules'
     | 'port'
     | 'old-port'
   /** As it is, or as it was before its deletion. */
@@ -37,7 +40,10 @@ export interface Outage {
 }
 
 /** The acts and the sentences up to the cursor, and the cluster there. */
-type Present = Pick<Story, 'objects' | 'stage' | 'acts' | 'told'>
+type Present = Pick<Story, 'objects' | 'stage' | 'acts' | 'told'> & {
+  /** The whole story up to the cursor. It takes time to get, so it is asked for only in a standstill. */
+  readonly story: () => Story
+}
 
 /** @param visited Services that get requests, as `namespace/name` */
 export function outagesIn(present: Present, visited: ReadonlySet<string>): readonly Outage[] {
@@ -63,13 +69,20 @@ function reasonOf(service: Service, written: number, present: Present): Outage['
   const isLate = isLosing && isGone(present, 'kube-controller-manager') && hasOldPort(service, present)
   if (isLate) return 'old-port'
   const listed = readyBehind(present, service.metadata)
-  if (listed.length > 0) return wrongIn(listed, present)
+  if (listed.length > 0)
+    return wrongIn(listed, present) ?? (isLosing && lacksRules(present) ? 'no-rules' : null)
   const hasPods = objectsOf<Pod>(present, 'pods').some(
     (pod) => pod.metadata.namespace === service.metadata.namespace,
   )
   return hasPods && service.spec.selector !== undefined && podsOfService(present, service).length === 0
     ? 'strangers'
     : 'empty'
+}
+
+function lacksRules(present: Present): boolean {
+  if (missingIn(present.stage) === null) return false
+  const story = present.story()
+  return story.stage.nodes.values().some(({ name }) => !isCutOff(story, name) && hasNoRules(story, name))
 }
 
 /** Working controllers mend a list within a minute, and the card of the cause says so. */
@@ -138,6 +151,11 @@ export function outageText({ reason, service: { metadata, spec }, port }: Outage
       return text(
         `The list of the Service ${name} still leads to a machine that doesn’t answer. The controllers would change it, and they aren’t working.`,
         `Service ${name} 的名单上还有 Pod 在没有响应的机器上。名单由控制器更新，而控制器没有在工作。`,
+      )
+    case 'no-rules':
+      return text(
+        `A machine is back, but without forwarding rules for ${name}. They come from kube-apiserver, which can’t give any now.`,
+        `有机器恢复了，但上面没有 ${name} 的转发规则。规则要从 kube-apiserver 读取，而现在读不到。`,
       )
     case 'old-port':
       return oldPortText(name)

@@ -27,6 +27,24 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     /All 3 Pods of web are ready/,
     ['You started the kubelet on node-1 again'],
   ],
+  [
+    'a Pod that is made for the old number says so',
+    [CONTROLLERS, `delete pod ${pod}`, 'scale deployment web --replicas=1', 5, MEND, 30],
+    /smaller number hasn’t reached it yet/,
+    ['You started kube-controller-manager-1 again'],
+  ],
+  [
+    'a second deletion of a Pod says that it changes nothing',
+    [cut(node), `delete pod ${pod} --wait=false`, `delete pod ${pod} --wait=false`],
+    /already being deleted/,
+    [`You deleted Pod ${pod}`],
+  ],
+  [
+    'a program that was stopped does not come back with its machine',
+    [down('node-2/kube-proxy'), cut('node-2'), 5, { heal: 'fault-2' }, 5],
+    /starts, without the kube-proxy/,
+    ['You turned node-2 back on'],
+  ],
   ['Pods that lose their labels were not missing before', ['label pods --all app-', 5], /had to wait/, []],
   [
     'and their ReplicaSet lets them go',

@@ -24,7 +24,7 @@ test('a machine without Pods: nothing is said of Pods', () => {
   expect(lines[0]).toBe(
     `Everything on ${node} stops, without a last message. The record still says that ${node} is Ready.`,
   )
-  expect(lines).toContainEqual(expect.stringMatching(/marks it Unknown\.$/))
+  expect(lines).toContainEqual(expect.stringMatching(/marks it Unknown \(kubectl says NotReady\)\.$/))
 })
 
 test('of a Pod that waits for its image the record says what its tile says', () => {

@@ -78,6 +78,7 @@ async function alongActs(direction: Direction): Promise<void> {
 
 /** For the page keys of a clicker: goes to the next or previous milestone of the story. */
 function toMilestone(direction: Direction): void {
+  if (isAway() && direction === 1 && useMode.getState().present) return pressPrinted('ArrowRight')
   if (isAway()) return void alongActs(direction)
   const { scenario, story } = useView.getState()
   const all: readonly MilestoneText[] = scenario?.chapters.flatMap(({ milestones }) => milestones) ?? []

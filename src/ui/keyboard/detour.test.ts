@@ -19,9 +19,14 @@ test('a lesson has more to come, and a detour does not give it away', () => {
   expect(momentInDetour([card(false, 1, [5])], 2 * SECOND, -1)).toBeNull()
 })
 
-test('it goes on to what follows from a change of one’s own', () => {
+test('after a change of one’s own it goes to the next moment, whichever act causes it', () => {
   const cards = [card(false, 1, [5]), card(true, 2, [50, 300])]
-  expect(momentInDetour(cards, 3 * SECOND, 1)).toBe(50 * SECOND)
+  expect(momentInDetour(cards, 3 * SECOND, 1)).toBe(5 * SECOND)
+})
+
+test('a typo is no such change', () => {
+  const typo = { ...card(true, 2, []), lines: [{ ...lineAt(2), tone: 'hint' as const }] }
+  expect(momentInDetour([card(false, 1, [5]), typo], 3 * SECOND, 1)).toBeNull()
 })
 
 test('a command that changed nothing does not hide what was changed before it', () => {

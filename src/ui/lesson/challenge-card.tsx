@@ -1,6 +1,7 @@
 // The reader's present task: its text, one tool to begin with, and the cluster's reaction.
 
-import { useEffect, useRef } from 'react'
+import './challenge-card.css'
+import type { MouseEvent } from 'react'
 import type { ChallengeView } from '../../protocol/views.ts'
 import { parseLightMarkdown } from '../design/light-markdown.ts'
 import { useDuration, useHowLong } from '../design/moment.ts'
@@ -30,11 +31,6 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
   const lesson = useView(({ scenario }) => scenario?.name ?? '')
   const isTyping = useMode(({ typing }) => typing)
   const { outcome, begunAt, at, dueAt } = challenge
-  const actions = useRef<HTMLElement>(null)
-  // The user may have scrolled down. The buttons for the next step come into view with the verdict.
-  useEffect(() => {
-    if (outcome !== 'open') actions.current?.scrollIntoView({ block: 'nearest' })
-  }, [outcome])
   if (text === undefined) return null
   const isTimed = text.within !== null && begunAt !== null
   const spent = isTimed ? duration(Math.max(0, (at ?? now) - begunAt)) : null
@@ -51,8 +47,10 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
       <ul className="challenge-steps">
         {text.steps.map((step, index) => (
           <li key={step.en} data-held={challenge.held[index] === true}>
-            <span aria-hidden="true">{challenge.held[index] === true ? '✓' : '○'}</span>{' '}
-            <WholeWords>{translated(step)}</WholeWords>
+            <span aria-hidden="true">{challenge.held[index] === true ? '✓' : '○'}</span>
+            <span>
+              <WholeWords>{translated(step)}</WholeWords>
+            </span>
             <span className="visually-hidden">
               {challenge.held[index] === true ? texts.isSo : texts.notYet}
             </span>
@@ -60,6 +58,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
         ))}
       </ul>
     )
+  const isDone = outcome === 'reached'
   const isShort = text.steps.length <= MOST_IN_HEAD
   return (
     <>
@@ -67,11 +66,14 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
         <h2>
           <WholeWords>{translated(text.title)}</WholeWords>
         </h2>
-        <p className="challenge-state" aria-live="polite">
-          <span aria-hidden="true">{sign}</span>
-          {state}
-        </p>
-        {isShort ? steps : null}
+        <div className="challenge-row">
+          <p className="challenge-state" aria-live="polite">
+            <span aria-hidden="true">{sign}</span>
+            {state}
+          </p>
+          {isDone ? null : <HintButton challenge={challenge.id} />}
+        </div>
+        {isShort && !isDone ? steps : null}
         {outcome !== 'open' || dueAt === null || dueAt <= now ? null : (
           <button
             type="button"
@@ -81,29 +83,47 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
             {texts.letPass(howLong(dueAt - now))}
           </button>
         )}
-      </header>
-      <section className="challenge" ref={actions} aria-label={texts.tryYourself}>
-        {isShort ? null : steps}
-        {outcome === 'reached' ? null : <Hint challenge={challenge.id} source={translated(challenge.hint)} />}
-        {outcome === 'open' ? (
-          isTyping ? null : (
-            <button type="button" className="framed" onClick={openTerminal}>
-              {texts.typeCommand}
+        {outcome === 'open' ? null : (
+          <div className="challenge-ways">
+            <button type="button" className="framed" onClick={() => request('challenge', challenge.id)}>
+              {texts.tryAgain}
             </button>
-          )
-        ) : (
-          <button type="button" className="framed" onClick={() => request('challenge', challenge.id)}>
-            {texts.tryAgain}
+            {isDone ? (
+              <>
+                <OtherTasks />
+                <NextLesson after={lesson} />
+              </>
+            ) : null}
+          </div>
+        )}
+      </header>
+      <section className="challenge" aria-label={texts.tryYourself}>
+        {isShort && !isDone ? null : steps}
+        {isDone ? null : <Hint challenge={challenge.id} source={translated(challenge.hint)} />}
+        {outcome !== 'open' || isTyping ? null : (
+          <button type="button" className="framed" onClick={openTerminal}>
+            {texts.typeCommand}
           </button>
         )}
-        {outcome === 'reached' ? (
-          <>
-            <OtherTasks />
-            <NextLesson after={lesson} />
-          </>
-        ) : null}
       </section>
     </>
+  )
+}
+
+/** It stands in the head, so the hint is within reach when the column has scrolled. */
+function HintButton({ challenge }: { readonly challenge: string }) {
+  const texts = useTexts().lesson
+  const isOpen = useMode(({ hint }) => hint === challenge)
+  const press = ({ currentTarget }: MouseEvent): void => {
+    const column = currentTarget.closest('.column')
+    const isInSight = isOpen && column?.scrollTop === 0
+    useMode.setState({ hint: isInSight ? null : challenge })
+    column?.scrollTo({ top: 0 })
+  }
+  return (
+    <button type="button" className="quiet" aria-expanded={isOpen} onClick={press}>
+      {texts.hint}
+    </button>
   )
 }
 
@@ -114,14 +134,9 @@ function Hint({ challenge, source }: { readonly challenge: string; readonly sour
   const commands = parseLightMarkdown(source)
     .flat()
     .flatMap(({ kind, text }) => (kind === 'code' && /^(?:time |kubectl |docker )/.test(text) ? [text] : []))
+  if (!isOpen) return null
   return (
-    <details
-      open={isOpen}
-      onToggle={({ currentTarget: { open } }) => {
-        if (open !== isOpen) useMode.setState({ hint: open ? challenge : null })
-      }}
-    >
-      <summary>{texts.hint}</summary>
+    <div className="challenge-hint">
       <Prose source={source} />
       {commands.map((command) => (
         <button
@@ -134,7 +149,7 @@ function Hint({ challenge, source }: { readonly challenge: string; readonly sour
           <span aria-hidden="true">↳</span> <CommandLine line={command} />
         </button>
       ))}
-    </details>
+    </div>
   )
 }
 

@@ -6,6 +6,8 @@ import { useClock, useHowLong } from '../design/moment.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 import { Line } from './line.tsx'
+import { isOnlyHint } from './only-hint.ts'
+import { otherNews } from './other-news.ts'
 import { Sentence } from './sentence.tsx'
 import { isAtOnce, momentsOf, nextMoment, tenthsOf } from './times.ts'
 
@@ -17,14 +19,20 @@ interface CardProps {
   readonly rest: string
   /** The time at which the user last skipped a wait. He looks for the next line after it. */
   readonly skippedAt: number | null
+  /** Opens another card. */
+  readonly choose: (card: NarrationCard) => void
 }
 
-export function Card({ card, cards, rest, skippedAt }: CardProps) {
+export function Card({ card, cards, rest, skippedAt, choose }: CardProps) {
+  const texts = useTexts().narrator
   const translated = useTranslated()
   const clock = useClock()
   const since = useSince(card)
   const matters = mattersNow(card.lines)
   const sought = skippedAt === null ? undefined : card.lines.find(({ at }) => at > skippedAt)
+  const moments = momentsOf(card.lines)
+  const latest = moments.findLast(({ isFirst }) => isFirst)?.line
+  const news = isOnlyHint(card) ? undefined : otherNews(cards, card)
   return (
     <m.article
       className="narrator-card"
@@ -39,18 +47,38 @@ export function Card({ card, cards, rest, skippedAt }: CardProps) {
         <time>{clock(card.at)}</time>
       </header>
       <ol>
-        {momentsOf(card.lines).map(({ line, isFirst }) => (
+        {moments.map(({ line, isFirst }) => (
           <Line
             key={`${line.key} ${line.seq}`}
             line={line}
             time={isFirst && line.tone !== 'hint' ? since(line.at) : null}
             hasHappened
             matters={line === matters}
-            isNewest={line === card.lines.at(-1)}
+            isNewest={news === undefined && line === card.lines.at(-1)}
+            isLatestStart={news === undefined && line === latest}
             isSought={line === sought}
           />
         ))}
       </ol>
+      {news === undefined ? null : (
+        <section className="narrator-other">
+          <button type="button" className="narrator-from" onClick={() => choose(news.card)}>
+            <Sentence text={texts.fromAt(translated(news.card.act), clock(news.card.at))} />
+          </button>
+          <ol>
+            {news.lines.map((line, index) => (
+              <Line
+                key={`${line.key} ${line.seq}`}
+                line={line}
+                time={index === 0 ? clock(line.at) : null}
+                hasHappened
+                matters={line === mattersNow(news.lines)}
+                isNewest={line === news.lines.at(-1)}
+              />
+            ))}
+          </ol>
+        </section>
+      )}
       {isOnlyHint(card) ? null : <Ahead card={card} cards={cards} rest={rest} />}
     </m.article>
   )
@@ -64,7 +92,7 @@ function useSince(card: NarrationCard): (at: number) => string {
 }
 
 /** The future effects of this act. If there are none, the next effect of another act. */
-function Ahead({ card, cards, rest }: Omit<CardProps, 'skippedAt'>) {
+function Ahead({ card, cards, rest }: Pick<CardProps, 'card' | 'cards' | 'rest'>) {
   const texts = useTexts().narrator
   const translated = useTranslated()
   const clock = useClock()
@@ -100,10 +128,6 @@ function Ahead({ card, cards, rest }: Omit<CardProps, 'skippedAt'>) {
     </section>
   )
 }
-
-/** True if the act had no effect on the cluster, so there is nothing to wait for. */
-export const isOnlyHint = ({ lines, next }: NarrationCard): boolean =>
-  next.length === 0 && lines.length > 0 && lines.every(({ tone }) => tone === 'hint')
 
 /**
  * The most important trouble since the cluster was last well: one that a click can fix, or else the first. Later troubles are

@@ -50,11 +50,21 @@ interface LineProps {
   readonly matters: boolean
   /** True for the last line of what has happened. */
   readonly isNewest?: boolean
+  /** True for the first line of the latest moment. */
+  readonly isLatestStart?: boolean
   /** True for the first line of the moment that the user has skipped to. */
   readonly isSought?: boolean
 }
 
-export function Line({ line, time, hasHappened, matters, isNewest = false, isSought = false }: LineProps) {
+export function Line({
+  line,
+  time,
+  hasHappened,
+  matters,
+  isNewest = false,
+  isLatestStart = false,
+  isSought = false,
+}: LineProps) {
   const texts = useTexts().narrator
   const translated = useTranslated()
   const clock = useClock()
@@ -79,6 +89,7 @@ export function Line({ line, time, hasHappened, matters, isNewest = false, isSou
       data-first={time !== null || undefined}
       data-matters={matters ? line.tone : undefined}
       data-newest={isNewest || undefined}
+      data-latest-start={isLatestStart || undefined}
     >
       {time === null ? null : (
         <button

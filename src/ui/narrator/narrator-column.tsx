@@ -2,12 +2,16 @@
 // each, the newest is a large card, and a button skips to the next event.
 
 import './narrator.css'
+import './card.css'
+import './foot.css'
+import './projector.css'
 import { domAnimation, LazyMotion, MotionConfig } from 'framer-motion'
 import { lazy, Suspense, useEffect, useRef, useState } from 'react'
 import type { Narration, NarrationCard, Suggestion, Visits } from '../../protocol/views.ts'
 import { useClock } from '../design/moment.ts'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { hasOwnFuture } from '../keyboard/detour.ts'
 import { noteBlame } from '../store/blame.ts'
 import { call, request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
@@ -15,8 +19,9 @@ import { notify } from '../store/notices.ts'
 import { useSteady } from '../store/steady.ts'
 import { scopeOf, useView } from '../store/view.ts'
 import { LookedBackBar } from '../timeline/past-bar.tsx'
-import { Card, isOnlyHint } from './card.tsx'
+import { Card } from './card.tsx'
 import { HealButtons } from './heal-buttons.tsx'
+import { isOnlyHint } from './only-hint.ts'
 import { Sentence } from './sentence.tsx'
 import { SkipButton } from './skip-button.tsx'
 import { SuggestionButton, SuggestionList } from './suggestion-list.tsx'
@@ -152,7 +157,10 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   const all = [...cards, ...happenings].toSorted((a, b) => a.at - b.at)
   const open = all.find(({ id }) => chosen?.newest === newest && id === chosen?.id) ?? cards.at(-1)
   const scroller = useRef<HTMLDivElement>(null)
-  useNewsInSight(scroller, open === undefined || open !== cards.at(-1) ? null : newsOf(all, cards))
+  // Until the first act of a task, its own text is what the reader needs.
+  const takenAt = useView(({ lesson }) => lesson?.challenge?.takenAt ?? -1)
+  const isFollowed = open !== undefined && open === cards.at(-1) && open.at >= takenAt
+  useNewsInSight(scroller, isFollowed ? newsOf(all, cards) : null)
   if (open === undefined) return null
   const shown = new Set([
     ...latest(cards, 1 + few),
@@ -161,12 +169,13 @@ function Cards({ narration, few, nextAct }: CardsProps) {
     open,
   ])
   const hidden = all.length - shown.size
-  // Open the card that describes the skipped moment.
+  // The newest card shows the effects of earlier acts, too.
   const skip = ({ at, card }: Ahead): Promise<unknown> => {
     setSkippedAt(useView.getState().clock.now)
-    if (card !== open) setChosen({ id: card.id, newest })
+    if (card !== open) setChosen(null)
     return call('seek', { at, rest: true }).catch((error: unknown) => notify(reasonOf(error)))
   }
+  const choose = ({ id }: NarrationCard): void => setChosen({ id, newest })
   const calm =
     nextAct !== undefined
       ? texts.untilYourAct(clock(nextAct))
@@ -190,14 +199,14 @@ function Cards({ narration, few, nextAct }: CardsProps) {
         ) : null}
         {(isLong ? all : all.filter((card) => shown.has(card))).map((card) =>
           card === open ? (
-            <Card key={card.id} card={card} cards={cards} rest={rest} skippedAt={skippedAt} />
+            <Card key={card.id} card={card} cards={cards} rest={rest} skippedAt={skippedAt} choose={choose} />
           ) : (
             <Row
               key={card.id}
               card={card}
               isAct={!happenings.includes(card)}
               isNewest={card === all.at(-1)}
-              choose={() => setChosen({ id: card.id, newest })}
+              choose={() => choose(card)}
             />
           ),
         )}
@@ -254,6 +263,10 @@ function Foot({ card, cards, skip, isAct, visits }: FootProps) {
   const scope = useView(scopeOf)
   // Nobody can skip the time of a cluster that others use.
   const isAttached = useMode(({ attached }) => attached)
+  const isClass = useMode(({ present }) => present)
+  const isDetour = useView(({ lesson }) => lesson !== null && lesson.challenge === null)
+  // The clicker does what the button says. After a mere typo it returns to the lesson, and gives nothing away.
+  const mayWait = !(isClass && isDetour) || hasOwnFuture(cards)
   return (
     <footer className="narrator-foot">
       {visits === undefined ? null : (
@@ -265,7 +278,7 @@ function Foot({ card, cards, skip, isAct, visits }: FootProps) {
       <HealButtons key={scope} heals={cards.flatMap(({ heal }) => heal ?? [])} />
       {isAttached ? null : (
         <div className="narrator-skip-place">
-          <SkipButton card={card} cards={cards} skip={skip} />
+          {mayWait ? <SkipButton card={card} cards={cards} skip={skip} /> : null}
         </div>
       )}
       {isAct ? (

@@ -9,6 +9,7 @@ import { useView } from '../store/view.ts'
 import { isLosing } from './is-losing.ts'
 import { useIsSilent } from './is-silent.ts'
 import { shortened } from './short-names.ts'
+import { useTaskStart } from './task-start.ts'
 import { podsOf } from './who-answered.ts'
 
 const SECONDS = 60
@@ -89,7 +90,8 @@ interface ChartProps {
 
 function Chart({ service, second }: ChartProps) {
   const texts = useLateTexts().visits
-  const shown = service.seconds.filter((one) => one.second > second - SECONDS && one.second <= second)
+  const first = Math.max(useTaskStart(), second - SECONDS + 1)
+  const shown = service.seconds.filter((one) => one.second >= first && one.second <= second)
   const most = Math.max(1, ...shown.map(({ ok, lost }) => ok + lost))
   const sum = (of: 'ok' | 'lost'): number => shown.reduce((total, one) => total + one[of], 0)
   return (

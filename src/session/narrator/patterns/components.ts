@@ -63,13 +63,15 @@ export function tellHost({ target, step }: HostEvent, { story }: Scene): readonl
       {
         ...telling,
         ends: new RegExp(`^(nobody-starts|sender)/${target}$`),
-        say: () => starts(target, isNode ? missingIn(story.stage) : null),
+        say: () => starts(target, isNode ? missingIn(story.stage) : null, keptStopped(target, story)),
         was: text(`${target} started.`, `${target} 开机了。`),
         until: /^(majority$|works\/kube-apiserver)/,
       },
     ]
   if (!isNode) return tellMaster(target, story)
-  const record = recordOf(target, story)
+  const updates = updatesBeside(target, story)
+  // An update may delete one of the machine's Pods in the next moment.
+  const record = updates.length > 0 ? text('', '') : recordOf(target, story)
   return [
     {
       ...telling,
@@ -83,13 +85,30 @@ export function tellHost({ target, step }: HostEvent, { story }: Scene): readonl
         'etcd 里存的是最后一次上报的内容，而这台机器的 kubelet 已经无法再上报。',
       ),
     },
-    ...updatesBeside(target, story),
+    ...updates,
     ...fewerVisitors(target, story),
   ]
 }
 
+/** The programs of a machine that were stopped on their own. They don't come back with the power. */
+const keptStopped = (host: string, { acts }: Story): readonly Text[] =>
+  acts.flatMap(({ what, endedAt }) =>
+    what.kind === 'fault' &&
+    what.fault === 'process-down' &&
+    endedAt === null &&
+    what.target.startsWith(`${host}/`)
+      ? [processName(what.target)]
+      : [],
+  )
+
 /** kube-apiserver answers a kubelet's first question from its cache, so that works without etcd. */
-function starts(host: string, missing: ReturnType<typeof missingIn>): Text {
+function starts(host: string, missing: ReturnType<typeof missingIn>, stopped: readonly Text[]): Text {
+  const kept = listOfTexts(stopped)
+  if (stopped.length > 0)
+    return text(
+      `${host} starts. You have stopped ${kept.en}, and that stays so until you undo it.`,
+      `${host} 开机了，但 ${kept['zh-CN']} 是你停掉的，要等你再启动。`,
+    )
   if (missing === null)
     return text(`${host} starts, and so does everything on it.`, `${host} 开机，上面的组件也随之启动。`)
   return missing === 'kube-apiserver'

@@ -51,6 +51,7 @@ import { tellUnschedulable } from './scheduling.ts'
 import { tellEndpoints, tellService } from './services.ts'
 import { tellBegunInVain, tellStandstill } from './standstill.ts'
 import { tellStored } from './stored.ts'
+import { tellDeletedAgain } from './terminating.ts'
 import { tellVisitors } from './visitors.ts'
 import { tellVisit } from './visits.ts'
 import { tellDeployment, tellProgress, tellReplicaSet } from './workloads.ts'
@@ -97,7 +98,10 @@ const SILENT: ReadonlySet<string> = new Set([
 
 export function tellingsOf(event: TraceEvent, scene: Scene): readonly Telling[] {
   if (isMessage(event))
-    return [...tellMessage(event, scene), ...(isRequest(event) ? tellBegunInVain(event, scene) : [])]
+    return [
+      ...tellMessage(event, scene),
+      ...(isRequest(event) ? [...tellBegunInVain(event, scene), ...tellDeletedAgain(event, scene)] : []),
+    ]
   switch (event.type) {
     case 'storage': {
       const { resource } = parseRegistryKey(event.key)

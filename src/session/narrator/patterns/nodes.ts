@@ -155,12 +155,12 @@ function ready(key: string, node: Node, previous: Node, story: Story): readonly 
         ),
         say: () =>
           text(
-            `${key} has sent no heartbeat for too long. kube-controller-manager marks it Unknown${hasReadyPods ? ` and its Pods not ready. ${STILL_READY.en}` : '.'}`,
-            `${key} 太久没有心跳。kube-controller-manager 把节点标为 Unknown${hasReadyPods ? `，把上面的 Pod 标为未就绪。${STILL_READY['zh-CN']}` : '。'}`,
+            `${key} has sent no heartbeat for too long. kube-controller-manager marks it Unknown (kubectl says NotReady)${hasReadyPods ? ` and its Pods not ready. ${STILL_READY.en}` : '.'}`,
+            `${key} 太久没有心跳。kube-controller-manager 把节点标为 Unknown（kubectl 显示为 NotReady）${hasReadyPods ? `，把上面的 Pod 标为未就绪。${STILL_READY['zh-CN']}` : '。'}`,
           ),
         why: text(
-          'Each kubelet checks in every 10 s: that’s its heartbeat. kube-controller-manager waits 50 s for one, because the node might just be slow. Unknown means that it can’t tell why the node is silent; `kubectl get nodes` shows that as NotReady. The node also gets the taint `unreachable`: a mark that keeps new Pods away.',
-          'kubelet 每 10 秒签到一次，这就是心跳。kube-controller-manager 会等 50 秒，因为节点也可能只是慢。Unknown 表示它不知道节点为什么没有响应，`kubectl get nodes` 里显示为 NotReady。节点还会被加上污点 `unreachable`，这个标记让新的 Pod 不再调度过去。',
+          'Each kubelet checks in every 10 s: that’s its heartbeat. kube-controller-manager waits 50 s for one, because the node might just be slow. Unknown means that it can’t tell why the node is silent. The node also gets the taint `unreachable`: a mark that keeps new Pods away.',
+          'kubelet 每 10 秒签到一次，这就是心跳。kube-controller-manager 会等 50 秒，因为节点也可能只是慢。Unknown 表示它不知道节点为什么没有响应。节点还会被加上污点 `unreachable`，这个标记让新的 Pod 不再调度过去。',
         ),
       },
     ]

@@ -4,9 +4,9 @@ import { causesOf } from '../../../projections/lookup.ts'
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { isRequest } from '../../../sim/api/messages.ts'
-import type { Pod } from '../../../sim/api/objects.ts'
+import type { Deployment, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
 import { wasMissing } from '../gaps.ts'
-import { doesNotRun, isGone, objectsOf, ownerOf } from '../scene.ts'
+import { doesNotRun, isGone, objectAt, objectsOf, ownerOf } from '../scene.ts'
 import type { Happened, Items, Scene, Story, Telling } from '../story.ts'
 import { count, nodesOf, plain, podsOf, text } from '../texts.ts'
 import type { Change } from './change.ts'
@@ -98,10 +98,17 @@ function made(change: Change<Pod>, pod: Pod, scene: Scene): readonly Telling[] {
         (other.metadata.deletionTimestamp !== undefined || other.status.phase === 'Failed'),
     ) && !isWanted(change, scene)
   const told = story.told.findLast(({ key, items: all }) => key.startsWith('made/') && name in all)
-  const key = told?.key ?? `made/${owner.name}${isInstead ? '/instead' : ''}`
+  const key =
+    told?.key ?? `made/${owner.name}${isOutdated(pod, story) ? '/outdated' : isInstead ? '/instead' : ''}`
   const isOne = Object.keys({ ...told?.items, ...items }).length === 1
   const isLate = wasMissing(story, change.event, `${pod.metadata.namespace}/${owner.name}`, scene.events)
-  const how = isLate ? 'late' : key.endsWith('/instead') ? 'instead' : 'new'
+  const how = key.endsWith('/outdated')
+    ? 'outdated'
+    : isLate
+      ? 'late'
+      : key.endsWith('/instead')
+        ? 'instead'
+        : 'new'
   return [
     {
       key,
@@ -117,6 +124,21 @@ function made(change: Change<Pod>, pod: Pod, scene: Scene): readonly Telling[] {
       ...(key.endsWith('/instead') ? oneFewer(change, pod, scene) : {}),
     },
   ]
+}
+
+/** True if the Pod is one more than its ReplicaSet or its Deployment wants by now. The controller acted on an older number. */
+function isOutdated(pod: Pod, story: Story): boolean {
+  const { namespace } = pod.metadata
+  const set = objectAt<ReplicaSet>(story, `replicasets/${namespace}/${ownerOf(pod)?.name}`)
+  if (set === undefined) return false
+  const deployment = objectAt<Deployment>(story, `deployments/${namespace}/${ownerOf(set)?.name}`)
+  const alive = objectsOf<Pod>(story, 'pods').filter(
+    (one) =>
+      ownerOf(one)?.uid === set.metadata.uid &&
+      one.metadata.deletionTimestamp === undefined &&
+      one.status.phase !== 'Failed',
+  )
+  return [set, deployment ?? set].some(({ spec }) => (spec.replicas ?? 1) < alive.length)
 }
 
 /** Joins the reason of the Pod's author with that of the scheduler. */
@@ -214,13 +236,14 @@ function placed(items: Items): Text {
   return text(`The scheduler chooses ${node.en} for it.`, `调度器为它选择了 ${node['zh-CN']}。`)
 }
 
-/** `late`: an earlier act asked for the Pods, and they were missing until now. */
-type How = 'new' | 'instead' | 'late'
+/** `late`: an earlier act asked for the Pods, and they were missing until now. `outdated`: nobody wants them any more. */
+type How = 'new' | 'instead' | 'late' | 'outdated'
 
 const HOW: Readonly<Record<How, Text>> = {
   new: plain(''),
   instead: text(' as a replacement', ' 来顶替'),
   late: text(', which had to wait until now', '（之前一直没能创建）'),
+  outdated: text(', because the new, smaller number hasn’t reached it yet', '（它还不知道副本数已经改小）'),
 }
 
 function madeBy(kind: string, items: Items, how: How, isGradual = false): Text {

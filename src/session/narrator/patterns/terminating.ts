@@ -1,7 +1,10 @@
 // Sentences about Pods that stay Terminating, because no kubelet can confirm that their containers have stopped.
+import { parseApiPath } from '../../../projections/facts.ts'
+import type { RequestMessage } from '../../../sim/api/messages.ts'
 import type { Pod } from '../../../sim/api/objects.ts'
-import { doesNotRun } from '../scene.ts'
-import type { Story, Telling } from '../story.ts'
+import type { Delivery } from '../../../sim/kernel/process.ts'
+import { doesNotRun, objectAt } from '../scene.ts'
+import type { Scene, Story, Telling } from '../story.ts'
 import { nodesOf, podsOf, text } from '../texts.ts'
 
 /** @param about names that concern the Pod */
@@ -30,4 +33,27 @@ const STAYS: Omit<Telling, 'about'> = {
     'A silent machine may still be running its containers. So the Pod’s record stays until the kubelet reports again.',
     '机器没有响应，容器却可能还在运行。所以 kubelet 重新上报之前，Pod 的记录一直保留。',
   ),
+}
+
+/** A second deletion writes nothing, so its card would be empty. One that does write, with `--force`, has other sentences. */
+export function tellDeletedAgain(
+  { from, message }: Delivery<RequestMessage>,
+  { story }: Scene,
+): readonly Telling[] {
+  if (from !== 'kubectl' || message.request.method !== 'DELETE') return []
+  const { resource, namespace, name } = parseApiPath(message.request.path)
+  const pod = resource === 'pods' ? objectAt<Pod>(story, `pods/${namespace}/${name}`) : undefined
+  if (pod?.metadata.deletionTimestamp === undefined) return []
+  return [
+    {
+      key: `deleted-again/${name}`,
+      about: [`${namespace}/${name}`],
+      spare: true,
+      say: () =>
+        text(
+          `${name} was already being deleted. Asking again doesn’t make it faster.`,
+          `${name} 本来就在删除中，再删一次也不会更快。`,
+        ),
+    },
+  ]
 }

@@ -19,6 +19,7 @@ import type { Act, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
 import { wrongPortOf } from '../wrong-port.ts'
 import { answeredAgain, over } from './answered-again.ts'
+import { backTooEarly } from './back-too-early.ts'
 import { crashOf } from './faults.ts'
 import { stillNew } from './first-rules.ts'
 import { prolonged } from './idle-controllers.ts'
@@ -150,18 +151,15 @@ export function tellVisit(
   const staysListed = blamed.said?.how === 'port' || blamed.said?.how === 'stranger'
   const longer =
     way.target === null || staysListed ? undefined : prolonged(service, way.target, blamed.card, story)
+  const repair = blamed.said?.how === 'rules' ? backTooEarly(service, way.entry, story) : undefined
+  const also = (part: PartInLoss['part'], key: string, words: ReturnType<typeof prolonged>): Telling[] =>
+    words === undefined
+      ? []
+      : [{ ...lossOf(service, { part, since }), key: begins + key, about: [], ...words }]
   return [
     ...lost({ kind, service, since, begins }, blamed, scene),
-    ...(longer === undefined
-      ? []
-      : [
-          {
-            ...lossOf(service, { part: 'prolonged', since }),
-            key: `${begins}prolonged`,
-            about: [],
-            ...longer,
-          },
-        ]),
+    ...also('prolonged', 'prolonged', longer),
+    ...also('caused', `back/${way.entry}`, repair),
   ]
 }
 

@@ -80,7 +80,10 @@ function ready(
   const deployment =
     isWhole && kind === 'Deployment' ? objectAt<Deployment>(story, `${resource}/${key}`) : undefined
   const lost = deployment === undefined ? 0 : unreachable(deployment, story)
-  const short = text(`${ready} of ${wanted} ready`, `${ready}/${wanted} 就绪`)
+  const short = text(
+    `${Math.min(ready, wanted)} of ${wanted} ready`,
+    `${Math.min(ready, wanted)}/${wanted} 就绪`,
+  )
   return [
     {
       key: `ready/${key}`,

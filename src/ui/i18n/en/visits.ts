@@ -4,7 +4,7 @@ export const visits = {
   docker: 'Docker',
   kubernetes: 'Kubernetes',
   title: (service: string) => `Requests to ${service}`,
-  share: (percent: number) => `${percent}%`,
+  share: (percent: number) => `${percent}% OK`,
   served: 'served',
   lost: 'lost',
   answered: (percent: number) => `${percent}% answered`,

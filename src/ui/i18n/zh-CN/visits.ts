@@ -7,7 +7,7 @@ export const visits: Texts<typeof english> = {
   docker: 'Docker',
   kubernetes: 'Kubernetes',
   title: (service) => `发往 ${service} 的请求`,
-  share: (percent) => `${percent}%`,
+  share: (percent) => `成功 ${percent}%`,
   served: '已接待',
   lost: '流失',
   answered: (percent) => `${percent}% 有响应`,

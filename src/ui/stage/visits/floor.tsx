@@ -2,11 +2,12 @@
 // lost ones below it. Columns stand for equal time.
 
 import { useShallow } from 'zustand/react/shallow'
-import type { VisitedColumn, Visits } from '../../../protocol/views.ts'
+import type { VisitedColumn, VisitedColumns } from '../../../protocol/views.ts'
 import { textWidth } from '../../design/text-width.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useBlame } from '../../store/blame.ts'
 import { scopeOf, useView } from '../../store/view.ts'
+import { useTaskStart } from '../../visits/task-start.ts'
 import type { Rect } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
 import { useLightPods } from '../pods/versions.ts'
@@ -41,8 +42,10 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
   const texts = useLateTexts().visits
   const isLight = useLightPods()
   const service = useView((view) => view.views.visits?.services[visitedName(view, name)])
+  const start = useTaskStart()
   if (service === undefined || service.whole.columns.length === 0) return null
-  const { columns } = service.whole
+  const whole = since(service.whole, start)
+  const { columns } = whole
   const served = columns.reduce((sum, { ok }) => sum + ok, 0)
   const lost = columns.reduce((sum, one) => sum + one.lost, 0)
   const most = Math.max(1, ...columns.map(({ ok, lost: bad }) => ok + bad))
@@ -76,7 +79,7 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
       <path className="floor-light" d={paths.light} />
       <path className="floor-lost" d={paths.lost} />
       <path className="floor-axis" d={`M${x} ${axis}H${x + width}`} />
-      <Marks name={name} rect={rect} letter={letter} step={step} whole={service.whole} />
+      <Marks name={name} rect={rect} letter={letter} step={step} whole={whole} />
       <text x={x + width} y={rect.y + 14} className="floor-sum">
         <tspan className="floor-served">{served}</tspan>
         {isWide ? <tspan dx="5">{texts.served}</tspan> : null}
@@ -89,6 +92,12 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
   )
 }
 
+/** The columns from the one that contains this second. */
+function since({ from, length, columns }: VisitedColumns, second: number): VisitedColumns {
+  const first = Math.max(0, Math.floor((second - from) / length))
+  return { from: from + first * length, length, columns: columns.slice(first) }
+}
+
 interface MarksProps {
   /** The floor's Service, or Docker's machine. */
   readonly name: string
@@ -96,7 +105,7 @@ interface MarksProps {
   /** The size of the letters in pixels. */
   readonly letter: number
   readonly step: number
-  readonly whole: Visits['services'][string]['whole']
+  readonly whole: VisitedColumns
 }
 
 /** Acts that broke or mended something, at their second. */
