@@ -1,17 +1,14 @@
 // How the page is built: from any sub-path (`base: './'`), with the simulation in a module worker.
 
 import { fileURLToPath } from 'node:url'
-import react from '@vitejs/plugin-react'
 import type { Plugin } from 'vite'
 import { defineConfig } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
-import { commandNames } from './scripts/command-names.ts'
 import { contentSecurityMeta, securityHeaders } from './scripts/content-security.mjs'
 import { earlyStage } from './scripts/early-stage.ts'
-import { firstFrames } from './scripts/first-frames.ts'
-import { lessonSummaries } from './scripts/lesson-summaries.ts'
 import { scenarioModules } from './scripts/scenario-modules.ts'
 import { listExercises } from './scripts/serve-exercises.mjs'
+import { sourcePlugins } from './scripts/source-plugins.ts'
 
 /** What comes with zooming and is of no use here. */
 const standIns = {
@@ -79,18 +76,7 @@ export default defineConfig({
   base: './',
   // A path that does not exist answers 404 instead of the page, so that a broken link is seen.
   appType: 'mpa',
-  plugins: [
-    react(),
-    contentSecurity,
-    scenarioModules(),
-    lessonSummaries(),
-    commandNames(),
-    firstFrames(),
-    earlyStage,
-    listExercises('practice'),
-    keptAssets,
-    offline,
-  ],
+  plugins: [sourcePlugins(), contentSecurity, earlyStage, listExercises('practice'), keptAssets, offline],
   worker: {
     format: 'es',
     plugins: () => [scenarioModules()],

@@ -2,12 +2,8 @@
 // one module graph in a thread, which saves most of the start-up time. The rest is isolated file by file.
 // `npx vitest run FILE` runs the sources. `npm run unit` compiles them first, which pays only for many tests.
 
-import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { commandNames } from './scripts/command-names.ts'
-import { firstFrames } from './scripts/first-frames.ts'
-import { lessonSummaries } from './scripts/lesson-summaries.ts'
-import { scenarioModules } from './scripts/scenario-modules.ts'
+import { sourcePlugins } from './scripts/source-plugins.ts'
 import { compiled, ISOLATED, NEVER_COMPILED, ONLY_SWEPT, SETUP } from './scripts/unit-tests.ts'
 
 export default defineConfig(({ mode }) => {
@@ -20,7 +16,7 @@ export default defineConfig(({ mode }) => {
   const runner = isCompiled ? { experimental: { viteModuleRunner: false, nodeLoader: false } } : {}
   const others = [...NEVER_COMPILED, ...leftOut]
   return {
-    plugins: [react(), scenarioModules(), lessonSummaries(), commandNames(), firstFrames()],
+    plugins: sourcePlugins(),
     test: {
       environment: 'node',
       pool: 'threads',

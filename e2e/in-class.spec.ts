@@ -111,6 +111,26 @@ test("a lesson's motion waits behind a blank screen, and while somebody looks in
   await expect.poll(async () => (await vitrine.state()).lesson?.waiting).toBe(true)
 })
 
+test('after a power cut the clicker goes where the button says, and the cause stays in sight', async ({
+  page,
+  open,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  const vitrine = await open({ query: { scenario: 'rolling-update', step: 'fourth-runs', present: '1' } })
+  const { narration } = vitrine
+  await vitrine.settled()
+  await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
+  const skip = narration.locator('.narrator-skip[aria-disabled="false"]')
+  for (const moment of ['requests are lost', 'rolled out']) {
+    await expect(skip).toContainText(moment)
+    await page.keyboard.press('PageDown')
+  }
+  // The update is an earlier act, and the card of the power cut stays open.
+  await expect(narration.getByRole('heading', { level: 2 })).toHaveText('You cut the power to node-1')
+  await expect(narration.getByText(/counts as complete/)).toBeInViewport({ ratio: 0.9 })
+  await expect(narration.getByRole('button', { name: /^from: You changed the image/ })).toBeInViewport()
+})
+
 interface Screen {
   readonly width: number
   readonly height: number

@@ -205,3 +205,24 @@ for (const name of isSweep ? lessons.map((lesson) => lesson.name) : ['node-down'
       expect(await pictureOf(vitrine), `beat ${beat}`).toEqual(played[beat])
     }
   })
+
+test('a task begins without the losses of its lesson, and keeps its hint and its ways on in sight', {
+  tag: '@rare',
+}, async ({ page, open }) => {
+  await page.setViewportSize({ width: 1366, height: 700 })
+  const vitrine = await open({ query: { scenario: 'node-down' } })
+  const { column, texts } = vitrine
+  await vitrine.finishLesson()
+  await expect(page.locator('.floor-missed')).toBeVisible()
+  await column.getByRole('article').first().getByRole('button').click()
+  await expect(page.locator('.floor-none')).toHaveText('0')
+  await vitrine.kubectl('scale deployment web --replicas=2')
+  await vitrine.pass(10)
+  await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
+  await vitrine.pass(60)
+  await column.getByRole('button', { name: texts.lesson.hint }).click()
+  await expect(column.getByText('Before you pull the plug')).toBeInViewport()
+  await vitrine.pass(320)
+  await expect(column.getByText(`✓ ${texts.lesson.reached}`)).toBeInViewport()
+  await expect(column.getByRole('link', { name: texts.lesson.nextLesson })).toBeInViewport({ ratio: 1 })
+})

@@ -4,13 +4,9 @@
 import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import react from '@vitejs/plugin-react'
 import type { Plugin } from 'vite'
 import { defineConfig, normalizePath } from 'vite'
-import { commandNames } from './command-names.ts'
-import { firstFrames } from './first-frames.ts'
-import { lessonSummaries } from './lesson-summaries.ts'
-import { scenarioModules } from './scenario-modules.ts'
+import { sourcePlugins } from './source-plugins.ts'
 import { COMPILED, NEVER_COMPILED, SETUP } from './unit-tests.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -37,7 +33,7 @@ export default defineConfig({
   root,
   logLevel: 'error',
   publicDir: false,
-  plugins: [sourcePaths, react(), scenarioModules(), lessonSummaries(), commandNames(), firstFrames()],
+  plugins: [sourcePaths, sourcePlugins()],
   build: {
     ssr: true,
     target: 'node20',

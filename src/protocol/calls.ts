@@ -29,8 +29,11 @@ export type Direction = 1 | -1
 
 /** A moment: a time in microseconds, a milestone or chapter id, the trace event with a `seq`, or an end. */
 export type Position =
-  /** `rest`: goes on for up to a second, until everything that belongs to that moment is written. */
-  | { readonly at: number; readonly rest?: boolean }
+  /**
+   * `rest`: goes on for up to a second, until everything that belongs to that moment is written. `playsOn`: a running clock keeps
+   * running.
+   */
+  | { readonly at: number; readonly rest?: boolean; readonly playsOn?: boolean }
   | { readonly step: string }
   | { readonly seq: number }
   | { readonly end: 'start' | 'head' }

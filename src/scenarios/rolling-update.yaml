@@ -153,11 +153,11 @@ chapters:
         title: { en: First one more, zh-CN: 先多一个 }
         text:
           en: |-
-            The new Pod took a few seconds to get **ready**, that is, able to take visitors. No old Pod stops before that. Once the nodes know, visitors get either version, so both have to work side by side.
+            The new, lighter Pod took a few seconds to get **ready**, that is, able to take visitors. No old Pod stops before that. Once the nodes know, visitors get either version, so both have to work side by side.
 
             With four copies or more, one old Pod may stop right away: by default, a quarter may be missing.
           zh-CN: |-
-            新 Pod 过了几秒才**就绪**（能接待访客）。在这之前，旧 Pod 一个也不停。等各节点得知以后，访客可能看到新版，也可能看到旧版，两个版本要能同时使用。
+            浅色的新 Pod 过了几秒才**就绪**（能接待访客）。在这之前，旧 Pod 一个也不停。等各节点得知以后，访客可能看到新版，也可能看到旧版，两个版本要能同时使用。
 
             副本有 4 个以上时，可以马上停掉一个旧的：默认允许少四分之一。
         look: [nodes]
@@ -415,8 +415,8 @@ challenges:
       en: Go back to version 1.28, with the shop open all the time
       zh-CN: 退回 1.28 版，小店不关门
     hint:
-      en: '`kubectl rollout history deployment/web` lists the versions. `kubectl rollout undo deployment/web` goes back by one, and with `--to-revision=1` to the first.'
-      zh-CN: '`kubectl rollout history deployment/web` 列出各个版本。`kubectl rollout undo deployment/web` 退回上一个，加上 `--to-revision=1` 就退回第一个。'
+      en: '`kubectl rollout history deployment/web` lists the versions. `kubectl rollout undo deployment/web --to-revision=1` goes back to the first.'
+      zh-CN: '`kubectl rollout history deployment/web` 列出各个版本。`kubectl rollout undo deployment/web --to-revision=1` 退回第一个。'
     from: back
     compare:
       en: In the lesson, you went back by one version.

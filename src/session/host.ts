@@ -319,8 +319,7 @@ export class SessionHost {
     const { session, player, lesson } = this.opened
     session.seek(position)
     if (!('step' in position && lesson.follow(position.step))) lesson.leave()
-    if ('end' in position && position.end === 'head') player.returned()
-    else player.moved()
+    player.sought(position)
     return null
   }
 

@@ -9,6 +9,7 @@ const send: Step = ({ session }) =>
 const down = (target: string): Step => ({ fault: 'process-down', target })
 const cut = (target: string): Step => ({ fault: 'host-down', target })
 const CONTROLLERS = down('kube-controller-manager-1')
+const SCHEDULER = down('kube-scheduler-1')
 const { name: pod, node } = lab.pod()
 const CRASH = { fault: 'container-crash', target: `default/${pod}` }
 const MEND = { heal: 'fault-1' }
@@ -44,6 +45,24 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     [down('node-2/kube-proxy'), cut('node-2'), 5, { heal: 'fault-2' }, 5],
     /starts, without the kube-proxy/,
     ['You turned node-2 back on'],
+  ],
+  [
+    'a scheduler that is still stopped was not back',
+    [SCHEDULER, 'scale deployment web --replicas=6', 5, 'set image deployment/web nginx=nginx:1.28', 10],
+    /was back/,
+    [],
+  ],
+  [
+    'a machine that returns does not bring the controllers back',
+    [CONTROLLERS, `delete pod ${pod}`, 5, down('node-1/kubelet'), 5, { heal: 'fault-2' }, 15],
+    /ran again/,
+    [],
+  ],
+  [
+    'Pods start without the controllers',
+    [SCHEDULER, 'scale deployment web --replicas=5', 2, CONTROLLERS, MEND, 30],
+    /needs no controller to start 2 Pods/,
+    ['You started kube-scheduler-1 again'],
   ],
   ['Pods that lose their labels were not missing before', ['label pods --all app-', 5], /had to wait/, []],
   [

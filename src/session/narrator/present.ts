@@ -195,12 +195,12 @@ const asItWas = (one: Told): Shown => ({
 function asItIs(one: Told, said: readonly Told[]): Shown {
   const { was, until, key, seq, text } = one
   if (was === null) return { ...one, result: one.short }
-  // The same trouble may be back, because of other acts.
+  // The same trouble may be back, because of other acts. One that waits for good news lasts while its numbers change.
   const isOver = said.some(
     (other) =>
       other.seq > seq &&
       (other.key === key
-        ? other.text.en !== text.en
+        ? other.text.en !== text.en && !(until !== null && other.tone === one.tone)
         : other.ends?.test(key) === true || (other.tone === 'good' && until?.test(other.key) === true)),
   )
   return isOver ? asItWas(one) : { ...one, result: one.short }

@@ -9,7 +9,7 @@ import { visitSpec } from './visit-spec.ts'
 const nothing = z.tuple([])
 const position = z.union(
   [
-    z.strictObject({ at: z.number(), rest: z.optional(z.boolean()) }),
+    z.strictObject({ at: z.number(), rest: z.optional(z.boolean()), playsOn: z.optional(z.boolean()) }),
     z.strictObject({ step: upTo(64) }),
     z.strictObject({ seq: z.int() }),
     z.strictObject({ end: z.enum(['start', 'head']) }),

@@ -72,6 +72,20 @@ test('a clock that is held stands, and goes on when it is let go or somebody pla
   }
 })
 
+test('a skip leaves a running clock running, and a standing one standing', () => {
+  const session = open('lab')
+  const player = new Player(session)
+  const skip = (): boolean => {
+    const position = { at: session.cursor + 5_000_000, playsOn: true }
+    session.seek(position)
+    player.sought(position)
+    return player.playing
+  }
+  expect(skip()).toBe(false)
+  player.play(undefined, undefined)
+  expect(skip()).toBe(true)
+})
+
 test('whoever comes back from a look at the past finds time as it was', () => {
   const session = open('lab')
   const player = new Player(session)
@@ -81,7 +95,7 @@ test('whoever comes back from a look at the past finds time as it was', () => {
   }
   const comeBack = (): boolean => {
     session.seek({ end: 'head' })
-    player.returned()
+    player.sought({ end: 'head' })
     return player.playing
   }
   session.goTo(session.start + 5_000_000)

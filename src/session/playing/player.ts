@@ -1,5 +1,6 @@
 // Playing: how the cursor moves as screen time passes, in teaching time or real time, and where it stops by itself.
 // A host calls `tick` with the milliseconds that went by; nothing here reads a clock.
+import type { Position } from '../../protocol/calls.ts'
 import type { ClockMode, ClockView } from '../../protocol/frame.ts'
 import type { Branch } from '../history/branch.ts'
 import { isQuiet } from '../history/quiet.ts'
@@ -97,11 +98,13 @@ export class Player {
     this.jumped()
   }
 
-  /** Call it when the user returns to the newest moment. Time continues if it ran before he looked at the past. */
-  returned(): void {
-    const isRunning = this.playing || this.ranBefore
+  /** Call it after the cursor has moved to this position. Back at the newest moment, time continues if it ran before. */
+  sought(position: Position): void {
+    if ('playsOn' in position && position.playsOn === true && this.playing) return this.jumped()
+    const isBack = 'end' in position && position.end === 'head'
+    const playsAgain = isBack && (this.playing || this.ranBefore)
     this.moved()
-    if (isRunning) this.play(undefined, undefined)
+    if (playsAgain) this.play(undefined, undefined)
   }
 
   /** Call it after the cursor has jumped. Playing continues from there. */

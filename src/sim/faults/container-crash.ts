@@ -17,8 +17,8 @@ export const containerCrash: Fault = {
   },
   title: { en: 'Crash the container', 'zh-CN': '容器崩溃' },
   explains: {
-    en: 'The process in the container exits. The kubelet restarts it, and waits longer each time: CrashLoopBackOff.',
-    'zh-CN': '容器中的进程退出。kubelet 会重启容器，每次等得更久：CrashLoopBackOff。',
+    en: 'The process in the container exits. The kubelet restarts it at once. If it kept crashing, the kubelet would wait longer each time: CrashLoopBackOff.',
+    'zh-CN': '容器中的进程退出。kubelet 会马上重启容器；要是反复崩溃，每次就等得更久：CrashLoopBackOff。',
   },
   told: {
     act: { en: 'Crash its container', 'zh-CN': '让容器崩溃' },

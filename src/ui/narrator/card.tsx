@@ -91,15 +91,15 @@ function useSince(card: NarrationCard): (at: number) => string {
   return (at) => (isAtOnce(at - card.at) ? texts.atOnce : texts.after(howLong(at - card.at)))
 }
 
-/** The future effects of this act. If there are none, the next effect of another act. */
+/** The future effects of this act. If another act has the next one, only that: the Skip button leads there. */
 function Ahead({ card, cards, rest }: Pick<CardProps, 'card' | 'cards' | 'rest'>) {
   const texts = useTexts().narrator
   const translated = useTranslated()
   const clock = useClock()
   const now = useView((view) => tenthsOf(view.clock.now))
   const next = nextMoment(cards, card, now)
-  const isOther = card.next.length === 0
-  const cause = isOther && next !== undefined ? next.card : card
+  const cause = next?.card ?? card
+  const isOther = cause !== card
   const since = useSince(card)
   // Under this card's heading, a time since another act would be misread. The clock's time can't be.
   const timeOf = isOther ? clock : since

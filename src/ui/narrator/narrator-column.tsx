@@ -160,7 +160,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   // Until the first act of a task, its own text is what the reader needs.
   const takenAt = useView(({ lesson }) => lesson?.challenge?.takenAt ?? -1)
   const isFollowed = open !== undefined && open === cards.at(-1) && open.at >= takenAt
-  useNewsInSight(scroller, isFollowed ? newsOf(all, cards) : null)
+  useNewsInSight(scroller, isFollowed ? `${newsOf(all, cards)} ${judged}` : null)
   if (open === undefined) return null
   const shown = new Set([
     ...latest(cards, 1 + few),
@@ -173,7 +173,9 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   const skip = ({ at, card }: Ahead): Promise<unknown> => {
     setSkippedAt(useView.getState().clock.now)
     if (card !== open) setChosen(null)
-    return call('seek', { at, rest: true }).catch((error: unknown) => notify(reasonOf(error)))
+    // A stopped clock would look like a cluster that never gets further. A teacher needs the pause to talk.
+    const playsOn = !useMode.getState().present
+    return call('seek', { at, rest: true, playsOn }).catch((error: unknown) => notify(reasonOf(error)))
   }
   const choose = ({ id }: NarrationCard): void => setChosen({ id, newest })
   const calm =

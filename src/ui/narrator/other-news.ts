@@ -12,14 +12,19 @@ interface Card {
   readonly lines: readonly Line[]
 }
 
-/** The latest moment of another act, if it came clearly after everything on the open card. Sentences that both cards have are left out. */
+/**
+ * The latest moment of another act, if it is newer than everything on the open card. Sentences that both cards have are left out,
+ * and so is the moment of the act itself.
+ */
 export function otherNews<One extends Card>(
   cards: readonly One[],
   open: One,
 ): { readonly card: One; readonly lines: One['lines'] } | undefined {
   const own = Math.max(open.at, ...open.lines.map(({ at }) => at))
   const isNews = (line: Line): boolean =>
-    !isAtOnce(line.at - own) && !open.lines.some(({ key, seq }) => key === line.key && seq === line.seq)
+    line.at > own &&
+    !isAtOnce(line.at - open.at) &&
+    !open.lines.some(({ key, seq }) => key === line.key && seq === line.seq)
   const card = cards
     .filter((one) => one.at < open.at && one.lines.some(isNews))
     .toSorted((a, b) => (a.lines.findLast(isNews)?.at ?? 0) - (b.lines.findLast(isNews)?.at ?? 0))

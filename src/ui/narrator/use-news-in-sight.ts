@@ -6,7 +6,13 @@ import { useMode } from '../store/mode.ts'
 /** Without it, the effect of an earlier act would be taken for one of the card's own. */
 const OTHER_CAUSE = '.narrator-other > .narrator-from'
 /** If there is no room for all, the last one is the most important. */
-const FOR_A_READER = ['.narrator-next li', '[data-latest-start]', '[data-newest]', OTHER_CAUSE]
+const FOR_A_READER = [
+  '.narrator-try li',
+  '.narrator-next li',
+  '[data-latest-start]',
+  '[data-newest]',
+  OTHER_CAUSE,
+]
 /** Nobody scrolls in front of a class, and the teacher reads a moment from its beginning. */
 const FOR_A_CLASS = ['.narrator-next li', '[data-newest]', '[data-latest-start]', OTHER_CAUSE]
 

@@ -24,9 +24,10 @@ export function setHolders(ids: readonly string[], legs: number): void {
 export function useIsNow(id: string): boolean {
   const isHolder = useHolders(({ ids }) => ids.includes(id))
   const isTaught = useFollowed() !== null
-  const isNewest = useView(({ current }) => {
+  const isNewest = useView(({ current, stage }) => {
     const row = current.at(-1)
-    return row !== undefined && (row.to ?? row.process) === id
+    // What is sent to a stopped program never arrives.
+    return row !== undefined && (row.to ?? row.process) === id && stage.processes[id]?.up !== false
   })
   return isTaught ? isHolder : isNewest
 }

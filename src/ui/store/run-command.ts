@@ -3,9 +3,9 @@
 import type { OutputView } from '../../protocol/calls.ts'
 import { call } from './host.ts'
 
-/** Such commands change nothing in the picture, so people run them for their output. */
+/** People run such commands for their output, and not for a change in the picture. */
 const TELLING =
-  /^(?:kubectl )?(?:get|describe|logs|top|explain|events|exec|auth|version|api-resources|rollout (?:status|history))\b|^(?:curl|wget|nslookup|docker (?:ps|logs))\b/
+  /^(?:kubectl )?(?:get|describe|logs|top|explain|events|exec|auth|version|api-resources|rollout (?:status|history))\b|^(?:kubectl )?run\b.* (?:--rm|-it?|--attach)\b|^(?:curl|wget|nslookup|docker (?:ps|logs))\b/
 
 /** True if the output of a line is all that it is for. */
 export const tellsOnly = (line: string): boolean => TELLING.test(line)

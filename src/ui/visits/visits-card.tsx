@@ -48,7 +48,7 @@ export function VisitsCard({ name, acts = true, isCompared = false, isShort = fa
         <h3>{title}</h3>
         {isFolded ? chart : null}
         {share === null ? null : (
-          <b className={isInTrouble ? 'is-losing' : undefined}>
+          <b className={isInTrouble ? 'is-losing' : share < 100 ? 'is-starting' : undefined}>
             {isFolded ? texts.share(share) : texts.answeredNow(share)}
           </b>
         )}

@@ -56,8 +56,11 @@ function deletedBy(
   }
   if (client !== 'kubectl') return []
   if (pod.spec.nodeName === undefined) return [{ ...common, ...NEVER_PLACED }]
+  const hasEnded = pod.status.phase === 'Succeeded' || pod.status.phase === 'Failed'
   return [
-    ...(isSilent ? [] : [{ ...common, ...stopping(pod.metadata.deletionGracePeriodSeconds ?? 0) }]),
+    ...(isSilent || hasEnded
+      ? []
+      : [{ ...common, ...stopping(pod.metadata.deletionGracePeriodSeconds ?? 0) }]),
     ...(ownerOf(pod) === undefined ? [{ ...common, ...FOR_GOOD }] : []),
     ...(ownerOf(pod) !== undefined && isGone(scene.story, 'kube-controller-manager')
       ? [{ about, ...NOT_REPLACED }]
@@ -81,7 +84,7 @@ const RELEASED: Pick<Telling, 'key' | 'say' | 'why'> = {
 const NOT_REPLACED: Omit<Telling, 'about'> = {
   key: 'not-replaced',
   tone: 'trouble',
-  until: /^(works\/kube-controller-manager|ready\/)/,
+  until: /^(works\/kube-controller-manager|ready\/.+\/)/,
   say: () =>
     text(
       'No new Pod comes instead: the controllers aren’t running.',
@@ -205,7 +208,12 @@ function gone(change: Change<Pod>, pod: Pod, scene: Scene): Telling {
   }
   const { nodeName: node } = pod.spec
   if (node === undefined) return { ...common, ...UNPLACED }
-  return doesNotRun(scene.story, `${node}/kubelet`) ? { ...common, ...FORCED } : { ...common, ...STOPPED }
+  if (doesNotRun(scene.story, `${node}/kubelet`)) return { ...common, ...FORCED }
+  // A line keeps the place of its first Pod, so those that another ReplicaSet deletes later need their own.
+  const deletion = scene.story.told.findLast(
+    ({ key, items }) => key.startsWith('fewer/') && pod.metadata.name in items,
+  )
+  return { ...common, ...STOPPED, ...(deletion === undefined ? {} : { key: `gone/${deletion.key}` }) }
 }
 
 const UNPLACED: Pick<Telling, 'key' | 'say'> = {

@@ -30,7 +30,7 @@ export function tellPodStart(change: Change<Pod>, scene: Scene): readonly Tellin
       ...nobodyStarts(change, node, scene),
     ]
   }
-  return isReady(pod) && !isReady(previous) ? began(change, pod) : []
+  return isReady(pod) && !isReady(previous) ? began(change, pod, scene) : []
 }
 
 /** A node that is chosen at once is told together with the creation. */
@@ -325,11 +325,28 @@ function nobodyStarts({ key, object }: Change<Pod>, node: string, { story }: Sce
   ]
 }
 
-/** A Deployment counts its own Pods, so they are skipped here. */
-function began(change: Change<Pod>, pod: Pod): readonly Telling[] {
+const UNCOUNTED: Omit<Telling, 'about'> = {
+  key: 'runs-uncounted',
+  short: text('Pods run', 'Pod 运行'),
+  say: (pods) =>
+    text(
+      `The kubelet needs no controller to start ${podsOf(pods).en}. Only the lists and counts stay as they were.`,
+      `kubelet 不靠控制器也能启动 ${podsOf(pods)['zh-CN']}，只是名单和计数都不会更新。`,
+    ),
+}
+
+/** A workload's controller counts its Pods, so they are told here only while it doesn't run. */
+function began(change: Change<Pod>, pod: Pod, { story }: Scene): readonly Telling[] {
   const node = pod.spec.nodeName ?? ''
-  if (ownerOf(pod) !== undefined) return []
   const name = shortName(change.key)
+  if (ownerOf(pod) !== undefined) {
+    const isNew =
+      pod.metadata.namespace !== 'kube-system' &&
+      pod.status.containerStatuses?.every(({ restartCount }) => restartCount === 0) === true
+    return isNew && isGone(story, 'kube-controller-manager')
+      ? [{ ...UNCOUNTED, about: concerns(change, pod), items: { [name]: node } }]
+      : []
+  }
   return [
     {
       key: `runs/${name}`,

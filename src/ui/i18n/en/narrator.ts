@@ -20,7 +20,7 @@ export const narrator = {
   skipOnly: (time: string) => `Skip ${time}`,
   reached: (moment: string) => `Now: “${moment}”`,
   skipping: 'Skipping…',
-  reachedOnly: 'The wait is over',
+  reachedOnly: 'That moment has come',
   from: (act: string) => `from: ${act}`,
   fromAt: (act: string, time: string) => `from: ${act} (${time})`,
   back: (time: string) => `Back to ${time}`,

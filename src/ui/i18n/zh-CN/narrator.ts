@@ -23,7 +23,7 @@ export const narrator: Texts<typeof english> = {
   skipOnly: (time) => `跳过 ${time}`,
   reached: (moment) => `现在：“${moment}”`,
   skipping: '正在跳过……',
-  reachedOnly: '等待结束',
+  reachedOnly: '已经到了，不用跳过',
   from: (act) => `起因：${act}`,
   fromAt: (act, time) => `起因：${act}（${time}）`,
   back: (time) => `回到 ${time}`,

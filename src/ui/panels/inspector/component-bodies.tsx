@@ -101,7 +101,7 @@ export function ProcessBody({ inspection: { process, watches, recent } }: Of<'pr
     [texts.host, <SubjectLink key="host" text={host} onClick={() => select({ kind: 'host', name: host })} />],
     [texts.state, stateOf(process, texts)],
   ]
-  if (leader !== null) facts.push([texts.role, leader ? texts.leads : texts.standsBy])
+  if (leader !== null && process.up) facts.push([texts.role, leader ? texts.leads : texts.standsBy])
   if (says !== null)
     facts.push([
       texts.says,

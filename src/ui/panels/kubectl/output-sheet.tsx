@@ -7,6 +7,7 @@ import type { CommandView } from '../../../protocol/views.ts'
 import { isTable } from '../../design/printed.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { usePractice } from '../../store/exercise.ts'
+import { tellsOnly } from '../../store/run-command.ts'
 import { EDITOR_SIGN, fullLine, SIGN, useTerminal } from '../../store/terminal.ts'
 import { useView } from '../../store/view.ts'
 import { firstLines } from './first-lines.ts'
@@ -116,7 +117,8 @@ const READ_MILLIS = 3_000
 /** The sheet covers the lost visitors of the floor. So a mere confirmation folds when it has been read. */
 function useFoldingAfterChange(sheet: Sheet, newest: Entry | undefined): void {
   const isVisited = useView(({ views }) => Object.keys(views.visits?.services ?? {}).length > 0)
-  const isOver = newest !== undefined && 'seq' in newest && newest.exitCode === 0
+  const isOver =
+    newest !== undefined && 'seq' in newest && newest.exitCode === 0 && !tellsOnly(fullLine(newest))
   const isChange = isOver && newest.printed.length > 0 && !newest.printed.some(({ text }) => isTable(text))
   const confirmed = isChange && CONFIRMED.test(newest.printed.at(-1)?.text ?? '') ? newest.seq : null
   useEffect(() => {

@@ -1,0 +1,15 @@
+// The Vite plugins without which `src` can't be loaded. The page, the tests and the compiled tests all use them.
+import react from '@vitejs/plugin-react'
+import type { PluginOption } from 'vite'
+import { commandNames } from './command-names.ts'
+import { firstFrames } from './first-frames.ts'
+import { lessonSummaries } from './lesson-summaries.ts'
+import { scenarioModules } from './scenario-modules.ts'
+
+export const sourcePlugins = (): PluginOption[] => [
+  react(),
+  scenarioModules(),
+  lessonSummaries(),
+  commandNames(),
+  firstFrames(),
+]
