@@ -8,6 +8,7 @@ const OTHER_CAUSE = '.narrator-other > .narrator-from'
 /** If there is no room for all, the last one is the most important. */
 const FOR_A_READER = [
   '.narrator-try li',
+  '[data-matters]',
   '.narrator-next li',
   '[data-latest-start]',
   '[data-newest]',
