@@ -59,7 +59,7 @@ test('Skip never leads to another moment than the one that somebody saw', async 
   const { x, y, width } = (await skip.boundingBox())!
   await vitrine.pass(60)
   const at = await now()
-  // A reader who saw the button a moment ago presses it now. The button says that the moment has come, and does nothing.
+  // A reader who saw the button a moment ago presses it now. The button names the next moment, and does nothing yet.
   for (let press = 0; press < 2; press++) {
     await page.waitForTimeout(400)
     await page.mouse.click(x + width / 2, y + 20)

@@ -362,8 +362,8 @@ challenges:
       - pods: { prefix: now-, phase: Succeeded }
   - id: night
     title:
-      en: Close the database for the night, and delete nothing
-      zh-CN: 让数据库夜里休息，但什么也不删除
+      en: Close the database for the night, and keep its StatefulSet
+      zh-CN: 让数据库夜里休息，但留着它的 StatefulSet
     hint:
       en: How many copies should there be? `kubectl scale` works for a StatefulSet, too.
       zh-CN: 夜里应该有几个副本？`kubectl scale` 对 StatefulSet 也有效。

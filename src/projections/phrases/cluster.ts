@@ -64,9 +64,6 @@ export const DEPENDENTS: Phrases<DependentFact> = {
     ),
 }
 
-const slices = (verb: string, count: number): readonly string[] =>
-  count === 0 ? [] : [`${verb} ${count} slice${count === 1 ? '' : 's'}`]
-
 export const CLUSTER: Phrases<ClusterFact> = {
   sync: ({ key }) => text(`syncing ${key}`, `正在协调 ${key}`),
   'install-addons': () =>
@@ -81,14 +78,8 @@ export const CLUSTER: Phrases<ClusterFact> = {
       `Service ${service} needs no load balancer any more: giving its address back`,
       `Service ${service} 不再需要负载均衡器：归还它的地址`,
     ),
-  'write-endpoint-slices'({ endpoints, create, update, delete: surplus }) {
-    const acts = [
-      ...slices('creating', create),
-      ...slices('updating', update),
-      ...slices('deleting', surplus),
-    ]
-    return text(`${endpoints} endpoints: ${acts.join(', ')}`, `${endpoints} 个端点：更新相应的 EndpointSlice`)
-  },
+  'write-endpoint-slices': () =>
+    text('updating a Service’s list (EndpointSlice)', '更新 Service 的名单（EndpointSlice）'),
   'aggregate-cluster-role': ({ clusterRole, rules }) =>
     text(
       `ClusterRole ${clusterRole} is made of others, which have ${rules} rules now`,

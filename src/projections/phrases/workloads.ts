@@ -24,7 +24,7 @@ export const WORKLOADS: Phrases<WorkloadFact> = {
     ),
   'report-replicas': ({ have, want, ready }) =>
     text(
-      `${have} of ${want} replicas, ${ready} ready: updating status`,
+      `noting: ${want} wanted, ${have} made, ${ready} ready`,
       `记下现状：要 ${want} 个，已建 ${have} 个，就绪 ${ready} 个`,
     ),
   'create-replica-set': ({ replicaSet, replicas, want }) =>
@@ -58,7 +58,7 @@ export const WORKLOADS: Phrases<WorkloadFact> = {
   'resume-rollout': () => text('the rollout is resumed', '上线已恢复'),
   'report-rollout': ({ updated, want, available }) =>
     text(
-      `${updated} of ${want} replicas updated, ${available} available: updating status`,
+      `noting: ${want} wanted, ${updated} up to date, ${available} available`,
       `记下现状：要 ${want} 个，新版 ${updated} 个，可用 ${available} 个`,
     ),
   'create-ordinals'({ pods }) {

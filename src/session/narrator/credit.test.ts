@@ -92,7 +92,7 @@ const CASES: readonly Case[] = [
     [
       not({ says: [] }, LOST),
       says(/^endpoints\/web: no ready Pod/, LOST),
-      not(says(/^endpoints\/web: leads to 3/, /no more losses/), /requests are lost/),
+      not(says(/^endpoints\/web: leads to 3/, /100% answered/), /requests are lost/),
     ],
   ],
   [

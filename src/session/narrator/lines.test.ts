@@ -53,8 +53,8 @@ test('several Pods that come one after the other are told in one line, at the ti
   const made = card?.lines.filter(({ key }) => key.startsWith('made/')) ?? []
   expect(made.map(({ text }) => [text.en, text['zh-CN']])).toEqual([
     [
-      expect.stringContaining('creates 3 Pods, one after the other'),
-      expect.stringContaining('先后创建 3 个 Pod'),
+      expect.stringContaining('creates 3 Pods with nginx:1.29, one after the other'),
+      expect.stringContaining('先后创建 nginx:1.29 的 3 个 Pod'),
     ],
   ])
   expect((made[0]?.at ?? 0) - (card?.at ?? 0)).toBeLessThan(1_000_000)

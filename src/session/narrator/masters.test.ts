@@ -22,13 +22,17 @@ test('a machine that is lost: Pods run on, and others take over when the Lease h
     expect.stringMatching(/Every Pod keeps running, and the other machines still manage/),
   )
   expect(lines).toContainEqual(expect.stringMatching(/Its clients notice within 45 s/))
-  expect(lines).toContainEqual(expect.stringMatching(/takes over\. For 1[3-9] s, no new Pod got a node\./))
+  expect(lines).toContainEqual(
+    expect.stringMatching(/takes over\. For 1[3-9] s, no new Pod could get a node\./),
+  )
   expect(lines).toContainEqual(expect.stringMatching(/find 2 kube-apiservers behind the Service kubernetes/))
 })
 
 test('a leader without its apiserver has done nothing since that died', () => {
   lab.try({ fault: 'process-down', target: scheduler.replace('scheduler', 'apiserver') }, 60)
-  expect(told()).toContainEqual(expect.stringMatching(/takes over\. For 1[3-9] s, no new Pod got a node\./))
+  expect(told()).toContainEqual(
+    expect.stringMatching(/takes over\. For 1[3-9] s, no new Pod could get a node\./),
+  )
 })
 
 test('who only stood by is not missed', () => {

@@ -193,7 +193,7 @@ const WRITES: Stories = {
   'create cronjob': [
     story(
       'tick',
-      /^It’s 00:01: the CronJob tick starts a Job\. The next one is due in 60 s/,
+      /^It’s 00:01 o’clock: the CronJob tick starts a Job\. The next one is due in 60 s/,
       "create cronjob tick --image=busybox --schedule='* * * * *' -- date",
     ),
   ],

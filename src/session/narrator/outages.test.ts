@@ -31,7 +31,7 @@ test('a deleted Service is named until it is back, and then its old address, eac
   ).toEqual([1])
   lab.wait(10)
   expect(judged().outages).toEqual([])
-  expect(lab.cards().at(-1)?.outcome?.en).toBe('no more losses')
+  expect(lab.cards().at(-1)?.outcome?.en).toBe('100% answered')
 })
 
 test('a wrong selector is to blame, and not the restart of the controllers that let it take effect', () => {
@@ -46,7 +46,7 @@ test('a wrong selector is to blame, and not the restart of the controllers that 
   expect(outages[0]?.en).toMatch(/app=wbe/)
   expect(suggestions[0]?.does).toEqual({ line: 'kubectl set selector service web app=web' })
   for (const step of ['set selector service web app=web', 10]) lab.do(step)
-  expect(lab.cards().at(-1)?.outcome?.en).toBe('no more losses')
+  expect(lab.cards().at(-1)?.outcome?.en).toBe('100% answered')
 })
 
 test('a scheduler that is started while etcd has no majority says that it waits', () => {

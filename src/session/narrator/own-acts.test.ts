@@ -43,7 +43,7 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
   [
     'a program that was stopped does not come back with its machine',
     [down('node-2/kube-proxy'), cut('node-2'), 5, { heal: 'fault-2' }, 5],
-    /starts, without the kube-proxy/,
+    /You have stopped the kube-proxy on node-2/,
     ['You turned node-2 back on'],
   ],
   [
@@ -63,6 +63,12 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     [SCHEDULER, 'scale deployment web --replicas=5', 2, CONTROLLERS, MEND, 30],
     /needs no controller to start 2 Pods/,
     ['You started kube-scheduler-1 again'],
+  ],
+  [
+    'a wrong image is not the fault of a later command that asks for more Pods',
+    ['set image deployment/web nginx=ngnix:1.29', 30, 'scale deployment web --replicas=5', 650],
+    /no image ngnix|stuck for too long/,
+    ['You changed the image of Deployment web to ngnix:1.29'],
   ],
   ['Pods that lose their labels were not missing before', ['label pods --all app-', 5], /had to wait/, []],
   [

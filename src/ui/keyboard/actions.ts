@@ -94,9 +94,7 @@ function pressPrinted(key: 'ArrowRight' | 'ArrowLeft'): void {
   const button = document.querySelector<HTMLButtonElement>(`button[aria-keyshortcuts="${key}"]`)
   const isAgain = key === 'ArrowRight' && hasJustSkipped()
   if (key === 'ArrowRight' && !isAgain) noteSkip()
-  // While time runs, it may have reached the moment that the user wanted to skip to.
-  const hasArrived = button?.dataset.reached === 'true' && !useView.getState().clock.playing
-  if (button !== null && !hasArrived) button.click()
+  if (button !== null) button.click()
   else if (!isAgain) void alongActs(key === 'ArrowRight' ? 1 : -1)
 }
 

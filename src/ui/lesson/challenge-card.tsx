@@ -29,6 +29,8 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
   const text = useView(({ scenario }) => scenario?.challenges.find(({ id }) => id === challenge.id))
   const now = useView(({ clock }) => clock.now)
   const lesson = useView(({ scenario }) => scenario?.name ?? '')
+  // The picture goes back to that beat, so the lesson's last acts are undone.
+  const beat = useView(({ lesson: view }) => (view !== null && view.beat < view.beats ? view.beat : null))
   const isTyping = useMode(({ typing }) => typing)
   const { outcome, begunAt, at, dueAt } = challenge
   if (text === undefined) return null
@@ -99,6 +101,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
       </header>
       <section className="challenge" aria-label={texts.tryYourself}>
         {isShort && !isDone ? null : steps}
+        {beat === null || isDone ? null : <p className="challenge-from">{texts.beginsAt(beat)}</p>}
         {isDone ? null : <Hint challenge={challenge.id} source={translated(challenge.hint)} />}
         {outcome !== 'open' || isTyping ? null : (
           <button type="button" className="framed" onClick={openTerminal}>

@@ -160,7 +160,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   // Until the first act of a task, its own text is what the reader needs.
   const takenAt = useView(({ lesson }) => lesson?.challenge?.takenAt ?? -1)
   const isFollowed = open !== undefined && open === cards.at(-1) && open.at >= takenAt
-  useNewsInSight(scroller, isFollowed ? `${newsOf(all, cards)} ${judged}` : null)
+  useNewsInSight(scroller, isFollowed ? `${newsOf(all, cards)} ${judged} ${hasTask}` : null)
   if (open === undefined) return null
   const shown = new Set([
     ...latest(cards, 1 + few),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Offer } from './offer.ts'
-import { afterPhase, lastsMillis, offerNow } from './offer.ts'
+import { lastsMillis, offerNow } from './offer.ts'
 
 const SECOND = 1_000_000
 const near = { at: 10 * SECOND + 50_000, comesAt: 10 * SECOND + 50_000 }
@@ -17,17 +17,17 @@ test('a moment has come with what names it, though more belongs to it', () => {
   const lost = { at: 11 * SECOND, comesAt: 10 * SECOND }
   const offer = { ...open, to: lost }
   expect(offerNow(offer, { next: lost, now: 9.9 * SECOND, act: 1 })).toBe(offer)
-  expect(offerNow(offer, { next: far, now: 10 * SECOND, act: 1 }).phase).toBe('reached')
+  expect(offerNow(offer, { next: far, now: 10 * SECOND, act: 1 }).to).toBe(far)
 })
 
 test('between two moments nothing can be pressed', () => {
-  const reached = offerNow(open, { next: far, now: 10 * SECOND, act: 1 })
-  expect(reached).toEqual({ to: near, phase: 'reached', act: 1 })
-  expect(offerNow(reached, { next: far, now: 12 * SECOND, act: 1 })).toBe(reached)
-  const entering = offerNow(afterPhase(reached), { next: far, now: 12 * SECOND, act: 1 })
-  expect(entering).toEqual({ to: far, phase: 'entering', act: 1 })
-  expect(afterPhase(entering).phase).toBe('open')
-  expect([reached, entering, afterPhase(entering)].map(lastsMillis)).toEqual([2_500, 1_000, null])
+  const following = offerNow(open, { next: far, now: 10 * SECOND, act: 1 })
+  expect(following).toEqual({ to: far, phase: 'following', act: 1 })
+  expect(offerNow(following, { next: far, now: 12 * SECOND, act: 1 })).toBe(following)
+  expect([following, open].map(lastsMillis)).toEqual([2_500, null])
+  // The moment after it may be known only later.
+  const none = offerNow(open, { next: undefined, now: 10 * SECOND, act: 1 })
+  expect(offerNow(none, { next: far, now: 10 * SECOND, act: 1 })).toEqual(following)
 })
 
 test('who has skipped to a moment sees the next one at once, and can press it after a second', () => {

@@ -1,29 +1,26 @@
-// Chooses the target of the Skip button. When its moment has come, the button first says so, and then offers the next moment.
-// Until then a press does nothing. Otherwise a reader who looked a second ago could skip minutes by mistake.
+// Chooses the target of the Skip button. When its moment has come by itself, the button names the next one, and for a while
+// a press does nothing. Otherwise a reader who looked a second ago could skip minutes by mistake.
 
 import { tenthsOf } from './times.ts'
 
 export interface Offer<Moment> {
   /** Undefined if there is nothing to skip to. */
   readonly to: Moment | undefined
-  /** `appearing`: the first offer after an act. `entering`: it has replaced another one, for which a press may have been meant. */
-  readonly phase: 'appearing' | 'entering' | 'open' | 'sought' | 'reached'
+  /**
+   * `appearing`: the first offer after an act. `entering`: it has replaced another one, for which a press may have been meant.
+   * `following`: the same, without any act of the user, so he may not have noticed.
+   */
+  readonly phase: 'appearing' | 'entering' | 'following' | 'open' | 'sought'
   /** The id of the newest act. After another act, its next moment is offered at once. */
   readonly act: number | undefined
 }
 
 /** Durations in screen milliseconds. `sought`: the user has pressed the button, and the answer is on its way. */
-const LASTS = { appearing: 800, entering: 1_000, sought: 1_500, reached: 2_500 } as const
+const LASTS = { appearing: 800, entering: 1_000, following: 2_500, sought: 1_500 } as const
 
 /** The duration of the current phase. Null: it lasts until the time or the user changes it. */
 export const lastsMillis = ({ to, phase }: Offer<unknown>): number | null =>
   to === undefined || phase === 'open' ? null : LASTS[phase]
-
-/** The offer after its current phase. */
-export function afterPhase<Moment>(offer: Offer<Moment>): Offer<Moment> {
-  if (offer.phase === 'reached') return { ...offer, to: undefined }
-  return { ...offer, phase: 'open' }
-}
 
 interface Present<Moment> {
   /** The next moment after `now`. */
@@ -44,9 +41,11 @@ export function offerNow<Moment extends { readonly at: number; readonly comesAt:
   if (offer.act !== act) return { ...another, phase: 'appearing' }
   // The future of a new act is known a moment after the act.
   if (to === undefined)
-    return next === undefined ? offer : { ...another, phase: phase === 'appearing' ? phase : 'entering' }
+    return next === undefined
+      ? offer
+      : { ...another, phase: phase === 'appearing' || phase === 'following' ? phase : 'entering' }
   if (isReached && phase === 'sought') return next === undefined ? offer : another
-  if (isReached) return phase === 'reached' ? offer : { ...offer, phase: 'reached' }
+  if (isReached) return { ...another, phase: 'following' }
   // The user has gone back in time, or the future has changed.
   return next === undefined || next.at < to.at ? another : offer
 }

@@ -10,7 +10,7 @@ import { useMode } from '../store/mode.ts'
 import { noteSkip } from '../store/recent-skip.ts'
 import { useView } from '../store/view.ts'
 import type { Offer } from './offer.ts'
-import { afterPhase, lastsMillis, offerNow } from './offer.ts'
+import { lastsMillis, offerNow } from './offer.ts'
 import { Sentence } from './sentence.tsx'
 import type { Moment } from './times.ts'
 import { nextMoment, tenthsOf } from './times.ts'
@@ -64,14 +64,9 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
   if (to === undefined) return null
   const name = to.short === null ? null : translated(to.short)
   const wait = howLong(to.at - now)
-  const isReached = now >= tenthsOf(to.comesAt)
-  const says = isReached
-    ? name === null
-      ? texts.reachedOnly
-      : texts.reached(name)
-    : name === null
-      ? texts.skipOnly(wait)
-      : texts.skip(wait, name)
+  const isOver = now >= tenthsOf(to.comesAt)
+  const says = name === null ? texts.skipOnly(wait) : texts.skip(wait, name)
+  const closedMillis = phase === 'sought' ? null : lastsMillis(offer)
   const press = (isByKey: boolean): void => {
     if (phase === 'appearing' && isByKey) wanted.current = to
     if (phase === 'open' && (isByKey || pressed.current === offer)) go(to)
@@ -81,7 +76,6 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
       type="button"
       className="narrator-skip"
       aria-keyshortcuts="ArrowRight"
-      data-reached={isReached || undefined}
       // A `disabled` button would lose the focus.
       aria-disabled={phase !== 'open'}
       onPointerDown={() => {
@@ -89,8 +83,11 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
       }}
       onClick={({ detail }) => press(detail === 0)}
     >
+      {closedMillis === null ? null : (
+        <i key={to.at} className="narrator-soon" style={{ animationDuration: `${closedMillis}ms` }} />
+      )}
       <span>
-        {isBusy && !isReached ? texts.skipping : says}
+        {isBusy || isOver ? texts.skipping : says}
         {to.card.id === card.id ? null : (
           <small>
             <Sentence text={texts.from(translated(to.card.act))} />
@@ -112,7 +109,7 @@ function useOffer(next: Moment<NarrationCard> | undefined, now: number, act: num
   useEffect(() => {
     const millis = lastsMillis(offer)
     if (millis === null) return
-    const timer = setTimeout(keep, millis, afterPhase(offer))
+    const timer = setTimeout(keep, millis, { ...offer, phase: 'open' })
     return () => clearTimeout(timer)
   }, [offer])
   return [offer, keep] as const

@@ -30,8 +30,9 @@ export function useNewsInSight(
     const box = scroller.current
     if (box === null || news === null) return
     const show = (): void => {
-      const heading = box.querySelector<HTMLElement>('.narrator-card > header')
-      box.style.scrollPaddingTop = `${heading?.offsetHeight ?? 0}px`
+      keepBelow(box, '.narrator-card > header')
+      // Below a task, the whole column scrolls.
+      keepBelow(box.closest('.column'), '.challenge-head')
       for (const part of isClass ? FOR_A_CLASS : FOR_A_READER)
         box.querySelector(part)?.scrollIntoView({ block: 'nearest' })
     }
@@ -40,4 +41,12 @@ export function useNewsInSight(
     observer.observe(box)
     return () => observer.disconnect()
   }, [scroller, news, isClass])
+}
+
+/** Makes a box scroll things to below its sticky heading. */
+function keepBelow(box: HTMLElement | null, heading: string): void {
+  box?.style.setProperty(
+    'scroll-padding-top',
+    `${box.querySelector<HTMLElement>(heading)?.offsetHeight ?? 0}px`,
+  )
 }

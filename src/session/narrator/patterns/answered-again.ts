@@ -33,7 +33,7 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
       at: Math.max(loss.wholeAt, repair?.at ?? 0),
       about: [service],
       tone: 'good',
-      short: text('no more losses', '不再有请求失败'),
+      short: text('100% answered', '100% 有响应'),
       repeats: true,
       loss: { part: 'ended', since: loss.since },
       isNoResult: card !== repair?.seq,

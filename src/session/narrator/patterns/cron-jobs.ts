@@ -1,6 +1,7 @@
 // Sentences about CronJobs: the time of the next Job, and its start.
 
 import { shortName } from '../../../protocol/names.ts'
+import type { Text } from '../../../protocol/text.ts'
 import { nextDue, parseSchedule } from '../../../sim/api/cron/schedule.ts'
 import { localTime, timeZone } from '../../../sim/api/cron/time-zone.ts'
 import type { CronJob, Job } from '../../../sim/apiserver/kinds/index.ts'
@@ -14,6 +15,10 @@ interface Next {
   readonly clock: string
   readonly micros: number
 }
+
+/** `00:02` alone would be read as the page's own clock, which counts minutes and seconds. */
+const timeOfDay = (clock: string): Text =>
+  text(`${clock} o’clock`, `${Number(clock.slice(0, 2))} 点 ${clock.slice(3)} 分`)
 
 /** Null: never. */
 function nextOf({ spec }: CronJob, after: number): Next | null {
@@ -43,8 +48,8 @@ export function tellCronJob({ event, object, previous, key }: Change<CronJob>): 
       ...common,
       say: () =>
         text(
-          `Nothing happens yet: ${name} is due at ${next.clock}, in ${left.en}.`,
-          `还没到时间：${name} 将在 ${next.clock} 执行，还有 ${left['zh-CN']}。`,
+          `Nothing happens yet: ${name} is due at ${timeOfDay(next.clock).en}, in ${left.en}.`,
+          `还没到时间：${name} 将在 ${timeOfDay(next.clock)['zh-CN']}执行，还有 ${left['zh-CN']}。`,
         ),
       why: text(
         'The CronJob controller reads the schedule and watches the clock. Each time it creates a Job, and the Job gets its Pods.',
@@ -65,7 +70,7 @@ export function tellRun(
   const due = job.metadata.annotations?.['batch.kubernetes.io/cronjob-scheduled-timestamp']
   if (cronJob === undefined || due === undefined) return []
   const next = nextOf(cronJob, change.event.at)
-  const clock = due.slice(11, 16)
+  const clock = timeOfDay(due.slice(11, 16))
   const left = next === null ? null : lasting(Math.round(next.micros / 1_000_000) * 1_000_000)
   return [
     {
@@ -80,11 +85,11 @@ export function tellRun(
           `CronJob ${shortName(schedule)} 启动了一个 Job`,
         ),
       },
-      short: text(`started at ${clock}`, `${clock} 已启动`),
+      short: text('Job started', 'Job 已启动'),
       say: () =>
         text(
-          `It’s ${clock}: the CronJob ${shortName(schedule)} starts a Job.${left === null ? '' : ` The next one is due in ${left.en}.`}`,
-          `${clock} 到了：CronJob ${shortName(schedule)} 启动一个 Job。${left === null ? '' : `${left['zh-CN']}后启动下一个。`}`,
+          `It’s ${clock.en}: the CronJob ${shortName(schedule)} starts a Job.${left === null ? '' : ` The next one is due in ${left.en}.`}`,
+          `${clock['zh-CN']}到了：CronJob ${shortName(schedule)} 启动一个 Job。${left === null ? '' : `${left['zh-CN']}后启动下一个。`}`,
         ),
     },
   ]

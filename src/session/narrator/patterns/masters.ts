@@ -18,8 +18,8 @@ const idle = (kind: string): Text =>
 
 const wasIdle = (kind: string): Text =>
   kind === 'kube-scheduler'
-    ? text('no new Pod got a node', '新的 Pod 分不到节点')
-    : text('lost Pods weren’t replaced', '丢失的 Pod 没有补上')
+    ? text('no new Pod could get a node', '新的 Pod 分不到节点')
+    : text('nothing would have replaced a lost Pod', '就算丢了 Pod 也不会补')
 
 /** True if another component of its kind leads. */
 export const onlyWaited = ({ id, kind }: ProcessView, { stage }: Story): boolean =>

@@ -16,7 +16,7 @@ import { keepsData } from './claims.ts'
 import { scheduleOfPod } from './jobs.ts'
 import { oneFewer } from './one-fewer.ts'
 import { isMember, tellMember } from './stateful-sets.ts'
-import { rolloutWith } from './versions.ts'
+import { rolloutWith, versionAmongOthers } from './versions.ts'
 
 export function tellPodStart(change: Change<Pod>, scene: Scene): readonly Telling[] {
   const { object: pod, previous } = change
@@ -101,6 +101,7 @@ function made(change: Change<Pod>, pod: Pod, scene: Scene): readonly Telling[] {
   const key =
     told?.key ?? `made/${owner.name}${isOutdated(pod, story) ? '/outdated' : isInstead ? '/instead' : ''}`
   const isOne = Object.keys({ ...told?.items, ...items }).length === 1
+  const version = versionAmongOthers(pod, story)
   const isLate = wasMissing(story, change.event, `${pod.metadata.namespace}/${owner.name}`, scene.events)
   const how = key.endsWith('/outdated')
     ? 'outdated'
@@ -120,7 +121,7 @@ function made(change: Change<Pod>, pod: Pod, scene: Scene): readonly Telling[] {
         owner.kind === 'Job' ? WHY_JOB : key.endsWith('/instead') ? WHY_INSTEAD : whyMade(owner.kind),
         owner.kind === 'DaemonSet' ? undefined : isOne ? whyThere(change, scene) : EACH_THERE,
       ),
-      say: (all, isGradual) => madeBy(owner.kind, all, how, isGradual),
+      say: (all, isGradual) => madeBy(owner.kind, all, how, isGradual, version),
       ...(key.endsWith('/instead') ? oneFewer(change, pod, scene) : {}),
     },
   ]
@@ -246,13 +247,14 @@ const HOW: Readonly<Record<How, Text>> = {
   outdated: text(', because the new, smaller number hasn’t reached it yet', '（它还不知道副本数已经改小）'),
 }
 
-function madeBy(kind: string, items: Items, how: How, isGradual = false): Text {
+function madeBy(kind: string, items: Items, how: How, isGradual = false, version?: Text): Text {
   const names = Object.keys(items)
   const what =
     names.length === 1 ? text(`the Pod ${names[0]}`, `Pod ${names[0]}`) : count(names.length, 'Pod')
+  const [en, chinese] = version === undefined ? ['', ''] : [` with ${version.en}`, `${version['zh-CN']} 的 `]
   const first = text(
-    `The ${kind} controller creates ${what.en}${isGradual ? ', one after the other' : ''}${HOW[how].en}`,
-    `${kind} 控制器${isGradual ? '先后' : ''}创建 ${what['zh-CN']}${HOW[how]['zh-CN']}`,
+    `The ${kind} controller creates ${what.en}${en}${isGradual ? ', one after the other' : ''}${HOW[how].en}`,
+    `${kind} 控制器${isGradual ? '先后' : ''}创建 ${chinese}${what['zh-CN']}${HOW[how]['zh-CN']}`,
   )
   const nodes = Object.values(items).filter((node) => node !== '')
   if (nodes.length < names.length) return text(`${first.en}.`, `${first['zh-CN']}。`)

@@ -5,6 +5,7 @@ import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { parseTime } from '../../../sim/api/formats/time.ts'
 import type { Container, Event, Pod } from '../../../sim/api/objects.ts'
+import { askRegistry } from '../../../sim/workloads/index.ts'
 import type { NarrationCard } from '../narration-view.ts'
 import { objectAt, ownerOf } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
@@ -15,6 +16,7 @@ import { crashOf } from './faults.ts'
 import { foundDead, UNKNOWN_END } from './found-dead.ts'
 import { imageTrouble } from './image-trouble.ts'
 import { concerns, happenedTo, isReady, ownersOf } from './pod-starts.ts'
+import { authorOfTemplate } from './versions.ts'
 
 type ContainerStatus = NonNullable<Pod['status']['containerStatuses']>[number]
 
@@ -23,7 +25,7 @@ export function tellPodTrouble(change: Change<Pod>, scene: Scene): readonly Tell
   if (pod === null || previous === null || pod.metadata.deletionTimestamp !== undefined) return []
   const before = new Map(previous.status.containerStatuses?.map((status) => [status.name, status]))
   const each = (pod.status.containerStatuses ?? []).flatMap((status) => [
-    ...waits(change, pod, status, before.get(status.name)),
+    ...waits(change, pod, status, before.get(status.name), scene.story),
     ...ended(change, pod, status, before.get(status.name), scene.story),
   ])
   return each.length > 0 ? each : notReady(change, pod, previous, scene)
@@ -53,6 +55,7 @@ function waits(
   pod: Pod,
   now: ContainerStatus,
   before: ContainerStatus | undefined,
+  story: Story,
 ): readonly Telling[] {
   const reason = now.state?.waiting?.reason ?? ''
   const container = pod.spec.containers.find(({ name }) => name === now.name)
@@ -61,12 +64,15 @@ function waits(
   const say = trouble?.say ?? (Object.hasOwn(WAITING, reason) ? WAITING[reason] : undefined)
   if (say === undefined || before?.state?.waiting?.reason === reason) return []
   const isImage = reason.includes('Image')
+  // An image that doesn't exist is not the fault of the act that asked for one more Pod.
+  const author = isImage && askRegistry(image) !== 'found' ? authorOfTemplate(pod, story) : undefined
   return [
     {
       key: `waits/${isImage ? 'image' : reason}/${ownerOf(pod)?.name ?? change.key}`,
       items: { [shortName(change.key)]: '' },
       about: concerns(change, pod),
       ofPod: true,
+      ...(author === undefined ? {} : { card: author.seq }),
       explainedBy: isImage ? ['image-pull-failing'] : ['container-crash', 'container-oom', 'probe-failing'],
       tone: 'trouble',
       happened: happenedTo(change, pod, (name) =>

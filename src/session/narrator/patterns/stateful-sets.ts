@@ -103,7 +103,11 @@ export function tellMemberLeaves(pod: Pod, { story }: Scene): Omit<Telling, 'abo
   if (set === undefined || pod.status.phase === 'Failed' || pod.status.phase === 'Succeeded') return undefined
   const end = (set.spec.ordinals?.start ?? 0) + (set.spec.replicas ?? 1)
   const isSurplus = neighbour(name, 1).number > end
-  const why = isSurplus ? { key: `fewer/${set.metadata.name}`, say: fewer } : renewalOf(set, name)
+  const { volumeClaimTemplates = [], persistentVolumeClaimRetentionPolicy: policy } = set.spec
+  const disks = volumeClaimTemplates.length > 0 && policy?.whenScaled !== 'Delete' ? DISKS_STAY : text('', '')
+  const why = isSurplus
+    ? { key: `fewer/${set.metadata.name}`, say: (items: Items) => fewer(items, disks) }
+    : renewalOf(set, name)
   return { ...why, items: { [name]: '' } }
 }
 
@@ -118,10 +122,12 @@ function renewalOf({ metadata, spec }: StatefulSet, name: string): Pick<Telling,
   }
 }
 
-const fewer = (items: Items): Text =>
+const DISKS_STAY = text(' The disks and their data stay.', '磁盘和上面的数据都留着。')
+
+const fewer = (items: Items, more: Text): Text =>
   text(
-    `The StatefulSet controller deletes ${namesIn(items).en}: fewer are wanted now, and the last one goes first.`,
-    `StatefulSet 控制器删除 ${namesIn(items)['zh-CN']}：要求的副本数减少了，从最后一个删起。`,
+    `The StatefulSet controller deletes ${namesIn(items).en}: fewer are wanted now, and the last one goes first.${more.en}`,
+    `StatefulSet 控制器删除 ${namesIn(items)['zh-CN']}：要求的副本数减少了，从最后一个删起。${more['zh-CN']}`,
   )
 
 const WHY_LAST_FIRST = text(

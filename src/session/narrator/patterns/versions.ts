@@ -5,8 +5,9 @@ import { listOf } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import type { Deployment, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
 import { findNew, revisionOf } from '../../../sim/controllers/deployment/revisions.ts'
+import { wishFor } from '../credit.ts'
 import { objectAt, objectsOf, ownerOf } from '../scene.ts'
-import type { Story } from '../story.ts'
+import type { Act, Story } from '../story.ts'
 import { text } from '../texts.ts'
 
 type Template = ReplicaSet['spec']['template']
@@ -62,12 +63,36 @@ export const newSetOf = (deployment: Deployment, story: Story): ReplicaSet | und
 export const readyNow = (deployment: Deployment, story: Story): number =>
   newSetOf(deployment, story)?.status.readyReplicas ?? 0
 
-/** The name of the Deployment that replaces its older Pods with this one. */
-export function rolloutWith(pod: Pod, story: Story): string | undefined {
+/** The Pod's ReplicaSet and Deployment, and whether another ReplicaSet of that wants Pods, too. */
+function familyOf(pod: Pod, story: Story) {
   const { namespace } = pod.metadata
   const set = objectAt<ReplicaSet>(story, `replicasets/${namespace}/${ownerOf(pod)?.name}`)
-  const name = set === undefined ? undefined : ownerOf(set)?.name
-  const deployment = objectAt<Deployment>(story, `deployments/${namespace}/${name}`)
-  if (deployment === undefined || newSetOf(deployment, story) !== set) return undefined
-  return setsOf(deployment, story).some((one) => one !== set && one.spec.replicas !== 0) ? name : undefined
+  const deployment = set && objectAt<Deployment>(story, `deployments/${namespace}/${ownerOf(set)?.name}`)
+  if (set === undefined || deployment === undefined) return undefined
+  const isMixed = setsOf(deployment, story).some((one) => one !== set && one.spec.replicas !== 0)
+  return { set, deployment, isMixed, isNew: newSetOf(deployment, story) === set }
+}
+
+/** The name of the Deployment that replaces its older Pods with this one. */
+export function rolloutWith(pod: Pod, story: Story): string | undefined {
+  const family = familyOf(pod, story)
+  return family?.isNew === true && family.isMixed ? family.deployment.metadata.name : undefined
+}
+
+/** The Pod's version, while its Deployment has Pods with other images, too. */
+export function versionAmongOthers(pod: Pod, story: Story): Text | undefined {
+  const family = familyOf(pod, story)
+  if (family?.isMixed !== true) return undefined
+  const { set, deployment, isNew } = family
+  return isNew
+    ? versionsOf(deployment, story)?.wanted
+    : (imagesOnlyIn(set.spec.template, deployment.spec.template) ?? undefined)
+}
+
+/** The command that gave the Pod's Deployment its present template, if the Pod has that. */
+export function authorOfTemplate(pod: Pod, story: Story): Act | undefined {
+  const family = familyOf(pod, story)
+  if (family?.isNew !== true) return undefined
+  const { namespace, name } = family.deployment.metadata
+  return wishFor(story, { workload: `deployments/${namespace}/${name}`, field: 'template' })
 }

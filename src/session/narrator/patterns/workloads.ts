@@ -35,7 +35,7 @@ export function tellDeployment(change: Change<Deployment>, scene: Scene): readon
   if (object === null) return []
   if (previous === null || previous.metadata.generation !== object.metadata.generation)
     return nobodyReacts(change, scene)
-  if (isLate(object) && !isLate(previous)) return [late(key, countsOf(object))]
+  if (isLate(object) && !isLate(previous)) return [late(key, countsOf(object), scene.story)]
   const [now, before] = [countsOf(object), countsOf(previous)]
   const { uid } = object.metadata
   const last = scene.story.told.findLast((one) => one.key === rolloutOf(uid))
@@ -178,18 +178,20 @@ interface Rollout extends Counts {
   readonly spared: number
 }
 
-/**
- * The progress belongs to the command that asked for the new template. With none of the new Pods ready, the moment gets no name,
- * because there may never be any.
- */
+/** A rollout belongs to the command that asked for the new template. */
+function cardOfRollout(key: string, story: Story): Pick<Telling, 'card'> {
+  const asked = wishFor(story, { workload: `deployments/${key}`, field: 'template' })
+  return asked === undefined ? {} : { card: asked.seq }
+}
+
+/** With none of the new Pods ready, the moment gets no name, because there may never be any. */
 function rolling(rollout: Rollout, deployment: Deployment, story: Story): Telling {
   const { key, uid, wanted } = rollout
   const replaced = readyNow(deployment, story)
-  const asked = wishFor(story, { workload: `deployments/${key}`, field: 'template' })
   return {
     key: rolloutOf(uid),
     about: [key],
-    ...(asked === undefined ? {} : { card: asked.seq }),
+    ...cardOfRollout(key, story),
     grows: true,
     ...(replaced === 0
       ? {}
@@ -305,9 +307,10 @@ const rolledOut = ({ key, uid, wanted, versions }: Rollout, lost: number): Telli
 const isLate = (deployment: Deployment): boolean =>
   conditionOf(deployment, 'Progressing')?.reason === 'ProgressDeadlineExceeded'
 
-const late = (key: string, { total, updated }: Counts): Telling => ({
+const late = (key: string, { total, updated }: Counts, story: Story): Telling => ({
   key: `late/${key}`,
   about: [key],
+  ...cardOfRollout(key, story),
   tone: 'trouble',
   short: text('rollout stuck', '上线停滞'),
   say: () =>

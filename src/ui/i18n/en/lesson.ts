@@ -26,6 +26,7 @@ export const lesson = {
   tryYourself: 'Your turn',
   tryIt: 'Try it',
   tryAgain: 'Try again',
+  beginsAt: (step: number) => `The cluster is back at step ${step} of the lesson.`,
   hint: 'Show a hint',
   letPass: (time: string) => `Skip the remaining ${time}`,
   typeCommand: 'Open the terminal',

@@ -29,6 +29,7 @@ export const lesson: Texts<typeof english> = {
   tryYourself: '动手试试',
   tryIt: '试一试',
   tryAgain: '再试一次',
+  beginsAt: (step) => `集群回到了这一课第 ${step} 步的样子。`,
   hint: '看提示',
   letPass: (time) => `跳过剩下的 ${time}`,
   typeCommand: '打开终端',
