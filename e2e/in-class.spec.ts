@@ -89,6 +89,19 @@ test('presenting, blanking and coming back', async ({ open }) => {
   await expect(page.getByRole('banner')).toBeVisible()
 })
 
+test('a blank screen takes no letters into the terminal', async ({ page, open }) => {
+  const vitrine = await open({ query: { scenario: 'lab', present: '1' } })
+  const blank = page.getByRole('status', { name: vitrine.texts.app.blank })
+  await vitrine.kubectl('get pods')
+  for (const key of ['b', '.', 'k']) {
+    await page.keyboard.press('b')
+    await expect(blank).toBeVisible()
+    await page.keyboard.press(key)
+    await expect(blank).toHaveCount(0)
+  }
+  await expect(page.locator('input:focus')).toHaveValue('')
+})
+
 test("a lesson's motion waits behind a blank screen, and while somebody looks into a thing", {
   tag: '@rare',
 }, async ({ open }) => {

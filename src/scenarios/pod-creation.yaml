@@ -124,11 +124,11 @@ chapters:
         title: { en: Two disks of three are enough, zh-CN: 三块磁盘，写好两块就够 }
         text:
           en: |-
-            kube-apiserver saves your request in **etcd**. As soon as two of its three members had it on disk, it counted. Nobody waited for the third, which followed a moment later. From now on, your request survives a power cut.
+            kube-apiserver saves your request in **etcd**. As soon as two of its three members had it on disk, it counted. Nobody waited for the third, which follows a moment later. From now on, your request survives a power cut.
 
             One member leads: it takes the write and copies it to the others. The rules for this are called **Raft**. A majority is enough, so one member can fail and nothing is lost.
           zh-CN: |-
-            kube-apiserver 把你的要求存进 **etcd**。三个成员里有两个写进磁盘，就已经算成功，不用等第三个，它随后才写好。从现在起，断电也丢不了。
+            kube-apiserver 把你的要求存进 **etcd**。三个成员里有两个写进磁盘，就已经算成功，不用等第三个，它随后会跟上。从现在起，断电也丢不了。
 
             其中一个成员是领导者：它接受写入，再复制给其他成员。这套规则叫 **Raft**。过半数就够，所以坏掉一个成员也不会丢数据。
         look: [kube-apiserver-1, etcd]

@@ -50,11 +50,8 @@ export const NODES: Phrases<NodeFact> = {
           `node ${node} is ready again: removing the NoExecute taints of ${node}`,
           `节点 ${node} 恢复就绪：去掉它的 NoExecute 污点`,
         ),
-  'match-taints-to-conditions': ({ node, changes }) =>
-    text(
-      `node ${node}: NoSchedule taints follow its conditions (${changes})`,
-      `节点 ${node}：按状况更新 NoSchedule 污点（${changes}）`,
-    ),
+  'match-taints-to-conditions': ({ node }) =>
+    text(`noting whether ${node} can take new Pods (its taints)`, `记下 ${node} 能不能接收新 Pod（污点）`),
   'evict-pod': ({ pod }) =>
     text(
       `Pod ${pod} doesn’t tolerate a NoExecute taint of its node any longer: deleting it`,

@@ -45,3 +45,15 @@ test.each([
       ?.lines.map(({ text }) => text.en) ?? []
   expect(lines.filter((text) => !text.startsWith('This container is on docker-host'))).toEqual(told)
 })
+
+test('a container that is ended with ^C was not refused, and keeps its name', async () => {
+  const page = await openPage('lab')
+  page.wait(5)
+  page.type('docker run --name shop nginx', {}, 10)
+  page.session.kubectl('\u0003', {}, true)
+  page.wait(5)
+  const { cards } = narrate(page.session)
+  expect(cards.map(({ act }) => act.en).join()).not.toMatch(/[0-9a-f]{12}/)
+  expect(cards.map(({ outcome }) => outcome?.en)).not.toContain('refused')
+  expect(cards[0]?.act.en).toBe('You started the container shop with Docker')
+})

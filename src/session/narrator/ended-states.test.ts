@@ -25,7 +25,7 @@ test('a Service whose Pods were scaled away has Pods again', () => {
     'Every request to web gets an answer again, after you scaled Deployment web to 2.',
   )
   expect(after?.outcome?.en).toBe('requests were lost')
-  expect(said(again)).toContain('The Service web now sends requests to 2 Pods.')
+  expect(said(again)).toContain('The Service web now has 2 Pods on its list.')
 })
 
 test('a new Service gets the news of all Pods that it waited for', () => {

@@ -70,6 +70,7 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     /no image ngnix|stuck for too long/,
     ['You changed the image of Deployment web to ngnix:1.29'],
   ],
+  ['nothing on a new node is back', [({ session }) => session.act({ do: 'add-node' }), 30], /again/, []],
   ['Pods that lose their labels were not missing before', ['label pods --all app-', 5], /had to wait/, []],
   [
     'and their ReplicaSet lets them go',
@@ -167,7 +168,7 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
   [
     'the replacement of a lost Pod is no result of the scheduler’s restart',
     [down('kube-scheduler-1'), 'scale deployment web --replicas=5', cut('node-1'), 60, MEND, 30],
-    /sends requests to 5 Pods/,
+    /has 5 Pods on its list/,
     ['You cut the power to node-1'],
   ],
   [

@@ -25,7 +25,7 @@ async function after(...lines: readonly (string | number)[]): Promise<ReturnType
 }
 
 const NOT_YET = ['The Service shop can’t answer yet: its Pods aren’t ready.', 'plain']
-const NOW = ['The Service shop has 1 Pod on its list.', 'plain']
+const NOW = ['The Service shop now has 1 Pod on its list.', 'plain']
 
 test.each([
   ['after its Deployment', [SHOP, EXPOSE, 10]],

@@ -120,9 +120,8 @@ function why(): void {
 }
 
 function leave(): void {
-  const { blank, present, typing } = useMode.getState()
-  if (blank) setBlank(false)
-  else if (useSelection.getState().selected !== null) select(null)
+  const { present, typing } = useMode.getState()
+  if (useSelection.getState().selected !== null) select(null)
   else if (typing && isTaught()) closeTerminal()
   else if (present && isAway()) comeBack()
   else if (present) setPresent(false)
@@ -171,13 +170,13 @@ function isTaught(): boolean {
   return lesson !== null && !lesson.away
 }
 
-function setBlank(blank: boolean): void {
+export function setBlank(blank: boolean): void {
   useMode.setState({ blank })
   waitBehind(blank)
 }
 
 export function fulfil(wish: Wish): void {
-  // On a blank screen nobody sees what a key does, so it only brings the picture back.
+  // The notes' window drives this one, too.
   if (useMode.getState().blank) return setBlank(false)
   const inLesson = isTaught() ? taught[wish] : undefined
   if (inLesson !== undefined) return inLesson()

@@ -4,7 +4,7 @@ import { useEffect } from 'react'
 import { openMenu } from '../stage/menu/stage-menu.ts'
 import { BACKSPACE, ENTER, openDialog, typeInTerminal, useMode } from '../store/mode.ts'
 import { terminalField, terminalLine } from '../store/terminal-line.ts'
-import { fulfil } from './actions.ts'
+import { fulfil, setBlank } from './actions.ts'
 import type { Place } from './key-use.ts'
 import { keyUse } from './key-use.ts'
 
@@ -69,6 +69,14 @@ function onKeyAbove(event: KeyboardEvent): void {
   typeInTerminal(textOf(event))
 }
 
+/** Nobody sees what a key does on a blank screen, so it only brings the picture back. The browser keeps its own shortcuts. */
+function onKeyWhileBlank(event: KeyboardEvent): void {
+  if (!useMode.getState().blank || event.repeat) return
+  if (!event.ctrlKey && !event.metaKey && !/^F\d/.test(event.key)) event.preventDefault()
+  event.stopImmediatePropagation()
+  setBlank(false)
+}
+
 function onKeyDown(event: KeyboardEvent): void {
   const { target } = event
   if (event.defaultPrevented || !(target instanceof Element)) return
@@ -104,17 +112,20 @@ function onPaste(event: ClipboardEvent): void {
 
 const onPointerDown = (): void => {
   isPointed = true
+  if (useMode.getState().blank) setBlank(false)
 }
 
 export function useKeys(): void {
   useEffect(() => {
     document.addEventListener('pointerdown', onPointerDown, true)
+    document.addEventListener('keydown', onKeyWhileBlank, true)
     document.addEventListener('keydown', onKeyAbove, true)
     document.addEventListener('keydown', onKeyDown)
     document.addEventListener('keyup', onKeyUp)
     document.addEventListener('paste', onPaste)
     return () => {
       document.removeEventListener('pointerdown', onPointerDown, true)
+      document.removeEventListener('keydown', onKeyWhileBlank, true)
       document.removeEventListener('keydown', onKeyAbove, true)
       document.removeEventListener('keydown', onKeyDown)
       document.removeEventListener('keyup', onKeyUp)

@@ -26,6 +26,8 @@ export function useIsNow(id: string): boolean {
   const isTaught = useFollowed() !== null
   const isNewest = useView(({ current, stage }) => {
     const row = current.at(-1)
+    // The balancer's events are recorded outside the cluster, but they aren't the reader's.
+    if (row?.type === 'network' && row.process === 'kubectl') return false
     // What is sent to a stopped program never arrives.
     return row !== undefined && (row.to ?? row.process) === id && stage.processes[id]?.up !== false
   })

@@ -5,13 +5,16 @@ import type { Text } from '../../../protocol/text.ts'
 import type { DockerRequestMessage } from '../../../sim/api/docker-engine.ts'
 import { DOCKER_HOST } from '../../../sim/api/machine-names.ts'
 import type { Delivery } from '../../../sim/kernel/process.ts'
-import type { Written } from '../story.ts'
+import type { Story, Written } from '../story.ts'
 import { text } from '../texts.ts'
 
 const CONTAINERS = 'containers'
 
 /** Returns null for a call that only asks. */
-export function changeOfContainer({ message: { call } }: Delivery<DockerRequestMessage>): Written | null {
+export function changeOfContainer(
+  { message: { call } }: Delivery<DockerRequestMessage>,
+  { stage }: Story,
+): Written | null {
   const written = { method: call.method, resource: CONTAINERS, subresource: '', body: undefined }
   switch (call.method) {
     case 'Create':
@@ -19,7 +22,11 @@ export function changeOfContainer({ message: { call } }: Delivery<DockerRequestM
     case 'Start':
     case 'Stop':
     case 'Remove':
-      return { ...written, object: `${DOCKER_HOST}/${call.container}` }
+      // A command that has created the container itself knows it by its id.
+      return {
+        ...written,
+        object: `${DOCKER_HOST}/${stage.pods.get(call.container)?.name ?? call.container}`,
+      }
     default:
       return null
   }

@@ -120,7 +120,7 @@ export function noteRequest(story: Story, event: Delivery<RequestMessage>, event
 }
 
 export function noteDocker(story: Story, event: Delivery<DockerRequestMessage>, events: CauseLookup): Story {
-  const written = changeOfContainer(event)
+  const written = changeOfContainer(event, story)
   return written === null ? story : noteWritten(story, event, written, events)
 }
 
@@ -149,9 +149,13 @@ export function noteOutput(story: Story, event: RecordedEvent & { readonly type:
   return changeCommand(story, event.command, (act, what) => ({
     ...act,
     what: { ...what, stderr: what.stderr + stderr, stdout: (what.stdout + stdout).slice(0, MOST_PRINTED) },
-    refused: act.refused || ![0, INTERRUPTED].includes(exitCode ?? 0),
+    refused: act.refused || !([0, INTERRUPTED].includes(exitCode ?? 0) || hasRun(what, stderr)),
   }))
 }
+
+/** True if Docker has started a container without complaint, so the exit code is that of its program. */
+const hasRun = ({ written, stderr }: Command, more: string): boolean =>
+  stderr + more === '' && written.some(({ method }) => method === 'Start')
 
 type Command = Act['what'] & { readonly kind: 'command' }
 

@@ -189,7 +189,9 @@ export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling
     return card === undefined || isByHand ? [telling] : [{ ...telling, card }]
   }
   if (event.step === 'up' || event.step === 'thawed')
-    return isToldElsewhere(component, event, scene) ? [] : [back(component)]
+    return isToldElsewhere(component, event, scene) || isFirstStart(component, scene.story)
+      ? []
+      : [back(component)]
   return [undone(component, event, scene)]
 }
 
@@ -199,6 +201,12 @@ export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling
  */
 const isToldElsewhere = ({ kind }: ProcessView, { step, cause }: ProcessEvent, { events }: Scene): boolean =>
   (step === 'up' && ELECTED.has(kind)) || (ON_NODES.has(kind) && events.find(cause)?.type === 'host')
+
+/** True on a machine that the user has added, for a program that has never stopped. */
+const isFirstStart = ({ id, host }: ProcessView, { acts, told, cuts }: Story): boolean =>
+  acts.some(({ what }) => what.kind === 'node' && what.name === host) &&
+  !cuts.has(host) &&
+  !told.some(({ key }) => key === `works/${id}`)
 
 /** True for the kube-proxy of a machine that has started while the cluster can't be read. */
 const isWithoutItsPod = (

@@ -95,8 +95,8 @@ export const lostToNoAddress = (service: string, address: string): Reason => ({
     how: 'deleted',
     once: true,
     is: text(
-      `No request gets an answer any more: all go to ${address}, the address that ${shortName(service)} had before it was deleted.`,
-      `请求全都没有响应：访客用的还是 ${shortName(service)} 被删除之前的地址 ${address}。`,
+      `From now on, no request gets an answer: all go to ${address}, the address that ${shortName(service)} had before it was deleted.`,
+      `从现在起，请求都不会有响应：访客用的还是 ${shortName(service)} 被删除之前的地址 ${address}。`,
     ),
     was: text(
       `Requests went to ${address}, the address that ${shortName(service)} had before it was deleted, and got no answer.`,

@@ -17,11 +17,11 @@ function remedyOf(line: string, stderr: string): Pick<Telling, 'remedy'> {
 }
 
 export function tellRefusal({ command, exitCode }: Output, scene: Scene): readonly Telling[] {
-  const what = scene.story.acts.find(({ seq }) => seq === command)?.what
+  const { what, refused } = scene.story.acts.find(({ seq }) => seq === command) ?? {}
   if (exitCode === undefined || what?.kind !== 'command') return []
   const slip = tellSlip(command, what.line, { said: what.stderr || what.stdout, exitCode }, scene)
   if (slip !== null) return [slip]
-  if (exitCode === 0) return []
+  if (exitCode === 0 || refused !== true) return []
   return [
     {
       // The key contains the command, because earlier commands may have been refused for the same fault.

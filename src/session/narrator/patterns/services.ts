@@ -13,7 +13,7 @@ import type { Scene, Story, Telling } from '../story.ts'
 import { count, text } from '../texts.ts'
 import { lineForPort, oldPortText, TWO_PORTS, wrongPortOf, wrongPortText } from '../wrong-port.ts'
 import type { Change } from './change.ts'
-import { addressKey, stillNew } from './first-rules.ts'
+import { addressKey } from './first-rules.ts'
 
 /** A Service gets its address at once. Its Pods follow in the EndpointSlices. */
 export function tellService(
@@ -223,22 +223,11 @@ function withoutPods(service: string, why: None): State {
   }
 }
 
+/** It speaks of the list alone, because the nodes' rules follow up to a second later. */
 const withPods = (service: string, pods: Text): State => ({
   is: text(
-    `The Service ${service} now sends requests to ${pods.en}.`,
-    `Service ${service} 现在把请求转给 ${pods['zh-CN']}。`,
-  ),
-  was: text(
-    `The Service ${service} then sent requests to ${pods.en}.`,
-    `Service ${service} 当时把请求转给 ${pods['zh-CN']}。`,
-  ),
-})
-
-/** No node has rules for a new Service at this moment. */
-const withFirstPods = (service: string, pods: Text): State => ({
-  is: text(
-    `The Service ${service} has ${pods.en} on its list.`,
-    `Service ${service} 的名单上有 ${pods['zh-CN']}。`,
+    `The Service ${service} now has ${pods.en} on its list.`,
+    `Service ${service} 的名单上现在有 ${pods['zh-CN']}。`,
   ),
   was: text(
     `The Service ${service} then had ${pods.en} on its list.`,
@@ -292,8 +281,7 @@ export function tellEndpoints({ object, previous }: Change<EndpointSlice>, scene
     ({ metadata, spec }) => metadata.deletionTimestamp === undefined && !isCutOff(story, spec.nodeName ?? ''),
   )
   const why = now === 0 ? whyNone(own, previous === null, story) : null
-  const isNew = stillNew(story, `${whose.namespace}/${service}`) !== undefined
-  const state = why === null ? (isNew ? withFirstPods : withPods)(service, pods) : withoutPods(service, why)
+  const state = why === null ? withPods(service, pods) : withoutPods(service, why)
   const telling: Telling = {
     key: endpointsKey(`${whose.namespace}/${service}`),
     about: [`${object.metadata.namespace}/${service}`],

@@ -122,7 +122,7 @@ export const stage = {
   fleetNotReady: (count: number) => `${count} not ready`,
   fleetPods: (ready: number, all: number) => `${ready} of ${all} Pods ready`,
   recordOf: (name: string, state: string) => `Record of ${name}, ${state}`,
-  toScale: 'A Pod’s width is its share of the node’s CPU, but at least its name’s.',
+  toScale: 'The wider a Pod, the more of its node’s CPU it has reserved.',
   morePods: (count: number) => `+${count} Pods`,
   moreWorkloads: (count: number) => `+${count} more`,
   readyOf: (ready: number, desired: number) =>

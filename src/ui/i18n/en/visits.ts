@@ -8,7 +8,7 @@ export const visits = {
   served: 'served',
   lost: 'lost',
   answered: (percent: number) => `${percent}% answered`,
-  answeredNow: (percent: number) => `now ${percent}% answered`,
+  answeredNow: (percent: number) => `lately ${percent}% answered`,
   chart: (ok: number, lost: number) =>
     `In the last minute ${ok} requests were answered and ${lost} were lost.`,
   answeredBy: 'Who answered, in the last 10 seconds',

@@ -111,7 +111,7 @@ export const stage: Texts<typeof english> = {
   fleetNotReady: (count) => `${count} 个未就绪`,
   fleetPods: (ready, all) => `${all} 个 Pod，${ready} 个就绪`,
   recordOf: (name, state) => `${name} 的记录，${state}`,
-  toScale: 'Pod 占节点多宽，就预留了它多少 CPU；最窄的只够写下名字。',
+  toScale: 'Pod 占节点越宽，预留的 CPU 就越多。',
   morePods: (count) => `另有 ${count} 个 Pod`,
   moreWorkloads: (count) => `另有 ${count} 个`,
   readyOf: (ready, desired) =>

@@ -11,7 +11,7 @@ export const visits: Texts<typeof english> = {
   served: '已接待',
   lost: '流失',
   answered: (percent) => `${percent}% 有响应`,
-  answeredNow: (percent) => `现在 ${percent}% 有响应`,
+  answeredNow: (percent) => `最近 ${percent}% 有响应`,
   chart: (ok, lost) => `最近一分钟，${ok} 个请求得到响应，${lost} 个失败。`,
   answeredBy: '最近 10 秒由谁响应',
   silent: '现在没有请求：发送请求的节点都停了。',

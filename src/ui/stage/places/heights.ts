@@ -43,6 +43,7 @@ const LOW: Sizes = {
 const SMALLEST: Sizes = { ...LARGE, pad: 10, line: 42, hang: 16 }
 const LEAST_MACHINE = 118
 const SMALL = 400
+const ROOMY = 560
 const LEAST_IN_SMALL = 88
 /** Its name, and a row of squares. */
 const LOWEST_MACHINE = 56
@@ -112,8 +113,10 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   const rows = Math.ceil(machinesOf(scene).length / MOST_COLUMNS) || 1
   let bands =
     scene.services.length === 0 ? 0 : sizes.band + (scene.services.length - 1) * (sizes.thinBand + 6)
+  // Without visitors there is room for two records in etcd, however large the letters are.
+  const open = scene.isVisited || scene.height < ROOMY ? sizes.open : USUAL.open
   const full = {
-    open: several ? sizes.masters : scene.isMemory ? sizes.memory : sizes.open,
+    open: several ? sizes.masters : scene.isMemory ? sizes.memory : open,
     tabs: several ? sizes.masters : sizes.tab,
     folded: 0,
   }

@@ -92,7 +92,7 @@ export function RecordShelf({ data: { rows, columns: most, width, isOnLine, lett
   const owned = placed.filter(({ namespace, owner }) => owners.has(`${namespace}/${owner}`))
   const records = fits(placed, WITH_KIND) ? placed : fits(owned, WITH_NODE) ? owned : []
   // If the records of the Pods don't fit, the shelf shows the number of Pods.
-  const hasSum = placed.length > records.length && count < rows * most && count > 0
+  const hasSum = placed.length > records.length && count + records.length < rows * most && count > 0
   const columns = columnsFor(count + records.length + Number(hasSum))
   const room = rows * columns
   // The last place tells the number of the others, unless it is the only one.

@@ -11,7 +11,7 @@ import { useTaskStart } from '../../visits/task-start.ts'
 import type { Rect } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
 import { useLightPods } from '../pods/versions.ts'
-import { ARROW, namePlaces } from './mark-names.ts'
+import { namePlaces } from './mark-names.ts'
 import { visitedName } from './ways.ts'
 
 /** The least number of columns. They leave room for the next seconds. */
@@ -148,7 +148,7 @@ function Marks({ name, rect, letter, step, whole }: MarksProps) {
         <path d={`M${mark.x.toFixed(1)} ${top}V${place?.isAbove === false ? bottom : bottom - FOOT}`} />
         {place === undefined ? null : (
           <text x={place.left} y={place.isAbove ? rect.y + 14 : bottom - 2}>
-            {place.isBefore ? `${mark.text}${ARROW}` : mark.text}
+            {mark.text + place.ending}
           </text>
         )}
       </g>

@@ -22,7 +22,15 @@ test('the cause of losses keeps its name among newer acts, and a harmless act ge
 test('the cause of earlier losses does not take the room of the latest one', () => {
   expect(placesOf([5, 'caused', 1], [40, 'caused', 9], [50, 'caused', 9])).toEqual([
     [40, 44],
-    [50, 54, 'above'],
+    [50, 124],
+    [5, 9, 'above'],
+  ])
+})
+
+test('two causes at the end of the floor are both named, before their lines', () => {
+  expect(placesOf([270, 'caused', 9], [280, 'caused', 9])).toEqual([
+    [270, 96],
+    [280, 176],
   ])
 })
 

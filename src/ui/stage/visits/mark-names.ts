@@ -12,15 +12,17 @@ export interface Mark {
 /** Between a line and its name, and between two names. */
 const GAP = 4
 /** A name that stands before its line has an arrow to it, because it may lie under earlier losses. */
-export const ARROW = ' →'
+const ARROW = ' →'
 const ARROW_WIDTH = 20
+const COMMA_WIDTH = 10
 /** Lines of the same losses that are closer than this stand together. */
 const TOGETHER = 20
 
 export interface NamePlace {
   readonly left: number
   readonly isAbove: boolean
-  readonly isBefore: boolean
+  /** What follows the name: a comma before the next cause, an arrow to its line, or nothing. */
+  readonly ending: string
 }
 
 type Span = readonly [from: number, to: number]
@@ -37,7 +39,7 @@ export function namePlaces<One extends Mark>(
   const all = marks.filter(({ losses }) => losses?.part === 'caused')
   const startOf = (mark: One): number =>
     all.find(({ x, losses }) => losses?.since === mark.losses?.since && mark.x - x < TOGETHER)?.x ?? mark.x
-  // The latest cause comes first. Among causes that stand together the oldest does, because the losses began with it.
+  // The latest cause comes first. Causes that stand together are named in one row, or else the oldest comes first.
   const causes = all.toSorted((a, b) => startOf(b) - startOf(a))
   const others = marks
     .toReversed()
@@ -46,11 +48,13 @@ export function namePlaces<One extends Mark>(
   const below: Span[] = []
   const above: Span[] = [[end - floor.sums, end]]
   const places = new Map<One, NamePlace>()
-  for (const mark of [...causes, ...others]) {
-    const { x, width } = mark
+  /** Puts the names side by side at the first of their lines. Returns false if there is no room. */
+  const place = (group: readonly One[]): boolean => {
+    const { x = 0 } = group[0] ?? {}
+    const width = group.reduce((sum, one) => sum + one.width + COMMA_WIDTH, -COMMA_WIDTH)
     const after: Span = [x, x + GAP + width]
     const before: Span = [x - GAP - width - ARROW_WIDTH, x]
-    const rows = causes.includes(mark) ? [below, above] : [below]
+    const rows = group.every((one) => causes.includes(one)) ? [below, above] : [below]
     const found = [after, before]
       .flatMap((span) => rows.map((row) => ({ span, row })))
       .find(
@@ -59,16 +63,23 @@ export function namePlaces<One extends Mark>(
           to <= end &&
           row.every(([left, right]) => to + GAP <= left || from - GAP >= right),
       )
-    // If the most important act has no room for its name, another name would get the blame.
-    if (found === undefined && places.size === 0) break
-    if (found === undefined) continue
+    if (found === undefined) return false
     const { span, row } = found
     row.push(span)
-    places.set(mark, {
-      left: span === after ? x + GAP : span[0],
-      isAbove: row === above,
-      isBefore: span === before,
-    })
+    let left = span === after ? x + GAP : span[0]
+    for (const one of group) {
+      const ending = one !== group.at(-1) ? ',' : span === before ? ARROW : ''
+      places.set(one, { left, isAbove: row === above, ending })
+      left += one.width + COMMA_WIDTH
+    }
+    return true
+  }
+  for (const mark of [...causes, ...others]) {
+    if (places.has(mark)) continue
+    const together = causes.filter((one) => causes.includes(mark) && startOf(one) === startOf(mark))
+    const isPlaced = (together[0] === mark && place(together)) || place([mark])
+    // If the most important act has no room for its name, another name would get the blame.
+    if (!isPlaced && places.size === 0) break
   }
   return places
 }
