@@ -92,7 +92,8 @@ test('presenting, blanking and coming back', async ({ open }) => {
 test('a blank screen takes no letters into the terminal', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab', present: '1' } })
   const blank = page.getByRole('status', { name: vitrine.texts.app.blank })
-  await vitrine.kubectl('get pods')
+  await page.keyboard.type('kubectl get pods\n')
+  await expect(page.getByRole('log')).toContainText('No resources found')
   for (const key of ['b', '.', 'k']) {
     await page.keyboard.press('b')
     await expect(blank).toBeVisible()
