@@ -93,7 +93,9 @@ test('a blank screen takes no letters into the terminal', async ({ page, open })
   const vitrine = await open({ query: { scenario: 'lab', present: '1' } })
   const blank = page.getByRole('status', { name: vitrine.texts.app.blank })
   await page.keyboard.type('kubectl get pods\n')
-  await expect(page.getByRole('log')).toContainText('No resources found')
+  await expect(page.getByRole('log', { name: vitrine.texts.kubectl.output })).toContainText(
+    'No resources found',
+  )
   for (const key of ['b', '.', 'k']) {
     await page.keyboard.press('b')
     await expect(blank).toBeVisible()
@@ -142,7 +144,7 @@ test('after a power cut the clicker goes where the button says, and the cause st
   // The update is an earlier act, and the card of the power cut stays open.
   await expect(narration.getByRole('heading', { level: 2 })).toHaveText('You cut the power to node-1')
   await expect(narration.getByText(/counts as complete/)).toBeInViewport({ ratio: 0.9 })
-  await expect(narration.getByRole('button', { name: /^from: You changed the image/ })).toBeInViewport()
+  await expect(narration.getByRole('button', { name: /because of “You changed the image/ })).toBeInViewport()
 })
 
 interface Screen {

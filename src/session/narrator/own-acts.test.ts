@@ -71,6 +71,18 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     ['You changed the image of Deployment web to ngnix:1.29'],
   ],
   ['nothing on a new node is back', [({ session }) => session.act({ do: 'add-node' }), 30], /again/, []],
+  [
+    'a Pod that still fits nowhere is no result of another Pod’s deletion',
+    [
+      `run big --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'`,
+      5,
+      'label node node-1 c=d',
+      `delete pod ${pod}`,
+      15,
+    ],
+    /finds no node/,
+    ['You created Pod big'],
+  ],
   ['Pods that lose their labels were not missing before', ['label pods --all app-', 5], /had to wait/, []],
   [
     'and their ReplicaSet lets them go',
@@ -238,4 +250,17 @@ test('a wrong image stays within reach under later acts, until it is mended', ()
 test('a warning about a Pod that only counts as ready stays in the past form', () => {
   lab.try(cut('node-2'), 'cordon node-2', 'scale deployment web --replicas=4', 70)
   expect(lab.cardsThatSay(/counted as ready, but 1/)).toEqual(['You scaled Deployment web to 4'])
+})
+
+test('a Pod that lacked its ConfigMap starts on the card of the command that creates it', () => {
+  const from = `{"spec":{"template":{"spec":{"containers":[{"name":"nginx","envFrom":[{"configMapRef":{"name":"prices"}}]}]}}}}`
+  lab.try(`patch deployment web -p '${from}'`, 20, 'create configmap price', 'create configmap prices', 20)
+  expect(lab.cardsThatSay(/finds what was missing/)).toEqual(['You created ConfigMap prices'])
+})
+
+test('a command that waits has not failed yet', () => {
+  lab.try(down('etcd-1'), down('etcd-2'), 'scale deployment web --replicas=5')
+  expect(lab.cards().at(-1)?.refused).toBe(false)
+  lab.wait(70)
+  expect(lab.cards().at(-1)?.refused).toBe(true)
 })

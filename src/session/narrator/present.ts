@@ -41,8 +41,9 @@ export function narrationAt(
   const results = told.filter(({ at, isNoResult }) => at > cursor && !isNoResult)
   const moment: Moment = { cursor, isStuck: majority?.tone === 'trouble', acts, said, results, unborn }
   const newest = done.findLast(({ what }) => what.kind !== 'happening')
-  const cards = done.flatMap((act) => {
-    const own = told.filter((one) => one.act === act.seq)
+  const cards = done.flatMap((known) => {
+    const own = told.filter((one) => one.act === known.seq)
+    const act = failsLater(known, own, cursor) ? { ...known, refused: false } : known
     const headline = own.some(isSlip) ? headlineOfSlip(act, act === newest) : headlineOf(act)
     if (headline === null) return []
     return [
@@ -57,6 +58,10 @@ export function narrationAt(
   const happenings = done.flatMap((act) => happeningOf(act, told, moment) ?? [])
   return { cards, happenings: happenings.sort((a, b) => a.at - b.at) }
 }
+
+/** True for a command that is still running. Its headline must not tell of a failure that is yet to come. */
+const failsLater = ({ seq, at }: Act, own: readonly Told[], cursor: number): boolean =>
+  own.some((one) => one.key === `refused/${seq}` && one.at > Math.max(cursor, at + SETTLED_MICROS))
 
 /** The card has the name and the time of the latest event. */
 function happeningOf(act: Act, told: readonly Told[], moment: Moment): NarrationCard | undefined {

@@ -63,7 +63,7 @@ export function Card({ card, cards, rest, skippedAt, choose }: CardProps) {
       {news === undefined ? null : (
         <section className="narrator-other">
           <button type="button" className="narrator-from" onClick={() => choose(news.card)}>
-            <Sentence text={texts.fromAt(translated(news.card.act), clock(news.card.at))} />
+            <Sentence text={texts.cameFrom(translated(news.card.act), clock(news.card.at))} />
           </button>
           <ol>
             {news.lines.map((line, index) => (
@@ -109,7 +109,7 @@ function Ahead({ card, cards, rest }: Pick<CardProps, 'card' | 'cards' | 'rest'>
     <section className="narrator-next" aria-label={texts.next}>
       <p className="narrator-from">
         {isOther ? (
-          <Sentence text={texts.fromAt(translated(cause.act), clock(cause.at))} />
+          <Sentence text={texts.comesFrom(translated(cause.act), clock(cause.at))} />
         ) : (
           texts.counted(clock(cause.at))
         )}

@@ -1,9 +1,24 @@
 // A machine that gets its power back while the cluster can't be read takes requests again, and has no rules for them. Neither act
 // loses these requests alone, so both cards tell of them.
 import { shortName } from '../../../protocol/names.ts'
-import type { Story, Telling } from '../story.ts'
+import type { Act, Story, Telling } from '../story.ts'
 import { text } from '../texts.ts'
 import { actBehindStandstill } from './standstill.ts'
+
+const lastStart = (node: string, { acts }: Story): Act | undefined =>
+  acts.findLast(({ what }) => what.kind === 'heal' && what.fault === 'host-down' && what.target === node)
+
+/** In a working cluster the gap is a second or two. The card of the repair tells of it, without any blame. */
+export function beforeItsRules(node: string, story: Story): readonly Telling[] {
+  const repair = lastStart(node, story)
+  if (repair === undefined || actBehindStandstill(story) !== undefined) return []
+  const say = () =>
+    text(
+      `${node} has lost its forwarding rules with the power. Until its kube-proxy has written new ones, requests that begin there get lost.`,
+      `断电时 ${node} 的转发规则丢了。它的 kube-proxy 写好新规则之前，从那里发出的请求会失败。`,
+    )
+  return [{ key: `before-rules/${node}`, card: repair.seq, about: [], once: true, say }]
+}
 
 /** The sentence for the card of the repair. Undefined: the cluster can be read, or nobody has turned this machine on. */
 export function backTooEarly(
@@ -11,9 +26,7 @@ export function backTooEarly(
   node: string,
   story: Story,
 ): Pick<Telling, 'card' | 'say' | 'was' | 'why'> | undefined {
-  const repair = story.acts.findLast(
-    ({ what }) => what.kind === 'heal' && what.fault === 'host-down' && what.target === node,
-  )
+  const repair = lastStart(node, story)
   if (repair === undefined || actBehindStandstill(story) === undefined) return undefined
   const name = shortName(service)
   return {

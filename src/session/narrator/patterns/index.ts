@@ -35,6 +35,7 @@ import { tellDrained } from './drains.ts'
 import { tellElection, tellMajority } from './etcd.ts'
 import { tellFault } from './faults.ts'
 import { tellFirstRules } from './first-rules.ts'
+import { tellFoundConfig } from './found-config.ts'
 import { tellPulled } from './images.ts'
 import { tellJob } from './jobs.ts'
 import { tellLeadership } from './masters.ts'
@@ -62,6 +63,7 @@ type StoragePattern = (event: StorageEvent, scene: Scene) => readonly Telling[]
 const RESOURCES: Readonly<Record<string, readonly StoragePattern[]>> = {
   nodes: [(event, scene) => tellNode(changeOf<Node>(event), scene)],
   pods: [
+    (event, scene) => tellFoundConfig(changeOf<Pod>(event), scene),
     (event, scene) => tellPodStart(changeOf<Pod>(event), scene),
     (event, scene) => tellPodTrouble(changeOf<Pod>(event), scene),
     (event, scene) => tellEviction(changeOf<Pod>(event), scene),

@@ -7,6 +7,7 @@ import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import { objectAt, objectsOf, ownerOf } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { text } from '../texts.ts'
+import { conditionOf } from './change.ts'
 
 type ScheduleEvent = RecordedEvent & { readonly type: 'schedule' }
 
@@ -148,6 +149,8 @@ export function tellUnschedulable(
 ): readonly Telling[] {
   if (node !== null) return []
   const record = objectAt<Pod>(story, `pods/${pod}`)
+  // Each change in the cluster makes the scheduler try again. The same answer as before is no result of that change.
+  if (conditionOf(record ?? null, 'PodScheduled')?.message === message) return []
   const owner = record === undefined ? undefined : ownerOf(record)
   const { says: why, rule } = whyNot(message, story)
   return [

@@ -20,7 +20,8 @@ export const narrator = {
   skipOnly: (time: string) => `Skip ${time}`,
   skipping: 'Skipping…',
   from: (act: string) => `from: ${act}`,
-  fromAt: (act: string, time: string) => `from: ${act} (${time})`,
+  cameFrom: (act: string, time: string) => `Meanwhile, because of “${act}” (${time}):`,
+  comesFrom: (act: string, time: string) => `Still to come, because of “${act}” (${time}):`,
   back: (time: string) => `Back to ${time}`,
   beginTitle: 'Do something to the cluster',
   begin:

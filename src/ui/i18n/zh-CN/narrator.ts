@@ -23,7 +23,8 @@ export const narrator: Texts<typeof english> = {
   skipOnly: (time) => `跳过 ${time}`,
   skipping: '正在跳过……',
   from: (act) => `起因：${act}`,
-  fromAt: (act, time) => `起因：${act}（${time}）`,
+  cameFrom: (act, time) => `同时，因为“${act}”（${time}）：`,
+  comesFrom: (act, time) => `接下来，因为“${act}”（${time}）：`,
   back: (time) => `回到 ${time}`,
   beginTitle: '对集群做点什么',
   begin:
