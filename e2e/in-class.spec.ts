@@ -144,7 +144,9 @@ test('after a power cut the clicker goes where the button says, and the cause st
   // The update is an earlier act, and the card of the power cut stays open.
   await expect(narration.getByRole('heading', { level: 2 })).toHaveText('You cut the power to node-1')
   await expect(narration.getByText(/counts as complete/)).toBeInViewport({ ratio: 0.9 })
-  await expect(narration.getByRole('button', { name: /because of “You changed the image/ })).toBeInViewport()
+  await expect(
+    narration.getByRole('button', { name: /following up on “You changed the image/ }),
+  ).toBeInViewport()
 })
 
 interface Screen {

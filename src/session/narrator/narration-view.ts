@@ -17,6 +17,8 @@ export interface NarrationLine {
   readonly why: Text | null
   readonly remedy: NarrationRemedy | null
   readonly tone: 'plain' | 'trouble' | 'good' | 'hint'
+  /** The card tells it to close its story, but its act did not bring it about. */
+  readonly isNoResult?: true
 }
 
 /** A repair: a command line, and its effect. */

@@ -239,7 +239,7 @@ function helpOf({ about }: Act, lines: readonly Told[], isStuck: boolean): 0 | 1
   return about.has('kube-apiserver') ? 2 : 1
 }
 
-const lineOf = ({ key, at, seq, from, text, short, why, remedy, tone }: Told): NarrationLine => ({
+const lineOf = ({ key, at, seq, from, text, short, why, remedy, tone, isNoResult }: Told): NarrationLine => ({
   key,
   at,
   seq: from ?? seq,
@@ -248,6 +248,7 @@ const lineOf = ({ key, at, seq, from, text, short, why, remedy, tone }: Told): N
   why,
   remedy,
   tone,
+  ...(isNoResult ? { isNoResult } : {}),
 })
 
 /** True if the card has only hints, so the cluster has not changed. */

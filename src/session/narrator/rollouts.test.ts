@@ -39,7 +39,7 @@ test('no moment of a rollout that cannot succeed has a name that sounds like suc
 test('a moment of a rollout is named by how many Pods of the new template are ready', () => {
   lab.try('set image deployment/web nginx=nginx:1.28', 4)
   const names = linesOf().flatMap(({ short }) => short?.en ?? [])
-  expect(names).toContainEqual(expect.stringMatching(/^([12] of 3 replaced|rolled out)$/))
+  expect(names).toContainEqual(expect.stringMatching(/^([12] of 3 up to date|rolled out)$/))
 })
 
 test('a Deployment that is scaled to none in the middle of a rollout has no Pods left, and has not rolled out', () => {

@@ -216,7 +216,14 @@ function Cards({ narration, few, nextAct }: CardsProps) {
           <SuggestionList title={texts.tryNext} suggestions={suggestions.filter((one) => one !== visits)} />
         ) : null}
       </div>
-      <Foot card={open} cards={cards} skip={skip} isAct={!happenings.includes(open)} visits={visits} />
+      <Foot
+        card={open}
+        cards={cards}
+        skip={skip}
+        isAct={!happenings.includes(open)}
+        isKnown={complete}
+        visits={visits}
+      />
     </>
   )
 }
@@ -256,10 +263,12 @@ interface FootProps {
   readonly skip: (to: Ahead) => Promise<unknown>
   /** True if the user can return to the moment before it and do something else. */
   readonly isAct: boolean
+  /** True if the whole future is known. */
+  readonly isKnown: boolean
   readonly visits: Suggestion | undefined
 }
 
-function Foot({ card, cards, skip, isAct, visits }: FootProps) {
+function Foot({ card, cards, skip, isAct, isKnown, visits }: FootProps) {
   const texts = useTexts().narrator
   const clock = useClock()
   const scope = useView(scopeOf)
@@ -281,6 +290,7 @@ function Foot({ card, cards, skip, isAct, visits }: FootProps) {
       {isAttached ? null : (
         <div className="narrator-skip-place">
           {mayWait ? <SkipButton card={card} cards={cards} skip={skip} /> : null}
+          {isClass && isDetour && isKnown ? <p className="narrator-return">{texts.nextReturns}</p> : null}
         </div>
       )}
       {isAct ? (

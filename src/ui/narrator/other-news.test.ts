@@ -18,3 +18,8 @@ test('its own later sentence is newer than that', () => {
 test('an earlier card that the user has opened shows nothing of later acts', () => {
   expect(otherNews([cut, card(70, line('stopped', 70))], cut)).toBeUndefined()
 })
+
+test('a recovery is no effect of the damage', () => {
+  const damage = { at: 0, lines: [{ ...line('answered', 50), isNoResult: true as const }] }
+  expect(otherNews([damage, card(10)], card(10))).toBeUndefined()
+})

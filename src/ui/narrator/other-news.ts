@@ -5,6 +5,7 @@ interface Line {
   readonly key: string
   readonly at: number
   readonly seq: number
+  readonly isNoResult?: true
 }
 
 interface Card {
@@ -14,7 +15,7 @@ interface Card {
 
 /**
  * The latest moment of another act, if it is newer than everything on the open card. Sentences that both cards have are left out,
- * and so is the moment of the act itself.
+ * and so are the moment of the act itself, and what the other act did not cause.
  */
 export function otherNews<One extends Card>(
   cards: readonly One[],
@@ -22,6 +23,7 @@ export function otherNews<One extends Card>(
 ): { readonly card: One; readonly lines: One['lines'] } | undefined {
   const own = Math.max(open.at, ...open.lines.map(({ at }) => at))
   const isNews = (line: Line): boolean =>
+    line.isNoResult !== true &&
     line.at > own &&
     !isAtOnce(line.at - open.at) &&
     !open.lines.some(({ key, seq }) => key === line.key && seq === line.seq)

@@ -103,13 +103,8 @@ function made(change: Change<Pod>, pod: Pod, scene: Scene): readonly Telling[] {
   const isOne = Object.keys({ ...told?.items, ...items }).length === 1
   const version = versionAmongOthers(pod, story)
   const isLate = wasMissing(story, change.event, `${pod.metadata.namespace}/${owner.name}`, scene.events)
-  const how = key.endsWith('/outdated')
-    ? 'outdated'
-    : isLate
-      ? 'late'
-      : key.endsWith('/instead')
-        ? 'instead'
-        : 'new'
+  const usual = key.endsWith('/instead') ? 'instead' : 'new'
+  const how = key.endsWith('/outdated') ? 'outdated' : isLate ? 'late' : usual
   return [
     {
       key,

@@ -195,7 +195,7 @@ function rolling(rollout: Rollout, deployment: Deployment, story: Story): Tellin
     grows: true,
     ...(replaced === 0
       ? {}
-      : { short: text(`${replaced} of ${wanted} replaced`, `已更换 ${replaced}/${wanted}`) }),
+      : { short: text(`${replaced} of ${wanted} up to date`, `${replaced}/${wanted} 是所要的版本`) }),
     ...(deployment.spec.strategy?.type === 'Recreate'
       ? oldFirst(rollout, replaced)
       : newFirst(rollout, replaced)),
@@ -232,7 +232,7 @@ function stepByStep({ key, wanted: all, total, updated, versions, spared }: Roll
       ? [`none with ${wanted.en} is ready yet`, `${wanted['zh-CN']} 的还没有一个就绪`]
       : [
           `${replaced} of ${all} ${replaced === 1 ? 'is' : 'are'} ready with ${wanted.en} so far`,
-          `${all} 个中已有 ${replaced} 个换成 ${wanted['zh-CN']} 并就绪`,
+          `${all} 个中有 ${replaced} 个是 ${wanted['zh-CN']} 且已就绪`,
         ]
   // The line stands before those about single Pods, so the final count would come too early.
   if (replaced === all) return text(`${name} replaces its Pods step by step.`, `${name} 逐步更换 Pod。`)
