@@ -49,8 +49,8 @@ export function tellFoundConfig(
           `kubelet 再试一次，找到了原来缺的配置，启动了 ${podsOf(pods)['zh-CN']}。`,
         ),
       why: text(
-        'Nobody tells the kubelet that the object is there now. It tries such a Pod again every 10 to 15 s.',
-        '配置建好了，并没有人通知 kubelet。这样的 Pod，它每隔 10 到 15 秒就再试一次。',
+        'The kubelet tries to start such a Pod again every 10 to 15 s, so it takes a moment.',
+        '这样的 Pod，kubelet 每隔 10 到 15 秒才再试一次，所以要等一会儿。',
       ),
     },
   ]
