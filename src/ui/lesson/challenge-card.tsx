@@ -113,7 +113,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
   )
 }
 
-/** It stands in the head, so the hint is within reach when the column has scrolled. */
+/** The button stands in the task's head, so the reader reaches the hint after the column has scrolled. */
 function HintButton({ challenge }: { readonly challenge: string }) {
   const texts = useTexts().lesson
   const isOpen = useMode(({ hint }) => hint === challenge)

@@ -3,7 +3,7 @@
 import { useEffect } from 'react'
 import { useMode } from '../store/mode.ts'
 
-/** Without it, the effect of an earlier act would be taken for one of the card's own. */
+/** This label names an earlier act. Without it, a reader would blame the card's own act. */
 const OTHER_CAUSE = '.narrator-other > .narrator-from'
 /** If there is no room for all, the last one is the most important. */
 const FOR_A_READER = [

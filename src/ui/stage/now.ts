@@ -28,7 +28,7 @@ export function useIsNow(id: string): boolean {
     const row = current.at(-1)
     // The balancer's events are recorded outside the cluster, but they aren't the reader's.
     if (row?.type === 'network' && row.process === 'kubectl') return false
-    // What is sent to a stopped program never arrives.
+    // A stopped program receives no messages, so it doesn't light up.
     return row !== undefined && (row.to ?? row.process) === id && stage.processes[id]?.up !== false
   })
   return isTaught ? isHolder : isNewest

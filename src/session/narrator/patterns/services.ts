@@ -223,7 +223,7 @@ function withoutPods(service: string, why: None): State {
   }
 }
 
-/** It speaks of the list alone, because the nodes' rules follow up to a second later. */
+/** The sentence names only the list, because the nodes' rules follow up to a second later. */
 const withPods = (service: string, pods: Text): State => ({
   is: text(
     `The Service ${service} now has ${pods.en} on its list.`,
