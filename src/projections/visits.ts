@@ -5,6 +5,8 @@ import type { RecordedEvent, TraceEvent } from '../sim/kernel/trace.ts'
 import { isMessage } from '../sim/kernel/trace.ts'
 import type { TrafficRequest, Visit } from '../sim/net/traffic.ts'
 import type { SendRequestsMessage, StopRequestsMessage } from '../sim/net/visitors.ts'
+import { serviceNamed } from '../sim/node/network/rules-in-force.ts'
+import type { VirtualServer } from '../sim/node/proxy/rules.ts'
 import type { View } from './view.ts'
 import type { VisitedColumn, VisitedColumns } from './visited-columns.ts'
 import { countVisitor, noColumns, withVisitor } from './visited-columns.ts'
@@ -81,10 +83,13 @@ export interface Visits {
 /** A visitor and the result; null: still waiting. */
 interface Visitor {
   readonly seq: number
+  readonly entrance: string
+  /** The address that the forwarding rules chose; null: none. */
+  readonly address: string | null
   readonly ok: boolean | null
 }
 
-interface VisitsState extends Visits {
+export interface VisitsState extends Visits {
   /** The last visitors of each Service, in the order of their arrival. */
   readonly visitors: Readonly<Record<string, readonly Visitor[]>>
 }
@@ -100,7 +105,7 @@ const nobody: VisitedService = {
   whole: noColumns,
 }
 /** After this many visitors, two or three machines with three Pods in turn have sent equally many to each Pod. */
-export const SHARED_BY = 18
+const SHARED_BY = 18
 /** The most finished requests that are kept for the stage. */
 const MOST_ENDED = 48
 
@@ -114,6 +119,7 @@ function foldVisits(visits: VisitsState, event: TraceEvent): VisitsState {
   if (isMessage(event)) return event.type === 'traffic-request' ? travel(visits, event) : visits
   if (event.type === 'packet' && event.step !== 'routed') return arrive(visits, event)
   if (event.type === 'process' && event.step === 'down') return takeAlong(visits, event.target)
+  if (event.type === 'network' && event.step === 'rules-synced') return followRules(visits, event)
   return event.type === 'command' ? noteVisitors(visits, event) : visits
 }
 
@@ -126,19 +132,49 @@ function travel(visits: VisitsState, event: Delivery): VisitsState {
     const { seq, sentAt: at, from, to, cause } = event
     // The first visitor is caused by the command, whose `seq` is the number of the stream.
     const service = visits.streams[stream === 0 ? cause : stream] ?? ''
-    const entrance = to.slice(0, to.indexOf('/'))
+    const entrance = machineOf(to)
     const journey: JourneyView = { seq, at, from, pod: asker.pod, entrance, service, to: null, end: null }
     const next = { ...visits, journeys: [...visits.journeys, journey] }
-    return service === ''
-      ? next
-      : queue(next, service, [...(visits.visitors[service] ?? []), { seq, ok: null }])
+    const visitor: Visitor = { seq, entrance, address: null, ok: null }
+    return service === '' ? next : queue(next, service, [...(visits.visitors[service] ?? []), visitor])
   }
   if (target === null) return visits
-  const { service, pod, node } = target
+  const { service, pod, node, address } = target
   // The rules of a machine that only runs Docker name no Service. Visitors of a proxy count for the Service that they asked.
   const isAsked = service !== '' && by === undefined
-  return changeJourney(visits, visit, { to: { pod, node }, ...(isAsked ? { service } : {}) })
+  const next = changeJourney(visits, visit, { to: { pod, node }, ...(isAsked ? { service } : {}) })
+  return isAsked ? changeVisitor(next, service, visit, { address }) : next
 }
+
+function changeVisitor(
+  visits: VisitsState,
+  name: string,
+  seq: number,
+  change: Partial<Visitor>,
+): VisitsState {
+  const visitors = (visits.visitors[name] ?? []).map((one) => (one.seq === seq ? { ...one, ...change } : one))
+  return queue(visits, name, visitors)
+}
+
+/**
+ * A machine has new rules. Its visitors who went a way that no longer exists say nothing about the present, so they leave the share.
+ * Otherwise it would show their losses for seconds after the chart has turned green.
+ */
+function followRules(visits: VisitsState, event: RecordedEvent & { readonly type: 'network' }): VisitsState {
+  const rules = (event.rules ?? []) as readonly VirtualServer[]
+  const machine = machineOf(event.process)
+  return Object.entries(visits.visitors).reduce((now, [name, visitors]) => {
+    const own = rules.filter((one) => serviceNamed(one.name) === name)
+    if (own.length === 0) return now
+    const addresses = own.flatMap(({ realServers }) => realServers.map(({ address }) => address))
+    const isPossible = ({ entrance, address, ok }: Visitor): boolean =>
+      entrance !== machine ||
+      (address === null ? ok === true || addresses.length === 0 : addresses.includes(address))
+    return queue(now, name, visitors.filter(isPossible))
+  }, visits)
+}
+
+const machineOf = (process: string): string => process.slice(0, process.indexOf('/'))
 
 const changeJourney = (visits: VisitsState, seq: number, change: Partial<JourneyView>): VisitsState => ({
   ...visits,
@@ -159,12 +195,7 @@ function arrive(visits: VisitsState, event: RecordedEvent & { readonly type: 'pa
   const kept = { ...next, journeys: next.journeys.filter((one) => one !== oldest) }
   if (service === '') return kept
   const counted = count(kept, service, Math.floor(journey.at / 1_000_000), ok ? pod : null)
-  const visitors = visits.visitors[service] ?? []
-  return queue(
-    counted,
-    service,
-    visitors.map((one) => (one.seq === visit ? { ...one, ok } : one)),
-  )
+  return changeVisitor(counted, service, visit, { ok })
 }
 
 /**
@@ -175,8 +206,8 @@ function queue(visits: VisitsState, name: string, visitors: readonly Visitor[]):
   const waiting = visitors.findIndex(({ ok }) => ok === null)
   const decided = waiting < 0 ? visitors.length : waiting
   const first = Math.max(0, decided - SHARED_BY)
-  const share = shareOf(visitors.slice(first, decided))
   const service = visits.services[name] ?? nobody
+  const share = shareOf(visitors.slice(first, decided)) ?? service.share
   return {
     ...visits,
     visitors: { ...visits.visitors, [name]: visitors.slice(first) },

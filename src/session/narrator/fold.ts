@@ -6,6 +6,7 @@ import type { CauseLookup } from '../../projections/lookup.ts'
 import { newestWrites } from '../../projections/newest-writes.ts'
 import { foldStage } from '../../projections/stage.ts'
 import { Table } from '../../projections/tables.ts'
+import { visitsView } from '../../projections/visits.ts'
 import { isAddedNode } from '../../sim/api/added-node.ts'
 import type { DockerRequestMessage } from '../../sim/api/docker-engine.ts'
 import { isRequest } from '../../sim/api/messages.ts'
@@ -30,6 +31,7 @@ import { noteBirth } from './unborn.ts'
 export const storyAt = (branch: Branch, length: number): Story => ({
   stage: branch.stage.at(length),
   objects: branch.folds.objects.at(length),
+  visits: branch.folds.visits.at(length),
   acts: [],
   told: [],
   born: Table.of<number>(),
@@ -56,7 +58,9 @@ export function foldStory(before: Story, event: TraceEvent, events: CauseLookup)
 function see(story: Story, event: TraceEvent): Story {
   const stage = foldStage(story.stage, event)
   const objects = newestWrites.fold(story.objects, event)
-  return stage === story.stage && objects === story.objects ? story : { ...story, stage, objects }
+  const visits = visitsView.fold(story.visits, event)
+  const isSame = stage === story.stage && objects === story.objects && visits === story.visits
+  return isSame ? story : { ...story, stage, objects, visits }
 }
 
 /** Updates everything in the story except its sentences. */

@@ -1,6 +1,5 @@
 // The time in which visitors of a Service are lost. It is over when all of them have been answered for a while.
 import type { CauseLookup } from '../../projections/lookup.ts'
-import { SHARED_BY } from '../../projections/visits.ts'
 import type { RecordedEvent } from '../../sim/kernel/trace.ts'
 import { isMessage } from '../../sim/kernel/trace.ts'
 import type { Visit } from '../../sim/net/traffic.ts'
@@ -19,14 +18,15 @@ export function noteVisit(story: Story, event: PacketEvent, events: CauseLookup)
   const last = story.losses.get(service)
   if (service === '' || (kind === 'answered' && last === undefined)) return story
   const { at } = event
+  const wholeAt = story.visits.services[service]?.share === 100 ? at : null
   const now: Loss =
     kind === 'answered' && last !== undefined
-      ? { ...last, answered: last.answered + 1, wholeAt: last.answered < SHARED_BY ? at : last.wholeAt }
+      ? { ...last, answered: last.answered + 1, wholeAt: last.wholeAt ?? wholeAt }
       : {
           since: last?.since ?? at,
           at,
           answered: 0,
-          wholeAt: at,
+          wholeAt,
           mendedAt: at,
           mendedBy: actBehindRulesAfter(story, service, visit),
         }

@@ -1,6 +1,7 @@
 // The narrator's answer at the cursor: the acts so far, their consequences, and the future without further acts. Each call
 // simulates a piece of the future, so no call takes long.
 import type { Picture } from '../../projections/picture.ts'
+import { isOnlyHint } from '../../protocol/only-hint.ts'
 import type { Narration, NarrationCard, Suggestion } from '../../protocol/views.ts'
 import type { Branch } from '../history/branch.ts'
 import type { Timeline } from '../history/fold-timeline.ts'
@@ -14,7 +15,7 @@ import { outagesIn, outageText } from './outages.ts'
 import { firstRulesKey } from './patterns/first-rules.ts'
 import { withStuckPods } from './patterns/pod-trouble.ts'
 import { standstillOf } from './patterns/standstill.ts'
-import { asScripted, isOnlyHint, narrationAt } from './present.ts'
+import { asScripted, narrationAt } from './present.ts'
 import type { Story } from './story.ts'
 import { candidatesIn, visitedAfter } from './suggestions/candidates.ts'
 import type { Start } from './suggestions/judge.ts'

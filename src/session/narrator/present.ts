@@ -251,10 +251,6 @@ const lineOf = ({ key, at, seq, from, text, short, why, remedy, tone, isNoResult
   ...(isNoResult ? { isNoResult } : {}),
 })
 
-/** True if the card has only hints, so the cluster has not changed. */
-export const isOnlyHint = ({ lines }: NarrationCard): boolean =>
-  lines.length > 0 && lines.every(({ tone }) => tone === 'hint')
-
 /** The card of a lesson's act. It has no suggestions beside plain sentences, because the lesson decides about the next step. */
 export const asScripted = (card: NarrationCard): NarrationCard => ({
   ...card,

@@ -4,6 +4,7 @@ import type { CauseLookup } from '../../projections/lookup.ts'
 import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { Picture } from '../../projections/picture.ts'
 import type { Table } from '../../projections/tables.ts'
+import type { VisitsState } from '../../projections/visits.ts'
 import type { Text } from '../../protocol/text.ts'
 import type { PartInLoss } from './narration-view.ts'
 
@@ -185,8 +186,8 @@ export interface Loss {
   readonly at: number
   /** The number of requests that were answered since then. */
   readonly answered: number
-  /** The time of the answer with which the page's percentage is 100 again, or of the last one before that. */
-  readonly wholeAt: number
+  /** The time of the first request since which the page's percentage is 100 again; null: it is still lower. */
+  readonly wholeAt: number | null
   /** The act behind the first new rules since the last lost request was sent; 0: no act. Null: there are no new rules. */
   readonly mendedBy: number | null
   /** The time of those rules, or of the last lost request if that is later. */
@@ -235,6 +236,7 @@ export interface Story {
   readonly stage: Picture
   /** The newest write to each object. */
   readonly objects: Table<StorageEvent>
+  readonly visits: VisitsState
   readonly acts: readonly Act[]
   readonly told: readonly Told[]
   /** The Pods with generated names, and the time at which each was created. */

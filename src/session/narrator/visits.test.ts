@@ -24,6 +24,39 @@ test('requests that are lost are told on the card of what cost them', () => {
   expect(why?.en).not.toMatch(/preStop/)
 })
 
+test('the percentage and the card tell of a recovery as soon as the list has changed', () => {
+  const lab = new Lab()
+  const { session } = lab
+  const shareNow = () => session.branch.folds.visits.at(session.length).services['default/web']?.share
+  lab.try(() => session.act({ do: 'send-requests', service: 'default/web' }), 5)
+  lab.do({ fault: 'host-down', target: 'node-2' })
+  const listed =
+    lab
+      .cards()
+      .at(-1)
+      ?.next.find(({ text }) => text.en.includes('2 Pods on its list'))?.at ?? 0
+  session.goTo(listed - 1)
+  expect(shareNow()).toBe(67)
+  lab.wait(1.5)
+  expect(shareNow()).toBe(100)
+  expect(lab.cards().at(-1)?.lines.at(-1)?.text.en).toMatch(/^Every request to web gets an answer again/)
+})
+
+test('new rules that leave the dead Pod in do not make the percentage 100', () => {
+  const lab = new Lab()
+  const { session } = lab
+  lab.try(
+    () => session.act({ do: 'send-requests', service: 'default/web' }),
+    { fault: 'host-down', target: 'node-2' },
+    8,
+    'scale deployment web --replicas=4',
+  )
+  for (let tenth = 0; tenth < 150; tenth++) {
+    lab.wait(0.1)
+    expect(session.branch.folds.visits.at(session.length).services['default/web']?.share).toBeLessThan(100)
+  }
+})
+
 test('the card of a power cut tells that the balancer leaves the machine out', () => {
   const lab = new Lab()
   lab.try('patch service web -p \'{"spec":{"type":"NodePort"}}\'', 3)

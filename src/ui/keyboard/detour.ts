@@ -2,8 +2,8 @@
 // along the lesson, since that would show its end too early.
 
 import type { Direction } from '../../protocol/calls.ts'
+import { isOnlyHint } from '../../protocol/only-hint.ts'
 import type { NarrationCard } from '../../protocol/views.ts'
-import { isOnlyHint } from '../narrator/only-hint.ts'
 import { BEFORE_MICROS, momentsOf, nextMoment } from '../narrator/times.ts'
 
 type Card = Pick<NarrationCard, 'own' | 'at' | 'lines' | 'next'>

@@ -71,10 +71,11 @@ function onKeyAbove(event: KeyboardEvent): void {
 
 /** Nobody sees what a key does on a blank screen, so it only brings the picture back. The browser keeps its own shortcuts. */
 function onKeyWhileBlank(event: KeyboardEvent): void {
-  if (!useMode.getState().blank || event.repeat) return
+  if (!useMode.getState().blank) return
   if (!event.ctrlKey && !event.metaKey && !/^F\d/.test(event.key)) event.preventDefault()
   event.stopImmediatePropagation()
-  setBlank(false)
+  // The key that has made the screen blank may still be held down.
+  if (!event.repeat) setBlank(false)
 }
 
 function onKeyDown(event: KeyboardEvent): void {

@@ -1,12 +1,12 @@
 // The large card for one act: its effects, each with time and reason, and the expected future in a dashed frame.
 
 import * as m from 'framer-motion/m'
+import { isOnlyHint } from '../../protocol/only-hint.ts'
 import type { NarrationCard, NarrationLine } from '../../protocol/views.ts'
 import { useClock, useHowLong } from '../design/moment.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 import { Line } from './line.tsx'
-import { isOnlyHint } from './only-hint.ts'
 import { otherNews } from './other-news.ts'
 import { Sentence } from './sentence.tsx'
 import { isAtOnce, momentsOf, nextMoment, tenthsOf } from './times.ts'

@@ -101,22 +101,24 @@ export function Line({
           {withUnits(time)}
         </button>
       )}
-      <p>
-        <Sentence text={text} />
-      </p>
-      {line.why === null && !hasHappened ? null : (
-        <button
-          type="button"
-          className="narrator-why"
-          aria-label={
-            line.why === null ? `${texts.causes}: ${withoutMarks(text)}` : texts.whyOf(withoutMarks(text))
-          }
-          aria-expanded={line.why === null ? undefined : isOpen}
-          onClick={() => (line.why === null ? showCauses() : setOpen(!isOpen))}
-        >
-          {line.why === null ? texts.chain : texts.why}
-        </button>
-      )}
+      <div className="narrator-said">
+        <p>
+          <Sentence text={text} />
+        </p>
+        {line.why === null && !hasHappened ? null : (
+          <button
+            type="button"
+            className="narrator-why"
+            aria-label={
+              line.why === null ? `${texts.causes}: ${withoutMarks(text)}` : texts.whyOf(withoutMarks(text))
+            }
+            aria-expanded={line.why === null ? undefined : isOpen}
+            onClick={() => (line.why === null ? showCauses() : setOpen(!isOpen))}
+          >
+            {line.why === null ? texts.chain : texts.why}
+          </button>
+        )}
+      </div>
       {line.remedy === null || !(matters || isOffer) ? null : (
         <Remedy remedy={line.remedy} isQuiet={isOffer} />
       )}

@@ -4,9 +4,11 @@
 import './narrator.css'
 import './card.css'
 import './foot.css'
+import './low-window.css'
 import './projector.css'
 import { domAnimation, LazyMotion, MotionConfig } from 'framer-motion'
 import { lazy, Suspense, useEffect, useRef, useState } from 'react'
+import { isOnlyHint } from '../../protocol/only-hint.ts'
 import type { Narration, NarrationCard, Suggestion, Visits } from '../../protocol/views.ts'
 import { useClock } from '../design/moment.ts'
 import { reasonOf } from '../i18n/reason-of.ts'
@@ -21,7 +23,6 @@ import { scopeOf, useView } from '../store/view.ts'
 import { LookedBackBar } from '../timeline/past-bar.tsx'
 import { Card } from './card.tsx'
 import { HealButtons } from './heal-buttons.tsx'
-import { isOnlyHint } from './only-hint.ts'
 import { Sentence } from './sentence.tsx'
 import { SkipButton } from './skip-button.tsx'
 import { SuggestionButton, SuggestionList } from './suggestion-list.tsx'
@@ -162,9 +163,12 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   const isFollowed = open !== undefined && open === cards.at(-1) && open.at >= takenAt
   useNewsInSight(scroller, isFollowed ? `${newsOf(all, cards)} ${judged} ${hasTask}` : null)
   if (open === undefined) return null
+  const stuck = cards.filter(({ hasStuckPods }) => hasStuckPods)
+  // This row doesn't scroll away: the picture shows its Pods in trouble, and the open card doesn't say why.
+  const pinned = open.hasStuckPods ? [] : latest(stuck, 1)
   const shown = new Set([
     ...latest(cards, 1 + few),
-    ...cards.filter(({ hasStuckPods }) => hasStuckPods),
+    ...stuck,
     ...latest(happenings, Math.min(few, SHOWN_HAPPENINGS)),
     open,
   ])
@@ -186,8 +190,19 @@ function Cards({ narration, few, nextAct }: CardsProps) {
         : translated(standstill)
   const rest = complete ? (cards.some(({ goesOn }) => goesOn) ? '' : calm) : texts.lookingAhead
   const visits = suggestions.find(({ id }) => IN_SIGHT.has(id))
+  const row = (card: NarrationCard) => (
+    <Row
+      key={card.id}
+      card={card}
+      isAct={!happenings.includes(card)}
+      isNewest={card === all.at(-1)}
+      choose={() => choose(card)}
+    />
+  )
+  const listed = all.filter((card) => (isLong || shown.has(card)) && !pinned.includes(card))
   return (
     <>
+      {pinned.map(row)}
       <div ref={scroller} className="narrator-scroll">
         {hidden > 0 ? (
           <button
@@ -199,17 +214,11 @@ function Cards({ narration, few, nextAct }: CardsProps) {
             {isLong ? texts.fewer : texts.earlier(hidden)}
           </button>
         ) : null}
-        {(isLong ? all : all.filter((card) => shown.has(card))).map((card) =>
+        {listed.map((card) =>
           card === open ? (
             <Card key={card.id} card={card} cards={cards} rest={rest} skippedAt={skippedAt} choose={choose} />
           ) : (
-            <Row
-              key={card.id}
-              card={card}
-              isAct={!happenings.includes(card)}
-              isNewest={card === all.at(-1)}
-              choose={() => choose(card)}
-            />
+            row(card)
           ),
         )}
         {complete && judged && open.next.length === 0 && !isOnlyHint(open) && !hasTask ? (

@@ -63,7 +63,7 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
   })
   if (to === undefined) return null
   const name = to.short === null ? null : translated(to.short)
-  const wait = howLong(to.at - now)
+  const wait = howLong(to.comesAt - now)
   const isOver = now >= tenthsOf(to.comesAt)
   const says = name === null ? texts.skipOnly(wait) : texts.skip(wait, name)
   const closedMillis = phase === 'sought' ? null : lastsMillis(offer)

@@ -30,8 +30,7 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     return [...new Set([...open, ...(repair === undefined ? [] : [repair.seq])])].map((card) => ({
       key: over(service),
       card,
-      // New visitors begin a new percentage.
-      at: Math.max(repair?.what.kind === 'visits' ? loss.at : loss.wholeAt, repair?.at ?? 0),
+      at: Math.max(loss.wholeAt ?? loss.at, repair?.at ?? 0),
       about: [service],
       tone: 'good',
       short: text('100% answered', '100% 有响应'),

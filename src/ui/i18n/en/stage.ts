@@ -138,6 +138,8 @@ export const stage = {
     pulling: 'pulling image',
     starting: 'starting',
     running: 'Running',
+    unreported: 'runs, not reported',
+    unready: 'runs, not ready',
     partly: (run: number, all: number) => `${run} of ${all} running`,
     exited: 'exited',
     terminating: 'Terminating',

@@ -127,6 +127,8 @@ export const stage: Texts<typeof english> = {
     pulling: '拉取镜像',
     starting: '启动中',
     running: 'Running',
+    unreported: '已运行，尚未上报',
+    unready: '在运行，未就绪',
     partly: (run, all) => `${all} 个容器中 ${run} 个在运行`,
     exited: '已退出',
     terminating: 'Terminating',

@@ -104,6 +104,14 @@ test('a Pod that has completed is not one that has not begun', () => {
   expect(says({ status: 'ContainerCreating' })).toEqual(['nothing runs yet'])
 })
 
+test('a Pod that runs says what its record still lacks', () => {
+  const runs: Partial<PodView> = { sandbox: 'networked', containers: [container('running')] }
+  const says = (change: Partial<PodView>) => podWords(podState(makePod({ ...runs, ...change }), true), stage)
+  expect(says({ status: 'ContainerCreating' })).toEqual(['runs, not reported'])
+  expect(says({ phase: 'Running', status: 'Running' })).toEqual(['runs, not ready'])
+  expect(says({ phase: 'Running', status: 'Running', ready: true })).toEqual(['Running'])
+})
+
 test('a long name is cut where it says least', () => {
   expect(shortPodName('web-7k2xq', 104)).toBe('web-7k2xq')
   expect(shortPodName('web-f457c7d76-5mlwp', 104)).toBe('web-f457…5mlwp')

@@ -22,6 +22,8 @@ export interface PodState {
   readonly isWrong: boolean
   /** The number of running containers after another one failed. Null: no container failed. */
   readonly partly: { readonly run: number; readonly of: number } | null
+  /** Its record says Running, but not ready, so no Service sends requests to it. */
+  readonly isUnready: boolean
   /** It is no Pod, but a container that Docker runs. */
   readonly isDocker: boolean
   /** The status that `kubectl get pods` prints. */
@@ -47,6 +49,7 @@ export function podState(pod: PodView, hostUp: boolean, isCaredFor = hostUp): Po
     ended: pod.ended || (reality === 'nothing' && hasEnded(pod)),
     stuck,
     partly: reality === 'running' ? partlyOf(pod) : null,
+    isUnready: pod.recorded && pod.status === 'Running' && !pod.ready,
     word: pod.status,
     ip: reality === 'nothing' ? null : (pod.sandboxIp ?? null),
   }

@@ -30,7 +30,8 @@ export function podWords(state: PodState, texts: Catalogue['stage']): readonly s
     case 'running':
       if (state.word === 'Running' && state.partly !== null)
         return [pod.partly(state.partly.run, state.partly.of)]
-      return [state.word === 'Running' ? pod.running : state.word]
+      if (state.word === 'Running') return [state.isUnready ? pod.unready : pod.running]
+      return [state.word === 'ContainerCreating' ? pod.unreported : state.word]
   }
 }
 

@@ -249,8 +249,8 @@ const classOf = (state: PodState, shape: PodPlace['shape']): string =>
     .join(' ')
 
 /** It runs, and there is nothing else to say. */
-const isPlain = ({ reality, word, terminating, gap, isDocker }: PodState): boolean =>
-  reality === 'running' && (word === 'Running' || isDocker) && !terminating && !gap
+const isPlain = ({ reality, word, terminating, gap, isDocker, isUnready }: PodState): boolean =>
+  reality === 'running' && (word === 'Running' || isDocker) && !terminating && !gap && !isUnready
 
 /** A workload's name is what its Pods have in common; the rest tells them apart. */
 export function namesOf({

@@ -1,5 +1,5 @@
-// The button that cuts a node's power, or turns it on again. It appears on the node under the pointer. With the keyboard, the
-// node's menu does the same.
+// The button that cuts a node's power, or turns it on again. The lab shows it on each node that has room for it. Elsewhere it
+// appears under the pointer. With the keyboard, the node's menu does the same.
 
 import { useTexts } from '../../i18n/use-texts.ts'
 import { restore, strike } from '../../store/strike.ts'
@@ -24,6 +24,7 @@ export function PowerButton({ host }: { readonly host: string }) {
       tabIndex={-1}
       data-steady
       className="power"
+      data-lab={isLab || undefined}
       aria-label={isUp ? words.does(host) : (words.heals(host) ?? texts.powerOn)}
       // The second click of a double click would do it once more.
       onClick={({ detail }) => {

@@ -1,5 +1,5 @@
 // The card of a mistyped command.
-import type { NarrationCard } from '../../protocol/views.ts'
+import type { NarrationCard } from './views.ts'
 
 /** True if the act had no effect on the cluster, so there is nothing to wait for. */
 export const isOnlyHint = ({ lines, next }: Pick<NarrationCard, 'lines' | 'next'>): boolean =>
