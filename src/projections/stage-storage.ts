@@ -263,9 +263,10 @@ function noteRefusal(stage: Picture, { op, object }: StorageEvent): Picture {
 }
 
 /** An image without a tag is `latest`. A digest is unreadable. */
-function versionOf(image: string): string | null {
+function shortImage(image: string): string | null {
   if (image === '' || image.includes('@')) return null
-  return /:([^:/]+)$/.exec(image)?.[1] ?? 'latest'
+  const short = image.slice(image.lastIndexOf('/') + 1)
+  return short.includes(':') ? short : `${short}:latest`
 }
 
 function foldWorkload(stage: Picture, event: StorageEvent, resource: string, object: string): Picture {
@@ -288,7 +289,7 @@ function foldWorkload(stage: Picture, event: StorageEvent, resource: string, obj
     ...(note === undefined ? {} : { note }),
     ...(refusal === undefined ? {} : { refusal }),
     ...(mostPods === undefined ? {} : { mostPods: unitValue(mostPods) }),
-    version: versionOf(image),
+    image: shortImage(image),
     owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,
     deleting: workload.metadata.deletionTimestamp !== undefined,
     since: before?.since ?? event.seq,

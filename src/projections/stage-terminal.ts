@@ -66,10 +66,11 @@ export function foldOutput(stage: Picture, event: RecordedEvent & { type: 'outpu
   const prompt = event.prompt ?? null
   const { editor = null, rests = false } = event
   const exitCode = event.exitCode ?? (prompt === null ? known.exitCode : 0)
+  const added = stdout === '' || stdout.includes(CLEAR_SCREEN) ? {} : { addedAt: event.at }
   return change(
     stage,
     'terminal',
-    stage.terminal.put(key, { ...known, printed, exitCode, prompt, rests, editor }),
+    stage.terminal.put(key, { ...known, ...added, printed, exitCode, prompt, rests, editor }),
   )
 }
 

@@ -126,8 +126,8 @@ export interface WorkloadView {
   readonly mostPods?: number
   /** The newest event that says why it could not create a Pod. */
   readonly refusal?: string
-  /** The tag of its first image, such as `1.29`; null: it has none. */
-  readonly version: string | null
+  /** Its first image, without the registry and always with a tag: `nginx:1.29`. Null: it has none, or only a digest. */
+  readonly image: string | null
   readonly owner: string | null
   readonly deleting: boolean
   /** The `seq` of its first write, and of its last one. */
@@ -207,6 +207,8 @@ export interface CommandView {
   /** The line as the user typed it. Lines of a lesson may lack "kubectl". */
   readonly line: string
   readonly printed: readonly PrintedView[]
+  /** The time at which it last added lines. Absent: it has printed nothing, or only redraws the screen. */
+  readonly addedAt?: number
   /** Null: the command is still running. */
   readonly exitCode: number | null
   /** The prompt before the line: `$`, or that of a shell in a container. */

@@ -6,7 +6,7 @@ import { isMessage } from '../sim/kernel/trace.ts'
 import type { TrafficRequest, Visit } from '../sim/net/traffic.ts'
 import type { SendRequestsMessage, StopRequestsMessage } from '../sim/net/visitors.ts'
 import { serviceNamed } from '../sim/node/network/rules-in-force.ts'
-import type { VirtualServer } from '../sim/node/proxy/rules.ts'
+import type { RealServer, VirtualServer } from '../sim/node/proxy/rules.ts'
 import type { View } from './view.ts'
 import type { VisitedColumn, VisitedColumns } from './visited-columns.ts'
 import { countVisitor, noColumns, withVisitor } from './visited-columns.ts'
@@ -41,8 +41,10 @@ export interface JourneyView {
   readonly entrance: string
   /** Empty: neither the visitors nor a forwarding rule named a Service. */
   readonly service: string
-  /** The target that the forwarding rules chose; null: none yet. */
-  readonly to: { readonly pod: string; readonly node: string } | null
+  /** The target that the forwarding rules chose, with `ip:port`; null: none yet. */
+  readonly to: { readonly pod: string; readonly node: string; readonly address: string } | null
+  /** Its machine has new rules, by which a request would go another way now. */
+  readonly isOutdated?: true
   /** Null: it is on its way. */
   readonly end: { readonly at: number; readonly ok: boolean; readonly how: string } | null
 }
@@ -84,7 +86,7 @@ export interface Visits {
 interface Visitor {
   readonly seq: number
   readonly entrance: string
-  /** The address that the forwarding rules chose; null: none. */
+  /** The `ip:port` that the forwarding rules chose; null: none. */
   readonly address: string | null
   readonly ok: boolean | null
 }
@@ -139,10 +141,11 @@ function travel(visits: VisitsState, event: Delivery): VisitsState {
     return service === '' ? next : queue(next, service, [...(visits.visitors[service] ?? []), visitor])
   }
   if (target === null) return visits
-  const { service, pod, node, address } = target
+  const { service, pod, node } = target
+  const address = addressOf(target)
   // The rules of a machine that only runs Docker name no Service. Visitors of a proxy count for the Service that they asked.
   const isAsked = service !== '' && by === undefined
-  const next = changeJourney(visits, visit, { to: { pod, node }, ...(isAsked ? { service } : {}) })
+  const next = changeJourney(visits, visit, { to: { pod, node, address }, ...(isAsked ? { service } : {}) })
   return isAsked ? changeVisitor(next, service, visit, { address }) : next
 }
 
@@ -163,16 +166,24 @@ function changeVisitor(
 function followRules(visits: VisitsState, event: RecordedEvent & { readonly type: 'network' }): VisitsState {
   const rules = (event.rules ?? []) as readonly VirtualServer[]
   const machine = machineOf(event.process)
-  return Object.entries(visits.visitors).reduce((now, [name, visitors]) => {
+  let now = visits
+  for (const [name, visitors] of Object.entries(visits.visitors)) {
     const own = rules.filter((one) => serviceNamed(one.name) === name)
-    if (own.length === 0) return now
-    const addresses = own.flatMap(({ realServers }) => realServers.map(({ address }) => address))
-    const isPossible = ({ entrance, address, ok }: Visitor): boolean =>
+    if (own.length === 0) continue
+    const addresses = own.flatMap(({ realServers }) => realServers.map(addressOf))
+    const isPossible = ({ entrance, address, ok }: Omit<Visitor, 'seq'>): boolean =>
       entrance !== machine ||
       (address === null ? ok === true || addresses.length === 0 : addresses.includes(address))
-    return queue(now, name, visitors.filter(isPossible))
-  }, visits)
+    const journeys = now.journeys.map((one): JourneyView => {
+      const way = { entrance: one.entrance, address: one.to?.address ?? null, ok: one.end?.ok ?? null }
+      return one.service !== name || isPossible(way) ? one : { ...one, isOutdated: true }
+    })
+    now = queue({ ...now, journeys }, name, visitors.filter(isPossible))
+  }
+  return now
 }
+
+const addressOf = ({ address, port }: Pick<RealServer, 'address' | 'port'>): string => `${address}:${port}`
 
 const machineOf = (process: string): string => process.slice(0, process.indexOf('/'))
 

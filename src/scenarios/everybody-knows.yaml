@@ -66,11 +66,11 @@ chapters:
     milestones:
       - id: listens
         short: { en: listens, zh-CN: 听着 }
-        title: { en: The other asks once and stays on the line, zh-CN: 另一个只问一次，然后一直连着 }
+        title: { en: The other gets one list and stays on the line, zh-CN: 另一个只取一次名单，然后一直连着 }
         text:
           en: |-
-            It got the same list, with a version number on it. Now it says: tell me what changes **after this version**. That's a **watch**, and every component of the cluster does it this way.
-          zh-CN: 它收到同样的名单，上面带着版本号。接下来只收**这个版本之后**的变化，这叫**监视**（watch）。集群的所有组件都是这样做的。
+            It got the same list, with a version number on it. Its second and last request says: tell me what changes **after this version**. That's a **watch**, and every component of the cluster does it this way.
+          zh-CN: 它收到同样的名单，上面带着版本号。它再发最后一个请求，只要**这个版本之后**的变化，这叫**监视**（watch）。集群的所有组件都是这样做的。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
         legs:
@@ -191,11 +191,11 @@ chapters:
         title: { en: node-1 misses the news, zh-CN: node-1 没收到通知 }
         text:
           en: |-
-            The old Pod should stop, and its replacement already runs elsewhere. Everybody knows, except the machine that has to act: node-1. So the old container keeps running.
+            After the cut, you deleted the Pod on node-1. It should stop, and its replacement already runs elsewhere. Everybody knows, except the machine that has to act: node-1. So the old container keeps running.
 
             The scheduler can't know yet that node-1 is cut off. It might have sent the replacement right back there, to wait. Here, a mild taint on node-1 kept it away.
           zh-CN: |-
-            旧 Pod 该停了，替补的已经在别的节点运行。别的组件都收到了通知，只有该动手的 node-1 没收到。所以旧容器还在运行。
+            断网之后，你删除了 node-1 上的 Pod。它该停了，替补的已经在别的节点运行。别的组件都收到了通知，只有该动手的 node-1 没收到。所以旧容器还在运行。
 
             调度器这时还不知道 node-1 断了网，本来也可能把替补又派到那里，一直等着。这里事先给 node-1 加了一个轻微的污点，才避开了它。
         look: [kube-apiserver-1, nodes]
@@ -287,7 +287,7 @@ recap:
       zh-CN: 组件只读一次，之后由**监视**送来变化。
   - lead: { en: 30 to 0, zh-CN: 30 比 0 }
     text:
-      en: That many requests in a quiet minute. Polling costs most when nothing happens.
+      en: That many requests in a quiet minute. Asking again and again, **polling**, costs the same when nothing happens.
       zh-CN: 安静的一分钟里，两边各发了这么多请求。什么都没发生时，轮询最浪费。
   - lead: { en: 45 s, zh-CN: 45 秒 }
     text:
@@ -299,8 +299,8 @@ challenges:
       en: Let node-2 miss the deletion of a Pod, and find out in the end
       zh-CN: 让 node-2 错过一个 Pod 的删除，最后再补上
     hint:
-      en: 'Right-click node-2: its menu cuts the network, and restores it. In between, delete the Pod that runs there.'
-      zh-CN: 右键点击 node-2：菜单里可以切断它的网络，也可以恢复。中间删掉在那里运行的 Pod。
+      en: 'Right-click node-2: its menu cuts the network, and restores it. In between, delete a Pod that runs there.'
+      zh-CN: 右键点击 node-2：菜单里可以切断它的网络，也可以恢复。中间删掉那里的一个 Pod。
     from: caught-up
     compare:
       en: In the lesson, it was node-1.
@@ -320,16 +320,14 @@ challenges:
       en: Close the shop, and see the news of each Pod that goes
       zh-CN: 让小店关门，收到每个 Pod 的离开通知
     hint:
-      en: Your second window still watches. `kubectl scale` to 0 gives it something to show.
-      zh-CN: 第二个窗口还在监视。用 `kubectl scale` 缩到 0，就有通知可看了。
+      en: The lesson's `kubectl get pods --watch` still runs in the terminal. `kubectl scale` to 0 gives it something to show.
+      zh-CN: 课上的 `kubectl get pods --watch` 还在终端里运行。用 `kubectl scale` 缩到 0，就有通知可看了。
     from: caught-up
     compare:
       en: In the lesson, a Pod was added.
       zh-CN: 这一课里，是多了一个 Pod。
     goal:
-      - says: { en: kubectl saw a Pod go, zh-CN: kubectl 收到有 Pod 离开 }
+      - says: { en: 'No Pod of the shop is left, and the watch has shown it', zh-CN: shop 的 Pod 都没了，监视也收到了通知 }
         when:
           - event: { type: watch, event: DELETED, to: kubectl }
-      - says: { en: No Pod of the shop is left, zh-CN: shop 一个 Pod 都不剩 }
-        when:
           - pods: { prefix: shop-, count: 0 }

@@ -437,8 +437,8 @@ challenges:
       en: Make an update that starts with two new Pods, not one
       zh-CN: 让更新一开始就多建两个新 Pod
     hint:
-      en: '`kubectl explain deployment.spec.strategy.rollingUpdate` says which number to raise, and `kubectl patch` can raise it.'
-      zh-CN: '`kubectl explain deployment.spec.strategy.rollingUpdate` 说明该调大哪个数字，`kubectl patch` 可以修改它。'
+      en: '`maxSurge` says how many Pods may be there on top. Set it to 2 with `kubectl edit deployment web`. Then begin an update: `kubectl set image deployment/web nginx=nginx:1.30`.'
+      zh-CN: '`maxSurge` 规定最多可以多出几个 Pod。用 `kubectl edit deployment web` 把它改成 2，再开始一次更新：`kubectl set image deployment/web nginx=nginx:1.30`。'
     from: back
     compare:
       en: In the lesson, it started with one.

@@ -85,8 +85,8 @@ test('a Deployment has as many ready Pods as kubectl says, and its ReplicaSets c
     compare()
   }
   const sets = page.stage.workloads.values().filter(({ kind }) => kind === 'ReplicaSet')
-  expect(sets.map(({ version }) => version).sort()).toEqual(['1.27', '1.29'])
-  expect(page.stage.workloads.get('deployments/default/web')?.version).toBe('1.29')
+  expect(sets.map(({ image }) => image).sort()).toEqual(['nginx:1.27', 'nginx:1.29'])
+  expect(page.stage.workloads.get('deployments/default/web')?.image).toBe('nginx:1.29')
 })
 
 test('a node takes what the scheduler may send there', async () => {

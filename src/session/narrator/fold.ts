@@ -137,16 +137,17 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
   }
 }
 
-/** Good news belongs to the repair of a fault. Trouble in a Pod does not belong to the repair that let it show. */
+/** After the repair of a fault, all news but trouble belongs to the repair. Trouble in a Pod does not belong to the repair that let it show. */
 function actFor(
   story: Story,
   cause: Act | undefined,
   telling: Telling,
   events: CauseLookup,
 ): Act | undefined {
-  if (telling.tone === 'good' || telling.ofRepair === true) return menderOf(story, cause)
+  if (telling.tone === 'good') return menderOf(story, cause)
   const isShown = telling.ofPod === true && cause?.what.kind === 'heal'
-  return (isShown ? commandBehind(story, telling.about[0] ?? '', events) : undefined) ?? cause
+  const own = telling.tone === 'trouble' ? cause : menderOf(story, cause)
+  return (isShown ? commandBehind(story, telling.about[0] ?? '', events) : undefined) ?? own
 }
 
 /** An event without an act gets its own card if it is important enough. */

@@ -84,7 +84,13 @@ test('stopped controllers prolong the losses of a power cut, and a restarted sch
 test('a machine that comes back while the controllers are stopped leaves an old address on the list', () => {
   lab.try(send, 2, down('kube-controller-manager-1'), { fault: 'host-down', target: 'node-2' }, 10)
   for (const step of [{ heal: 'fault-2' }, 20]) lab.do(step)
-  expect(judged().outages[0]?.en).toMatch(/got a new address/)
+  expect(judged().outages[0]?.en).toMatch(/old address of a Pod/)
+  const other = lab.session.branch.stage
+    .at(lab.session.length)
+    .pods.values()
+    .find(({ name, node }) => name.startsWith('web-') && node === 'node-1')
+  for (const step of [`delete pod ${other?.name}`, 10]) lab.do(step)
+  expect(judged().outages[0]?.en).toMatch(/deleted Pod, and to the old address/)
 })
 
 test('the return of one machine does not end the losses at another one', () => {

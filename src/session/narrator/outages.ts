@@ -16,27 +16,18 @@ import { hasOldPort, oldPortText, wrongPortOf, wrongPortText } from './wrong-por
 
 /**
  * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
- * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list has Pods that are gone, and no controller runs.
- * `unnoticed` and `moved`: its list has a Pod on a silent machine, or a Pod's old address, and the controllers can't work.
+ * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list is out of date, and the controllers can't work.
  * `no-rules`: a machine is back without forwarding rules, and the cluster can't be read.
  * `port`: its Pods listen on another port. `old-port`: its list has an earlier port, and no controller runs.
  */
 export interface Outage {
-  readonly reason:
-    | 'deleted'
-    | 'renewed'
-    | 'strangers'
-    | 'empty'
-    | 'stale'
-    | 'unnoticed'
-    | 'moved'
-    | 'no-rules'
-    | 'port'
-    | 'old-port'
+  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty' | 'stale' | 'no-rules' | 'port' | 'old-port'
   /** As it is, or as it was before its deletion. */
   readonly service: Service
   /** Null if its port is right. It is set for every reason. */
   readonly port: WrongPort | null
+  /** All that is wrong on a stale list. */
+  readonly wrong: readonly Text[]
 }
 
 /** The acts and the sentences up to the cursor, and the cluster there. */
@@ -52,14 +43,20 @@ export function outagesIn(present: Present, visited: ReadonlySet<string>): reado
     const service = (write?.op === 'put' ? write.object : write?.previous) as Service | null | undefined
     if (service == null) return []
     const port = wrongPortOf(service, podsOfService(present, service))
-    const reason = write?.op === 'put' ? reasonOf(service, write.seq, present) : 'deleted'
-    if (reason !== null) return [{ reason, service, port }]
-    return port === null ? [] : [{ reason: 'port', service, port }]
+    const wrong = wrongIn(readyBehind(present, service.metadata), present)
+    const found = write?.op === 'put' ? reasonOf(service, write.seq, wrong.length > 0, present) : 'deleted'
+    const reason = found ?? (port === null ? null : 'port')
+    return reason === null ? [] : [{ reason, service, port, wrong }]
   })
 }
 
 /** @param written the `seq` of the newest write to the Service. A deletion that is not stored yet comes after it */
-function reasonOf(service: Service, written: number, present: Present): Outage['reason'] | null {
+function reasonOf(
+  service: Service,
+  written: number,
+  isStale: boolean,
+  present: Present,
+): Outage['reason'] | null {
   const name = `${service.metadata.namespace}/${service.metadata.name}`
   const { acts, told } = present
   const sent = acts.findLast(({ what }) => what.kind === 'visits' && what.service === name)?.seq ?? 0
@@ -68,9 +65,9 @@ function reasonOf(service: Service, written: number, present: Present): Outage['
     return 'renewed'
   const isLate = isLosing && isGone(present, 'kube-controller-manager') && hasOldPort(service, present)
   if (isLate) return 'old-port'
-  const listed = readyBehind(present, service.metadata)
-  if (listed.length > 0)
-    return wrongIn(listed, present) ?? (isLosing && lacksRules(present) ? 'no-rules' : null)
+  if (isStale) return 'stale'
+  if (readyBehind(present, service.metadata).length > 0)
+    return isLosing && lacksRules(present) ? 'no-rules' : null
   const hasPods = objectsOf<Pod>(present, 'pods').some(
     (pod) => pod.metadata.namespace === service.metadata.namespace,
   )
@@ -86,21 +83,30 @@ function lacksRules(present: Present): boolean {
 }
 
 /** Working controllers mend a list within a minute, and the card of the cause says so. */
-function wrongIn(listed: readonly Endpoint[], present: Present): Outage['reason'] | null {
+function wrongIn(listed: readonly Endpoint[], present: Present): readonly Text[] {
   const isStopped = isGone(present, 'kube-controller-manager')
-  if (!isStopped && missingIn(present.stage) === null) return null
+  if (!isStopped && missingIn(present.stage) === null) return []
   const addresses = new Map<string | undefined, string | undefined>(
     objectsOf<Pod>(present, 'pods').flatMap(({ metadata, status }) =>
       metadata.deletionTimestamp === undefined ? [[metadata.uid, status.podIP]] : [],
     ),
   )
   const pods = listed.filter(({ targetRef }) => targetRef !== undefined)
-  if (isStopped && pods.some(({ targetRef }) => !addresses.has(targetRef?.uid))) return 'stale'
-  if (pods.some(({ nodeName = '' }) => isCutOff(present, nodeName))) return 'unnoticed'
   const hasMoved = (one: Endpoint): boolean =>
     addresses.has(one.targetRef?.uid) && one.addresses[0] !== addresses.get(one.targetRef?.uid)
-  return pods.some(hasMoved) ? 'moved' : null
+  return [
+    ...(isStopped && pods.some(({ targetRef }) => !addresses.has(targetRef?.uid)) ? [DELETED] : []),
+    ...(pods.some(({ nodeName = '' }) => isCutOff(present, nodeName)) ? [SILENT] : []),
+    ...(pods.some(hasMoved) ? [MOVED] : []),
+  ]
 }
+
+const DELETED = text('at least one deleted Pod', '已删除的 Pod')
+const SILENT = text('a machine that doesn’t answer', '没有响应的机器')
+const MOVED = text(
+  'the old address of a Pod that got a new one when its machine came back',
+  '一个旧地址：机器恢复后，上面的 Pod 换了地址',
+)
 
 export const hasDeleted = ({ what, refused }: Act, service: string): boolean =>
   what.kind === 'command' &&
@@ -123,7 +129,7 @@ export const labelsText = (labels: Readonly<Record<string, string>> = {}): strin
     .map(([key, value]) => `${key}=${value}`)
     .join(',')
 
-export function outageText({ reason, service: { metadata, spec }, port }: Outage): Text {
+export function outageText({ reason, service: { metadata, spec }, port, wrong }: Outage): Text {
   const { name } = metadata
   if (reason === 'port' && port !== null) return wrongPortText(name, port)
   switch (reason) {
@@ -144,13 +150,8 @@ export function outageText({ reason, service: { metadata, spec }, port }: Outage
       )
     case 'stale':
       return text(
-        `The list of the Service ${name} still leads to at least one deleted Pod. The controllers would change it, and they aren’t running.`,
-        `Service ${name} 的名单上还有已删除的 Pod。名单由控制器更新，而控制器没有运行。`,
-      )
-    case 'unnoticed':
-      return text(
-        `The list of the Service ${name} still leads to a machine that doesn’t answer. The controllers would change it, and they aren’t working.`,
-        `Service ${name} 的名单上还有 Pod 在没有响应的机器上。名单由控制器更新，而控制器没有在工作。`,
+        `The list of the Service ${name} still leads to ${wrong.map(({ en }) => en).join(', and to ')}. The controllers would change it, and they aren’t working.`,
+        `Service ${name} 的名单还指向${wrong.map((one) => one['zh-CN']).join('，以及')}。名单由控制器更新，而控制器没有在工作。`,
       )
     case 'no-rules':
       return text(
@@ -159,11 +160,6 @@ export function outageText({ reason, service: { metadata, spec }, port }: Outage
       )
     case 'old-port':
       return oldPortText(name)
-    case 'moved':
-      return text(
-        `A Pod got a new address when its machine came back, and the list of the Service ${name} has the old one. The controllers would change it, and they aren’t running.`,
-        `机器恢复后，Pod 换了地址，Service ${name} 的名单上却还是旧的。名单由控制器更新，而控制器没有运行。`,
-      )
     case 'port':
     case 'empty':
       return text(

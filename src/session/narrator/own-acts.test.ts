@@ -23,6 +23,42 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     [],
   ],
   [
+    'a kubelet that is cut off stops nothing',
+    [{ fault: 'partition', target: node }, `delete pod ${pod} --wait=false`],
+    /stops its containers/,
+    [],
+  ],
+  [
+    'nor does it when the deletion is forced',
+    [{ fault: 'partition', target: node }, `delete pod ${pod} --force`],
+    /stopped on the node/,
+    [],
+  ],
+  [
+    'the Pod goes because its node is reconnected',
+    [{ fault: 'partition', target: node }, `delete pod ${pod} --wait=false`, 57, MEND],
+    /is gone|are ready/,
+    [`You reconnected ${node}`],
+  ],
+  [
+    'a deletion that was stored has worked, also if kubectl stops waiting',
+    [cut(node), `delete pod ${pod}`, 3, down('kube-apiserver-1'), 40],
+    /stops waiting|worked/,
+    [`You deleted Pod ${pod}`],
+  ],
+  [
+    'only a second undo says that it undoes the first one',
+    [
+      'set image deployment/web nginx=nginx:9.99',
+      5,
+      'rollout undo deployment/web',
+      5,
+      'rollout undo deployment/web',
+    ],
+    /undoes the first one/,
+    ['You rolled Deployment web back'],
+  ],
+  [
     'a refused command has no results',
     [down('node-1/kubelet'), 'create deployment web --image=nginx:1.29', 70, MEND, 10],
     /All 3 Pods of web are ready/,

@@ -108,8 +108,6 @@ export interface Telling {
    * a loop mix the chains of several acts.
    */
   readonly bySubject?: boolean
-  /** If a user has ended the fault behind it, the sentence belongs to that repair. Good news always does. */
-  readonly ofRepair?: true
   /** The trouble lies in the Pod that `about` names first. If a repair has only let it show, it belongs to the command that asked for the Pod. */
   readonly ofPod?: true
   /** Things got worse. Cards that wait for better news don't tell it. */

@@ -12,8 +12,8 @@ export const packetLoss: Fault = {
   },
   title: { en: 'Drop packets', 'zh-CN': '丢包' },
   explains: {
-    en: 'Raft messages get lost. Everything else uses TCP, which sends lost data again, so it only arrives later.',
-    'zh-CN': 'Raft 消息会直接丢失。其他通信都基于 TCP：丢失的数据会重传，因此只是晚到。',
+    en: 'TCP sends lost data again, so most messages only arrive later. Raft messages between the members of etcd get lost.',
+    'zh-CN': 'TCP 会重传丢失的数据，所以大多数消息只是晚到。etcd 成员之间的 Raft 消息会直接丢失。',
   },
   told: {
     did: { en: 'made the network lose packets: …', 'zh-CN': '让 … 的网络丢包' },

@@ -163,12 +163,9 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   const isFollowed = open !== undefined && open === cards.at(-1) && open.at >= takenAt
   useNewsInSight(scroller, isFollowed ? `${newsOf(all, cards)} ${judged} ${hasTask}` : null)
   if (open === undefined) return null
-  const stuck = cards.filter(({ hasStuckPods }) => hasStuckPods)
-  // This row doesn't scroll away: the picture shows its Pods in trouble, and the open card doesn't say why.
-  const pinned = open.hasStuckPods ? [] : latest(stuck, 1)
+  const stuck = cards.findLast(({ hasStuckPods }) => hasStuckPods)
   const shown = new Set([
     ...latest(cards, 1 + few),
-    ...stuck,
     ...latest(happenings, Math.min(few, SHOWN_HAPPENINGS)),
     open,
   ])
@@ -190,19 +187,9 @@ function Cards({ narration, few, nextAct }: CardsProps) {
         : translated(standstill)
   const rest = complete ? (cards.some(({ goesOn }) => goesOn) ? '' : calm) : texts.lookingAhead
   const visits = suggestions.find(({ id }) => IN_SIGHT.has(id))
-  const row = (card: NarrationCard) => (
-    <Row
-      key={card.id}
-      card={card}
-      isAct={!happenings.includes(card)}
-      isNewest={card === all.at(-1)}
-      choose={() => choose(card)}
-    />
-  )
-  const listed = all.filter((card) => (isLong || shown.has(card)) && !pinned.includes(card))
   return (
     <>
-      {pinned.map(row)}
+      {stuck === undefined || stuck === open ? null : <StuckNote choose={() => choose(stuck)} />}
       <div ref={scroller} className="narrator-scroll">
         {hidden > 0 ? (
           <button
@@ -214,11 +201,17 @@ function Cards({ narration, few, nextAct }: CardsProps) {
             {isLong ? texts.fewer : texts.earlier(hidden)}
           </button>
         ) : null}
-        {listed.map((card) =>
+        {(isLong ? all : all.filter((card) => shown.has(card))).map((card) =>
           card === open ? (
             <Card key={card.id} card={card} cards={cards} rest={rest} skippedAt={skippedAt} choose={choose} />
           ) : (
-            row(card)
+            <Row
+              key={card.id}
+              card={card}
+              isAct={!happenings.includes(card)}
+              isNewest={card === all.at(-1)}
+              choose={() => choose(card)}
+            />
           ),
         )}
         {complete && judged && open.next.length === 0 && !isOnlyHint(open) && !hasTask ? (
@@ -253,7 +246,6 @@ function Row({ card, isAct, isNewest, choose }: RowProps) {
       type="button"
       className="narrator-row"
       data-act={isAct}
-      data-stuck={card.hasStuckPods}
       data-newest={isNewest || undefined}
       onClick={choose}
     >
@@ -262,6 +254,16 @@ function Row({ card, isAct, isNewest, choose }: RowProps) {
         <Sentence text={translated(card.act)} />
       </span>
       <small>{card.outcome === null ? '' : translated(card.outcome)}</small>
+    </button>
+  )
+}
+
+/** The picture shows Pods in trouble, and the open card doesn't say why. This note leads to the card that does. */
+function StuckNote({ choose }: Pick<RowProps, 'choose'>) {
+  const texts = useTexts().narrator
+  return (
+    <button type="button" className="narrator-outage narrator-stuck" onClick={choose}>
+      {texts.stillStuck} <u>{texts.why}</u>
     </button>
   )
 }

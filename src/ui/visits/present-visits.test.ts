@@ -3,28 +3,22 @@ import type { JourneyView } from '../../protocol/views.ts'
 import { presentVisits } from './present-visits.ts'
 
 const SERVICE = 'default/web'
-const visit = (node: string, to: string | null, how: string): JourneyView => ({
+const visit = (node: string, how: string): JourneyView => ({
   ...{ seq: 1, at: 1, from: 'kubectl', pod: '', entrance: node, service: SERVICE },
-  to: to === null ? null : { pod: to, node },
+  to: { pod: `default/on-${node}`, node, address: '' },
   end: { at: 2, ok: how === '200', how },
 })
 
-const shown = (journeys: readonly JourneyView[], listed: readonly string[]): readonly JourneyView[] =>
-  presentVisits(
-    {
-      views: { visits: { journeys }, services: { [SERVICE]: { listed, behind: {} } } },
-      stage: { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } },
-    },
-    SERVICE,
-  )
+const SERVED = visit('node-2', '200')
+const BEFORE_THE_CUT = visit('node-1', '200')
+const LOST = visit('node-1', 'timeout')
 
-test.each([
-  ['served by a Pod on the list', visit('node-2', 'default/a', '200'), ['default/a'], true],
-  ['served by a Pod that has left the list', visit('node-2', 'default/a', '200'), [], false],
-  ['served before the machine lost its power', visit('node-1', 'default/a', '200'), ['default/a'], false],
-  ['lost on a machine without power', visit('node-1', 'default/a', 'timeout'), ['default/a'], true],
-  ['refused while nobody is on the list', visit('node-2', null, 'refused'), [], true],
-  ['refused before somebody was on it', visit('node-2', null, 'refused'), ['default/a'], false],
-])('who was %s is shown only if he would end so now', (_case, journey, listed, isShown) => {
-  expect(shown([journey], listed)).toEqual(isShown ? [journey] : [])
+test.each<[string, readonly JourneyView[], readonly JourneyView[]]>([
+  ['all is well', [SERVED], [SERVED]],
+  ['the rules have changed', [{ ...LOST, isOutdated: true }, SERVED], [SERVED]],
+  ['a power cut has lost a request', [BEFORE_THE_CUT, SERVED, LOST], [SERVED, LOST]],
+  ['a power cut has had no time to lose one', [BEFORE_THE_CUT, SERVED], []],
+])('the street shows only who would end so now: %s', (_case, journeys, shown) => {
+  const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
+  expect(presentVisits({ views: { visits: { journeys } }, stage }, SERVICE)).toEqual(shown)
 })

@@ -1,15 +1,11 @@
 // The requests of the present seconds. The street shows them, and a Service's colour follows from them.
 
 import type { JourneyView } from '../../protocol/views.ts'
-import type { View } from '../store/view.ts'
-
-type ServiceView = NonNullable<View['views']['services']>[string]
 
 /** The parts of the page's view that it reads. */
 interface Seen {
   readonly views: {
     readonly visits?: { readonly journeys: readonly JourneyView[] } | undefined
-    readonly services?: Readonly<Record<string, Pick<ServiceView, 'listed' | 'behind'>>> | undefined
   }
   readonly stage: { readonly hosts: Readonly<Record<string, { readonly up: boolean }>> }
 }
@@ -18,19 +14,19 @@ interface Seen {
 const PRESENT_MICROS = 3_000_000
 
 /**
- * The newest requests with an outcome, oldest first. It leaves out those that would end otherwise if they came now: their Pod is no
- * longer in the rules, their machine has lost its power since, or they were refused before there was a Pod.
+ * The newest requests with an outcome, oldest first. It leaves out those that would end otherwise if they came now: the rules have
+ * changed, or their machine has lost its power since. It is empty between a power cut and its first loss, because the rest would
+ * look as if the cut had done no harm.
  * @param name of the Service, `namespace/name`
  */
 export function presentVisits({ views, stage }: Seen, name: string): readonly JourneyView[] {
   const ended = (views.visits?.journeys ?? []).filter((one) => one.service === name && one.end !== null)
   const newest = Math.max(0, ...ended.map(({ at }) => at))
-  const present = ended.filter(({ at }) => at > newest - PRESENT_MICROS)
-  const service = views.services?.[name]
-  if (service === undefined) return present
-  return present.filter(({ to, entrance, end }) => {
-    if (stage.hosts[to?.node ?? entrance]?.up === false) return end?.ok !== true
-    const rules = service.behind[entrance] ?? service.listed
-    return to === null ? end?.how !== 'refused' || rules.length === 0 : rules.includes(to.pod)
-  })
+  const present = ended.filter(({ at, isOutdated }) => at > newest - PRESENT_MICROS && !isOutdated)
+  const isDark = (machine: string): boolean => stage.hosts[machine]?.up === false
+  const isTooEarly =
+    present.every(({ end }) => end?.ok) && present.some(({ to }) => to !== null && isDark(to.node))
+  return isTooEarly
+    ? []
+    : present.filter(({ to, entrance, end }) => !isDark(to?.node ?? entrance) || end?.ok !== true)
 }

@@ -16,7 +16,7 @@ import type { Act, Story, Written } from '../story.ts'
 import { text } from '../texts.ts'
 import { commandHeadline, outsideHeadline } from './commands.ts'
 import { changeOfContainer, dockerHeadline } from './docker.ts'
-import { refusedHeadline } from './refusals.ts'
+import { hasOnlyWaited, refusedHeadline } from './refusals.ts'
 
 type FaultEvent = RecordedEvent & { readonly type: 'fault' }
 type CommandEvent = RecordedEvent & { readonly type: 'command' }
@@ -190,7 +190,7 @@ export function headlineOf({ what, refused }: Act): Text | null {
   switch (what.kind) {
     case 'command':
       if (what.line === '') return outsideHeadline(what.written)
-      return refused
+      return refused && !hasOnlyWaited(what.line, what.stdout, what.stderr)
         ? refusedHeadline(what.line, what.stdout, what.stderr)
         : (dockerHeadline(what.written) ?? commandHeadline(what.line, what.written))
     case 'fault':

@@ -153,6 +153,15 @@ const DONE = /^(?:[\w.-]+\/\S+|[\w.-]+ "[^"]+"(?: force)?) (?!already|unchanged)
 const doneBy = (stdout: string): readonly string[] => stdout.match(DONE) ?? []
 export const isPartlyDone = (stdout: string): boolean => doneBy(stdout).length > 0
 
+/** True for a deletion that was stored. kubectl then waited for the end of the object, and lost its connection. */
+export const hasOnlyWaited = (line: string, stdout: string, stderr: string): boolean =>
+  verbOf(line) === 'delete' && isPartlyDone(stdout) && UNANSWERED.test(stderr)
+
+export const STOPPED_WAITING = text(
+  'kubectl stops waiting for the end, because it gets no answer. The deletion is on record, and goes on without it.',
+  'kubectl 得不到响应，不再等删除结束。删除已经存进记录，仍然有效。',
+)
+
 /** The headline of a command that failed completely or in part. Null: it only asked, and the answer was no. */
 export function refusedHeadline(line: string, stdout: string, stderr: string): Text | null {
   const isUnanswered = UNANSWERED.test(stderr)

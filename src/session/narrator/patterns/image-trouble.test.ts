@@ -26,6 +26,8 @@ test.each([
   ['my-shop', 'kubectl set image deployment/web app=my-shop:1.0'],
   ['my-shop:latest', 'kubectl set image deployment/web app=my-shop:1.0'],
   ['registry.example.com/shop:1', undefined],
+  ['1.28', 'kubectl set image deployment/web app=nginx:1.28'],
+  ['1.92', 'kubectl set image deployment/web app=nginx:1.29'],
 ])('%s: %s', (image, line) => {
-  expect(imageTrouble(pod, 'app', image).remedy?.line).toBe(line)
+  expect(imageTrouble(pod, 'app', image, 'nginx:1.27').remedy?.line).toBe(line)
 })

@@ -12,9 +12,15 @@ interface ImageTrouble {
   readonly remedy: Remedy | null
 }
 
-/** @param container the container with this image */
-export function imageTrouble(pod: Pod, container: string, image: string): ImageTrouble {
+const ONLY_A_TAG = /^v?\d+(?:\.\d+)*(?:-[a-z]+)?$|^latest$/
+
+/**
+ * @param container the container with this image
+ * @param before the image that the container had in an earlier version of its workload
+ */
+export function imageTrouble(pod: Pod, container: string, image: string, before = container): ImageTrouble {
   const answer = askRegistry(image)
+  if (answer === 'denied' && ONLY_A_TAG.test(image)) return onlyTag(pod, container, image, before)
   const meant = answer === 'found' ? null : nearestImage(image)
   if (answer === 'no-tag')
     return {
@@ -41,6 +47,20 @@ export function imageTrouble(pod: Pod, container: string, image: string): ImageT
         `kubelet 无法为 ${zh} 拉取镜像 ${image}，会一直重试，间隔越来越长。`,
       ),
     remedy: null,
+  }
+}
+
+/** `set image deployment/web nginx=1.28`: the word before the sign names the container, and looks like the image's name. */
+function onlyTag(pod: Pod, container: string, tag: string, before: string): ImageTrouble {
+  const whole = `${before.replace(/:[^:/]+$/, '')}:${tag}`
+  const meant = askRegistry(whole) === 'found' ? whole : nearestImage(whole)
+  return {
+    say: ({ en, 'zh-CN': zh }) =>
+      text(
+        `${tag} is only a version. The image’s name has to stand before it, as \`name:${tag}\`. The kubelet looks for an image called “${tag}”, and can’t start ${en}.`,
+        `${tag} 只是版本，前面还要写镜像的名字，格式是“名字:${tag}”。kubelet 找不到名叫“${tag}”的镜像，无法启动 ${zh}。`,
+      ),
+    remedy: meant === null ? null : change(pod, container, meant),
   }
 }
 

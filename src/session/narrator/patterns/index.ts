@@ -49,6 +49,7 @@ import { tellPreemption } from './preemption.ts'
 import { tellRefusal } from './refusals.ts'
 import { tellRefusedPods } from './refused-pods.ts'
 import { tellUnschedulable } from './scheduling.ts'
+import { tellSecondUndo } from './second-undo.ts'
 import { tellEndpoints, tellService } from './services.ts'
 import { tellBegunInVain, tellStandstill } from './standstill.ts'
 import { tellStored } from './stored.ts'
@@ -70,7 +71,10 @@ const RESOURCES: Readonly<Record<string, readonly StoragePattern[]>> = {
     (event, scene) => tellPodEnd(changeOf<Pod>(event), scene),
   ],
   replicasets: [(event, scene) => tellReplicaSet(changeOf<ReplicaSet>(event), scene)],
-  deployments: [(event, scene) => tellDeployment(changeOf<Deployment>(event), scene)],
+  deployments: [
+    (event, scene) => tellSecondUndo(changeOf<Deployment>(event), scene),
+    (event, scene) => tellDeployment(changeOf<Deployment>(event), scene),
+  ],
   jobs: [(event, scene) => tellJob(changeOf<Job>(event), scene)],
   cronjobs: [(event) => tellCronJob(changeOf<CronJob>(event))],
   horizontalpodautoscalers: [(event) => tellAutoscaler(changeOf<HorizontalPodAutoscaler>(event))],

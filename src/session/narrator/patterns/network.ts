@@ -190,7 +190,6 @@ function tellWatchAgain(event: Delivery<RequestMessage>, { story, events }: Scen
       key: 'watches again',
       about: about(event),
       items: { [event.from]: '' },
-      ofRepair: true,
       short: text('reconnected', '已重连'),
       say: (items) => {
         const clients = clientsOf(items)

@@ -3,6 +3,7 @@
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import type { Deployment, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
+import { isCutOff } from '../credit.ts'
 import { authorOf, doesNotRun, isGone, objectAt, objectsOf, ownerOf } from '../scene.ts'
 import type { Scene, Telling } from '../story.ts'
 import { nodesOf, podsOf, text } from '../texts.ts'
@@ -208,7 +209,8 @@ function gone(change: Change<Pod>, pod: Pod, scene: Scene): Telling {
   }
   const { nodeName: node } = pod.spec
   if (node === undefined) return { ...common, ...UNPLACED }
-  if (doesNotRun(scene.story, `${node}/kubelet`)) return { ...common, ...FORCED }
+  if (doesNotRun(scene.story, `${node}/kubelet`) || isCutOff(scene.story, node))
+    return { ...common, ...FORCED }
   // A line keeps the place of its first Pod, so those that another ReplicaSet deletes later need their own.
   const deletion = scene.story.told.findLast(
     ({ key, items }) => key.startsWith('fewer/') && pod.metadata.name in items,

@@ -16,7 +16,7 @@ import { crashOf } from './faults.ts'
 import { foundDead, UNKNOWN_END } from './found-dead.ts'
 import { imageTrouble } from './image-trouble.ts'
 import { concerns, happenedTo, isReady, ownersOf } from './pod-starts.ts'
-import { authorOfTemplate } from './versions.ts'
+import { authorOfTemplate, earlierImageOf } from './versions.ts'
 
 type ContainerStatus = NonNullable<Pod['status']['containerStatuses']>[number]
 
@@ -43,11 +43,13 @@ const WAITING: Readonly<Record<string, Waiting>> = {
     ),
 }
 
-function troubleOf(reason: string, pod: Pod, container: Container) {
+function troubleOf(reason: string, pod: Pod, container: Container, story: Story) {
   if (reason === 'CrashLoopBackOff') return crashTrouble(pod, container)
   // The two reasons alternate.
   const isPulled = reason !== 'ErrImagePull' && reason !== 'ImagePullBackOff'
-  return isPulled ? null : imageTrouble(pod, container.name, container.image ?? '')
+  return isPulled
+    ? null
+    : imageTrouble(pod, container.name, container.image ?? '', earlierImageOf(pod, container.name, story))
 }
 
 function waits(
@@ -60,7 +62,7 @@ function waits(
   const reason = now.state?.waiting?.reason ?? ''
   const container = pod.spec.containers.find(({ name }) => name === now.name)
   const image = container?.image ?? ''
-  const trouble = container === undefined ? null : troubleOf(reason, pod, container)
+  const trouble = container === undefined ? null : troubleOf(reason, pod, container, story)
   const say = trouble?.say ?? (Object.hasOwn(WAITING, reason) ? WAITING[reason] : undefined)
   if (say === undefined || before?.state?.waiting?.reason === reason) return []
   const isImage = reason.includes('Image')

@@ -1,7 +1,7 @@
 // Sentences about refused commands: the probable intention of the user, or the meaning of the error.
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import { isMessage } from '../../../sim/kernel/trace.ts'
-import { failureText, outcomeOf, refusedBy } from '../acts/refusals.ts'
+import { failureText, hasOnlyWaited, outcomeOf, refusedBy, STOPPED_WAITING } from '../acts/refusals.ts'
 import { Cluster, slipIn } from '../slips/index.ts'
 import type { Remedy, Scene, Telling } from '../story.ts'
 import { text } from '../texts.ts'
@@ -22,6 +22,8 @@ export function tellRefusal({ command, exitCode }: Output, scene: Scene): readon
   const slip = tellSlip(command, what.line, { said: what.stderr || what.stdout, exitCode }, scene)
   if (slip !== null) return [slip]
   if (exitCode === 0 || refused !== true) return []
+  if (hasOnlyWaited(what.line, what.stdout, what.stderr))
+    return [{ key: `waited/${command}`, card: command, about: [], say: () => STOPPED_WAITING }]
   return [
     {
       // The key contains the command, because earlier commands may have been refused for the same fault.

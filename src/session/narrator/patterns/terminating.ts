@@ -3,6 +3,7 @@ import { parseApiPath } from '../../../projections/facts.ts'
 import type { RequestMessage } from '../../../sim/api/messages.ts'
 import type { Pod } from '../../../sim/api/objects.ts'
 import type { Delivery } from '../../../sim/kernel/process.ts'
+import { isCutOff } from '../credit.ts'
 import { doesNotRun, objectAt } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { nodesOf, podsOf, text } from '../texts.ts'
@@ -14,9 +15,11 @@ export function tellStays(pod: Pod, about: readonly string[], story: Story): rea
   return [{ ...STAYS, about, items: { [pod.metadata.name]: node } }]
 }
 
-/** True if the kubelet is down or the cluster doesn't hear it. */
+/** True if the kubelet is down, or out of the cluster's reach. The cluster may not know it yet. */
 const isSilent = (node: string, story: Story): boolean =>
-  doesNotRun(story, `${node}/kubelet`) || story.stage.nodes.get(node)?.ready === 'Unknown'
+  doesNotRun(story, `${node}/kubelet`) ||
+  isCutOff(story, node) ||
+  story.stage.nodes.get(node)?.ready === 'Unknown'
 
 const STAYS: Omit<Telling, 'about'> = {
   key: 'stays',

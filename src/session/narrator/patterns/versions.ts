@@ -96,3 +96,13 @@ export function authorOfTemplate(pod: Pod, story: Story): Act | undefined {
   const { namespace, name } = family.deployment.metadata
   return wishFor(story, { workload: `deployments/${namespace}/${name}`, field: 'template' })
 }
+
+/** The image of this container in the first ReplicaSet that the Pod's Deployment still has, besides the Pod's own. */
+export function earlierImageOf(pod: Pod, container: string, story: Story): string | undefined {
+  const family = familyOf(pod, story)
+  if (family === undefined) return undefined
+  const [first] = setsOf(family.deployment, story)
+    .filter((one) => one !== family.set)
+    .toSorted((a, b) => revisionOf(a) - revisionOf(b))
+  return first?.spec.template.spec?.containers.find(({ name }) => name === container)?.image
+}

@@ -60,6 +60,9 @@ const addressOf = (thing: Thing): string | undefined =>
 const linesIn = ({ acts }: Story): readonly string[] =>
   acts.flatMap(({ what, refused }) => (what.kind === 'command' && !refused ? [what.line] : []))
 
+/** kube-apiserver ends a generated name with this many letters. */
+const GENERATED_LETTERS = 5
+
 export class Cluster {
   /** The namespace for lines that name none. */
   readonly namespace: string
@@ -96,8 +99,11 @@ export class Cluster {
     const exact = this.named(name, resources)
     if (exact.length > 0) return exact
     const all = resources.flatMap((resource) => this.all(resource)).filter((one) => this.isOwn(one))
-    // The picture shows only the end of a Pod's name.
-    const ending = all.filter((one) => one.resource === 'pods' && one.name.endsWith(`-${name}`))
+    // The picture shows the end of a Pod's name, and leaves out its middle: `lqmrf`, `shop-lqmrf`, `shop-…lqmrf`.
+    const end = name.split(/[-….\s]/).at(-1) ?? ''
+    const isShortened = (whole: string): boolean =>
+      whole.endsWith(`-${name}`) || (end.length === GENERATED_LETTERS && whole.endsWith(`-${end}`))
+    const ending = all.filter((one) => one.resource === 'pods' && isShortened(one.name))
     if (ending.length > 0) return ending.slice(0, 1)
     const near = nearest(
       name,

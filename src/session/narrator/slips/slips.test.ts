@@ -421,6 +421,19 @@ test('the end of a name, as the picture shows it, finds its Pod', () => {
   expect(hintFor(`kubectl delete pod ${pod.slice(-5)}`)?.remedy?.line).toBe(`kubectl delete pod ${pod}`)
 })
 
+test.each(['delete pod', 'logs'])(
+  '`%s` with a name without its middle finds that Pod, and no other',
+  (verb) => {
+    const pods = session.branch.stage
+      .at(session.length)
+      .pods.values()
+      .filter(({ name }) => /^web-\w+-\w{5}$/.test(name))
+    expect(pods.length).toBeGreaterThan(1)
+    for (const { name } of pods)
+      expect(hintFor(`kubectl ${verb} web-${name.slice(-5)}`)?.remedy?.line).toBe(`kubectl ${verb} ${name}`)
+  },
+)
+
 test('the card of a slip goes with the next line', () => {
   hintFor('kubctl get pods')
   expect(narrate(session).cards.at(-1)?.act.en).toBe('“kubctl get pods” didn’t work')

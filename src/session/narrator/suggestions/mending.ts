@@ -36,7 +36,7 @@ export const mendingVisits = (stored: Stored, outages: readonly Outage[]): reado
   })
 
 /** The button that ends the fault mends these. */
-const NEED_CONTROLLERS: ReadonlySet<Outage['reason']> = new Set(['stale', 'unnoticed', 'moved', 'old-port'])
+const NEED_CONTROLLERS: ReadonlySet<Outage['reason']> = new Set(['stale', 'old-port'])
 
 function cureOf(
   stored: Stored,

@@ -40,6 +40,7 @@ export const stage = {
     recent: (count: number): string => `${count === 1 ? 'request' : 'requests'} in the last minute`,
     received: (count: number) => `${count} lines received`,
     request: 'a request',
+    line: 'an open line',
     news: 'news',
   },
   records: {
@@ -124,7 +125,7 @@ export const stage = {
   recordOf: (name: string, state: string) => `Record of ${name}, ${state}`,
   toScale: 'The wider a Pod, the more of its node’s CPU it has reserved.',
   morePods: (count: number) => `+${count} Pods`,
-  moreWorkloads: (count: number) => `+${count} more`,
+  moreRecords: (count: number) => `+${count} other ${count === 1 ? 'record' : 'records'}`,
   readyOf: (ready: number, desired: number) =>
     ready > desired ? `${ready} ready, ${desired} wanted` : `${ready} of ${desired} ready`,
   ready3: (ready: number, desired: number) => `${ready}/${desired} ready`,

@@ -42,6 +42,7 @@ export const stage: Texts<typeof english> = {
     recent: () => '次请求\n最近一分钟',
     received: (count) => `共收到 ${count} 行`,
     request: '请求',
+    line: '保持连接',
     news: '通知',
   },
   records: { title: '记录里怎么写', notReady: '未就绪', wrong: '记录与实际不符', unsure: '记录也不知道' },
@@ -113,7 +114,7 @@ export const stage: Texts<typeof english> = {
   recordOf: (name, state) => `${name} 的记录，${state}`,
   toScale: 'Pod 占节点越宽，预留的 CPU 就越多。',
   morePods: (count) => `另有 ${count} 个 Pod`,
-  moreWorkloads: (count) => `另有 ${count} 个`,
+  moreRecords: (count) => `另有 ${count} 条记录`,
   readyOf: (ready, desired) =>
     ready > desired ? `就绪 ${ready} 个，要 ${desired} 个` : `就绪 ${ready} / ${desired}`,
   ready3: (ready, desired) => `就绪 ${ready}/${desired}`,

@@ -24,6 +24,10 @@ const CommandHint = lazy(() =>
 
 type Entry = CommandView | Stray
 
+/** A command that still runs, such as `get pods --watch`, moves to the end with each new line. Only the end is in sight. */
+const placeOf = (entry: Entry): number =>
+  'seq' in entry && entry.exitCode === null ? (entry.addedAt ?? entry.at) : entry.at
+
 /** The lines in the terminal at the cursor, sorted by time. */
 function useEntries(): readonly Entry[] {
   const commands = useTerminal()
@@ -33,7 +37,7 @@ function useEntries(): readonly Entry[] {
   return useMemo(
     () =>
       [...commands.filter(({ at }) => at > clearedUntil), ...strays.slice(0, seen)].toSorted(
-        (a, b) => a.at - b.at,
+        (a, b) => placeOf(a) - placeOf(b),
       ),
     [commands, strays, seen, clearedUntil],
   )

@@ -24,7 +24,7 @@ export interface NaturalAct {
 
 /** The faults that come to mind first, by the kind of thing. */
 const FAULTS: Readonly<Partial<Record<Subject['kind'], readonly string[]>>> = {
-  host: ['host-down'],
+  host: ['host-down', 'partition'],
   member: ['host-down', 'process-down'],
   process: ['process-down', 'process-frozen'],
   pod: ['container-crash'],

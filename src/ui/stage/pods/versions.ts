@@ -6,6 +6,7 @@ import { rememberLast } from '../../store/remember-last.ts'
 import { useView } from '../../store/view.ts'
 
 interface Version {
+  /** Its label, such as `1.29`. */
   readonly version: string
   readonly isLight: boolean
 }
@@ -14,26 +15,29 @@ interface Version {
 const versionsIn = rememberLast((workloads: StageView['workloads']): ReadonlyMap<string, Version> => {
   const byOwner = new Map<string, StageView['workloads'][string][]>()
   for (const workload of Object.values(workloads)) {
-    if (workload.owner === null || workload.version === null) continue
+    if (workload.owner === null || workload.image === null) continue
     const key = `${workload.namespace}/${workload.owner}`
     byOwner.set(key, [...(byOwner.get(key) ?? []), workload])
   }
   // A CronJob has no version of its own.
   const wanted = new Map(
-    Object.values(workloads).flatMap(({ namespace, kind, name, version }) =>
-      version === null ? [] : [[`${namespace}/${kind}/${name}`, version]],
+    Object.values(workloads).flatMap(({ namespace, kind, name, image }) =>
+      image === null ? [] : [[`${namespace}/${kind}/${name}`, image]],
     ),
   )
   return new Map(
     [...byOwner]
       .filter(
         ([owner, sets]) =>
-          wanted.has(owner) && new Set([...sets.map(({ version }) => version), wanted.get(owner)]).size > 1,
+          wanted.has(owner) && new Set([...sets.map(({ image }) => image), wanted.get(owner)]).size > 1,
       )
       .flatMap(([, sets]) =>
-        sets.map(({ namespace, kind, name, version }) => [
+        sets.map(({ namespace, kind, name, image }) => [
           `${namespace}/${kind}/${name}`,
-          { version: version ?? '', isLight: inOrder(sets).indexOf(version) % 2 === 1 },
+          {
+            version: labelOf(image ?? '', inOrder(sets)),
+            isLight: inOrder(sets).indexOf(image) % 2 === 1,
+          },
         ]),
       ),
   )
@@ -41,8 +45,15 @@ const versionsIn = rememberLast((workloads: StageView['workloads']): ReadonlyMap
 
 /** The first version comes first, also after somebody has gone back to it. */
 const inOrder = (sets: readonly StageView['workloads'][string][]): readonly (string | null)[] => [
-  ...new Set([...sets].sort((a, b) => a.since - b.since).map(({ version }) => version)),
+  ...new Set([...sets].sort((a, b) => a.since - b.since).map(({ image }) => image)),
 ]
+
+/** The tag is enough, unless it would hide that the images have different names: `ngnix` and `nginx` are both `latest`. */
+export function labelOf(image: string, all: readonly (string | null)[]): string {
+  const [name, tag = ''] = image.split(':')
+  const strangers = all.filter((other) => other?.split(':')[0] !== name)
+  return strangers.some((other) => tag === 'latest' || other?.endsWith(`:${tag}`)) ? image : tag
+}
 
 export const useVersions = (): ReadonlyMap<string, Version> =>
   useView(({ stage }) => versionsIn(stage.workloads))

@@ -4,7 +4,7 @@ interface PrintedRow {
   /** The number of the line in the output. */
   readonly line: number
   readonly name: string
-  /** The name in two parts, without the hash of a ReplicaSet between them: `shop-` and `2b54l`. */
+  /** The name in two parts, with dots in place of the hash of a ReplicaSet: `shop-…` and `2b54l`. */
   readonly workload: string
   readonly own: string
   readonly status: string
@@ -20,6 +20,6 @@ export function printedRows(text: string): readonly PrintedRow[] {
     const [name = ''] = words
     if (line <= head || name === '') return []
     const [, workload = '', own = name] = /^(.+-)[a-z0-9]{8,10}-([a-z0-9]{5})$/.exec(name) ?? []
-    return [{ line, name, workload, own, status: words[column] ?? '' }]
+    return [{ line, name, workload: workload && `${workload}…`, own, status: words[column] ?? '' }]
   })
 }

@@ -122,7 +122,9 @@ export function RecordShelf({ data: { rows, columns: most, width, isOnLine, lett
           {workload.name}
         </span>
         {versions.has(`${workload.namespace}/${workload.kind}/${workload.name}`) ? (
-          <i className="version">{workload.version}</i>
+          <i className="version">
+            {versions.get(`${workload.namespace}/${workload.kind}/${workload.name}`)?.version}
+          </i>
         ) : null}
         {isOnLine ? <Squares workload={workload} /> : null}
         {stateOf(workload, texts) === null ? null : <b>{shownState(workload)}</b>}
@@ -137,7 +139,7 @@ export function RecordShelf({ data: { rows, columns: most, width, isOnLine, lett
       ))}
       {hasSum ? <small className="more">{texts.podsOf(placed.length)}</small> : null}
       {count > shown && room > 1 ? (
-        <small className="more">{texts.moreWorkloads(count - shown)}</small>
+        <small className="more">{texts.moreRecords(count - shown + placed.length - records.length)}</small>
       ) : null}
     </div>
   )

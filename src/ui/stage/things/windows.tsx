@@ -104,7 +104,7 @@ export function RequestsFloor() {
         )
       })}
       <small>
-        <b /> {texts.request} <em /> {texts.news}
+        <b /> {texts.request} <u /> {texts.line} <em /> {texts.news}
       </small>
     </div>
   )
