@@ -181,6 +181,7 @@ function requestFacts(request: HttpRequest): Facts {
     resource: path.resource,
     subresource: path.subresource,
     namespace: path.namespace,
+    as: request.headers['impersonate-user'] ?? '',
     object:
       name.startsWith('/') || name.includes('/') || path.namespace === ''
         ? name

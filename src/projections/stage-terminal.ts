@@ -66,12 +66,19 @@ export function foldOutput(stage: Picture, event: RecordedEvent & { type: 'outpu
   const prompt = event.prompt ?? null
   const { editor = null, rests = false } = event
   const exitCode = event.exitCode ?? (prompt === null ? known.exitCode : 0)
-  const added = stdout === '' || stdout.includes(CLEAR_SCREEN) ? {} : { addedAt: event.at }
+  const added = meanwhile(known, Number(stage.terminal.keys().at(-1)), stdout)
   return change(
     stage,
     'terminal',
     stage.terminal.put(key, { ...known, ...added, printed, exitCode, prompt, rests, editor }),
   )
+}
+
+/** @param after the `seq` of the newest command */
+function meanwhile(known: CommandView, after: number, stdout: string): Pick<CommandView, 'meanwhile'> {
+  if (after === known.seq || stdout === '' || stdout.includes(CLEAR_SCREEN)) return {}
+  const before = known.meanwhile?.after === after ? known.meanwhile.text : ''
+  return { meanwhile: { after, text: newest(before + stdout) } }
 }
 
 /** Joins consecutive pieces from the same stream. */

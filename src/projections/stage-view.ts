@@ -207,8 +207,8 @@ export interface CommandView {
   /** The line as the user typed it. Lines of a lesson may lack "kubectl". */
   readonly line: string
   readonly printed: readonly PrintedView[]
-  /** The time at which it last added lines. Absent: it has printed nothing, or only redraws the screen. */
-  readonly addedAt?: number
+  /** The lines that it has added since a later command began, and the `seq` of that command. Absent: none. */
+  readonly meanwhile?: { readonly after: number; readonly text: string }
   /** Null: the command is still running. */
   readonly exitCode: number | null
   /** The prompt before the line: `$`, or that of a shell in a container. */

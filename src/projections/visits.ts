@@ -89,6 +89,7 @@ interface Visitor {
   /** The `ip:port` that the forwarding rules chose; null: none. */
   readonly address: string | null
   readonly ok: boolean | null
+  readonly isOutdated?: true
 }
 
 export interface VisitsState extends Visits {
@@ -159,10 +160,7 @@ function changeVisitor(
   return queue(visits, name, visitors)
 }
 
-/**
- * A machine has new rules. Its visitors who went a way that no longer exists say nothing about the present, so they leave the share.
- * Otherwise it would show their losses for seconds after the chart has turned green.
- */
+/** A machine has new rules. Marks its requests that went a way that no longer exists. */
 function followRules(visits: VisitsState, event: RecordedEvent & { readonly type: 'network' }): VisitsState {
   const rules = (event.rules ?? []) as readonly VirtualServer[]
   const machine = machineOf(event.process)
@@ -178,7 +176,8 @@ function followRules(visits: VisitsState, event: RecordedEvent & { readonly type
       const way = { entrance: one.entrance, address: one.to?.address ?? null, ok: one.end?.ok ?? null }
       return one.service !== name || isPossible(way) ? one : { ...one, isOutdated: true }
     })
-    now = queue({ ...now, journeys }, name, visitors.filter(isPossible))
+    const marked = visitors.map((one): Visitor => (isPossible(one) ? one : { ...one, isOutdated: true }))
+    now = queue({ ...now, journeys }, name, marked)
   }
   return now
 }
@@ -213,18 +212,29 @@ function arrive(visits: VisitsState, event: RecordedEvent & { readonly type: 'pa
  * The share of a Service counts the newest visitors up to the first one who still waits. An answer is known at once and a loss only a
  * second later, so later visitors would make the share look too good.
  */
-function queue(visits: VisitsState, name: string, visitors: readonly Visitor[]): VisitsState {
+function queue(visits: VisitsState, name: string, all: readonly Visitor[]): VisitsState {
+  const visitors = afterRecovery(all)
   const waiting = visitors.findIndex(({ ok }) => ok === null)
   const decided = waiting < 0 ? visitors.length : waiting
   const first = Math.max(0, decided - SHARED_BY)
   const service = visits.services[name] ?? nobody
-  const share = shareOf(visitors.slice(first, decided)) ?? service.share
+  const share = shareOf(visitors.slice(first, decided))
   return {
     ...visits,
     visitors: { ...visits.visitors, [name]: visitors.slice(first) },
     services:
       service.share === share ? visits.services : { ...visits.services, [name]: { ...service, share } },
   }
+}
+
+/**
+ * Forgets the losses if none of them could happen again. Otherwise the share would show them for seconds after the chart has turned
+ * green. While some can, all visitors count: leaving out a part of them would distort the share.
+ */
+function afterRecovery(visitors: readonly Visitor[]): readonly Visitor[] {
+  const present = visitors.filter(({ isOutdated }) => !isOutdated)
+  const isRecovered = present[0]?.ok === true && present.every(({ ok }) => ok !== false)
+  return isRecovered && visitors.some(({ ok }) => ok === false) ? present : visitors
 }
 
 function shareOf(visitors: readonly Visitor[]): number | null {

@@ -109,6 +109,7 @@ chapters:
     intro:
       en: A minute passes.
       zh-CN: 过一分钟。
+    button: { en: Wait a minute, zh-CN: 等一分钟 }
     do:
       # A second more, so that the last minute has neither window's first request in it.
       - wait: 61s
@@ -172,6 +173,7 @@ chapters:
     intro:
       en: node-1 is cut off. Then its Pod is deleted.
       zh-CN: 先切断 node-1 的网络，再删除它上面的 Pod。
+    button: { en: 'Cut node-1 off, then delete its Pod', zh-CN: 切断 node-1 的网络，再删除它的 Pod }
     do:
       - fault: { fault: partition, target: node-1 }
         as: cut
@@ -230,8 +232,8 @@ chapters:
       - id: cut-off
         after: asks-anew
         ask:
-          en: You reconnect node-1. It missed the news a minute ago. What happens to the old container?
-          zh-CN: 恢复 node-1 的网络。一分钟前的通知它没收到，旧容器会怎样？
+          en: You reconnect node-1. It has missed the news. What happens to the old container?
+          zh-CN: 恢复 node-1 的网络。那条通知它没收到，旧容器会怎样？
         options:
           - id: for-ever
             text: { en: It keeps running, zh-CN: 一直运行 }
@@ -259,7 +261,16 @@ chapters:
     do:
       - heal: cut
     milestones:
+      - id: stopped
+        short: { en: stops, zh-CN: 停掉 }
+        title: { en: The kubelet stops the container, zh-CN: kubelet 停掉容器 }
+        text:
+          en: The kubelet stops the container.
+          zh-CN: kubelet 停掉容器。
+        on: { type: runtime, step: [container-killed, container-exited], process: node-1/containerd, pod: '/^default\/shop-/' }
+        after: asks-anew
       - id: caught-up
+        joins: true
         short: { en: catches up, zh-CN: 补上 }
         title: { en: The kubelet asks what it missed, zh-CN: kubelet 问到了错过的变化 }
         text:
@@ -275,8 +286,9 @@ chapters:
         legs:
           - { type: response, to: node-1/kubelet, method: GET, resource: pods }
           - { type: runtime, step: [container-killed, container-exited] }
-        on: { type: runtime, step: [container-killed, container-exited], process: node-1/containerd, pod: '/^default\/shop-/' }
-        after: asks-anew
+          - { type: watch, event: DELETED, to: kubectl }
+        on: { type: watch, event: DELETED, to: kubectl }
+        after: stopped
     expect:
       - pods: { prefix: shop-, ready: true, count: 4 }
       - pods: { prefix: shop-, deleting: true, count: 0 }
@@ -287,12 +299,12 @@ recap:
       zh-CN: 组件只读一次，之后由**监视**送来变化。
   - lead: { en: 30 to 0, zh-CN: 30 比 0 }
     text:
-      en: That many requests in a quiet minute. Asking again and again, **polling**, costs the same when nothing happens.
+      en: That many requests in a quiet minute. Polling asks even when nothing happens.
       zh-CN: 安静的一分钟里，两边各发了这么多请求。什么都没发生时，轮询最浪费。
   - lead: { en: 45 s, zh-CN: 45 秒 }
     text:
-      en: After that long without a sign of life, a component drops the line, reads the list again, and is up to date.
-      zh-CN: 这么久没有动静，组件就放弃旧连接，再读一遍名单，就又是最新的了。
+      en: If its checks get no reply for that long, a component drops the line, reads the list again, and is up to date.
+      zh-CN: 这么久连检查都没有响应，组件就放弃旧连接，再读一遍名单，就又是最新的了。
 challenges:
   - id: deaf
     title:
@@ -320,14 +332,16 @@ challenges:
       en: Close the shop, and see the news of each Pod that goes
       zh-CN: 让小店关门，收到每个 Pod 的离开通知
     hint:
-      en: The lesson's `kubectl get pods --watch` still runs in the terminal. `kubectl scale` to 0 gives it something to show.
-      zh-CN: 课上的 `kubectl get pods --watch` 还在终端里运行。用 `kubectl scale` 缩到 0，就有通知可看了。
+      en: The lesson's `kubectl get pods --watch` still runs. If you ended it, start it again. `kubectl scale` to 0 gives it something to show.
+      zh-CN: 课上的 `kubectl get pods --watch` 还在终端里运行；按过 Ctrl+C，就再执行一次。用 `kubectl scale` 缩到 0，就有通知可看了。
     from: caught-up
     compare:
       en: In the lesson, a Pod was added.
       zh-CN: 这一课里，是多了一个 Pod。
     goal:
-      - says: { en: 'No Pod of the shop is left, and the watch has shown it', zh-CN: shop 的 Pod 都没了，监视也收到了通知 }
+      - says: { en: A watch of yours saw a Pod go, zh-CN: 你的监视收到 Pod 离开的通知 }
         when:
           - event: { type: watch, event: DELETED, to: kubectl }
+      - says: { en: No Pod of the shop is left, zh-CN: shop 一个 Pod 都不剩 }
+        when:
           - pods: { prefix: shop-, count: 0 }

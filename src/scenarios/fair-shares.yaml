@@ -359,7 +359,7 @@ challenges:
       - pods: { namespace: lab, prefix: test-, phase: Running, ready: true, count: 6 }
   - id: cleaner
     title:
-      en: Let Ann delete one of the lab's Pods
+      en: Let the user ann delete one of the lab's Pods
       zh-CN: 让 ann 能删除实验室的一个 Pod
     hint:
       en: 'She needs one more verb: `delete`. Then do it in her name, with `--as=ann`.'
@@ -369,5 +369,4 @@ challenges:
       en: In the lesson, she could only read.
       zh-CN: 这一课里，她只能看。
     goal:
-      - event: { type: request, from: kubectl, method: DELETE, resource: pods, namespace: lab }
-      - event: { type: storage, op: delete, resource: pods, object: '/^lab\//' }
+      - event: { type: response, to: kubectl, method: DELETE, resource: pods, namespace: lab, as: ann, status: '200' }

@@ -4,9 +4,9 @@ name: pod-creation
 title: { en: What happens when you create a Pod?, zh-CN: 创建一个 Pod，要经过哪些步骤？ }
 about:
   en: >-
-    These machines are busy, and you want one more thing to run there: a copy of `web`. One command will do. But about ten steps lie between that command and a running **Pod**. Follow them one by one.
+    These machines are busy, and you want one more thing to run there: a copy of `web`. One command will do. But a dozen steps lie between that command and a running **Pod**. Follow them one by one.
   zh-CN: >-
-    这三台机器都有活干，你还想运行一份 `web`。敲一条命令就够了，可从这条命令到 **Pod** 运行起来，中间有十来步。一步一步跟着看。
+    这三台机器都有活干，你还想运行一份 `web`。敲一条命令就够了，可从这条命令到 **Pod** 运行起来，中间有十几步。一步一步跟着看。
 seed: 11
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
@@ -155,11 +155,11 @@ chapters:
         title: { en: A controller finds that one copy is missing, zh-CN: 控制器发现还差一份 }
         text:
           en: |-
-            You want 1, and there are 0. Finding this is a **controller's** whole job. It compares all the time, and that's why your cluster stays the way you want it.
+            You want 1, and there are 0, so it will create a Pod. That's a **controller's** whole job: it compares all the time, and makes up the difference. So your cluster stays the way you want it.
 
             Kubernetes calls this **reconciling**. A controller doesn't care what happened before, only about the difference now. That's why it also finds its way after a crash. All the controllers run in one program, kube-controller-manager.
           zh-CN: |-
-            要 1 份，有 0 份。**控制器**的工作就是找出这种差别。它不停地对账，集群才能一直是你要的样子。
+            要 1 份，有 0 份。**控制器**的工作就是找出差别再补上，所以它要创建一个 Pod。它不停地对账，集群才能一直是你要的样子。
 
             这叫**协调**（reconcile）。控制器不管之前发生过什么，只看现在差多少，所以崩溃重启之后也能接着干。各种控制器都在同一个程序里运行，叫控制器管理器（controller-manager）。
         on: { type: reconcile, step: start, controller: replicaset-controller, key: default/web }
@@ -178,7 +178,7 @@ chapters:
         title: { en: “Created” means saved, zh-CN: created 的意思是“存好了” }
         text:
           en: |-
-            kubectl says `created`. Don't celebrate yet: it means saved, not running. So far you have two records in etcd and no container.
+            kubectl says `created`. Don't celebrate yet: it means saved, not running. The controller has added the Pod's record to yours. That makes two records in etcd, and no container.
 
             The controller made the Pod's record from the template in your file, and put the name of the ReplicaSet on it as its **owner**.
           zh-CN: |-

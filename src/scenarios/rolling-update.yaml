@@ -128,6 +128,7 @@ chapters:
           - { type: watch, resource: deployments, toKind: kube-controller-manager }
           - { type: reconcile, step: start, controller: deployment-controller }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: replicasets }
+        proof: { kind: object, key: replicasets/default/$newestSet(web), fields: ['spec.template.spec.containers[nginx].image', spec.replicas] }
         on: { type: storage, op: put, resource: replicasets, fresh: 'true', object: '/^default\/web-/' }
         from: changed
       - id: surge
@@ -153,7 +154,7 @@ chapters:
         title: { en: First one more, zh-CN: 先多一个 }
         text:
           en: |-
-            The new, lighter Pod took a few seconds to get **ready**, that is, able to take visitors. No old Pod stops before that. Once the nodes know, visitors get either version, so both have to work side by side.
+            The new Pod, in light green, took a few seconds to get **ready**, that is, able to take visitors. No old Pod stops before that. Once the nodes know, visitors get either version, so both have to work side by side.
 
             With four copies or more, one old Pod may stop right away: by default, a quarter may be missing.
           zh-CN: |-
@@ -171,11 +172,11 @@ chapters:
         title: { en: Then one less, zh-CN: 再少一个 }
         text:
           en: |-
-            One old Pod can go. It keeps serving for 3 more seconds (`preStop`), because the news needs a moment to reach every node. That's why no visitor is lost.
+            Four are ready, so the old ReplicaSet now wants only 2. One of its Pods goes. It keeps serving for 3 more seconds (`preStop`), because the news needs a moment to reach every node. That's why no visitor is lost.
 
             `preStop` is a line in this Deployment, not a default. Without it, a few visitors may be lost. A Pod that has to go gets 30 seconds in all to finish its work.
           zh-CN: |-
-            4 个就绪，多出 1 个，就停掉一个旧 Pod。停前先等 3 秒（`preStop`），让各节点改完转发规则；这期间的请求，旧 Pod 照常响应。
+            4 个就绪，旧的 ReplicaSet 就只要 2 个了，于是停掉一个。停前先等 3 秒（`preStop`），让各节点改完转发规则；这期间的请求，旧 Pod 照常响应。
 
             `preStop` 是这个 Deployment 里专门写的，默认没有。不写，就可能丢掉几个访客。要停的 Pod 一共有 30 秒把手上的事做完。
         look: [kube-controller-manager-1, nodes]

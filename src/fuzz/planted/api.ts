@@ -11,7 +11,7 @@ export const apiBugs: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/sim/api/quota/usage.ts',
-        find: "  if (status.phase === 'Succeeded' || status.phase === 'Failed') return true\n",
+        find: '  if (hasEnded(pod)) return true\n',
         replace: '',
       },
     ],

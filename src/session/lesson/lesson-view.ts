@@ -82,7 +82,8 @@ export interface Motion {
 
 /** The effect of the next press of Continue on the cluster. */
 export interface Act {
-  readonly kind: 'kubectl' | 'fault' | 'heal' | 'requests' | 'add'
+  /** `own`: the lesson has its own words for it. */
+  readonly kind: 'kubectl' | 'fault' | 'heal' | 'requests' | 'add' | 'own'
   /** The text of the button: the command line, or "Cut the power to node-2". */
   readonly label: Text
 }

@@ -27,6 +27,8 @@ const firstAct = ({ chapter, milestones }: Beat): Operation | undefined =>
 export function nextAct(session: Session, next: Beat | undefined, resolve: Resolve): Act | null {
   const first = next === undefined ? undefined : firstAct(next)
   if (next === undefined || first === undefined) return null
+  const button = next.chapter?.button
+  if (button !== undefined) return { kind: 'own', label: button }
   const own = hitBy(session, first, resolve)
   const act = actOf(first, own, resolve)
   if (act === null || own === null) return act

@@ -4,9 +4,10 @@ import type { RecordedEvent } from '../../sim/kernel/trace.ts'
 import { isMessage } from '../../sim/kernel/trace.ts'
 import type { Visit } from '../../sim/net/traffic.ts'
 import type { SendRequestsMessage } from '../../sim/net/visitors.ts'
+import { isLasting } from './credit.ts'
 import { actBehindRulesAfter } from './rules.ts'
 import { readyBehind } from './scene.ts'
-import type { Loss, Story } from './story.ts'
+import type { Act, Loss, Story } from './story.ts'
 
 type PacketEvent = RecordedEvent & { readonly type: 'packet' }
 
@@ -48,7 +49,25 @@ const isOver = ({ at, answered }: Loss, now: number): boolean =>
 const ANSWERED_PER_POD = 12
 const MOST_ANSWERED = 600
 
+/** One machine with old rules may lose only a small share, so luck lasts longer. */
+const ANSWERED_DESPITE_OLD_RULES = 150
+
+/** The fault that stops a kube-proxy, if it lasts, and its old rules are blamed for the present losses of the Service. */
+export function faultBehindOldRules(
+  { acts, told }: Pick<Story, 'acts' | 'told'>,
+  service: string,
+): Act | undefined {
+  const last = told.findLast(({ key }) => `${key}/`.startsWith(`visits/${service}/`))
+  if (last?.tone !== 'trouble') return undefined
+  const blamed = told.findLast(
+    ({ key, loss }) =>
+      key.startsWith(`visits/${service}/`) && key.includes('/old-rules') && loss?.since === last.loss?.since,
+  )
+  return acts.find((act) => act.seq === blamed?.act && isLasting(act))
+}
+
 function isNoLuck({ answered, mendedBy }: Loss, service: string, story: Story): boolean {
+  if (answered < ANSWERED_DESPITE_OLD_RULES && faultBehindOldRules(story, service) !== undefined) return false
   const [namespace = '', name = ''] = service.split('/')
   const each = mendedBy === null ? ANSWERED_PER_POD : ANSWERED_PER_POD / 2
   return answered >= Math.min(MOST_ANSWERED, each * readyBehind(story, { namespace, name }).length)

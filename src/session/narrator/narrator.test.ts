@@ -232,7 +232,7 @@ const WRITES: Stories = {
     story('here', /saves/, 'create rolebinding here --clusterrole=view --user=jane'),
     story(
       'scale deployment web',
-      /jane may not get deployments in the namespace default: no role there allows it/,
+      /jane may not get deployments in the namespace default. That takes two things there/,
       'scale deployment web --replicas=2 --as=jane',
     ),
   ],

@@ -93,6 +93,25 @@ test('a machine that comes back while the controllers are stopped leaves an old 
   expect(judged().outages[0]?.en).toMatch(/deleted Pod, and to the old address/)
 })
 
+test('losses by the old rules of one machine last until its kube-proxy is back', () => {
+  const everywhere: Step = ({ session }) => session.act({ do: 'send-requests', service: 'default/web' })
+  const frozen = { fault: 'process-frozen', target: 'node-1/kube-proxy' }
+  lab.try(
+    'scale deployment web --replicas=5',
+    15,
+    everywhere,
+    frozen,
+    down('node-3/kubelet'),
+    'scale deployment web --replicas=2',
+    40,
+  )
+  expect(lab.cardsThatSay(/gets an answer again/)).toEqual([])
+  expect(judged().outages[0]?.en).toMatch(/Its kube-proxy would change the rules/)
+  for (const step of [{ heal: 'fault-1' }, 20]) lab.do(step)
+  expect(judged().outages).toEqual([])
+  expect(textOf(lab.cards().at(-1)!)).toMatch(/gets an answer again/)
+})
+
 test('the return of one machine does not end the losses at another one', () => {
   const cut = (target: string): Step => ({ fault: 'host-down', target })
   lab.try(send, 2, cut('node-2'), 4, cut('node-1'), 30, { heal: 'fault-1' }, 40)

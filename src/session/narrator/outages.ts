@@ -6,6 +6,7 @@ import type { Text } from '../../protocol/text.ts'
 import type { Endpoint, Pod, Service } from '../../sim/api/objects.ts'
 import { selectorFromMap, selectorMatches } from '../../sim/api/selectors/label-selector.ts'
 import { isCutOff } from './credit.ts'
+import { faultBehindOldRules } from './losses.ts'
 import { hasNoRules } from './rules.ts'
 import type { Stored } from './scene.ts'
 import { isGone, objectsOf, readyBehind } from './scene.ts'
@@ -17,11 +18,20 @@ import { hasOldPort, oldPortText, wrongPortOf, wrongPortText } from './wrong-por
 /**
  * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
  * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list is out of date, and the controllers can't work.
- * `no-rules`: a machine is back without forwarding rules, and the cluster can't be read.
+ * `no-rules`: a machine is back without forwarding rules, and the cluster can't be read. `old-rules`: a kube-proxy doesn't run.
  * `port`: its Pods listen on another port. `old-port`: its list has an earlier port, and no controller runs.
  */
 export interface Outage {
-  readonly reason: 'deleted' | 'renewed' | 'strangers' | 'empty' | 'stale' | 'no-rules' | 'port' | 'old-port'
+  readonly reason:
+    | 'deleted'
+    | 'renewed'
+    | 'strangers'
+    | 'empty'
+    | 'stale'
+    | 'no-rules'
+    | 'old-rules'
+    | 'port'
+    | 'old-port'
   /** As it is, or as it was before its deletion. */
   readonly service: Service
   /** Null if its port is right. It is set for every reason. */
@@ -66,6 +76,7 @@ function reasonOf(
   const isLate = isLosing && isGone(present, 'kube-controller-manager') && hasOldPort(service, present)
   if (isLate) return 'old-port'
   if (isStale) return 'stale'
+  if (faultBehindOldRules(present, name) !== undefined) return 'old-rules'
   if (readyBehind(present, service.metadata).length > 0)
     return isLosing && lacksRules(present) ? 'no-rules' : null
   const hasPods = objectsOf<Pod>(present, 'pods').some(
@@ -157,6 +168,11 @@ export function outageText({ reason, service: { metadata, spec }, port, wrong }:
       return text(
         `A machine is back, but without forwarding rules for ${name}. They come from kube-apiserver, which can’t give any now.`,
         `有机器恢复了，但上面没有 ${name} 的转发规则。规则要从 kube-apiserver 读取，而现在读不到。`,
+      )
+    case 'old-rules':
+      return text(
+        `One machine still sends requests for ${name} to Pods that are gone. Its kube-proxy would change the rules, and it isn’t working.`,
+        `有一台机器还把发往 ${name} 的请求转给已经不在的 Pod。规则由它的 kube-proxy 更新，而 kube-proxy 没有在工作。`,
       )
     case 'old-port':
       return oldPortText(name)

@@ -57,6 +57,25 @@ test('new rules that leave the dead Pod in do not make the percentage 100', () =
   }
 })
 
+test('new rules that drop a healthy Pod do not make the percentage worse', () => {
+  const lab = new Lab()
+  const { session } = lab
+  lab.try(
+    () => session.act({ do: 'send-requests', service: 'default/web' }),
+    { fault: 'host-down', target: 'node-2' },
+    8,
+  )
+  const healthy = session.branch.stage
+    .at(session.length)
+    .pods.values()
+    .find(({ name, node }) => name.startsWith('web-') && node === 'node-1')
+  session.kubectl(`label pod ${healthy?.name} app-`, {})
+  for (let tenth = 0; tenth < 5; tenth++) {
+    lab.wait(0.1)
+    expect(session.branch.folds.visits.at(session.length).services['default/web']?.share).toBeGreaterThan(60)
+  }
+})
+
 test('the card of a power cut tells that the balancer leaves the machine out', () => {
   const lab = new Lab()
   lab.try('patch service web -p \'{"spec":{"type":"NodePort"}}\'', 3)

@@ -175,6 +175,15 @@ export function resolveNames(text: string, stage: Picture, gone: readonly string
     .replace(/\$ipOf\(([^)]*)\)/, (all, prefix: string) => podsLike(stage, 'default', prefix)[0]?.ip ?? all)
     .replace(/\$pod\(([^)]*)\)/, (all, prefix: string) => podsLike(stage, 'default', prefix)[0]?.name ?? all)
     .replace(
+      /\$newestSet\(([^)]*)\)/,
+      (all, deployment: string) =>
+        stage.workloads
+          .values()
+          .filter(({ namespace, owner }) => namespace === 'default' && owner === `Deployment/${deployment}`)
+          .toSorted((a, b) => a.since - b.since)
+          .at(-1)?.name ?? all,
+    )
+    .replace(
       /\$hostOfLeader\(([^)]*)\)/,
       (all, kind: string) =>
         stage.processes

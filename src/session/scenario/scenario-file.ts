@@ -208,6 +208,9 @@ const chapter = z.strictObject({
   title: text,
   intro: text,
   do: z._default(list(operation), []),
+  button: z
+    .optional(text)
+    .check(z.describe('What the button that begins it says. Absent: its first command or fault.')),
   milestones: z._default(list(milestone), []),
   questions: z._default(list(question), []),
   expect: z._default(list(expectation), []),

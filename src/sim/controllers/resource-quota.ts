@@ -1,6 +1,7 @@
 // Computes the use of each quota by the objects of its namespace, and writes it into the status: when a quota is new or
 // changed, when a counted object is gone or a Pod got other resources, and every five minutes. Models
-// pkg/controller/resourcequota. Left out: the second queue, for quotas that have no usage yet.
+// pkg/controller/resourcequota. Left out: the second queue, for quotas that have no usage yet; and the second count for a Pod that
+// ends and is then deleted. It can erase the charge of the Pod's replacement, and then one Pod too many gets in.
 import { semanticEqual } from '../api/json.ts'
 import type { KubeObject, Pod } from '../api/objects.ts'
 import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
@@ -8,7 +9,7 @@ import type { Amounts } from '../api/quota/amounts.ts'
 import { NO_AMOUNTS, plus, writeAmounts } from '../api/quota/amounts.ts'
 import type { ResourceQuota } from '../api/quota/resource-quota.ts'
 import { RESOURCE_QUOTAS } from '../api/quota/resource-quota.ts'
-import { concerns, isOver, usedOf } from '../api/quota/usage.ts'
+import { concerns, hasEnded, isOver, usedOf } from '../api/quota/usage.ts'
 import type { ResourceRef } from '../api/resources.ts'
 import { EVENTS, PODS } from '../api/resources.ts'
 import { resourceText } from '../api/status.ts'
@@ -56,10 +57,11 @@ function changed({ ref, type, object, previous }: Change, tools: ChangeTools): v
         isResized(object as Pod, previous as Pod | undefined)))
   if (!isRecounted) return
   const kind = resourceText(ref)
+  const hadEnded = type === 'delete' && ref === PODS && hasEnded(object as Pod)
+  const isChanged = (name: string): boolean => (hadEnded ? name === 'count/pods' : concerns(kind, name))
   for (const quota of tools.list(RESOURCE_QUOTAS)) {
     if (quota.metadata.namespace !== object.metadata.namespace) continue
-    if (Object.keys(quota.spec.hard ?? {}).some((name) => concerns(kind, name)))
-      tools.enqueue(objectKey(quota))
+    if (Object.keys(quota.spec.hard ?? {}).some(isChanged)) tools.enqueue(objectKey(quota))
   }
 }
 

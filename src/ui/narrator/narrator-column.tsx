@@ -43,6 +43,7 @@ export const NarratorColumn = () => (
 )
 
 function Narrator() {
+  const texts = useTexts().narrator
   const nextAct = useNextAct()
   const narration = untilNextAct(useSteady(useNarration()), nextAct)
   const visited = useView(({ views }) => newestVisited(views.visits))
@@ -54,9 +55,9 @@ function Narrator() {
     if (cards !== undefined) noteBlame(scopeOf(useView.getState()), cards)
   }, [cards])
   if (narration === null)
-    return hasActed ? null : (
+    return (
       <div className="narrator">
-        <Invitation suggestions={[]} />
+        {hasActed ? <p className="narrator-rest">{texts.lookingAhead}</p> : <Invitation suggestions={[]} />}
       </div>
     )
   return (
@@ -296,14 +297,16 @@ function Foot({ card, cards, skip, isAct, isKnown, visits }: FootProps) {
           <SuggestionButton suggestion={visits} />
         </div>
       )}
-      {/* Faults are counted anew on each branch. */}
-      <HealButtons key={scope} heals={cards.flatMap(({ heal }) => heal ?? [])} />
-      {isAttached ? null : (
-        <div className="narrator-skip-place">
-          {mayWait ? <SkipButton card={card} cards={cards} skip={skip} /> : null}
-          {isClass && isDetour && isKnown ? <p className="narrator-return">{texts.nextReturns}</p> : null}
-        </div>
-      )}
+      <div className="narrator-at-hand">
+        {/* Faults are counted anew on each branch. */}
+        <HealButtons key={scope} heals={cards.flatMap(({ heal }) => heal ?? [])} />
+        {isAttached ? null : (
+          <div className="narrator-skip-place">
+            {mayWait ? <SkipButton card={card} cards={cards} skip={skip} /> : null}
+            {isClass && isDetour && isKnown ? <p className="narrator-return">{texts.nextReturns}</p> : null}
+          </div>
+        )}
+      </div>
       {isAct ? (
         <button
           type="button"

@@ -5,7 +5,7 @@ import { lastsMillis, offerNow } from './offer.ts'
 const SECOND = 1_000_000
 const near = { at: 10 * SECOND + 50_000, comesAt: 10 * SECOND + 50_000 }
 const far = { at: 50 * SECOND, comesAt: 50 * SECOND }
-const open: Offer<typeof near> = { to: near, phase: 'open', act: 1 }
+const open: Offer<typeof near> = { to: near, phase: 'open', act: 1, since: 0 }
 
 test('a moment stays on offer until it has come, whatever else comes next by then', () => {
   expect(offerNow(open, { next: near, now: 5 * SECOND, act: 1 })).toBe(open)
@@ -22,7 +22,7 @@ test('a moment has come with what names it, though more belongs to it', () => {
 
 test('between two moments nothing can be pressed', () => {
   const following = offerNow(open, { next: far, now: 10 * SECOND, act: 1 })
-  expect(following).toEqual({ to: far, phase: 'following', act: 1 })
+  expect(following).toMatchObject({ to: far, phase: 'following', act: 1 })
   expect(offerNow(following, { next: far, now: 12 * SECOND, act: 1 })).toBe(following)
   expect([following, open].map(lastsMillis)).toEqual([2_500, null])
   // The moment after it may be known only later.
@@ -35,7 +35,7 @@ test('who has skipped to a moment sees the next one at once, and can press it af
   expect(offerNow(sought, { next: near, now: 5 * SECOND, act: 1 })).toBe(sought)
   // The moment after it is not known yet.
   expect(offerNow(sought, { next: undefined, now: 10 * SECOND, act: 1 })).toBe(sought)
-  expect(offerNow(sought, { next: far, now: 10 * SECOND, act: 1 })).toEqual({
+  expect(offerNow(sought, { next: far, now: 10 * SECOND, act: 1 })).toMatchObject({
     to: far,
     phase: 'entering',
     act: 1,
@@ -43,13 +43,13 @@ test('who has skipped to a moment sees the next one at once, and can press it af
 })
 
 test('another act and a way back in time change what comes next', () => {
-  expect(offerNow(open, { next: far, now: 5 * SECOND, act: 2 })).toEqual({
+  expect(offerNow(open, { next: far, now: 5 * SECOND, act: 2 })).toMatchObject({
     to: far,
     phase: 'appearing',
     act: 2,
   })
-  const later: Offer<typeof near> = { to: far, phase: 'open', act: 1 }
-  expect(offerNow(later, { next: near, now: 5 * SECOND, act: 1 })).toEqual({
+  const later: Offer<typeof near> = { to: far, phase: 'open', act: 1, since: 0 }
+  expect(offerNow(later, { next: near, now: 5 * SECOND, act: 1 })).toMatchObject({
     to: near,
     phase: 'entering',
     act: 1,
@@ -59,7 +59,7 @@ test('another act and a way back in time change what comes next', () => {
 
 test('the first offer after an act has replaced no other one, also where its future is known later', () => {
   const begun = offerNow(open, { next: undefined, now: 5 * SECOND, act: 2 })
-  expect(offerNow(begun, { next: far, now: 5 * SECOND, act: 2 })).toEqual({
+  expect(offerNow(begun, { next: far, now: 5 * SECOND, act: 2 })).toMatchObject({
     to: far,
     phase: 'appearing',
     act: 2,
@@ -67,7 +67,18 @@ test('the first offer after an act has replaced no other one, also where its fut
 })
 
 test('where nothing comes, nothing is offered, and nothing changes', () => {
-  const none: Offer<typeof near> = { to: undefined, phase: 'entering', act: 1 }
+  const none: Offer<typeof near> = { to: undefined, phase: 'entering', act: 1, since: 0 }
   expect(offerNow(none, { next: undefined, now: 5 * SECOND, act: 1 })).toBe(none)
   expect(lastsMillis(none)).toBeNull()
+})
+
+test('a step back makes a first offer, which follows the cards when they arrive', () => {
+  const late = { at: far.at, comesAt: far.at }
+  const whole = { at: far.at, comesAt: far.at - SECOND }
+  const back = offerNow({ ...open, to: late, since: 20 * SECOND }, { next: late, now: 15 * SECOND, act: 1 })
+  expect(back.phase).toBe('appearing')
+  expect(offerNow(back, { next: whole, now: 15 * SECOND, act: 1 })).toMatchObject({
+    to: whole,
+    phase: 'appearing',
+  })
 })

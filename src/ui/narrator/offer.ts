@@ -7,12 +7,14 @@ export interface Offer<Moment> {
   /** Undefined if there is nothing to skip to. */
   readonly to: Moment | undefined
   /**
-   * `appearing`: the first offer after an act. `entering`: it has replaced another one, for which a press may have been meant.
+   * `appearing`: the first offer after an act, or after a step back. `entering`: it has replaced another one, for which a press may have been meant.
    * `following`: the same, without any act of the user, so he may not have noticed.
    */
   readonly phase: 'appearing' | 'entering' | 'following' | 'open' | 'sought'
   /** The id of the newest act. After another act, its next moment is offered at once. */
   readonly act: number | undefined
+  /** The virtual time at which it was made. */
+  readonly since: number
 }
 
 /** Durations in screen milliseconds. `sought`: the user has pressed the button, and the answer is on its way. */
@@ -37,8 +39,8 @@ export function offerNow<Moment extends { readonly at: number; readonly comesAt:
 ): Offer<Moment> {
   const { to, phase } = offer
   const isReached = to !== undefined && now >= tenthsOf(to.comesAt)
-  const another: Offer<Moment> = { to: next, phase: 'entering', act }
-  if (offer.act !== act) return { ...another, phase: 'appearing' }
+  const another: Offer<Moment> = { to: next, phase: 'entering', act, since: now }
+  if (offer.act !== act || now < offer.since) return { ...another, phase: 'appearing' }
   // The future of a new act is known a moment after the act.
   if (to === undefined)
     return next === undefined
@@ -46,6 +48,10 @@ export function offerNow<Moment extends { readonly at: number; readonly comesAt:
       : { ...another, phase: phase === 'appearing' || phase === 'following' ? phase : 'entering' }
   if (isReached && phase === 'sought') return next === undefined ? offer : another
   if (isReached) return { ...another, phase: 'following' }
-  // The user has gone back in time, or the future has changed.
-  return next === undefined || next.at < to.at ? another : offer
+  if (next === undefined) return another
+  // The future has changed, or the cards were still those of the time before a step back.
+  if (next.at < to.at || next.comesAt < to.comesAt)
+    return phase === 'appearing' ? { ...another, phase } : another
+  // More of the same moment has become known.
+  return next.comesAt === to.comesAt && next.at > to.at ? { ...offer, to: next } : offer
 }

@@ -45,21 +45,22 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
   const isAhead = next !== undefined && tenthsOf(next.comesAt) > now
   const [offer, setOffer] = useOffer(isAhead ? next : undefined, now, cards.at(-1)?.id)
   const pressed = useRef<Offer<Moment<NarrationCard>> | null>(null)
-  /** The first offer after an act, if the key was pressed before a press could count. */
-  const wanted = useRef<Moment<NarrationCard> | null>(null)
+  /** True if the key was pressed while the first offer appeared. The press counts as soon as it can. */
+  const wanted = useRef(false)
   const [isBusy, setBusy] = useState(false)
   const { to } = offer
   const phase = isBusy ? 'sought' : offer.phase
   useWaitForClass(to === undefined || phase !== 'open' ? 0 : to.at - now)
   const go = (moment: Moment<NarrationCard>): void => {
-    wanted.current = null
     noteSkip()
     setOffer({ ...offer, phase: 'sought' })
     setBusy(true)
     void skip(moment).finally(() => setBusy(false))
   }
   useEffect(() => {
-    if (to !== undefined && to === wanted.current && phase === 'open') go(to)
+    if (phase === 'appearing' || !wanted.current) return
+    wanted.current = false
+    if (to !== undefined && phase === 'open') go(to)
   })
   if (to === undefined) return null
   const name = to.short === null ? null : translated(to.short)
@@ -68,7 +69,7 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
   const says = name === null ? texts.skipOnly(wait) : texts.skip(wait, name)
   const closedMillis = phase === 'sought' ? null : lastsMillis(offer)
   const press = (isByKey: boolean): void => {
-    if (phase === 'appearing' && isByKey) wanted.current = to
+    if (phase === 'appearing' && isByKey) wanted.current = true
     if (phase === 'open' && (isByKey || pressed.current === offer)) go(to)
   }
   return (
@@ -103,7 +104,12 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
 
 /** @param act the newest */
 function useOffer(next: Moment<NarrationCard> | undefined, now: number, act: number | undefined) {
-  const [kept, keep] = useState<Offer<Moment<NarrationCard>>>({ to: next, phase: 'appearing', act })
+  const [kept, keep] = useState<Offer<Moment<NarrationCard>>>({
+    to: next,
+    phase: 'appearing',
+    act,
+    since: now,
+  })
   const offer = offerNow(kept, { next, now, act })
   if (offer !== kept) keep(offer)
   useEffect(() => {

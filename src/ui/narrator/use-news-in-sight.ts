@@ -32,7 +32,9 @@ export function useNewsInSight(
     const show = (): void => {
       keepBelow(box, '.narrator-card > header')
       // Below a task, the whole column scrolls.
-      keepBelow(box.closest('.column'), '.challenge-head')
+      const column = box.closest<HTMLElement>('.column')
+      keepBelow(column, '.challenge-head')
+      keepAbove(column, '.narrator-at-hand')
       for (const part of isClass ? FOR_A_CLASS : FOR_A_READER)
         box.querySelector(part)?.scrollIntoView({ block: 'nearest' })
     }
@@ -48,5 +50,13 @@ function keepBelow(box: HTMLElement | null, heading: string): void {
   box?.style.setProperty(
     'scroll-padding-top',
     `${box.querySelector<HTMLElement>(heading)?.offsetHeight ?? 0}px`,
+  )
+}
+
+/** The same for a sticky foot. */
+function keepAbove(box: HTMLElement | null, foot: string): void {
+  box?.style.setProperty(
+    'scroll-padding-bottom',
+    `${box.querySelector<HTMLElement>(foot)?.offsetHeight ?? 0}px`,
   )
 }

@@ -49,7 +49,7 @@ export function VisitsCard({ name, acts = true, isCompared = false, isShort = fa
         {isFolded ? chart : null}
         {share === null ? null : (
           <b className={isInTrouble ? 'is-losing' : share < 100 ? 'is-starting' : undefined}>
-            {isFolded ? texts.share(share) : texts.answeredNow(share)}
+            {isShort ? texts.share(share) : texts.answeredNow(share)}
           </b>
         )}
         {isShort ? (

@@ -14,12 +14,12 @@ const REFUSALS: readonly (readonly [RegExp, Explain])[] = [
     ([, user, verb, resource, namespace]) =>
       namespace === undefined
         ? text(
-            `${user} may not ${verb} ${resource}: no role for the whole cluster allows it. You can grant one with a ClusterRoleBinding.`,
-            `${user} 无权对 ${resource} 执行 ${verb}：没有哪个集群级角色允许这样做。可以用 ClusterRoleBinding 授予。`,
+            `${user} may not ${verb} ${resource}: no ClusterRoleBinding gives ${user} a role that allows it.`,
+            `${user} 无权对 ${resource} 执行 ${verb}：没有 ClusterRoleBinding 把允许这样做的角色授予 ${user}。`,
           )
         : text(
-            `${user} may not ${verb} ${resource} in the namespace ${namespace}: no role there allows it. You can grant one with a RoleBinding.`,
-            `${user} 无权在名字空间 ${namespace} 中对 ${resource} 执行 ${verb}：这个名字空间里没有角色允许这样做。可以用 RoleBinding 授予。`,
+            `${user} may not ${verb} ${resource} in the namespace ${namespace}. That takes two things there: a Role that allows it, and a RoleBinding that gives this Role to exactly “${user}”.`,
+            `${user} 无权在名字空间 ${namespace} 中对 ${resource} 执行 ${verb}。这个名字空间里两样都要有：允许这样做的 Role，以及把它授予“${user}”的 RoleBinding，名字要一字不差。`,
           ),
   ],
   [

@@ -33,6 +33,8 @@ export function oneFewer(
   // An autoscaler would undo the change.
   if (deleted === 0 || wanted < deleted || isScaled) return {}
   const left = wanted - deleted
+  // Such a command may not have deleted all of its Pods yet.
+  if (left > 0 && /\s(?:--all|-l|--selector)\b/.test(what.line)) return {}
   return {
     remedy: {
       line: `kubectl scale deployment ${name}${scopeOf(pod.metadata.namespace)} --replicas=${left}`,

@@ -79,7 +79,8 @@ function expose(stage: Picture, namespace: string, name: string): readonly Sugge
   const pod = stage.pods
     .values()
     .find((one) => one.namespace === namespace && one.name.startsWith(`${name}-`))
-  const port = usualPort(pod?.containers[0]?.name ?? '')
+  if (pod === undefined) return []
+  const port = usualPort(pod.containers[0]?.name ?? '')
   return [
     { id: 'expose', does: { line: `kubectl expose deployment ${name}${scopeOf(namespace)} --port=${port}` } },
   ]

@@ -36,7 +36,12 @@ export const mendingVisits = (stored: Stored, outages: readonly Outage[]): reado
   })
 
 /** The button that ends the fault mends these. */
-const NEED_CONTROLLERS: ReadonlySet<Outage['reason']> = new Set(['stale', 'old-port'])
+const NEED_A_COMPONENT: ReadonlySet<Outage['reason']> = new Set([
+  'stale',
+  'no-rules',
+  'old-rules',
+  'old-port',
+])
 
 function cureOf(
   stored: Stored,
@@ -44,7 +49,7 @@ function cureOf(
   visits: string,
 ): readonly Suggestion[] {
   const { name, namespace } = service.metadata
-  if (NEED_CONTROLLERS.has(reason)) return []
+  if (NEED_A_COMPONENT.has(reason)) return []
   if (reason === 'port' && wrong !== null)
     return [{ id: 'port', thing: name, does: { line: lineForPort(service, wrong) } }]
   if (reason === 'renewed') return [{ id: 'anew', thing: name, does: { visits } }]

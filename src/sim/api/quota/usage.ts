@@ -61,10 +61,13 @@ export function usageOf(kind: string, object: KubeObject, now: number): Amounts 
   }
 }
 
+export const hasEnded = ({ status }: Pod): boolean =>
+  status.phase === 'Succeeded' || status.phase === 'Failed'
+
 /** True if the Pod has ended, or should have: a Pod on a lost node doesn't count against the quota for ever. */
-export function isOver({ metadata, status }: Pod, now: number): boolean {
-  if (status.phase === 'Succeeded' || status.phase === 'Failed') return true
-  const { deletionTimestamp, deletionGracePeriodSeconds: grace } = metadata
+export function isOver(pod: Pod, now: number): boolean {
+  if (hasEnded(pod)) return true
+  const { deletionTimestamp, deletionGracePeriodSeconds: grace } = pod.metadata
   if (deletionTimestamp === undefined || grace === undefined) return false
   return now > (parseTime(deletionTimestamp) ?? 0) + grace * 1_000_000
 }

@@ -9,6 +9,7 @@ export const kubectl = {
   foldOutput: 'Fold the output',
   keys: '↑ ↓ history · Tab completes · Ctrl+L clears · Ctrl+C stops the command',
   run: 'Run',
+  meanwhile: (line: string) => `Meanwhile, from “${line}”, which still runs:`,
   running: 'running…',
   exit: (code: number) => `exit code ${code}`,
   showMore: (left: number) => `Show more · ${left} ${left === 1 ? 'line' : 'lines'} left`,

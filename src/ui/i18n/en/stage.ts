@@ -116,6 +116,7 @@ export const stage = {
   cordoned: 'cordoned',
   taints: (list: string) => `taints: ${list}`,
   tainted: 'taint',
+  avoided: 'last choice (taint)',
   stillTainted: 'no new Pods yet',
   dataKept: 'its data is still on disk',
   podsOf: (count: number) => `${count} ${count === 1 ? 'Pod' : 'Pods'}`,

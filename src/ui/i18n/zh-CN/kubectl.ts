@@ -12,6 +12,7 @@ export const kubectl: Texts<typeof english> = {
   foldOutput: '收起输出',
   keys: '↑ ↓ 历史 · Tab 补全 · Ctrl+L 清屏 · Ctrl+C 中止正在运行的命令',
   run: '运行',
+  meanwhile: (line) => `同时，还在运行的“${line}”输出：`,
   running: '运行中……',
   exit: (code) => `退出码 ${code}`,
   showMore: (left) => `继续显示 · 还剩 ${left} 行`,

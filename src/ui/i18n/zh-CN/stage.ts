@@ -105,6 +105,7 @@ export const stage: Texts<typeof english> = {
   cordoned: '已隔离',
   taints: (list) => `污点：${list}`,
   tainted: '污点',
+  avoided: '最后才选（污点）',
   stillTainted: '暂不接收新 Pod',
   dataKept: '数据还在磁盘上',
   podsOf: (count) => `${count} 个 Pod`,

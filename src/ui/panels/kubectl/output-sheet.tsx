@@ -24,10 +24,6 @@ const CommandHint = lazy(() =>
 
 type Entry = CommandView | Stray
 
-/** A command that still runs, such as `get pods --watch`, moves to the end with each new line. Only the end is in sight. */
-const placeOf = (entry: Entry): number =>
-  'seq' in entry && entry.exitCode === null ? (entry.addedAt ?? entry.at) : entry.at
-
 /** The lines in the terminal at the cursor, sorted by time. */
 function useEntries(): readonly Entry[] {
   const commands = useTerminal()
@@ -37,7 +33,7 @@ function useEntries(): readonly Entry[] {
   return useMemo(
     () =>
       [...commands.filter(({ at }) => at > clearedUntil), ...strays.slice(0, seen)].toSorted(
-        (a, b) => placeOf(a) - placeOf(b),
+        (a, b) => a.at - b.at,
       ),
     [commands, strays, seen, clearedUntil],
   )
@@ -166,12 +162,13 @@ function Command({ command, isNewest }: { readonly command: CommandView; readonl
   // The editor was closed, and the command had nothing to say.
   if (command.sign === EDITOR_SIGN && printed.length === 0 && exitCode === 0) return null
   const note = exitCode === null ? texts.running : exitCode === 0 ? null : texts.exit(exitCode)
-  const hint =
-    isPractising && isNewest && exitCode !== null ? (
-      <Suspense fallback={null}>
-        <CommandHint command={command.seq} />
-      </Suspense>
-    ) : null
+  const hint = !isNewest ? null : !isPractising ? (
+    <Meanwhile after={command.seq} />
+  ) : exitCode === null ? null : (
+    <Suspense fallback={null}>
+      <CommandHint command={command.seq} />
+    </Suspense>
+  )
   return (
     <Line line={fullLine(command)} sign={command.sign} note={note} hint={hint}>
       {isPractising ? (
@@ -188,6 +185,21 @@ function Command({ command, isNewest }: { readonly command: CommandView; readonl
         />
       ))}
     </Line>
+  )
+}
+
+const MEANWHILE_LINES = 4
+
+/** The newest lines of earlier commands that still run, such as `get pods --watch`. Their own place has scrolled out of sight. */
+function Meanwhile({ after }: { readonly after: number }) {
+  const texts = useTexts().kubectl
+  return useTerminal().map((command) =>
+    command.exitCode === null && command.meanwhile?.after === after ? (
+      <div key={command.seq} className="terminal-meanwhile">
+        <p className="terminal-note">{texts.meanwhile(fullLine(command))}</p>
+        <pre>{command.meanwhile.text.trimEnd().split('\n').slice(-MEANWHILE_LINES).join('\n')}</pre>
+      </div>
+    ) : null,
   )
 }
 

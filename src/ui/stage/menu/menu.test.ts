@@ -39,7 +39,7 @@ const actsOf = (subject: Subject, now = stage): readonly string[] =>
   )
 
 test.each<[Subject, readonly string[]]>([
-  [{ kind: 'host', name: 'node-1' }, ['Cut the power', 'stopKubelet', 'takeNoPods']],
+  [{ kind: 'host', name: 'node-1' }, ['Cut the power', 'Cut the network', 'stopKubelet', 'takeNoPods']],
   [{ kind: 'member', id: 'etcd-1' }, ['Cut the power', 'Stop it']],
   [{ kind: 'process', id: 'node-1/kubelet' }, ['Stop it', 'Freeze it']],
   [{ kind: 'pod', uid: 'u' }, ['deletePod', 'Crash its container']],

@@ -41,7 +41,7 @@ export function naturalActs(
 ): readonly NaturalAct[] {
   const faults = (FAULTS[subject.kind] ?? []).flatMap((fault): NaturalAct[] => {
     const found = possible.find(({ entry }) => entry.name === fault)
-    if (found === undefined) return []
+    if (found === undefined || (subject.kind === 'host' && stage.hosts[subject.name]?.up !== true)) return []
     const { entry, target } = found
     return [{ name: entry.act, does: { fault: { fault, target } } }]
   })

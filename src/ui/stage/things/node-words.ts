@@ -31,8 +31,8 @@ export function useNodeWords(id: string): NodeWords | null {
   const node = useView(({ stage }) => stage.nodes[id])
   if (host === undefined) return null
   const ready = node === undefined ? null : texts.ready[node.ready]
-  // A mild taint keeps nobody away.
   const strict = (node?.taints ?? []).filter((taint) => !taint.endsWith(':PreferNoSchedule'))
+  const mild = strict.length < (node?.taints.length ?? 0) ? [texts.avoided] : []
   const taints = strict.map((taint) => taint.replace(/^node(?:-role)?\.kubernetes\.io\//, ''))
   const cordoned = node?.unschedulable === true ? [texts.cordoned] : []
   // A cordoned node has a taint that says the same.
@@ -43,9 +43,9 @@ export function useNodeWords(id: string): NodeWords | null {
   const endsPods = taints.some((taint) => taint.endsWith(':NoExecute'))
   const notes =
     node === undefined || node.ready === 'True'
-      ? [...cordoned, ...new Set(words)]
+      ? [...cordoned, ...new Set(words), ...mild]
       : [texts.ready[node.ready], ...(endsPods ? [texts.tainted] : [])]
-  const told = [...cordoned, ...taints]
+  const told = [...cordoned, ...taints, ...mild]
   const said = [
     id,
     ready ?? '',

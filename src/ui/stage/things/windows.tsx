@@ -9,6 +9,8 @@ import { WINDOWS } from '../places/control-plane-places.ts'
 import { StageItem } from '../stage-item.tsx'
 import { printedRows } from './printed-rows.ts'
 
+/** The strokes of requests within this time would cover each other. */
+const AT_ONCE = 300_000
 const MINUTE = 60_000_000
 /** The floor spans the quiet minute and what follows it. */
 const LEAST_SPAN = 66_000_000
@@ -93,8 +95,12 @@ export function RequestsFloor() {
             <span>{one.isWatching ? texts.watches : texts.asks}</span>
             <i>
               {one.isWatching ? <u style={{ left: share(since - from), width: share(now - since) }} /> : null}
-              {[...new Set(one.askedAt)].map((at) => (
-                <b key={at} style={{ left: share(at - from) }} />
+              {[...new Set(one.askedAt)].map((at, index, all) => (
+                <b
+                  key={at}
+                  data-next={at - (all[index - 1] ?? -AT_ONCE) < AT_ONCE || undefined}
+                  style={{ left: share(at - from) }}
+                />
               ))}
               {[...new Set(one.toldAt)].map((at) => (
                 <em key={at} style={{ left: share(at - from) }} />

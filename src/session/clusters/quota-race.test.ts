@@ -1,0 +1,19 @@
+// A full quota and a ReplicaSet that wants more: each Pod that goes makes room for exactly one.
+import { expect, test } from 'vitest'
+import { Lab } from '../narrator/testing/lab.ts'
+
+test('a quota lets no Pod too many in while Pods are deleted and replaced', () => {
+  const lab = new Lab()
+  const { session } = lab
+  const pods = () =>
+    session.branch.stage
+      .at(session.length)
+      .pods.values()
+      .filter(({ name, recorded }) => recorded && name.startsWith('web-'))
+  lab.try('create quota fair --hard=pods=4', 2, 'scale deployment web --replicas=6', 10)
+  for (let round = 0; round < 40; round++) {
+    lab.do(`delete pod ${pods()[0]?.name}`)
+    lab.wait(5 + (round % 7) * 1.37)
+    expect(pods().length).toBeLessThanOrEqual(4)
+  }
+})
