@@ -224,3 +224,30 @@ test.each([
   const deeds = [{ fault: 'host-down', target: 'node-2' }, { wait: '4s' }] as const
   expect(attempt(findScenario(name), id, deeds, 0)).toMatchObject({ outcome: 'broken' })
 })
+
+const stopped = (target: string): Deed => ({ fault: 'process-down', target })
+const inTurn = ['kube-scheduler-1', 'kube-controller-manager-1', 'kube-apiserver-1'].flatMap(
+  (target, index) => [stopped(target), { heal: `fault-${5 + index}` }],
+)
+
+test.each<[string, string, string, readonly Deed[]]>([
+  ['fair-shares', 'cleaner', 'another user deletes it', ['delete pod -l app=test --namespace=lab']],
+  [
+    'everybody-knows',
+    'deaf',
+    'the node is back before the deletion',
+    [{ fault: 'partition', target: 'node-2' }, { heal: 'fault-2' }, 'delete pod -l app=shop'],
+  ],
+  ['everybody-knows', 'slower', 'no watch runs', ['\u0003', 'scale deployment shop --replicas=0']],
+  [
+    'who-is-who',
+    'find-the-gap',
+    'the controllers are back before the deletion',
+    [stopped('kube-controller-manager-1'), { heal: 'fault-5' }, 'delete pod -l app=shop'],
+  ],
+  ['who-is-who', 'headless', 'only one is off at a time', inTurn],
+  ['service-requests', 'aside', 'a fourth Pod is only added', ['scale deployment shop --replicas=4']],
+  ['who-keeps-it', 'night', 'the Pods are only deleted', ['delete pod -l app=db']],
+])('%s, %s is not reached if %s', (name, id, _case, deeds) => {
+  expect(attempt(findScenario(name), id, deeds, LONG_ENOUGH_MICROS)).toMatchObject({ outcome: 'open' })
+})

@@ -364,6 +364,12 @@ challenges:
       - says: { en: etcd-1 is away, zh-CN: etcd-1 停了 }
         when:
           - event: { type: process, step: down, target: etcd-1 }
-      - says: { en: etcd-1 has got something new, zh-CN: etcd-1 收到了新内容 }
+      - says: { en: Something new is saved, zh-CN: 写入了新内容 }
+        follows: true
         when:
+          - event: { type: storage, op: put, resource: '/^(configmaps|secrets|deployments|services|namespaces)$/' }
+      - says: { en: etcd-1 is back and has got it, zh-CN: etcd-1 恢复了，也收到了 }
+        follows: true
+        when:
+          - event: { type: process, step: up, target: etcd-1 }
           - event: { type: storage, op: put, resource: '/^(configmaps|secrets|deployments|services|namespaces)$/', process: etcd-1 }

@@ -321,10 +321,16 @@ challenges:
       - says: { en: node-2 gets no news, zh-CN: node-2 收不到通知 }
         when:
           - event: { type: fault, step: injected, target: '/^node-2/' }
+      - says: { en: One of its Pods is deleted, zh-CN: 删除了它的一个 Pod }
+        follows: true
+        when:
+          - event: { type: storage, resource: pods, node: node-2, deleting: 'true' }
       - says: { en: node-2 is connected again, zh-CN: 网络恢复了 }
+        follows: true
         when:
           - event: { type: fault, step: healed, target: '/^node-2/' }
       - says: { en: The kubelet stopped the container, zh-CN: kubelet 停掉了容器 }
+        follows: true
         when:
           - event: { type: runtime, step: [container-killed, container-exited], process: node-2/containerd }
   - id: slower

@@ -283,7 +283,9 @@ challenges:
     goal:
       - says: { en: The control plane is off, zh-CN: 控制平面断电了 }
         when:
-          - event: { type: host, step: down, target: control-plane-2 }
+          - host: { name: control-plane-1, up: false }
+          - host: { name: control-plane-2, up: false }
+          - host: { name: control-plane-3, up: false }
       - says: { en: Five copies run, zh-CN: 5 个副本在运行 }
         when:
           - pods: { prefix: shop-, phase: Running, ready: true, count: 5 }

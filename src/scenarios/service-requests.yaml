@@ -370,6 +370,7 @@ challenges:
       en: In the lesson, the Pod was deleted.
       zh-CN: 这一课里，那个 Pod 被删除了。
     goal:
+      - event: { type: response, to: kubectl, method: [PATCH, PUT], resource: pods, status: '200' }
       - pods: { prefix: shop-, phase: Running, ready: true, count: 4 }
     broken: { en: A visitor waited in vain, zh-CN: 有访客白等了 }
     keep:

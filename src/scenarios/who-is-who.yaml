@@ -436,9 +436,11 @@ challenges:
         when:
           - event: { type: process, step: down, target: kube-controller-manager-1 }
       - says: { en: A Pod is deleted, zh-CN: 删掉了一个 Pod }
+        follows: true
         when:
-          - event: { type: storage, op: delete, resource: pods }
+          - event: { type: response, to: kubectl, method: DELETE, resource: pods, status: '200' }
       - says: { en: Four Pods run again, zh-CN: 又有 4 个 Pod 在运行 }
+        follows: true
         when:
           - event: { type: process, step: up, target: kube-controller-manager-1 }
           - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 4 }
@@ -459,7 +461,8 @@ challenges:
           - event: { type: process, step: down, target: kube-scheduler-1 }
           - event: { type: process, step: down, target: kube-controller-manager-1 }
           - event: { type: process, step: down, target: kube-apiserver-1 }
-      - says: { en: All three run again, zh-CN: 三个又都在运行 }
+      - says: { en: Only then all three are started again, zh-CN: 然后才把三个都重新启动 }
+        follows: true
         when:
           - event: { type: process, step: up, target: kube-scheduler-1 }
           - event: { type: process, step: up, target: kube-controller-manager-1 }

@@ -372,6 +372,7 @@ challenges:
       en: In the lesson, the shop was deleted.
       zh-CN: 这一课里，小店被删除了。
     goal:
+      - event: { type: storage, op: put, resource: statefulsets, wanted: '0' }
       - pods: { prefix: db-, count: 0 }
     broken: { en: The StatefulSet was deleted, zh-CN: StatefulSet 被删除了 }
     keep:

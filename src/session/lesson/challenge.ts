@@ -109,12 +109,15 @@ export class Challenge {
   private note(branch: Branch): readonly boolean[] {
     const at = branch.head
     const before = this.progressOn(branch, at)
-    const since = this.text.goal.map((one, index) => {
+    const since: (number | null)[] = []
+    for (const [index, one] of this.text.goal.entries()) {
+      const from = 'says' in one && one.follows ? since.at(-1) : undefined
+      const length = from == null ? this.begun : branch.lengthAt(from)
       const expectations = 'says' in one ? one.when : [one]
-      return expectations.every((expectation) => this.holds(expectation, branch))
-        ? (before?.since[index] ?? at)
-        : null
-    })
+      const isSo =
+        from !== null && expectations.every((expectation) => this.holds(expectation, branch, length))
+      since.push(isSo ? (before?.since[index] ?? at) : null)
+    }
     const reached = this.text.goal.map((one, index) => {
       const begun = since[index] ?? null
       return begun !== null && at - begun >= lastsMicros(one)
@@ -143,8 +146,9 @@ export class Challenge {
     return own ?? (before !== undefined && before.at <= branch.forkedAt ? before : undefined)
   }
 
-  private holds(expectation: Expectation, branch: Branch): boolean {
+  /** @param chapterLength the number of events that don't count */
+  private holds(expectation: Expectation, branch: Branch, chapterLength = this.begun): boolean {
     const stage = branch.stage.at(branch.recording.length)
-    return holds(expectation, { branch, stage, chapterLength: this.begun })
+    return holds(expectation, { branch, stage, chapterLength })
   }
 }

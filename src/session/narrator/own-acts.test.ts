@@ -59,6 +59,24 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     ['You rolled Deployment web back'],
   ],
   [
+    'a second quota says that the first one still holds',
+    ['create quota small --hard=pods=3', 'create quota large --hard=pods=6'],
+    /doesn’t replace small/,
+    ['You created ResourceQuota large'],
+  ],
+  [
+    'a Pod for a node without network says why it went there',
+    [{ fault: 'partition', target: 'node-2' }, 'scale deployment web --replicas=6', 5],
+    /which gets no news.*still says Ready/,
+    ['You cut the network of node-2', 'You scaled Deployment web to 6'],
+  ],
+  [
+    'but not after the node is reconnected',
+    [{ fault: 'partition', target: 'node-2' }, 'scale deployment web --replicas=6', 5, MEND, 10],
+    /which gets no news/,
+    [],
+  ],
+  [
     'a refused command has no results',
     [down('node-1/kubelet'), 'create deployment web --image=nginx:1.29', 70, MEND, 10],
     /All 3 Pods of web are ready/,

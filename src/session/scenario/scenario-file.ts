@@ -221,6 +221,9 @@ const goalStep = z.strictObject({
   says: text.check(z.describe('What the reader is told of it.')),
   when: list(expectation).check(z.minLength(1)),
   lasts: z.optional(duration).check(z.describe('How long it has to be so without a break.')),
+  follows: z
+    ._default(z.boolean(), false)
+    .check(z.describe('It counts only what happens after the step before it has come true.')),
 })
 
 const challenge = z.strictObject({

@@ -50,7 +50,7 @@ export function attempt(
     return challenge
   }
   for (const deed of deeds) {
-    if (typeof deed === 'string') session.kubectl(deed, {})
+    if (typeof deed === 'string') session.kubectl(deed, {}, true)
     else if ('fault' in deed) session.fault({ ...deed })
     else if ('heal' in deed) session.act({ do: 'heal', id: deed.heal })
     session.goTo(

@@ -19,7 +19,7 @@ import { NextLesson } from './next-lesson.tsx'
 const JUDGED_MICROS = 2_000_000
 
 /** So many steps stay in sight while the column scrolls. */
-const MOST_IN_HEAD = 3
+const MOST_IN_HEAD = 4
 
 export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView }) {
   const texts = useTexts().lesson

@@ -30,11 +30,7 @@ export function useNewsInSight(
     const box = scroller.current
     if (box === null || news === null) return
     const show = (): void => {
-      keepBelow(box, '.narrator-card > header')
-      // Below a task, the whole column scrolls.
-      const column = box.closest<HTMLElement>('.column')
-      keepBelow(column, '.challenge-head')
-      keepAbove(column, '.narrator-at-hand')
+      keepClear(box)
       for (const part of isClass ? FOR_A_CLASS : FOR_A_READER)
         box.querySelector(part)?.scrollIntoView({ block: 'nearest' })
     }
@@ -45,18 +41,19 @@ export function useNewsInSight(
   }, [scroller, news, isClass])
 }
 
-/** Makes a box scroll things to below its sticky heading. */
-function keepBelow(box: HTMLElement | null, heading: string): void {
-  box?.style.setProperty(
-    'scroll-padding-top',
-    `${box.querySelector<HTMLElement>(heading)?.offsetHeight ?? 0}px`,
-  )
-}
+const heightOf = (box: HTMLElement, part: string): number =>
+  box.querySelector<HTMLElement>(part)?.offsetHeight ?? 0
 
-/** The same for a sticky foot. */
-function keepAbove(box: HTMLElement | null, foot: string): void {
-  box?.style.setProperty(
-    'scroll-padding-bottom',
-    `${box.querySelector<HTMLElement>(foot)?.offsetHeight ?? 0}px`,
+/** Makes things scroll to between the sticky parts. Below a task the whole column scrolls, and has more such parts. */
+function keepClear(box: HTMLElement): void {
+  const heading = heightOf(box, '.narrator-card > header')
+  box.style.setProperty('scroll-padding-top', `${heading}px`)
+  const column = box.closest<HTMLElement>('.column')
+  if (column === null) return
+  const task = heightOf(column, '.challenge-head')
+  column.style.setProperty('--task-head', `${task}px`)
+  column.style.setProperty(
+    'scroll-padding-block',
+    `${task + heading}px ${heightOf(column, '.narrator-at-hand')}px`,
   )
 }

@@ -69,7 +69,7 @@ export const crashOf = ({ acts }: Story, pod: string): Act | undefined =>
 const nodeCutOff = (node: string, isOver: boolean): Telling => ({
   key: isOver ? 'over' : 'effect',
   about: [node],
-  ...(isOver ? { ends: new RegExp(`^sender/${node}$`) } : {}),
+  ...(isOver ? { ends: new RegExp(`^(sender|nobody-starts)/${node}$`) } : {}),
   say: () =>
     isOver
       ? text(`The messages of ${node} get through again.`, `${node} 的消息又能送达了。`)

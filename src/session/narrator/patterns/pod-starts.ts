@@ -5,6 +5,7 @@ import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { isRequest } from '../../../sim/api/messages.ts'
 import type { Deployment, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
+import { isCutOff } from '../credit.ts'
 import { wasMissing } from '../gaps.ts'
 import { doesNotRun, isGone, objectAt, objectsOf, ownerOf } from '../scene.ts'
 import type { Happened, Items, Scene, Story, Telling } from '../story.ts'
@@ -292,7 +293,19 @@ function nobodyPlaces({ key }: Change<Pod>, { story }: Scene): readonly Telling[
 }
 
 function nobodyStarts({ key, object }: Change<Pod>, node: string, { story }: Scene): readonly Telling[] {
-  if (!doesNotRun(story, `${node}/kubelet`)) return []
+  const isDown = doesNotRun(story, `${node}/kubelet`)
+  if (!isDown && !isCutOff(story, node)) return []
+  const state = isDown
+    ? text('where no kubelet runs', '可那里的 kubelet 没有运行')
+    : text('which gets no news', '可那里收不到通知')
+  // A Pod may also name its node, or tolerate the taint of a lost one.
+  const unaware =
+    story.stage.nodes.get(node)?.ready === 'True'
+      ? text(
+          ' The scheduler reads only the record, which still says Ready.',
+          '调度器只看记录，记录里这个节点还是 Ready。',
+        )
+      : plain('')
   const updated = object === null ? undefined : rolloutWith(object, story)
   const stalled =
     updated === undefined
@@ -305,13 +318,13 @@ function nobodyStarts({ key, object }: Change<Pod>, node: string, { story }: Sce
     {
       key: `nobody-starts/${node}`,
       about: [key, node],
-      explainedBy: ['host-down'],
+      explainedBy: ['host-down', 'partition'],
       tone: 'trouble',
       ...(updated === undefined ? {} : { short: text('rollout waits', '上线在等待') }),
       say: () =>
         text(
-          `The scheduler has put a new Pod on ${node}, where no kubelet runs. Nothing new starts there.${stalled.en}`,
-          `调度器把新的 Pod 分到了 ${node}，可那里的 kubelet 没有运行，Pod 启动不了。${stalled['zh-CN']}`,
+          `The scheduler has put a new Pod on ${node}, ${state.en}. Nothing new starts there.${unaware.en}${stalled.en}`,
+          `调度器把新的 Pod 分到了 ${node}，${state['zh-CN']}，Pod 启动不了。${unaware['zh-CN']}${stalled['zh-CN']}`,
         ),
       until: new RegExp(`^(ready|works)/${node}(/kubelet)?$`),
       was: text(
