@@ -85,9 +85,11 @@ export interface Visits {
 /** A visitor and the result; null: still waiting. */
 interface Visitor {
   readonly seq: number
+  readonly at: number
   readonly entrance: string
-  /** The `ip:port` that the forwarding rules chose; null: none. */
+  /** The `ip:port` that the forwarding rules chose, and its machine; null: none. */
   readonly address: string | null
+  readonly node: string | null
   readonly ok: boolean | null
   readonly isOutdated?: true
 }
@@ -122,6 +124,7 @@ function foldVisits(visits: VisitsState, event: TraceEvent): VisitsState {
   if (isMessage(event)) return event.type === 'traffic-request' ? travel(visits, event) : visits
   if (event.type === 'packet' && event.step !== 'routed') return arrive(visits, event)
   if (event.type === 'process' && event.step === 'down') return takeAlong(visits, event.target)
+  if (event.type === 'host' && event.step === 'down') return losePower(visits, event.target)
   if (event.type === 'network' && event.step === 'rules-synced') return followRules(visits, event)
   return event.type === 'command' ? noteVisitors(visits, event) : visits
 }
@@ -138,7 +141,7 @@ function travel(visits: VisitsState, event: Delivery): VisitsState {
     const entrance = machineOf(to)
     const journey: JourneyView = { seq, at, from, pod: asker.pod, entrance, service, to: null, end: null }
     const next = { ...visits, journeys: [...visits.journeys, journey] }
-    const visitor: Visitor = { seq, entrance, address: null, ok: null }
+    const visitor: Visitor = { seq, at, entrance, address: null, node: null, ok: null }
     return service === '' ? next : queue(next, service, [...(visits.visitors[service] ?? []), visitor])
   }
   if (target === null) return visits
@@ -147,7 +150,7 @@ function travel(visits: VisitsState, event: Delivery): VisitsState {
   // The rules of a machine that only runs Docker name no Service. Visitors of a proxy count for the Service that they asked.
   const isAsked = service !== '' && by === undefined
   const next = changeJourney(visits, visit, { to: { pod, node, address }, ...(isAsked ? { service } : {}) })
-  return isAsked ? changeVisitor(next, service, visit, { address }) : next
+  return isAsked ? changeVisitor(next, service, visit, { address, node }) : next
 }
 
 function changeVisitor(
@@ -169,7 +172,7 @@ function followRules(visits: VisitsState, event: RecordedEvent & { readonly type
     const own = rules.filter((one) => serviceNamed(one.name) === name)
     if (own.length === 0) continue
     const addresses = own.flatMap(({ realServers }) => realServers.map(addressOf))
-    const isPossible = ({ entrance, address, ok }: Omit<Visitor, 'seq'>): boolean =>
+    const isPossible = ({ entrance, address, ok }: Pick<Visitor, 'entrance' | 'address' | 'ok'>): boolean =>
       entrance !== machine ||
       (address === null ? ok === true || addresses.length === 0 : addresses.includes(address))
     const journeys = now.journeys.map((one): JourneyView => {
@@ -179,6 +182,20 @@ function followRules(visits: VisitsState, event: RecordedEvent & { readonly type
     const marked = visitors.map((one): Visitor => (isPossible(one) ? one : { ...one, isOutdated: true }))
     now = queue({ ...now, journeys }, name, marked)
   }
+  return now
+}
+
+/** The answers from a machine's Pods would not come again. */
+function losePower(visits: VisitsState, machine: string): VisitsState {
+  let now = visits
+  for (const [name, visitors] of Object.entries(visits.visitors))
+    now = queue(
+      now,
+      name,
+      visitors.map(
+        (one): Visitor => (one.ok === true && one.node === machine ? { ...one, isOutdated: true } : one),
+      ),
+    )
   return now
 }
 
@@ -213,11 +230,17 @@ function arrive(visits: VisitsState, event: RecordedEvent & { readonly type: 'pa
  * second later, so later visitors would make the share look too good.
  */
 function queue(visits: VisitsState, name: string, all: readonly Visitor[]): VisitsState {
-  const visitors = afterRecovery(all)
+  const visitors = afterChange(all)
   const waiting = visitors.findIndex(({ ok }) => ok === null)
   const decided = waiting < 0 ? visitors.length : waiting
-  const first = Math.max(0, decided - SHARED_BY)
   const service = visits.services[name] ?? nobody
+  // Machines without power send nothing. Their turns count, or the share would reach further into the past.
+  const oldest = (visitors[decided - 1]?.at ?? 0) - ((SHARED_BY - 0.5) * 1_000_000) / service.perSecond
+  const first = Math.max(
+    0,
+    decided - SHARED_BY,
+    visitors.findIndex(({ at }) => at > oldest),
+  )
   const share = shareOf(visitors.slice(first, decided))
   return {
     ...visits,
@@ -228,13 +251,14 @@ function queue(visits: VisitsState, name: string, all: readonly Visitor[]): Visi
 }
 
 /**
- * Forgets the losses if none of them could happen again. Otherwise the share would show them for seconds after the chart has turned
- * green. While some can, all visitors count: leaving out a part of them would distort the share.
+ * Forgets the earlier outcome if all visitors have the other one now, and none of the earlier ones could fare so again. Otherwise the
+ * share would lag behind the chart by seconds. In all other cases every visitor counts: leaving out some would distort the share.
  */
-function afterRecovery(visitors: readonly Visitor[]): readonly Visitor[] {
+function afterChange(visitors: readonly Visitor[]): readonly Visitor[] {
   const present = visitors.filter(({ isOutdated }) => !isOutdated)
-  const isRecovered = present[0]?.ok === true && present.every(({ ok }) => ok !== false)
-  return isRecovered && visitors.some(({ ok }) => ok === false) ? present : visitors
+  const now = present[0]?.ok ?? null
+  if (now === null || present.some(({ ok }) => ok === !now)) return visitors
+  return visitors.some(({ ok }) => ok === !now) ? present : visitors
 }
 
 function shareOf(visitors: readonly Visitor[]): number | null {

@@ -333,8 +333,8 @@ chapters:
 recap:
   - lead: { en: Namespace, zh-CN: 名字空间 }
     text:
-      en: It divides names. To divide machines, you need a quota.
-      zh-CN: 只划分名字。要划分机器，还得有配额。
+      en: It divides names. To limit a team's share of the machines, you need a quota.
+      zh-CN: 只划分名字。要限制各自用多少，还得有配额。
   - lead: { en: 1 level up, zh-CN: 上一层 }
     text:
       en: That's where the reason stands when a Pod was refused and doesn't even exist.
@@ -349,8 +349,8 @@ challenges:
       en: Let the lab have its six copies after all
       zh-CN: 还是让实验室得到 6 个副本
     hint:
-      en: 'The quota is an object like any other. `kubectl patch` changes a line of it, and `kubectl delete` removes it.'
-      zh-CN: '配额也是普通的对象：`kubectl patch` 能改其中一行，`kubectl delete` 能删掉它。'
+      en: 'The quota is an object like any other. `kubectl edit quota fair --namespace=lab` changes it, and `kubectl delete quota fair --namespace=lab` removes it.'
+      zh-CN: '配额也是普通的对象：`kubectl edit quota fair --namespace=lab` 能修改它，`kubectl delete quota fair --namespace=lab` 能删掉它。'
     from: one-level-up
     compare:
       en: In the lesson, two copies were refused.
@@ -359,8 +359,8 @@ challenges:
       - pods: { namespace: lab, prefix: test-, phase: Running, ready: true, count: 6 }
   - id: cleaner
     title:
-      en: Let the user ann delete one of the lab's Pods
-      zh-CN: 让 ann 能删除实验室的一个 Pod
+      en: Allow the user ann to delete Pods of the lab, then delete one in her name
+      zh-CN: 给 ann 权限，再以她的名义删除实验室的一个 Pod
     hint:
       en: 'She needs one more verb: `delete`. Then do it in her name, with `--as=ann`.'
       zh-CN: '她还缺一个动词：`delete`。然后用 `--as=ann`，以她的名义来做。'

@@ -268,6 +268,7 @@ export class Session {
     const { branch } = this
     const twin = branch.fork(branch.id, at, branch.label)
     this.branches.set(branch.id, twin)
+    this.script.inherit(branch, twin, at)
     this.branch = twin
     this.cursor = at
     twin.seen = at

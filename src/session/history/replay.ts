@@ -20,16 +20,19 @@ export function replay(session: Session, commands: readonly StampedCommand[], cu
     }
     branch.stand(at)
     branch.act(command, scripted)
+    if (scripted) session.script.judge(branch)
   }
   session.settleNow()
+  if (!session.branch.isFree) session.script.judge(session.branch)
   session.goTo(cursor)
 }
 
-/** Also lets the judge of a task see the repeated events. */
-function step({ branch, watcher }: Session): boolean {
+/** Also lets the script and the judge of a task see the repeated events. */
+function step({ branch, watcher, script }: Session): boolean {
   const before = branch.recording.length
   const isStepped = branch.step()
   if (watcher !== null && branch.changedSince(before, true)) watcher(branch)
+  if (!branch.isFree && branch.changedSince(before, false)) script.judge(branch)
   return isStepped
 }
 
@@ -44,7 +47,9 @@ export function restore(session: Session, lesson: Lesson, shared: SharedSession)
     return lesson.leave()
   }
   const { left, away } = place
-  const isTaught = ({ at }: StampedCommand): boolean => left === null || at <= left
+  // The reader's first act is at the very moment at which his branch leaves the lesson.
+  const isTaught = ({ at, scripted }: StampedCommand): boolean =>
+    left === null || at < left || (at === left && scripted)
   replay(session, commands.filter(isTaught), left ?? cursor)
   lesson.takePlace(place)
   if (!away) return

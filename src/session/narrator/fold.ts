@@ -122,7 +122,12 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
   }
   if (isBackground(telling, act)) return story
   const concerned = new Set([...tellersOf(story, act, telling), ...explaining])
-  const told = [...concerned].flatMap((one) => toldOn(story, one, event, telling) ?? [])
+  // The card of another fault only closes its own story with the sentence.
+  const isCopy = (one: Act): boolean =>
+    one !== act && isLasting(one) && isLasting(act) && !explaining.includes(one)
+  const told = [...concerned].flatMap(
+    (one) => toldOn(story, one, event, isCopy(one) ? { ...telling, isNoResult: true } : telling) ?? [],
+  )
   const waits = telling.waits ?? waitingFor(event, telling, explaining)
   const known = waits === undefined ? story : noteWaiting(story, waits)
   if (told.length === 0) return known

@@ -77,6 +77,12 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     [],
   ],
   [
+    'the cut that takes the last Pod loses all requests',
+    ['cordon node-3', 'delete pod -l app=web', 15, send, cut('node-1'), cut('node-2'), 5],
+    /No request to web gets an answer/,
+    ['You cut the power to node-2'],
+  ],
+  [
     'a refused command has no results',
     [down('node-1/kubelet'), 'create deployment web --image=nginx:1.29', 70, MEND, 10],
     /All 3 Pods of web are ready/,
@@ -291,6 +297,26 @@ test('a workload comes back with the size that it had', () => {
 test('a power cut is not summed up by the recovery from it', () => {
   lab.try(cut('node-1'), 380)
   expect(lab.cards()[0]?.outcome?.en).toBe('evicted')
+})
+
+test('a wrong port is the fault of its Service, also beside Pods that never started', () => {
+  const wrong = [
+    'set image deployment/web nginx=ngnix:1.29',
+    10,
+    `patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`,
+  ]
+  lab.try(send, ...wrong, 5, `patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'`, 5)
+  expect(lab.cardsThatSay(/refused/)).toEqual(['You changed Service web'])
+})
+
+test('of two power cuts, only the one whose Pod is replaced gets the credit for the new list', () => {
+  lab.try('cordon node-3', 'delete pod -l app=web', 15, 'uncordon node-3', cut('node-1'), cut('node-2'), 400)
+  const credited = lab
+    .cards()
+    .filter(({ lines }) =>
+      lines.some(({ text, isNoResult }) => /had 1 Pod on its list/.test(text.en) && !isNoResult),
+    )
+  expect(credited.map(({ act }) => act.en)).toEqual(['You cut the power to node-1'])
 })
 
 test('a wrong image stays within reach under later acts, until it is mended', () => {

@@ -76,6 +76,20 @@ test('new rules that drop a healthy Pod do not make the percentage worse', () =>
   }
 })
 
+test('the percentage is 0 with the first loss after the last Pod has lost its power', () => {
+  const lab = new Lab()
+  const { session } = lab
+  lab.try(
+    'scale deployment web --replicas=1',
+    5,
+    () => session.act({ do: 'send-requests', service: 'default/web' }),
+    5,
+  )
+  lab.do({ fault: 'host-down', target: lab.pod().node })
+  lab.wait(1)
+  expect(session.branch.folds.visits.at(session.length).services['default/web']?.share).toBe(0)
+})
+
 test('the card of a power cut tells that the balancer leaves the machine out', () => {
   const lab = new Lab()
   lab.try('patch service web -p \'{"spec":{"type":"NodePort"}}\'', 3)

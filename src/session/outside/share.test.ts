@@ -3,6 +3,11 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { OpenOptions } from '../../protocol/calls.ts'
 import { errorOf, SessionHost } from '../host.ts'
+import { loadScenarios } from '../scenario/scenarios.ts'
+import { lessonNames } from '../testing/lessons.ts'
+import { sampled } from '../testing/sweep.ts'
+
+await loadScenarios()
 
 async function open(options: OpenOptions): Promise<SessionHost> {
   const host = new SessionHost()
@@ -48,6 +53,25 @@ test('a link made by somebody who went his own way has what he did, and the way 
   other.call('next', [])
   expect(other.call('state', [])).toEqual(inLesson)
 })
+
+test.each(sampled([...new Set(['rolling-update', ...lessonNames()])], 9))(
+  '%s goes on from each step after a link that was made after a fault',
+  async (scenario) => {
+    const host = await open({ scenario })
+    const beats = lessonOf(host)?.beats ?? 0
+    for (let beat = 2; beat < beats; beat++) {
+      host.call('beat', [beat])
+      host.call('fault', [{ fault: 'partition', target: 'node-1' }])
+      host.call('seek', [{ at: host.session.cursor + 8_000_000 }])
+      const other = await byLink(host)
+      for (const one of [host, other]) {
+        one.call('next', [])
+        one.call('beat', [Math.min(beats, beat + 2)])
+      }
+      expect(other.call('state', []), `beat ${beat}`).toEqual(host.call('state', []))
+    }
+  },
+)
 
 test('a link made in a task opens the task, with what was done and what the cluster says of it', async () => {
   const host = await open({ scenario: 'pod-creation' })

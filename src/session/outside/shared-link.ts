@@ -24,7 +24,7 @@ export const readersCommand = z.discriminatedUnion('do', [
     as: z.nullable(z.string()),
   }),
   z.strictObject({ do: z.literal('heal'), id: z.string() }),
-  z.strictObject({ do: z.literal('add-node') }),
+  z.strictObject({ do: z.literal('add-node'), isOld: z.optional(z.boolean()) }),
   z.strictObject({ do: z.literal('send-requests'), ...visitSpec.shape }),
   z.strictObject({ do: z.literal('stop-requests'), service: visitSpec.shape.service }),
 ])

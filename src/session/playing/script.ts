@@ -101,6 +101,13 @@ export class Script {
     }
   }
 
+  /** Ends the running chapter if that is due, but runs no operation. A link brings those with it. */
+  judge(branch: Branch): void {
+    const standing = this.standing(branch)
+    if (standing === undefined || this.resultOf(branch, standing.chapter.id) !== undefined) return
+    if (standing.done >= standing.chapter.do.length) this.conclude(branch, standing)
+  }
+
   /** The latest moment at which the script must decide something, even if no event occurs. */
   deadline(branch: Branch): number | undefined {
     const standing = this.standing(branch)

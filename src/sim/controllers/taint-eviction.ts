@@ -87,8 +87,9 @@ function* sync(key: string): Task<SyncResult> {
   }
   const scheduled = yield* memory.get<Scheduled>(key)
   if (scheduled !== undefined && now >= scheduled.at) return yield* evict(key)
-  // An earlier taint keeps its clock running: only a shorter toleration brings the deletion forward.
-  if (scheduled !== undefined && scheduled.since < now) return undefined
+  // An earlier taint keeps its clock running. The queue holds only the earliest time for a key, which may have been that of a
+  // cancelled deletion.
+  if (scheduled !== undefined && scheduled.since < now) return { requeueAfterMicros: scheduled.at - now }
   yield* memory.set(key, { since: now, at: now + tolerated })
   yield* enqueue(key, tolerated)
   return undefined

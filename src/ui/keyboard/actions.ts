@@ -63,6 +63,8 @@ export function setClockMode(mode: ClockMode): void {
 async function alongActs(direction: Direction): Promise<void> {
   const wasAway = isAway()
   let told = await call('narrate')
+  // In front of a class the key returns to the lesson only after the column has said so.
+  const isTooEarly = direction === 1 && useMode.getState().present && !told.complete
   const at = () => momentInDetour(told.cards, useView.getState().clock.now, direction)
   const isWorthIt = (moment: number | null): boolean =>
     moment !== null && (direction === -1 || !isAtOnce(moment - useView.getState().clock.now))
@@ -71,7 +73,7 @@ async function alongActs(direction: Direction): Promise<void> {
   const moment = at()
   // An earlier press may have returned to the lesson already.
   if (isAway() !== wasAway) return
-  if (moment === null) return wasAway ? comeBack() : undefined
+  if (moment === null) return wasAway && !isTooEarly ? comeBack() : undefined
   expectStep()
   request('seek', { at: moment, rest: moment >= (told.cards.at(-1)?.at ?? 0) })
 }

@@ -23,6 +23,7 @@ import { scopeOf, useView } from '../store/view.ts'
 import { LookedBackBar } from '../timeline/past-bar.tsx'
 import { Card } from './card.tsx'
 import { HealButtons } from './heal-buttons.tsx'
+import { ReadOnButton, useReadOn } from './read-on.tsx'
 import { Sentence } from './sentence.tsx'
 import { SkipButton } from './skip-button.tsx'
 import { SuggestionButton, SuggestionList } from './suggestion-list.tsx'
@@ -163,6 +164,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   const takenAt = useView(({ lesson }) => lesson?.challenge?.takenAt ?? -1)
   const isFollowed = open !== undefined && open === cards.at(-1) && open.at >= takenAt
   useNewsInSight(scroller, isFollowed ? `${newsOf(all, cards)} ${judged} ${hasTask}` : null)
+  const readOn = useReadOn(scroller, `${open?.id} ${newsOf(all, cards)}`)
   if (open === undefined) return null
   const stuck = cards.findLast(({ hasStuckPods }) => hasStuckPods)
   const shown = new Set([
@@ -171,10 +173,11 @@ function Cards({ narration, few, nextAct }: CardsProps) {
     open,
   ])
   const hidden = all.length - shown.size
-  // The newest card shows the effects of earlier acts, too.
+  // The newest card shows the effects of earlier acts, too, unless it is about a mistyped line.
   const skip = ({ at, card }: Ahead): Promise<unknown> => {
     setSkippedAt(useView.getState().clock.now)
-    if (card !== open) setChosen(null)
+    if (isOnlyHint(open)) choose(card)
+    else if (card !== open) setChosen(null)
     // A stopped clock would look like a cluster that never gets further. A teacher needs the pause to talk.
     const playsOn = !useMode.getState().present
     return call('seek', { at, rest: true, playsOn }).catch((error: unknown) => notify(reasonOf(error)))
@@ -226,6 +229,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
         isAct={!happenings.includes(open)}
         isKnown={complete}
         visits={visits}
+        readOn={readOn}
       />
     </>
   )
@@ -278,9 +282,11 @@ interface FootProps {
   /** True if the whole future is known. */
   readonly isKnown: boolean
   readonly visits: Suggestion | undefined
+  /** Shows the rest of the newest moment. Null: all of it is in sight. */
+  readonly readOn: (() => void) | null
 }
 
-function Foot({ card, cards, skip, isAct, isKnown, visits }: FootProps) {
+function Foot({ card, cards, skip, isAct, isKnown, visits, readOn }: FootProps) {
   const texts = useTexts().narrator
   const clock = useClock()
   const scope = useView(scopeOf)
@@ -302,8 +308,11 @@ function Foot({ card, cards, skip, isAct, isKnown, visits }: FootProps) {
         <HealButtons key={scope} heals={cards.flatMap(({ heal }) => heal ?? [])} />
         {isAttached ? null : (
           <div className="narrator-skip-place">
+            {readOn === null ? null : <ReadOnButton readOn={readOn} />}
             {mayWait ? <SkipButton card={card} cards={cards} skip={skip} /> : null}
-            {isClass && isDetour && isKnown ? <p className="narrator-return">{texts.nextReturns}</p> : null}
+            {isClass && isDetour ? (
+              <p className="narrator-return">{isKnown ? texts.nextReturns : texts.lookingAhead}</p>
+            ) : null}
           </div>
         )}
       </div>

@@ -17,7 +17,7 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     const begins = `${over(service)}/${loss.since}/`
     const told = story.told.filter(({ key }) => key.startsWith(begins))
     const blamed = new Set(told.map(({ act }) => act))
-    const causes = told.filter((one) => one.loss?.part === 'caused')
+    const causes = told.filter((one) => one.loss?.part === 'caused' || one.key.endsWith(LATE_RULES))
     const behind = story.acts.find(({ seq }) => seq === loss.mendedBy)
     const found = repairOf(service, story, { blamed, causes, behind, loss })
     const repair = found !== undefined && wasLeftOut(service, found, story) ? undefined : found
@@ -46,6 +46,9 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     }))
   })
 }
+
+/** The key of losses that last because a kube-proxy couldn't read a new list. */
+const LATE_RULES = '/late-rules'
 
 /** Losses that go on this long after the end of a fault have another reason. */
 export const OUTLASTING_MICROS = 5_000_000
@@ -117,7 +120,7 @@ function directRepair(story: Story, { causes, loss }: Ending): Act | undefined {
     return mender === fault ? undefined : mender
   }
   const last = causes.at(-1)
-  if (last?.key.endsWith('/late-rules') === true) return repairFor(last)
+  if (last?.key.endsWith(LATE_RULES) === true) return repairFor(last)
   return causes
     .flatMap((cause) => repairFor(cause) ?? [])
     .findLast(({ at }) => at >= loss.at - GIVEN_UP_MICROS && (loss.mendedBy === null || at <= loss.mendedAt))

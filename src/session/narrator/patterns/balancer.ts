@@ -42,8 +42,8 @@ function leftOut(machine: string, story: Story): Text {
       `${said['zh-CN']}但别的机器仍把访客全都转给 ${machine}，因为记录里只有它上面的 Pod 就绪。`,
     )
   return text(
-    `${said.en} But those still pass ${lost} in ${all} visitors on to ${machine}, because its Pods are still recorded as ready.`,
-    `${said['zh-CN']}但别的机器仍把每 ${all} 个访客中的 ${lost} 个转给 ${machine}，因为记录里它上面的 Pod 还是就绪。`,
+    `${said.en} But those still pass ${lost} in ${all} visitors on to ${machine}, because ${lost === 1 ? 'a Pod there is' : `${lost} Pods there are`} still recorded as ready.`,
+    `${said['zh-CN']}但别的机器仍把每 ${all} 个访客中的 ${lost} 个转给 ${machine}，因为记录里它上面还有 ${lost} 个 Pod 就绪。`,
   )
 }
 

@@ -36,6 +36,7 @@ import {
   lostToWrongPort,
   lostWithoutRules,
 } from './loss-reasons.ts'
+import { isReady } from './pod-starts.ts'
 import { endpointsKey } from './services.ts'
 import { actBehindRecentStandstill, actBehindStandstill } from './standstill.ts'
 
@@ -202,10 +203,12 @@ function lost({ kind, service, since, begins }: Lost, blamed: Blame, scene: Scen
   if (said?.once === true && story.told.some(isTold)) return []
   const all = !isDeleted && losesAll(kind, service, scene) ? ALL_LOST[kind]?.(shortName(service)) : undefined
   const { is, was } = all ?? said ?? SAYS[kind](shortName(service))
+  const last = all !== undefined && kind === 'timed-out' ? lastSilencing(service, story) : undefined
+  const hasCause = story.told.some((one) => one.key.startsWith(begins))
   const how = all !== undefined ? 'all' : (said?.how ?? 'some')
   return [
     {
-      ...lossOf(service, { part: 'caused', since }),
+      ...lossOf(service, { part: how === 'late-rules' && hasCause ? 'prolonged' : 'caused', since }),
       key: `${key}/${how}`,
       // Without any Pod on the list, no earlier reason holds.
       ...(isDeleted || (all !== undefined && kind === 'refused')
@@ -219,8 +222,18 @@ function lost({ kind, service, since, begins }: Lost, blamed: Blame, scene: Scen
       was,
       say: () => is,
       ...blame,
+      ...(last === undefined ? {} : { card: last.seq }),
     },
   ]
+}
+
+/** The fault that has taken the last Pod on a Service's list out of reach. */
+function lastSilencing(service: string, story: Story): Act | undefined {
+  const [namespace = '', name = ''] = service.split('/')
+  const nodes = readyBehind(story, { namespace, name }).map(({ nodeName = '' }) => nodeName)
+  return story.acts.findLast(
+    (act) => isLasting(act) && silences(act) && nodes.some((node) => act.about.has(node)),
+  )
 }
 
 /** The entry point of a request, and the target that the rules chose there. */
@@ -301,14 +314,24 @@ function actBehindWrongPort(
   { events }: Scene,
 ): number | null | undefined {
   const write = story.objects.get(registryKeyOf(`services/${service}`))
+  // Only ready Pods get requests. The ports of the others may be unknown.
+  const isWrong = (one: Service | null | undefined): boolean =>
+    one != null && wrongPortOf(one, podsOfService(story, one).filter(isReady))?.sent === port
+  const isStillWrong = write?.op === 'put' && isWrong(write.object as Service)
   // Rules follow a repair a moment later.
-  const wrong = [write?.op === 'put' ? write.object : null, write?.previous].some(
-    (one) => one != null && wrongPortOf(one as Service, podsOfService(story, one as Service))?.sent === port,
-  )
-  if (!wrong || write === undefined) return undefined
+  if (write === undefined || !(isStillWrong || isWrong(write.previous as Service | null))) return undefined
   const told = story.told.findLast(({ key, tone }) => key === `port/${service}` && tone === 'trouble')
-  return told?.act ?? originOf(story, write.seq, events).act?.seq ?? null
+  const writer = originOf(story, write.seq, events).act
+  const author = isStillWrong
+    ? writer
+    : story.acts.findLast((act) => act !== writer && hasWritten(act, service))
+  return told?.act ?? author?.seq ?? null
 }
+
+const hasWritten = ({ what, refused }: Act, service: string): boolean =>
+  what.kind === 'command' &&
+  !refused &&
+  what.written.some(({ resource, object }) => resource === 'services' && object === service)
 
 const isOldAddress = (story: Story, service: string, address: string): boolean =>
   ADDRESS.test(address) && objectAt<Service>(story, `services/${service}`)?.spec.clusterIP !== address

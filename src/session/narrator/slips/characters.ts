@@ -69,8 +69,8 @@ function sayUnlike(word: string): Text {
   const [dashes = ''] = /^[–—―−]+/.exec(word) ?? []
   if (dashes !== '')
     return text(
-      `The ${dashes} is a dash, as in a sentence. kubectl only knows plain hyphens: \`--\`.`,
-      `“${dashes}”是破折号，kubectl 只认半角的 \`--\`。`,
+      `The ${dashes} is a dash, as in a sentence. kubectl only knows plain hyphens: \`-\` before a letter, \`--\` before a word.`,
+      `“${dashes}”是破折号，kubectl 只认半角的连字符：单个字母前写 \`-\`，单词前写 \`--\`。`,
     )
   return sign.trim() === ''
     ? text(

@@ -19,8 +19,8 @@ const POWER = /^(start|stop|restart|reboot|boot|halt|shutdown|poweroff|kill|up|d
 const ofMachine = (name: string): Finding =>
   mended(
     text(
-      `${name} is a machine, and kubectl can’t switch machines on or off. Right-click it in the picture.`,
-      `${name} 是一台机器，kubectl 不能开关机器。可以在图上右键点击它。`,
+      `${name} is a machine, and kubectl can’t switch machines on or off. Its button and its menu in the picture can.`,
+      `${name} 是一台机器，kubectl 不能开关机器。可以用图上它的按钮或右键菜单。`,
     ),
     text(
       'kubectl changes records in the cluster. Switching machines on and off is up to their owner, such as a cloud provider.',

@@ -89,6 +89,24 @@ test('a node that comes back in time keeps its Pods', () => {
   ])
 })
 
+test('a node that falls silent a second time is emptied five minutes after that', () => {
+  const cluster = new Cluster()
+  for (const name of ['node-1', 'node-2']) cluster.addNode(name)
+  cluster.live(5)
+  cluster.ask('POST', REPLICA_SETS, replicaSet)
+  cluster.live(5)
+  const isEvicted = (): boolean => cluster.pods().some((pod) => pod.metadata.deletionTimestamp !== undefined)
+  cluster.stopKubelet('node-1')
+  cluster.live(70)
+  cluster.startKubelet('node-1')
+  cluster.live(20)
+  cluster.stopKubelet('node-1')
+  cluster.live(330)
+  expect(isEvicted()).toBe(false)
+  cluster.live(40)
+  expect(isEvicted()).toBe(true)
+})
+
 test('when every node falls silent, none is emptied', () => {
   const cluster = new Cluster()
   for (const name of ['node-1', 'node-2']) cluster.addNode(name)

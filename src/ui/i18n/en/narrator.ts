@@ -21,6 +21,7 @@ export const narrator = {
   nextReturns: 'The next page key leads back to the lesson.',
   skipping: 'Skipping…',
   from: (act: string) => `from: ${act}`,
+  readOn: 'Read on',
   stillStuck: 'Some Pods still can’t start.',
   cameFrom: (act: string, time: string) => `Meanwhile, following up on “${act}” (${time}):`,
   comesFrom: (act: string, time: string) => `Still to come, because of “${act}” (${time}):`,

@@ -23,7 +23,7 @@ export const stage = {
     namespace: (name: string) => `namespace ${name}`,
     quota: (count: number) => `quota: ${count} Pods`,
     wants: (count: number) => `wants ${count}`,
-    refused: (kind: string) => `${kind}: refused, never recorded`,
+    refused: (kind: string) => `${kind}: its Pods were refused`,
     waits: 'waits for room',
     disks: 'each with a disk',
     keeps: {
@@ -116,6 +116,7 @@ export const stage = {
   cordoned: 'cordoned',
   taints: (list: string) => `taints: ${list}`,
   tainted: 'taint',
+  cpuFull: 'CPU full',
   avoided: 'last choice (taint)',
   stillTainted: 'no new Pods yet',
   dataKept: 'its data is still on disk',

@@ -24,6 +24,7 @@ export const narrator: Texts<typeof english> = {
   nextReturns: '再按翻页键，就回到课程。',
   skipping: '正在跳过……',
   from: (act) => `起因：${act}`,
+  readOn: '往下读',
   stillStuck: '还有 Pod 无法启动。',
   cameFrom: (act, time) => `同时，“${act}”（${time}）的后续：`,
   comesFrom: (act, time) => `接下来，因为“${act}”（${time}）：`,

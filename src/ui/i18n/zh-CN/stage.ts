@@ -25,7 +25,7 @@ export const stage: Texts<typeof english> = {
     namespace: (name) => `名字空间 ${name}`,
     quota: (count) => `配额：${count} 个 Pod`,
     wants: (count) => `要 ${count} 个`,
-    refused: (kind) => `${kind}：被拒绝，没有记录`,
+    refused: (kind) => `${kind}：要建的 Pod 被拒绝`,
     waits: '在等空位',
     disks: '每个带一块磁盘',
     keeps: {
@@ -105,6 +105,7 @@ export const stage: Texts<typeof english> = {
   cordoned: '已隔离',
   taints: (list) => `污点：${list}`,
   tainted: '污点',
+  cpuFull: 'CPU 已满',
   avoided: '最后才选（污点）',
   stillTainted: '暂不接收新 Pod',
   dataKept: '数据还在磁盘上',

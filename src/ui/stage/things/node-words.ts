@@ -33,6 +33,8 @@ export function useNodeWords(id: string): NodeWords | null {
   const ready = node === undefined ? null : texts.ready[node.ready]
   const strict = (node?.taints ?? []).filter((taint) => !taint.endsWith(':PreferNoSchedule'))
   const mild = strict.length < (node?.taints.length ?? 0) ? [texts.avoided] : []
+  const isFull = node !== undefined && node.cpu.allocatable > 0 && node.cpu.requested >= node.cpu.allocatable
+  const full = isFull ? [texts.cpuFull] : []
   const taints = strict.map((taint) => taint.replace(/^node(?:-role)?\.kubernetes\.io\//, ''))
   const cordoned = node?.unschedulable === true ? [texts.cordoned] : []
   // A cordoned node has a taint that says the same.
@@ -43,7 +45,7 @@ export function useNodeWords(id: string): NodeWords | null {
   const endsPods = taints.some((taint) => taint.endsWith(':NoExecute'))
   const notes =
     node === undefined || node.ready === 'True'
-      ? [...cordoned, ...new Set(words), ...mild]
+      ? [...cordoned, ...new Set(words), ...mild, ...full]
       : [texts.ready[node.ready], ...(endsPods ? [texts.tainted] : [])]
   const told = [...cordoned, ...taints, ...mild]
   const said = [
