@@ -40,13 +40,24 @@ test('a node joins, loses its power and gets it back, in both languages', async 
   await expect.poll(async () => (await vitrine.state()).faults).toEqual([])
 })
 
-test('whoever clicks a node in one go looks into it, wherever he clicks', async ({ open, page }) => {
+test('a click in one go presses a power button that was in sight, and goes through one that was not', async ({
+  open,
+  page,
+}) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  const power = vitrine.stage.getByRole('button', { name: cutPower[vitrine.language]('node-2'), exact: true })
-  const place = (await power.boundingBox())!
-  await page.mouse.click(place.x + place.width / 2, place.y + place.height / 2)
-  await expect(vitrine.column.getByRole('heading', { name: 'node-2' })).toBeVisible()
+  const clickPowerOf = async (node: string): Promise<void> => {
+    const power = vitrine.stage.getByRole('button', { name: cutPower[vitrine.language](node), exact: true })
+    const place = (await power.boundingBox())!
+    await page.mouse.click(place.x + place.width / 2, place.y + place.height / 2)
+  }
+  // The word "cordoned" needs the room, so this button appears only under the pointer.
+  await page.evaluate(() => window.vitrine!.kubectl('cordon node-2'))
+  await expect(vitrine.thing('node-2')).toContainText(vitrine.texts.stage.cordoned)
+  await clickPowerOf('node-2')
+  await expect(vitrine.column.getByRole('heading', { name: 'node-2', exact: true })).toBeVisible()
   expect((await vitrine.state()).faults).toEqual([])
+  await clickPowerOf('node-3')
+  await expect.poll(async () => (await vitrine.state()).faults).toHaveLength(1)
 })
 
 test('the rest of the menu fits into the window, wherever it is opened', async ({ open, page }) => {

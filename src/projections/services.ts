@@ -10,11 +10,11 @@ import type { ServiceBackends } from './inspection.ts'
 import type { View } from './view.ts'
 
 /** The part of a kube-proxy's rule that matters here. */
-interface VirtualServer {
+export interface VirtualServer {
   /** `namespace/name:port`. */
   readonly name: string
   readonly kind: string
-  readonly realServers: readonly { readonly pod: string }[]
+  readonly realServers: readonly { readonly pod: string; readonly address: string; readonly port: number }[]
 }
 
 /** Pods as `namespace/name`. */

@@ -3,10 +3,9 @@
 import type { Delivery, Message } from '../sim/kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../sim/kernel/trace.ts'
 import { isMessage } from '../sim/kernel/trace.ts'
-import type { TrafficRequest, Visit } from '../sim/net/traffic.ts'
+import type { Target, TrafficRequest, Visit } from '../sim/net/traffic.ts'
 import type { SendRequestsMessage, StopRequestsMessage } from '../sim/net/visitors.ts'
-import { serviceNamed } from '../sim/node/network/rules-in-force.ts'
-import type { RealServer, VirtualServer } from '../sim/node/proxy/rules.ts'
+import type { VirtualServer } from './services.ts'
 import type { View } from './view.ts'
 import type { VisitedColumn, VisitedColumns } from './visited-columns.ts'
 import { countVisitor, noColumns, withVisitor } from './visited-columns.ts'
@@ -169,7 +168,7 @@ function followRules(visits: VisitsState, event: RecordedEvent & { readonly type
   const machine = machineOf(event.process)
   let now = visits
   for (const [name, visitors] of Object.entries(visits.visitors)) {
-    const own = rules.filter((one) => serviceNamed(one.name) === name)
+    const own = rules.filter((one) => one.name.split(':')[0] === name)
     if (own.length === 0) continue
     const addresses = own.flatMap(({ realServers }) => realServers.map(addressOf))
     const isPossible = ({ entrance, address, ok }: Pick<Visitor, 'entrance' | 'address' | 'ok'>): boolean =>
@@ -199,7 +198,7 @@ function losePower(visits: VisitsState, machine: string): VisitsState {
   return now
 }
 
-const addressOf = ({ address, port }: Pick<RealServer, 'address' | 'port'>): string => `${address}:${port}`
+const addressOf = ({ address, port }: Pick<Target, 'address' | 'port'>): string => `${address}:${port}`
 
 const machineOf = (process: string): string => process.slice(0, process.indexOf('/'))
 
