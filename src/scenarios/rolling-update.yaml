@@ -426,7 +426,8 @@ challenges:
       - says: { en: Version 1.28 has started, zh-CN: 1.28 版启动了 }
         when:
           - event: { type: runtime, step: container-started, image: '/1\.28/' }
-      - says: { en: 'Three Pods are ready, and no others are left', zh-CN: 三个 Pod 就绪，没有多余的 }
+      - says: { en: 'After that, three Pods are ready, and no others are left', zh-CN: 之后三个 Pod 就绪，没有多余的 }
+        follows: true
         when:
           - pods: { prefix: web-, phase: Running, ready: true, deleting: false, count: 3 }
           - pods: { prefix: web-, count: 3 }

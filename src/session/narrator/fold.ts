@@ -212,7 +212,9 @@ function tellersOf(story: Story, act: Act, { key, fulfils, tone, isSetback }: Te
     (last?.awaits === true && isSetback !== true) ||
     (last?.tone === 'trouble' && !last.spare && tone !== 'trouble')
   const cards = story.told.flatMap((one) => (one.key === key && one.seq === last?.seq ? [one.act] : []))
-  const open = isOpen ? story.acts.filter(({ seq }) => cards.includes(seq)) : []
+  // A repair doesn't wait for what another repair brings about.
+  const isRival = (one: Act): boolean => one !== act && one.what.kind === 'heal' && act.what.kind === 'heal'
+  const open = isOpen ? story.acts.filter((one) => cards.includes(one.seq) && !isRival(one)) : []
   const wish = fulfils === undefined ? undefined : wishFor(story, fulfils)
   // A command can't cause a result that a later command asked for.
   if (wish !== undefined && act.seq < wish.seq) return [wish]

@@ -112,6 +112,13 @@ test('losses by the old rules of one machine last until its kube-proxy is back',
   expect(textOf(lab.cards().at(-1)!)).toMatch(/gets an answer again/)
 })
 
+test('a stopped kube-proxy is named when it keeps sending to a dead machine', () => {
+  const everywhere: Step = ({ session }) => session.act({ do: 'send-requests', service: 'default/web' })
+  lab.try(everywhere, down('node-1/kube-proxy'), { fault: 'host-down', target: 'node-3' }, 80)
+  expect(lab.cardsThatSay(/still has its old rules/)).toEqual(['You stopped the kube-proxy on node-1'])
+  expect(judged().outages[0]?.en).toMatch(/Its kube-proxy would change the rules/)
+})
+
 test('the return of one machine does not end the losses at another one', () => {
   const cut = (target: string): Step => ({ fault: 'host-down', target })
   lab.try(send, 2, cut('node-2'), 4, cut('node-1'), 30, { heal: 'fault-1' }, 40)

@@ -319,6 +319,23 @@ test('of two power cuts, only the one whose Pod is replaced gets the credit for 
   expect(credited.map(({ act }) => act.en)).toEqual(['You cut the power to node-1'])
 })
 
+test('of three repairs in a row, each gets the credit for its own Pods', () => {
+  const repairs = [{ heal: 'fault-2' }, 1, { heal: 'fault-3' }, 3, MEND, 40]
+  lab.try(
+    cut('node-2'),
+    SCHEDULER,
+    'scale deployment web --replicas=5',
+    { fault: 'partition', target: 'node-3' },
+    60,
+    ...repairs,
+  )
+  const repairsThatSay = (words: RegExp) =>
+    lab.cardsThatSay(words).filter((act) => !act.startsWith('You scaled'))
+  expect(repairsThatSay(/2 of 5 Pods ready/)).toEqual(['You turned node-2 back on'])
+  expect(repairsThatSay(/3 Pods on its list|3 of 5 Pods ready/)).toEqual(['You reconnected node-3'])
+  expect(repairsThatSay(/5 Pods on its list/)).toEqual(['You started kube-scheduler-1 again'])
+})
+
 test('a wrong image stays within reach under later acts, until it is mended', () => {
   const stuck = () => lab.cards().flatMap(({ act, hasStuckPods }) => (hasStuckPods ? [act.en] : []))
   lab.try('set image deployment/web nginx=nginx:9.99', 10, 'cordon node-1')

@@ -64,7 +64,7 @@ async function alongActs(direction: Direction): Promise<void> {
   const wasAway = isAway()
   let told = await call('narrate')
   // In front of a class the key returns to the lesson only after the column has said so.
-  const isTooEarly = direction === 1 && useMode.getState().present && !told.complete
+  const isTooEarly = direction === 1 && document.querySelector('.narrator-return[aria-busy="true"]') !== null
   const at = () => momentInDetour(told.cards, useView.getState().clock.now, direction)
   const isWorthIt = (moment: number | null): boolean =>
     moment !== null && (direction === -1 || !isAtOnce(moment - useView.getState().clock.now))

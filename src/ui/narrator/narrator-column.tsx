@@ -130,6 +130,9 @@ const latest = (cards: readonly NarrationCard[], count: number): readonly Narrat
 const newsOf = (all: readonly NarrationCard[], cards: readonly NarrationCard[]): string =>
   [...all.map(({ lines }) => lines.length), ...cards.map(({ next }) => next[0]?.at)].join(' ')
 
+/** A picture that stands still for a class waits this long, so that the nodes' rules have followed the list. */
+const RULES_MICROS = 1_100_000
+
 /** A moment to skip to, and the card of its cause. */
 interface Ahead {
   readonly at: number
@@ -180,7 +183,12 @@ function Cards({ narration, few, nextAct }: CardsProps) {
     else if (card !== open) setChosen(null)
     // A stopped clock would look like a cluster that never gets further. A teacher needs the pause to talk.
     const playsOn = !useMode.getState().present
-    return call('seek', { at, rest: true, playsOn }).catch((error: unknown) => notify(reasonOf(error)))
+    const isAlone = !cards.some(({ next }) =>
+      next.some((line) => line.at > at && line.at <= at + RULES_MICROS),
+    )
+    return call('seek', { at: playsOn || !isAlone ? at : at + RULES_MICROS, rest: true, playsOn }).catch(
+      (error: unknown) => notify(reasonOf(error)),
+    )
   }
   const choose = ({ id }: NarrationCard): void => setChosen({ id, newest })
   const calm =
@@ -294,6 +302,9 @@ function Foot({ card, cards, skip, isAct, isKnown, visits, readOn }: FootProps) 
   const isAttached = useMode(({ attached }) => attached)
   const isClass = useMode(({ present }) => present)
   const isDetour = useView(({ lesson }) => lesson !== null && lesson.challenge === null)
+  // After a long skip, the cards still announce what has happened by now.
+  const isStale = useView(({ clock: { now } }) => cards.some(({ next }) => next.some(({ at }) => at <= now)))
+  const isTold = isKnown && !isStale
   // The clicker does what the button says. After a mere typo it returns to the lesson, and gives nothing away.
   const mayWait = !(isClass && isDetour) || hasOwnFuture(cards)
   return (
@@ -311,7 +322,9 @@ function Foot({ card, cards, skip, isAct, isKnown, visits, readOn }: FootProps) 
             {readOn === null ? null : <ReadOnButton readOn={readOn} />}
             {mayWait ? <SkipButton card={card} cards={cards} skip={skip} /> : null}
             {isClass && isDetour ? (
-              <p className="narrator-return">{isKnown ? texts.nextReturns : texts.lookingAhead}</p>
+              <p className="narrator-return" aria-busy={!isTold}>
+                {isTold ? texts.nextReturns : texts.lookingAhead}
+              </p>
             ) : null}
           </div>
         )}

@@ -33,10 +33,9 @@ interface Present<Moment> {
 }
 
 /** Returns the same offer unless a newer one must replace it. */
-export function offerNow<Moment extends { readonly at: number; readonly comesAt: number }>(
-  offer: Offer<Moment>,
-  { next, now, act }: Present<Moment>,
-): Offer<Moment> {
+export function offerNow<
+  Moment extends { readonly at: number; readonly comesAt: number; readonly card?: { readonly id: number } },
+>(offer: Offer<Moment>, { next, now, act }: Present<Moment>): Offer<Moment> {
   const { to, phase } = offer
   const isReached = to !== undefined && now >= tenthsOf(to.comesAt)
   const another: Offer<Moment> = { to: next, phase: 'entering', act, since: now }
@@ -52,6 +51,7 @@ export function offerNow<Moment extends { readonly at: number; readonly comesAt:
   // The future has changed, or the cards were still those of the time before a step back.
   if (next.at < to.at || next.comesAt < to.comesAt)
     return phase === 'appearing' ? { ...another, phase } : another
-  // More of the same moment has become known.
-  return next.comesAt === to.comesAt && next.at > to.at ? { ...offer, to: next } : offer
+  // More of the same moment has become known, or that the newest act causes it.
+  const isNewer = next.at > to.at || next.card?.id !== to.card?.id
+  return (next.comesAt === to.comesAt || next.at === to.at) && isNewer ? { ...offer, to: next } : offer
 }

@@ -58,6 +58,10 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
     ]
   const running = `etcd 的 ${all} 个成员${left === all ? '都' : `中有 ${left} 个`}在运行`
   const wasLost = membersOf(before.stage).running < needed
+  const hasLed = before.stage.leaders.get('etcd')?.id === target && left < membersOf(before.stage).running
+  const pause = hasLed
+    ? text(' It only pauses for a moment, to elect a new leader.', '只是要停顿片刻，先选出新的领导者。')
+    : text('', '')
   return [
     {
       ...telling,
@@ -65,8 +69,8 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
       short: text(`${left} of ${all} members`, `${left}/${all} 个成员`),
       say: () =>
         text(
-          `${left} of ${all} etcd members ${left === 1 ? 'is' : 'are'} running. ${needed === 1 ? 'One is' : `${needed} are`} enough, so etcd ${wasLost ? 'can read and write again' : 'keeps reading and writing'}.`,
-          `${running}，${left === all ? '' : '已过半数，'}${wasLost ? '又能读写了' : '照常读写'}。`,
+          `${left} of ${all} etcd members ${left === 1 ? 'is' : 'are'} running. ${needed === 1 ? 'One is' : `${needed} are`} enough, so etcd ${wasLost ? 'can read and write again' : 'keeps reading and writing'}.${pause.en}`,
+          `${running}，${left === all ? '' : '已过半数，'}${wasLost ? '又能读写了' : '照常读写'}。${pause['zh-CN']}`,
         ),
       was: wasLost
         ? text(

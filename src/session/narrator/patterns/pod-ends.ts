@@ -3,6 +3,7 @@
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import type { Deployment, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
+import { maxUnavailable } from '../../../sim/controllers/deployment/arithmetic.ts'
 import { isCutOff } from '../credit.ts'
 import { authorOf, doesNotRun, isGone, objectAt, objectsOf, ownerOf } from '../scene.ts'
 import type { Scene, Telling } from '../story.ts'
@@ -131,7 +132,11 @@ function replaced(pod: Pod, { story }: Scene): Pick<Telling, 'say'> | undefined 
   return {
     say: (pods, isGradual) => {
       const have = Object.keys(pods).length === 1 ? 'has' : 'have'
-      return isGradual
+      const isOneByOne =
+        Object.keys(pods).length > 1 &&
+        deployment.spec.strategy?.type !== 'Recreate' &&
+        maxUnavailable(deployment) === 0
+      return isGradual || isOneByOne
         ? text(
             `The ReplicaSet controller deletes ${podsOf(pods).en} one after the other: they ${have} ${version.en}.`,
             `ReplicaSet 控制器先后删除 ${version['zh-CN']} 的 ${podsOf(pods)['zh-CN']}。`,

@@ -7,6 +7,7 @@ import { SERVICE_NAME_LABEL } from '../../../sim/api/labels.ts'
 import type { Endpoint, EndpointSlice, Pod, Service } from '../../../sim/api/objects.ts'
 import { isCutOff, menderOf, originOf } from '../credit.ts'
 import { labelsText, podsOfService } from '../outages.ts'
+import { actBehindPodChange } from '../readiness.ts'
 import type { ServiceName } from '../scene.ts'
 import { isGone, objectAt, readyBehind } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
@@ -249,8 +250,9 @@ function actsBehind(
   { namespace = '', name }: ServiceName,
   now: readonly Endpoint[],
   before: readonly Endpoint[],
-  { story, events }: Scene,
+  scene: Scene,
 ): readonly number[] {
+  const { story, events } = scene
   const without = (some: readonly Endpoint[], others: readonly Endpoint[]): readonly string[] => {
     const known = new Set(others.map(({ targetRef }) => targetRef?.name))
     return some.flatMap(({ targetRef }) => (known.has(targetRef?.name) ? [] : [targetRef?.name ?? '']))
@@ -259,7 +261,10 @@ function actsBehind(
   const service = story.objects.get(registryKeyOf(`services/${namespace}/${name}`))?.seq ?? 0
   const acts = changed.map((pod) => {
     const written = story.objects.get(registryKeyOf(`pods/${namespace}/${pod}`))?.seq ?? 0
-    const { act } = originOf(story, Math.max(written, service), events)
+    const act =
+      service > written
+        ? originOf(story, service, events).act
+        : actBehindPodChange(`${namespace}/${pod}`, scene)
     return (now.length > before.length ? menderOf(story, act) : act)?.seq ?? 0
   })
   return [...new Set(acts)].filter((act) => act > 0)

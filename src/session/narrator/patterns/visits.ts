@@ -383,6 +383,18 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     kind === 'refused' && target !== null ? actBehindWrongPort(story, service, target, scene) : undefined
   if (misled !== undefined && target !== null)
     return { about: [service], card: misled, ...lostToWrongPort(service, target.port) }
+  const proxy = `${entry}/kube-proxy`
+  const stopped = doesNotRun(story, proxy)
+    ? story.acts.findLast((act) => isLasting(act) && act.about.has(proxy))
+    : undefined
+  // This comes before a silent machine. Once the list has dropped its Pod, only the old rules lead there.
+  if (
+    stopped !== undefined &&
+    target !== null &&
+    !isListed(story, service, target.address) &&
+    !isCutOff(story, entry)
+  )
+    return { about: [service], card: stopped.seq, ...lostToOldRules(service, entry) }
   if (kind === 'timed-out') {
     const node = target?.node ?? entry
     const fault = story.acts.findLast(
@@ -414,17 +426,11 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     const deletion = story.acts.findLast((act) => hasDeleted(act, service))
     return { about: [service], card: deletion?.seq ?? null, ...lostToNoAddress(service, way.host) }
   }
-  const proxy = `${entry}/kube-proxy`
-  const stopped = doesNotRun(story, proxy)
-    ? story.acts.findLast((act) => isLasting(act) && act.about.has(proxy))
-    : undefined
   if (kind === 'timed-out' && target === null) {
     const card =
       stopped?.seq ?? actBehindRecentStandstill(story, at) ?? sentTooEarly(story, service, way) ?? null
     return { about: [service], card, ...lostToUnknownService(service, entry, stopped === undefined) }
   }
-  if (stopped !== undefined && target !== null && !isListed(story, service, target.address))
-    return { about: [service], card: stopped.seq, ...lostToOldRules(service, entry) }
   const past =
     target !== null && lagsBehind(story, service, target, at)
       ? actBehindRecentStandstill(story, at)

@@ -6,6 +6,7 @@ import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../sim/api/o
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
 import { maxUnavailable } from '../../../sim/controllers/deployment/arithmetic.ts'
 import { isCutOff, wishFor } from '../credit.ts'
+import { repairBehindCount } from '../readiness.ts'
 import { isGone, objectAt, objectsOf, ownerOf, scopeOf } from '../scene.ts'
 import { formerSize } from '../sizes.ts'
 import type { Remedy, Scene, Story, Telling } from '../story.ts'
@@ -70,8 +71,9 @@ function ready(
   { key, resource, kind }: Workload,
   { wanted, ready }: Pick<Counts, 'wanted' | 'ready'>,
   before: number,
-  { story }: Scene,
+  scene: Scene,
 ): readonly Telling[] {
+  const { story } = scene
   // A workload that is scaled to zero has no progress to report.
   if (ready === before || (wanted === 0 && ready > 0)) return []
   const name = shortName(key)
@@ -80,6 +82,7 @@ function ready(
   const deployment =
     isWhole && kind === 'Deployment' ? objectAt<Deployment>(story, `${resource}/${key}`) : undefined
   const lost = deployment === undefined ? 0 : unreachable(deployment, story)
+  const repair = ready > before ? repairBehindCount(key, scene) : undefined
   const short = text(
     `${Math.min(ready, wanted)} of ${wanted} ready`,
     `${Math.min(ready, wanted)}/${wanted} 就绪`,
@@ -88,6 +91,7 @@ function ready(
     {
       key: `ready/${key}`,
       about: [key],
+      ...(repair === undefined ? {} : { card: repair.seq }),
       grows: true,
       ...(ready > before ? { fulfils: { workload: `${resource}/${key}`, field: 'replicas' } } : {}),
       ...(wanted === 0 && SCALABLE.has(kind)

@@ -125,6 +125,7 @@ export const stage = {
   fleetNotReady: (count: number) => `${count} not ready`,
   fleetPods: (ready: number, all: number) => `${ready} of ${all} Pods ready`,
   recordOf: (name: string, state: string) => `Record of ${name}, ${state}`,
+  enlarged: 'One node is enlarged, so widths say nothing about CPU here.',
   toScale: 'The wider a Pod, the more of its node’s CPU it has reserved.',
   morePods: (count: number) => `+${count} Pods`,
   moreRecords: (count: number) => `+${count} other ${count === 1 ? 'record' : 'records'}`,

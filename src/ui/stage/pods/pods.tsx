@@ -74,14 +74,14 @@ export function PodLayer({ layout }: { readonly layout: Layout }) {
 
 const NOTE_HEIGHT = 26
 
-/** Below the machines, if there is room, and none of them is enlarged. */
+/** Below the machines, if there is room. */
 function ScaleNote({ layout }: { readonly layout: Layout }) {
   const texts = useTexts().stage
   const [first, ...others] = Object.values(layout.nodes)
   const isEven = others.every(({ width }) => Math.abs(width - (first?.width ?? 0)) < 1)
-  return first === undefined || !isEven || first.y + first.height + NOTE_HEIGHT > layout.height ? null : (
+  return first === undefined || first.y + first.height + NOTE_HEIGHT > layout.height ? null : (
     <small className="pods-scale" style={{ left: first.x, top: first.y + first.height + 7 }}>
-      {texts.toScale}
+      {isEven ? texts.toScale : texts.enlarged}
     </small>
   )
 }

@@ -16,7 +16,13 @@ export function Lanes({ layout }: { readonly layout: Layout }) {
     /** Where machines have lists, a lane leads from the list of the Pod's own machine. */
     const isLed = (pod: string): boolean =>
       led.includes(pod) && (layout.lists === null || behind[nodeOf.get(pod) ?? '']?.includes(pod) !== false)
-    return [...new Set([...led, ...listed])].map((pod) => {
+    // The old rules of a machine that the cluster has given up lead no visitors.
+    const isUsed = (pod: string): boolean =>
+      layout.lists !== null ||
+      Object.entries(behind).some(
+        ([machine, pods]) => nodes[machine]?.ready !== 'Unknown' && pods.includes(pod),
+      )
+    return [...new Set([...led.filter(isUsed), ...listed])].map((pod) => {
       const port = ports.get(pod)
       if (port === undefined) return null
       const state = !isLed(pod) ? 'coming' : listed.includes(pod) ? 'open' : 'old'
