@@ -184,7 +184,7 @@ function followRules(visits: VisitsState, event: RecordedEvent & { readonly type
   return now
 }
 
-/** The answers from a machine's Pods would not come again. */
+/** A machine has lost its power. Marks the visitors that its Pods have answered. */
 function losePower(visits: VisitsState, machine: string): VisitsState {
   let now = visits
   for (const [name, visitors] of Object.entries(visits.visitors))
@@ -233,7 +233,7 @@ function queue(visits: VisitsState, name: string, all: readonly Visitor[]): Visi
   const waiting = visitors.findIndex(({ ok }) => ok === null)
   const decided = waiting < 0 ? visitors.length : waiting
   const service = visits.services[name] ?? nobody
-  // Machines without power send nothing. Their turns count, or the share would reach further into the past.
+  // Machines without power send nothing. The time limit keeps the share from reaching further into the past then.
   const oldest = (visitors[decided - 1]?.at ?? 0) - ((SHARED_BY - 0.5) * 1_000_000) / service.perSecond
   const first = Math.max(
     0,

@@ -58,8 +58,8 @@ chapters:
   - id: listen
     title: { en: Ask once, zh-CN: 只问一次 }
     intro:
-      en: Your second window asks once, and stays on the line.
-      zh-CN: 第二个窗口只问一次，然后一直连着。
+      en: Your second window gets the list once, and stays on the line.
+      zh-CN: 第二个窗口只取一次名单，然后一直连着。
     do:
       - kubectl: kubectl get pods --watch
         background: true

@@ -36,7 +36,7 @@ const AFTERMATH_MICROS = 120_000_000
  * the last write to an object.
  */
 export function concerned(
-  { acts, stage }: Story,
+  { acts, stage, told }: Story,
   { about, tone }: Pick<Telling, 'about' | 'tone'>,
   now: number,
 ): Act | undefined {
@@ -45,7 +45,9 @@ export function concerned(
   const concerning = acts.filter((act) => {
     if (!isOfMachines(act)) return [...things, ...subjectOf(act, about)].some((name) => act.about.has(name))
     const isPast = !isLasting(act) && now - (act.endedAt ?? act.at) > AFTERMATH_MICROS
-    return !isPast && about.some((name) => act.about.has(name))
+    const shared = about.filter((name) => act.about.has(name))
+    const isBeside = shared.join() === 'etcd' && about[0] !== 'etcd' && isSpareMember(told, act)
+    return !isPast && shared.length > 0 && !isBeside
   })
   const ofMachines = concerning.filter(isOfMachines)
   const lasting = tone === 'trouble' ? ofMachines.findLast(isLasting) : undefined
@@ -99,3 +101,15 @@ const asksFor = (body: unknown, field: Wish['field']): boolean =>
   Array.isArray(body)
     ? body.some(({ path = '' }: Operation) => path.startsWith(`/spec/${field}`))
     : (body as Body | undefined)?.spec?.[field] !== undefined
+
+/** True if etcd had no majority before this act, and has one since. */
+export function hasMajorityAgain(told: Story['told'], act: number): boolean {
+  const now = told.findIndex((one) => one.act === act && one.key === 'majority' && one.tone === 'good')
+  return now > 0 && told.slice(0, now).findLast(({ key }) => key === 'majority')?.tone === 'trouble'
+}
+
+/** True for the return of a member that etcd could do without. It explains only events of etcd itself. */
+const isSpareMember = (told: Story['told'], { seq, what }: Act): boolean =>
+  what.kind === 'heal' &&
+  told.some(({ act, key }) => act === seq && key === 'majority') &&
+  !hasMajorityAgain(told, seq)

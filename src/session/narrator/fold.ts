@@ -142,7 +142,10 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
   }
 }
 
-/** After the repair of a fault, all news but trouble belongs to the repair. Trouble in a Pod does not belong to the repair that let it show. */
+/**
+ * After the repair of a fault, all news but trouble belongs to the repair. Trouble in a Pod does not belong to the repair that let it
+ * show.
+ */
 function actFor(
   story: Story,
   cause: Act | undefined,

@@ -83,6 +83,12 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     ['You cut the power to node-2'],
   ],
   [
+    'a member that etcd could do without brings no component back',
+    [cut('etcd-2'), 5, down('kube-apiserver-1'), 25, { heal: 'fault-2' }, MEND, 40],
+    /scheduler-1 is back at work\./,
+    ['You started kube-apiserver-1 again'],
+  ],
+  [
     'a refused command has no results',
     [down('node-1/kubelet'), 'create deployment web --image=nginx:1.29', 70, MEND, 10],
     /All 3 Pods of web are ready/,

@@ -130,7 +130,7 @@ const latest = (cards: readonly NarrationCard[], count: number): readonly Narrat
 const newsOf = (all: readonly NarrationCard[], cards: readonly NarrationCard[]): string =>
   [...all.map(({ lines }) => lines.length), ...cards.map(({ next }) => next[0]?.at)].join(' ')
 
-/** A picture that stands still for a class waits this long, so that the nodes' rules have followed the list. */
+/** In front of a class a skip goes this much further, so the still picture shows rules that have followed the list. */
 const RULES_MICROS = 1_100_000
 
 /** A moment to skip to, and the card of its cause. */

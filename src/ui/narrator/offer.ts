@@ -7,8 +7,8 @@ export interface Offer<Moment> {
   /** Undefined if there is nothing to skip to. */
   readonly to: Moment | undefined
   /**
-   * `appearing`: the first offer after an act, or after a step back. `entering`: it has replaced another one, for which a press may have been meant.
-   * `following`: the same, without any act of the user, so he may not have noticed.
+   * `appearing`: the first offer after an act, or after a step back. `entering`: it has replaced another one, for which a press may
+   * have been meant. `following`: the same, without any act of the user, so he may not have noticed.
    */
   readonly phase: 'appearing' | 'entering' | 'following' | 'open' | 'sought'
   /** The id of the newest act. After another act, its next moment is offered at once. */
@@ -51,7 +51,7 @@ export function offerNow<
   // The future has changed, or the cards were still those of the time before a step back.
   if (next.at < to.at || next.comesAt < to.comesAt)
     return phase === 'appearing' ? { ...another, phase } : another
-  // More of the same moment has become known, or that the newest act causes it.
+  // The moment is the same, but its end or its cause is better known now.
   const isNewer = next.at > to.at || next.card?.id !== to.card?.id
   return (next.comesAt === to.comesAt || next.at === to.at) && isNewer ? { ...offer, to: next } : offer
 }

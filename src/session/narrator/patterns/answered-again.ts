@@ -1,7 +1,7 @@
 // The sentence that a Service loses no more requests, and the act that gets the credit for it.
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
-import { isLasting, menderOf, silences } from '../credit.ts'
+import { hasMajorityAgain, isLasting, menderOf, silences } from '../credit.ts'
 import { hasDeleted } from '../outages.ts'
 import type { Act, Loss, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
@@ -131,10 +131,4 @@ function wasLeftOut(service: string, repair: Act, story: Story): boolean {
   const list = story.told.findLast(({ key, at }) => key === endpointsKey(service) && at < repair.at)
   const fault = story.acts.find(({ seq }) => seq === list?.act)
   return fault !== undefined && silences(fault) && menderOf(story, fault) === repair && list?.tone === 'plain'
-}
-
-/** True if etcd had no majority before this act, and has one since. */
-function hasMajorityAgain(told: Story['told'], act: number): boolean {
-  const now = told.findIndex((one) => one.act === act && one.key === 'majority' && one.tone === 'good')
-  return now > 0 && told.slice(0, now).findLast(({ key }) => key === 'majority')?.tone === 'trouble'
 }

@@ -14,8 +14,8 @@ export function beforeItsRules(node: string, story: Story): readonly Telling[] {
   if (repair === undefined || actBehindStandstill(story) !== undefined) return []
   const say = () =>
     text(
-      `${node} lost its forwarding rules with the power. That cost the first requests from there, before its kube-proxy had written new ones.`,
-      `断电时 ${node} 的转发规则丢了。所以 kube-proxy 写好新规则之前，从那里最先发出的请求失败了。`,
+      `${node} lost its forwarding rules with the power. That costs the first requests from there, before its kube-proxy has written new ones.`,
+      `断电时 ${node} 的转发规则丢了。所以 kube-proxy 写好新规则之前，从那里最先发出的请求会失败。`,
     )
   return [{ key: `before-rules/${node}`, card: repair.seq, about: [], once: true, say }]
 }

@@ -10,6 +10,15 @@ type ProcessEvent = RecordedEvent & { readonly type: 'process' }
 export function tellElection({ process }: RaftEvent, { before, story }: Scene): readonly Telling[] {
   const [last, leader] = [before.stage.leaders.get('etcd'), story.stage.leaders.get('etcd')]
   if (leader === undefined || leader.term === last?.term) return []
+  const { running, needed } = membersOf(story.stage)
+  if (running < needed) {
+    const say = () =>
+      text(
+        `${process} still wins the election, with a vote that was already on its way. Without a majority it can’t stay the leader.`,
+        `${process} 靠一张已经发出的选票赢得了选举。但成员不过半数，它当不了多久领导者。`,
+      )
+    return [{ key: 'late-leader', about: ['etcd', process], say }]
+  }
   return [
     {
       key: 'leader',

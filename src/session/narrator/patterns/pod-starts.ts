@@ -298,7 +298,7 @@ function nobodyStarts({ key, object }: Change<Pod>, node: string, { story }: Sce
   const state = isDown
     ? text('where no kubelet runs', '可那里的 kubelet 没有运行')
     : text('which gets no news', '可那里收不到通知')
-  // A Pod may also name its node, or tolerate the taint of a lost one.
+  // The record may already say otherwise, because a Pod can tolerate the taint of a lost node.
   const unaware =
     story.stage.nodes.get(node)?.ready === 'True'
       ? text(
