@@ -2,7 +2,13 @@
 import { expect, test } from 'vitest'
 import { openPage } from '../testing/page.ts'
 import { narrate } from './narrate.ts'
+import type { Step } from './testing/lab.ts'
 import { Lab } from './testing/lab.ts'
+
+const send: Step = ({ session }) => session.act({ do: 'send-requests', service: 'default/web' })
+const CUT: Step = { fault: 'host-down', target: 'node-2' }
+const shareIn = ({ session }: Lab) =>
+  session.branch.folds.visits.at(session.length).services['default/web']?.share
 
 test('requests that are lost are told on the card of what cost them', () => {
   const lab = new Lab()
@@ -27,44 +33,33 @@ test('requests that are lost are told on the card of what cost them', () => {
 test('the percentage and the card tell of a recovery as soon as the list has changed', () => {
   const lab = new Lab()
   const { session } = lab
-  const shareNow = () => session.branch.folds.visits.at(session.length).services['default/web']?.share
-  lab.try(() => session.act({ do: 'send-requests', service: 'default/web' }), 5)
-  lab.do({ fault: 'host-down', target: 'node-2' })
+  lab.try(send, 5)
+  lab.do(CUT)
   const listed =
     lab
       .cards()
       .at(-1)
       ?.next.find(({ text }) => text.en.includes('2 Pods on its list'))?.at ?? 0
   session.goTo(listed - 1)
-  expect(shareNow()).toBe(67)
+  expect(shareIn(lab)).toBe(67)
   lab.wait(1.5)
-  expect(shareNow()).toBe(100)
+  expect(shareIn(lab)).toBe(100)
   expect(lab.cards().at(-1)?.lines.at(-1)?.text.en).toMatch(/^Every request to web gets an answer again/)
 })
 
 test('new rules that leave the dead Pod in do not make the percentage 100', () => {
   const lab = new Lab()
-  const { session } = lab
-  lab.try(
-    () => session.act({ do: 'send-requests', service: 'default/web' }),
-    { fault: 'host-down', target: 'node-2' },
-    8,
-    'scale deployment web --replicas=4',
-  )
+  lab.try(send, CUT, 8, 'scale deployment web --replicas=4')
   for (let tenth = 0; tenth < 150; tenth++) {
     lab.wait(0.1)
-    expect(session.branch.folds.visits.at(session.length).services['default/web']?.share).toBeLessThan(100)
+    expect(shareIn(lab)).toBeLessThan(100)
   }
 })
 
 test('new rules that drop a healthy Pod do not make the percentage worse', () => {
   const lab = new Lab()
   const { session } = lab
-  lab.try(
-    () => session.act({ do: 'send-requests', service: 'default/web' }),
-    { fault: 'host-down', target: 'node-2' },
-    8,
-  )
+  lab.try(send, CUT, 8)
   const healthy = session.branch.stage
     .at(session.length)
     .pods.values()
@@ -72,22 +67,16 @@ test('new rules that drop a healthy Pod do not make the percentage worse', () =>
   session.kubectl(`label pod ${healthy?.name} app-`, {})
   for (let tenth = 0; tenth < 5; tenth++) {
     lab.wait(0.1)
-    expect(session.branch.folds.visits.at(session.length).services['default/web']?.share).toBeGreaterThan(60)
+    expect(shareIn(lab)).toBeGreaterThan(60)
   }
 })
 
 test('the percentage is 0 with the first loss after the last Pod has lost its power', () => {
   const lab = new Lab()
-  const { session } = lab
-  lab.try(
-    'scale deployment web --replicas=1',
-    5,
-    () => session.act({ do: 'send-requests', service: 'default/web' }),
-    5,
-  )
+  lab.try('scale deployment web --replicas=1', 5, send, 5)
   lab.do({ fault: 'host-down', target: lab.pod().node })
   lab.wait(1)
-  expect(session.branch.folds.visits.at(session.length).services['default/web']?.share).toBe(0)
+  expect(shareIn(lab)).toBe(0)
 })
 
 test('the card of a power cut tells that the balancer leaves the machine out', () => {
