@@ -9,6 +9,9 @@ import { showFrame, useView } from './view.ts'
 
 let connection: HostConnection | null = null
 
+const STOPPING: ReadonlySet<CallName> = new Set(['pause', 'step', 'seek'])
+let stops = 0
+
 export function connect(host: HostConnection): void {
   connection = host
   host.onFrame((frame) => showFrame(frame, performance.now()))
@@ -23,7 +26,15 @@ export function call<Name extends CallName>(
 ): Promise<CallAnswer<Name>> {
   if (connection === null)
     return Promise.reject(new CallRefused({ code: 'NotConnected', message: 'No host is connected.' }))
+  if (STOPPING.has(name)) stops++
   return connection.call(name, ...args)
+}
+
+/** Plays when the host has accepted the act, unless the user or a script has stopped the clock since. Rejects if the act does. */
+export async function playAfter(act: Promise<unknown>): Promise<void> {
+  const before = stops
+  await act
+  if (stops === before) request('play', {})
 }
 
 /** For calls from buttons and keys, which have no place of their own for an error: it goes to the notices. */

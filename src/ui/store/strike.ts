@@ -2,7 +2,7 @@
 
 import type { FaultSpec, VisitSpec } from '../../protocol/views.ts'
 import { reasonOf } from '../i18n/reason-of.ts'
-import { call, request } from './host.ts'
+import { call, playAfter } from './host.ts'
 import { notify } from './notices.ts'
 import { select } from './selection.ts'
 
@@ -10,8 +10,7 @@ async function watch(act: Promise<unknown>): Promise<void> {
   // Close the inspector, so that the column shows the effects.
   select(null)
   try {
-    await act
-    request('play', {})
+    await playAfter(act)
   } catch (error) {
     notify(reasonOf(error))
   }

@@ -1,0 +1,29 @@
+// An act starts the clock when the host has answered. On a busy machine the user may have done something else by then.
+import { expect, test } from 'vitest'
+import type { HostConnection } from '../host-connection.ts'
+import { connect, request } from './host.ts'
+import { strike } from './strike.ts'
+
+/** The calls that the host gets if `meanwhile` happens between a power cut and its answer. */
+async function callsAround(meanwhile: () => void): Promise<readonly string[]> {
+  const calls: string[] = []
+  const ignore = (): void => undefined
+  const call = (async (name: string) => void calls.push(name)) as HostConnection['call']
+  connect({ call, onFrame: ignore, onOpening: ignore, onLost: ignore })
+  const struck = strike({ fault: 'host-down', target: 'node-1' })
+  meanwhile()
+  await struck
+  return calls
+}
+
+test('time continues after an act', async () => {
+  expect(await callsAround(() => request('narrate'))).toEqual(['fault', 'narrate', 'play'])
+})
+
+test.each([
+  ['pause', () => request('pause')],
+  ['step', () => request('step', { size: 'message', direction: 1 })],
+  ['seek', () => request('seek', { end: 'start' })],
+])('a %s before the answer is not undone', async (name, stop) => {
+  expect(await callsAround(stop)).toEqual(['fault', name])
+})
