@@ -18,7 +18,9 @@ test('a Service has the list on record, and the machines whose rules have not fo
     listed: before?.listed,
     led: before?.listed,
     behind: {},
-    oldAddresses: {},
+    addresses: Object.fromEntries(
+      before?.listed.map((pod) => [pod, expect.stringMatching(/^10[.]244[.]/)]) ?? [],
+    ),
   })
 
   page.session.fault({ fault: 'process-down', target: 'node-3/kube-proxy' })

@@ -28,8 +28,8 @@ export interface ServiceView {
   readonly led: Pods
   /** The lists of machines that differ from `listed`, by machine. */
   readonly behind: Readonly<Record<string, Pods>>
-  /** The addresses of Pods that only these lists name. */
-  readonly oldAddresses: Readonly<Record<string, string>>
+  /** The addresses under which the Pods are listed, also in those lists. */
+  readonly addresses: Readonly<Record<string, string>>
 }
 
 /** Keyed by `namespace/name`. */
@@ -160,10 +160,13 @@ function showServices(state: ServicesState): ServiceViews {
         if (!isSame(listed, pods)) behind[machine] = pods
       }
       const named = new Set(Object.values(behind).flat())
-      const oldAddresses = Object.fromEntries(
-        Object.entries(state.oldAddresses).filter(([pod]) => named.has(pod) && !listed.includes(pod)),
-      )
-      return [key, { type, listed, led: [...led].sort(), behind, oldAddresses }]
+      const addresses = Object.fromEntries([
+        ...Object.entries(state.oldAddresses).filter(([pod]) => named.has(pod)),
+        ...Object.values(state.slices).flatMap((one) =>
+          one.service === key ? Object.entries(one.addresses) : [],
+        ),
+      ])
+      return [key, { type, listed, led: [...led].sort(), behind, addresses }]
     }),
   )
 }

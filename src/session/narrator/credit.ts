@@ -19,6 +19,16 @@ export function originOf({ acts, turns }: Story, seq: number, events: CauseLooku
   return { root, act: acts.find((act) => act.seq === own) }
 }
 
+/** The `seq` of the act behind an event; 0: none. */
+export const actBehind = (story: Story, seq: number, events: CauseLookup): number =>
+  originOf(story, seq, events).act?.seq ?? 0
+
+/** Gives the credit for an event and its consequences to an act. Both are given by their `seq`. */
+export const turnedTo = (story: Story, event: number, act: number): Story => ({
+  ...story,
+  turns: new Map(story.turns).set(event, act),
+})
+
 /** The repair, if the act is a fault that a user has ended; otherwise the act itself. */
 export const menderOf = ({ acts }: Story, act: Act | undefined): Act | undefined =>
   act?.what.kind === 'fault' && act.endedAt !== null

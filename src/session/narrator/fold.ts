@@ -16,6 +16,7 @@ import { isMessage } from '../../sim/kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
 import { beginCommand, beginNode, noteDocker, noteFault, noteOutput, noteRequest } from './acts/index.ts'
 import { concerned, isBystander, isLasting, menderOf, originOf, wishFor } from './credit.ts'
+import { noteFate } from './fates.ts'
 import { commandBehind, noteGap } from './gaps.ts'
 import { SETTLED_MICROS } from './lines.ts'
 import { noteVisit } from './losses.ts'
@@ -39,6 +40,7 @@ export const storyAt = (branch: Branch, length: number): Story => ({
   turns: new Map(),
   obstacles: [],
   gaps: new Map(),
+  fates: Table.of<number>(),
   sizes: new Map(),
   losses: new Map(),
   rules: new Map(),
@@ -89,11 +91,13 @@ function keepUp(story: Story, event: TraceEvent, events: CauseLookup): Story {
     case 'packet':
       return noteVisit(story, event, events)
     case 'storage':
-      return noteWrite(noteGap(noteSize(noteBirth(story, event), event), event, events), event, events)
+      return WRITE_NOTES.reduce((now, note) => note(now, event, events), story)
     default:
       return story
   }
 }
+
+const WRITE_NOTES: readonly (typeof noteWrite)[] = [noteBirth, noteSize, noteGap, noteFate, noteWrite]
 
 /** The arrivals are needed only while messages can overtake each other. */
 function noteArrival(story: Story, { from, to, deliveredAt }: Delivery): Story {

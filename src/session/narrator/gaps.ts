@@ -4,7 +4,7 @@ import { parseRegistryKey } from '../../projections/facts.ts'
 import type { CauseLookup } from '../../projections/lookup.ts'
 import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { KubeObject, Pod } from '../../sim/api/objects.ts'
-import { originOf } from './credit.ts'
+import { actBehind, originOf, turnedTo } from './credit.ts'
 import { requestOf } from './obstacles.ts'
 import { objectAt, ownerOf } from './scene.ts'
 import type { Act, Story } from './story.ts'
@@ -56,15 +56,11 @@ const withGap = (story: Story, owner: string, seq: number): Story => ({
   gaps: new Map(story.gaps).set(owner, seq),
 })
 
-/** The act behind a write; 0: none. */
-const actBehind = (story: Story, seq: number, events: CauseLookup): number =>
-  originOf(story, seq, events).act?.seq ?? 0
-
 /** Turns the credit for a write to the act that asked for it, if the causes lead to an earlier act or to none. */
 function withReason(story: Story, event: StorageEvent, owner: string, events: CauseLookup): Story {
   const asked = actBehind(story, story.gaps.get(owner) ?? 0, events)
   if (asked <= actBehind(story, event.seq, events)) return story
-  return { ...story, turns: new Map(story.turns).set(requestOf(event, events), asked) }
+  return turnedTo(story, requestOf(event, events), asked)
 }
 
 /** True if the act behind the event only let a controller create what an earlier act had asked for. */

@@ -47,3 +47,14 @@ test('without the last machine nobody can manage anything, and containers keep r
     expect.stringMatching(/You can’t read or change anything in the cluster\. Containers keep running\./),
   )
 })
+
+test.each([
+  ['a quick restart', [{ fault: 'process-down', target: scheduler }, 2, { heal: 'fault-1' }]],
+  [
+    'a later fault',
+    [{ fault: 'process-down', target: scheduler }, 2, { fault: 'host-down', target: 'etcd-1' }],
+  ],
+])('the next leader takes over because the last one was stopped, and not because of %s', (_name, steps) => {
+  lab.try(...steps, 30)
+  expect(lab.cardsThatSay(/takes over\. For/)).toEqual([`You stopped ${scheduler}`])
+})

@@ -60,7 +60,7 @@ export interface NarrationCard {
   readonly losses: PartInLoss | null
   /** The consequences up to the cursor, oldest first. */
   readonly lines: readonly NarrationLine[]
-  /** True if one of these lines is about to count further: "1 Pod" becomes "2 Pods". */
+  /** True if one of these lines will count further: "1 Pod" becomes "2 Pods". */
   readonly goesOn: boolean
   /** Pods of this act still can't start, so its card must stay within reach. */
   readonly hasStuckPods?: true

@@ -9,7 +9,7 @@ import { isRequest } from '../../sim/api/messages.ts'
 import type { Pod } from '../../sim/api/objects.ts'
 import type { ResourceQuota } from '../../sim/api/quota/resource-quota.ts'
 import type { TraceEvent } from '../../sim/kernel/trace.ts'
-import { originOf } from './credit.ts'
+import { originOf, turnedTo } from './credit.ts'
 import { ownerOf } from './scene.ts'
 import type { Story, Waiting } from './story.ts'
 
@@ -53,7 +53,7 @@ function turned(story: Story, event: StorageEvent, events: CauseLookup): Story {
   if (freed === undefined || freed.removedBy === null) return story
   const { root, act } = originOf(story, event.seq, events)
   if (Math.max(root, act?.seq ?? 0) >= freed.removedBy) return story
-  return { ...story, turns: new Map(story.turns).set(requestOf(event, events), freed.removedBy) }
+  return turnedTo(story, requestOf(event, events), freed.removedBy)
 }
 
 /** True for the waiting Pod itself, and for a new Pod of the waiting owner. */

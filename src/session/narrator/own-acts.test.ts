@@ -23,6 +23,18 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     [],
   ],
   [
+    'clients that are still reconnecting bring no Pod of a later act to the repair',
+    [down('kube-apiserver-1'), MEND, 'drain node-2 --ignore-daemonsets', 20],
+    /as a replacement|is gone/,
+    ['You began to drain node-2'],
+  ],
+  [
+    'a scheduler that is started says why it waits',
+    [SCHEDULER, 5, MEND],
+    /waits at least 15 seconds/,
+    ['You started kube-scheduler-1 again'],
+  ],
+  [
     'a kubelet that is cut off stops nothing',
     [{ fault: 'partition', target: node }, `delete pod ${pod} --wait=false`],
     /stops its containers/,

@@ -142,10 +142,10 @@ function cardOf(
     refused: act.refused,
     losses: partInLosses(act, past),
     lines: lines.map(lineOf),
-    goesOn: all.some(
-      ([first, ...more]) =>
-        first.at <= cursor && more.some(({ at }) => at > cursor && at < cursor + SETTLED_MICROS),
-    ),
+    goesOn: all.some((line) => {
+      const now = soFar(line, cursor)
+      return now !== undefined && now.text.en !== latestOf(line).text.en
+    }),
     next: ahead.filter(isNext).slice(0, MOST_AHEAD).map(lineAhead),
     heal:
       fault === null || heal === undefined

@@ -4,7 +4,7 @@ import type { CauseLookup } from '../../projections/lookup.ts'
 import type { RecordedEvent } from '../../sim/kernel/trace.ts'
 import { serviceNamed } from '../../sim/node/network/rules-in-force.ts'
 import type { VirtualServer } from '../../sim/node/proxy/rules.ts'
-import { originOf } from './credit.ts'
+import { actBehind } from './credit.ts'
 import { hostOf } from './scene.ts'
 import type { Story } from './story.ts'
 
@@ -14,7 +14,7 @@ export function noteRules(story: Story, event: NetworkEvent, events: CauseLookup
   if (event.step !== 'rules-synced') return story
   const changed = (event.rules ?? []) as readonly VirtualServer[]
   const services = new Set(changed.map(({ name }) => serviceNamed(name)))
-  const act = originOf(story, event.seq, events).act?.seq ?? 0
+  const act = actBehind(story, event.seq, events)
   const rules = new Map(story.rules)
   const losses = new Map(story.losses)
   for (const service of services) {

@@ -246,6 +246,8 @@ export interface Story {
   readonly obstacles: readonly Obstacle[]
   /** The last write that made Pods of an owner (`namespace/name`) missing. */
   readonly gaps: ReadonlyMap<string, number>
+  /** The last write that decided the fate of each object, by its `uid`. */
+  readonly fates: Table<number>
   /** The number of Pods that a workload (`resource/namespace/name`) wanted before it was scaled to zero. */
   readonly sizes: ReadonlyMap<string, number>
   /** The Services that lose requests at the moment. */

@@ -115,3 +115,12 @@ test('who asks from outside in vain is told where the requests in the picture co
   expect(visits?.lines[0]?.text['zh-CN']).toBe('web 只能在集群内部访问，所以请求由各节点轮流发出。')
   expect(curl?.lines[0]?.why?.en).toMatch(/The requests in the picture are sent there, too/)
 })
+
+test('a node that is reconnected does not make up for the requests that it has missed', () => {
+  const lab = new Lab()
+  lab.try(send, 5, { fault: 'partition', target: 'node-2' }, 20, { heal: 'fault-1' }, 5)
+  const { seconds = [] } =
+    lab.session.branch.folds.visits.at(lab.session.length).services['default/web'] ?? {}
+  // Five a second, and two more from the second before.
+  expect(Math.max(...seconds.map(({ ok, lost }) => ok + lost))).toBeLessThanOrEqual(7)
+})

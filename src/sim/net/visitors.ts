@@ -33,6 +33,8 @@ export interface TurnMessage extends Message {
   /** The command that it began with. */
   readonly begun: number
   readonly isFirst: boolean
+  /** The time of the turn. A message that a partition has held up is sent again, with a new `sentAt`. */
+  readonly due: number
   readonly inPods?: true
 }
 
@@ -162,6 +164,7 @@ function giveTurn(stream: Stream, chosen: readonly string[], begun: number, cont
     request: stream.request,
     begun,
     isFirst: stream.turns === 0,
+    due: context.now,
     ...(stream.inPods === undefined ? {} : { inPods: stream.inPods }),
   }
   stream.turns++
@@ -173,12 +176,12 @@ const MOST_LATE = seconds(1)
 
 /** @param visit sends the request, as for `directVisitors` */
 export function takeTurn(
-  { message, sentAt }: Delivery<TurnMessage>,
+  { message }: Delivery<TurnMessage>,
   context: Context,
   visit: (request: NetworkRequest, id: number) => void,
 ): void {
-  const { request, begun, isFirst } = message
-  if (context.now - sentAt > MOST_LATE) return
+  const { request, begun, isFirst, due } = message
+  if (context.now - due > MOST_LATE) return
   context.cause = isFirst ? begun : 0
   visit(request, isFirst ? 0 : begun)
 }

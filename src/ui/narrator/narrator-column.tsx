@@ -191,13 +191,14 @@ function Cards({ narration, few, nextAct }: CardsProps) {
     )
   }
   const choose = ({ id }: NarrationCard): void => setChosen({ id, newest })
+  const quiet = cards.some(({ goesOn }) => goesOn) ? '' : texts.nothingMore
   const calm =
     nextAct !== undefined
       ? texts.untilYourAct(clock(nextAct))
       : standstill === null
-        ? texts.nothingMore
+        ? quiet
         : translated(standstill)
-  const rest = complete ? (cards.some(({ goesOn }) => goesOn) ? '' : calm) : texts.lookingAhead
+  const rest = complete ? calm : texts.lookingAhead
   const visits = suggestions.find(({ id }) => IN_SIGHT.has(id))
   return (
     <>

@@ -10,7 +10,7 @@ import { hasNoRules } from '../rules.ts'
 import { isGone, podsOn } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { atStart, podsOf, text } from '../texts.ts'
-import { onlyWaited, succeeded, tellMaster } from './masters.ts'
+import { faultBehindLostLeader, onlyWaited, succeeded, tellCandidate, tellMaster } from './masters.ts'
 import { actBehindRecentStandstill } from './standstill.ts'
 import { fewerVisitors } from './visitors.ts'
 
@@ -172,6 +172,7 @@ function recordOf(node: string, story: Story): Text {
 const GIVES_UP_MICROS = 15_000_000
 
 export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling[] {
+  const { events } = scene
   const { stage } = scene.story
   const component = stage.processes.get(event.target)
   if (component === undefined || component.kind === 'etcd' || component.kind === 'kubectl') return []
@@ -183,11 +184,15 @@ export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling
   const isInVain = event.step === 'up' && missing !== null
   if (isInVain || event.reason === 'leaderelection lost') {
     const telling = isInVain ? backInVain(component, missing) : gaveUp(component)
-    const card = actBehindRecentStandstill(scene.story, event.at, GIVES_UP_MICROS)
+    const card =
+      (isInVain ? undefined : faultBehindLostLeader(scene.story, component.id)) ??
+      actBehindRecentStandstill(scene.story, event.at, GIVES_UP_MICROS)
     // Who starts it by hand wants to know why nothing happens.
     const isByHand = isInVain && originOf(scene.story, event.seq, scene.events).act?.what.kind === 'heal'
     return card === undefined || isByHand ? [telling] : [{ ...telling, card }]
   }
+  if (event.step === 'up' && ELECTED.has(component.kind) && events.find(event.cause)?.type === 'fault')
+    return [tellCandidate(component, stage)]
   if (event.step === 'up' || event.step === 'thawed')
     return isToldElsewhere(component, event, scene) || isFirstStart(component, scene.story)
       ? []

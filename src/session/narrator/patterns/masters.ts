@@ -99,6 +99,36 @@ const LEASE = text(
   '不能有两个同时工作，所以要等上一个 15 秒没有签到，下一个才接手。',
 )
 
+/** An elected component has been started. It does nothing until it holds the Lease. */
+export function tellCandidate({ id, kind }: ProcessView, stage: Story['stage']): Telling {
+  const leader = allOf(stage, kind).find((one) => one.id !== id && one.leader === true && works(one))
+  const telling = { key: `candidate/${id}`, about: [id], why: LEASE }
+  if (leader !== undefined)
+    return {
+      ...telling,
+      short: text('stands by', '待命'),
+      say: () =>
+        text(
+          `${id} has started, and stands by: ${leader.id} does the work.`,
+          `${id} 启动了，先待命：现在由 ${leader.id} 工作。`,
+        ),
+    }
+  return {
+    ...telling,
+    short: text('about to work', '即将工作'),
+    until: new RegExp(`^works/${kind}`),
+    say: () =>
+      text(
+        `${id} has started. It waits at least 15 seconds, to be sure that no other ${kind} is at work.`,
+        `${id} 启动了。它先等至少 15 秒，确认没有别的 ${kind} 在工作。`,
+      ),
+    was: text(
+      `${id} started, and first waited to be sure that no other ${kind} was at work.`,
+      `${id} 启动后先等了一会儿，确认没有别的 ${kind} 在工作。`,
+    ),
+  }
+}
+
 /**
  * The target of the repair that gave etcd its majority back after this component had lost its Lease. Members that came back later
  * don't count. If the component itself was repaired after that, it is the component.
@@ -119,6 +149,16 @@ function isMendedItself({ acts, told }: Story, process: string): boolean {
   const repair = acts.findLast(({ what, about }) => what.kind === 'heal' && about.has(process))
   const stopped = told.findLast(({ key, tone }) => key === `works/${process}` && tone === 'trouble')
   return repair !== undefined && (stopped?.seq ?? 0) < repair.seq
+}
+
+/** A standby that nothing holds up has taken over by then: the Lease lasts 15 seconds, and it looks at it every 2 to 4. */
+const TAKEOVER_MICROS = 25_000_000
+
+/** The `seq` of the fault that kept the last leader of its kind from working, if that is this process. */
+export function faultBehindLostLeader({ stage, acts }: Story, process: string): number | undefined {
+  const leader = stage.leaders.get(stage.processes.get(process)?.kind ?? '')
+  if (leader?.id !== process) return undefined
+  return acts.find(({ what, at }) => what.kind === 'fault' && at === leader.lostAt)?.seq
 }
 
 export function tellLeadership(
@@ -143,10 +183,16 @@ export function tellLeadership(
         say: () => text(`${process} is back at work.${anew.en}`, `${process} 恢复工作。${anew['zh-CN']}`),
       },
     ]
-  const gap = lasting(at - last.lostAt)
+  const { lostAt } = last
+  const gap = lasting(at - lostAt)
+  const wasHeldUp =
+    at - lostAt > TAKEOVER_MICROS ||
+    before.acts.some((act) => act.what.kind === 'heal' && act.at > lostAt && act.about.has(process))
+  const card = wasHeldUp ? undefined : faultBehindLostLeader(before, last.id)
   return [
     {
       ...telling,
+      ...(card === undefined ? {} : { card, takesOver: true }),
       short: text(`${process} takes over`, `${process} 接替工作`),
       why: LEASE,
       say: () =>

@@ -191,6 +191,10 @@ function tellWatchAgain(event: Delivery<RequestMessage>, { story, events }: Scen
       about: about(event),
       items: { [event.from]: '' },
       short: text('reconnected', '已重连'),
+      why: text(
+        'Each client retries by itself, and waits longer after each failure, up to a minute. So they come back one after the other.',
+        '每个客户端各自重试，每失败一次就多等一会儿，最长一分钟，所以它们是陆续回来的。',
+      ),
       say: (items) => {
         const clients = clientsOf(items)
         const does = Object.keys(items).length === 1 ? 'reconnects and asks' : 'reconnect and ask'

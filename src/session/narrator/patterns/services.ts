@@ -1,11 +1,12 @@
 // Sentences about Services: the number of Pods that get their requests.
 
 import { registryKeyOf } from '../../../projections/facts.ts'
+import { allOf } from '../../../projections/standstill.ts'
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { SERVICE_NAME_LABEL } from '../../../sim/api/labels.ts'
 import type { Endpoint, EndpointSlice, Pod, Service } from '../../../sim/api/objects.ts'
-import { isCutOff, menderOf, originOf } from '../credit.ts'
+import { isCutOff, isLasting, menderOf, originOf } from '../credit.ts'
 import { labelsText, podsOfService } from '../outages.ts'
 import { actBehindPodChange } from '../readiness.ts'
 import type { ServiceName } from '../scene.ts'
@@ -156,9 +157,17 @@ function podsBehind(story: Story, { namespace, name }: ServiceName): readonly Po
   return service === undefined ? [] : podsOfService(story, service)
 }
 
+/** The keys of apiservers expire in the order in which they have stopped. Returns the `seq` of the fault behind the latest. */
+function faultBehindMissing(living: number, { stage, acts }: Story): number | undefined {
+  const all = allOf(stage, 'kube-apiserver')
+  const faults = all.flatMap(({ id }) => acts.find((act) => isLasting(act) && act.about.has(id))?.seq ?? [])
+  return faults.toSorted((a, b) => a - b)[all.length - living - 1]
+}
+
 /** The Service `kubernetes` leads to apiservers, and not to Pods. */
-const tellApiservers = (living: number): Telling => ({
+const tellApiservers = (living: number, card: number | undefined): Telling => ({
   key: 'endpoints/kubernetes',
+  ...(card === undefined ? {} : { card }),
   about: ['kube-apiserver'],
   why: text(
     'Each kube-apiserver renews a key in etcd every 10 seconds. When a key expires, the others take that address off the list.',
@@ -278,7 +287,8 @@ export function tellEndpoints({ object, previous }: Change<EndpointSlice>, scene
   const [ready, readyBefore] = [readyBehind(story, whose), readyBehind(past, whose)]
   const [now, before] = [ready.length, readyBefore.length]
   if (previous !== null && now === before) return []
-  if (service === 'kubernetes') return [tellApiservers(now)]
+  if (service === 'kubernetes')
+    return [tellApiservers(now, now < before ? faultBehindMissing(now, story) : undefined)]
   const pods = count(now, 'Pod')
   const own = podsBehind(story, whose)
   // A Pod on a silent machine is not on its way. Its replacement belongs to that fault.

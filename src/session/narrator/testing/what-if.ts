@@ -3,6 +3,9 @@
 import fc from 'fast-check'
 import { isMessage } from '../../../sim/kernel/trace.ts'
 import type { Visit } from '../../../sim/net/traffic.ts'
+import { storyOf } from '../narrate.ts'
+import { narrationAt } from '../present.ts'
+import type { Told } from '../story.ts'
 import type { Lab } from './lab.ts'
 
 interface Fault {
@@ -24,6 +27,14 @@ const FAULTS: readonly Fault[] = [
   ...['kube-scheduler-1', 'kube-controller-manager-1', 'kube-apiserver-1'].map(down),
   ...['node-1/kubelet', 'node-2/kube-proxy', 'node-2/containerd'].map(down),
   { fault: 'partition', target: 'node-2' },
+]
+
+/** For a cluster with three control planes. */
+export const MASTER_FAULTS: readonly Fault[] = [
+  ...['control-plane-1', 'control-plane-2', 'control-plane-3', 'etcd-1', 'node-2'].map(cut),
+  ...['kube-scheduler', 'kube-controller-manager', 'kube-apiserver']
+    .flatMap((kind) => [`${kind}-1`, `${kind}-2`])
+    .map(down),
 ]
 
 const COMMANDS: readonly string[] = [
@@ -53,6 +64,27 @@ export function plans(seed: number, count: number): readonly (readonly Move[])[]
     .map(([all, seconds, places]) => {
       const repairs = places.flatMap((mends) => (typeof all[mends] === 'string' ? [] : [{ mends }]))
       return [...all, ...repairs].map((one, index) => ({ act: one, wait: seconds[index] ?? 0 }))
+    })
+}
+
+/** Two or three faults, two commands and all repairs, mixed, and often so close together that their effects overlap. */
+export function crowdedPlans(seed: number, count: number, possible = FAULTS): readonly (readonly Move[])[] {
+  const faults = fc.uniqueArray(fc.constantFrom(...possible), { minLength: 2, maxLength: 3 })
+  const commands = fc.uniqueArray(fc.constantFrom(...COMMANDS), { minLength: 2, maxLength: 2 })
+  const ranks = fc.array(fc.nat(), { minLength: 8, maxLength: 8 })
+  const waits = fc.array(fc.constantFrom(0, 2, 6, 20, 60), { minLength: 8, maxLength: 8 })
+  return fc
+    .sample(fc.tuple(faults, commands, ranks, waits), { seed, numRuns: count, unbiased: true })
+    .map(([broken, typed, rank, seconds]) => {
+      // Each fault is listed twice. Its second place is its repair.
+      const order = [...broken, ...broken, ...typed]
+        .map((act, index) => ({ act, rank: rank[index] ?? 0 }))
+        .toSorted((a, b) => a.rank - b.rank)
+        .map(({ act }) => act)
+      return order.map((act, place) => ({
+        act: order.indexOf(act) < place ? { mends: order.indexOf(act) } : act,
+        wait: seconds[place] ?? 0,
+      }))
     })
 }
 
@@ -102,6 +134,17 @@ const isMore = (some: number, others: number): boolean =>
 const subsetsOf = ([first, ...more]: readonly number[]): readonly (readonly number[])[] =>
   first === undefined ? [[]] : subsetsOf(more).flatMap((some) => [some, [...some, first]])
 
+/** Plays each set of left-out places only once. */
+function remembering<Result>(played: (without: readonly number[]) => Result): typeof played {
+  const known = new Map<string, Result>()
+  return (without) => {
+    const key = without.toSorted().join()
+    const result = known.get(key) ?? played(without)
+    known.set(key, result)
+    return result
+  }
+}
+
 /** An act begins a moment after the cursor. */
 const SAME_MICROS = 1_000
 
@@ -110,13 +153,7 @@ export function misjudged(lab: Lab, plan: readonly Move[]): readonly string[] {
   const { times, lost } = play(lab, plan)
   const cards = lab.cards()
   const parts = times.map((at) => cards.find((card) => Math.abs(card.at - at) < SAME_MICROS)?.losses?.part)
-  const known = new Map([['', lost]])
-  const lostWithout = (places: readonly number[]): typeof lost => {
-    const key = places.toSorted().join()
-    const count = known.get(key) ?? play(lab, plan, places).lost
-    known.set(key, count)
-    return count
-  }
+  const lostWithout = remembering((places) => (places.length === 0 ? lost : play(lab, plan, places).lost))
   const wrong = plan.flatMap((move, place) => {
     const part = parts[place]
     if (part === undefined) return []
@@ -129,4 +166,55 @@ export function misjudged(lab: Lab, plan: readonly Move[]): readonly string[] {
     return isBorneOut ? [] : [`${nameOf(move)}: ${part}`]
   })
   return lost.all > 0 && !parts.includes('caused') ? [...wrong, `nobody caused ${lost.all} losses`] : wrong
+}
+
+/** A sentence without the names that differ from one history to the next. */
+const plainly = ({ text }: Told): string => text.en.replaceAll(/\bweb-[\w-]+/g, 'web-*')
+
+/** Events in two histories that are this close together count as the same. */
+const NEAR_MICROS = 4_000_000
+
+/** More acts than this are not left out together, because each history takes a second. */
+const MOST_OTHERS = 2
+
+/** The lines that a card gives as results of its act, although they would have come without it. */
+export function miscredited(lab: Lab, plan: readonly Move[]): readonly string[] {
+  const { session } = lab
+  const history = remembering((without) => {
+    const { times } = play(lab, plan, without)
+    return { times, story: storyOf(session, session.length), end: session.cursor }
+  })
+  const { times, story, end } = history([])
+  const { cards } = narrationAt(story, end, end)
+  /** The number of events with the same sentence at the same time. */
+  const countOf = (one: Told, without: readonly number[]): number => {
+    const other = history(without)
+    // A command that is left out takes no time, so each history has its own clock.
+    const last = times.findLastIndex((at) => at <= one.at)
+    const due = one.at - (times[last] ?? 0) + (other.times[last] ?? 0)
+    const same = other.story.told.filter(
+      (it) => plainly(it) === plainly(one) && Math.abs(it.at - due) < NEAR_MICROS,
+    )
+    return new Set(same.map(({ seq }) => seq)).size
+  }
+  return plan.flatMap((move, place) => {
+    const card = cards.find(({ at }) => Math.abs(at - (times[place] ?? 0)) < SAME_MICROS)
+    // A line that names another act as its cause is no claim of this one.
+    const claims = (card?.lines ?? []).filter(
+      ({ isNoResult, text }) => !isNoResult && !text.en.includes(', after you'),
+    )
+    return claims.flatMap((line) => {
+      const one = story.told.find(
+        ({ act, key, at }) => act === card?.id && key === line.key && at === line.at,
+      )
+      if (one === undefined) return []
+      const others = [...plan.keys()].filter(
+        (other) => other !== place && (times[other] ?? 0) < one.at + NEAR_MICROS,
+      )
+      const isBorneOut = subsetsOf(others)
+        .filter(({ length }) => length <= MOST_OTHERS)
+        .some((some) => countOf(one, some) > countOf(one, [...some, place]))
+      return isBorneOut ? [] : [`${nameOf(move)}: ${plainly(one)}`]
+    })
+  })
 }

@@ -1,5 +1,6 @@
 // Lanes from a Service's line to the ports of the Pods in its rules. The lanes follow the rules, even if those are out of date: a
-// dead Pod keeps its lane until the rules have changed.
+// dead Pod keeps its lane until the rules have changed. A Pod that has restarted with another address than the listed one looks
+// healthy, so its lane shows the break.
 
 import { useView } from '../../store/view.ts'
 import type { Layout } from '../places/scene.ts'
@@ -10,12 +11,17 @@ export function Lanes({ layout }: { readonly layout: Layout }) {
   const pods = useView(({ stage }) => stage.pods)
   const nodes = useView(({ stage }) => stage.nodes)
   const ports = portsOf(layout, pods, nodes)
+  const named = new Map(Object.values(pods).map((pod) => [`${pod.namespace}/${pod.name}`, pod]))
   return Object.entries(layout.bands).flatMap(([name, band], index) => {
-    const { led = [], listed = [], behind = {} } = services?.[name] ?? {}
-    const nodeOf = new Map(Object.values(pods).map((pod) => [`${pod.namespace}/${pod.name}`, pod.node ?? '']))
+    const { led = [], listed = [], behind = {}, addresses = {} } = services?.[name] ?? {}
+    const isAstray = (pod: string): boolean => {
+      const real = named.get(pod)?.sandboxIp ?? null
+      return real !== null && real !== (addresses[pod] ?? real)
+    }
     /** Where machines have lists, a lane leads from the list of the Pod's own machine. */
     const isLed = (pod: string): boolean =>
-      led.includes(pod) && (layout.lists === null || behind[nodeOf.get(pod) ?? '']?.includes(pod) !== false)
+      led.includes(pod) &&
+      (layout.lists === null || behind[named.get(pod)?.node ?? '']?.includes(pod) !== false)
     // The old rules of a machine that the cluster has given up lead no visitors.
     const isUsed = (pod: string): boolean =>
       layout.lists !== null ||
@@ -25,7 +31,7 @@ export function Lanes({ layout }: { readonly layout: Layout }) {
     return [...new Set([...led.filter(isUsed), ...listed])].map((pod) => {
       const port = ports.get(pod)
       if (port === undefined) return null
-      const state = !isLed(pod) ? 'coming' : listed.includes(pod) ? 'open' : 'old'
+      const state = !isLed(pod) ? 'coming' : isAstray(pod) ? 'astray' : listed.includes(pod) ? 'open' : 'old'
       return index === 0 ? (
         <i
           key={`${name} ${pod}`}

@@ -14,9 +14,6 @@ export function Lists({ layout: { bands }, lists }: ListsProps) {
   const texts = useTexts().stage
   const [[name = '', band] = []] = Object.entries(bands)
   const service = useView(({ views }) => views.services?.[name])
-  const addresses = new Map(
-    Object.values(useView(({ stage }) => stage.pods)).map((pod) => [`${pod.namespace}/${pod.name}`, pod.ip]),
-  )
   if (service === undefined || band === undefined) return null
   return (
     <>
@@ -37,7 +34,7 @@ export function Lists({ layout: { bands }, lists }: ListsProps) {
             {pods.map((pod) => (
               <span key={pod} className={service.listed.includes(pod) ? '' : 'is-gone'}>
                 <code>{pod.slice(pod.lastIndexOf('-') + 1)}</code>
-                <code>{addresses.get(pod) ?? service.oldAddresses[pod]}</code>
+                <code>{service.addresses[pod]}</code>
               </span>
             ))}
           </div>

@@ -1,0 +1,40 @@
+// The last write that decided an object's fate: it created it, changed its labels, or began to delete it. After a repair or a
+// change of the leader, components read everything again. All that they learn then has that as its cause, also what a later act
+// has asked for. The credit goes back to that act.
+import { parseRegistryKey } from '../../projections/facts.ts'
+import type { CauseLookup } from '../../projections/lookup.ts'
+import type { StorageEvent } from '../../projections/newest-writes.ts'
+import { ELECTED } from '../../projections/standstill.ts'
+import type { KubeObject } from '../../sim/api/objects.ts'
+import { actBehind, menderOf, originOf, turnedTo } from './credit.ts'
+import { requestOf } from './obstacles.ts'
+import { ownerOf } from './scene.ts'
+import type { Act, Story } from './story.ts'
+
+export function noteFate(story: Story, event: StorageEvent, events: CauseLookup): Story {
+  const now = event.op === 'put' ? (event.object as KubeObject) : null
+  const before = (event.previous ?? null) as KubeObject | null
+  const object = now ?? before
+  const uid = object?.metadata?.uid
+  if (object === null || uid === undefined || parseRegistryKey(event.key).resource === 'events') return story
+  const fate = Math.max(story.fates.get(uid) ?? 0, story.fates.get(ownerOf(object)?.uid ?? '') ?? 0)
+  const turned = fate === 0 ? story : turnedToLaterAct(story, event, fate, events)
+  const isFate =
+    before === null || (isLeaving(now) && !isLeaving(before)) || labelsOf(now) !== labelsOf(before)
+  return isFate ? { ...turned, fates: turned.fates.put(uid, event.seq) } : turned
+}
+
+function turnedToLaterAct(story: Story, event: StorageEvent, fate: number, events: CauseLookup): Story {
+  const act = menderOf(story, originOf(story, event.seq, events).act)
+  if (act === undefined || !onlyPassesOn(act)) return story
+  const asked = actBehind(story, fate, events)
+  return asked > act.seq ? turnedTo(story, requestOf(event, events), asked) : story
+}
+
+const onlyPassesOn = ({ what, about }: Act): boolean =>
+  what.kind === 'heal' || (what.kind === 'fault' && [...ELECTED].some((kind) => about.has(kind)))
+
+const labelsOf = (object: KubeObject | null): string => JSON.stringify(object?.metadata.labels)
+
+const isLeaving = (object: KubeObject | null): boolean =>
+  object === null || object.metadata.deletionTimestamp !== undefined
