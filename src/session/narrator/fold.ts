@@ -126,9 +126,12 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
   }
   if (isBackground(telling, act)) return story
   const concerned = new Set([...tellersOf(story, act, telling), ...explaining])
-  // The card of another fault only closes its own story with the sentence.
+  // The card of another fault, or of an earlier command that didn't ask for this, only closes its own story with the sentence.
+  const wish = telling.fulfils === undefined ? undefined : wishFor(story, telling.fulfils)
   const isCopy = (one: Act): boolean =>
-    one !== act && isLasting(one) && isLasting(act) && !explaining.includes(one)
+    one.what.kind === 'command'
+      ? one.seq < act.seq && one !== wish
+      : one !== act && isLasting(one) && isLasting(act) && !explaining.includes(one)
   const told = [...concerned].flatMap(
     (one) => toldOn(story, one, event, isCopy(one) ? { ...telling, isNoResult: true } : telling) ?? [],
   )

@@ -19,12 +19,14 @@ export function noteVisit(story: Story, event: PacketEvent, events: CauseLookup)
   const last = story.losses.get(service)
   if (service === '' || (kind === 'answered' && last === undefined)) return story
   const { at } = event
-  const wholeAt = story.visits.services[service]?.share === 100 ? at : null
+  const visited = story.visits.services[service]
+  const wholeAt = visited?.share === 100 ? at : null
   const now: Loss =
     kind === 'answered' && last !== undefined
       ? { ...last, answered: last.answered + 1, wholeAt: last.wholeAt ?? wholeAt }
       : {
           since: last?.since ?? at,
+          isFirst: last?.isFirst ?? !visited?.whole.columns.some(({ ok }) => ok > 0),
           at,
           answered: 0,
           wholeAt,

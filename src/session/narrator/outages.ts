@@ -127,12 +127,12 @@ export const hasDeleted = ({ what, refused }: Act, service: string): boolean =>
   )
 
 /** The Pods with the labels that a Service selects, ready or not. */
-export const podsOfService = (stored: Stored, { metadata, spec }: Service): readonly Pod[] =>
-  objectsOf<Pod>(stored, 'pods').filter(
-    (pod) =>
-      pod.metadata.namespace === metadata.namespace &&
-      selectorMatches(selectorFromMap(spec.selector ?? {}), pod.metadata.labels),
-  )
+export const podsOfService = (stored: Stored, service: Service): readonly Pod[] =>
+  objectsOf<Pod>(stored, 'pods').filter((pod) => selects(service, pod))
+
+export const selects = ({ metadata, spec }: Service, pod: Pod): boolean =>
+  pod.metadata.namespace === metadata.namespace &&
+  selectorMatches(selectorFromMap(spec.selector ?? {}), pod.metadata.labels)
 
 /** As kubectl takes it: `app=web,tier=front`. */
 export const labelsText = (labels: Readonly<Record<string, string>> = {}): string =>

@@ -29,6 +29,31 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     ['You began to drain node-2'],
   ],
   [
+    'controllers that are started lose no requests by removing the Pods that nobody wants',
+    [
+      send,
+      CONTROLLERS,
+      'scale deployment web --replicas=0',
+      MEND,
+      'set image deployment/web nginx=nginx:1.28',
+      30,
+    ],
+    /requests to web (are|were|got)/,
+    ['You scaled Deployment web to 0'],
+  ],
+  [
+    'nor by removing those of a deleted Deployment',
+    [send, CONTROLLERS, 'delete deployment web', MEND, 30],
+    /requests to web (are|were|got)/,
+    ['You deleted Deployment web'],
+  ],
+  [
+    'nor by evicting those that a taint repels',
+    [send, CONTROLLERS, 'taint node --all a=b:NoExecute', MEND, 30],
+    /requests to web (are|were|got)/,
+    ['You changed the taints of node-1, node-2 and node-3'],
+  ],
+  [
     'a scheduler that is started says why it waits',
     [SCHEDULER, 5, MEND],
     /waits at least 15 seconds/,

@@ -45,7 +45,7 @@ export function narrationAt(
     const own = told.filter((one) => one.act === known.seq)
     const act = failsLater(known, own, cursor) ? { ...known, refused: false } : known
     const headline = own.some(isSlip) ? headlineOfSlip(act, act === newest) : headlineOf(act)
-    if (headline === null) return []
+    if (headline === null || isSentAnew(act, done)) return []
     return [
       cardOf(
         act,
@@ -58,6 +58,15 @@ export function narrationAt(
   const happenings = done.flatMap((act) => happeningOf(act, told, moment) ?? [])
   return { cards, happenings: happenings.sort((a, b) => a.at - b.at) }
 }
+
+/** One button stops the visitors and sends new ones. Only the second half gets a card. */
+const isSentAnew = ({ what: stop, at }: Act, acts: readonly Act[]): boolean =>
+  stop.kind === 'visits' &&
+  stop.stop &&
+  acts.some(
+    ({ what, at: then }) =>
+      what.kind === 'visits' && what.service === stop.service && then > at && then < at + SETTLED_MICROS,
+  )
 
 /** True for a command that is still running. Its headline must not tell of a failure that is yet to come. */
 const failsLater = ({ seq, at }: Act, own: readonly Told[], cursor: number): boolean =>
@@ -117,7 +126,10 @@ function cardOf(
   const named = lines.filter(
     (one) => one.result !== null && !one.isNoResult && one.at < mended && !isRecovery(one),
   )
-  const outcome = (named.findLast(({ tone }) => tone !== 'plain') ?? named.at(-1))?.result ?? null
+  // Looking back, lost requests matter more than the states in between. The graph names the same acts.
+  const isOver = act.what.kind === 'heal' || mended <= cursor
+  const loss = isOver ? named.findLast((one) => one.loss?.part === 'caused') : undefined
+  const outcome = (loss ?? named.findLast(({ tone }) => tone !== 'plain') ?? named.at(-1))?.result ?? null
   // A future sentence needs no name if the card already has the same result.
   const lineAhead = (one: Told): NarrationLine =>
     lineOf({

@@ -180,6 +180,8 @@ export interface Rules {
 /** A time in which requests to a Service are lost. */
 export interface Loss {
   readonly since: number
+  /** True if no visitor had an answer before. */
+  readonly isFirst: boolean
   /** The last lost request. */
   readonly at: number
   /** The number of requests that were answered since then. */

@@ -23,9 +23,7 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     const repair = found !== undefined && wasLeftOut(service, found, story) ? undefined : found
     const name = shortName(service)
     const how = leftOut(behind)
-    // Visitors who came before the Service worked have had no answer before.
-    const isFirst = story.acts.every(({ seq, what }) => !blamed.has(seq) || what.kind === 'visits')
-    const [again, chinese] = isFirst && blamed.size > 0 ? ['now', '现在'] : ['again', '又']
+    const [again, chinese] = loss.isFirst ? ['now', '现在'] : ['again', '又']
     const open = [...blamed].filter((act) => act === causes.at(-1)?.act || !wasLongOver(act, loss, story))
     return [...new Set([...open, ...(repair === undefined ? [] : [repair.seq])])].map((card) => ({
       key: over(service),
@@ -62,8 +60,14 @@ const isLeftOut = (behind: Act | undefined): boolean =>
   behind !== undefined && isLasting(behind) && silences(behind)
 
 function leftOut(behind: Act | undefined): Text {
-  if (behind?.what.kind !== 'fault' || !isLeftOut(behind)) return text('', '')
-  const { target } = behind.what
+  if (behind?.what.kind !== 'fault' || !isLasting(behind)) return text('', '')
+  const [target, program] = behind.what.target.split('/')
+  if (program === 'kubelet')
+    return text(
+      ` The cluster has heard nothing from the kubelet on ${target}, and has taken its Pods off the list.`,
+      `集群一直没收到 ${target} 上 kubelet 的消息，就把它的 Pod 移出了名单。`,
+    )
+  if (!silences(behind)) return text('', '')
   return text(` None goes to ${target} any more.`, `请求不再转给 ${target}。`)
 }
 

@@ -141,6 +141,8 @@ export const isStarting = ({ metadata, status }: Pod): boolean =>
   status.phase === 'Pending' &&
   (status.containerStatuses ?? []).every(({ state }) => ON_ITS_WAY.has(state?.waiting?.reason ?? ''))
 
+const canGetReady = (pod: Pod): boolean => pod.status.phase === 'Running' || isStarting(pod)
+
 /** The reason why no Pod is ready: they are starting, a user removed them, none has the right labels, or something is broken. */
 type None = 'coming' | 'gone' | 'strangers' | 'wrong'
 
@@ -308,7 +310,7 @@ export function tellEndpoints({ object, previous }: Change<EndpointSlice>, scene
     why: why === 'strangers' ? BY_LABELS : ONLY_READY,
     was: state.was,
     isSetback: now < before,
-    awaits: why === 'coming' || (now > before && staying.length > now),
+    awaits: why === 'coming' || (now > before && staying.filter(canGetReady).length > now),
     say: () => state.is,
   }
   const acts = actsBehind(whose, ready, readyBefore, scene)

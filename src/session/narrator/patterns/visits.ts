@@ -3,18 +3,19 @@ import { registryKeyOf } from '../../../projections/facts.ts'
 import type { CauseLookup } from '../../../projections/lookup.ts'
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
-import type { Pod, ReplicaSet, Service } from '../../../sim/api/objects.ts'
+import type { Pod, Service } from '../../../sim/api/objects.ts'
 import type { Message } from '../../../sim/kernel/process.ts'
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import { isMessage } from '../../../sim/kernel/trace.ts'
 import type { Target, TrafficRequest, Visit } from '../../../sim/net/traffic.ts'
 import { isCutOff, isLasting, originOf, silences } from '../credit.ts'
-import { hasCreated, ownerKey } from '../gaps.ts'
+import { hasCreated } from '../gaps.ts'
 import { visitedBy } from '../losses.ts'
 import type { PartInLoss } from '../narration-view.ts'
 import { hasDeleted, podsOfService } from '../outages.ts'
 import { actBehindRules, hasNoRules } from '../rules.ts'
 import { doesNotRun, hostOf, isListed, objectAt, readyBehind, timeOf } from '../scene.ts'
+import { actBehindLastPod, actBehindStoppedPod } from '../stopped-pods.ts'
 import type { Act, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
 import { wrongPortOf } from '../wrong-port.ts'
@@ -276,19 +277,6 @@ interface Blame extends Pick<Telling, 'about' | 'card'>, Partial<Reason> {
 
 const isOff = ({ what }: Act): boolean => what.kind === 'fault' && what.fault === 'host-down'
 
-/** The act that stopped a Pod. A repair did not: it only let the containers start again, or a controller go on. */
-function actBehindPod({ pod, node }: Target, { story, events }: Scene): number | null {
-  const change = story.objects.get(registryKeyOf(`pods/${pod}`))
-  const act = originOf(story, change?.seq ?? 0, events).act
-  if (act?.what.kind !== 'heal') return act?.seq ?? null
-  const fault = story.acts.find(({ endedAt, about }) => endedAt === act.at && about.has(node))
-  if (fault !== undefined) return fault.seq
-  const pods = ownerKey((change?.object ?? change?.previous ?? null) as Pod | null)
-  const set = objectAt<ReplicaSet>(story, `replicasets/${pods}`)
-  const asked = story.gaps.get(ownerKey(set ?? null) ?? '') ?? 0
-  return originOf(story, asked, events).act?.seq ?? null
-}
-
 function isLeaving(story: Story, { pod }: Target): boolean {
   const stored = objectAt<Pod>(story, `pods/${pod}`)
   return stored === undefined || stored.metadata.deletionTimestamp !== undefined
@@ -356,16 +344,19 @@ function laterFault({ acts }: Story, card: number, nodes: readonly string[], at:
  * the last Pod that was being deleted.
  */
 function actBehindEmptyRules(
-  story: Story,
+  scene: Scene,
   service: string,
   { entry, sent, at }: Way,
   isEmpty: boolean,
 ): number {
+  const { story } = scene
+  const isRepair = (act: number): boolean => story.acts.find(({ seq }) => seq === act)?.what.kind === 'heal'
   const behind = actBehindRules(story, entry, service, sent)
-  const emptied = story.told.findLast(({ key }) => key === endpointsKey(service))?.act
+  const told = story.told.findLast(({ key }) => key === endpointsKey(service))?.act
+  const emptied =
+    isEmpty && told !== undefined && isRepair(told) ? actBehindLastPod(service, scene) || told : told
   if (isEmpty && emptied !== undefined) return emptied
-  const isRepair = story.acts.find(({ seq }) => seq === behind)?.what.kind === 'heal'
-  return laterFault(story, isRepair ? (emptied ?? behind) : behind, [entry], at)
+  return laterFault(story, isRepair(behind) ? (emptied ?? behind) : behind, [entry], at)
 }
 
 /** The act that sent the visitors, if it came after their Service was created and before it had ever worked. */
@@ -444,7 +435,7 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
   if (target !== null && maker !== undefined)
     return { about: [target.pod], card: maker.seq, ...lostToStranger(service, target.pod) }
   if (target !== null) {
-    const behind = actBehindPod(target, scene) ?? 0
+    const behind = actBehindStoppedPod(target.pod, scene)
     const crash = isLeaving(story, target) ? undefined : crashOf(story, target.pod)
     const card =
       crash !== undefined && crash.seq >= behind ? crash.seq : laterFault(story, behind, [target.node], at)
@@ -456,7 +447,7 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     }
   }
   const isEmpty = losesAll(kind, service, scene)
-  const behind = sentTooEarly(story, service, way) ?? actBehindEmptyRules(story, service, way, isEmpty)
+  const behind = sentTooEarly(story, service, way) ?? actBehindEmptyRules(scene, service, way, isEmpty)
   const reason = isEmpty ? { why: NO_POD } : lostToEmptyRules(service, entry)
   return { about: [service], ...reason, ...(behind === 0 ? {} : { card: behind }) }
 }

@@ -217,7 +217,10 @@ const newFirst: Strategy = (rollout, replaced) => ({
 })
 
 /** This line begins with the first new Pod, and stays true while the number grows. */
-function stepByStep({ key, wanted: all, total, updated, versions, spared }: Rollout, replaced: number): Text {
+function stepByStep(
+  { key, wanted: all, total, updated, ready, versions, spared }: Rollout,
+  replaced: number,
+): Text {
   const name = shortName(key)
   const { wanted, before } = versions ?? PRESENT
   const isAlone = total === updated
@@ -240,7 +243,8 @@ function stepByStep({ key, wanted: all, total, updated, versions, spared }: Roll
         ]
   // The line stands before those about single Pods, so the final count would come too early.
   if (replaced === all) return text(`${name} replaces its Pods step by step.`, `${name} 逐步更换 Pod。`)
-  if (isAlone)
+  // Without an old Pod that works, there is nothing to keep.
+  if (isAlone || ready <= replaced)
     return text(`${name} replaces its Pods step by step: ${soFar}.`, `${name} 逐步更换 Pod：${chinese}。`)
   if (spared > 0)
     return text(

@@ -7,6 +7,7 @@ export const visits = {
   share: (percent: number) => `${percent}% OK`,
   served: 'served',
   lost: 'lost',
+  notCounting: 'Time is paused, and so is the count:',
   answered: (percent: number) => `${percent}% answered`,
   answeredNow: (percent: number) => `lately ${percent}% answered`,
   chart: (ok: number, lost: number) =>

@@ -243,6 +243,7 @@ const classOf = (state: PodState, shape: PodPlace['shape']): string =>
     state.gap ? 'is-gap' : '',
     state.stuck ? 'is-stuck' : '',
     state.isWrong ? 'is-wrong' : '',
+    state.isUnready && !state.terminating ? 'is-unready' : '',
     state.terminating ? 'is-going' : '',
     state.remains ? 'is-remains' : '',
   ]

@@ -11,13 +11,14 @@ import { useTaskStart } from '../../visits/task-start.ts'
 import type { Rect } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
 import { useLightPods } from '../pods/versions.ts'
-import { namePlaces } from './mark-names.ts'
+import { changeIn, namePlaces } from './mark-names.ts'
 import { visitedName } from './ways.ts'
 
 /** The least number of columns. They leave room for the next seconds. */
 const LEAST_COLUMNS = 40
 /** Narrower floors show the two numbers alone. */
 const LEAST_FOR_WORDS = 185
+const LEAST_FOR_NOTE = 480
 /** Above the axis; the rest is for lost visitors. */
 const ABOVE = 0.58
 const HEAD = 26
@@ -43,6 +44,7 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
   const isLight = useLightPods()
   const service = useView((view) => view.views.visits?.services[visitedName(view, name)])
   const start = useTaskStart()
+  const stands = useView(({ clock }) => !clock.playing || clock.held)
   if (service === undefined || service.whole.columns.length === 0) return null
   const whole = since(service.whole, start)
   const { columns } = whole
@@ -51,6 +53,8 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
   const most = Math.max(1, ...columns.map(({ ok, lost: bad }) => ok + bad))
   const { x, width } = rect
   const isWide = width > LEAST_FOR_WORDS
+  // Visitors walk on while the clock stands, so a number that doesn't grow would look like a fault.
+  const note = stands && service.perSecond > 0 && width > LEAST_FOR_NOTE ? texts.notCounting : ''
   const room = rect.height - HEAD - FOOT
   const axis = rect.y + HEAD + room * ABOVE
   const up = room * ABOVE - 3
@@ -79,9 +83,12 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
       <path className="floor-light" d={paths.light} />
       <path className="floor-lost" d={paths.lost} />
       <path className="floor-axis" d={`M${x} ${axis}H${x + width}`} />
-      <Marks name={name} rect={rect} letter={letter} step={step} whole={whole} />
+      <Marks name={name} rect={rect} letter={letter} step={step} whole={whole} note={note} />
       <text x={x + width} y={rect.y + 14} className="floor-sum">
-        <tspan className="floor-served">{served}</tspan>
+        {note === '' ? null : <tspan className="floor-note">{note}</tspan>}
+        <tspan dx={note === '' ? 0 : 8} className="floor-served">
+          {served}
+        </tspan>
         {isWide ? <tspan dx="5">{texts.served}</tspan> : null}
         <tspan dx="12" className={lost > 0 ? 'floor-missed' : 'floor-none'}>
           {lost}
@@ -106,10 +113,12 @@ interface MarksProps {
   readonly letter: number
   readonly step: number
   readonly whole: VisitedColumns
+  /** It stands before the sums. */
+  readonly note: string
 }
 
 /** Acts that broke or mended something, at their second. */
-function Marks({ name, rect, letter, step, whole }: MarksProps) {
+function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
   const translated = useTranslated()
   const marks = useView(
     useShallow(({ timeline, clock }) => timeline.marks.filter(({ at }) => at <= clock.now)),
@@ -117,19 +126,23 @@ function Marks({ name, rect, letter, step, whole }: MarksProps) {
   const docker = useView(
     ({ stage }) => Object.values(stage.hosts).find(({ role }) => role === 'docker')?.name,
   )
+  // No narrator speaks in a lesson. Each of its commands is there for a reason.
+  const isLesson = useView(({ lesson }) => lesson !== null && !lesson.away)
   const scope = useView(scopeOf)
   const parts = useBlame((blame) => (blame.scope === scope ? blame.parts : undefined))
   const shown = marks.flatMap(({ id, kind, at, label, target = '' }) => {
     const losses = parts?.get(at) ?? null
-    if (kind !== 'fault' && kind !== 'heal' && (kind !== 'command' || losses === null)) return []
+    const brief = isLesson ? changeIn(label.en) : undefined
+    const isOfCommand = kind === 'command' && (losses !== null || brief !== undefined)
+    if (kind !== 'fault' && kind !== 'heal' && !isOfCommand) return []
     if ((target.split('/')[0] === docker) !== (name === docker)) return []
     const x = rect.x + ((at / 1_000_000 - whole.from) / whole.length) * step
     if (x < rect.x || x > rect.x + rect.width) return []
-    const text = translated(label)
+    const text = brief ?? translated(label)
     return [
       {
         key: `${id} ${at}`,
-        kind: losses?.part === 'ended' || kind === 'heal' ? 'heal' : 'fault',
+        kind: losses?.part === 'ended' ? 'heal' : kind === 'command' && losses !== null ? 'fault' : kind,
         losses,
         x,
         text,
@@ -137,7 +150,7 @@ function Marks({ name, rect, letter, step, whole }: MarksProps) {
       },
     ]
   })
-  const places = namePlaces(shown, { ...rect, sums: SUMS * letter })
+  const places = namePlaces(shown, { ...rect, sums: SUMS * letter + textWidth(note, letter) })
   const bottom = rect.y + rect.height
   return shown.map((mark) => {
     const place = places.get(mark)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Mark } from './mark-names.ts'
-import { namePlaces } from './mark-names.ts'
+import { changeIn, namePlaces } from './mark-names.ts'
 
 type Part = NonNullable<Mark['losses']>['part']
 
@@ -49,5 +49,17 @@ test('without losses the newest acts have names, and no name covers another one 
   expect(placesOf([25, null], [40, null], [290, null])).toEqual([
     [290, 196],
     [40, 44],
+    [25, 29, 'above'],
   ])
+})
+
+test.each([
+  [`patch service shop -p '{"spec":{}}'`, 'patch service shop'],
+  ['kubectl set image deployment/web nginx=nginx:1.29', 'set image deployment/web'],
+  ['drain node-1 --ignore-daemonsets', 'drain node-1'],
+  ['delete pod shop-76b965fb4c-n422n --wait=false', 'delete pod shop…n422n'],
+  ['get pods', undefined],
+  ['docker stop shop', undefined],
+])('in a lesson, "%s" is named %s', (line, name) => {
+  expect(changeIn(line)).toBe(name)
 })

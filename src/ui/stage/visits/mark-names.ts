@@ -1,4 +1,5 @@
-// Chooses the acts that get a name on the floor. Names stand in a row below it; a cause without room there gets its name above.
+// Chooses the acts that get a name on the floor. Names stand in a row below it; a cause without room there gets its name above,
+// and so does any act while no cause is known.
 // Once some act has lost requests, only those with a part in that are named: a harmless name where the losses begin would get the blame.
 import type { NarrationCard } from '../../../protocol/views.ts'
 
@@ -54,7 +55,7 @@ export function namePlaces<One extends Mark>(
     const width = group.reduce((sum, one) => sum + one.width + COMMA_WIDTH, -COMMA_WIDTH)
     const after: Span = [x, x + GAP + width]
     const before: Span = [x - GAP - width - ARROW_WIDTH, x]
-    const rows = group.every((one) => causes.includes(one)) ? [below, above] : [below]
+    const rows = causes.length === 0 || group.every((one) => causes.includes(one)) ? [below, above] : [below]
     const found = [after, before]
       .flatMap((span) => rows.map((row) => ({ span, row })))
       .find(
@@ -83,3 +84,10 @@ export function namePlaces<One extends Mark>(
   }
   return places
 }
+
+const CHANGE =
+  /^(?:kubectl )?((?:delete|drain|label|patch|rollout (?:undo|restart)|scale|set|taint) [^ -]\S*(?: [^ -]\S*)?)/
+
+/** The first words of a line that changes what runs, such as `patch service shop`. Undefined for all other lines. */
+export const changeIn = (line: string): string | undefined =>
+  CHANGE.exec(line)?.[1]?.replace(/-[a-z0-9]{8,10}-(?=[a-z0-9]{5}$)/, '…')

@@ -1,0 +1,57 @@
+// The cards of earlier acts, when later ones have followed.
+import { expect, test } from 'vitest'
+import type { Step } from './testing/lab.ts'
+import { Lab, textOf } from './testing/lab.ts'
+
+const lab = new Lab()
+const visit =
+  (name: string): Step =>
+  ({ session }) =>
+    session.act({ do: 'send-requests', service: `default/${name}` })
+const cut = (target: string): Step => ({ fault: 'host-down', target })
+const MISSPELT = [
+  'create deployment shop --image=ngnix --replicas=3',
+  8,
+  'expose deployment shop --port=80',
+  3,
+]
+const CORRECTED = 'set image deployment/shop ngnix=nginx'
+const told = (): string => lab.cards().map(textOf).join('\n')
+
+test('a rollout that is over gets no credit for the Pods of a later command', () => {
+  lab.try(...MISSPELT, CORRECTED, 30, 'scale deployment shop --replicas=5', 10)
+  expect(lab.cardsThatSay(/has [45] Pods on its list/)).toEqual(['You scaled Deployment shop to 5'])
+})
+
+test('a Service that has never worked keeps no old Pods that work, and does not answer "again"', () => {
+  lab.try(...MISSPELT, visit('shop'), 5, CORRECTED, 2)
+  expect(told()).toMatch(/step by step/)
+  expect(told()).not.toMatch(/Old Pods that work/)
+  expect(told()).toMatch(/gets an answer now/)
+})
+
+test('a power cut that is over is remembered by its lost requests', () => {
+  lab.try(visit('web'), 5, cut('node-2'), 70)
+  expect(lab.cards().at(-1)?.outcome?.en).toBe('Unknown')
+  lab.do({ heal: 'fault-1' })
+  expect(lab.cards().at(-2)?.outcome?.en).toBe('requests were lost')
+})
+
+test('a recovery that nobody has brought about says where it comes from', () => {
+  lab.try(visit('web'), 5)
+  const { name, node } = lab.pod()
+  lab.do({ fault: 'process-down', target: `${node}/kubelet` })
+  lab.do({ fault: 'container-crash', target: `default/${name}` })
+  expect(told()).toMatch(/answer again\. The cluster has heard nothing from the kubelet/)
+})
+
+test('visitors that are sent anew have one card', () => {
+  lab.try(
+    visit('web'),
+    5,
+    ({ session }) => session.act({ do: 'stop-requests', service: 'default/web' }),
+    visit('web'),
+    5,
+  )
+  expect(told()).not.toMatch(/You stopped/)
+})
