@@ -149,6 +149,23 @@ test('after a power cut the clicker goes where the button says, and the cause st
   ).toBeInViewport()
 })
 
+test('in front of a class, time waits at each moment with trouble', { tag: '@rare' }, async ({
+  page,
+  open,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  const vitrine = await open({ query: { scenario: 'rolling-update', step: 'fourth-runs', present: '1' } })
+  await vitrine.settled()
+  const cut = (await vitrine.state()).now
+  await page.evaluate(async () => {
+    await window.vitrine!.fault({ fault: 'host-down', target: 'node-2' })
+    await window.vitrine!.play()
+  })
+  await expect(page.getByRole('status').getByText(vitrine.texts.timeline.held)).toBeAttached()
+  await expect(vitrine.narration.getByText(/get no answer/).first()).toBeVisible()
+  expect((await vitrine.state()).now - cut).toBeLessThan(5_000_000)
+})
+
 interface Screen {
   readonly width: number
   readonly height: number

@@ -182,3 +182,43 @@ test('time goes on when the pointer only passes a button', { tag: '@rare' }, asy
   const before = await now()
   await expect.poll(now).toBeGreaterThan(before)
 })
+
+test('news does not scroll the history away from somebody who reads it', { tag: '@rare' }, async ({
+  page,
+  open,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  await page.evaluate(async () => {
+    await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
+    await window.vitrine!.seek({ at: (await window.vitrine!.state()).now + 20_000_000 })
+    for (let name = 0; name < 20; name++) await window.vitrine!.kubectl(`create configmap c${name}`)
+    await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
+  })
+  await vitrine.narration.getByRole('button', { name: /earlier/ }).click()
+  await vitrine.pass(60)
+  const box = page.locator('.narrator-scroll')
+  const scrolled = (): Promise<number> => box.evaluate(({ scrollTop }) => scrollTop)
+  await expect(vitrine.narration.locator('.narrator-next')).toContainText('evicts')
+  await expect.poll(scrolled).toBeGreaterThan(0)
+  await box.hover()
+  await page.mouse.wheel(0, -2_000)
+  await expect.poll(scrolled).toBe(0)
+  await vitrine.pass(360)
+  await expect(vitrine.narration.locator('[data-newest]')).toContainText('ready')
+  await page.waitForTimeout(500)
+  expect(await scrolled()).toBe(0)
+})
+
+test('time waits behind the link to this moment', { tag: '@rare' }, async ({ page, open }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const now = async (): Promise<number> => (await vitrine.state()).now
+  await page.evaluate(() => window.vitrine!.play())
+  await page.getByRole('banner').getByRole('button', { name: 'Share' }).click()
+  await expect(page.getByRole('button', { name: vitrine.texts.share.copy })).toBeEnabled()
+  const shared = await now()
+  await page.waitForTimeout(1_000)
+  expect(await now()).toBe(shared)
+  await page.keyboard.press('Escape')
+  await expect.poll(now).toBeGreaterThan(shared)
+})

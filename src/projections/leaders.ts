@@ -42,3 +42,13 @@ export function noteLoss(stage: Picture, { target, step, at }: Recorded<'process
     return lead(next, kind, { ...leader, lostAt: step === 'thawed' ? null : (leader.lostAt ?? at) })
   }, stage)
 }
+
+/** A leader by Lease can do nothing while its machine is cut off. It notices that only ten seconds later. */
+export function noteCutOff(stage: Picture, { fault, target, step, at }: Recorded<'fault'>): Picture {
+  if (fault !== 'partition') return stage
+  return stage.leaders.entries().reduce((next, [kind, leader]) => {
+    const process = stage.processes.get(leader.id)
+    if (kind === 'etcd' || process?.host !== target || process.leader !== true) return next
+    return lead(next, kind, { ...leader, lostAt: step === 'healed' ? null : (leader.lostAt ?? at) })
+  }, stage)
+}

@@ -1,6 +1,7 @@
 // The importance of each event (see `Level`). Components make noise all the time: heartbeats, lease renewals, compaction. All
 // consequences of noise are noise. Every other event has an author, and belongs to the story.
 
+import type { DockerRequestMessage } from '../sim/api/docker-engine.ts'
 import type { ApiMessage } from '../sim/api/messages.ts'
 import type { Delivery, Message } from '../sim/kernel/process.ts'
 import type { TraceEvent } from '../sim/kernel/trace.ts'
@@ -94,6 +95,8 @@ function messageStanding(event: Delivery): Level {
     return (event.message as ApiMessage & { type: 'watch' }).event.type === 'BOOKMARK' ? 'noise' : 'story'
   }
   if (event.type === 'etcd-request') return etcdStanding(event)
+  if (event.type === 'docker')
+    return 'isPoll' in (event.message as DockerRequestMessage).call ? 'noise' : 'story'
   if (event.type === 'health-check' || event.type === 'visitor-turn') return 'noise'
   if (event.type === 'traffic-request') return isOneOfMany(event) ? 'noise' : 'story'
   if (event.type !== 'request') return 'story'

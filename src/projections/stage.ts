@@ -8,7 +8,7 @@ import type { Delivery } from '../sim/kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../sim/kernel/trace.ts'
 import { isMessage } from '../sim/kernel/trace.ts'
 import { parseApiPath, processKind } from './facts.ts'
-import { noteElection, noteLease, noteLoss } from './leaders.ts'
+import { noteCutOff, noteElection, noteLease, noteLoss } from './leaders.ts'
 import { sentenceOf } from './phrases/index.ts'
 import type { Text } from './phrases/phrase.ts'
 import { same } from './phrases/phrase.ts'
@@ -204,7 +204,7 @@ function foldRecorded(stage: Picture, event: RecordedEvent): Picture {
         event.step === 'healed'
           ? stage.faults.remove(id)
           : stage.faults.put(id, { id, fault, target, since: event.at, until })
-      return change(stage, 'faults', faults)
+      return noteCutOff(change(stage, 'faults', faults), event)
     }
     default:
       return stage

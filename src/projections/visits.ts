@@ -5,6 +5,7 @@ import type { RecordedEvent, TraceEvent } from '../sim/kernel/trace.ts'
 import { isMessage } from '../sim/kernel/trace.ts'
 import type { Target, TrafficRequest, Visit } from '../sim/net/traffic.ts'
 import type { SendRequestsMessage, StopRequestsMessage } from '../sim/net/visitors.ts'
+import { parseRegistryKey, registryKeyOf } from './facts.ts'
 import type { VirtualServer } from './services.ts'
 import type { View } from './view.ts'
 import type { VisitedColumn, VisitedColumns } from './visited-columns.ts'
@@ -96,6 +97,8 @@ interface Visitor {
 export interface VisitsState extends Visits {
   /** The last visitors of each Service, in the order of their arrival. */
   readonly visitors: Readonly<Record<string, readonly Visitor[]>>
+  /** The visited Services that have been deleted. New rules don't mention them. */
+  readonly deleted: readonly string[]
 }
 
 const MOST_SECONDS = 60
@@ -114,7 +117,7 @@ const SHARED_BY = 18
 const MOST_ENDED = 48
 
 export const visitsView: View<VisitsState, Visits> = {
-  initial: { streams: {}, services: {}, journeys: [], visitors: {} },
+  initial: { streams: {}, services: {}, journeys: [], visitors: {}, deleted: [] },
   fold: foldVisits,
   show: ({ streams, services, journeys }) => ({ streams, services, journeys }),
 }
@@ -125,7 +128,23 @@ function foldVisits(visits: VisitsState, event: TraceEvent): VisitsState {
   if (event.type === 'process' && event.step === 'down') return takeAlong(visits, event.target)
   if (event.type === 'host' && event.step === 'down') return losePower(visits, event.target)
   if (event.type === 'network' && event.step === 'rules-synced') return followRules(visits, event)
+  if (event.type === 'storage') return noteService(visits, event)
   return event.type === 'command' ? noteVisitors(visits, event) : visits
+}
+
+const SERVICES = registryKeyOf('services/')
+
+function noteService(
+  visits: VisitsState,
+  { key, op }: RecordedEvent & { readonly type: 'storage' },
+): VisitsState {
+  if (!key.startsWith(SERVICES)) return visits
+  const name = parseRegistryKey(key).object
+  if (!(name in visits.services) || visits.deleted.includes(name) === (op !== 'put')) return visits
+  return {
+    ...visits,
+    deleted: op === 'put' ? visits.deleted.filter((one) => one !== name) : [...visits.deleted, name],
+  }
 }
 
 /** A request starts, or a machine forwards it. */
@@ -169,7 +188,7 @@ function followRules(visits: VisitsState, event: RecordedEvent & { readonly type
   let now = visits
   for (const [name, visitors] of Object.entries(visits.visitors)) {
     const own = rules.filter((one) => one.name.split(':')[0] === name)
-    if (own.length === 0) continue
+    if (own.length === 0 && !visits.deleted.includes(name)) continue
     const addresses = own.flatMap(({ realServers }) => realServers.map(addressOf))
     const isPossible = ({ entrance, address, ok }: Pick<Visitor, 'entrance' | 'address' | 'ok'>): boolean =>
       entrance !== machine ||

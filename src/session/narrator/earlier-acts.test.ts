@@ -55,3 +55,23 @@ test('visitors that are sent anew have one card', () => {
   )
   expect(told()).not.toMatch(/You stopped/)
 })
+
+test('the members of etcd are remembered by the majority that they took and gave back', () => {
+  lab.try(visit('web'), cut('etcd-1'), cut('etcd-2'), cut('node-2'), 30, { heal: 'fault-1' }, 60, {
+    heal: 'fault-2',
+  })
+  const [, , lost, , back] = lab.cards().map(({ outcome }) => outcome?.en)
+  expect([lost, back]).toEqual(['no majority for a while', 'majority again'])
+})
+
+test('a machine that has just started is not blamed for requests to a deleted Service', () => {
+  lab.try(
+    visit('web'),
+    cut('node-1'),
+    60,
+    ({ session }) => session.act({ do: 'heal', id: 'fault-1' }),
+    'delete service web',
+    10,
+  )
+  expect(told()).not.toMatch(/lost its forwarding rules/)
+})

@@ -58,3 +58,18 @@ test.each([
   lab.try(...steps, 30)
   expect(lab.cardsThatSay(/takes over\. For/)).toEqual([`You stopped ${scheduler}`])
 })
+
+test('a leader whose machine is cut off has done nothing since, and an earlier power cut has no part in it', () => {
+  const other = host.endsWith('3') ? 'control-plane-2' : 'control-plane-3'
+  lab.try(
+    { fault: 'host-down', target: other },
+    30,
+    { heal: 'fault-1' },
+    20,
+    { fault: 'partition', target: host },
+    30,
+  )
+  const own = [`You cut the network of ${host}`]
+  expect(lab.cardsThatSay(new RegExp(`${scheduler} c.* be sure`))).toEqual(own)
+  expect(lab.cardsThatSay(/For 1[3-9] s, no new Pod could get a node/)).toEqual(own)
+})

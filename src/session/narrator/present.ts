@@ -126,10 +126,13 @@ function cardOf(
   const named = lines.filter(
     (one) => one.result !== null && !one.isNoResult && one.at < mended && !isRecovery(one),
   )
-  // Looking back, lost requests matter more than the states in between. The graph names the same acts.
+  // Looking back, etcd's majority and lost requests matter more than the states in between. The graph names the same acts.
   const isOver = act.what.kind === 'heal' || mended <= cursor
-  const loss = isOver ? named.findLast((one) => one.loss?.part === 'caused') : undefined
-  const outcome = (loss ?? named.findLast(({ tone }) => tone !== 'plain') ?? named.at(-1))?.result ?? null
+  const main = isOver
+    ? (named.findLast(({ key, tone }) => key === 'majority' && tone !== 'plain') ??
+      named.findLast(({ loss }) => loss?.part === 'caused'))
+    : undefined
+  const outcome = (main ?? named.findLast(({ tone }) => tone !== 'plain') ?? named.at(-1))?.result ?? null
   // A future sentence needs no name if the card already has the same result.
   const lineAhead = (one: Told): NarrationLine =>
     lineOf({

@@ -61,7 +61,7 @@ test('who had stopped itself is back at work thanks to whoever mended etcd', () 
     true,
     false,
   ])
-  expect(cards[1]?.outcome?.en).toMatch(/^kube-scheduler-1 waited for etcd$/)
+  expect(cards[1]?.outcome?.en).toBe('no majority for a while')
 })
 
 test('a rollout is complete, and an old Pod on a machine without power is still there', () => {

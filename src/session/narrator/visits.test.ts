@@ -124,3 +124,9 @@ test('a node that is reconnected does not make up for the requests that it has m
   // Five a second, and two more from the second before.
   expect(Math.max(...seconds.map(({ ok, lost }) => ok + lost))).toBeLessThanOrEqual(7)
 })
+
+test('the percentage is 0 three seconds after the Service was deleted', () => {
+  const lab = new Lab()
+  lab.try(send, 5, 'delete service web', 2)
+  expect(shareIn(lab)).toBe(0)
+})

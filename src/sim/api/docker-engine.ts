@@ -44,6 +44,11 @@ export interface DockerContainer {
   readonly address: string
 }
 
+interface Polled {
+  /** True if the client asks again and again, where the real one keeps a stream open. */
+  readonly isPoll?: true
+}
+
 interface DockerMethods {
   /** Pulls the image first where it is missing, which the real client asks for in a call of its own. */
   Create: {
@@ -56,9 +61,9 @@ interface DockerMethods {
   Remove: { readonly call: Named & { readonly force: boolean }; readonly result: object }
   /** Answers when the container has ended. */
   Wait: { readonly call: Named; readonly result: { readonly exitCode: number } }
-  List: { readonly call: object; readonly result: { readonly containers: readonly DockerContainer[] } }
+  List: { readonly call: Polled; readonly result: { readonly containers: readonly DockerContainer[] } }
   Logs: {
-    readonly call: Named & { readonly tailLines: number | null; readonly timestamps: boolean }
+    readonly call: Named & Polled & { readonly tailLines: number | null; readonly timestamps: boolean }
     readonly result: { readonly text: string }
   }
   Exec: {

@@ -166,7 +166,11 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   // Until the first act of a task, its own text is what the reader needs.
   const takenAt = useView(({ lesson }) => lesson?.challenge?.takenAt ?? -1)
   const isFollowed = open !== undefined && open === cards.at(-1) && open.at >= takenAt
-  useNewsInSight(scroller, isFollowed ? `${newsOf(all, cards)} ${judged} ${hasTask}` : null)
+  useNewsInSight(
+    scroller,
+    isFollowed ? `${newsOf(all, cards)} ${judged} ${hasTask}` : null,
+    `${newest} ${skippedAt}`,
+  )
   const readOn = useReadOn(scroller, `${open?.id} ${newsOf(all, cards)}`)
   if (open === undefined) return null
   const stuck = cards.findLast(({ hasStuckPods }) => hasStuckPods)

@@ -13,14 +13,14 @@ import type { Offer } from './offer.ts'
 import { lastsMillis, offerNow } from './offer.ts'
 import { Sentence } from './sentence.tsx'
 import type { Moment } from './times.ts'
-import { nextMoment, tenthsOf } from './times.ts'
+import { endsInTrouble, nextMoment, tenthsOf } from './times.ts'
 
 /** In front of a class, time waits this long before what comes next: the teacher talks, and the key must do what the button says. */
 const LONG_MICROS = 10_000_000
 
-function useWaitForClass(wait: number): void {
+function useWaitForClass(isWorthIt: boolean): void {
   const isClass = useMode(({ present }) => present)
-  const isHeld = isClass && wait > LONG_MICROS
+  const isHeld = isClass && isWorthIt
   useEffect(() => {
     if (!isHeld) return
     request('hold', true)
@@ -50,7 +50,8 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
   const [isBusy, setBusy] = useState(false)
   const { to } = offer
   const phase = isBusy ? 'sought' : offer.phase
-  useWaitForClass(to === undefined || phase !== 'open' ? 0 : to.at - now)
+  const isLong = to !== undefined && phase === 'open' && to.at - now > LONG_MICROS
+  useWaitForClass(isLong || (to !== undefined && phase !== 'sought' && endsInTrouble(cards, now)))
   const go = (moment: Moment<NarrationCard>): void => {
     noteSkip()
     setOffer({ ...offer, phase: 'sought' })

@@ -66,5 +66,15 @@ export function nextMoment<Card extends Ahead>(
   }
 }
 
+interface Told extends Ahead {
+  readonly lines: readonly { readonly at: number; readonly tone: string }[]
+}
+
+/** True if a moment with trouble has just been told to its end. A class must read it before the next one replaces it. */
+export const endsInTrouble = (cards: readonly Told[], now: number): boolean =>
+  cards.some(({ lines }) =>
+    lines.some(({ at, tone }) => tone === 'trouble' && now - at < 2 * MOMENT_MICROS),
+  ) && !cards.some(({ next }) => next.some(({ at }) => isAtOnce(at - now)))
+
 /** Rounds the clock to tenths of a second, so components aren't drawn again with every frame. */
 export const tenthsOf = (at: number): number => Math.floor(at / 100_000) * 100_000

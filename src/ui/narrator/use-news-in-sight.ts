@@ -1,6 +1,6 @@
 // Keeps the newest event and the next line in sight. Everything else may scroll away.
 
-import { useEffect } from 'react'
+import { useEffect, useRef } from 'react'
 import { useMode } from '../store/mode.ts'
 
 /** This label names an earlier act. Without it, a reader would blame the card's own act. */
@@ -20,17 +20,21 @@ const FOR_A_CLASS = ['.narrator-next li', '[data-newest]', '[data-latest-start]'
 /**
  * @param scroller the box that scrolls
  * @param news a text that changes with the news; null while the user reads something older
+ * @param deed a text that changes when the user acts or skips
  */
 export function useNewsInSight(
   scroller: { readonly current: HTMLElement | null },
   news: string | null,
+  deed: string,
 ): void {
+  const isReading = useIsReading(scroller, deed)
   const isClass = useMode(({ present }) => present)
   useEffect(() => {
     const box = scroller.current
     if (box === null || news === null) return
     const show = (): void => {
       keepClear(box)
+      if (isReading.current) return
       for (const part of isClass ? FOR_A_CLASS : FOR_A_READER)
         box.querySelector(part)?.scrollIntoView({ block: 'nearest' })
     }
@@ -38,7 +42,34 @@ export function useNewsInSight(
     const observer = new ResizeObserver(show)
     observer.observe(box)
     return () => observer.disconnect()
-  }, [scroller, news, isClass])
+  }, [scroller, news, isClass, isReading])
+}
+
+/**
+ * True after the user has scrolled up, until he acts or the pointer leaves the column. News would move a button that breaks
+ * something under his pointer.
+ */
+function useIsReading(scroller: { readonly current: HTMLElement | null }, deed: string) {
+  const isReading = useRef(false)
+  useEffect(() => {
+    const box = scroller.current
+    const column = box?.closest<HTMLElement>('.column')
+    if (column == null) return
+    const listening = new AbortController()
+    const options = { signal: listening.signal, passive: true }
+    const set = (value: boolean): void => {
+      isReading.current = value
+    }
+    column.addEventListener('wheel', ({ deltaY }) => set(isReading.current || deltaY < 0), options)
+    // A press on the box itself is on its scrollbar.
+    column.addEventListener('pointerdown', ({ target }) => set(isReading.current || target === box), options)
+    column.addEventListener('pointerleave', () => set(false), options)
+    return () => {
+      listening.abort()
+      set(false)
+    }
+  }, [scroller, deed])
+  return isReading
 }
 
 const heightOf = (box: HTMLElement, part: string): number =>

@@ -54,8 +54,8 @@ const isWithin = ({ left, right, top, bottom }: DOMRect, { x, y }: Spot): boolea
   x > left - REST && x < right + REST && y > top - REST && y < bottom + REST
 
 function tellHost(): void {
-  const { on, typing, blank, looking } = useHeld.getState()
-  if (blank || looking) return request('hold', true)
+  const { on, typing, covered, looking } = useHeld.getState()
+  if (covered || looking) return request('hold', true)
   // Send `false` even if no frame has confirmed the stop yet: the pointer may only have passed by.
   if (!(on || typing)) request('hold', false)
   // The motion of a lesson's beat is short, and ends by itself.
@@ -153,9 +153,9 @@ function onClick(event: MouseEvent): void {
   letGo()
 }
 
-/** Nothing happens behind a blank screen. */
-export function waitBehind(isBlank: boolean): void {
-  useHeld.setState({ blank: isBlank })
+/** Nothing happens behind a blank screen, or behind the dialog that shares this moment. */
+export function waitBehind(covered: boolean): void {
+  useHeld.setState({ covered })
   tellHost()
 }
 

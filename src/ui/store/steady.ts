@@ -7,8 +7,8 @@ interface Held {
   readonly on: boolean
   /** True while the user types a command. Time waits then, because the command is about the visible moment. Buttons may still change. */
   readonly typing: boolean
-  /** True behind a blank screen. */
-  readonly blank: boolean
+  /** True behind a blank screen, and behind the link to this moment. */
+  readonly covered: boolean
   /** True while the user looks into a thing that he selected during a lesson's motion. */
   readonly looking: boolean
 }
@@ -16,7 +16,7 @@ interface Held {
 export const useHeld = create<Held>(() => ({
   on: false,
   typing: false,
-  blank: false,
+  covered: false,
   looking: false,
 }))
 

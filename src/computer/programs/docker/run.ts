@@ -97,9 +97,9 @@ export function* follow(container: string, options: LogOptions): Task<number> {
   const whole = { tailLines: null, timestamps: options.timestamps }
   let shown = (yield* call({ method: 'Logs', container, ...whole })).text.length
   while (true) {
-    const { containers } = yield* call({ method: 'List' })
+    const { containers } = yield* call({ method: 'List', isPoll: true })
     const one = containers.find(({ id, name }) => name === container || id.startsWith(container))
-    const { text } = yield* call({ method: 'Logs', container, ...whole })
+    const { text } = yield* call({ method: 'Logs', container, ...whole, isPoll: true })
     if (text.length > shown) yield* print(text.slice(shown))
     shown = Math.max(shown, text.length)
     if (one?.state !== 'running' && one?.state !== 'restarting') return one?.exitCode ?? 0

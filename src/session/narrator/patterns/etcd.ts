@@ -39,6 +39,8 @@ export function tellElection({ process }: RaftEvent, { before, story }: Scene): 
   ]
 }
 
+const REGAINED = text('majority again', '重新过半数')
+
 export function tellMajority({ target }: ProcessEvent, { before, story }: Scene): readonly Telling[] {
   if (!story.stage.members.has(target)) return []
   const { all, running: left, needed } = membersOf(story.stage)
@@ -75,7 +77,8 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
     {
       ...telling,
       tone: left === all || wasLost ? 'good' : 'plain',
-      short: text(`${left} of ${all} members`, `${left}/${all} 个成员`),
+      short: wasLost ? REGAINED : text(`${left} of ${all} members`, `${left}/${all} 个成员`),
+      ...(wasLost ? { wasShort: REGAINED } : {}),
       say: () =>
         text(
           `${left} of ${all} etcd members ${left === 1 ? 'is' : 'are'} running. ${needed === 1 ? 'One is' : `${needed} are`} enough, so etcd ${wasLost ? 'can read and write again' : 'keeps reading and writing'}.${pause.en}`,

@@ -200,7 +200,7 @@ function tellWatchAgain(event: Delivery<RequestMessage>, { story, events }: Scen
         const does = Object.keys(items).length === 1 ? 'reconnects and asks' : 'reconnect and ask'
         return text(
           `${atStart(clients).en} ${does} for what has changed.`,
-          `${clients['zh-CN']} 重新连接，问一问有什么变化。`,
+          `${clients['zh-CN']}${Object.keys(items).length > MOST_CLIENTS ? '' : ' '}重新连接，问一问有什么变化。`,
         )
       },
     },

@@ -273,13 +273,14 @@ function nobodyPlaces({ key }: Change<Pod>, { story }: Scene): readonly Telling[
       about: [key],
       tone: 'trouble',
       short: text('waits for a node', '等待节点'),
+      wasShort: text('waited for a node', '等过节点'),
       until: /^works\/kube-scheduler/,
       was: text(
         'New Pods had to wait for a node until kube-scheduler was back.',
         'kube-scheduler 恢复之前，新的 Pod 一直在等节点。',
       ),
       say: (items) => {
-        const own = Object.keys(items).length
+        const own = Math.min(all, Object.keys(items).length)
         const pods = count(own, 'Pod')
         const [inAll, chinese] =
           all > own ? [` (${all} with the earlier ones)`, `（加上之前的共 ${all} 个）`] : ['', '']

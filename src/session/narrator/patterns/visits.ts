@@ -407,13 +407,14 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     const runsAgain = pod?.containers.some(({ state }) => state === 'running') === true
     return { about: [service], card: standstill, ...lostToOldAddress(service, target.node, runsAgain) }
   }
-  if (kind === 'timed-out' && target === null && hasNoRules(story, entry, sent))
+  const isDeleted = isOldAddress(story, service, way.host)
+  if (kind === 'timed-out' && target === null && !isDeleted && hasNoRules(story, entry, sent))
     return {
       about: [entry],
       card: standstill ?? story.acts.findLast((act) => isOff(act) && act.about.has(entry))?.seq ?? null,
       ...lostWithoutRules(service, entry, standstill !== undefined),
     }
-  if (kind === 'timed-out' && target === null && isOldAddress(story, service, way.host)) {
+  if (kind === 'timed-out' && target === null && isDeleted) {
     const deletion = story.acts.findLast((act) => hasDeleted(act, service))
     return { about: [service], card: deletion?.seq ?? null, ...lostToNoAddress(service, way.host) }
   }

@@ -35,6 +35,7 @@ export const MASTER_FAULTS: readonly Fault[] = [
   ...['kube-scheduler', 'kube-controller-manager', 'kube-apiserver']
     .flatMap((kind) => [`${kind}-1`, `${kind}-2`])
     .map(down),
+  ...['control-plane-1', 'control-plane-2'].map((target) => ({ fault: 'partition', target })),
 ]
 
 const COMMANDS: readonly string[] = [

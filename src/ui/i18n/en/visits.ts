@@ -7,7 +7,7 @@ export const visits = {
   share: (percent: number) => `${percent}% OK`,
   served: 'served',
   lost: 'lost',
-  notCounting: 'Time is paused, and so is the count:',
+  notCounting: 'Time stands still, and so does the count:',
   answered: (percent: number) => `${percent}% answered`,
   answeredNow: (percent: number) => `lately ${percent}% answered`,
   chart: (ok: number, lost: number) =>

@@ -10,6 +10,7 @@ import { useTexts } from '../../i18n/use-texts.ts'
 import { call } from '../../store/host.ts'
 import { useMode } from '../../store/mode.ts'
 import { useSettings } from '../../store/settings.ts'
+import { waitBehind } from '../../store/steady-presses.ts'
 import { useView } from '../../store/view.ts'
 import type { ExportFormat } from './export-files.ts'
 import { contentOf, exportFormats, fileNameFor, saveFile } from './export-files.ts'
@@ -18,6 +19,11 @@ import { linkTo } from './link.ts'
 import './share.css'
 
 export function SharePanel() {
+  // The link leads to the moment at which it was made, so that moment stays on the screen.
+  useEffect(() => {
+    waitBehind(true)
+    return () => waitBehind(false)
+  }, [])
   return (
     <div className="share">
       <ShareLink />

@@ -85,7 +85,7 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
       <path className="floor-axis" d={`M${x} ${axis}H${x + width}`} />
       <Marks name={name} rect={rect} letter={letter} step={step} whole={whole} note={note} />
       <text x={x + width} y={rect.y + 14} className="floor-sum">
-        {note === '' ? null : <tspan className="floor-note">{note}</tspan>}
+        {note === '' ? null : <tspan>{note}</tspan>}
         <tspan dx={note === '' ? 0 : 8} className="floor-served">
           {served}
         </tspan>
@@ -150,7 +150,7 @@ function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
       },
     ]
   })
-  const places = namePlaces(shown, { ...rect, sums: SUMS * letter + textWidth(note, letter) })
+  const places = namePlaces(shown, { ...rect, sums: SUMS * letter + textWidth(note, letter + 2) })
   const bottom = rect.y + rect.height
   return shown.map((mark) => {
     const place = places.get(mark)
