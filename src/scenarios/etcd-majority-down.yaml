@@ -348,15 +348,21 @@ challenges:
       zh-CN: 这一课里也是恢复一个，凑够了两个。
     goal:
       - says: { en: etcd has lost its majority, zh-CN: etcd 不过半数了 }
+        stays: true
         when:
-          - event: { type: raft-state, role: [follower, pre-candidate], leader: '' }
+          - etcdMembers: [0, 1]
       - says: { en: It has a leader again, zh-CN: 又有了领导者 }
+        follows: true
         when:
           - event: { type: process, step: up, target: '/^etcd-/' }
+          - etcdMembers: [2, 3]
           - etcdLeader: true
-      - says: { en: Something new is saved, zh-CN: 写入了新内容 }
+      - says: { en: Something new is saved with two members, zh-CN: 两个成员写入了新内容 }
+        follows: true
         when:
-          - event: { type: storage, op: put, resource: '/^(configmaps|secrets|deployments|services|namespaces)$/' }
+          - etcdMembers: [2]
+          # A member that catches up stores old writes, too. So only the answer to kubectl counts.
+          - event: { type: response, to: kubectl, method: [POST, PUT, PATCH], status: '/^20/' }
   - id: quick
     title:
       en: Stop two members, and have a leader again within 15 seconds
@@ -371,11 +377,15 @@ challenges:
     within: 15s
     goal:
       - says: { en: etcd has lost its majority, zh-CN: etcd 不过半数了 }
+        stays: true
         when:
-          - event: { type: raft-state, role: [follower, pre-candidate], leader: '' }
+          - etcdMembers: [0, 1]
       - says: { en: One member is back, zh-CN: 一个成员恢复了 }
+        follows: true
         when:
           - event: { type: process, step: up, target: '/^etcd-/' }
       - says: { en: etcd has a leader, zh-CN: etcd 有领导者 }
+        follows: true
         when:
+          - etcdMembers: [2, 3]
           - etcdLeader: true

@@ -114,8 +114,10 @@ export class Challenge {
       const from = 'says' in one && one.follows ? since.at(-1) : undefined
       const length = from == null ? this.begun : branch.lengthAt(from)
       const expectations = 'says' in one ? one.when : [one]
+      const hasStayed = 'says' in one && one.stays && before?.reached[index] === true
       const isSo =
-        from !== null && expectations.every((expectation) => this.holds(expectation, branch, length))
+        hasStayed ||
+        (from !== null && expectations.every((expectation) => this.holds(expectation, branch, length)))
       since.push(isSo ? (before?.since[index] ?? at) : null)
     }
     const reached = this.text.goal.map((one, index) => {

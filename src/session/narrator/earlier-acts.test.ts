@@ -9,6 +9,7 @@ const visit =
   ({ session }) =>
     session.act({ do: 'send-requests', service: `default/${name}` })
 const cut = (target: string): Step => ({ fault: 'host-down', target })
+const down = (target: string): Step => ({ fault: 'process-down', target })
 const MISSPELT = [
   'create deployment shop --image=ngnix --replicas=3',
   8,
@@ -74,4 +75,34 @@ test('a machine that has just started is not blamed for requests to a deleted Se
     10,
   )
   expect(told()).not.toMatch(/lost its forwarding rules/)
+})
+
+test('what a machine can do only with etcd belongs to the repair of etcd', () => {
+  lab.try(cut('node-1'), cut('etcd-1'), cut('etcd-2'), 60, { heal: 'fault-1' }, 20, { heal: 'fault-2' }, 90)
+  expect(lab.cardsThatSay(/can report that only now/)).toEqual(['You turned etcd-1 back on'])
+})
+
+test.each<[string, readonly Step[], RegExp]>([
+  [
+    'controllers that do not lead yet',
+    [down('kube-controller-manager-1'), cut('node-2'), 10, { heal: 'fault-1' }, { heal: 'fault-2' }, 6],
+    /the old address of a Pod/,
+  ],
+  [
+    'clients that reconnect late',
+    [down('kube-apiserver-1'), 20, cut('node-3'), 10, { heal: 'fault-2' }, 10, { heal: 'fault-1' }, 26],
+    /reconnect one by one/,
+  ],
+])('after the last repair, losses still have a reason in sight: %s', (_name, steps, reason) => {
+  lab.try(visit('web'), 5, ...steps)
+  expect(lab.narration().outages.map(({ en }) => en)).toEqual([expect.stringMatching(reason)])
+})
+
+test('a deleted Deployment waits for the controllers, and then has the blame for the total loss', () => {
+  const partition = { fault: 'partition', target: 'node-2' }
+  lab.try(visit('web'), partition, 10, down('kube-controller-manager-1'), 'delete deployment web', 5)
+  expect(told()).toMatch(/its Pods run on/)
+  lab.do({ heal: 'fault-2' })
+  lab.wait(90)
+  expect(lab.cardsThatSay(/(No request|All requests) to web/)).toEqual(['You deleted Deployment web'])
 })

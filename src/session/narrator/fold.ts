@@ -22,6 +22,7 @@ import { SETTLED_MICROS } from './lines.ts'
 import { noteVisit } from './losses.ts'
 import { noteHealed, noteWaiting, noteWrite, requestOf } from './obstacles.ts'
 import { tellingsOf } from './patterns/index.ts'
+import { noteStandstill, reviverOf } from './revival.ts'
 import { noteRules } from './rules.ts'
 import { timeOf } from './scene.ts'
 import { noteSize } from './sizes.ts'
@@ -38,6 +39,7 @@ export const storyAt = (branch: Branch, length: number): Story => ({
   born: Table.of<number>(),
   cuts: new Map(),
   turns: new Map(),
+  standstill: null,
   obstacles: [],
   gaps: new Map(),
   fates: Table.of<number>(),
@@ -84,6 +86,8 @@ function keepUp(story: Story, event: TraceEvent, events: CauseLookup): Story {
       return event.step === 'down'
         ? { ...story, cuts: new Map(story.cuts).set(event.target, event.seq) }
         : story
+    case 'process':
+      return noteStandstill(story, event.seq)
     case 'network':
       return noteRules(story, event, events)
     case 'output':
@@ -119,7 +123,11 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
   const explaining = explainingFaults(story, telling)
   const isElsewhere = first !== undefined && explaining.length > 0 && isBystander(first, telling)
   const origin = isElsewhere ? undefined : first
-  const act = actOf(story, origin ?? explaining.at(-1), telling, timeOf(event))
+  const due = actOf(story, origin ?? explaining.at(-1), telling, timeOf(event))
+  const act =
+    due !== undefined && telling.tone !== 'trouble' && telling.loss === undefined
+      ? reviverOf(story, due)
+      : due
   if (act === undefined) {
     const begun = beginHappening(story, event, telling)
     return begun === story ? story : tell(begun, event, telling, events)
@@ -144,7 +152,7 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
   return {
     ...known,
     told: [...withoutItems(story.told, told), ...told],
-    acts: act === origin ? withMade(story.acts, act, event) : story.acts,
+    acts: due === origin ? withMade(story.acts, act, event) : story.acts,
     turns: isTurned || telling.takesOver === true ? new Map(story.turns).set(turn, act.seq) : story.turns,
   }
 }

@@ -1,11 +1,11 @@
 // Why visitors are lost right now, where the reason stands in the records of their Service. Cards tell what each act did. After
 // several acts the reason may be on a card that is folded away, so this reads the present state alone.
 import { registryKeyOf } from '../../projections/facts.ts'
-import { missingIn } from '../../projections/standstill.ts'
+import { allOf, missingIn, works } from '../../projections/standstill.ts'
 import type { Text } from '../../protocol/text.ts'
 import type { Endpoint, Pod, Service } from '../../sim/api/objects.ts'
 import { selectorFromMap, selectorMatches } from '../../sim/api/selectors/label-selector.ts'
-import { isCutOff } from './credit.ts'
+import { isCutOff, isLasting, silences } from './credit.ts'
 import { faultBehindOldRules } from './losses.ts'
 import { hasNoRules } from './rules.ts'
 import type { Stored } from './scene.ts'
@@ -19,7 +19,8 @@ import { hasOldPort, oldPortText, wrongPortOf, wrongPortText } from './wrong-por
  * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
  * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list is out of date, and the controllers can't work.
  * `no-rules`: a machine is back without forwarding rules, and the cluster can't be read. `old-rules`: a kube-proxy doesn't run.
- * `port`: its Pods listen on another port. `old-port`: its list has an earlier port, and no controller runs.
+ * `port`: its Pods listen on another port. `old-port`: its list has an earlier port, and no controller runs. `catching-up`: losses outlast
+ * a standstill, because clients reconnect late.
  */
 export interface Outage {
   readonly reason:
@@ -32,6 +33,7 @@ export interface Outage {
     | 'old-rules'
     | 'port'
     | 'old-port'
+    | 'catching-up'
   /** As it is, or as it was before its deletion. */
   readonly service: Service
   /** Null if its port is right. It is set for every reason. */
@@ -42,7 +44,7 @@ export interface Outage {
 
 /** The acts and the sentences up to the cursor, and the cluster there. */
 type Present = Pick<Story, 'objects' | 'stage' | 'acts' | 'told'> & {
-  /** The whole story up to the cursor. It takes time to get, so it is asked for only in a standstill. */
+  /** The whole story up to the cursor. It takes time to get, so it is asked for only while requests are lost. */
   readonly story: () => Story
 }
 
@@ -55,7 +57,7 @@ export function outagesIn(present: Present, visited: ReadonlySet<string>): reado
     const port = wrongPortOf(service, podsOfService(present, service))
     const wrong = wrongIn(readyBehind(present, service.metadata), present)
     const found = write?.op === 'put' ? reasonOf(service, write.seq, wrong.length > 0, present) : 'deleted'
-    const reason = found ?? (port === null ? null : 'port')
+    const reason = found ?? (port !== null ? 'port' : catchesUp(name, present) ? 'catching-up' : null)
     return reason === null ? [] : [{ reason, service, port, wrong }]
   })
 }
@@ -87,6 +89,19 @@ function reasonOf(
     : 'empty'
 }
 
+/** True if requests have been lost since before the cluster could be changed again, and no machine is silent. */
+function catchesUp(service: string, present: Present): boolean {
+  const last = present.told.findLast(({ key }) => `${key}/`.startsWith(`visits/${service}/`))
+  if (
+    last?.tone !== 'trouble' ||
+    last.loss === null ||
+    present.acts.some((act) => isLasting(act) && silences(act) && !act.about.has('etcd'))
+  )
+    return false
+  const endedBy = present.story().standstill?.endedBy
+  return last.loss.since < (present.acts.find(({ seq }) => seq === endedBy)?.at ?? 0)
+}
+
 function lacksRules(present: Present): boolean {
   if (missingIn(present.stage) === null) return false
   const story = present.story()
@@ -95,7 +110,10 @@ function lacksRules(present: Present): boolean {
 
 /** Working controllers mend a list within a minute, and the card of the cause says so. */
 function wrongIn(listed: readonly Endpoint[], present: Present): readonly Text[] {
-  const isStopped = isGone(present, 'kube-controller-manager')
+  // One that has just been started does nothing until it leads.
+  const isStopped = !allOf(present.stage, 'kube-controller-manager').some(
+    (one) => works(one) && one.leader === true,
+  )
   if (!isStopped && missingIn(present.stage) === null) return []
   const addresses = new Map<string | undefined, string | undefined>(
     objectsOf<Pod>(present, 'pods').flatMap(({ metadata, status }) =>
@@ -173,6 +191,11 @@ export function outageText({ reason, service: { metadata, spec }, port, wrong }:
       return text(
         `One machine still sends requests for ${name} to Pods that are gone. Its kube-proxy would change the rules, and it isn’t working.`,
         `有一台机器还把发往 ${name} 的请求转给已经不在的 Pod。规则由它的 kube-proxy 更新，而 kube-proxy 没有在工作。`,
+      )
+    case 'catching-up':
+      return text(
+        `The cluster works again, but some rules for ${name} are still out of date. Kubelets and kube-proxies reconnect one by one, which can take a minute or two.`,
+        `集群恢复了，但 ${name} 的一些转发规则还是旧的。各节点的 kubelet 和 kube-proxy 是陆续重连的，可能要一两分钟。`,
       )
     case 'old-port':
       return oldPortText(name)

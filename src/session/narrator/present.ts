@@ -126,12 +126,11 @@ function cardOf(
   const named = lines.filter(
     (one) => one.result !== null && !one.isNoResult && one.at < mended && !isRecovery(one),
   )
-  // Looking back, etcd's majority and lost requests matter more than the states in between. The graph names the same acts.
+  // Looking back, lost requests matter more than the states in between. The graph names the same acts.
   const isOver = act.what.kind === 'heal' || mended <= cursor
-  const main = isOver
-    ? (named.findLast(({ key, tone }) => key === 'majority' && tone !== 'plain') ??
-      named.findLast(({ loss }) => loss?.part === 'caused'))
-    : undefined
+  const main =
+    named.findLast(({ key, tone }) => key === 'majority' && tone !== 'plain') ??
+    named.findLast(({ loss }) => isOver && loss?.part === 'caused')
   const outcome = (main ?? named.findLast(({ tone }) => tone !== 'plain') ?? named.at(-1))?.result ?? null
   // A future sentence needs no name if the card already has the same result.
   const lineAhead = (one: Told): NarrationLine =>

@@ -19,9 +19,14 @@ const lastKnown = <T extends KubeObject>(write: StorageEvent | undefined): T | n
  */
 export function actBehindStoppedPod(pod: string, { story, events }: Scene): number {
   const change = story.objects.get(registryKeyOf(`pods/${pod}`))
-  const act = originOf(story, change?.seq ?? 0, events).act
-  if (act?.what.kind !== 'heal') return act?.seq ?? 0
   const stopped = lastKnown<Pod>(change)
+  // A Pod on a silent machine is written again after its deletion has begun.
+  const fate =
+    stopped?.metadata.deletionTimestamp === undefined
+      ? undefined
+      : story.fates.get(stopped.metadata.uid ?? '')
+  const act = originOf(story, fate ?? change?.seq ?? 0, events).act
+  if (act?.what.kind !== 'heal') return act?.seq ?? 0
   const node = stopped?.spec.nodeName ?? ''
   const fault = story.acts.find(({ endedAt }) => endedAt === act.at)
   if (fault?.about.has(node) === true) return fault.seq

@@ -245,6 +245,8 @@ export interface Story {
   readonly cuts: ReadonlyMap<string, number>
   /** Events at which the credit turns to another act, with that act. */
   readonly turns: ReadonlyMap<number, number>
+  /** The last time without kube-apiserver or etcd: its first event, and the act that ended it (0: none; null: it lasts). */
+  readonly standstill: { readonly since: number; readonly endedBy: number | null } | null
   readonly obstacles: readonly Obstacle[]
   /** The last write that made Pods of an owner (`namespace/name`) missing. */
   readonly gaps: ReadonlyMap<string, number>

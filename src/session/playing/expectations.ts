@@ -6,6 +6,7 @@ import { leadingMember } from '../../projections/leaders.ts'
 import { finds, matches } from '../../projections/milestones.ts'
 import type { Picture } from '../../projections/picture.ts'
 import type { PodView } from '../../projections/stage-view.ts'
+import { membersOf } from '../../projections/standstill.ts'
 import type { Table } from '../../projections/tables.ts'
 import type { RecordedEvent } from '../../sim/kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
@@ -33,6 +34,7 @@ export function holds(expectation: Expectation, situation: Situation): boolean {
   if ('node' in expectation) return stage.nodes.get(expectation.node.name)?.ready === expectation.node.ready
   if ('host' in expectation) return stage.hosts.get(expectation.host.name)?.up === expectation.host.up
   if ('etcdLeader' in expectation) return (leadingMember(stage) !== undefined) === expectation.etcdLeader
+  if ('etcdMembers' in expectation) return expectation.etcdMembers.includes(membersOf(stage).running)
   if ('output' in expectation) return outputHolds(expectation.output, situation)
   if ('answered' in expectation) return lostIn(expectation.answered, situation) === 0
   if ('event' in expectation) return eventHappened(expectation.event, situation)

@@ -70,6 +70,9 @@ const expectation = z.union([
   }),
   z.strictObject({ etcdLeader: z.boolean().check(z.describe('Whether a live member leads.')) }),
   z.strictObject({
+    etcdMembers: z.array(z.int()).check(z.describe('How many members may be running, such as [0, 1].')),
+  }),
+  z.strictObject({
     output: z.strictObject({
       exitCode: z.optional(z.int()),
       stdout: z.optional(regularExpression).check(z.describe('A regular expression.')),
@@ -224,6 +227,7 @@ const goalStep = z.strictObject({
   follows: z
     ._default(z.boolean(), false)
     .check(z.describe('It counts only what happens after the step before it has come true.')),
+  stays: z._default(z.boolean(), false).check(z.describe('Once it has come true, it counts from then on.')),
 })
 
 const challenge = z.strictObject({

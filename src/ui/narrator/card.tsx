@@ -11,6 +11,9 @@ import { otherNews } from './other-news.ts'
 import { Sentence } from './sentence.tsx'
 import { isAtOnce, momentsOf, nextMoment, tenthsOf } from './times.ts'
 
+/** A skip ends at most this long after the first line of its moment. */
+const ANNOUNCED_MICROS = 4_000_000
+
 interface CardProps {
   readonly card: NarrationCard
   /** All acts. An earlier one may still have effects when this one has none left. */
@@ -33,6 +36,8 @@ export function Card({ card, cards, rest, skippedAt, choose }: CardProps) {
   const moments = momentsOf(card.lines)
   const latest = moments.findLast(({ isFirst }) => isFirst)?.line
   const news = isOnlyHint(card) ? undefined : otherNews(cards, card)
+  // Until time has gone on, the class must read the line that the button has announced.
+  const isAnnounced = useView(({ clock }) => sought !== undefined && clock.now - sought.at < ANNOUNCED_MICROS)
   return (
     <m.article
       className="narrator-card"
@@ -55,7 +60,7 @@ export function Card({ card, cards, rest, skippedAt, choose }: CardProps) {
             hasHappened
             matters={line === matters}
             isNewest={news === undefined && line === card.lines.at(-1)}
-            isLatestStart={news === undefined && line === latest}
+            isLatestStart={isAnnounced ? line === sought : news === undefined && line === latest}
             isSought={line === sought}
           />
         ))}

@@ -15,7 +15,7 @@ const FOR_A_READER = [
   OTHER_CAUSE,
 ]
 /** Nobody scrolls in front of a class, and the teacher reads a moment from its beginning. */
-const FOR_A_CLASS = ['.narrator-next li', '[data-newest]', '[data-latest-start]', OTHER_CAUSE]
+const FOR_A_CLASS = ['.narrator-next li', '[data-newest]', OTHER_CAUSE, '[data-latest-start]']
 
 /**
  * @param scroller the box that scrolls

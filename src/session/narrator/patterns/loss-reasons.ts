@@ -224,3 +224,22 @@ export const lostToStranger = (service: string, pod: string): Reason => ({
     '带有对应标签的 Pod，只要就绪，Service 就会用。没有就绪探针时，容器一运行就算就绪。',
   ),
 })
+
+/** @param service `namespace/name` */
+export const lostToLeavingPods = (service: string): Reason => ({
+  said: {
+    how: 'leaving',
+    is: text(
+      `No request to ${shortName(service)} gets an answer: its last Pods are being deleted, and can’t be reached.`,
+      `发往 ${shortName(service)} 的请求全都没有响应：最后的 Pod 正在删除，而且连不上。`,
+    ),
+    was: text(
+      `No request to ${shortName(service)} got an answer: its last Pods were being deleted, and couldn’t be reached.`,
+      `当时发往 ${shortName(service)} 的请求全都没有响应：最后的 Pod 正在删除，而且连不上。`,
+    ),
+  },
+  why: text(
+    'If a Service has no ready Pod, kube-proxy sends its requests to Pods that are being deleted, as long as their records say that they answer.',
+    'Service 没有就绪的 Pod 时，kube-proxy 会把请求转给正在删除的 Pod，只要记录里它们还能响应。',
+  ),
+})

@@ -195,8 +195,13 @@ function tellWatchAgain(event: Delivery<RequestMessage>, { story, events }: Scen
         'Each client retries by itself, and waits longer after each failure, up to a minute. So they come back one after the other.',
         '每个客户端各自重试，每失败一次就多等一会儿，最长一分钟，所以它们是陆续回来的。',
       ),
-      say: (items) => {
+      say: (items, isGradual) => {
         const clients = clientsOf(items)
+        if (isGradual && Object.keys(items).length > 1)
+          return text(
+            'From then on, the components reconnect and ask for what has changed, one after the other.',
+            '从这时起，各组件陆续重新连接，问一问有什么变化。',
+          )
         const does = Object.keys(items).length === 1 ? 'reconnects and asks' : 'reconnect and ask'
         return text(
           `${atStart(clients).en} ${does} for what has changed.`,

@@ -29,6 +29,7 @@ import {
   lostAtTheDoor,
   lostToEmptyRules,
   lostToLateRules,
+  lostToLeavingPods,
   lostToNoAddress,
   lostToOldAddress,
   lostToOldRules,
@@ -391,6 +392,13 @@ function blameFor(kind: Ending, service: string, way: Way, scene: Scene): Blame 
     const fault = story.acts.findLast(
       (act) => (isLasting(act) || (act.endedAt ?? 0) > at) && act.about.has(node) && silences(act),
     )
+    const isLastResort = target !== null && isLeaving(story, target) && losesAll('refused', service, scene)
+    if (fault !== undefined && isLastResort)
+      return {
+        about: [service],
+        card: actBehindStoppedPod(target.pod, scene) || fault.seq,
+        ...lostToLeavingPods(service),
+      }
     if (fault !== undefined) {
       const reason = target === null ? lostAtTheDoor(service, node) : { why: silent(node, isOff(fault)) }
       return { about: [node], card: fault.seq, ...reason }

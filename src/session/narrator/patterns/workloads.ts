@@ -7,12 +7,13 @@ import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
 import { maxUnavailable } from '../../../sim/controllers/deployment/arithmetic.ts'
 import { isCutOff, wishFor } from '../credit.ts'
 import { repairBehindCount } from '../readiness.ts'
-import { isGone, objectAt, objectsOf, ownerOf, scopeOf } from '../scene.ts'
+import { objectAt, objectsOf, ownerOf, scopeOf } from '../scene.ts'
 import { formerSize } from '../sizes.ts'
 import type { Remedy, Scene, Story, Telling } from '../story.ts'
 import { count, text } from '../texts.ts'
 import type { Change } from './change.ts'
 import { conditionOf } from './change.ts'
+import { nobodyCollects, nobodyReacts } from './no-controller.ts'
 import { isStarting } from './services.ts'
 import type { Versions } from './versions.ts'
 import { newSetOf, PRESENT, readyNow, versionsOf } from './versions.ts'
@@ -33,7 +34,7 @@ const countsOf = ({ spec, status }: Deployment): Counts => ({
 
 export function tellDeployment(change: Change<Deployment>, scene: Scene): readonly Telling[] {
   const { object, previous, key, resource } = change
-  if (object === null) return []
+  if (object === null) return nobodyCollects(key, scene)
   if (previous === null || previous.metadata.generation !== object.metadata.generation)
     return nobodyReacts(change, scene)
   if (isLate(object) && !isLate(previous)) return [late(key, countsOf(object), scene.story)]
@@ -327,28 +328,6 @@ const late = (key: string, { total, updated }: Counts, story: Story): Telling =>
       `${shortName(key)} 的上线太久没有进展，算作失败。${total > updated ? '原来的 Pod 继续运行。' : ''}`,
     ),
 })
-
-function nobodyReacts({ key, object }: Change<Deployment>, { story }: Scene): readonly Telling[] {
-  if (object === null || !isGone(story, 'kube-controller-manager')) return []
-  return [
-    {
-      key: `nobody-reacts/${key}`,
-      about: [key],
-      explainedBy: ['process-down', 'process-frozen', 'host-down'],
-      tone: 'trouble',
-      say: () =>
-        text(
-          `${shortName(key)} is saved, and that’s all: kube-controller-manager isn’t running, and nothing else would act on it.`,
-          `${shortName(key)} 只是存进了 etcd：kube-controller-manager 没有运行，不会有 Pod 随之变化。`,
-        ),
-      until: /^works\/kube-controller-manager/,
-      was: text(
-        `${shortName(key)} was saved, and had to wait for kube-controller-manager, which wasn’t running.`,
-        `${shortName(key)} 存进了 etcd，但要等 kube-controller-manager 恢复运行才生效。`,
-      ),
-    },
-  ]
-}
 
 export function tellReplicaSet(change: Change<ReplicaSet>, scene: Scene): readonly Telling[] {
   const { object, previous, key } = change

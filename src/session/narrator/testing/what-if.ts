@@ -1,5 +1,6 @@
 // Tests the narrator's blame against what would have happened without an act. The same acts are played with some of them left out,
-// and the lost requests are counted. An act is to blame only if some such history loses fewer without it.
+// and the lost requests are counted. An act is to blame only if some such history loses fewer without it. Likewise, a line is the
+// result of an act only if some such history lacks the line.
 import fc from 'fast-check'
 import { isMessage } from '../../../sim/kernel/trace.ts'
 import type { Visit } from '../../../sim/net/traffic.ts'

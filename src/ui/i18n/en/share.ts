@@ -5,6 +5,7 @@ export const share = {
   link: 'Link to this session',
   linkHint:
     'It opens at this step, in the same cluster and with what you did. A scenario file of your own goes along.',
+  stepHint: 'It opens the lesson at this step, without the experiments that you made on the way.',
   presents: 'Open as a presentation',
   making: 'Making the link…',
   copy: 'Copy link',

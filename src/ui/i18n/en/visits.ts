@@ -4,7 +4,7 @@ export const visits = {
   docker: 'Docker',
   kubernetes: 'Kubernetes',
   title: (service: string) => `Requests to ${service}`,
-  share: (percent: number) => `${percent}% OK`,
+  share: (percent: number) => `now ${percent}% OK`,
   served: 'served',
   lost: 'lost',
   notCounting: 'Time stands still, and so does the count:',

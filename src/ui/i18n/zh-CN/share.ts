@@ -7,6 +7,7 @@ export const share: Texts<typeof english> = {
   title: '分享与导出',
   link: '本次会话的链接',
   linkHint: '打开后停在这一步，集群相同，你做过的操作也都在。自己的场景文件会一起带上。',
+  stepHint: '打开后停在课程的这一步，不带你中途做过的实验。',
   presents: '以演示模式打开',
   making: '正在生成链接……',
   copy: '复制链接',

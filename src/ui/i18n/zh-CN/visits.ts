@@ -7,7 +7,7 @@ export const visits: Texts<typeof english> = {
   docker: 'Docker',
   kubernetes: 'Kubernetes',
   title: (service) => `发往 ${service} 的请求`,
-  share: (percent) => `成功 ${percent}%`,
+  share: (percent) => `眼下成功 ${percent}%`,
   served: '已接待',
   lost: '流失',
   notCounting: '时间停着，计数也停着：',

@@ -103,7 +103,7 @@ function ShareLink() {
   return (
     <section aria-labelledby="share-link">
       <h3 id="share-link">{texts.link}</h3>
-      <p className="share-hint">{texts.linkHint}</p>
+      <p className="share-hint">{isAtStep() ? texts.stepHint : texts.linkHint}</p>
       <div className="share-line">
         <input
           ref={field}
