@@ -4,6 +4,7 @@ import './visits-card.css'
 import { useState } from 'react'
 import type { VisitedService } from '../../protocol/views.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
+import { useMode } from '../store/mode.ts'
 import { sendRequests, stopRequests } from '../store/strike.ts'
 import { useView } from '../store/view.ts'
 import { isLosing } from './is-losing.ts'
@@ -41,11 +42,13 @@ export function VisitsCard({ name, acts = true, isCompared = false, isShort = fa
   )
   const [isOpen, setOpen] = useState(false)
   const isFolded = isShort && !isOpen
+  // On a projector, the whole title would need a second line.
+  const isClass = useMode(({ present }) => present)
   const chart = service === undefined ? null : <Chart service={service} second={second} />
   return (
     <section className="visits" aria-label={title} data-folded={isFolded || undefined}>
       <header>
-        <h3>{title}</h3>
+        <h3>{isFolded && isClass && !isCompared ? short : title}</h3>
         {isFolded ? chart : null}
         {share === null ? null : (
           <b className={isInTrouble ? 'is-losing' : share < 100 ? 'is-starting' : undefined}>
