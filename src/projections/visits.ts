@@ -128,6 +128,7 @@ function foldVisits(visits: VisitsState, event: TraceEvent): VisitsState {
   if (event.type === 'process' && event.step === 'down') return takeAlong(visits, event.target)
   if (event.type === 'host' && event.step === 'down') return losePower(visits, event.target)
   if (event.type === 'network' && event.step === 'rules-synced') return followRules(visits, event)
+  if (event.type === 'network' && event.step === 'machine-left-out') return leaveOut(visits, event.machine)
   if (event.type === 'storage') return noteService(visits, event)
   return event.type === 'command' ? noteVisitors(visits, event) : visits
 }
@@ -201,6 +202,22 @@ function followRules(visits: VisitsState, event: RecordedEvent & { readonly type
     now = queue({ ...now, journeys }, name, marked)
   }
   return now
+}
+
+/** The balancer has dropped a machine. Those who came in by the others are a fair sample of what happens from now on. */
+function leaveOut(visits: VisitsState, machine: string | undefined): VisitsState {
+  const journeys = visits.journeys.map(
+    (one): JourneyView => (one.entrance === machine ? { ...one, isOutdated: true } : one),
+  )
+  return Object.entries(visits.visitors).reduce(
+    (now, [name, visitors]) =>
+      queue(
+        now,
+        name,
+        visitors.filter(({ entrance }) => entrance !== machine),
+      ),
+    { ...visits, journeys } as VisitsState,
+  )
 }
 
 /** A machine has lost its power. Marks the visitors that its Pods have answered. */

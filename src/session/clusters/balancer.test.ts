@@ -40,7 +40,10 @@ test.each(['node-1', 'node-3'])(
     // The dead machine answers no visitor. The other two machines answer two visitors in three.
     cluster.run(6)
     expect(shareOf(cluster)).toBe(44)
-    cluster.run(7)
+    // The balancer has dropped the machine by now, and the share follows at once.
+    cluster.run(3)
+    expect(shareOf(cluster)).toBeGreaterThanOrEqual(60)
+    cluster.run(4)
     expect(entrances(cluster)).toEqual(others)
     // The rules contain the node's Pod until the heartbeat has been missing for 50 s.
     expect(shareOf(cluster)).toBe(67)

@@ -119,7 +119,7 @@ export function hasMajorityAgain(told: Story['told'], act: number): boolean {
 }
 
 /** True for the return of a member that etcd could do without. It explains only events of etcd itself. */
-const isSpareMember = (told: Story['told'], { seq, what }: Act): boolean =>
+export const isSpareMember = (told: Story['told'], { seq, what }: Act): boolean =>
   what.kind === 'heal' &&
   told.some(({ act, key }) => act === seq && key === 'majority') &&
   !hasMajorityAgain(told, seq)

@@ -95,7 +95,9 @@ test.each<[string, readonly Step[], RegExp]>([
   ],
 ])('after the last repair, losses still have a reason in sight: %s', (_name, steps, reason) => {
   lab.try(visit('web'), 5, ...steps)
-  expect(lab.narration().outages.map(({ en }) => en)).toEqual([expect.stringMatching(reason)])
+  const { outages, suggestions } = lab.narration()
+  expect(outages.map(({ en }) => en)).toEqual([expect.stringMatching(reason)])
+  expect(suggestions.map(({ id }) => id)).not.toContain('reopen')
 })
 
 test('a deleted Deployment waits for the controllers, and then has the blame for the total loss', () => {
@@ -105,4 +107,38 @@ test('a deleted Deployment waits for the controllers, and then has the blame for
   lab.do({ heal: 'fault-2' })
   lab.wait(90)
   expect(lab.cardsThatSay(/(No request|All requests) to web/)).toEqual(['You deleted Deployment web'])
+})
+
+test('the third member of etcd gets no thanks for the recovery that the second has begun', () => {
+  const repairs = [{ heal: 'fault-1' }, 12, { heal: 'fault-2' }]
+  const thanked = [10, 14, 16, 18, 22].map((wait) => {
+    lab.try(
+      visit('web'),
+      cut('node-2'),
+      15,
+      cut('etcd-1'),
+      cut('etcd-2'),
+      80,
+      ...repairs,
+      wait,
+      { heal: 'fault-3' },
+      40,
+    )
+    return lab.cards().flatMap(({ act, losses }) => (losses?.part === 'ended' ? [act.en] : []))
+  })
+  expect(new Set(thanked.flat())).toEqual(new Set(['You turned etcd-1 back on']))
+})
+
+test('a scheduler that was started does not tell of the Pod that replaces an evicted one', () => {
+  const waiting = ['scale deployment web --replicas=5', 42, 'set image deployment/web nginx=ngnix:1.29']
+  // Without a probe, the first Pod is ready while the others still pull.
+  lab.try(
+    `patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'`,
+    30,
+    cut('node-1'),
+    down('kube-scheduler-1'),
+    ...waiting,
+    { heal: 'fault-2' },
+  )
+  expect(lab.cardsThatSay(/has 4 Pods on its list/)).toEqual(['You cut the power to node-1'])
 })

@@ -230,8 +230,9 @@ function tellersOf(story: Story, act: Act, { key, fulfils, tone, isSetback }: Te
     (last?.awaits === true && isSetback !== true) ||
     (last?.tone === 'trouble' && !last.spare && tone !== 'trouble')
   const cards = story.told.flatMap((one) => (one.key === key && one.seq === last?.seq ? [one.act] : []))
-  // A repair doesn't wait for what another repair brings about.
-  const isRival = (one: Act): boolean => one !== act && one.what.kind === 'heal' && act.what.kind === 'heal'
+  // A repair doesn't wait for what another repair brings about, nor for the Pods of any other act.
+  const isRival = (one: Act): boolean =>
+    one !== act && one.what.kind === 'heal' && (act.what.kind === 'heal' || last?.awaits === true)
   const open = isOpen ? story.acts.filter((one) => cards.includes(one.seq) && !isRival(one)) : []
   const wish = fulfils === undefined ? undefined : wishFor(story, fulfils)
   // A command can't cause a result that a later command asked for.

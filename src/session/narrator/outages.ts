@@ -5,7 +5,7 @@ import { allOf, missingIn, works } from '../../projections/standstill.ts'
 import type { Text } from '../../protocol/text.ts'
 import type { Endpoint, Pod, Service } from '../../sim/api/objects.ts'
 import { selectorFromMap, selectorMatches } from '../../sim/api/selectors/label-selector.ts'
-import { isCutOff, isLasting, silences } from './credit.ts'
+import { isCutOff, isLasting } from './credit.ts'
 import { faultBehindOldRules } from './losses.ts'
 import { hasNoRules } from './rules.ts'
 import type { Stored } from './scene.ts'
@@ -89,17 +89,16 @@ function reasonOf(
     : 'empty'
 }
 
-/** True if requests have been lost since before the cluster could be changed again, and no machine is silent. */
+/** True if requests have gone unanswered since before the cluster could be changed again, and no fault on a node explains it. */
 function catchesUp(service: string, present: Present): boolean {
   const last = present.told.findLast(({ key }) => `${key}/`.startsWith(`visits/${service}/`))
-  if (
-    last?.tone !== 'trouble' ||
-    last.loss === null ||
-    present.acts.some((act) => isLasting(act) && silences(act) && !act.about.has('etcd'))
-  )
+  if (last?.tone !== 'trouble' || last.loss === null || last.key.includes('/refused/')) return false
+  const nodes = present.stage.nodes.values()
+  if (present.acts.some((act) => isLasting(act) && nodes.some(({ name }) => act.about.has(name))))
     return false
-  const endedBy = present.story().standstill?.endedBy
-  return last.loss.since < (present.acts.find(({ seq }) => seq === endedBy)?.at ?? 0)
+  const { standstill, visits } = present.story()
+  const revived = present.acts.find(({ seq }) => seq === standstill?.endedBy)?.at ?? 0
+  return last.loss.since < revived && visits.services[service]?.share !== 100
 }
 
 function lacksRules(present: Present): boolean {

@@ -1,7 +1,7 @@
 // The sentence that a Service loses no more requests, and the act that gets the credit for it.
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
-import { hasMajorityAgain, isLasting, menderOf, silences } from '../credit.ts'
+import { hasMajorityAgain, isLasting, isSpareMember, menderOf, silences } from '../credit.ts'
 import { hasDeleted } from '../outages.ts'
 import type { Act, Loss, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
@@ -19,7 +19,7 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     const blamed = new Set(told.map(({ act }) => act))
     const causes = told.filter((one) => one.loss?.part === 'caused' || one.key.endsWith(LATE_RULES))
     const behind = story.acts.find(({ seq }) => seq === loss.mendedBy)
-    const found = repairOf(service, story, { blamed, causes, behind, loss })
+    const found = withoutSpare(repairOf(service, story, { blamed, causes, behind, loss }), story)
     const repair = found !== undefined && wasLeftOut(service, found, story) ? undefined : found
     const name = shortName(service)
     const how = leftOut(behind)
@@ -44,6 +44,12 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     }))
   })
 }
+
+/** Of the members of etcd, only the one that made the majority has helped. */
+const withoutSpare = (repair: Act | undefined, { acts, told, standstill }: Story): Act | undefined =>
+  repair !== undefined && isSpareMember(told, repair)
+    ? acts.find(({ seq }) => seq === standstill?.endedBy)
+    : repair
 
 /** The key of losses that last because a kube-proxy couldn't read a new list. */
 const LATE_RULES = '/late-rules'

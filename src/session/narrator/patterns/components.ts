@@ -307,11 +307,11 @@ const backInVain = ({ id, host }: ProcessView, missing: string): Telling => ({
   why: ONE_AT_WORK,
 })
 
-const back = ({ id, host }: ProcessView): Telling => ({
+const back = ({ id, host, kind }: ProcessView): Telling => ({
   key: `works/${id}`,
   about: [id, host],
   tone: 'good',
-  short: text('back again', '已恢复'),
+  short: text(`${kind} is back`, `${kind} 恢复`),
   say: () =>
     text(`${atStart(processName(id)).en} is running again.`, `${processName(id)['zh-CN']} 恢复运行。`),
 })

@@ -35,13 +35,8 @@ export const mendingVisits = (stored: Stored, outages: readonly Outage[]): reado
     ]
   })
 
-/** The button that ends the fault mends these. */
-const NEED_A_COMPONENT: ReadonlySet<Outage['reason']> = new Set([
-  'stale',
-  'no-rules',
-  'old-rules',
-  'old-port',
-])
+/** A command or new visitors mend these. The others need the end of a fault, or only time. */
+const CURABLE: ReadonlySet<Outage['reason']> = new Set(['deleted', 'renewed', 'strangers', 'empty', 'port'])
 
 function cureOf(
   stored: Stored,
@@ -49,7 +44,7 @@ function cureOf(
   visits: string,
 ): readonly Suggestion[] {
   const { name, namespace } = service.metadata
-  if (NEED_A_COMPONENT.has(reason)) return []
+  if (!CURABLE.has(reason)) return []
   if (reason === 'port' && wrong !== null)
     return [{ id: 'port', thing: name, does: { line: lineForPort(service, wrong) } }]
   if (reason === 'renewed') return [{ id: 'anew', thing: name, does: { visits } }]
