@@ -53,6 +53,9 @@ test('a click in one go presses a power button that was in sight, and goes throu
   // The word "cordoned" needs the room, so this button appears only under the pointer.
   await page.evaluate(() => window.vitrine!.kubectl('cordon node-2'))
   await expect(vitrine.thing('node-2')).toContainText(vitrine.texts.stage.cordoned)
+  // The button fades out.
+  const hidden = page.locator('.react-flow__node-machine', { hasText: 'node-2' }).locator('.power')
+  await expect(hidden).toHaveCSS('pointer-events', 'none')
   await clickPowerOf('node-2')
   await expect(vitrine.column.getByRole('heading', { name: 'node-2', exact: true })).toBeVisible()
   expect((await vitrine.state()).faults).toEqual([])

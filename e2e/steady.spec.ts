@@ -222,3 +222,27 @@ test('time waits behind the link to this moment', { tag: '@rare' }, async ({ pag
   await page.keyboard.press('Escape')
   await expect.poll(now).toBeGreaterThan(shared)
 })
+
+test('a power button stays within reach while the pointer crosses a Pod', { tag: '@rare' }, async ({
+  page,
+  open,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  await page.evaluate(async () => {
+    // With a fourth machine the nodes are too narrow to show their buttons all the time.
+    await window.vitrine!.addNode()
+    await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=4')
+    await window.vitrine!.seek({ at: '80s' })
+  })
+  const machine = page.locator('.react-flow__node-machine', { hasText: 'node-2' })
+  const power = machine.locator('.power')
+  await expect(power).toHaveCSS('opacity', '0')
+  await machine.hover({ position: { x: 6, y: 60 } })
+  await expect(power).toHaveCSS('pointer-events', 'auto')
+  const { x, y } = (await power.boundingBox())!
+  const pod = (await page.locator('.pods .pod').first().boundingBox())!
+  await page.mouse.move(pod.x + 9, pod.y + 9)
+  await page.mouse.click(x + 9, y + 9)
+  await expect(vitrine.narration.getByRole('heading', { level: 2 })).toHaveText('You cut the power to node-2')
+})

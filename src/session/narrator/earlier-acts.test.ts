@@ -142,3 +142,33 @@ test('a scheduler that was started does not tell of the Pod that replaces an evi
   )
   expect(lab.cardsThatSay(/has 4 Pods on its list/)).toEqual(['You cut the power to node-1'])
 })
+
+test('a crash that is over does not announce the end of the losses of a silent machine', () => {
+  lab.try(visit('web'), 5)
+  const { name, node } = lab.pod()
+  lab.do({ fault: 'partition', target: node === 'node-2' ? 'node-3' : 'node-2' })
+  lab.do(2)
+  lab.do({ fault: 'container-crash', target: `default/${name}` })
+  expect(textOf(lab.cards().at(-1)!)).not.toMatch(/an answer again/)
+})
+
+test('a rollback right after a repair of etcd removes the broken Pods itself', () => {
+  lab.try(
+    'set image deployment/web nginx=ngnix:1.29',
+    20,
+    cut('etcd-1'),
+    cut('etcd-2'),
+    60,
+    { heal: 'fault-1' },
+    2,
+    'rollout undo deployment/web',
+    60,
+  )
+  expect(lab.cardsThatSay(/is gone|controller deletes/)).toEqual([expect.stringMatching(/rolled/)])
+})
+
+test('a new image for a Pod is no crash', () => {
+  lab.try('run one --image=nginx', 10, 'set image pod/one one=redis', 20)
+  expect(told()).toMatch(/replaces it with one that runs redis/)
+  expect(told()).not.toMatch(/exits with code/)
+})

@@ -1,4 +1,4 @@
-// The last write that decided an object's fate: it created it, changed its labels, or began to delete it. After a repair or a
+// The last write that decided an object's fate: it created it, changed its labels or its spec, or began to delete it. After a repair or a
 // change of the leader, components read everything again. All that they learn then has that as its cause, also what a later act
 // has asked for. The credit goes back to that act.
 import { parseRegistryKey } from '../../projections/facts.ts'
@@ -17,10 +17,11 @@ export function noteFate(story: Story, event: StorageEvent, events: CauseLookup)
   const object = now ?? before
   const uid = object?.metadata?.uid
   if (object === null || uid === undefined || parseRegistryKey(event.key).resource === 'events') return story
-  const fate = Math.max(story.fates.get(uid) ?? 0, story.fates.get(ownerOf(object)?.uid ?? '') ?? 0)
+  const isFate = before === null || (isLeaving(now) && !isLeaving(before)) || wishIn(now) !== wishIn(before)
+  // An owner decides whether its objects come and go, and not how they fare.
+  const owner = isFate ? ownerOf(object)?.uid : undefined
+  const fate = Math.max(story.fates.get(uid) ?? 0, story.fates.get(owner ?? '') ?? 0)
   const turned = fate === 0 ? story : turnedToLaterAct(story, event, fate, events)
-  const isFate =
-    before === null || (isLeaving(now) && !isLeaving(before)) || labelsOf(now) !== labelsOf(before)
   return isFate ? { ...turned, fates: turned.fates.put(uid, event.seq) } : turned
 }
 
@@ -34,7 +35,9 @@ function turnedToLaterAct(story: Story, event: StorageEvent, fate: number, event
 const onlyPassesOn = ({ what, about }: Act): boolean =>
   what.kind === 'heal' || (what.kind === 'fault' && [...ELECTED].some((kind) => about.has(kind)))
 
-const labelsOf = (object: KubeObject | null): string => JSON.stringify(object?.metadata.labels)
+/** A workload that wants no Pods asks for nothing new if its template changes. */
+const wishIn = (object: (KubeObject & { readonly spec?: { readonly replicas?: number } }) | null): string =>
+  JSON.stringify([object?.metadata.labels, object?.spec?.replicas === 0 || object?.metadata.generation])
 
 const isLeaving = (object: KubeObject | null): boolean =>
   object === null || object.metadata.deletionTimestamp !== undefined

@@ -32,6 +32,8 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
   // The picture goes back to that beat, so the lesson's last acts are undone.
   const beat = useView(({ lesson: view }) => (view !== null && view.beat < view.beats ? view.beat : null))
   const isTyping = useMode(({ typing }) => typing)
+  // A hint describes the way from the start, which the reader may have left.
+  const isHintOpen = useMode(({ hint }) => hint === challenge.id)
   const { outcome, begunAt, at, dueAt } = challenge
   if (text === undefined) return null
   const isTimed = text.within !== null && begunAt !== null
@@ -103,6 +105,11 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
         {isShort && !isDone ? null : steps}
         {beat === null || isDone ? null : <p className="challenge-from">{texts.beginsAt(beat)}</p>}
         {isDone ? null : <Hint challenge={challenge.id} source={translated(challenge.hint)} />}
+        {outcome !== 'open' || !isHintOpen ? null : (
+          <button type="button" className="framed" onClick={() => request('challenge', challenge.id)}>
+            {texts.tryAgain}
+          </button>
+        )}
         {outcome !== 'open' || isTyping ? null : (
           <button type="button" className="framed" onClick={openTerminal}>
             {texts.typeCommand}

@@ -24,7 +24,10 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     const name = shortName(service)
     const how = leftOut(behind)
     const [again, chinese] = loss.isFirst ? ['now', '现在'] : ['again', '又']
-    const open = [...blamed].filter((act) => act === causes.at(-1)?.act || !wasLongOver(act, loss, story))
+    const lasting = [...blamed].filter((act) => !wasLongOver(act, loss, story))
+    // If the cluster has left out a machine, the end belongs to the story of that fault.
+    const last = isLeftOut(behind) && blamed.has(behind?.seq ?? 0) ? undefined : causes.at(-1)?.act
+    const open = [...blamed].filter((act) => act === last || lasting.includes(act))
     return [...new Set([...open, ...(repair === undefined ? [] : [repair.seq])])].map((card) => ({
       key: over(service),
       card,

@@ -5,7 +5,7 @@ import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { parseTime } from '../../../sim/api/formats/time.ts'
 import type { Container, Event, Pod } from '../../../sim/api/objects.ts'
-import { askRegistry } from '../../../sim/workloads/index.ts'
+import { askRegistry, parseImage } from '../../../sim/workloads/index.ts'
 import type { NarrationCard } from '../narration-view.ts'
 import { objectAt, ownerOf } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
@@ -128,6 +128,8 @@ function ended(
   )
     return []
   if (end.exitCode === UNKNOWN_END && end.reason === 'Unknown') return [foundDead(change, pod, story)]
+  const wanted = pod.spec.containers.find(({ name }) => name === now.name)?.image
+  if (wanted !== undefined && isOtherImage(wanted, before?.image)) return [exchanged(change, pod, wanted)]
   const crash = crashOf(story, change.key)
   // A kubelet that was stopped reports the end later.
   const isLate =
@@ -159,6 +161,24 @@ function ended(
     },
   ]
 }
+
+/** A status names the image in full, and a spec may leave out the registry and the tag. */
+function isOtherImage(wanted: string, running: string | undefined): boolean {
+  const [one, other] = [parseImage(wanted), parseImage(running ?? wanted)]
+  return one.digest === '' && (one.repository !== other.repository || one.tag !== other.tag)
+}
+
+/** The end of a container is no trouble if a user has given the Pod another image. */
+const exchanged = (change: Change<Pod>, pod: Pod, image: string): Telling => ({
+  key: `ended/${change.key}`,
+  about: concerns(change, pod),
+  short: text('new container', '换了容器'),
+  say: () =>
+    text(
+      `The old container in ${shortName(change.key)} ends. The kubelet replaces it with one that runs ${image}, in the same Pod.`,
+      `${shortName(change.key)} 里原来的容器结束了。kubelet 在同一个 Pod 里换上运行 ${image} 的容器。`,
+    ),
+})
 
 /** @param exitCode null: the container was killed because it used too much memory */
 function howEnded(pod: string, exitCode: number | null, restarts: boolean): Text {
