@@ -251,9 +251,21 @@ test.each<[string, string, string, readonly Deed[]]>([
     'etcd-majority-down',
     'save-it',
     'it is saved before the second member stops',
-    [stopped('etcd-1'), { wait: '5s' }, 'create configmap two', stopped('etcd-2'), { wait: '3s' }, { heal: 'fault-3' }],
+    [
+      stopped('etcd-1'),
+      { wait: '5s' },
+      'create configmap two',
+      stopped('etcd-2'),
+      { wait: '3s' },
+      { heal: 'fault-3' },
+    ],
   ],
-  ['etcd-majority-down', 'quick', 'only the leader stops', [stopped('etcd-1'), { wait: '3s' }, { heal: 'fault-3' }]],
+  [
+    'etcd-majority-down',
+    'quick',
+    'only the leader stops',
+    [stopped('etcd-1'), { wait: '3s' }, { heal: 'fault-3' }],
+  ],
   ['who-keeps-it', 'night', 'the Pods are only deleted', ['delete pod -l app=db']],
 ])('%s, %s is not reached if %s', (name, id, _case, deeds) => {
   expect(attempt(findScenario(name), id, deeds, LONG_ENOUGH_MICROS).outcome).toMatch(/^(open|late)$/)

@@ -20,6 +20,8 @@ export function noteGap(story: Story, event: StorageEvent, events: CauseLookup):
   if (resource === 'pods') return notePod(story, event, now as Pod | null, before as Pod | null, events)
   if (now?.spec?.replicas === undefined || now.metadata.generation === before?.metadata.generation)
     return story
+  // A new template for a workload without Pods asks for none.
+  if (now.spec.replicas === 0 && before?.spec?.replicas === 0) return story
   const owner = ownerKey(now) ?? ''
   const turned = withReason(story, event, owner, events)
   const asked = wasMissing(turned, event, owner, events) ? story.gaps.get(owner) : undefined
