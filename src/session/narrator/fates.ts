@@ -1,6 +1,6 @@
-// The last write that decided an object's fate: it created it, changed its labels or its spec, or began to delete it. After a repair or a
-// change of the leader, components read everything again. All that they learn then has that as its cause, also what a later act
-// has asked for. The credit goes back to that act.
+// Remembers the last write that created each object, changed its labels or its spec, or began to delete it. After a repair or a
+// takeover, components list all objects again, so the trace names the repair as the cause of their work. If a later command asked
+// for that work, the narrator credits the command instead.
 import { parseRegistryKey } from '../../projections/facts.ts'
 import type { CauseLookup } from '../../projections/lookup.ts'
 import type { StorageEvent } from '../../projections/newest-writes.ts'
@@ -18,7 +18,7 @@ export function noteFate(story: Story, event: StorageEvent, events: CauseLookup)
   const uid = object?.metadata?.uid
   if (object === null || uid === undefined || parseRegistryKey(event.key).resource === 'events') return story
   const isFate = before === null || (isLeaving(now) && !isLeaving(before)) || wishIn(now) !== wishIn(before)
-  // An owner decides whether its objects come and go, and not how they fare.
+  // A write to the owner explains why an object is created, changed or deleted. It doesn't explain a new status.
   const owner = isFate ? ownerOf(object)?.uid : undefined
   const fate = Math.max(story.fates.get(uid) ?? 0, story.fates.get(owner ?? '') ?? 0)
   const turned = fate === 0 ? story : turnedToLaterAct(story, event, fate, events)

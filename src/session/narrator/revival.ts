@@ -1,5 +1,5 @@
-// The last time in which the cluster couldn't be changed. A repair within that time can't take effect until the one that ends it.
-// What follows then belongs to that later repair.
+// Tracks the last standstill: a time without kube-apiserver or without a majority in etcd. If the user repairs a node during a
+// standstill, the node must wait for the cluster. So the narrator credits its recovery to the repair that ended the standstill.
 import { missingIn } from '../../projections/standstill.ts'
 import type { Act, Story } from './story.ts'
 

@@ -1,5 +1,5 @@
-// The act that stopped a Pod. A repair did not: it only let the containers start again, or a controller carry out what an earlier
-// command had asked for.
+// Finds the act that stopped a Pod. If the trace names a repair, the narrator blames the earlier fault or command, because the
+// repair only let a kubelet or a controller continue.
 import { parseRegistryKey, registryKeyOf } from '../../projections/facts.ts'
 import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { Deployment, KubeObject, Pod, Service } from '../../sim/api/objects.ts'

@@ -25,7 +25,7 @@ export function answeredAgain({ before, story }: Scene): readonly Telling[] {
     const how = leftOut(behind)
     const [again, chinese] = loss.isFirst ? ['now', '现在'] : ['again', '又']
     const lasting = [...blamed].filter((act) => !wasLongOver(act, loss, story))
-    // If the cluster has left out a machine, the end belongs to the story of that fault.
+    // If the cluster has dropped a silent machine, the card of that fault reports the recovery.
     const last = isLeftOut(behind) && blamed.has(behind?.seq ?? 0) ? undefined : causes.at(-1)?.act
     const open = [...blamed].filter((act) => act === last || lasting.includes(act))
     return [...new Set([...open, ...(repair === undefined ? [] : [repair.seq])])].map((card) => ({
