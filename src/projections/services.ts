@@ -28,7 +28,7 @@ export interface ServiceView {
   readonly led: Pods
   /** The lists of machines that differ from `listed`, by machine. */
   readonly behind: Readonly<Record<string, Pods>>
-  /** The addresses under which the Pods are listed, also in those lists. */
+  /** The listed address of each Pod in `listed` or `behind`. */
   readonly addresses: Readonly<Record<string, string>>
 }
 

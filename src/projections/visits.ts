@@ -204,7 +204,7 @@ function followRules(visits: VisitsState, event: RecordedEvent & { readonly type
   return now
 }
 
-/** The balancer has dropped a machine. Those who came in by the others are a fair sample of what happens from now on. */
+/** The balancer has dropped a machine. The percentage now counts only the visitors who entered through other machines. */
 function leaveOut(visits: VisitsState, machine: string | undefined): VisitsState {
   const journeys = visits.journeys.map(
     (one): JourneyView => (one.entrance === machine ? { ...one, isOutdated: true } : one),

@@ -113,7 +113,7 @@ interface MarksProps {
   readonly letter: number
   readonly step: number
   readonly whole: VisitedColumns
-  /** It stands before the sums. */
+  /** The text before the sums; it may be empty. */
   readonly note: string
 }
 
@@ -126,7 +126,7 @@ function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
   const docker = useView(
     ({ stage }) => Object.values(stage.hosts).find(({ role }) => role === 'docker')?.name,
   )
-  // No narrator speaks in a lesson. Each of its commands is there for a reason.
+  // A lesson has no narrator to blame acts, so the floor names each command that changes the cluster.
   const isLesson = useView(({ lesson }) => lesson !== null && !lesson.away)
   const scope = useView(scopeOf)
   const parts = useBlame((blame) => (blame.scope === scope ? blame.parts : undefined))
