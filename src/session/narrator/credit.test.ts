@@ -4,7 +4,7 @@ import type { NarrationCard } from '../../protocol/views.ts'
 import { isMessage } from '../../sim/kernel/trace.ts'
 import { requestBehind } from './scene.ts'
 import type { Step } from './testing/lab.ts'
-import { Lab } from './testing/lab.ts'
+import { Lab, saying } from './testing/lab.ts'
 
 const lab = new Lab()
 const { name: pod, node } = lab.pod()
@@ -295,10 +295,15 @@ test('with several machines off at once, each card keeps its own losses and says
     lab.cards().flatMap(({ act, lines }) => (lines.some(({ text }) => words.test(text.en)) ? [act.en] : []))
   const repair = 'You turned etcd-1 back on'
   expect(telling(/got no answer: the rules still led to/)).toEqual([`You cut the power to ${node}`])
-  expect(telling(/got no answer: the Pod on .* had a new address/)).toEqual(['You cut the power to etcd-3'])
+  expect(telling(/got no answer: the Pod on .* had a new address/)).toEqual([
+    'You cut the power to etcd-3',
+    `You turned ${node} back on`,
+  ])
   expect(telling(/gets an answer again/)).toEqual(['You cut the power to etcd-3', repair])
   expect(telling(/kube-scheduler-1 is back at work/)).toEqual(['You cut the power to etcd-3', repair])
-  expect(telling(/, after you turned etcd-1 back on\.$/)).toEqual(['You cut the power to etcd-3'])
+  expect(lab.cardsThatSay(/After “You turned etcd-1 back on”: kube-scheduler-1 is back/)).toEqual([
+    'You cut the power to etcd-3',
+  ])
 })
 
 test('a component that is started after etcd has its majority back works because of that', () => {
@@ -313,12 +318,9 @@ test('a component that is started after etcd has its majority back works because
     { heal: 'fault-1' },
     40,
   )
-  const credited = lab
-    .cards()
-    .flatMap(({ act, lines }) =>
-      lines.some(({ text }) => text.en === 'kube-scheduler-1 is back at work.') ? [act.en] : [],
-    )
-  expect(credited).toEqual(['You started kube-scheduler-1 again'])
+  expect(lab.cardsThatClaim(/^kube-scheduler-1 is back at work/)).toEqual([
+    'You started kube-scheduler-1 again',
+  ])
 })
 
 const VISITORS_ASK: readonly (readonly [name: string, steps: readonly Step[], card: string, says: RegExp])[] =
@@ -370,18 +372,19 @@ const VISITORS_ASK: readonly (readonly [name: string, steps: readonly Step[], ca
 describe('lost requests are blamed on the act that keeps visitors from an answer, if they ask', () => {
   test.each(VISITORS_ASK)('%s', (_name, steps, blamed, says) => {
     lab.try(...steps)
-    const telling = lab
-      .cards()
-      .flatMap(({ act, lines }) => (lines.some(({ text }) => says.test(text.en)) ? [act.en] : []))
-    expect(telling).toEqual([blamed])
+    // If a machine's return is the second act, its card may tell of the loss, too.
+    const [card, ...others] = lab.cards().filter(({ lines }) => lines.some(({ text }) => says.test(text.en)))
+    expect(card?.act.en).toBe(blamed)
+    const second = card?.lines.find(({ text }) => says.test(text.en))?.after?.act.en
+    expect(others.map(({ act }) => act.en).filter((act) => act !== second)).toEqual([])
   })
 })
 
 test('a node that is ready again owes that to the repair of its container runtime', () => {
   lab.try(fault('process-down', 'node-2/containerd'), 60, { heal: 'fault-1' }, 20)
-  const [fault1, repair] = lab.cards().map(({ lines }) => lines.map(({ text }) => text.en))
+  const [fault1, repair] = lab.cards().map(({ lines }) => lines.map(saying))
   expect(fault1).toContain(
-    'node-2 reports that it is Ready, after you started the containerd on node-2 again.',
+    'After “You started the containerd on node-2 again”: node-2 reports that it is Ready.',
   )
   expect(repair).toContain('node-2 reports that it is Ready.')
 })
@@ -395,10 +398,5 @@ test('the progress of a rollout stands only on the card that asked for it', () =
     { heal: 'fault-1' },
     60,
   )
-  const telling = lab
-    .cards()
-    .flatMap(({ act, lines }) =>
-      lines.some(({ text }) => /replaces its Pods step by step/.test(text.en)) ? [act.en] : [],
-    )
-  expect(telling).toEqual(['You restarted Deployment web'])
+  expect(lab.cardsThatSay(/replaces? its Pods/)).toEqual(['You restarted Deployment web'])
 })

@@ -1,7 +1,7 @@
 // The cards of earlier acts, when later ones have followed.
 import { expect, test } from 'vitest'
 import type { Step } from './testing/lab.ts'
-import { Lab, textOf } from './testing/lab.ts'
+import { Lab, saying, textOf } from './testing/lab.ts'
 
 const lab = new Lab()
 const visit =
@@ -79,7 +79,59 @@ test('a machine that has just started is not blamed for requests to a deleted Se
 
 test('what a machine can do only with etcd belongs to the repair of etcd', () => {
   lab.try(cut('node-1'), cut('etcd-1'), cut('etcd-2'), 60, { heal: 'fault-1' }, 20, { heal: 'fault-2' }, 90)
-  expect(lab.cardsThatSay(/can report that only now/)).toEqual(['You turned etcd-1 back on'])
+  expect(lab.cardsThatClaim(/can report that only now/)).toEqual(['You turned etcd-1 back on'])
+  expect(lab.cardsThatSay(/After “You turned etcd-1 back on”: .*can report that only now/)).toEqual([
+    'You turned node-1 back on',
+  ])
+})
+
+test('a repair is named above the line that needed it, and is no reason within the sentence', () => {
+  lab.try(down('kube-scheduler-1'), 'scale deployment web --replicas=5', 5, { heal: 'fault-1' }, 30)
+  const [, scaled] = lab.cards()
+  expect(scaled?.lines.map(saying)).toContain(
+    'After “You started kube-scheduler-1 again”: All 5 Pods of web are ready.',
+  )
+})
+
+test('the end of a rollout fulfils a command that was waiting for its Pods', () => {
+  lab.try(
+    down('kube-scheduler-1'),
+    'scale deployment web --replicas=5',
+    'set image deployment/web nginx=nginx:1.28',
+    { heal: 'fault-1' },
+    60,
+  )
+  const fulfilled = lab.session.cursor
+  lab.do(`delete pod ${lab.pod().name}`)
+  const scaled = lab.cards()[1]
+  expect(scaled?.outcome?.en).toBe('5 of 5 ready')
+  expect([...(scaled?.lines ?? []), ...(scaled?.next ?? [])].filter(({ at }) => at > fulfilled)).toEqual([])
+})
+
+test.each([
+  [
+    'an image that was taken back',
+    ['set image deployment/web nginx=ngnix:1.29', 20],
+    'rollout undo deployment web',
+  ],
+  [
+    'a probe of a Pod that is gone',
+    ['set image deployment/web nginx=redis:8', 40],
+    'rollout undo deployment web',
+  ],
+  ['a Pod that was Terminating', [cut('node-2'), 'delete pods --all --wait=false', 5], { heal: 'fault-1' }],
+] as const)('%s is no trouble any more', (_name, steps, repair) => {
+  const troubles = () =>
+    lab
+      .cards()
+      .flatMap(({ lines }) => lines)
+      .filter(({ key, tone }) => /^(waits|reported|stays)/.test(key) && tone === 'trouble')
+  lab.try(...steps)
+  expect(troubles()).not.toEqual([])
+  lab.do(repair)
+  lab.wait(30)
+  expect(troubles()).toEqual([])
+  expect(told()).not.toMatch(/keeps trying|probe fails|stays Terminating|so far/)
 })
 
 test.each<[string, readonly Step[], RegExp]>([

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { NarrationCard } from '../../protocol/views.ts'
 import type { Step } from './testing/lab.ts'
-import { Lab } from './testing/lab.ts'
+import { Lab, saying } from './testing/lab.ts'
 
 const lab = new Lab()
 const visitors: Step = ({ session }) =>
@@ -21,8 +21,8 @@ test('a Service whose Pods were scaled away has Pods again', () => {
   const [, after, again] = soFar()
   expect(said(after)).toContain('All requests to web were refused: the Service had no ready Pod.')
   expect(said(after)).toContain('The Service web stayed, but for a while it had no Pods to answer requests.')
-  expect(said(after)).toContain(
-    'Every request to web gets an answer again, after you scaled Deployment web to 2.',
+  expect(after?.lines.map(saying)).toContain(
+    'After “You scaled Deployment web to 2”: Every request to web gets an answer again.',
   )
   expect(after?.outcome?.en).toBe('requests were lost')
   expect(said(again)).toContain('The Service web now has 2 Pods on its list.')

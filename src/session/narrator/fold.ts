@@ -133,13 +133,16 @@ function tell(story: Story, event: TraceEvent, telling: Telling, events: CauseLo
     return begun === story ? story : tell(begun, event, telling, events)
   }
   if (isBackground(telling, act)) return story
-  const concerned = new Set([...tellersOf(story, act, telling), ...explaining])
-  // The card of another fault, or of an earlier command that didn't ask for this, only closes its own story with the sentence.
+  const waited = due === undefined || due === act ? [] : [due]
+  const concerned = new Set([...tellersOf(story, act, telling), ...explaining, ...waited])
+  // Some cards only close their own story with the sentence: that of another fault, of a repair that had to wait for the cluster,
+  // and of an earlier command that didn't ask for this.
   const wish = telling.fulfils === undefined ? undefined : wishFor(story, telling.fulfils)
   const isCopy = (one: Act): boolean =>
     one.what.kind === 'command'
       ? one.seq < act.seq && one !== wish
-      : one !== act && isLasting(one) && isLasting(act) && !explaining.includes(one)
+      : one !== act &&
+        (waited.includes(one) || (isLasting(one) && isLasting(act) && !explaining.includes(one)))
   const told = [...concerned].flatMap(
     (one) => toldOn(story, one, event, isCopy(one) ? { ...telling, isNoResult: true } : telling) ?? [],
   )
@@ -248,8 +251,12 @@ const explainingFaults = ({ acts }: Story, { explainedBy = [], about }: Telling)
       act.what.kind === 'fault' &&
       isLasting(act) &&
       explainedBy.includes(act.what.fault) &&
+      !isOfProxy(act) &&
       about.some((name) => act.about.has(name)),
   )
+
+/** A fault of a program is about its node, too. But a node reports and runs its Pods without kube-proxy. */
+const isOfProxy = ({ what }: Act): boolean => what.kind === 'fault' && what.target.endsWith('/kube-proxy')
 
 /** The Pod, if a fault keeps it waiting. */
 function waitingFor(event: TraceEvent, { about }: Telling, [fault]: readonly Act[]): Waiting | undefined {
@@ -288,8 +295,9 @@ function toldOn({ told }: Story, act: Act, event: TraceEvent, telling: Telling):
     seq: event.seq,
     headline,
     text,
-    was: telling.was ?? null,
+    was: telling.ailment?.was(items) ?? telling.was ?? null,
     wasShort: telling.wasShort ?? null,
+    lastsWhile: telling.ailment?.has ?? null,
     until: telling.until ?? null,
     ends: telling.ends ?? null,
     awaits: telling.awaits === true,

@@ -13,7 +13,6 @@ import { Foresight } from './foresight.ts'
 import type { Outage } from './outages.ts'
 import { outagesIn, outageText } from './outages.ts'
 import { firstRulesKey } from './patterns/first-rules.ts'
-import { withStuckPods } from './patterns/pod-trouble.ts'
 import { standstillOf } from './patterns/standstill.ts'
 import { asScripted, narrationAt } from './present.ts'
 import type { Story } from './story.ts'
@@ -75,7 +74,8 @@ export function narrate(session: Session): Narration {
   const isComplete = foresight.until >= wanted
   // The first call only creates the future. Later calls simulate more than necessary, which leaves time for trials.
   if (!isComplete && future === known) foresight.advance(wanted + SPARE_MICROS)
-  const { cards, happenings } = narrationAt(foresight.story, cursor, wanted)
+  const stage = branch.stage.at(session.length)
+  const { cards, happenings } = narrationAt(foresight.story, cursor, wanted, stage)
   // Suggestions wait until no more consequences are coming.
   const isQuiet = isComplete && cards.at(-1)?.next.length === 0
   const outages = outagesAt(session, foresight.story)
@@ -85,7 +85,6 @@ export function narrate(session: Session): Narration {
       ? { suggestions: firstThings(session, done), judged: true }
       : suggestionsFor(session, future, outages, isQuiet)
   const scripted = new Set(branch.commands.flatMap((one) => (one.scripted ? [one.at] : [])))
-  const stage = branch.stage.at(session.length)
   const standstill = standstillOf(stage)
   const shown = (card: NarrationCard): NarrationCard =>
     scripted.has(card.at)
@@ -95,9 +94,7 @@ export function narrate(session: Session): Narration {
         : card
   return {
     // Lessons make some mistakes on purpose, so they get no hints.
-    cards: cards
-      .filter((card) => !scripted.has(card.at) || !isOnlyHint(card))
-      .map((card) => withStuckPods(shown(card), stage)),
+    cards: cards.filter((card) => !scripted.has(card.at) || !isOnlyHint(card)).map(shown),
     happenings,
     standstill,
     outages: outages.map(outageText),

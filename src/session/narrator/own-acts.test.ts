@@ -122,7 +122,7 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
   [
     'a member that etcd could do without brings no component back',
     [cut('etcd-2'), 5, down('kube-apiserver-1'), 25, { heal: 'fault-2' }, MEND, 40],
-    /scheduler-1 is back at work\./,
+    /^ +kube-scheduler-1 is back at work\./m,
     ['You started kube-apiserver-1 again'],
   ],
   [
@@ -239,7 +239,7 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
   [
     'a third member of etcd does not bring the controllers back',
     [cut('etcd-1'), 3, CONTROLLERS, 5, { heal: 'fault-2' }, 5, MEND, 30],
-    /is back at work\./,
+    /^ +\S+ is back at work\./m,
     ['You started kube-controller-manager-1 again'],
   ],
   [

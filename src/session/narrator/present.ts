@@ -1,5 +1,7 @@
 // Turns a story into the cards for one moment: the lines of the past, and those of the future.
 
+import type { Picture } from '../../projections/picture.ts'
+import type { PodView } from '../../projections/stage-view.ts'
 import type { Text } from '../../protocol/text.ts'
 import type { Narration, NarrationCard, NarrationLine } from '../../protocol/views.ts'
 import { faultDeed } from '../fault-words.ts'
@@ -9,6 +11,8 @@ import type { Line } from './lines.ts'
 import { linesOf, SETTLED_MICROS } from './lines.ts'
 import type { PartInLoss } from './narration-view.ts'
 import { OUTLASTING_MICROS } from './patterns/answered-again.ts'
+import { WAITS } from './patterns/pod-trouble.ts'
+import { resultsByEvent, secondActOf } from './second-act.ts'
 import type { Act, Story, Told } from './story.ts'
 import { withoutNewNames } from './unborn.ts'
 
@@ -19,6 +23,8 @@ interface Moment {
   /** etcd has no majority. */
   readonly isStuck: boolean
   readonly acts: readonly Act[]
+  readonly pods: readonly PodView[]
+  readonly byEvent: ReadonlyMap<number, readonly Told[]>
   /** The sentences up to the cursor, from all cards. */
   readonly said: readonly Told[]
   /** The sentences after the cursor that count as results of their acts. */
@@ -27,11 +33,15 @@ interface Moment {
   readonly unborn: readonly string[]
 }
 
-/** @param until the end of the known future */
+/**
+ * @param until the end of the known future
+ * @param stage the cluster at the cursor
+ */
 export function narrationAt(
   { acts, told: all, born }: Story,
   cursor: number,
   until: number,
+  stage: Picture,
 ): Pick<Narration, 'cards' | 'happenings'> {
   const told = all.filter(({ at }) => at <= until)
   const done = acts.filter(({ at }) => at <= cursor)
@@ -39,7 +49,9 @@ export function narrationAt(
   const majority = said.findLast(({ key }) => key === 'majority')
   const unborn = born.entries().flatMap(([name, at]) => (at > cursor ? [name] : []))
   const results = told.filter(({ at, isNoResult }) => at > cursor && !isNoResult)
-  const moment: Moment = { cursor, isStuck: majority?.tone === 'trouble', acts, said, results, unborn }
+  const byEvent = resultsByEvent(told)
+  const isStuck = majority?.tone === 'trouble'
+  const moment: Moment = { cursor, isStuck, acts, pods: stage.pods.values(), byEvent, said, results, unborn }
   const newest = done.findLast(({ what }) => what.kind !== 'happening')
   const cards = done.flatMap((known) => {
     const own = told.filter((one) => one.act === known.seq)
@@ -105,7 +117,7 @@ function cardOf(
   act: Act,
   headline: NarrationCard['act'],
   told: readonly Told[],
-  { cursor, isStuck, acts, said, results, unborn }: Moment,
+  { cursor, isStuck, acts, pods, byEvent, said, results, unborn }: Moment,
 ): NarrationCard {
   const all = linesOf(told)
   const mended = mendedAt(act, acts)
@@ -114,17 +126,21 @@ function cardOf(
     loss !== null && tone === 'trouble' && at < mended && mended + OUTLASTING_MICROS <= cursor
   const past = all
     .flatMap((line) => soFar(line, cursor) ?? [])
-    .map((one) => (isMended(one) ? asItWas(one) : asItIs(one, said)))
+    .map((one) => (isMended(one) ? asItWas(one) : asItIs(one, said, pods)))
+  const afterOf = (one: Told): Act | undefined => secondActOf(one, act, byEvent.get(one.seq) ?? [], acts)
   const lines = past
     .filter((one) => !one.repeats || past.findLast(({ key }) => key === one.key) === one)
-    .map((one) => afterRepair(one, said, acts))
+    .map((one) => ({ ...one, after: afterOf(one) }))
   const fault = act.what.kind === 'fault' && (act.endedAt === null || act.endedAt > cursor) ? act.what : null
   const heal = fault === null ? undefined : faultDeed(fault).heal
   // "5 of 5 ready" would sum a fault up as if it had helped.
   const isRecovery = ({ key, tone }: Told): boolean =>
     act.what.kind === 'fault' && tone === 'good' && key.startsWith('ready/')
+  // A command has asked for its results, even if they needed a repair. The good news after a fault are those of the later act.
+  const isOwed = ({ after, tone, key }: (typeof lines)[number]): boolean =>
+    after !== undefined && tone !== 'trouble' && (act.what.kind !== 'command' || key.startsWith('port/'))
   const named = lines.filter(
-    (one) => one.result !== null && !one.isNoResult && one.at < mended && !isRecovery(one),
+    (one) => one.result !== null && !one.isNoResult && one.at < mended && !isRecovery(one) && !isOwed(one),
   )
   // Looking back, lost requests matter more than the states in between. The graph names the same acts.
   const isOver = act.what.kind === 'heal' || mended <= cursor
@@ -138,6 +154,7 @@ function cardOf(
       ...one,
       text: withoutNewNames(one.text, unborn),
       short: one.short?.en === outcome?.en ? null : one.short,
+      after: afterOf(one),
     })
   // The page names an older act as the cause of its forecasts, so only the newest act may announce a recovery that it didn't cause.
   const isNewest = !acts.some(
@@ -156,6 +173,7 @@ function cardOf(
     refused: act.refused,
     losses: partInLosses(act, past),
     lines: lines.map(lineOf),
+    ...(lines.some(({ key, isCured }) => key.startsWith(WAITS) && !isCured) ? { hasStuckPods: true } : {}),
     goesOn: all.some((line) => {
       const now = soFar(line, cursor)
       return now !== undefined && now.text.en !== latestOf(line).text.en
@@ -201,6 +219,8 @@ function soFar([first, ...more]: Line, cursor: number): Told | undefined {
 interface Shown extends Told {
   /** Its name, while it counts as a result of the act. */
   readonly result: Text | null
+  /** No Pod has this trouble any more. */
+  readonly isCured?: true
 }
 
 const asItWas = (one: Told): Shown => ({
@@ -211,8 +231,10 @@ const asItWas = (one: Told): Shown => ({
 })
 
 /** Tells a state that has ended in the past. */
-function asItIs(one: Told, said: readonly Told[]): Shown {
-  const { was, until, key, seq, text } = one
+function asItIs(one: Told, said: readonly Told[], pods: readonly PodView[]): Shown {
+  const { was, until, key, seq, text, lastsWhile } = one
+  if (lastsWhile !== null)
+    return pods.some(lastsWhile) ? { ...one, result: one.short } : { ...asItWas(one), isCured: true }
   if (was === null) return { ...one, result: one.short }
   // The same trouble may be back, because of other acts. One that waits for good news lasts while its numbers change.
   const isOver = said.some(
@@ -225,27 +247,6 @@ function asItIs(one: Told, said: readonly Told[]): Shown {
   return isOver ? asItWas(one) : { ...one, result: one.short }
 }
 
-/** If a repair ended this card's trouble, the sentence names the repair, and doesn't count as a result of this card's act. */
-function afterRepair(one: Shown, said: readonly Told[], acts: readonly Act[]): Shown {
-  const isOwed = one.isNoResult || one.key.startsWith('port/')
-  const repair = acts.find(
-    ({ seq, what }) =>
-      (what.kind === 'heal' || isOwed) &&
-      seq > one.act &&
-      said.some(
-        (other) => other.act === seq && other.key === one.key && other.seq === one.seq && !other.isNoResult,
-      ),
-  )
-  const deed = repair === undefined || one.tone === 'trouble' ? null : headlineOf(repair)
-  if (deed === null) return one
-  // The repair belongs to the first sentence. Later ones tell what follows from that.
-  const text = {
-    en: one.text.en.replace(/\.(?= |$)/, () => `, after ${deed.en.replace(/^You/, 'you')}.`),
-    'zh-CN': one.text['zh-CN'].replace('。', () => `，因为${deed['zh-CN']}。`),
-  }
-  return { ...one, text, result: null }
-}
-
 /** Restoring etcd's majority comes first, because everything else depends on it. Faults without damage can wait. */
 function helpOf({ about }: Act, lines: readonly Told[], isStuck: boolean): 0 | 1 | 2 {
   if (isStuck && about.has('etcd')) return 2
@@ -253,17 +254,22 @@ function helpOf({ about }: Act, lines: readonly Told[], isStuck: boolean): 0 | 1
   return about.has('kube-apiserver') ? 2 : 1
 }
 
-const lineOf = ({ key, at, seq, from, text, short, why, remedy, tone, isNoResult }: Told): NarrationLine => ({
-  key,
-  at,
-  seq: from ?? seq,
-  text,
-  short,
-  why,
-  remedy,
-  tone,
-  ...(isNoResult ? { isNoResult } : {}),
-})
+function lineOf(one: Told & Pick<Shown, 'isCured'> & { readonly after: Act | undefined }): NarrationLine {
+  const { key, at, seq, from, text, short, why, remedy, tone, isNoResult, isCured, after } = one
+  const deed = after === undefined ? null : headlineOf(after)
+  return {
+    key,
+    at,
+    seq: from ?? seq,
+    text,
+    short,
+    why,
+    remedy,
+    tone: isCured ? 'plain' : tone,
+    ...(isNoResult ? { isNoResult } : {}),
+    ...(after === undefined || deed === null ? {} : { after: { act: deed, at: after.at } }),
+  }
+}
 
 /** The card of a lesson's act. It has no suggestions beside plain sentences, because the lesson decides about the next step. */
 export const asScripted = (card: NarrationCard): NarrationCard => ({

@@ -11,7 +11,7 @@ test('containers that a power cut ended are found when the kubelet is back, and 
   const [cut, restored] = lab.cards()
   const found = restored?.lines.find(({ text }) => /power cut/.test(text.en))
   expect(found?.text).toEqual({
-    en: expect.stringMatching(/The power cut ended the container.*The kubelet on .* starts it again/),
+    en: expect.stringMatching(/The power cut of node-\d ended the container.*The kubelet .* starts it again/),
     'zh-CN': expect.stringMatching(/断电.*重新启动/),
   })
   expect(restored?.lines.filter(({ tone }) => tone === 'trouble')).toEqual([])

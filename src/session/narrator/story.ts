@@ -3,6 +3,7 @@
 import type { CauseLookup } from '../../projections/lookup.ts'
 import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { Picture } from '../../projections/picture.ts'
+import type { PodView } from '../../projections/stage-view.ts'
 import type { Table } from '../../projections/tables.ts'
 import type { VisitsState } from '../../projections/visits.ts'
 import type { Text } from '../../protocol/text.ts'
@@ -86,6 +87,8 @@ export interface Telling {
    */
   readonly was?: Text
   readonly wasShort?: Text
+  /** Trouble of Pods. It lasts while some Pod on the stage `has` it. Afterwards the card says `was`. */
+  readonly ailment?: { readonly has: (pod: PodView) => boolean; readonly was: (items: Items) => Text }
   /** Matches other keys whose good news end the state, too. */
   readonly until?: RegExp
   /** Matches the keys of earlier states that this sentence ends. */
@@ -210,6 +213,7 @@ export interface Told {
   readonly text: Text
   readonly was: Text | null
   readonly wasShort: Text | null
+  readonly lastsWhile: ((pod: PodView) => boolean) | null
   readonly until: RegExp | null
   readonly ends: RegExp | null
   readonly awaits: boolean

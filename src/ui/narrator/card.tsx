@@ -1,6 +1,7 @@
 // The large card for one act: its effects, each with time and reason, and the expected future in a dashed frame.
 
 import * as m from 'framer-motion/m'
+import { useEffect, useRef } from 'react'
 import { isOnlyHint } from '../../protocol/only-hint.ts'
 import type { NarrationCard, NarrationLine } from '../../protocol/views.ts'
 import { useClock, useHowLong } from '../design/moment.ts'
@@ -22,17 +23,23 @@ interface CardProps {
   readonly rest: string
   /** The time at which the user last skipped a wait. He looks for the next line after it. */
   readonly skippedAt: number | null
+  /** True if the user has opened this card in the history. It scrolls into sight then. */
+  readonly isChosen: boolean
   /** Opens another card. */
   readonly choose: (card: NarrationCard) => void
 }
 
-export function Card({ card, cards, rest, skippedAt, choose }: CardProps) {
+export function Card({ card, cards, rest, skippedAt, isChosen, choose }: CardProps) {
   const texts = useTexts().narrator
   const translated = useTranslated()
   const clock = useClock()
   const since = useSince(card)
   const matters = mattersNow(card.lines)
   const sought = skippedAt === null ? undefined : card.lines.find(({ at }) => at > skippedAt)
+  const place = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (isChosen) place.current?.scrollIntoView({ block: 'nearest' })
+  }, [isChosen])
   const moments = momentsOf(card.lines)
   const latest = moments.findLast(({ isFirst }) => isFirst)?.line
   const news = isOnlyHint(card) ? undefined : otherNews(cards, card)
@@ -40,6 +47,7 @@ export function Card({ card, cards, rest, skippedAt, choose }: CardProps) {
   const isAnnounced = useView(({ clock }) => sought !== undefined && clock.now - sought.at < ANNOUNCED_MICROS)
   return (
     <m.article
+      ref={place}
       className="narrator-card"
       initial={{ opacity: 0, y: 10 }}
       animate={{ opacity: 1, y: 0 }}
@@ -52,11 +60,12 @@ export function Card({ card, cards, rest, skippedAt, choose }: CardProps) {
         <time>{clock(card.at)}</time>
       </header>
       <ol>
-        {moments.map(({ line, isFirst }) => (
+        {moments.map(({ line, isFirst }, index) => (
           <Line
             key={`${line.key} ${line.seq}`}
             line={line}
             time={isFirst && line.tone !== 'hint' ? since(line.at) : null}
+            after={firstNamed(card.lines, index)}
             hasHappened
             matters={line === matters}
             isNewest={news === undefined && line === card.lines.at(-1)}
@@ -76,6 +85,7 @@ export function Card({ card, cards, rest, skippedAt, choose }: CardProps) {
                 key={`${line.key} ${line.seq}`}
                 line={line}
                 time={index === 0 ? clock(line.at) : null}
+                after={firstNamed(news.lines, index)}
                 hasHappened
                 matters={line === mattersNow(news.lines)}
                 isNewest={line === news.lines.at(-1)}
@@ -87,6 +97,12 @@ export function Card({ card, cards, rest, skippedAt, choose }: CardProps) {
       {isOnlyHint(card) ? null : <Ahead card={card} cards={cards} rest={rest} />}
     </m.article>
   )
+}
+
+/** The second act of a line, unless the line above has the same one. */
+function firstNamed(lines: readonly NarrationLine[], index: number): NarrationLine['after'] {
+  const after = lines[index]?.after
+  return lines.slice(0, index).findLast((line) => line.after)?.after?.at === after?.at ? undefined : after
 }
 
 /** The time from the act to an effect. It is the same before and after the effect happens. The Skip button shows the remaining time. */
@@ -120,11 +136,12 @@ function Ahead({ card, cards, rest }: Pick<CardProps, 'card' | 'cards' | 'rest'>
         )}
       </p>
       <ol>
-        {momentsOf(lines).map(({ line, isFirst }) => (
+        {momentsOf(lines).map(({ line, isFirst }, index) => (
           <Line
             key={`${line.key} ${line.seq}`}
             line={line}
             time={isFirst ? timeOf(line.at) : null}
+            after={firstNamed(lines, index)}
             hasHappened={false}
             matters={false}
           />

@@ -46,6 +46,8 @@ interface LineProps {
   readonly line: NarrationLine
   /** Null if the line above shows the same time. */
   readonly time: string | null
+  /** The later act that this line needed, too. Absent if a line above has named it. */
+  readonly after?: NarrationLine['after']
   readonly hasHappened: boolean
   readonly matters: boolean
   /** True for the last line of what has happened. */
@@ -59,6 +61,7 @@ interface LineProps {
 export function Line({
   line,
   time,
+  after,
   hasHappened,
   matters,
   isNewest = false,
@@ -86,11 +89,16 @@ export function Line({
   return (
     <li
       ref={place}
-      data-first={time !== null || undefined}
+      data-first={time !== null || after !== undefined || undefined}
       data-matters={matters ? line.tone : undefined}
       data-newest={isNewest || undefined}
       data-latest-start={isLatestStart || undefined}
     >
+      {after === undefined ? null : (
+        <p className="narrator-after">
+          <Sentence text={texts.afterAct(translated(after.act), clock(after.at))} />
+        </p>
+      )}
       {time === null ? null : (
         <button
           type="button"

@@ -139,6 +139,13 @@ interface Ahead {
   readonly card: NarrationCard
 }
 
+/** The card that the user has opened, and the newest act and skip at that time. */
+interface Choice {
+  readonly id: number
+  readonly newest: number | undefined
+  readonly skippedAt: number | null
+}
+
 interface CardsProps {
   readonly narration: Narration
   /** The number of earlier acts to show at first. */
@@ -152,9 +159,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   const translated = useTranslated()
   const clock = useClock()
   const newest = cards.at(-1)?.id
-  const [chosen, setChosen] = useState<{ readonly id: number; readonly newest: number | undefined } | null>(
-    null,
-  )
+  const [chosen, setChosen] = useState<Choice | null>(null)
   // A task says itself what to do next.
   const hasTask = useView(({ lesson }) => lesson?.challenge?.outcome === 'open')
   const [isLong, setLong] = useState(false)
@@ -162,6 +167,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
   // A new act opens its card, even if the user had opened another one.
   const all = [...cards, ...happenings].toSorted((a, b) => a.at - b.at)
   const open = all.find(({ id }) => chosen?.newest === newest && id === chosen?.id) ?? cards.at(-1)
+  const isReadBack = chosen?.id === open?.id && chosen?.skippedAt === skippedAt
   const scroller = useRef<HTMLDivElement>(null)
   // Until the first act of a task, its own text is what the reader needs.
   const takenAt = useView(({ lesson }) => lesson?.challenge?.takenAt ?? -1)
@@ -194,7 +200,7 @@ function Cards({ narration, few, nextAct }: CardsProps) {
       (error: unknown) => notify(reasonOf(error)),
     )
   }
-  const choose = ({ id }: NarrationCard): void => setChosen({ id, newest })
+  const choose = ({ id }: NarrationCard): void => setChosen({ id, newest, skippedAt })
   const quiet = cards.some(({ goesOn }) => goesOn) ? '' : texts.nothingMore
   const calm =
     nextAct !== undefined
@@ -220,7 +226,15 @@ function Cards({ narration, few, nextAct }: CardsProps) {
         ) : null}
         {(isLong ? all : all.filter((card) => shown.has(card))).map((card) =>
           card === open ? (
-            <Card key={card.id} card={card} cards={cards} rest={rest} skippedAt={skippedAt} choose={choose} />
+            <Card
+              key={card.id}
+              card={card}
+              cards={cards}
+              rest={rest}
+              skippedAt={isReadBack ? null : skippedAt}
+              isChosen={isReadBack}
+              choose={choose}
+            />
           ) : (
             <Row
               key={card.id}

@@ -5,6 +5,8 @@ import { useMode } from '../store/mode.ts'
 
 /** This label names an earlier act. Without it, a reader would blame the card's own act. */
 const OTHER_CAUSE = '.narrator-other > .narrator-from'
+/** The buttons that open earlier acts. */
+const HISTORY = '.narrator-more, .narrator-row'
 /** If there is no room for all, the last one is the most important. */
 const FOR_A_READER = [
   '.narrator-try li',
@@ -13,6 +15,8 @@ const FOR_A_READER = [
   '[data-latest-start]',
   '[data-newest]',
   OTHER_CAUSE,
+  // A mistake that one click repairs matters more than the news of other acts.
+  '[data-matters="trouble"]:has(.narrator-remedy)',
 ]
 /** Nobody scrolls in front of a class, and the teacher reads a moment from its beginning. */
 const FOR_A_CLASS = ['.narrator-next li', '[data-newest]', OTHER_CAUSE, '[data-latest-start]']
@@ -46,8 +50,8 @@ export function useNewsInSight(
 }
 
 /**
- * True after the user has scrolled up, until he acts or the pointer leaves the column. News would move a button that breaks
- * something under his pointer.
+ * True after the user has scrolled up or opened the history, until he acts or the pointer leaves the column. News would move a
+ * button that breaks something under his pointer.
  */
 function useIsReading(scroller: { readonly current: HTMLElement | null }, deed: string) {
   const isReading = useRef(false)
@@ -62,7 +66,13 @@ function useIsReading(scroller: { readonly current: HTMLElement | null }, deed: 
     }
     column.addEventListener('wheel', ({ deltaY }) => set(isReading.current || deltaY < 0), options)
     // A press on the box itself is on its scrollbar.
-    column.addEventListener('pointerdown', ({ target }) => set(isReading.current || target === box), options)
+    const isToRead = (target: EventTarget | null): boolean =>
+      target === box || (target instanceof Element && target.closest(HISTORY) !== null)
+    column.addEventListener(
+      'pointerdown',
+      ({ target }) => set(isReading.current || isToRead(target)),
+      options,
+    )
     column.addEventListener('pointerleave', () => set(false), options)
     return () => {
       listening.abort()

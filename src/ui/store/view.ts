@@ -128,6 +128,9 @@ export const teaches = ({ opened, lesson }: View): boolean => !opened || lesson 
 export const followed = ({ lesson }: Pick<View, 'lesson'>): LessonView | null =>
   lesson === null || lesson.away ? null : lesson
 
+/** True if the clock stands in the lab or in a task. A lesson stops it by itself at each beat. */
+export const isPausedByUser = (view: View): boolean => followed(view) === null && !view.clock.playing
+
 /** True if the user looks at an earlier moment than the newest that he has seen. Always false in a lesson, which has its own way back. */
 export const isInPast = (view: View): boolean =>
   followed(view) === null && view.clock.now < view.timeline.head

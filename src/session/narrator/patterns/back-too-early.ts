@@ -3,6 +3,7 @@
 import { shortName } from '../../../protocol/names.ts'
 import type { Act, Story, Telling } from '../story.ts'
 import { text } from '../texts.ts'
+import type { Said } from './loss-reasons.ts'
 import { actBehindStandstill } from './standstill.ts'
 
 const lastStart = (node: string, { acts }: Story): Act | undefined =>
@@ -15,9 +16,28 @@ export function beforeItsRules(node: string, story: Story): readonly Telling[] {
   const say = () =>
     text(
       `${node} lost its forwarding rules with the power. That costs the first requests from there, before its kube-proxy has written new ones.`,
-      `断电时 ${node} 的转发规则丢了。所以 kube-proxy 写好新规则之前，从那里最先发出的请求会失败。`,
+      `${node} 断电时丢了转发规则。所以 kube-proxy 写好新规则之前，从那里最先发出的请求会失败。`,
     )
   return [{ key: `before-rules/${node}`, card: repair.seq, about: [], once: true, say }]
+}
+
+/** The card of the repair tells of the new address, too. The requests to that Pod were lost before, so it takes no blame. */
+export function withNewAddress(node: string, { is, was }: Said, story: Story): readonly Telling[] {
+  const repair = lastStart(node, story)
+  if (repair === undefined) return []
+  const until = /^(visits|ready)\/[^/]+\/[^/]+$/
+  return [
+    {
+      key: `new-address/${node}`,
+      card: repair.seq,
+      about: [],
+      once: true,
+      tone: 'trouble',
+      say: () => is,
+      was,
+      until,
+    },
+  ]
 }
 
 /** The sentence for the card of the repair. Undefined: the cluster can be read, or nobody has turned this machine on. */

@@ -42,15 +42,15 @@ function tell(pods: Items, node: string, next: Then): Text {
   const { en, 'zh-CN': chinese } = podsOf(pods)
   if (next === 'runs again')
     return text(
-      `The power cut ended the container${s} in ${en}. The kubelet on ${node} has started ${them} again, and can report that only now.`,
-      `断电时，${chinese} 的容器就停了。${node} 的 kubelet 早已重新启动容器，现在才得以上报。`,
+      `The power cut of ${node} ended the container${s} in ${en}. The kubelet there has started ${them} again, and can report that only now.`,
+      `${node} 断电时，${chinese} 的容器就停了。那里的 kubelet 早已重新启动容器，现在才得以上报。`,
     )
   const then =
     next === 'starts now'
       ? text(`now, and starts ${them} again.`, '并重新启动容器。')
       : text(`now. The Pod says not to restart ${them}.`, '按设置不再重启。')
   return text(
-    `The power cut ended the container${s} in ${en}. The kubelet on ${node} finds that out ${then.en}`,
-    `断电时，${chinese} 的容器就停了。${node} 的 kubelet 现在才发现，${then['zh-CN']}`,
+    `The power cut of ${node} ended the container${s} in ${en}. The kubelet there finds that out ${then.en}`,
+    `${node} 断电时，${chinese} 的容器就停了。那里的 kubelet 现在才发现，${then['zh-CN']}`,
   )
 }

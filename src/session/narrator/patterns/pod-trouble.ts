@@ -1,12 +1,11 @@
 // Sentences about trouble of Pods: images, crashes, probes, networks.
 
-import type { Picture } from '../../../projections/picture.ts'
+import type { PodView } from '../../../projections/stage-view.ts'
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { parseTime } from '../../../sim/api/formats/time.ts'
 import type { Container, Event, Pod } from '../../../sim/api/objects.ts'
 import { askRegistry, parseImage } from '../../../sim/workloads/index.ts'
-import type { NarrationCard } from '../narration-view.ts'
 import { objectAt, ownerOf } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { plain, podsOf, text } from '../texts.ts'
@@ -68,9 +67,10 @@ function waits(
   const isImage = reason.includes('Image')
   // An image that doesn't exist is not the fault of the act that asked for one more Pod.
   const author = isImage && askRegistry(image) !== 'found' ? authorOfTemplate(pod, story) : undefined
+  const whose = ownerOf(pod)?.name ?? change.key
   return [
     {
-      key: `waits/${isImage ? 'image' : reason}/${ownerOf(pod)?.name ?? change.key}`,
+      key: `${WAITS}${isImage ? 'image' : reason}/${whose}`,
       items: { [shortName(change.key)]: '' },
       about: concerns(change, pod),
       ofPod: true,
@@ -83,24 +83,38 @@ function waits(
           : text(`${name} can’t start`, `${name} 无法启动`),
       ),
       short: text(reason, reason),
+      wasShort: text(`was ${reason}`, `曾为 ${reason}`),
       say: (items) => say(podsOf(items), image),
+      ailment: {
+        has: (one) =>
+          !one.deleting && STUCK.test(one.status) && (one.owner?.split('/')[1] ?? keyOf(one)) === whose,
+        was: (items) => couldNotRun(podsOf(items), reason, image),
+      },
       ...(trouble?.remedy == null ? {} : { remedy: trouble.remedy }),
     },
   ]
 }
 
-const STUCK = /Image|CrashLoop|ConfigError/
+/** The keys of sentences about Pods that can't start begin with this. */
+export const WAITS = 'waits/'
 
-/** Marks a card that tells of Pods which still can't start. */
-export function withStuckPods(card: NarrationCard, { pods }: Picture): NarrationCard {
-  const told = card.lines.filter(({ key }) => key.startsWith('waits/'))
-  const isStuck =
-    told.length > 0 &&
-    pods.values().some(({ namespace, name, owner, status, deleting }) => {
-      const whose = owner?.split('/')[1] ?? `${namespace}/${name}`
-      return !deleting && STUCK.test(status) && told.some(({ key }) => key.endsWith(`/${whose}`))
-    })
-  return isStuck ? { ...card, hasStuckPods: true } : card
+/** The statuses of such Pods. A crashing one shows its end between two waits. */
+const STUCK = /Image|CrashLoop|Error|OOMKilled|Completed/
+
+const keyOf = ({ namespace, name }: PodView): string => `${namespace}/${name}`
+
+function couldNotRun({ en, 'zh-CN': zh }: Text, reason: string, image: string): Text {
+  if (reason === 'CrashLoopBackOff')
+    return text(`The container in ${en} kept ending.`, `${zh} 的容器当时反复退出。`)
+  return reason.includes('Image')
+    ? text(
+        `The kubelet couldn’t pull the image ${image}, so it couldn’t start ${en}. No Pod waits for it any more.`,
+        `kubelet 当时拉取不到镜像 ${image}，无法启动 ${zh}。现在已经没有 Pod 在等它。`,
+      )
+    : text(
+        `${en} couldn’t start: a ConfigMap or Secret was missing.`,
+        `${zh} 当时无法启动，因为缺少 ConfigMap 或 Secret。`,
+      )
 }
 
 const SECOND = 1_000_000
@@ -243,7 +257,7 @@ type Reported = (pods: Text) => Text
 
 /** Events of components about Pods, for trouble that the Pod's own status does not show. */
 const REPORTED: Readonly<
-  Record<string, { readonly say: Reported; readonly explainedBy: readonly string[] }>
+  Record<string, { readonly say: Reported; readonly was: Reported; readonly explainedBy: readonly string[] }>
 > = {
   FailedCreatePodSandBox: {
     explainedBy: ['cni-failing'],
@@ -252,14 +266,22 @@ const REPORTED: Readonly<
         `${pods.en} can’t start: the node’s network plugin fails, and no container starts without a network.`,
         `${pods['zh-CN']} 没有网络：节点的网络插件出错，容器无法启动。`,
       ),
+    was: (pods) =>
+      text(
+        `${pods.en} couldn’t start: the node’s network plugin failed.`,
+        `${pods['zh-CN']} 当时无法启动，因为节点的网络插件出错。`,
+      ),
   },
   Unhealthy: {
     explainedBy: ['probe-failing'],
     say: (pods) => text(`A probe fails: ${pods.en}.`, `${pods['zh-CN']} 没有通过探针检查。`),
+    was: (pods) => text(`A probe failed: ${pods.en}.`, `${pods['zh-CN']} 当时没有通过探针检查。`),
   },
   FailedMount: {
     explainedBy: [],
     say: (pods) => text(`A volume can’t be mounted: ${pods.en}.`, `${pods['zh-CN']} 有一个卷无法挂载。`),
+    was: (pods) =>
+      text(`A volume couldn’t be mounted: ${pods.en}.`, `${pods['zh-CN']} 当时有一个卷无法挂载。`),
   },
 }
 
@@ -286,6 +308,10 @@ export function tellReported({ object, previous }: Change<Event>, { story }: Sce
       explainedBy: reported.explainedBy,
       tone: 'trouble',
       say: (items) => reported.say(podsOf(items)),
+      ailment: {
+        has: (one) => keyOf(one) === `${namespace}/${name}` && !one.ready && !one.deleting,
+        was: (items) => reported.was(podsOf(items)),
+      },
     },
   ]
 }

@@ -1,19 +1,28 @@
 // Sentences about Pods that stay Terminating, because no kubelet can confirm that their containers have stopped.
 import { parseApiPath } from '../../../projections/facts.ts'
+import type { PodView } from '../../../projections/stage-view.ts'
+import type { Text } from '../../../protocol/text.ts'
 import type { RequestMessage } from '../../../sim/api/messages.ts'
 import type { Pod } from '../../../sim/api/objects.ts'
 import type { Delivery } from '../../../sim/kernel/process.ts'
 import { isCutOff } from '../credit.ts'
 import { doesNotRun, objectAt } from '../scene.ts'
-import type { Scene, Story, Telling } from '../story.ts'
+import type { Items, Scene, Story, Telling } from '../story.ts'
 import { nodesOf, podsOf, text } from '../texts.ts'
 
 /** @param about names that concern the Pod */
 export function tellStays(pod: Pod, about: readonly string[], story: Story): readonly Telling[] {
   const { nodeName: node } = pod.spec
   if (node === undefined || !isSilent(node, story)) return []
-  return [{ ...STAYS, about, items: { [pod.metadata.name]: node } }]
+  const has = (one: PodView): boolean => one.uid === pod.metadata.uid && one.recorded
+  return [{ ...STAYS, about, items: { [pod.metadata.name]: node }, ailment: { has, was: stayed } }]
 }
+
+const stayed = (pods: Items): Text =>
+  text(
+    `${podsOf(pods).en} stayed Terminating for a while, because the kubelet on ${nodesOf(Object.values(pods)).en} didn’t report.`,
+    `${podsOf(pods)['zh-CN']} 有一段时间停在 Terminating，因为 ${nodesOf(Object.values(pods))['zh-CN']} 的 kubelet 没有上报。`,
+  )
 
 /** True if the kubelet is down, or out of the cluster's reach. The cluster may not know it yet. */
 const isSilent = (node: string, story: Story): boolean =>

@@ -20,7 +20,7 @@ import type { Act, Scene, Story, Telling, Told } from '../story.ts'
 import { text } from '../texts.ts'
 import { wrongPortOf } from '../wrong-port.ts'
 import { answeredAgain, over } from './answered-again.ts'
-import { backTooEarly, beforeItsRules } from './back-too-early.ts'
+import { backTooEarly, beforeItsRules, withNewAddress } from './back-too-early.ts'
 import { crashOf } from './faults.ts'
 import { stillNew } from './first-rules.ts'
 import { prolonged } from './idle-controllers.ts'
@@ -164,6 +164,7 @@ export function tellVisit(
     ...also('prolonged', 'prolonged', longer),
     ...also('caused', `back/${way.entry}`, repair),
     ...(blamed.said?.how === 'rules' ? beforeItsRules(way.entry, story) : []),
+    ...(blamed.said?.how === 'address' ? withNewAddress(way.target?.node ?? '', blamed.said, story) : []),
   ]
 }
 

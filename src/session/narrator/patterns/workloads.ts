@@ -49,12 +49,26 @@ export function tellDeployment(change: Change<Deployment>, scene: Scene): readon
       versions: versionsOf(object, scene.story),
       spared: maxUnavailable(object),
     }
-    if (isComplete(now)) return [rolledOut(rollout, unreachable(object, scene.story))]
+    if (isComplete(now))
+      return [rolledOut(rollout, unreachable(object, scene.story)), ...scaledAtLast(change, now, scene)]
     return now.ready === before.ready && now.updated === before.updated && now.total === before.total
       ? []
       : [rolling(rollout, object, scene.story)]
   }
   return ready({ key, resource, kind: 'Deployment' }, now, before.ready, scene)
+}
+
+/** The end of a rollout also fulfils a command that had asked for this number of Pods, and was still waiting for them. */
+function scaledAtLast({ key, resource }: Change<Deployment>, now: Counts, scene: Scene): readonly Telling[] {
+  const { story } = scene
+  const workload = `${resource}/${key}`
+  const wish = wishFor(story, { workload, field: 'replicas' })
+  const isMet = story.told.some(
+    (one) => one.act === wish?.seq && one.key === `ready/${key}` && one.tone === 'good',
+  )
+  if (wish === undefined || isMet || wish === wishFor(story, { workload, field: 'template' })) return []
+  const whole = ready({ key, resource, kind: 'Deployment' }, now, now.ready - 1, scene)
+  return whole.map((telling) => ({ ...telling, card: wish.seq }))
 }
 
 /** The same test as `kubectl rollout status`: no old Pod is left, and all new ones are ready. */
@@ -198,6 +212,7 @@ function rolling(rollout: Rollout, deployment: Deployment, story: Story): Tellin
     about: [key],
     ...cardOfRollout(key, story),
     grows: true,
+    was: text(`${shortName(key)} began to replace its Pods.`, `${shortName(key)} 开始更换 Pod。`),
     ...(replaced === 0
       ? {}
       : { short: text(`${replaced} of ${wanted} up to date`, `${replaced}/${wanted} 是所要的版本`) }),
@@ -289,6 +304,7 @@ const rolledOut = ({ key, uid, wanted, versions }: Rollout, lost: number): Telli
   key: rolloutOf(uid),
   about: [key],
   fulfils: { workload: `deployments/${key}`, field: 'template' },
+  ends: new RegExp(`^ready/${key}$`),
   grows: true,
   tone: 'good',
   short: text('rolled out', '上线完成'),

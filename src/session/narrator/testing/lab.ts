@@ -1,6 +1,6 @@
 // A small cluster for the narrator's tests: a Deployment with three Pods behind a Service. Each trial starts at the same moment.
 
-import type { FaultSpec, Narration, NarrationCard } from '../../../protocol/views.ts'
+import type { FaultSpec, Narration, NarrationCard, NarrationLine } from '../../../protocol/views.ts'
 import { encodeBase64 } from '../../../sim/api/encodings/base64.ts'
 import { publicKeyOf, requestText } from '../../../sim/api/encodings/x509.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
@@ -139,6 +139,13 @@ export class Lab {
     return this.cards().flatMap((card) => (pattern.test(textOf(card)) ? [card.act.en] : []))
   }
 
+  /** The headlines of the cards that have told something as a result of their act alone, without naming a second one. */
+  cardsThatClaim(pattern: RegExp): readonly string[] {
+    return this.cards().flatMap(({ act, lines }) =>
+      lines.some(({ text, after }) => after === undefined && pattern.test(text.en)) ? [act.en] : [],
+    )
+  }
+
   /** Waits for a request on its way, and drops it. */
   readonly loseRequest = (): void => {
     const { session } = this
@@ -165,6 +172,12 @@ export class Lab {
 
 /** The English text of a card: its act, the past, and the future. */
 export const textOf = ({ act, lines, next }: NarrationCard): string =>
-  [act.en, ...lines.map(({ text }) => `  ${text.en}`), ...next.map(({ text }) => `  next: ${text.en}`)].join(
-    '\n',
-  )
+  [
+    act.en,
+    ...lines.map((line) => `  ${saying(line)}`),
+    ...next.map((line) => `  next: ${saying(line)}`),
+  ].join('\n')
+
+/** The English text of a line, with its second act. */
+export const saying = ({ after, text }: NarrationLine): string =>
+  after === undefined ? text.en : `After “${after.act.en}”: ${text.en}`

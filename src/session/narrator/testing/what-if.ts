@@ -187,7 +187,7 @@ export function miscredited(lab: Lab, plan: readonly Move[]): readonly string[] 
     return { times, story: storyOf(session, session.length), end: session.cursor }
   })
   const { times, story, end } = history([])
-  const { cards } = narrationAt(story, end, end)
+  const { cards } = narrationAt(story, end, end, story.stage)
   /** The number of events with the same sentence at the same time. */
   const countOf = (one: Told, without: readonly number[]): number => {
     const other = history(without)
@@ -199,24 +199,23 @@ export function miscredited(lab: Lab, plan: readonly Move[]): readonly string[] 
     )
     return new Set(same.map(({ seq }) => seq)).size
   }
-  return plan.flatMap((move, place) => {
-    const card = cards.find(({ at }) => Math.abs(at - (times[place] ?? 0)) < SAME_MICROS)
-    // A line that names another act as its cause is no claim of this one.
-    const claims = (card?.lines ?? []).filter(
-      ({ isNoResult, text }) => !isNoResult && !text.en.includes(', after you'),
+  const placeAt = (at: number): number => times.findIndex((time) => Math.abs(at - time) < SAME_MICROS)
+  const isBorneOut = (one: Told, place: number): boolean => {
+    const others = [...plan.keys()].filter(
+      (other) => other !== place && (times[other] ?? 0) < one.at + NEAR_MICROS,
     )
-    return claims.flatMap((line) => {
-      const one = story.told.find(
-        ({ act, key, at }) => act === card?.id && key === line.key && at === line.at,
-      )
-      if (one === undefined) return []
-      const others = [...plan.keys()].filter(
-        (other) => other !== place && (times[other] ?? 0) < one.at + NEAR_MICROS,
-      )
-      const isBorneOut = subsetsOf(others)
-        .filter(({ length }) => length <= MOST_OTHERS)
-        .some((some) => countOf(one, some) > countOf(one, [...some, place]))
-      return isBorneOut ? [] : [`${nameOf(move)}: ${plainly(one)}`]
-    })
-  })
+    return subsetsOf(others)
+      .filter(({ length }) => length <= MOST_OTHERS)
+      .some((some) => countOf(one, some) > countOf(one, [...some, place]))
+  }
+  return cards.flatMap((card) =>
+    card.lines.flatMap((line) => {
+      // A line that names a second act claims that it needed that one.
+      const place = placeAt(line.after?.at ?? card.at)
+      const move = plan[place]
+      const one = story.told.find(({ act, key, at }) => act === card.id && key === line.key && at === line.at)
+      if (move === undefined || one === undefined || (line.isNoResult && line.after === undefined)) return []
+      return isBorneOut(one, place) ? [] : [`${nameOf(move)}: ${plainly(one)}`]
+    }),
+  )
 }

@@ -24,6 +24,7 @@ export const narrator = {
   readOn: 'Read on',
   stillStuck: 'Some Pods still can’t start.',
   cameFrom: (act: string, time: string) => `Meanwhile, following up on “${act}” (${time}):`,
+  afterAct: (act: string, time: string) => `After “${act}” (${time}):`,
   comesFrom: (act: string, time: string) => `Still to come, because of “${act}” (${time}):`,
   back: (time: string) => `Back to ${time}`,
   beginTitle: 'Do something to the cluster',

@@ -7,7 +7,7 @@ export const visits = {
   share: (percent: number) => `now ${percent}% OK`,
   served: 'served',
   lost: 'lost',
-  notCounting: 'Paused. The visitors only replay this moment.',
+  notCounting: 'Time waits. The visitors only replay this moment.',
   answered: (percent: number) => `${percent}% answered`,
   answeredNow: (percent: number) => `lately ${percent}% answered`,
   chart: (ok: number, lost: number) =>

@@ -27,6 +27,7 @@ export const narrator: Texts<typeof english> = {
   readOn: '往下读',
   stillStuck: '还有 Pod 无法启动。',
   cameFrom: (act, time) => `同时，“${act}”（${time}）的后续：`,
+  afterAct: (act, time) => `“${act}”（${time}）之后：`,
   comesFrom: (act, time) => `接下来，因为“${act}”（${time}）：`,
   back: (time) => `回到 ${time}`,
   beginTitle: '对集群做点什么',

@@ -10,7 +10,7 @@ export const visits: Texts<typeof english> = {
   share: (percent) => `眼下成功 ${percent}%`,
   served: '已接待',
   lost: '流失',
-  notCounting: '已暂停，访客只是在重演这一刻。',
+  notCounting: '时间在等你，访客只是在重演这一刻。',
   answered: (percent) => `${percent}% 有响应`,
   answeredNow: (percent) => `最近 ${percent}% 有响应`,
   chart: (ok, lost) => `最近一分钟，${ok} 个请求得到响应，${lost} 个失败。`,

@@ -6,7 +6,7 @@ import type { VisitedColumn, VisitedColumns } from '../../../protocol/views.ts'
 import { textWidth } from '../../design/text-width.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useBlame } from '../../store/blame.ts'
-import { scopeOf, useView } from '../../store/view.ts'
+import { isPausedByUser, scopeOf, useView } from '../../store/view.ts'
 import { useTaskStart } from '../../visits/task-start.ts'
 import type { Rect } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
@@ -44,7 +44,7 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
   const isLight = useLightPods()
   const service = useView((view) => view.views.visits?.services[visitedName(view, name)])
   const start = useTaskStart()
-  const stands = useView(({ clock }) => !clock.playing || clock.held)
+  const stands = useView((view) => (!view.clock.playing || view.clock.held) && !isPausedByUser(view))
   if (service === undefined || service.whole.columns.length === 0) return null
   const whole = since(service.whole, start)
   const { columns } = whole
@@ -53,7 +53,7 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
   const most = Math.max(1, ...columns.map(({ ok, lost: bad }) => ok + bad))
   const { x, width } = rect
   const isWide = width > LEAST_FOR_WORDS
-  // Visitors walk on while the clock stands, so a number that doesn't grow would look like a fault.
+  // Visitors walk on while a lesson or a button holds the clock, so a number that doesn't grow would look like a fault.
   const note = stands && service.perSecond > 0 && width > LEAST_FOR_NOTE ? texts.notCounting : ''
   const room = rect.height - HEAD - FOOT
   const axis = rect.y + HEAD + room * ABOVE

@@ -2,7 +2,7 @@
 
 import './visits.css'
 import { useEffect, useMemo, useRef } from 'react'
-import { useView } from '../../store/view.ts'
+import { isPausedByUser, useView } from '../../store/view.ts'
 import { isSilent } from '../../visits/is-silent.ts'
 import { presentVisits } from '../../visits/present-visits.ts'
 import type { Path, Point } from '../places/geometry.ts'
@@ -15,6 +15,8 @@ import { crossingOf, HALF_DOOR, portsOf, trafficRoute, visitedName, wayToPort } 
 const SVG = 'http://www.w3.org/2000/svg'
 /** The moment of the street that a still picture shows. */
 const STILL_SECONDS = 10.3
+/** The cluster's clock runs on for less than this while a pause reaches it. */
+const SAME_MOMENT_MICROS = 500_000
 
 export function StreetLayer({ layout }: { readonly layout: Layout }) {
   const used = useView((view) =>
@@ -64,6 +66,16 @@ interface VisitedProps {
   readonly layout: Layout
 }
 
+/** The screen's time of the last frame, and how much of it was paused. Both are in milliseconds. */
+const screen = { last: 0, paused: 0 }
+
+/** The street's own clock. It runs while a reader reads a lesson, and stands if the user has paused the cluster. */
+function streetSeconds(now: number): number {
+  if (isPausedByUser(useView.getState())) screen.paused += now - screen.last
+  screen.last = now
+  return (now - screen.paused) / 1000
+}
+
 /**
  * Draws people or requests.
  * @param walkersAt those of a moment, in seconds of the screen. Another function starts a new picture.
@@ -77,7 +89,7 @@ function usePainted(shape: 'visitor' | 'request', walkersNow: (clock: number) =>
     const marks: SVGUseElement[] = []
     let request = 0
     const paint = (now: number): void => {
-      const walkers = walkersNow(still.matches ? STILL_SECONDS : now / 1000)
+      const walkers = walkersNow(still.matches ? STILL_SECONDS : streetSeconds(now))
       walkers.forEach(({ at, fate, opacity }, index) => {
         marks[index] ??= group.appendChild(document.createElementNS(SVG, 'use'))
         const mark = marks[index]
@@ -193,12 +205,17 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
   }
   /** The number of the host's frame at which the cluster's clock stands; null: it runs. */
   let stands: number | null = null
+  let seen = 0
   return (index) => {
-    const { clock, frames } = useView.getState()
+    const view = useView.getState()
+    const { clock, frames } = view
     const standsNow = clock.rate === 0 ? frames : null
+    // A pause leaves everybody where he is.
+    const isFrozen = isPausedByUser(view) && Math.abs(clock.now - seen) < SAME_MOMENT_MICROS
     // While the clock stands, the street shows the present seconds alone, not the errands of earlier ones.
-    if (standsNow !== null && standsNow !== stands) known.clear()
+    if (standsNow !== null && standsNow !== stands && !isFrozen) known.clear()
     stands = standsNow
+    if (!isFrozen) seen = clock.now
     const before = known.get(index)
     if (before !== undefined) return before
     const errand = errandFor(index)

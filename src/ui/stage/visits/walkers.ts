@@ -1,6 +1,6 @@
 // People on the street: where each one is at a moment, and how he fared. Somebody turns up every 0.8 seconds of the screen's time and
-// stands for a request of the present seconds: he has its Pod and its outcome. So they go on while somebody reads and the cluster's
-// clock stands. Pure.
+// stands for a request of the present seconds: he has its Pod and its outcome. So they go on while somebody reads a lesson and the
+// cluster's clock stands. Pure.
 
 import type { Path, Point } from '../places/geometry.ts'
 import { pointAlong } from '../places/geometry.ts'
