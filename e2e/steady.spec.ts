@@ -200,6 +200,11 @@ test('news does not scroll the history away from somebody who reads it', { tag: 
   const box = page.locator('.narrator-scroll')
   const scrolled = (): Promise<number> => box.evaluate(({ scrollTop }) => scrollTop)
   await expect(vitrine.narration.locator('.narrator-next')).toContainText('evicts')
+  // He has opened the history, and his pointer is still there.
+  await page.waitForTimeout(500)
+  expect(await scrolled()).toBe(0)
+  await page.mouse.move(400, 20)
+  await page.setViewportSize({ width: 1366, height: 760 })
   await expect.poll(scrolled).toBeGreaterThan(0)
   await box.hover()
   await page.mouse.wheel(0, -2_000)
@@ -208,6 +213,29 @@ test('news does not scroll the history away from somebody who reads it', { tag: 
   await expect(vitrine.narration.locator('[data-newest]')).toContainText('ready')
   await page.waitForTimeout(500)
   expect(await scrolled()).toBe(0)
+})
+
+test('visitors stand still while the user has paused the lab', { tag: '@rare' }, async ({ page, open }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await open({ query: { scenario: 'lab' } })
+  await page.evaluate(async () => {
+    const api = window.vitrine!
+    await api.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
+    await api.kubectl('expose deployment web --port=80')
+    await api.seek({ at: '30s' })
+    await api.sendRequests({ service: 'default/web' })
+    await api.seek({ at: '35s' })
+    await api.pause()
+  })
+  const visitors = page.locator('.streets use')
+  const places = () => visitors.evaluateAll((all) => all.map((one) => one.getAttribute('transform')))
+  await expect(visitors.first()).toBeAttached()
+  await page.waitForTimeout(1_000)
+  const paused = await places()
+  await page.waitForTimeout(500)
+  expect(await places()).toEqual(paused)
+  await page.evaluate(() => window.vitrine!.play())
+  await expect.poll(places).not.toEqual(paused)
 })
 
 test('time waits behind the link to this moment', { tag: '@rare' }, async ({ page, open }) => {

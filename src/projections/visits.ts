@@ -99,6 +99,8 @@ export interface VisitsState extends Visits {
   readonly visitors: Readonly<Record<string, readonly Visitor[]>>
   /** The visited Services that have been deleted. New rules don't mention them. */
   readonly deleted: readonly string[]
+  /** The number of addresses in the newest rules for each Service. */
+  readonly targets: Readonly<Record<string, number>>
 }
 
 const MOST_SECONDS = 60
@@ -111,13 +113,16 @@ const nobody: VisitedService = {
   seconds: [],
   whole: noColumns,
 }
-/** After this many visitors, two or three machines with three Pods in turn have sent equally many to each Pod. */
-const SHARED_BY = 18
+/** The least and the most visitors that a share counts. */
+const SHARED_BY = { least: 18, most: 36 }
+/** With more Pods a share counts more visitors, so that each of three machines has sent one to every Pod. */
+const sharedBy = (targets = 0): number =>
+  Math.min(SHARED_BY.most, Math.max(SHARED_BY.least, 3 * (targets + 1)))
 /** The most finished requests that are kept for the stage. */
 const MOST_ENDED = 48
 
 export const visitsView: View<VisitsState, Visits> = {
-  initial: { streams: {}, services: {}, journeys: [], visitors: {}, deleted: [] },
+  initial: { streams: {}, services: {}, journeys: [], visitors: {}, deleted: [], targets: {} },
   fold: foldVisits,
   show: ({ streams, services, journeys }) => ({ streams, services, journeys }),
 }
@@ -186,7 +191,8 @@ function changeVisitor(
 function followRules(visits: VisitsState, event: RecordedEvent & { readonly type: 'network' }): VisitsState {
   const rules = (event.rules ?? []) as readonly VirtualServer[]
   const machine = machineOf(event.process)
-  let now = visits
+  const targets = rules.map(({ name, realServers }) => [name.split(':')[0], realServers.length])
+  let now: VisitsState = { ...visits, targets: { ...visits.targets, ...Object.fromEntries(targets) } }
   for (const [name, visitors] of Object.entries(visits.visitors)) {
     const own = rules.filter((one) => one.name.split(':')[0] === name)
     if (own.length === 0 && !visits.deleted.includes(name)) continue
@@ -269,11 +275,12 @@ function queue(visits: VisitsState, name: string, all: readonly Visitor[]): Visi
   const waiting = visitors.findIndex(({ ok }) => ok === null)
   const decided = waiting < 0 ? visitors.length : waiting
   const service = visits.services[name] ?? nobody
+  const counted = sharedBy(visits.targets[name])
   // Machines without power send nothing. The time limit keeps the share from reaching further into the past then.
-  const oldest = (visitors[decided - 1]?.at ?? 0) - ((SHARED_BY - 0.5) * 1_000_000) / service.perSecond
+  const oldest = (visitors[decided - 1]?.at ?? 0) - ((counted - 0.5) * 1_000_000) / service.perSecond
   const first = Math.max(
     0,
-    decided - SHARED_BY,
+    decided - counted,
     visitors.findIndex(({ at }) => at > oldest),
   )
   const share = shareOf(visitors.slice(first, decided))
@@ -300,9 +307,24 @@ function shareOf(visitors: readonly Visitor[]): number | null {
   if (visitors.length === 0) return null
   const answered = visitors.filter(({ ok }) => ok).length
   if (answered === visitors.length) return 100
-  const share = Math.round((100 * answered) / visitors.length)
+  // A machine takes its Pods in turn. If the visitors end within a round, some Pods have had one more, and must not count more.
+  const weighted = groupsOf(visitors, 'entrance').map(
+    (entered) =>
+      entered.length *
+      meanOf(groupsOf(entered, 'address').map((sent) => meanOf(sent.map(({ ok }) => Number(ok))))),
+  )
+  const share = Math.round((100 * sumOf(weighted)) / visitors.length)
   return answered === 0 ? 0 : Math.min(99, Math.max(1, share))
 }
+
+const groupsOf = (
+  visitors: readonly Visitor[],
+  by: 'entrance' | 'address',
+): readonly (readonly Visitor[])[] =>
+  [...new Set(visitors.map((one) => one[by]))].map((value) => visitors.filter((one) => one[by] === value))
+
+const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0)
+const meanOf = (numbers: readonly number[]): number => sumOf(numbers) / numbers.length
 
 /** @param pod the Pod that answered; null: the request was lost */
 function count(visits: VisitsState, name: string, second: number, pod: string | null): VisitsState {

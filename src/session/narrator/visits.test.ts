@@ -47,6 +47,21 @@ test('the percentage and the card tell of a recovery as soon as the list has cha
   expect(lab.cards().at(-1)?.lines.at(-1)?.text.en).toMatch(/^Every request to web gets an answer again/)
 })
 
+test.each([4, 5, 8])('with %i Pods and one dark machine the percentage stands still', (replicas) => {
+  const lab = new Lab()
+  lab.try(`scale deployment web --replicas=${replicas}`, 15, send, CUT, 8)
+  const { branch, length } = lab.session
+  const pods = branch.stage
+    .at(length)
+    .pods.values()
+    .filter(({ name }) => name.startsWith('web-'))
+  const reached = pods.filter(({ node }) => branch.stage.at(length).hosts.get(node ?? '')?.up).length
+  for (let half = 0; half < 20; half++) {
+    lab.wait(0.5)
+    expect(shareIn(lab)).toBe(Math.round((100 * reached) / replicas))
+  }
+})
+
 test('new rules that leave the dead Pod in do not make the percentage 100', () => {
   const lab = new Lab()
   lab.try(send, CUT, 8, 'scale deployment web --replicas=4')

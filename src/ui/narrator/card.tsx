@@ -64,7 +64,11 @@ export function Card({ card, cards, rest, skippedAt, isChosen, choose }: CardPro
           <Line
             key={`${line.key} ${line.seq}`}
             line={line}
-            time={isFirst && line.tone !== 'hint' ? since(line.at) : null}
+            time={
+              isFirst && line.tone !== 'hint'
+                ? (followsSecondAct(card.lines, index) ? clock : since)(line.at)
+                : null
+            }
             after={firstNamed(card.lines, index)}
             hasHappened
             matters={line === matters}
@@ -105,6 +109,10 @@ function firstNamed(lines: readonly NarrationLine[], index: number): NarrationLi
   return lines.slice(0, index).findLast((line) => line.after)?.after?.at === after?.at ? undefined : after
 }
 
+/** Below the name of another act, "after 26 s" would be counted from that one. Such lines show the clock's time. */
+const followsSecondAct = (lines: readonly NarrationLine[], index: number): boolean =>
+  lines.slice(0, index + 1).some(({ after }) => after !== undefined)
+
 /** The time from the act to an effect. It is the same before and after the effect happens. The Skip button shows the remaining time. */
 function useSince(card: NarrationCard): (at: number) => string {
   const texts = useTexts().narrator
@@ -122,8 +130,6 @@ function Ahead({ card, cards, rest }: Pick<CardProps, 'card' | 'cards' | 'rest'>
   const cause = next?.card ?? card
   const isOther = cause !== card
   const since = useSince(card)
-  // Under this card's heading, a time since another act would be misread. The clock's time can't be.
-  const timeOf = isOther ? clock : since
   if (next === undefined) return <p className="narrator-rest">{rest}</p>
   const lines = isOther ? next.card.next.filter(({ at }) => at <= next.at) : card.next
   return (
@@ -140,7 +146,7 @@ function Ahead({ card, cards, rest }: Pick<CardProps, 'card' | 'cards' | 'rest'>
           <Line
             key={`${line.key} ${line.seq}`}
             line={line}
-            time={isFirst ? timeOf(line.at) : null}
+            time={isFirst ? (isOther || followsSecondAct(lines, index) ? clock : since)(line.at) : null}
             after={firstNamed(lines, index)}
             hasHappened={false}
             matters={false}

@@ -48,11 +48,13 @@ const inOrder = (sets: readonly StageView['workloads'][string][]): readonly (str
   ...new Set([...sets].sort((a, b) => a.since - b.since).map(({ image }) => image)),
 ]
 
-/** The tag is enough, unless it would hide that the images have different names: `ngnix` and `nginx` are both `latest`. */
+/** The part of the image that tells it from the others: its tag, or its name if `ngnix` and `nginx` have the same tag, or both. */
 export function labelOf(image: string, all: readonly (string | null)[]): string {
-  const [name, tag = ''] = image.split(':')
+  const [name = '', tag = ''] = image.split(':')
   const strangers = all.filter((other) => other?.split(':')[0] !== name)
-  return strangers.some((other) => tag === 'latest' || other?.endsWith(`:${tag}`)) ? image : tag
+  if (!strangers.some((other) => tag === 'latest' || other?.endsWith(`:${tag}`))) return tag
+  const isAlone = !all.some((other) => other !== image && other?.split(':').includes(name))
+  return isAlone ? name : image
 }
 
 export const useVersions = (): ReadonlyMap<string, Version> =>
