@@ -237,16 +237,16 @@ chapters:
         from: vote
       - id: goes-on
         short: { en: goes on, zh-CN: 继续 }
-        title: { en: 'A second late, your write is saved', zh-CN: 晚了一秒，写入成功 }
+        title: { en: 'Seven seconds late, your write is saved', zh-CN: 晚了 7 秒，写入成功 }
         text:
           en: |-
-            kube-apiserver kept trying, and the new leader took your write. That second was all it cost. Your visitors didn't wait at all: a page doesn't need etcd.
+            The election took one second. But a follower had already passed your write to the dead leader. After 7 seconds it timed out, and kube-apiserver tried again. Your visitors didn't wait at all: a page doesn't need etcd.
 
-            It can end less well. If the old leader had already taken your write, kubectl may answer `etcdserver: request timed out`. Then you type the line again.
+            It can end less well. kubectl may answer `etcdserver: request timed out`. Then you type the line again.
           zh-CN: |-
-            kube-apiserver 一直在重试，新的领导者一当选就接受了写入。你只多等了一秒，访客根本没等，因为打开页面用不着 etcd。
+            选举只用了 1 秒，可跟随者已经把写入转给了停掉的领导者。等到 7 秒超时，kube-apiserver 重试才成功。访客根本没等，因为打开页面用不着 etcd。
 
-            也可能没这么顺利：如果旧的领导者已经收下了写入，kubectl 可能会报 `etcdserver: request timed out`，再执行一次就行。
+            也可能没这么顺利，kubectl 会报 `etcdserver: request timed out`，再执行一次就行。
         look: [kubectl, etcd, nodes]
         proof: { kind: none }
         on: { type: storage, op: put, resource: configmaps, object: default/second }

@@ -254,3 +254,14 @@ test.each(LANGUAGES)('pod-creation takes a reader 8 to 12 minutes (%s)', (langua
   expect(minutes).toBeGreaterThanOrEqual(8)
   expect(minutes).toBeLessThanOrEqual(12)
 })
+
+/** The seconds on the clock between the words of two beats. */
+function secondsBetween(name: string, from: string, to: string): number {
+  const at = (id: string): number => readings.get(name)?.beats.find(({ text }) => text.id === id)?.at ?? NaN
+  return Math.round((at(to) - at(from)) / 1_000_000)
+}
+
+test('etcd-member-down: the clock shows the seconds that the texts name', () => {
+  expect(secondsBetween('etcd-member-down', 'leader-down', 'pre-vote')).toBe(1)
+  expect(secondsBetween('etcd-member-down', 'leader-down', 'goes-on')).toBe(7)
+})
