@@ -138,11 +138,11 @@ chapters:
           en: |-
             A kubelet checks in every 10 seconds, and this one missed five in a row. So the controllers write `Unknown`. Not “dead”: from here, a power cut and a loose network cable look the same.
 
-            Each check-in renews a small record, the node's **Lease**. The node lifecycle controller keeps an eye on it. It waited 40 s up to Kubernetes 1.31, and 50 s since. It also marks the node's Pods as not ready.
+            Each check-in renews a small record, the node's **Lease**. The node lifecycle controller waits 50 s for it (40 s up to Kubernetes 1.31). It only looks every 5 s, so the last heartbeat is a few seconds older by then. It also marks the node's Pods as not ready.
           zh-CN: |-
-            kubelet 每 10 秒发一次心跳。50 秒没有消息，控制器就把节点标为 `Unknown`（未知），把上面的 Pod 标为未就绪。不写“坏了”，因为也可能只是断网。
+            kubelet 每 10 秒发一次心跳，现在已经连着缺了 5 次。控制器就把节点标为 `Unknown`（未知），把上面的 Pod 标为未就绪。不写“坏了”，因为也可能只是断网。
 
-            心跳就是给节点的**租约**（Lease）续期。检查租约的是节点生命周期控制器。Kubernetes 1.31 及之前等 40 秒，之后等 50 秒。
+            心跳就是给节点的**租约**（Lease）续期。检查租约的是节点生命周期控制器。Kubernetes 1.31 及之前等 40 秒，之后等 50 秒。它每 5 秒才检查一次，所以实际会多出几秒。
         look: [records, kube-controller-manager-1, nodes]
         legs:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
