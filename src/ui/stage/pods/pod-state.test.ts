@@ -117,3 +117,10 @@ test('a long name is cut where it says least', () => {
   expect(shortPodName('web-f457c7d76-5mlwp', 104)).toBe('web-f457…5mlwp')
   expect(shortPodName('web-f457c7d76-5mlwp', 40)).toBe('…5mlwp')
 })
+
+test.each(['Error', 'Unknown'])('a container that runs again does not carry the old word %s', (status) => {
+  const says = (...containers: ContainerView[]) =>
+    podWords(podState(makePod({ phase: 'Running', status, sandbox: 'networked', containers }), true), stage)
+  expect(says(container('running'))).toEqual([stage.pod.unreported])
+  expect(says(container('running'), { ...container('exited'), exitCode: 1 })).toEqual([status])
+})

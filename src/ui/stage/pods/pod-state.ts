@@ -22,6 +22,8 @@ export interface PodState {
   readonly isWrong: boolean
   /** The number of running containers after another one failed. Null: no container failed. */
   readonly partly: { readonly run: number; readonly of: number } | null
+  /** All its containers run, but its record still says that they start or have ended. */
+  readonly isUnreported: boolean
   /** Its record says Running, but not ready, so no Service sends requests to it. */
   readonly isUnready: boolean
   /** It is no Pod, but a container that Docker runs. */
@@ -49,6 +51,7 @@ export function podState(pod: PodView, hostUp: boolean, isCaredFor = hostUp): Po
     ended: pod.ended || (reality === 'nothing' && hasEnded(pod)),
     stuck,
     partly: reality === 'running' ? partlyOf(pod) : null,
+    isUnreported: reality === 'running' && isUnreported(pod),
     isUnready: pod.recorded && pod.status === 'Running' && !pod.ready,
     word: pod.status,
     ip: reality === 'nothing' ? null : (pod.sandboxIp ?? null),
@@ -63,6 +66,11 @@ function hasFailed({ deleting, recorded, isDocker, phase, status, containers }: 
   const failed = containers.some(({ state, exitCode }) => state === 'exited' && (exitCode ?? 0) !== 0)
   return phase === 'Failed' || status === 'CrashLoopBackOff' || (failed && status !== 'Running')
 }
+
+const HAS_ENDED = /^(Error|Completed|OOMKilled|Unknown|ContainerStatusUnknown)$/
+const isUnreported = ({ status, phase, containers }: PodView): boolean =>
+  status === 'ContainerCreating' ||
+  (phase !== 'Failed' && HAS_ENDED.test(status) && containers.every(({ state }) => state === 'running'))
 
 const ON_ITS_WAY = /^(ContainerCreating|PodInitializing|Pending|Init:\d+\/\d+)$/
 /** The record says that it has not started yet. */

@@ -31,7 +31,7 @@ export function podWords(state: PodState, texts: Catalogue['stage']): readonly s
       if (state.word === 'Running' && state.partly !== null)
         return [pod.partly(state.partly.run, state.partly.of)]
       if (state.word === 'Running') return [state.isUnready ? pod.unready : pod.running]
-      return [state.word === 'ContainerCreating' ? pod.unreported : state.word]
+      return [state.isUnreported ? pod.unreported : state.word]
   }
 }
 
