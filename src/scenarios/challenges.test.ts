@@ -164,6 +164,10 @@ describe.each(sampled(lessonNames(), 4))('%s', (name) => {
     expect(attempt(scenario, id, [], LONG_ENOUGH_MICROS)).not.toMatchObject({ outcome: 'reached' })
   })
 
+  test.each(scenario.challenges.map(({ id }) => id))('no step of %s ticks itself', (id) => {
+    expect(attempt(scenario, id, [{ wait: '2s' }], 0).held).not.toContain(true)
+  })
+
   test.each(scenario.challenges.map(({ id }) => id))(
     'the commands that hint at %s can be run as they stand',
     (id) => {

@@ -351,7 +351,7 @@ challenges:
         stays: true
         when:
           - etcdMembers: [0, 1]
-      - says: { en: It has a leader again, zh-CN: 又有了领导者 }
+      - says: { en: 'After that, it has a leader again', zh-CN: 之后，又有了领导者 }
         follows: true
         when:
           - event: { type: process, step: up, target: '/^etcd-/' }
@@ -380,11 +380,11 @@ challenges:
         stays: true
         when:
           - etcdMembers: [0, 1]
-      - says: { en: One member is back, zh-CN: 一个成员恢复了 }
+      - says: { en: You started one of them again, zh-CN: 你重新启动了其中一个 }
         follows: true
         when:
           - event: { type: process, step: up, target: '/^etcd-/' }
-      - says: { en: etcd has a leader, zh-CN: etcd 有领导者 }
+      - says: { en: 'After that, etcd has a leader again', zh-CN: 之后，etcd 又有了领导者 }
         follows: true
         when:
           - etcdMembers: [2, 3]

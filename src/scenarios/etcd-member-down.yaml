@@ -340,14 +340,15 @@ challenges:
       en: 'In the lesson, the election took 1 s.'
       zh-CN: 这一课里，1 秒后就有了新的领导者。
     goal:
-      - says: { en: The members have voted, zh-CN: 成员投过票 }
+      - says: { en: The members have voted again, zh-CN: 成员重新投了票 }
         when:
           - event: { type: raft, inner: MsgVote }
-      - says: { en: The one that was stopped is back, zh-CN: 停掉的成员恢复了 }
+      - says: { en: You stopped one and started it again, zh-CN: 你停掉的成员又启动了 }
         when:
           - event: { type: process, step: up, target: '/^etcd-/' }
-      - says: { en: etcd has a leader, zh-CN: etcd 有领导者 }
+      - says: { en: etcd has a new leader, zh-CN: etcd 有了新的领导者 }
         when:
+          - event: { type: raft, inner: MsgVote }
           - etcdLeader: true
   - id: teach
     title:

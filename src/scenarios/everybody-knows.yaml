@@ -325,7 +325,7 @@ challenges:
         follows: true
         when:
           - event: { type: storage, resource: pods, node: node-2, deleting: 'true' }
-      - says: { en: node-2 is connected again, zh-CN: 网络恢复了 }
+      - says: { en: 'After that, node-2 is connected again', zh-CN: 之后，node-2 的网络恢复了 }
         follows: true
         when:
           - event: { type: fault, step: healed, target: '/^node-2/' }

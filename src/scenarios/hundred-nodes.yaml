@@ -260,6 +260,7 @@ challenges:
       - says: { en: node-7 is empty, zh-CN: node-7 空了 }
         when:
           - pods: { prefix: web-, node: node-7, count: 0 }
-      - says: { en: 200 copies run, zh-CN: 200 个副本在运行 }
+      - says: { en: 200 copies run on the other nodes, zh-CN: 200 个副本都在别的节点上运行 }
+        follows: true
         when:
           - pods: { prefix: web-, phase: Running, ready: true, deleting: false, count: 200 }

@@ -485,5 +485,6 @@ challenges:
         when:
           - pods: { prefix: web-, deleting: true, count: 1 }
       - says: { en: Another one is ready, zh-CN: 另一个 Pod 已就绪 }
+        follows: true
         when:
           - pods: { prefix: web-, phase: Running, ready: true, deleting: false, count: 1 }

@@ -439,7 +439,7 @@ challenges:
         follows: true
         when:
           - event: { type: response, to: kubectl, method: DELETE, resource: pods, status: '200' }
-      - says: { en: Four Pods run again, zh-CN: 又有 4 个 Pod 在运行 }
+      - says: { en: The controllers are back and have replaced it, zh-CN: 控制器恢复，补上了这个 Pod }
         follows: true
         when:
           - event: { type: process, step: up, target: kube-controller-manager-1 }
