@@ -265,3 +265,7 @@ test('etcd-member-down: the clock shows the seconds that the texts name', () => 
   expect(secondsBetween('etcd-member-down', 'leader-down', 'pre-vote')).toBe(1)
   expect(secondsBetween('etcd-member-down', 'leader-down', 'goes-on')).toBe(7)
 })
+
+test('masters-down: the power fails right after the first command, and not minutes later', () => {
+  expect(secondsBetween('masters-down', 'leases', 'dark')).toBe(0)
+})

@@ -26,6 +26,8 @@ chapters:
       zh-CN: 看看由哪台机器领导。
     do:
       - kubectl: get leases kube-controller-manager kube-scheduler -n kube-system
+      # Requests for Leases count as noise, so the script doesn't notice that the command has ended. The wait wakes it.
+      - wait: 1s
     milestones:
       - id: leases
         short: { en: who leads, zh-CN: 领导者 }
@@ -241,6 +243,8 @@ chapters:
         on: { type: leadership, lease: kube-controller-manager, leader: 'true' }
         after: power
     expect:
+      # The scheduler has a Lease of its own, and may get it a moment later.
+      - event: { type: leadership, lease: kube-scheduler, leader: 'true' }
       - pods: { prefix: shop-, phase: Running, ready: true, count: 3 }
 recap:
   - lead: { en: 1 leader, zh-CN: 1 个领导者 }

@@ -46,8 +46,8 @@ const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
       'caught-up',
     ],
   ],
-  // The other machines detect the dead leader when its Lease expires.
-  'masters-down': ['takes-over', 'third', 'runs', 'leads-again'],
+  // The other machines detect the dead leader when its Lease expires, and kubectl gives up by its own clock.
+  'masters-down': ['takes-over', 'third', 'runs', 'blind', 'leads-again'],
   'rolling-update': [],
   // Visitors come by themselves.
   'service-requests': ['lost', 'refused', 'open'],
