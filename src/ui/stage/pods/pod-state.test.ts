@@ -124,3 +124,10 @@ test.each(['Error', 'Unknown'])('a container that runs again does not carry the 
   expect(says(container('running'))).toEqual([stage.pod.unreported])
   expect(says(container('running'), { ...container('exited'), exitCode: 1 })).toEqual([status])
 })
+
+test('a Pod with a failed container does not look healthy, even before its kubelet reports it', () => {
+  const containers = [container('running'), { ...container('exited'), exitCode: 1 }]
+  const state = podState(makePod({ ...running, sandbox: 'networked', containers }), true)
+  expect(state.isUnready).toBe(true)
+  expect(podWords(state, stage)).toEqual([stage.pod.partly(1, 2)])
+})

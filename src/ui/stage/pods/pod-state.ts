@@ -24,7 +24,7 @@ export interface PodState {
   readonly partly: { readonly run: number; readonly of: number } | null
   /** All its containers run, but its record still says that they start or have ended. */
   readonly isUnreported: boolean
-  /** Its record says Running, but not ready, so no Service sends requests to it. */
+  /** Its record says Running, but it isn't ready: the record says so, or one of its containers has just failed. */
   readonly isUnready: boolean
   /** It is no Pod, but a container that Docker runs. */
   readonly isDocker: boolean
@@ -40,6 +40,7 @@ export function podState(pod: PodView, hostUp: boolean, isCaredFor = hostUp): Po
   const claims = pod.recorded && !over && (!hostUp || pod.phase === 'Running' || pod.ready)
   const gap = claims && pod.node !== null && reality === 'nothing' && !(hostUp && hasEnded(pod))
   const stuck = reality === 'networked' && !pod.deleting && !isOnItsWay(pod.status)
+  const partly = reality === 'running' ? partlyOf(pod) : null
   return {
     reality,
     bound: pod.node !== null,
@@ -50,9 +51,9 @@ export function podState(pod: PodView, hostUp: boolean, isCaredFor = hostUp): Po
     isDocker: pod.isDocker === true,
     ended: pod.ended || (reality === 'nothing' && hasEnded(pod)),
     stuck,
-    partly: reality === 'running' ? partlyOf(pod) : null,
+    partly,
     isUnreported: reality === 'running' && isUnreported(pod),
-    isUnready: pod.recorded && pod.status === 'Running' && !pod.ready,
+    isUnready: pod.recorded && pod.status === 'Running' && (!pod.ready || partly !== null),
     word: pod.status,
     ip: reality === 'nothing' ? null : (pod.sandboxIp ?? null),
   }
