@@ -18,6 +18,12 @@ test.each<[string, readonly JourneyView[], readonly JourneyView[]]>([
   ['the rules have changed', [{ ...LOST, isOutdated: true }, SERVED], [SERVED]],
   ['a power cut has lost a request', [BEFORE_THE_CUT, SERVED, LOST], [SERVED, LOST]],
   ['a power cut has had no time to lose one', [BEFORE_THE_CUT, SERVED], []],
+  [
+    'Pods take turns, and the last loss is still waiting',
+    [LOST, SERVED, LOST, SERVED, SERVED],
+    [LOST, SERVED],
+  ],
+  ['Pods take no turns', [LOST, SERVED, SERVED, SERVED], [LOST, SERVED, SERVED, SERVED]],
 ])('the street shows only who would end so now: %s', (_case, journeys, shown) => {
   const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
   expect(presentVisits({ views: { visits: { journeys } }, stage }, SERVICE)).toEqual(shown)

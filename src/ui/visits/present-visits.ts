@@ -28,5 +28,18 @@ export function presentVisits({ views, stage }: Seen, name: string): readonly Jo
     present.every(({ end }) => end?.ok) && present.some(({ to }) => to !== null && isDark(to.node))
   return isTooEarly
     ? []
-    : present.filter(({ to, entrance, end }) => !isDark(to?.node ?? entrance) || end?.ok !== true)
+    : oneRound(present.filter(({ to, entrance, end }) => !isDark(to?.node ?? entrance) || end?.ok !== true))
+}
+
+/**
+ * The street repeats these requests. If Pods take turns, it needs one round only: a part of a round would break the rhythm, and so
+ * would the newest rounds, whose lost requests haven't timed out yet.
+ */
+function oneRound(visits: readonly JourneyView[]): readonly JourneyView[] {
+  const fates = visits.map(({ to, end }) => `${to?.pod} ${end?.how}`)
+  const size = new Set(fates).size
+  const round = fates.slice(0, size)
+  const takeTurns =
+    size > 1 && new Set(round).size === size && round.every((fate, index) => fate === fates[size + index])
+  return takeTurns ? visits.slice(size, 2 * size) : visits
 }
