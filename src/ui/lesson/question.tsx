@@ -58,7 +58,7 @@ interface GuessProps {
   readonly option: string | null
 }
 
-/** The reader's guess, or else the answer, beside the experiment that has shown it. */
+/** The reader's guess, or else the answer, beside the experiment that has shown it. Only a guess gets a mark. */
 export function Guess({ question, option }: GuessProps) {
   const texts = useTexts().lesson
   const translated = useTranslated()
@@ -66,17 +66,16 @@ export function Guess({ question, option }: GuessProps) {
   const chosen = question.options[place]
   if (chosen === undefined) return null
   return (
-    <div className="lesson-guess" data-right={chosen.right}>
-      <p>
-        <b aria-hidden="true">{chosen.right ? '✓' : '✕'}</b>{' '}
-        {option === null ? (
-          <>
-            <Letter place={place} /> <strong>{translated(chosen.text)}</strong>
-          </>
-        ) : (
-          texts.youGuessed(translated(chosen.text))
-        )}
-      </p>
+    <div className="lesson-guess" data-right={option === null ? undefined : chosen.right}>
+      {option === null ? (
+        <p>
+          {texts.answerIs} <Letter place={place} /> <strong>{translated(chosen.text)}</strong>
+        </p>
+      ) : (
+        <p>
+          <b aria-hidden="true">{chosen.right ? '✓' : '✕'}</b> {texts.youGuessed(translated(chosen.text))}
+        </p>
+      )}
       <Prose source={translated(chosen.because)} />
     </div>
   )

@@ -20,6 +20,7 @@ export const lesson = {
   reveal: 'Show the answer',
   right: 'you guessed it',
   wrong: 'your guess',
+  answerIs: 'The answer:',
   theAnswer: 'the answer',
   done: 'Done',
   compares: 'compares the nodes',

@@ -23,6 +23,7 @@ export const lesson: Texts<typeof english> = {
   reveal: '看答案',
   right: '猜对了',
   wrong: '你的猜测',
+  answerIs: '答案：',
   theAnswer: '正确答案',
   done: '已完成',
   compares: '比较各个节点',
