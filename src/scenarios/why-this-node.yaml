@@ -318,11 +318,11 @@ chapters:
         title: { en: 'Two nodes fit, and the emptier one wins', zh-CN: 两个都放得下，选了更空的 }
         text:
           en: |-
-            The scheduler **filters** first: node-3 is out. Then it gives the other two **scores**: the more room, the more points. So `search` goes where `report` has just been.
+            The scheduler **filters** first: node-3 is out. Then it gives the other two **scores**: the more free CPU and memory, the more points. So `search` goes where `report` has just been.
 
             Room is one of several scores. It also counts if the image is already there.
           zh-CN: |-
-            调度器先**过滤**，node-3 出局。剩下两个再**打分**，越空，分越高。所以 `search` 去了 `report` 刚腾出来的节点。
+            调度器先**过滤**，node-3 出局。剩下两个再**打分**，CPU 和内存剩得越多，分越高。所以 `search` 去了 `report` 刚腾出来的节点。
 
             空不空只是其中一项。镜像是不是已经在节点上，也算分。
         look: [kube-scheduler-1, nodes]

@@ -45,7 +45,7 @@ export const lesson = {
   hasIt: 'has it',
   node: 'Node',
   filter: '1 Does it fit?',
-  score: '2 Room left',
+  score: '2 Points for room',
   fits: 'fits',
   refusal: (reason: string) =>
     /Insufficient cpu/.test(reason)

@@ -126,7 +126,7 @@ export const stage = {
   fleetPods: (ready: number, all: number) => `${ready} of ${all} Pods ready`,
   recordOf: (name: string, state: string) => `Record of ${name}, ${state}`,
   enlarged: 'One node is enlarged, so widths say nothing about CPU here.',
-  toScale: 'The wider a Pod, the more of its node’s CPU it has reserved.',
+  toScale: 'The wider a Pod, the more CPU it has reserved. Tiny ones are widened.',
   morePods: (count: number) => `+${count} Pods`,
   moreRecords: (count: number) => `+${count} other ${count === 1 ? 'record' : 'records'}`,
   readyOf: (ready: number, desired: number) =>

@@ -115,7 +115,7 @@ export const stage: Texts<typeof english> = {
   fleetPods: (ready, all) => `${all} 个 Pod，${ready} 个就绪`,
   recordOf: (name, state) => `${name} 的记录，${state}`,
   enlarged: '这里放大了一个节点，宽度不再代表 CPU。',
-  toScale: 'Pod 占节点越宽，预留的 CPU 就越多。',
+  toScale: 'Pod 越宽，预留的 CPU 越多。太窄的已加宽。',
   morePods: (count) => `另有 ${count} 个 Pod`,
   moreRecords: (count) => `另有 ${count} 条记录`,
   readyOf: (ready, desired) =>
