@@ -117,3 +117,17 @@ test('a long name is cut where it says least', () => {
   expect(shortPodName('web-f457c7d76-5mlwp', 104)).toBe('web-f457…5mlwp')
   expect(shortPodName('web-f457c7d76-5mlwp', 40)).toBe('…5mlwp')
 })
+
+test.each(['Error', 'Unknown'])('a container that runs again does not carry the old word %s', (status) => {
+  const says = (...containers: ContainerView[]) =>
+    podWords(podState(makePod({ phase: 'Running', status, sandbox: 'networked', containers }), true), stage)
+  expect(says(container('running'))).toEqual([stage.pod.unreported])
+  expect(says(container('running'), { ...container('exited'), exitCode: 1 })).toEqual([status])
+})
+
+test('a Pod with a failed container does not look healthy, even before its kubelet reports it', () => {
+  const containers = [container('running'), { ...container('exited'), exitCode: 1 }]
+  const state = podState(makePod({ ...running, sandbox: 'networked', containers }), true)
+  expect(state.isUnready).toBe(true)
+  expect(podWords(state, stage)).toEqual([stage.pod.partly(1, 2)])
+})
