@@ -67,6 +67,11 @@ for (const language of isSweep ? languages : (['en'] as const))
       questions++
       await expect(answer).toBeVisible()
       expect((await vitrine.state()).lesson?.beat).toBe(lesson?.beat)
+      if (questions > 1) continue
+      // The clicker retraces its way.
+      await page.keyboard.press('PageUp')
+      await expect(answer).toBeHidden()
+      await expect(question).toBeVisible()
     }
     expect(found).toEqual([])
     expect(questions).toBeGreaterThan(2)

@@ -92,6 +92,8 @@ interface Visitor {
   readonly node: string | null
   readonly ok: boolean | null
   readonly isOutdated?: true
+  /** He was answered, but his way leads through a machine that has lost its power since. */
+  readonly isCutOff?: true
 }
 
 export interface VisitsState extends Visits {
@@ -226,17 +228,18 @@ function leaveOut(visits: VisitsState, machine: string | undefined): VisitsState
   )
 }
 
-/** A machine has lost its power. Marks the visitors that its Pods have answered. */
+/** A machine has lost its power. Marks the visitors that its Pods have answered, and those from outside who entered there. */
 function losePower(visits: VisitsState, machine: string): VisitsState {
   let now = visits
-  for (const [name, visitors] of Object.entries(visits.visitors))
-    now = queue(
-      now,
-      name,
-      visitors.map(
-        (one): Visitor => (one.ok === true && one.node === machine ? { ...one, isOutdated: true } : one),
-      ),
-    )
+  for (const [name, visitors] of Object.entries(visits.visitors)) {
+    const isOutside = visits.services[name]?.machines === null
+    const marked = visitors.map((one): Visitor => {
+      if (one.ok !== true) return one
+      if (one.node === machine) return { ...one, isOutdated: true, isCutOff: true }
+      return isOutside && one.entrance === machine ? { ...one, isCutOff: true } : one
+    })
+    now = queue(now, name, marked)
+  }
   return now
 }
 
@@ -307,11 +310,16 @@ function shareOf(visitors: readonly Visitor[]): number | null {
   if (visitors.length === 0) return null
   const answered = visitors.filter(({ ok }) => ok).length
   if (answered === visitors.length) return 100
+  // From the first loss on, the visitors before a power cut count as they would fare now. So the share doesn't sink by degrees.
   // A machine takes its Pods in turn. If the visitors end within a round, some Pods have had one more, and must not count more.
   const weighted = groupsOf(visitors, 'entrance').map(
     (entered) =>
       entered.length *
-      meanOf(groupsOf(entered, 'address').map((sent) => meanOf(sent.map(({ ok }) => Number(ok))))),
+      meanOf(
+        groupsOf(entered, 'address').map((sent) =>
+          meanOf(sent.map(({ ok, isCutOff }) => Number(ok && !isCutOff))),
+        ),
+      ),
   )
   const share = Math.round((100 * sumOf(weighted)) / visitors.length)
   return answered === 0 ? 0 : Math.min(99, Math.max(1, share))

@@ -26,8 +26,6 @@ chapters:
       zh-CN: 看看由哪台机器领导。
     do:
       - kubectl: get leases kube-controller-manager kube-scheduler -n kube-system
-      # Requests for Leases count as noise, so the script doesn't notice that the command has ended. The wait wakes it.
-      - wait: 1s
     milestones:
       - id: leases
         short: { en: who leads, zh-CN: 领导者 }

@@ -404,11 +404,11 @@ chapters:
         title: { en: Now your container starts, zh-CN: 现在，你的容器启动了 }
         text:
           en: |-
-            Twelve steps were paperwork. This is the first one that runs `web`: node-1 fetched the image, and containerd started your container next to pause. The records don't know it yet.
+            Twelve steps were preparation. This is the first one that runs `web`: node-1 fetched the image, and containerd started your container next to pause. The records don't know it yet.
 
             All containers of a Pod share one address.
           zh-CN: |-
-            前 12 步都是手续，到这一步 `web` 才真正运行。node-1 拉取了镜像，containerd 在 pause 旁边启动了你的容器。这时账本还不知道。
+            前 12 步都是准备，到这一步 `web` 才真正运行。node-1 拉取了镜像，containerd 在 pause 旁边启动了你的容器。这时账本还不知道。
 
             同一个 Pod 的容器共用一个地址。
         look: [$nodeOf(web-)]

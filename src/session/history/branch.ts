@@ -31,7 +31,6 @@ import { Shelf } from './shelf.ts'
 /** Types of events that can change the result of an expectation. */
 const TELLING: ReadonlySet<string> = new Set([
   'storage',
-  'output',
   'runtime',
   'process',
   'raft-state',
@@ -247,6 +246,8 @@ export class Branch {
     for (let index = length; index < recording.length; index++) {
       const event = recording.event(index)
       if (visits && event?.type === 'packet') return true
+      // A command about noise, such as `kubectl get leases`, inherits that level. A script still waits for its end.
+      if (event?.type === 'output') return true
       if (event === undefined || !TELLING.has(event.type)) continue
       if (recording.standingBySeq(event.seq).inherited !== 'noise') return true
     }

@@ -109,11 +109,14 @@ export class Lesson {
     }
   }
 
-  /** Returns to the previous words, without motion. */
+  /** Returns to the previous words or question, without motion. The way forward leads through the question again. */
   back(): void {
     if (this.away) return this.comeBack()
-    if (this.phase === 'question' || this.phase === 'answer' || this.phase === 'end') this.phase = 'words'
+    if (this.phase === 'answer') this.phase = 'question'
+    else if (this.phase === 'question' || this.phase === 'end') this.phase = 'words'
     else this.standAt(Math.max(0, this.index - 1))
+    for (const { id } of questionsAfter(this.session.scenario, this.beats, this.index))
+      this.answers.delete(id)
     this.shown = null
   }
 

@@ -224,3 +224,43 @@ test('a new image for a Pod is no crash', () => {
   expect(told()).toMatch(/replaces it with one that runs redis/)
   expect(told()).not.toMatch(/exits with code/)
 })
+
+const SEND = visit('web')
+
+test('a second outage changes no card of the first', () => {
+  const mend = (fault: number): Step => ({ heal: `fault-${fault}` })
+  const first = [cut('node-2'), down('kube-controller-manager-1'), cut('etcd-2'), cut('etcd-3'), 60]
+  lab.try(SEND, 3, ...first, mend(2), 10, mend(3), 45, mend(1), mend(4), 60)
+  const stories = () => lab.cards().map(({ outcome, lines }) => [outcome?.en, ...lines.map(({ key }) => key)])
+  const before = stories()
+  for (const step of [down('kube-apiserver-1'), cut('node-3'), 10, mend(5), 80, mend(6), 30]) lab.do(step)
+  expect(stories().slice(0, before.length)).toEqual(before)
+})
+
+test('a recovery that the user has seen stays, although his next act loses requests', () => {
+  lab.try(SEND, 3, cut('node-2'))
+  const whole =
+    lab
+      .cards()
+      .at(-1)
+      ?.next.find(({ text }) => /an answer again/.test(text.en))?.at ?? NaN
+  lab.session.goTo(whole + 2_500_000)
+  lab.do({ heal: 'fault-1' })
+  lab.wait(20)
+  const recoveries = lab.cards()[1]?.lines.filter(({ key }) => key === 'visits/default/web')
+  expect(recoveries?.[0]?.at).toBe(whole)
+})
+
+test('a command that costs a request during an outage does not answer for the outage', () => {
+  lab.try(
+    'scale deployment web --replicas=6',
+    15,
+    SEND,
+    cut('node-2'),
+    5,
+    'scale deployment web --replicas=2',
+    70,
+  )
+  expect(lab.cardsThatSay(/were failing before/)).toEqual(['You scaled Deployment web to 2'])
+  expect(lab.cardsThatSay(/an answer again|got no answer/)).toEqual(['You cut the power to node-2'])
+})

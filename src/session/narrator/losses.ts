@@ -34,7 +34,7 @@ export function noteVisit(story: Story, event: PacketEvent, events: CauseLookup)
           mendedBy: actBehindRulesAfter(story, service, visit),
         }
   const losses = new Map(story.losses).set(service, now)
-  if (isOver(now, at) && isNoLuck(now, service, story)) losses.delete(service)
+  if ((isOver(now, at) && isNoLuck(now, service, story)) || isOvertaken(now, story)) losses.delete(service)
   return { ...story, losses }
 }
 
@@ -43,6 +43,16 @@ const QUIET_MICROS = 3_000_000
 
 const isOver = ({ at, answered }: Loss, now: number): boolean =>
   answered >= ENOUGH_ANSWERED && now - at >= QUIET_MICROS
+
+/**
+ * True if the user breaks or repairs something after new rules have brought the percentage back to 100. He has seen the recovery,
+ * so new losses must not undo it.
+ */
+const isOvertaken = ({ wholeAt, mendedBy, answered }: Loss, { acts }: Story): boolean =>
+  wholeAt !== null &&
+  mendedBy !== null &&
+  answered >= ENOUGH_ANSWERED / 2 &&
+  acts.some(({ at, what }) => at > wholeAt && (what.kind === 'fault' || what.kind === 'heal'))
 
 /**
  * The answers in a row that prove a recovery, for each Pod of the list. Luck gives as many once in 160,000 times. After new rules,

@@ -53,7 +53,7 @@ const FAULTS: Stories = {
     story(MANAGER, /Lost Pods aren’t replaced/, fault('process-down', MANAGER)),
     story(
       'kube-apiserver-1',
-      /controller-manager-1 has restarted and waits for kube-apiserver/,
+      /controller-manager-1 .* stops itself. It restarts and waits for kube-apiserver/,
       fault('process-down', 'kube-apiserver-1'),
     ),
     story('kubelet', UNKNOWN, fault('process-down', 'node-1/kubelet')),

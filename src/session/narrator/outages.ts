@@ -193,8 +193,8 @@ export function outageText({ reason, service: { metadata, spec }, port, wrong }:
       )
     case 'catching-up':
       return text(
-        `The cluster works again, but some rules for ${name} are still out of date. Kubelets and kube-proxies reconnect one by one, which can take a minute or two.`,
-        `集群恢复了，但 ${name} 的一些转发规则还是旧的。各节点的 kubelet 和 kube-proxy 是陆续重连的，可能要一两分钟。`,
+        `The cluster works again, but some rules for ${name} are still out of date. Kubelets and kube-proxies reconnect one by one, within seconds or, at worst, two minutes.`,
+        `集群恢复了，但 ${name} 的一些转发规则还是旧的。各节点的 kubelet 和 kube-proxy 是陆续重连的，快则几秒，慢则一两分钟。`,
       )
     case 'old-port':
       return oldPortText(name)

@@ -113,7 +113,7 @@ test('with one member of etcd left, whatever waits says for what', () => {
   lab.try({ fault: 'process-down', target: 'etcd-1' }, { fault: 'process-down', target: 'etcd-2' }, 60)
   const [, card] = lab.cards()
   const now = card?.lines.findLast(({ key }) => key === 'works/kube-controller-manager-1')
-  expect(now?.text.en).toMatch(/has restarted and waits for etcd/)
+  expect(now?.text.en).toMatch(/restarts and waits for etcd/)
   expect(card?.lines.map(({ text }) => text.en).join()).not.toMatch(/Lease/)
   expect(lab.narration().standstill?.en).toMatch(/waits for etcd: 1 of 3 members answers/)
   lab.do({ heal: 'fault-2' })

@@ -42,7 +42,8 @@ export function Card({ card, cards, rest, skippedAt, isChosen, choose }: CardPro
   }, [isChosen])
   const moments = momentsOf(card.lines)
   const latest = moments.findLast(({ isFirst }) => isFirst)?.line
-  const news = isOnlyHint(card) ? undefined : otherNews(cards, card)
+  // A card from the history tells only its own story.
+  const news = isOnlyHint(card) || isChosen ? undefined : otherNews(cards, card)
   // Until time has gone on, the class must read the line that the button has announced.
   const isAnnounced = useView(({ clock }) => sought !== undefined && clock.now - sought.at < ANNOUNCED_MICROS)
   return (

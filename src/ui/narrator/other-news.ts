@@ -6,6 +6,7 @@ interface Line {
   readonly at: number
   readonly seq: number
   readonly isNoResult?: true
+  readonly after?: { readonly at: number }
 }
 
 interface Card {
@@ -24,6 +25,7 @@ export function otherNews<One extends Card>(
   const own = Math.max(open.at, ...open.lines.map(({ at }) => at))
   const isNews = (line: Line): boolean =>
     line.isNoResult !== true &&
+    line.after?.at !== open.at &&
     line.at > own &&
     !isAtOnce(line.at - open.at) &&
     !open.lines.some(({ key, seq }) => key === line.key && seq === line.seq)

@@ -137,8 +137,8 @@ function updatesBeside(node: string, story: Story): readonly Telling[] {
       about: [node],
       say: () =>
         text(
-          `The update of ${name} isn’t called off. The controllers go by the records, and these don’t know yet that ${node} is off.`,
-          `${name} 的更新不会取消。控制器只看记录，而记录里还看不出 ${node} 断电了。`,
+          `The update of ${name} isn’t called off: it deletes an old Pod for each new one that counts as ready. The controllers go by the records, and these don’t know yet that ${node} is off.`,
+          `${name} 的更新不会取消：新 Pod 一算作就绪，就会删掉一个旧的。控制器只看记录，而记录里还看不出 ${node} 断电了。`,
         ),
     }
   })
@@ -189,7 +189,10 @@ export function tellProcess(event: ProcessEvent, scene: Scene): readonly Telling
       actBehindRecentStandstill(scene.story, event.at, GIVES_UP_MICROS)
     // Who starts it by hand wants to know why nothing happens.
     const isByHand = isInVain && originOf(scene.story, event.seq, scene.events).act?.what.kind === 'heal'
-    return card === undefined || isByHand ? [telling] : [{ ...telling, card }]
+    const hadGivenUp =
+      isInVain && scene.story.told.findLast(({ key }) => key === telling.key)?.why === ONE_AT_WORK
+    const words = hadGivenUp && !isByHand ? restarted(component, missing) : {}
+    return [{ ...telling, ...words, ...(card === undefined || isByHand ? {} : { card }) }]
   }
   if (event.step === 'up' && ELECTED.has(component.kind) && events.find(event.cause)?.type === 'fault')
     return [tellCandidate(component, stage)]
@@ -305,6 +308,16 @@ const backInVain = ({ id, host }: ProcessView, missing: string): Telling => ({
     `${id} 重新启动后，等到 ${missing} 恢复才开始工作。`,
   ),
   why: ONE_AT_WORK,
+})
+
+/** The component stands still only for a moment, so one sentence tells of its stop and its start. */
+const restarted = ({ id }: ProcessView, missing: string): Pick<Telling, 'short' | 'say'> => ({
+  short: text(`${id} restarts`, `${id} 自行重启`),
+  say: () =>
+    text(
+      `${id} hasn’t been able to check in for too long, so it stops itself. It restarts and waits for ${missing}.`,
+      `${id} 太久等不到 ${missing}，于是自行停止再重启。${missing} 恢复之前，它什么都不做。`,
+    ),
 })
 
 const back = ({ id, host, kind }: ProcessView): Telling => ({

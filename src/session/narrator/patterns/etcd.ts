@@ -39,7 +39,7 @@ export function tellElection({ process }: RaftEvent, { before, story }: Scene): 
   ]
 }
 
-const REGAINED = text('majority again', '重新过半数')
+const REGAINED = text('majority again', 'etcd 恢复')
 
 export function tellMajority({ target }: ProcessEvent, { before, story }: Scene): readonly Telling[] {
   if (!story.stage.members.has(target)) return []
@@ -60,7 +60,7 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
             `${left} of ${all} etcd members ${left === 1 ? 'is' : 'are'} left, and it takes ${needed} to read or write. You can’t see or change anything in the cluster, but running Pods keep running.`,
             `etcd 的 ${all} 个成员只剩 ${left} 个，而读和写都需要 ${needed} 个。集群看不了，也改不了，已在运行的 Pod 继续运行。`,
           ),
-        wasShort: text('no majority for a while', '一度不过半数'),
+        wasShort: text('no majority for a while', 'etcd 一度不可用'),
         was: text(
           `${left} of ${all} etcd members ${left === 1 ? 'was' : 'were'} left, and it takes ${needed} to read or write. Until more were back, you couldn’t see or change anything in the cluster.`,
           `etcd 的 ${all} 个成员只剩 ${left} 个，而读和写都需要 ${needed} 个。当时集群看不了，也改不了。`,
@@ -69,6 +69,7 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
     ]
   const running = `etcd 的 ${all} 个成员${left === all ? '都' : `中有 ${left} 个`}在运行`
   const wasLost = membersOf(before.stage).running < needed
+  const short = wasLost ? REGAINED : text(`${left} of ${all} members`, `${left}/${all} 个成员`)
   const hasLed = before.stage.leaders.get('etcd')?.id === target && left < membersOf(before.stage).running
   const pause = hasLed
     ? text(' It only pauses for a moment, to elect a new leader.', '只是要停顿片刻，先选出新的领导者。')
@@ -77,12 +78,12 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
     {
       ...telling,
       tone: left === all || wasLost ? 'good' : 'plain',
-      short: wasLost ? REGAINED : text(`${left} of ${all} members`, `${left}/${all} 个成员`),
-      ...(wasLost ? { wasShort: REGAINED } : {}),
+      short,
+      ...(wasLost || left === all ? { wasShort: short } : {}),
       say: () =>
         text(
-          `${left} of ${all} etcd members ${left === 1 ? 'is' : 'are'} running. ${needed === 1 ? 'One is' : `${needed} are`} enough, so etcd ${wasLost ? 'can read and write again' : 'keeps reading and writing'}.${pause.en}`,
-          `${running}，${left === all ? '' : '已过半数，'}${wasLost ? '又能读写了' : '照常读写'}。${pause['zh-CN']}`,
+          `${left} of ${all} etcd members ${left === 1 ? 'is' : 'are'} running. ${needed === 1 ? 'One is' : `${needed} are`} enough, so etcd ${wasLost ? 'can read and write again, as soon as it has a leader' : 'keeps reading and writing'}.${pause.en}`,
+          `${running}，${left === all ? '' : '已过半数，'}${wasLost ? '有了领导者就又能读写' : '照常读写'}。${pause['zh-CN']}`,
         ),
       was: wasLost
         ? text(

@@ -3,26 +3,25 @@
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
 import type { Target } from '../../../sim/net/traffic.ts'
-import { isCutOff } from '../credit.ts'
+import { isCutOff, isLasting } from '../credit.ts'
 import { isGone, isListed } from '../scene.ts'
-import type { Story, Telling } from '../story.ts'
+import type { Act, Story, Telling } from '../story.ts'
 import { nodesOf, text } from '../texts.ts'
 import { actBehindStandstill } from './standstill.ts'
 
 const CONTROLLERS = 'kube-controller-manager'
 
 /** The act that keeps the controllers from working; undefined: they work, or will in a few seconds. */
-const actBehindIdleControllers = (story: Story): number | undefined =>
-  isGone(story, CONTROLLERS)
-    ? story.acts.findLast(
-        ({ seq, endedAt }) =>
-          endedAt === null &&
-          story.told.some(
-            ({ act, key, tone }) =>
-              act === seq && tone === 'trouble' && key.startsWith(`works/${CONTROLLERS}`),
-          ),
-      )?.seq
-    : actBehindStandstill(story)
+function actBehindIdleControllers(story: Story): number | undefined {
+  const hasStopped = (fault: Act): boolean =>
+    isLasting(fault) &&
+    story.told.some(
+      ({ act, key, tone }) =>
+        act === fault.seq && tone === 'trouble' && key.startsWith(`works/${CONTROLLERS}`),
+    )
+  const fault = isGone(story, CONTROLLERS) ? story.acts.findLast(hasStopped) : undefined
+  return fault?.seq ?? actBehindStandstill(story)
+}
 
 /**
  * Tells on the card of the idle controllers that they prolong the losses of another act.

@@ -65,16 +65,20 @@ function waits(
   const say = trouble?.say ?? (Object.hasOwn(WAITING, reason) ? WAITING[reason] : undefined)
   if (say === undefined || before?.state?.waiting?.reason === reason) return []
   const isImage = reason.includes('Image')
-  // An image that doesn't exist is not the fault of the act that asked for one more Pod.
-  const author = isImage && askRegistry(image) !== 'found' ? authorOfTemplate(pod, story) : undefined
   const whose = ownerOf(pod)?.name ?? change.key
+  const key = `${WAITS}${isImage ? 'image' : reason}/${whose}`
+  // An image that doesn't exist is not the fault of the act that asked for one more Pod, nor of the act that took it back.
+  const author =
+    isImage && askRegistry(image) !== 'found'
+      ? (authorOfTemplate(pod, story)?.seq ?? story.told.findLast((one) => one.key === key)?.act)
+      : undefined
   return [
     {
-      key: `${WAITS}${isImage ? 'image' : reason}/${whose}`,
+      key,
       items: { [shortName(change.key)]: '' },
       about: concerns(change, pod),
       ofPod: true,
-      ...(author === undefined ? {} : { card: author.seq }),
+      ...(author === undefined ? {} : { card: author }),
       explainedBy: isImage ? ['image-pull-failing'] : ['container-crash', 'container-oom', 'probe-failing'],
       tone: 'trouble',
       happened: happenedTo(change, pod, (name) =>
@@ -108,8 +112,8 @@ function couldNotRun({ en, 'zh-CN': zh }: Text, reason: string, image: string): 
     return text(`The container in ${en} kept ending.`, `${zh} 的容器当时反复退出。`)
   return reason.includes('Image')
     ? text(
-        `The kubelet couldn’t pull the image ${image}, so it couldn’t start ${en}. No Pod waits for it any more.`,
-        `kubelet 当时拉取不到镜像 ${image}，无法启动 ${zh}。现在已经没有 Pod 在等它。`,
+        `The kubelet couldn’t pull the image ${image}, so it couldn’t start ${en}. That is over now.`,
+        `kubelet 当时拉取不到镜像 ${image}，无法启动 ${zh}。这个问题现在已经过去了。`,
       )
     : text(
         `${en} couldn’t start: a ConfigMap or Secret was missing.`,

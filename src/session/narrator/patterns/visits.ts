@@ -2,7 +2,6 @@
 import { registryKeyOf } from '../../../projections/facts.ts'
 import type { CauseLookup } from '../../../projections/lookup.ts'
 import { shortName } from '../../../protocol/names.ts'
-import type { Text } from '../../../protocol/text.ts'
 import type { Pod, Service } from '../../../sim/api/objects.ts'
 import type { Message } from '../../../sim/kernel/process.ts'
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
@@ -24,7 +23,7 @@ import { backTooEarly, beforeItsRules, withNewAddress } from './back-too-early.t
 import { crashOf } from './faults.ts'
 import { stillNew } from './first-rules.ts'
 import { prolonged } from './idle-controllers.ts'
-import type { Reason, Said } from './loss-reasons.ts'
+import type { Reason } from './loss-reasons.ts'
 import {
   lostAtTheDoor,
   lostToEmptyRules,
@@ -38,89 +37,20 @@ import {
   lostToWrongPort,
   lostWithoutRules,
 } from './loss-reasons.ts'
+import type { Ending } from './loss-words.ts'
+import {
+  ALL_LOST,
+  aFewMore,
+  NO_POD,
+  NOT_LISTENING,
+  POD_GONE,
+  SAYS,
+  silent,
+  UNKNOWN_NAME,
+} from './loss-words.ts'
 import { isReady } from './pod-starts.ts'
 import { endpointsKey } from './services.ts'
 import { actBehindRecentStandstill, actBehindStandstill } from './standstill.ts'
-
-type Ending = Exclude<Visit['kind'], 'answered'>
-
-const NOT_LISTENING = text(
-  'Without a readiness probe, a Pod gets requests as soon as its container starts, even if the program in it isn’t listening, or not yet.',
-  '没有就绪探针时，容器一启动就会收到请求，哪怕里面还没有程序在监听。',
-)
-const NO_POD = text(
-  'Every node knows which Pods are ready and have the labels that the Service selects. There are none, so it refuses the request at once.',
-  '每个节点都知道哪些 Pod 已就绪、并带有 Service 选择的标签。现在一个也没有，请求立即被拒绝。',
-)
-const POD_GONE = text(
-  'kube-proxy updates a node’s rules a moment after the Pod is gone. A Pod that waits before it stops (`preStop`) still answers until then.',
-  'Pod 停止后，kube-proxy 过一会儿才更新节点上的规则。让 Pod 停止前先等几秒（`preStop`），这期间的请求就还有响应。',
-)
-const UNKNOWN_NAME = text(
-  'DNS only knows Services that exist, and each Pod looks in its own namespace first.',
-  'DNS 里只有现存的 Service；每个 Pod 先在自己的名字空间里查找。',
-)
-
-/** A machine without power or network can't report it. */
-const silent = (node: string, isOff: boolean): Text =>
-  text(
-    `The cluster doesn’t know yet that ${node} is ${isOff ? 'off' : 'cut off'}. Until kube-controller-manager has missed its heartbeat for about 50 s, the rules still name its Pod.`,
-    `集群还不知道 ${node} 已经${isOff ? '断电' : '断网'}。要等 kube-controller-manager 约 50 秒收不到心跳，转发规则才会去掉它上面的 Pod。`,
-  )
-
-const SAYS: Readonly<Record<Ending, (service: string) => Said>> = {
-  refused: (service) => ({
-    is: text(
-      `Some requests to ${service} are refused: no program is listening where they were sent.`,
-      `发往 ${service} 的一些请求被拒绝：目标端口上没有程序在监听。`,
-    ),
-    was: text(
-      `Some requests to ${service} were refused: no program was listening where they were sent.`,
-      `当时发往 ${service} 的一些请求被拒绝，因为目标端口上没有程序在监听。`,
-    ),
-  }),
-  'timed-out': (service) => ({
-    is: text(
-      `Some requests to ${service} get no answer: the rules still lead to a Pod that can’t be reached.`,
-      `发往 ${service} 的一些请求没有响应：转发规则仍然指向连不上的 Pod。`,
-    ),
-    was: text(
-      `Some requests to ${service} got no answer: the rules still led to a Pod that couldn’t be reached.`,
-      `当时发往 ${service} 的一些请求没有响应，因为转发规则仍然指向连不上的 Pod。`,
-    ),
-  }),
-  'unknown-host': (service) => ({
-    is: text(`The name ${service} has no address any more.`, `${service} 这个名字已经查不到地址。`),
-    was: text(
-      `For a while, the name ${service} had no address.`,
-      `有一段时间查不到 ${service} 这个名字的地址。`,
-    ),
-  }),
-}
-
-/** For a Service without any Pod that can answer. */
-const ALL_LOST: Readonly<Partial<Record<Ending, (service: string) => Said>>> = {
-  refused: (service) => ({
-    is: text(
-      `All requests to ${service} are refused: the Service has no ready Pod.`,
-      `发往 ${service} 的请求全部被拒绝：Service 没有就绪的 Pod。`,
-    ),
-    was: text(
-      `All requests to ${service} were refused: the Service had no ready Pod.`,
-      `当时发往 ${service} 的请求全部被拒绝，因为 Service 没有就绪的 Pod。`,
-    ),
-  }),
-  'timed-out': (service) => ({
-    is: text(
-      `No request to ${service} gets an answer: none of the Pods on its list can be reached.`,
-      `发往 ${service} 的请求全都没有响应：名单上的 Pod 一个也连不上。`,
-    ),
-    was: text(
-      `No request to ${service} got an answer: none of the Pods on its list could be reached.`,
-      `当时发往 ${service} 的请求全都没有响应，因为名单上的 Pod 一个也连不上。`,
-    ),
-  }),
-}
 
 /** True if no Pod on the Service's list can answer. */
 function losesAll(kind: Ending, service: string, { story }: Scene): boolean {
@@ -159,6 +89,7 @@ export function tellVisit(
     words === undefined
       ? []
       : [{ ...lossOf(service, { part, since }), key: begins + key, about: [], ...words }]
+  if (longer === undefined && isOnTop(blamed, begins, story)) return [fewMore(service, blamed)]
   return [
     ...lost({ kind, service, since, begins }, blamed, scene),
     ...also('prolonged', 'prolonged', longer),
@@ -167,6 +98,26 @@ export function tellVisit(
     ...(blamed.said?.how === 'address' ? withNewAddress(way.target?.node ?? '', blamed.said, story) : []),
   ]
 }
+
+/** True if a Pod that a command has stopped costs a request, while a fault is losing many. */
+const isOnTop = ({ why, card, isStaying }: Blame, begins: string, { acts, told }: Story): boolean =>
+  why === POD_GONE &&
+  isStaying === false &&
+  acts.some(({ seq, what }) => seq === card && what.kind === 'command') &&
+  told.some(
+    ({ key, act }) =>
+      key.startsWith(begins) && acts.some((one) => one.seq === act && isLasting(one) && silences(one)),
+  )
+
+/** This is no result of the command's card. Otherwise the card would seem to answer for the whole outage. */
+const fewMore = (service: string, { card = null }: Blame): Telling => ({
+  key: `few-more/${service}`,
+  card,
+  about: [],
+  once: true,
+  why: POD_GONE,
+  say: () => aFewMore(service),
+})
 
 /** The parts that all sentences about losses share. */
 const lossOf = (service: string, loss: PartInLoss) =>

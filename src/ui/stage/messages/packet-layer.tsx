@@ -2,6 +2,7 @@
 // to move a dot. The elements are pooled; the labels are HTML, because only they know how wide their text is.
 
 import { useEffect, useRef } from 'react'
+import { useMode } from '../../store/mode.ts'
 import { select } from '../../store/selection.ts'
 import { useSettings } from '../../store/settings.ts'
 import { useView, virtualNow } from '../../store/view.ts'
@@ -90,14 +91,16 @@ function makePainter(layout: Layout, svg: SVGSVGElement, pillBox: HTMLDivElement
   }
   return {
     paint(screenNow) {
-      const { clock, receivedAt, flights, frames, stage } = useView.getState()
+      const { clock, receivedAt, flights, frames, stage, lesson } = useView.getState()
       const { showNoise, language } = useSettings.getState()
       const now = virtualNow(clock, receivedAt, screenNow)
       // Nothing moves while paused: the last picture stands.
       const picture = `${frames} ${now} ${showNoise} ${language} ${still.matches}`
       if (picture === painted) return
       painted = picture
-      const packets = packetsAt({ flights, now, showNoise, still: still.matches, pathOf })
+      // A class would take the frozen messages of the lesson for effects of the teacher's own act.
+      const isHidden = useMode.getState().present && lesson?.away === true && (clock.held || !clock.playing)
+      const packets = isHidden ? [] : packetsAt({ flights, now, showNoise, still: still.matches, pathOf })
       packets.forEach((packet, index) => {
         drawSprite(spriteAt(index), packet, pathOf(packet.flight.from, packet.flight.to))
       })
