@@ -136,11 +136,15 @@ const MOVED = text(
   '一个旧地址：机器恢复后，上面的 Pod 换了地址',
 )
 
-export const hasDeleted = ({ what, refused }: Act, service: string): boolean =>
+export const hasDeleted = (act: Act, service: string): boolean => hasWritten(act, service, 'DELETE')
+
+/** True for a command that has written this Service, by any method unless one is given. */
+export const hasWritten = ({ what, refused }: Act, service: string, by?: string): boolean =>
   what.kind === 'command' &&
   !refused &&
   what.written.some(
-    ({ method, resource, object }) => method === 'DELETE' && resource === 'services' && object === service,
+    ({ method, resource, object }) =>
+      method === (by ?? method) && resource === 'services' && object === service,
   )
 
 /** The Pods with the labels that a Service selects, ready or not. */

@@ -231,6 +231,12 @@ test.each<[string, readonly Step[], RegExp, readonly string[]]>([
     [`You crashed the container in ${pod}`],
   ],
   [
+    'the kubelet that restarts a container ends the losses, and not the controllers that are still starting',
+    [send, down(`${node}/kubelet`), CRASH, 8, CONTROLLERS, 28, { heal: 'fault-3' }, 1, MEND, 40],
+    /^ +Every request to web gets an answer again/m,
+    [`You started the kubelet on ${node} again`],
+  ],
+  [
     'some lucky seconds are no recovery',
     ['scale deployment web --replicas=8', 10, send, CONTROLLERS, down(`${node}/kubelet`), CRASH, 5],
     /an answer again/,

@@ -17,6 +17,8 @@ import type { Act, Story, Told } from './story.ts'
 import { withoutNewNames } from './unborn.ts'
 
 const MOST_AHEAD = 7
+/** A forecast counts what joins its line within this time. Later Pods would make its number wrong for its moment. */
+const GROWS_MICROS = 30_000_000
 
 interface Moment {
   readonly cursor: number
@@ -136,11 +138,19 @@ function cardOf(
   // "5 of 5 ready" would sum a fault up as if it had helped.
   const isRecovery = ({ key, tone }: Told): boolean =>
     act.what.kind === 'fault' && tone === 'good' && key.startsWith('ready/')
+  // One program of a machine that has its power back is too little to sum that up.
+  const isDetail = ({ key, tone }: Told): boolean =>
+    act.what.kind === 'heal' && tone === 'good' && key.startsWith(`works/${act.what.target}/`)
   // A command has asked for its results, even if they needed a repair. The good news after a fault are those of the later act.
   const isOwed = ({ after, tone, key }: (typeof lines)[number]): boolean =>
     after !== undefined && tone !== 'trouble' && (act.what.kind !== 'command' || key.startsWith('port/'))
   const named = lines.filter(
-    (one) => one.result !== null && !one.isNoResult && one.at < mended && !isRecovery(one) && !isOwed(one),
+    (one) =>
+      one.result !== null &&
+      !one.isNoResult &&
+      one.at < mended &&
+      ![isRecovery, isDetail].some((is) => is(one)) &&
+      !isOwed(one),
   )
   // Looking back, lost requests matter more than the states in between. The graph names the same acts.
   const isOver = act.what.kind === 'heal' || mended <= cursor
@@ -162,7 +172,9 @@ function cardOf(
   )
   const isAhead = (one: Told): boolean =>
     one.at > cursor && (isNewest || !one.isNoResult) && !isOwedElsewhere(one, results, acts)
-  const ahead = all.flatMap((line) => (isAhead(line[0]) ? [latestOf(line)] : []))
+  const ahead = all.flatMap((line) =>
+    isAhead(line[0]) ? (soFar(line, line[0].at + GROWS_MICROS) ?? []) : [],
+  )
   const isNext = (one: Told): boolean => !one.repeats || ahead.find(({ key }) => key === one.key) === one
   return {
     id: act.seq,

@@ -5,9 +5,7 @@ import { crowdedPlans, MASTER_FAULTS, miscredited, nameOf } from './testing/what
 
 /** Faults of the narrator that are not mended yet, by the number of the plan. */
 const STILL_WRONG: Readonly<Record<number, string>> = {
-  8: 'host-down node-2: No request to web gets an answer: none of the Pods on its list can be reached.',
   11: 'mend 2: The ReplicaSet controller deletes web-*, which has redis:8.',
-  15: 'process-down node-2/kube-proxy: node-2 has sent no heartbeat for too long. kube-controller-manager marks it Unknown (kubectl says NotReady).',
 }
 
 describe.each([

@@ -107,7 +107,7 @@ export function Card({ card, cards, rest, skippedAt, isChosen, choose }: CardPro
 /** The second act of a line, unless the line above has the same one. */
 function firstNamed(lines: readonly NarrationLine[], index: number): NarrationLine['after'] {
   const after = lines[index]?.after
-  return lines.slice(0, index).findLast((line) => line.after)?.after?.at === after?.at ? undefined : after
+  return lines[index - 1]?.after?.at === after?.at ? undefined : after
 }
 
 /** Below the name of another act, "after 26 s" would be counted from that one. Such lines show the clock's time. */

@@ -46,7 +46,7 @@ interface LineProps {
   readonly line: NarrationLine
   /** Null if the line above shows the same time. */
   readonly time: string | null
-  /** The later act that this line needed, too. Absent if a line above has named it. */
+  /** The later act that this line needed, too. Absent if the line above has named it. */
   readonly after?: NarrationLine['after']
   readonly hasHappened: boolean
   readonly matters: boolean
@@ -90,6 +90,7 @@ export function Line({
     <li
       ref={place}
       data-first={time !== null || after !== undefined || undefined}
+      data-after={line.after !== undefined || undefined}
       data-matters={matters ? line.tone : undefined}
       data-newest={isNewest || undefined}
       data-latest-start={isLatestStart || undefined}

@@ -114,7 +114,27 @@ function repairOf(service: string, story: Story, ending: Ending): Act | undefine
   )
   return acts.findLast(
     (act) =>
-      act.what.kind === 'heal' && isInTime(act) && (repairs.includes(act) || hasMajorityAgain(told, act.seq)),
+      act.what.kind === 'heal' &&
+      isInTime(act) &&
+      !isStillWaiting(act, told) &&
+      (repairs.includes(act) || hasMajorityAgain(told, act.seq) || restartsContainer(act, blamed, story)),
+  )
+}
+
+/** True for the start of an elected component that isn't at work yet. It has done nothing so far. */
+const isStillWaiting = ({ seq }: Act, told: readonly Told[]): boolean =>
+  told.findLast(({ act }) => act === seq)?.key.startsWith('candidate/') === true
+
+/** True for the repair of the kubelet or the runtime that a crashed container was waiting for. */
+function restartsContainer({ what }: Act, blamed: ReadonlySet<number>, { acts, stage }: Story): boolean {
+  const [node, program] = what.kind === 'heal' ? what.target.split('/') : []
+  if (program !== 'kubelet' && program !== 'containerd') return false
+  const pods = stage.pods.values().filter((pod) => pod.node === node)
+  return acts.some(
+    (act) =>
+      blamed.has(act.seq) &&
+      act.what.kind === 'fault' &&
+      pods.some(({ namespace, name }) => act.about.has(`${namespace}/${name}`)),
   )
 }
 

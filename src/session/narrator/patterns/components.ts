@@ -235,8 +235,8 @@ const withoutItsPod = ({ id, host }: ProcessView): Telling => ({
   short: text('no kube-proxy', '没有 kube-proxy'),
   say: () =>
     text(
-      `kube-proxy runs in a Pod, too. ${withoutRules(host).en}`,
-      `kube-proxy 也运行在 Pod 里。${withoutRules(host)['zh-CN']}`,
+      `kube-proxy isn’t running: it has a Pod of its own, and needs an answer from kube-apiserver to start. ${withoutRules(host).en}`,
+      `kube-proxy 没有运行：它有自己的 Pod，要等 kube-apiserver 响应才能启动。${withoutRules(host)['zh-CN']}`,
     ),
   was: text(
     `The kube-proxy on ${host} had to wait for its Pod.`,

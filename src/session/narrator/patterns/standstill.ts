@@ -72,7 +72,7 @@ const goesOn = (card: number): Telling => ({
   key: STANDSTILL,
   card,
   about: [],
-  say: () => text('The cluster can be changed again, so this goes on.', '集群又能改了，继续进行。'),
+  say: () => text('The cluster can be changed again.', '集群又能改了。'),
 })
 
 /** The acts whose last sentence about a standstill says that they wait. */

@@ -11,7 +11,7 @@ import { isCutOff, isLasting, originOf, silences } from '../credit.ts'
 import { hasCreated } from '../gaps.ts'
 import { visitedBy } from '../losses.ts'
 import type { PartInLoss } from '../narration-view.ts'
-import { hasDeleted, podsOfService } from '../outages.ts'
+import { hasDeleted, hasWritten, podsOfService } from '../outages.ts'
 import { actBehindRules, hasNoRules } from '../rules.ts'
 import { doesNotRun, hostOf, isListed, objectAt, readyBehind, timeOf } from '../scene.ts'
 import { actBehindLastPod, actBehindStoppedPod } from '../stopped-pods.ts'
@@ -157,7 +157,7 @@ function lost({ kind, service, since, begins }: Lost, blamed: Blame, scene: Scen
   if (said?.once === true && story.told.some(isTold)) return []
   const all = !isDeleted && losesAll(kind, service, scene) ? ALL_LOST[kind]?.(shortName(service)) : undefined
   const { is, was } = all ?? said ?? SAYS[kind](shortName(service))
-  const last = all !== undefined && kind === 'timed-out' ? lastSilencing(service, story) : undefined
+  const last = all !== undefined && kind === 'timed-out' ? actBehindLastAnswer(service, scene) : 0
   const hasCause = story.told.some((one) => one.key.startsWith(begins))
   const how = all !== undefined ? 'all' : (said?.how ?? 'some')
   return [
@@ -176,18 +176,21 @@ function lost({ kind, service, since, begins }: Lost, blamed: Blame, scene: Scen
       was,
       say: () => is,
       ...blame,
-      ...(last === undefined ? {} : { card: last.seq }),
+      ...(last === 0 ? {} : { card: last }),
     },
   ]
 }
 
-/** The fault that has taken the last Pod on a Service's list out of reach. */
-function lastSilencing(service: string, story: Story): Act | undefined {
+/** The act that has taken the last Pod on a Service's list out of reach: a fault of its machine, or its deletion. 0: none. */
+function actBehindLastAnswer(service: string, scene: Scene): number {
+  const { story } = scene
   const [namespace = '', name = ''] = service.split('/')
-  const nodes = readyBehind(story, { namespace, name }).map(({ nodeName = '' }) => nodeName)
-  return story.acts.findLast(
-    (act) => isLasting(act) && silences(act) && nodes.some((node) => act.about.has(node)),
+  const each = readyBehind(story, { namespace, name }).map(
+    ({ nodeName = '', targetRef }) =>
+      story.acts.findLast((act) => isLasting(act) && silences(act) && act.about.has(nodeName))?.seq ??
+      actBehindStoppedPod(`${namespace}/${targetRef?.name}`, scene),
   )
+  return Math.max(0, ...each)
 }
 
 /** The entry point of a request, and the target that the rules chose there. */
@@ -268,11 +271,6 @@ function actBehindWrongPort(
     : story.acts.findLast((act) => act !== writer && hasWritten(act, service))
   return told?.act ?? author?.seq ?? null
 }
-
-const hasWritten = ({ what, refused }: Act, service: string): boolean =>
-  what.kind === 'command' &&
-  !refused &&
-  what.written.some(({ resource, object }) => resource === 'services' && object === service)
 
 const isOldAddress = (story: Story, service: string, address: string): boolean =>
   ADDRESS.test(address) && objectAt<Service>(story, `services/${service}`)?.spec.clusterIP !== address

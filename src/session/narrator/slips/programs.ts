@@ -12,7 +12,7 @@ import { DOCKER_SEES, fromDocker, kubectl, TOOLS } from './tools.ts'
 
 const NO_PROGRAM = /command not found|not found$/
 /** Nicknames of kubectl, and common typing errors. */
-const NICKNAMES = /^(kube|kubernetes|kctl|kcl|kub|oc|k8s|kc|kubecontrol|kube-?ctl)$/i
+const NICKNAMES = /^(kube|kubernetes|kctl|kcl|kub|oc|k8s|kc|kubecontrol|kube-?ctl|kube?[ctl]{3})$/i
 
 const misspeltKubectl: Slip = {
   name: 'misspelt-kubectl',
