@@ -173,3 +173,11 @@ describe.each(lessonNames())('%s', (name) => {
 test('nothing is violated in the lab', () => {
   expect(judge(playScenario(findScenario('lab')).session.branch)).toEqual([])
 })
+
+test('why-this-node: the Pods go to the nodes that its texts name', () => {
+  const story = storyText(playScenario(findScenario('why-this-node')).session)
+  const chosen = [...story.matchAll(/default\/([a-z]+).* → (node-\d)/g)].map(
+    ([, app, node]) => `${app} ${node}`,
+  )
+  expect(chosen.slice(0, 4)).toEqual(['shop node-1', 'db node-3', 'photos node-1', 'search node-2'])
+})

@@ -112,7 +112,7 @@ function couldNotRun({ en, 'zh-CN': zh }: Text, reason: string, image: string): 
     return text(`The container in ${en} kept ending.`, `${zh} 的容器当时反复退出。`)
   return reason.includes('Image')
     ? text(
-        `The kubelet couldn’t pull the image ${image}, so it couldn’t start ${en}. That is over now.`,
+        `The kubelet couldn’t pull the image ${image}, so it couldn’t start ${en}. That’s over now.`,
         `kubelet 当时拉取不到镜像 ${image}，无法启动 ${zh}。这个问题现在已经过去了。`,
       )
     : text(
