@@ -120,6 +120,8 @@ const SHARED_BY = { least: 18, most: 36 }
 /** With more Pods a share counts more visitors, so that each of three machines has sent one to every Pod. */
 const sharedBy = (targets = 0): number =>
   Math.min(SHARED_BY.most, Math.max(SHARED_BY.least, 3 * (targets + 1)))
+/** A loss counts this much longer if no visitor has been sent to its address since. */
+const UNREFUTED_MICROS = 5_000_000
 /** The most finished requests that are kept for the stage. */
 const MOST_ENDED = 48
 
@@ -286,10 +288,22 @@ function queue(visits: VisitsState, name: string, all: readonly Visitor[]): Visi
     decided - counted,
     visitors.findIndex(({ at }) => at > oldest),
   )
-  const share = shareOf(visitors.slice(first, decided))
+  const recent = visitors.slice(first, decided)
+  // New rules change the order of the Pods, so the recent visitors may have missed a dead one by luck. Its last loss still counts.
+  const unrefuted = visitors
+    .slice(0, first)
+    .filter(
+      ({ ok, address, isOutdated, at }) =>
+        ok === false &&
+        address !== null &&
+        !isOutdated &&
+        at > oldest - UNREFUTED_MICROS &&
+        recent.every((one) => one.address !== address),
+    )
+  const share = shareOf([...unrefuted, ...recent])
   return {
     ...visits,
-    visitors: { ...visits.visitors, [name]: visitors.slice(first) },
+    visitors: { ...visits.visitors, [name]: [...unrefuted, ...visitors.slice(first)] },
     services:
       service.share === share ? visits.services : { ...visits.services, [name]: { ...service, share } },
   }

@@ -138,7 +138,7 @@ test.each<[string, readonly Step[], RegExp]>([
   [
     'controllers that do not lead yet',
     [down('kube-controller-manager-1'), cut('node-2'), 10, { heal: 'fault-1' }, { heal: 'fault-2' }, 6],
-    /the old address of a Pod/,
+    /old addresses: Pods/,
   ],
   [
     'clients that reconnect late',
@@ -263,4 +263,13 @@ test('a command that costs a request during an outage does not answer for the ou
   )
   expect(lab.cardsThatSay(/were failing before/)).toEqual(['You scaled Deployment web to 2'])
   expect(lab.cardsThatSay(/an answer again|got no answer/)).toEqual(['You cut the power to node-2'])
+})
+
+test('a list that waited for the controllers belongs to their start, and a deletion meanwhile costs more than a request', () => {
+  const deletion: Step = () => lab.do(`delete pod ${lab.pod().name} --wait=false`)
+  const away = lab.pod().node === 'node-2' ? 'node-3' : 'node-2'
+  const broken = [cut(away), down('kube-controller-manager-1'), deletion, 5, cut('etcd-2'), cut('etcd-3'), 30]
+  lab.try(SEND, 3, ...broken, { heal: 'fault-3' }, 20, { heal: 'fault-2' }, 4, { heal: 'fault-1' }, 40)
+  expect(lab.cardsThatClaim(/Pods? on its list\./)).toEqual(['You started kube-controller-manager-1 again'])
+  expect(told()).not.toMatch(/were failing before/)
 })

@@ -84,7 +84,7 @@ test('stopped controllers prolong the losses of a power cut, and a restarted sch
 test('a machine that comes back while the controllers are stopped leaves an old address on the list', () => {
   lab.try(send, 2, down('kube-controller-manager-1'), { fault: 'host-down', target: 'node-2' }, 10)
   for (const step of [{ heal: 'fault-2' }, 20]) lab.do(step)
-  expect(judged().outages[0]?.en).toMatch(/old address of a Pod/)
+  expect(judged().outages[0]?.en).toMatch(/old addresses: Pods/)
   const other = lab.session.branch.stage
     .at(lab.session.length)
     .pods.values()

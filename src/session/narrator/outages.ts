@@ -132,8 +132,8 @@ function wrongIn(listed: readonly Endpoint[], present: Present): readonly Text[]
 const DELETED = text('at least one deleted Pod', '已删除的 Pod')
 const SILENT = text('a machine that doesn’t answer', '没有响应的机器')
 const MOVED = text(
-  'the old address of a Pod that got a new one when its machine came back',
-  '一个旧地址：机器恢复后，上面的 Pod 换了地址',
+  'old addresses: Pods get new ones when their machine comes back',
+  '旧地址：机器恢复后，上面的 Pod 换了地址',
 )
 
 export const hasDeleted = (act: Act, service: string): boolean => hasWritten(act, service, 'DELETE')

@@ -62,6 +62,18 @@ test.each([4, 5, 8])('with %i Pods and one dark machine the percentage stands st
   }
 })
 
+test('a list that changes several times does not make the percentage 100 while a dead Pod is on it', () => {
+  const lab = new Lab()
+  lab.try('scale deployment web --replicas=5', 15, send, CUT, 8)
+  for (const replicas of [7, 9, 11, 8]) {
+    lab.session.kubectl(`scale deployment web --replicas=${replicas}`, {})
+    for (let tenth = 0; tenth < 60; tenth++) {
+      lab.wait(0.1)
+      expect(shareIn(lab)).toBeLessThan(100)
+    }
+  }
+})
+
 test('new rules that leave the dead Pod in do not make the percentage 100', () => {
   const lab = new Lab()
   lab.try(send, CUT, 8, 'scale deployment web --replicas=4')

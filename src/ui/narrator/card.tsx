@@ -11,6 +11,7 @@ import { Line } from './line.tsx'
 import { otherNews } from './other-news.ts'
 import { Sentence } from './sentence.tsx'
 import { isAtOnce, momentsOf, nextMoment, tenthsOf } from './times.ts'
+import { MENDABLE } from './use-news-in-sight.ts'
 
 /** A skip ends at most this long after the first line of its moment. */
 const ANNOUNCED_MICROS = 4_000_000
@@ -38,7 +39,9 @@ export function Card({ card, cards, rest, skippedAt, isChosen, choose }: CardPro
   const sought = skippedAt === null ? undefined : card.lines.find(({ at }) => at > skippedAt)
   const place = useRef<HTMLElement>(null)
   useEffect(() => {
-    if (isChosen) place.current?.scrollIntoView({ block: 'nearest' })
+    if (!isChosen) return
+    place.current?.scrollIntoView({ block: 'nearest' })
+    place.current?.querySelector(MENDABLE)?.scrollIntoView({ block: 'nearest' })
   }, [isChosen])
   const moments = momentsOf(card.lines)
   const latest = moments.findLast(({ isFirst }) => isFirst)?.line
@@ -99,7 +102,7 @@ export function Card({ card, cards, rest, skippedAt, isChosen, choose }: CardPro
           </ol>
         </section>
       )}
-      {isOnlyHint(card) ? null : <Ahead card={card} cards={cards} rest={rest} />}
+      {isOnlyHint(card) ? null : <Ahead card={card} cards={cards} rest={rest} isChosen={isChosen} />}
     </m.article>
   )
 }
@@ -122,7 +125,7 @@ function useSince(card: NarrationCard): (at: number) => string {
 }
 
 /** The future effects of this act. If another act has the next one, only that: the Skip button leads there. */
-function Ahead({ card, cards, rest }: Pick<CardProps, 'card' | 'cards' | 'rest'>) {
+function Ahead({ card, cards, rest, isChosen }: Pick<CardProps, 'card' | 'cards' | 'rest' | 'isChosen'>) {
   const texts = useTexts().narrator
   const translated = useTranslated()
   const clock = useClock()
@@ -132,6 +135,7 @@ function Ahead({ card, cards, rest }: Pick<CardProps, 'card' | 'cards' | 'rest'>
   const isOther = cause !== card
   const since = useSince(card)
   if (next === undefined) return <p className="narrator-rest">{rest}</p>
+  if (isOther && isChosen) return null
   const lines = isOther ? next.card.next.filter(({ at }) => at <= next.at) : card.next
   return (
     <section className="narrator-next" aria-label={texts.next}>

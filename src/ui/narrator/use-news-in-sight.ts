@@ -5,6 +5,8 @@ import { useMode } from '../store/mode.ts'
 
 /** This label names an earlier act. Without it, a reader would blame the card's own act. */
 const OTHER_CAUSE = '.narrator-other > .narrator-from'
+/** Trouble that one click repairs. It matters more than the news of other acts. */
+export const MENDABLE = '[data-matters="trouble"]:has(.narrator-remedy)'
 /** The buttons that open earlier acts. */
 const HISTORY = '.narrator-more, .narrator-row'
 /** If there is no room for all, the last one is the most important. */
@@ -15,8 +17,7 @@ const FOR_A_READER = [
   '[data-latest-start]',
   '[data-newest]',
   OTHER_CAUSE,
-  // A mistake that one click repairs matters more than the news of other acts.
-  '[data-matters="trouble"]:has(.narrator-remedy)',
+  MENDABLE,
 ]
 /** Nobody scrolls in front of a class, and the teacher reads a moment from its beginning. */
 const FOR_A_CLASS = ['.narrator-next li', '[data-newest]', OTHER_CAUSE, '[data-latest-start]']

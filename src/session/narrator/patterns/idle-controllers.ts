@@ -56,6 +56,29 @@ export function prolonged(
   }
 }
 
+/** Controllers that are back at work have caught up within this time. */
+const CAUGHT_UP_MICROS = 1_000_000
+
+/**
+ * If a user's start of the controllers has just brought them back to work, that repair gets the credit for a new list. Other
+ * repairs had to wait for it.
+ * @param behind the `seq` of the acts that changed the Pods
+ */
+export function withReturnOfControllers(
+  behind: readonly number[],
+  now: number,
+  { acts, told }: Story,
+): readonly number[] {
+  const back = told.findLast(({ key, tone }) => tone === 'good' && key.startsWith(`works/${CONTROLLERS}`))
+  if (back === undefined || now - back.at > CAUGHT_UP_MICROS) return behind
+  const repairs = acts.filter(({ what }) => what.kind === 'heal')
+  const start = repairs.findLast(
+    ({ seq, about }) => about.has(CONTROLLERS) && told.some((one) => one.act === seq && one.seq === back.seq),
+  )
+  if (start === undefined) return behind
+  return [...behind.filter((act) => !repairs.some(({ seq }) => seq === act)), start.seq]
+}
+
 /** The words for a controller-manager that begins to work while machines are silent and still count as Ready. */
 export function countsAnew(kind: string, story: Story): Text {
   const silent = story.stage.nodes

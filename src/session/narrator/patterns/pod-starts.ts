@@ -239,7 +239,7 @@ type How = 'new' | 'instead' | 'late' | 'outdated'
 const HOW: Readonly<Record<How, Text>> = {
   new: plain(''),
   instead: text(' as a replacement', ' 来顶替'),
-  late: text(', which had to wait until now', '（一直等到现在）'),
+  late: text(', which had to wait until now', '（之前一直没能创建）'),
   outdated: text(', because the new, smaller number hasn’t reached it yet', '（它还不知道副本数已经改小）'),
 }
 

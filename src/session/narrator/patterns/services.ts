@@ -16,6 +16,7 @@ import { count, text } from '../texts.ts'
 import { lineForPort, oldPortText, TWO_PORTS, wrongPortOf, wrongPortText } from '../wrong-port.ts'
 import type { Change } from './change.ts'
 import { addressKey } from './first-rules.ts'
+import { withReturnOfControllers } from './idle-controllers.ts'
 
 /** A Service gets its address at once. Its Pods follow in the EndpointSlices. */
 export function tellService(
@@ -281,7 +282,10 @@ function actsBehind(
   return [...new Set(acts)].filter((act) => act > 0)
 }
 
-export function tellEndpoints({ object, previous }: Change<EndpointSlice>, scene: Scene): readonly Telling[] {
+export function tellEndpoints(
+  { object, previous, event }: Change<EndpointSlice>,
+  scene: Scene,
+): readonly Telling[] {
   const { before: past, story } = scene
   const service = object?.metadata.labels?.[SERVICE_NAME_LABEL]
   if (object === null || service === undefined) return []
@@ -313,6 +317,6 @@ export function tellEndpoints({ object, previous }: Change<EndpointSlice>, scene
     awaits: why === 'coming' || (now > before && staying.filter(canGetReady).length > now),
     say: () => state.is,
   }
-  const acts = actsBehind(whose, ready, readyBefore, scene)
+  const acts = withReturnOfControllers(actsBehind(whose, ready, readyBefore, scene), event.at, story)
   return acts.length === 0 ? [telling] : acts.map((card) => ({ ...telling, card }))
 }

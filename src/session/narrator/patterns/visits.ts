@@ -89,7 +89,8 @@ export function tellVisit(
     words === undefined
       ? []
       : [{ ...lossOf(service, { part, since }), key: begins + key, about: [], ...words }]
-  if (longer === undefined && isOnTop(blamed, begins, story)) return [fewMore(service, blamed)]
+  const isOffList = way.target !== null && !isListed(story, service, way.target.address)
+  if (isOffList && isOnTop(blamed, begins, story)) return [fewMore(service, blamed)]
   return [
     ...lost({ kind, service, since, begins }, blamed, scene),
     ...also('prolonged', 'prolonged', longer),
