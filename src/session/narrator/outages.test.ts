@@ -90,7 +90,7 @@ test('a machine that comes back while the controllers are stopped leaves an old 
     .pods.values()
     .find(({ name, node }) => name.startsWith('web-') && node === 'node-1')
   for (const step of [`delete pod ${other?.name}`, 10]) lab.do(step)
-  expect(judged().outages[0]?.en).toMatch(/deleted Pod, and to the old address/)
+  expect(judged().outages[0]?.en).toMatch(/deleted Pod, and to old addresses/)
 })
 
 test('losses by the old rules of one machine last until its kube-proxy is back', () => {

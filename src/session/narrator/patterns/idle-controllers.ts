@@ -76,7 +76,7 @@ export function withReturnOfControllers(
     ({ seq, about }) => about.has(CONTROLLERS) && told.some((one) => one.act === seq && one.seq === back.seq),
   )
   if (start === undefined) return behind
-  return [...behind.filter((act) => !repairs.some(({ seq }) => seq === act)), start.seq]
+  return [start.seq, ...behind.filter((act) => !repairs.some(({ seq }) => seq === act))]
 }
 
 /** The words for a controller-manager that begins to work while machines are silent and still count as Ready. */
