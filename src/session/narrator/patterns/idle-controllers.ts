@@ -60,8 +60,8 @@ export function prolonged(
 const CAUGHT_UP_MICROS = 1_000_000
 
 /**
- * If a user's start of the controllers has just brought them back to work, that repair replaces the other repairs behind a
- * new list, because they had to wait for it.
+ * If a user's start of the controllers has just brought them back to work, that repair is one of the acts behind a new
+ * list. It replaces other repairs, because they had to wait for it.
  * @param behind the `seq` of the acts that changed the Pods
  */
 export function withReturnOfControllers(
@@ -76,7 +76,7 @@ export function withReturnOfControllers(
     ({ seq, about }) => about.has(CONTROLLERS) && told.some((one) => one.act === seq && one.seq === back.seq),
   )
   const others = behind.filter((act) => !repairs.some(({ seq }) => seq === act))
-  return start === undefined || others.length === behind.length ? behind : [start.seq, ...others]
+  return start === undefined ? behind : [...others, start.seq]
 }
 
 /** The words for a controller-manager that begins to work while machines are silent and still count as Ready. */

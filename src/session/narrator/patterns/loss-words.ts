@@ -87,6 +87,6 @@ export const ALL_LOST: Readonly<Partial<Record<Ending, (service: string) => Said
 
 export const aFewMore = (service: string): Text =>
   text(
-    `Requests to ${shortName(service)} were failing before. The Pod that stops costs one or two more, until the rules follow.`,
+    `Requests to ${shortName(service)} were failing before. Each Pod that stops costs one or two more, until the rules follow.`,
     `发往 ${shortName(service)} 的请求本来就有失败。转发规则跟上之前，停掉的 Pod 又让一两个请求落空。`,
   )

@@ -317,6 +317,8 @@ export function tellEndpoints(
     awaits: why === 'coming' || (now > before && staying.filter(canGetReady).length > now),
     say: () => state.is,
   }
-  const acts = withReturnOfControllers(actsBehind(whose, ready, readyBefore, scene), event.at, story)
+  const behind = actsBehind(whose, ready, readyBefore, scene)
+  // A repair is not to blame for an empty list.
+  const acts = now === 0 ? behind : withReturnOfControllers(behind, event.at, story)
   return acts.length === 0 ? [telling] : acts.map((card) => ({ ...telling, card }))
 }
