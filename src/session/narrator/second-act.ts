@@ -10,7 +10,7 @@ export function resultsByEvent(told: readonly Told[]): ReadonlyMap<number, reado
 }
 
 /**
- * The latest act after this card's own that has the same event among its results. Undefined: the card's act was enough.
+ * The latest act after this card's own that has the same event among its results. Undefined: no later card has it.
  * @param ofEvent the results of all acts that tell of the line's event
  */
 export function secondActOf(

@@ -21,7 +21,7 @@ export function beforeItsRules(node: string, story: Story): readonly Telling[] {
   return [{ key: `before-rules/${node}`, card: repair.seq, about: [], once: true, say }]
 }
 
-/** The card of the repair tells of the new address, too. The requests to that Pod were lost before, so it takes no blame. */
+/** The card of the repair also says why the Pod does not answer yet. The card takes no blame, because the Pod lost requests before. */
 export function withNewAddress(node: string, { is, was }: Said, story: Story): readonly Telling[] {
   const repair = lastStart(node, story)
   if (repair === undefined) return []
