@@ -87,7 +87,7 @@ export const isCutOff = ({ acts }: Pick<Story, 'acts'>, machine: string): boolea
   acts.some((act) => isLasting(act) && silences(act) && act.about.has(machine))
 
 /** The last command that asked for it. */
-export function wishFor({ acts }: Story, { workload, field }: Wish): Act | undefined {
+export function wishFor({ acts }: Pick<Story, 'acts'>, { workload, field }: Wish): Act | undefined {
   return acts.findLast(
     ({ what, refused }) =>
       what.kind === 'command' &&

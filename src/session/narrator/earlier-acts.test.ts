@@ -273,3 +273,19 @@ test('a list that waited for the controllers belongs to their start, and a delet
   expect(lab.cardsThatClaim(/Pods? on its list\./)).toEqual(['You started kube-controller-manager-1 again'])
   expect(told()).not.toMatch(/were failing before/)
 })
+
+test('a power-on gets no credit for a Pod that an update deletes in the same second', () => {
+  const image = (name: string): string => `set image deployment/web nginx=${name}`
+  lab.try(cut('node-1'), 6, image('redis:8'), 60, image('nginx:1.28'), 2, { heal: 'fault-1' }, 20)
+  expect(lab.cardsThatSay(/deletes \S+, which has redis/)).toEqual([
+    'You changed the image of Deployment web to nginx:1.28',
+  ])
+})
+
+test('a wrong image that was taken back needs no repair, even while its Pod is still there', () => {
+  const repairs = () => lab.cards().flatMap(({ lines }) => lines.flatMap(({ remedy }) => remedy?.line ?? []))
+  lab.try('set image deployment/web nginx=nginx:9.99', 20, down('kube-controller-manager-1'), 3)
+  expect(repairs()).toHaveLength(1)
+  lab.do('rollout undo deployment web')
+  expect(repairs()).toEqual([])
+})

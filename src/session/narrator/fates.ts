@@ -8,7 +8,7 @@ import { ELECTED } from '../../projections/standstill.ts'
 import type { KubeObject } from '../../sim/api/objects.ts'
 import { actBehind, menderOf, originOf, turnedTo } from './credit.ts'
 import { requestOf } from './obstacles.ts'
-import { ownerOf } from './scene.ts'
+import { beginsDeletion, ownerOf } from './scene.ts'
 import type { Act, Story } from './story.ts'
 
 export function noteFate(story: Story, event: StorageEvent, events: CauseLookup): Story {
@@ -17,7 +17,7 @@ export function noteFate(story: Story, event: StorageEvent, events: CauseLookup)
   const object = now ?? before
   const uid = object?.metadata?.uid
   if (object === null || uid === undefined || parseRegistryKey(event.key).resource === 'events') return story
-  const isFate = before === null || (isLeaving(now) && !isLeaving(before)) || wishIn(now) !== wishIn(before)
+  const isFate = before === null || beginsDeletion(event) || wishIn(now) !== wishIn(before)
   // A write to the owner explains why an object is created, changed or deleted. It doesn't explain a new status.
   const owner = isFate ? ownerOf(object)?.uid : undefined
   const fate = Math.max(story.fates.get(uid) ?? 0, story.fates.get(owner ?? '') ?? 0)
@@ -38,6 +38,3 @@ const onlyPassesOn = ({ what, about }: Act): boolean =>
 /** A workload that wants no Pods asks for nothing new if its template changes. */
 const wishIn = (object: (KubeObject & { readonly spec?: { readonly replicas?: number } }) | null): string =>
   JSON.stringify([object?.metadata.labels, object?.spec?.replicas === 0 || object?.metadata.generation])
-
-const isLeaving = (object: KubeObject | null): boolean =>
-  object === null || object.metadata.deletionTimestamp !== undefined

@@ -304,6 +304,7 @@ function toldOn({ told }: Story, act: Act, event: TraceEvent, telling: Telling):
     short: telling.short ?? null,
     why: telling.why ?? null,
     remedy: telling.remedy ?? null,
+    mends: telling.mends ?? null,
     tone: telling.tone ?? 'plain',
     spare: telling.spare === true,
     grows: telling.grows === true || telling.items !== undefined || telling.repeats === true,

@@ -10,7 +10,7 @@ import type { Pod } from '../../sim/api/objects.ts'
 import type { ResourceQuota } from '../../sim/api/quota/resource-quota.ts'
 import type { TraceEvent } from '../../sim/kernel/trace.ts'
 import { originOf, turnedTo } from './credit.ts'
-import { ownerOf } from './scene.ts'
+import { beginsDeletion, ownerOf } from './scene.ts'
 import type { Story, Waiting } from './story.ts'
 
 export function noteWaiting(story: Story, waits: Waiting): Story {
@@ -56,9 +56,9 @@ function turned(story: Story, event: StorageEvent, events: CauseLookup): Story {
   return turnedTo(story, requestOf(event, events), freed.removedBy)
 }
 
-/** True for the waiting Pod itself, and for a new Pod of the waiting owner. */
+/** True for the waiting Pod itself, and for a new Pod of the waiting owner. Deleting the Pod needs no retry. */
 function concerns(event: StorageEvent, object: string): boolean {
-  if (event.key === registryKeyOf(object)) return event.previous != null
+  if (event.key === registryKeyOf(object)) return event.previous != null && !beginsDeletion(event)
   if (event.op !== 'put' || event.previous != null || !event.key.startsWith(registryKeyOf('pods/')))
     return false
   const pod = event.object as Pod

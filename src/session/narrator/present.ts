@@ -7,6 +7,7 @@ import type { Narration, NarrationCard, NarrationLine } from '../../protocol/vie
 import { faultDeed } from '../fault-words.ts'
 import { headlineOf, slipHeadline } from './acts/index.ts'
 import { isPartlyDone } from './acts/refusals.ts'
+import { wishFor } from './credit.ts'
 import type { Line } from './lines.ts'
 import { linesOf, SETTLED_MICROS } from './lines.ts'
 import type { PartInLoss } from './narration-view.ts'
@@ -132,7 +133,11 @@ function cardOf(
   const afterOf = (one: Told): Act | undefined => secondActOf(one, act, byEvent.get(one.seq) ?? [], acts)
   const lines = past
     .filter((one) => !one.repeats || past.findLast(({ key }) => key === one.key) === one)
-    .map((one) => ({ ...one, after: afterOf(one) }))
+    .map((one) => ({
+      ...one,
+      remedy: isChangedSince(one, act, acts, cursor) ? null : one.remedy,
+      after: afterOf(one),
+    }))
   const fault = act.what.kind === 'fault' && (act.endedAt === null || act.endedAt > cursor) ? act.what : null
   const heal = fault === null ? undefined : faultDeed(fault).heal
   // "5 of 5 ready" would sum a fault up as if it had helped.
@@ -197,6 +202,12 @@ function cardOf(
         : { id: fault.id, text: heal.do, use: helpOf(act, lines, isStuck) },
   }
 }
+
+/** True if a later command has changed what the line's repair would change. Its Pods may remain, if the controllers don't run. */
+const isChangedSince = ({ mends, since }: Told, own: Act, acts: readonly Act[], cursor: number): boolean =>
+  mends !== null &&
+  wishFor({ acts: acts.filter(({ seq, at }) => seq > own.seq && at > since && at <= cursor) }, mends) !==
+    undefined
 
 /** Visitors who come too early are told on their own card, but sending them breaks nothing. */
 function partInLosses({ what }: Act, lines: readonly Told[]): NarrationCard['losses'] {

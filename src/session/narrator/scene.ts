@@ -3,6 +3,7 @@
 import { registryKeyOf } from '../../projections/facts.ts'
 import type { TraceLookup } from '../../projections/lookup.ts'
 import { causesOf } from '../../projections/lookup.ts'
+import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { PodView } from '../../projections/stage-view.ts'
 import { allOf, works } from '../../projections/standstill.ts'
 import { SERVICE_NAME_LABEL } from '../../sim/api/labels.ts'
@@ -114,3 +115,10 @@ export function requestBehind(events: TraceLookup, answer: Delivery): Delivery |
 /** The flag that kubectl needs for an object outside the default namespace. */
 export const scopeOf = (namespace: string | undefined): string =>
   namespace === 'default' ? '' : ` -n ${namespace}`
+
+const isLeaving = (object: unknown): boolean =>
+  object == null || (object as KubeObject).metadata.deletionTimestamp !== undefined
+
+/** True for the write that marks an object for deletion, or removes it without such a mark. */
+export const beginsDeletion = ({ op, object, previous }: StorageEvent): boolean =>
+  !isLeaving(previous) && (op !== 'put' || isLeaving(object))

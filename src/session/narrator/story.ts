@@ -142,6 +142,8 @@ export interface Telling {
   readonly spare?: true
   /** A repair: a command line, and its effect. */
   readonly remedy?: Remedy
+  /** The wish that the repair would change. After a later command for that wish, the repair is no longer offered. */
+  readonly mends?: Wish
   /** The sentence tells of lost requests. */
   readonly loss?: PartInLoss
   /** Faults that explain the event while they last. Their cards show the sentence, too. */
@@ -220,6 +222,7 @@ export interface Told {
   readonly short: Text | null
   readonly why: Text | null
   readonly remedy: Remedy | null
+  readonly mends: Wish | null
   readonly tone: Tone
   readonly spare: boolean
   readonly grows: boolean

@@ -17,7 +17,7 @@ import {
   toggleWholePicture,
   useMode,
 } from '../store/mode.ts'
-import { expectStep } from '../store/passed-time.ts'
+import { expectJump } from '../store/passed-time.ts'
 import { hasJustSkipped, noteSkip } from '../store/recent-skip.ts'
 import { askWhy, select, useSelection } from '../store/selection.ts'
 import { useSettings } from '../store/settings.ts'
@@ -45,7 +45,7 @@ function play(): void {
 }
 
 export function step(direction: Direction, size?: StepSize): void {
-  expectStep()
+  expectJump('step')
   request('step', { size: size ?? useSettings.getState().stepSize, direction })
 }
 
@@ -74,7 +74,7 @@ async function alongActs(direction: Direction): Promise<void> {
   // An earlier press may have returned to the lesson already.
   if (isAway() !== wasAway) return
   if (moment === null) return wasAway && !isTooEarly ? comeBack() : undefined
-  expectStep()
+  expectJump('step')
   request('seek', { at: moment, rest: moment >= (told.cards.at(-1)?.at ?? 0) })
 }
 
@@ -86,7 +86,7 @@ function toMilestone(direction: Direction): void {
   const all: readonly MilestoneText[] = scenario?.chapters.flatMap(({ milestones }) => milestones) ?? []
   const index = all.findIndex(({ id }) => id === story.milestone)
   const next = all[index + direction]
-  expectStep()
+  expectJump('step')
   if (next !== undefined) request('seek', { step: next.id })
   else step(direction, 'chapter')
 }

@@ -19,19 +19,21 @@ const clock = (now: number, change: Partial<ClockView> = {}): ClockView => ({
 const skipping = { from: 3_000_000, to: 43_000_000 }
 
 test.each([
-  ['a wait that is played in short', clock(3e6), clock(4e6, { playing: true, skipping }), false, 40_000_000],
+  ['a wait that is played in short', clock(3e6), clock(4e6, { playing: true, skipping }), null, 40_000_000],
   [
     'a short wait',
     clock(3e6),
     clock(3.1e6, { playing: true, skipping: { from: 3e6, to: 3.8e6 } }),
-    false,
+    null,
     null,
   ],
-  ['a wait that is stepped over', clock(3e6), clock(43e6), true, 40_000_000],
-  ['a short step', clock(3e6), clock(3.2e6), true, null],
-  ['a jump on the timeline', clock(3e6), clock(43e6), false, null],
-  ['a step back', clock(43e6), clock(3e6), true, null],
-  ['playing in real time', clock(3e6), clock(5e6, { playing: true, mode: 'real' }), true, null],
-])('%s', (_name, before, after, isStep, wait) => {
-  expect(waitBetween(before, after, isStep)).toBe(wait)
+  ['a wait that is stepped over', clock(3e6), clock(43e6), 'step', 40_000_000],
+  ['a short step', clock(3e6), clock(3.2e6), 'step', null],
+  ['a jump on the timeline', clock(3e6), clock(43e6), null, null],
+  ['a step back', clock(43e6), clock(3e6), 'step', null],
+  ['playing in real time', clock(3e6), clock(5e6, { playing: true, mode: 'real' }), 'step', null],
+  ['a command that waited a minute', clock(3e6), clock(63e6, { playing: true }), 'command', 60_000_000],
+  ['a quick command', clock(3e6), clock(4.5e6, { playing: true }), 'command', null],
+] as const)('%s', (_name, before, after, expected, wait) => {
+  expect(waitBetween(before, after, expected)).toBe(wait)
 })

@@ -7,6 +7,8 @@ import { useView } from './view.ts'
 
 const readableMillis = 2600
 const worthTelling = 1_000_000
+/** A running clock doesn't move this far between two frames. */
+const longCommand = 5_000_000
 /** A step that takes longer to answer than this is not the cause of the jump any more. */
 const stepMillis = 3000
 
@@ -17,39 +19,43 @@ export interface PassedTime {
 
 export const usePassedTime = create<PassedTime>(() => ({ wait: null }))
 
-let steppedAt = Number.NEGATIVE_INFINITY
+/** A step forward, or a command. The page shows the answer of a command at once, even if kubectl had to wait a minute for it. */
+type Jumper = 'step' | 'command'
 
-/** A step forward was asked for: if time jumps now, that is a wait that was passed over. */
-export function expectStep(): void {
-  steppedAt = performance.now()
+let asked: { readonly by: Jumper; readonly at: number } = { by: 'step', at: Number.NEGATIVE_INFINITY }
+
+/** If time jumps now, the page has passed over a wait. */
+export function expectJump(by: Jumper): void {
+  asked = { by, at: performance.now() }
 }
 
 /** The wait to tell of when one clock follows another; null: none. */
-export function waitBetween(before: ClockView, after: ClockView, isStep: boolean): number | null {
+export function waitBetween(before: ClockView, after: ClockView, expected: Jumper | null): number | null {
   const { skipping } = after
-  const isJump = isStep && !after.playing
-  const wait = skipping !== null ? skipping.to - skipping.from : isJump ? after.now - before.now : 0
+  const jump = after.now - before.now
+  const isJump = expected === 'command' ? jump >= longCommand : expected === 'step' && !after.playing
+  const wait = skipping !== null ? skipping.to - skipping.from : isJump ? jump : 0
   return wait >= worthTelling ? wait : null
 }
 
+let timer: number | undefined
+
+function tell(wait: number | null): void {
+  window.clearTimeout(timer)
+  if (usePassedTime.getState().wait !== wait) usePassedTime.setState({ wait })
+  if (wait !== null) timer = window.setTimeout(tell, readableMillis, null)
+}
+
 export function watchPassedTime(): () => void {
-  let timer: number | undefined
-  const forget = (): void => usePassedTime.setState({ wait: null })
   const unsubscribe = useView.subscribe(({ clock }, { clock: before }) => {
     if (clock === before) return
-    if (clock.now < before.now) {
-      window.clearTimeout(timer)
-      if (usePassedTime.getState().wait !== null) forget()
-      return
-    }
-    const wait = waitBetween(before, clock, performance.now() - steppedAt < stepMillis)
-    if (wait === null) return
-    if (usePassedTime.getState().wait !== wait) usePassedTime.setState({ wait })
-    window.clearTimeout(timer)
-    timer = window.setTimeout(forget, readableMillis)
+    if (clock.now < before.now) return tell(null)
+    const expected = performance.now() - asked.at < stepMillis ? asked.by : null
+    const wait = waitBetween(before, clock, expected)
+    if (wait !== null) tell(wait)
   })
   return () => {
-    window.clearTimeout(timer)
+    tell(null)
     unsubscribe()
   }
 }

@@ -2,6 +2,7 @@
 
 import type { OutputView } from '../../protocol/calls.ts'
 import { call } from './host.ts'
+import { expectJump } from './passed-time.ts'
 
 /** People run such commands for their output, and not for a change in the picture. */
 const TELLING =
@@ -11,8 +12,11 @@ const TELLING =
 export const tellsOnly = (line: string): boolean => TELLING.test(line)
 
 /** Rejects if the host refuses the line. An error of kubectl itself is a normal answer with an exit code. */
-export const runCommand = (
+export function runCommand(
   line: string,
   files: Readonly<Record<string, string>>,
   typed = false,
-): Promise<OutputView> => call('kubectl', { line, files, follow: true, ...(typed ? { typed } : {}) })
+): Promise<OutputView> {
+  expectJump('command')
+  return call('kubectl', { line, files, follow: true, ...(typed ? { typed } : {}) })
+}

@@ -4,7 +4,7 @@ import type { Text } from '../../../protocol/text.ts'
 import type { Pod } from '../../../sim/api/objects.ts'
 import { askRegistry, nearestImage } from '../../../sim/workloads/index.ts'
 import { ownerOf, scopeOf } from '../scene.ts'
-import type { Remedy } from '../story.ts'
+import type { Remedy, Wish } from '../story.ts'
 import { text } from '../texts.ts'
 
 interface ImageTrouble {
@@ -82,6 +82,12 @@ export function templateOf(pod: Pod): string | null {
     return `deployment/${owner.name.slice(0, -hash.length - 1)}`
   return owner.kind === 'Job' ? null : `${owner.kind.toLowerCase()}/${owner.name}`
 }
+
+/** The template that the Pod comes from, as commands ask for it. */
+export const templateWish = (pod: Pod): Wish => ({
+  workload: (templateOf(pod) ?? '').replace('/', `s/${pod.metadata.namespace}/`),
+  field: 'template',
+})
 
 /** Loads an image that the user has built. It needs a tag other than `latest`, or the node would ask the registry anyway. */
 function load(pod: Pod, container: string, image: string): Remedy | null {

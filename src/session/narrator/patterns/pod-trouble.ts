@@ -13,7 +13,7 @@ import type { Change } from './change.ts'
 import { crashTrouble } from './crash-trouble.ts'
 import { crashOf } from './faults.ts'
 import { foundDead, UNKNOWN_END } from './found-dead.ts'
-import { imageTrouble } from './image-trouble.ts'
+import { imageTrouble, templateWish } from './image-trouble.ts'
 import { concerns, happenedTo, isReady, ownersOf } from './pod-starts.ts'
 import { authorOfTemplate, earlierImageOf } from './versions.ts'
 
@@ -94,7 +94,7 @@ function waits(
           !one.deleting && STUCK.test(one.status) && (one.owner?.split('/')[1] ?? keyOf(one)) === whose,
         was: (items) => couldNotRun(podsOf(items), reason, image),
       },
-      ...(trouble?.remedy == null ? {} : { remedy: trouble.remedy }),
+      ...(trouble?.remedy == null ? {} : { remedy: trouble.remedy, mends: templateWish(pod) }),
     },
   ]
 }

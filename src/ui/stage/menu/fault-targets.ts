@@ -24,7 +24,7 @@ export function targetsOf(subject: Subject, stage: StageView): readonly Target[]
     case 'host':
       return [{ kinds: stage.nodes[subject.name] ? ['node', 'host'] : ['host'], target: subject.name }]
     case 'link':
-      return [{ kinds: ['link'], target: `${subject.from}~${subject.to}` }]
+      return usesNetwork(subject, stage) ? [{ kinds: ['link'], target: `${subject.from}~${subject.to}` }] : []
     case 'event':
       return [{ kinds: ['message'], target: String(subject.seq) }]
     case 'pod': {
@@ -35,6 +35,10 @@ export function targetsOf(subject: Subject, stage: StageView): readonly Target[]
       return []
   }
 }
+
+/** Two programs on one machine talk without the network, so no fault can come between them. */
+const usesNetwork = ({ from, to }: Subject & { readonly kind: 'link' }, { processes }: StageView): boolean =>
+  (processes[from]?.host ?? from) !== (processes[to]?.host ?? to)
 
 /** A member's own host can lose its power too. */
 function hostOf(stage: StageView, id: string): readonly Target[] {

@@ -28,6 +28,7 @@ const stage: StageView = {
   nodes: { 'node-1': nodeView('node-1') },
   processes: {
     'node-1/kubelet': process('node-1/kubelet', 'kubelet', 'node-1'),
+    'node-1/containerd': process('node-1/containerd', 'containerd', 'node-1'),
     'etcd-1': process('etcd-1', 'etcd', 'etcd-1'),
   },
   pods: { u: podView('web', { uid: 'u', namespace: 'shop' }) },
@@ -44,10 +45,18 @@ test.each<[Subject, readonly string[]]>([
   [{ kind: 'process', id: 'node-1/kubelet' }, ['Stop it', 'Freeze it']],
   [{ kind: 'pod', uid: 'u' }, ['deletePod', 'Crash its container']],
   [{ kind: 'link', from: 'node-1/kubelet', to: 'kube-apiserver-1' }, ['Cut the network']],
+  [{ kind: 'link', from: 'node-1/kubelet', to: 'node-1/containerd' }, []],
   [{ kind: 'event', seq: 7 }, ['Drop this message']],
   [{ kind: 'object', key: 'services/shop/web' }, ['sendRequests']],
 ])('to %j one naturally does %j', (subject, acts) => {
   expect(actsOf(subject)).toEqual(acts)
+})
+
+test('faults of Raft’s messages are not offered where none are sent', () => {
+  const link = { kind: 'link', from: 'node-1/kubelet', to: 'kube-apiserver-1' } as const
+  const names = faultsFor(link, stage, catalogue).map(({ entry }) => entry.name)
+  expect(names).toContain('latency')
+  expect(names).not.toContain('message-duplication')
 })
 
 test('a Pod is deleted with the command that one would type', () => {

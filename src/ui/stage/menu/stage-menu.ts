@@ -34,6 +34,15 @@ function isOfKind(entry: FaultEntry, kinds: Target['kinds'], process: string | u
 /** Faults that have no effect on a process that is down. */
 const STOPS: ReadonlySet<string> = new Set(['process-down', 'process-frozen', 'process-crash'])
 
+/** Faults that hit only Raft's messages. */
+const OF_RAFT: ReadonlySet<string> = new Set(['message-duplication', 'message-reordering'])
+
+/** True if the thing is an etcd member with peers, or a link between two members. */
+function carriesRaft(subject: Subject, { members }: StageView): boolean {
+  if (subject.kind === 'link') return subject.from in members && subject.to in members
+  return Object.keys(members).length > 1
+}
+
 export function faultsFor(
   subject: Subject,
   stage: StageView,
@@ -44,11 +53,12 @@ export function faultsFor(
   for (const { kinds, target, process } of targetsOf(subject, stage))
     for (const entry of catalogue) {
       const isDown = STOPS.has(entry.name) && stage.processes[target]?.up === false
+      const missesRaft = OF_RAFT.has(entry.name) && !carriesRaft(subject, stage)
       const fits =
         entry.targets.some((kind) => kinds.includes(kind)) && isOfKind(entry, kinds, process) && !isDown
       const done = active.some((fault) => fault.fault === entry.name && fault.target === target)
       const listed = possible.some((other) => other.entry.name === entry.name)
-      if (fits && !done && !listed) possible.push({ entry, target })
+      if (fits && !missesRaft && !done && !listed) possible.push({ entry, target })
     }
   return possible
 }

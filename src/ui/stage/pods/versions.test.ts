@@ -3,9 +3,9 @@ import { labelOf } from './versions.ts'
 
 test.each([
   ['nginx:1.28 nginx:latest', '1.28 latest'],
-  ['ngnix:latest nginx:latest', 'ngnix nginx'],
-  ['ngnix:1.29 nginx:1.29', 'ngnix nginx'],
-  ['ngnix:1.29 nginx:1.29 nginx:1.28', 'ngnix nginx:1.29 1.28'],
+  ['ngnix:latest nginx:latest', 'ngnix:latest nginx:latest'],
+  ['ngnix:1.29 nginx:1.29', 'ngnix:1.29 nginx:1.29'],
+  ['ngnix:1.29 nginx:1.29 nginx:1.28', 'ngnix:1.29 nginx:1.29 1.28'],
   ['nginx:1.28 1.28:latest', '1.28 1.28:latest'],
 ])('the versions %s are labelled %s', (images, labels) => {
   const all = images.split(' ')

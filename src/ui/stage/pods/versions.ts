@@ -48,13 +48,11 @@ const inOrder = (sets: readonly StageView['workloads'][string][]): readonly (str
   ...new Set([...sets].sort((a, b) => a.since - b.since).map(({ image }) => image)),
 ]
 
-/** The part of the image that tells it from the others: its tag, or its name if `ngnix` and `nginx` have the same tag, or both. */
+/** The tag of the image, or all of it if the tag doesn't tell it from the others, as with `ngnix:1.29` and `nginx:1.29`. */
 export function labelOf(image: string, all: readonly (string | null)[]): string {
   const [name = '', tag = ''] = image.split(':')
   const strangers = all.filter((other) => other?.split(':')[0] !== name)
-  if (!strangers.some((other) => tag === 'latest' || other?.endsWith(`:${tag}`))) return tag
-  const isAlone = !all.some((other) => other !== image && other?.split(':').includes(name))
-  return isAlone ? name : image
+  return strangers.some((other) => tag === 'latest' || other?.endsWith(`:${tag}`)) ? image : tag
 }
 
 export const useVersions = (): ReadonlyMap<string, Version> =>
