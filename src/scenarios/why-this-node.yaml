@@ -243,8 +243,8 @@ chapters:
   - id: photos
     title: { en: A fast disk, zh-CN: 快的磁盘 }
     intro:
-      en: photos needs a fast disk. node-1 has one.
-      zh-CN: photos 要用快的磁盘，node-1 有。
+      en: Start photos, which needs a fast disk.
+      zh-CN: 启动 photos，它要用快的磁盘。
     do:
       - kubectl: apply -f photos.yaml
         files:
@@ -264,7 +264,27 @@ chapters:
                       image: nginx:1.29
                       resources:
                         requests: { cpu: 100m }
-      - wait: 1s
+    milestones:
+      - id: no-label
+        short: { en: it waits, zh-CN: 等待 }
+        title: { en: photos finds no node with a fast disk, zh-CN: photos 找不到磁盘快的节点 }
+        text:
+          en: |-
+            `photos` only goes to a node with the **label** `disk=ssd`. No node has that label, so it waits.
+          zh-CN: '`photos` 只去带**标签** `disk=ssd` 的节点。现在一个也没有，只好等着。'
+        look: [kube-scheduler-1, nodes]
+        proof: { kind: file, name: photos.yaml, fields: ['nodeSelector:'] }
+        legs:
+          - { type: request, from: kubectl, method: POST, resource: deployments }
+          - { type: schedule, pod: '/^default\/photos-/', message: '/^0.3 nodes/' }
+        on: { type: schedule, pod: '/^default\/photos-/', message: '/^0.3 nodes/' }
+        after: tolerates
+  - id: label
+    title: { en: A label, zh-CN: 贴标签 }
+    intro:
+      en: node-1 has a fast disk. Say so.
+      zh-CN: node-1 的磁盘快，给它贴上标签。
+    do:
       - kubectl: label node node-1 disk=ssd
     milestones:
       - id: found
@@ -274,20 +294,18 @@ chapters:
           en: The scheduler finds a node with the label.
           zh-CN: 调度器找到了带标签的节点。
         on: { type: schedule, pod: '/^default\/photos-/', node: node-1 }
-        after: tolerates
+        after: no-label
       - id: labelled
         joins: true
         short: { en: label, zh-CN: 标签 }
-        title: { en: photos waits until node-1 has the right label, zh-CN: node-1 贴上标签，photos 才放进来 }
+        title: { en: 'node-1 has the label, and photos moves in', zh-CN: node-1 贴上标签，photos 进来了 }
         text:
           en: |-
-            `photos` only goes to a node with the **label** `disk=ssd`. There was none until you put it on node-1. Kubernetes can't tell which disk is fast, so you have to.
-          zh-CN: '`photos` 只去带**标签** `disk=ssd` 的节点，起初一个也没有，只好等着。哪台的磁盘快，Kubernetes 并不知道，标签要由你来贴。'
+            Kubernetes can't tell which disk is fast, so you have to. The scheduler only compares labels.
+          zh-CN: 哪台的磁盘快，Kubernetes 并不知道，标签要由你来贴。调度器只是对一对标签。
         look: [kube-scheduler-1, nodes]
-        proof: { kind: file, name: photos.yaml, fields: ['nodeSelector:'] }
+        proof: { kind: none }
         legs:
-          - { type: request, from: kubectl, method: POST, resource: deployments }
-          - { type: schedule, pod: '/^default\/photos-/', message: '/^0.3 nodes/' }
           - { type: request, from: kubectl, method: PATCH, resource: nodes }
           - { type: schedule, pod: '/^default\/photos-/', node: node-1 }
           - { type: runtime, step: container-started, pod: '/^default\/photos-/' }
@@ -298,6 +316,7 @@ chapters:
     intro:
       en: report has finished. Start search.
       zh-CN: report 干完了。启动 search。
+    button: { en: 'Stop report, and start search', zh-CN: 停掉 report，启动 search }
     do:
       - kubectl: scale deployment report --replicas=0
       - until:

@@ -23,7 +23,8 @@ import { Timeline } from '../timeline/timeline.tsx'
 import { Column, PastNotice } from './column.tsx'
 import { DialogPanel } from './dialog-panel.tsx'
 import { useDocumentAttributes } from './document-attributes.ts'
-import { Failure, HostFailed } from './failure.tsx'
+import { Failure, HostFailed, PageFailed } from './failure.tsx'
+import { Guard } from './guard.tsx'
 import { Header } from './header.tsx'
 import { LastCommand } from './last-command.tsx'
 import { Notices } from './notices.tsx'
@@ -117,7 +118,13 @@ function Title() {
   return title === undefined ? null : <h1 className="visually-hidden">{translated(title)}</h1>
 }
 
-export function App() {
+export const App = () => (
+  <Guard fallback={() => <PageFailed />}>
+    <Page />
+  </Guard>
+)
+
+function Page() {
   const texts = useTexts().app
   const { present, embed, blank, typing } = useMode()
   const opened = useView((view) => view.opened)

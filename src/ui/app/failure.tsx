@@ -1,5 +1,7 @@
-// Shows an error of the program itself: a broken invariant of the simulator, or a worker that could not start.
+// Shows an error of the program itself: a broken invariant of the simulator, a worker that could not start, or a part
+// of the page that could not be drawn.
 
+import type { ReactNode } from 'react'
 import { useState } from 'react'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
@@ -41,10 +43,29 @@ export function Failure() {
 export function HostFailed({ reason }: { readonly reason: string }) {
   const { app } = useTexts()
   return (
-    <main className="host-failed" role="alert">
-      <h1>{app.hostFailedTitle}</h1>
+    <Instead title={app.hostFailedTitle}>
       <p>{app.hostFailedAbout}</p>
       <pre>{reason}</pre>
+    </Instead>
+  )
+}
+
+export function PageFailed() {
+  const { app } = useTexts()
+  return (
+    <Instead title={app.pageFailedTitle}>
+      <p>{app.pageFailedAbout}</p>
+    </Instead>
+  )
+}
+
+/** Takes the place of the whole page. */
+function Instead({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  const { app } = useTexts()
+  return (
+    <main className="host-failed" role="alert">
+      <h1>{title}</h1>
+      {children}
       <button type="button" onClick={() => window.location.reload()}>
         {app.retry}
       </button>

@@ -1,9 +1,9 @@
 // A panel in its place: it may still be loading, and it may fail without taking the page with it.
 
-import type { ErrorInfo, ReactNode } from 'react'
-import { Component, Suspense, useEffect, useRef } from 'react'
+import { Suspense, useEffect, useRef } from 'react'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useMode } from '../store/mode.ts'
+import { Guard } from './guard.tsx'
 import type { Panel } from './panel.ts'
 
 export function PanelBody({ panel }: { readonly panel: Panel }) {
@@ -50,23 +50,4 @@ function useFocusWish(id: string, box: { readonly current: HTMLElement | null })
     observer.observe(element, { childList: true, subtree: true })
     return () => observer.disconnect()
   }, [wish, box])
-}
-
-interface GuardProps {
-  readonly fallback: (retry: () => void) => ReactNode
-  readonly children: ReactNode
-}
-
-class Guard extends Component<GuardProps, { readonly failed: boolean }> {
-  override state = { failed: false }
-  static getDerivedStateFromError(): { readonly failed: boolean } {
-    return { failed: true }
-  }
-  override componentDidCatch(error: Error, info: ErrorInfo): void {
-    console.error(error, info.componentStack)
-  }
-  override render(): ReactNode {
-    if (this.state.failed) return this.props.fallback(() => this.setState({ failed: false }))
-    return this.props.children
-  }
 }

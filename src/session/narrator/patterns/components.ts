@@ -137,8 +137,8 @@ function updatesBeside(node: string, story: Story): readonly Telling[] {
       about: [node],
       say: () =>
         text(
-          `The update of ${name} isn’t called off: it deletes an old Pod for each new one that counts as ready. The controllers go by the records, and these don’t know yet that ${node} is off.`,
-          `${name} 的更新不会取消：新 Pod 一算作就绪，就会删掉一个旧的。控制器只看记录，而记录里还看不出 ${node} 断电了。`,
+          `The update of ${name} goes on, because the controllers don’t know yet that ${node} is off. If an old Pod ends on another node, the update is replacing it.`,
+          `${name} 的更新照常进行，因为控制器还不知道 ${node} 断电了。别的节点上有旧 Pod 结束，那是更新在替换它。`,
         ),
     }
   })

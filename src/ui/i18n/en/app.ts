@@ -50,6 +50,8 @@ export const app = {
   failureLink: 'Replay link',
   copy: 'Copy',
   copied: 'Copied',
+  pageFailedTitle: 'A part of this page couldn’t be shown',
+  pageFailedAbout: 'The connection may be down, or the page may have been updated meanwhile.',
   hostFailedTitle: 'The simulation couldn’t start',
   hostFailedAbout:
     'Vitrine runs the whole cluster in your browser. It needs a browser from 2023 or later, and a page that’s served over http, not opened as a file.',

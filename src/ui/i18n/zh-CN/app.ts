@@ -52,6 +52,8 @@ export const app: Texts<typeof english> = {
   failureLink: '重放链接',
   copy: '复制',
   copied: '已复制',
+  pageFailedTitle: '页面有一部分无法显示',
+  pageFailedAbout: '可能是网络断了，也可能是网站刚刚更新过。',
   hostFailedTitle: '模拟无法启动',
   hostFailedAbout:
     'Vitrine 在你的浏览器里运行整个集群。需要 2023 年以后的浏览器，页面也要通过 http 打开，不能直接打开文件。',

@@ -293,7 +293,7 @@ function PodFace({ pod, names: [name, own], state, says, width, version }: FaceP
       <strong>{shortPodName(name, width + 20)}</strong>
       <span className="pod-own">
         {own === '' ? null : <code>{own}</code>}
-        {version === null ? null : <i className="version">{version}</i>}
+        {version === null ? null : <i className="version">{breakable(version.split(/(?=:)/))}</i>}
       </span>
       {isPlain(state) ? null : (
         <small className={`pod-says${said.length > LONG_STATE ? ' is-long' : ''}`}>
