@@ -190,14 +190,8 @@ test('the newest event and what comes next are in sight, and no mark of the past
   tag: '@rare',
 }, async ({ open, page }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  await page.evaluate(async () => {
-    const api = window.vitrine!
-    await api.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
-    await api.kubectl('expose deployment web --port=80')
-    await api.seek({ at: '30s' })
-    await api.sendRequests({ service: 'default/web' })
-    await api.fault({ fault: 'host-down', target: 'node-2' })
-  })
+  await vitrine.openShop()
+  await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-2' }))
   const newest = vitrine.narration.locator('[data-newest]')
   const next = vitrine.narration.locator('.narrator-next li').first()
   for (const seconds of [3, 60, 280]) {
@@ -216,4 +210,24 @@ test('the newest event and what comes next are in sight, and no mark of the past
       expect(place!.x + place!.width / 2).toBeLessThanOrEqual(present!.x + present!.width / 2 + 1)
     }
   }
+})
+
+test('a command that waits a minute for its answer says that the minute has passed', async ({
+  open,
+  page,
+}) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  for (const target of ['etcd-1', 'etcd-2'])
+    await page.evaluate((member) => window.vitrine!.fault({ fault: 'host-down', target: member }), target)
+  await vitrine.kubectl('kubectl get pods')
+  await expect(page.getByRole('status').getByText(/^1 min.* later$/)).toBeVisible()
+})
+
+test('the scheduler shows its last decision only for a while', { tag: '@rare' }, async ({ open, page }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  await page.evaluate(() => window.vitrine!.kubectl('run web --image=nginx:1.29'))
+  await vitrine.pass(2)
+  await expect(vitrine.thing('kube-scheduler-1')).toContainText('default/web → node-')
+  await vitrine.pass(30)
+  await expect(vitrine.thing('kube-scheduler-1')).toContainText(vitrine.texts.stage.kinds['kube-scheduler'])
 })

@@ -74,3 +74,21 @@ test('a new version is there at the next visit, with and without a network, from
   await page.evaluate(() => window.vitrine!.ready)
   await context.close()
 })
+
+test.describe('without stored files', () => {
+  test.use({ serviceWorkers: 'block' })
+
+  test('code that can’t be fetched leaves a message and a way on, not an empty page', async ({
+    page,
+    expectedErrors,
+  }) => {
+    expectedErrors.push('narrator-column')
+    await page.route(/narrator-column-.*\.js$/, (route) => route.abort())
+    await page.goto('./?lang=en&scenario=lab')
+    const { app } = catalogues.en
+    await expect(page.getByRole('alert')).toContainText(app.pageFailedTitle)
+    await page.unrouteAll()
+    await page.getByRole('button', { name: app.retry }).click()
+    await expect(page.getByRole('complementary', { name: app.column })).toBeVisible()
+  })
+})

@@ -217,16 +217,10 @@ test('news does not scroll the history away from somebody who reads it', { tag: 
 
 test('visitors stand still while the user has paused the lab', { tag: '@rare' }, async ({ page, open }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await open({ query: { scenario: 'lab' } })
-  await page.evaluate(async () => {
-    const api = window.vitrine!
-    await api.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
-    await api.kubectl('expose deployment web --port=80')
-    await api.seek({ at: '30s' })
-    await api.sendRequests({ service: 'default/web' })
-    await api.seek({ at: '35s' })
-    await api.pause()
-  })
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  await vitrine.openShop()
+  await vitrine.pass(5)
+  await page.evaluate(() => window.vitrine!.pause())
   const visitors = page.locator('.streets use')
   const places = () => visitors.evaluateAll((all) => all.map((one) => one.getAttribute('transform')))
   await expect(visitors.first()).toBeAttached()

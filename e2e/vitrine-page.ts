@@ -218,6 +218,17 @@ export class VitrinePage {
     return this.page.evaluate((query) => window.vitrine!.events(query), filter)
   }
 
+  /** Starts three Pods behind the Service web. From second 30 on, it gets visitors. */
+  openShop(): Promise<void> {
+    return this.page.evaluate(async () => {
+      const api = window.vitrine!
+      await api.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
+      await api.kubectl('expose deployment web --port=80')
+      await api.seek({ at: '30s' })
+      await api.sendRequests({ service: 'default/web' })
+    })
+  }
+
   /** Advances virtual time by this many seconds. */
   pass(seconds: number): Promise<void> {
     return this.page.evaluate(async (micros) => {

@@ -195,7 +195,7 @@ chapters:
         title: { en: "You're blind, your shop is open", zh-CN: 你什么也看不到，小店还开着 }
         text:
           en: |-
-            kube-apiserver has a copy of everything. Is it current? Only a majority of etcd can tell, so it waits, and gives up after a minute. Your visitors keep shopping.
+            kube-apiserver remembers what it last read from etcd. Is that still current? Only a majority of etcd can tell, so it waits, and gives up after a minute. Your visitors keep shopping.
 
             When this lasts for more than about 80 seconds, kube-apiserver's liveness probe fails, too, and the kubelet restarts it again and again.
           zh-CN: |-

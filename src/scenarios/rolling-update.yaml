@@ -172,11 +172,11 @@ chapters:
         title: { en: Then one less, zh-CN: 再少一个 }
         text:
           en: |-
-            Four are ready, so the old ReplicaSet now wants only 2. One of its Pods goes. It keeps serving for 3 more seconds (`preStop`), because the news needs a moment to reach every node. That's why no visitor is lost.
+            Four were ready, one too many. So the old ReplicaSet wants only 2 of its 3, and one goes. It keeps serving for 3 seconds (`preStop`), enough for every node to learn of it. That's why no visitor is lost.
 
             `preStop` is a line in this Deployment, not a default. Without it, a few visitors may be lost. A Pod that has to go gets 30 seconds in all to finish its work.
           zh-CN: |-
-            4 个就绪，旧的 ReplicaSet 就只要 2 个了，于是停掉一个。停前先等 3 秒（`preStop`），让各节点改完转发规则；这期间的请求，旧 Pod 照常响应。
+            就绪的到了 4 个，多了一个。旧的 ReplicaSet 有 3 个，现在只要 2 个，于是停掉一个。停前先等 3 秒（`preStop`），让各节点改完转发规则；这期间的请求，旧 Pod 照常响应。
 
             `preStop` 是这个 Deployment 里专门写的，默认没有。不写，就可能丢掉几个访客。要停的 Pod 一共有 30 秒把手上的事做完。
         look: [kube-controller-manager-1, nodes]

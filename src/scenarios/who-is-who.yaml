@@ -392,7 +392,7 @@ chapters:
         title: { en: 'kube-apiserver is back, and knows everything', zh-CN: kube-apiserver 回来，一样没忘 }
         text:
           en: |-
-            It has no memory of its own: the records are in etcd. The others ask what's new and carry on. Look at `RESTARTS`: that's the crash you couldn't see.
+            It saves nothing itself, and reads the records from etcd again. The others ask what's new and carry on. Look at `RESTARTS`: that's the crash you couldn't see.
           zh-CN: kube-apiserver 自己不存账，账都在 etcd 里。别的组件问一声有什么变化，就接着干。`RESTARTS` 那一列，记着刚才那次崩溃。
         look: [kubectl, control-plane, nodes]
         legs:

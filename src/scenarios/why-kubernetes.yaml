@@ -330,8 +330,8 @@ challenges:
       en: The shop is packed. Run five copies on Kubernetes
       zh-CN: 小店人太多了，在集群里开到五份
     hint:
-      en: '`kubectl scale deployment shop --replicas=5`'
-      zh-CN: '`kubectl scale deployment shop --replicas=5`'
+      en: 'Just change the number that you ask for: `kubectl scale deployment shop --replicas=5`'
+      zh-CN: 只要改一下要几份：`kubectl scale deployment shop --replicas=5`
     from: open-again
     compare:
       en: With Docker, you'd start each copy yourself, and find a machine for it.

@@ -10,8 +10,8 @@ import { perform } from '../playing/commands.ts'
 import { foldStory } from './fold.ts'
 import type { Story } from './story.ts'
 
-/** Patterns look back at most this far for the cause of an event. */
-const AT_HAND = 4_096
+/** Patterns look back at most this far for the cause of an event. Deleting 100 Pods puts thousands of events between the two. */
+const AT_HAND = 65_536
 
 /** This many deliveries take about 20 ms, so the worker can answer other questions in between. */
 const PIECE_DELIVERIES = 1_500

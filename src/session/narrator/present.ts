@@ -146,9 +146,12 @@ function cardOf(
   // One program of a machine that has its power back is too little to sum that up.
   const isDetail = ({ key, tone }: Told): boolean =>
     act.what.kind === 'heal' && tone === 'good' && key.startsWith(`works/${act.what.target}/`)
-  // A command has asked for its results, even if they needed a repair. The good news after a fault are those of the later act.
+  // A command has asked for its results, even if they needed a repair. But if it needed another command, or if the act is a fault,
+  // the good news are those of the later act.
   const isOwed = ({ after, tone, key }: (typeof lines)[number]): boolean =>
-    after !== undefined && tone !== 'trouble' && (act.what.kind !== 'command' || key.startsWith('port/'))
+    after !== undefined &&
+    tone !== 'trouble' &&
+    (act.what.kind !== 'command' || after.what.kind === 'command' || key.startsWith('port/'))
   const named = lines.filter(
     (one) =>
       one.result !== null &&

@@ -130,11 +130,11 @@ export interface Telling {
   readonly at?: number
   /** Tell it only the first time. */
   readonly once?: true
-  /** The sentence contains a running count, so only the last value matters. `items` imply it. */
+  /** The sentence replaces the one before it in its line, and the line keeps its time. `items` imply it. */
   readonly grows?: true
   /** The card's act did not bring this about, so the sentence does not count as a result of the act. */
   readonly isNoResult?: boolean
-  /** The event repeats. Only the latest and the next one are told. */
+  /** The event repeats, or the sentence has a count that holds only at its own time. Only the latest and the next one are told. */
   readonly repeats?: boolean
   /** Absent: without an act, the event is not worth a card. */
   readonly happened?: Happened

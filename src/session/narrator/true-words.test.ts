@@ -194,3 +194,55 @@ test('while three Pods are made, nobody is told of one, and of three more', () =
   }
   expect(moments).toBeGreaterThan(10)
 })
+
+test('a count has the time at which it was true', () => {
+  lab.try('scale deployment web --replicas=40', 3)
+  const counts = () =>
+    lab.cards().flatMap(({ lines }) => lines.filter(({ text }) => /of 40 Pods/.test(text.en)))
+  const seen = new Map<number, string>()
+  for (let second = 0; second < 6; second++, lab.wait(1))
+    for (const { at, text } of counts()) {
+      const [number = ''] = /\d+(?= of 40)/.exec(text.en) ?? []
+      expect(seen.get(at) ?? number).toBe(number)
+      seen.set(at, number)
+    }
+  lab.wait(20)
+  expect(counts()).toEqual([])
+})
+
+test('the look ahead tells a busy moment as the recording does later', () => {
+  lab.try('scale deployment web --replicas=100', 30, ({ session }) => {
+    session.kubectl('scale deployment web --replicas=2', {})
+  })
+  lab.narration()
+  lab.wait(10)
+  expect(lab.cardsThatSay(/deletes 98 Pods/)).toHaveLength(1)
+})
+
+test('a Pod that never worked is not told as ready', () => {
+  lab.try('create deployment db --image=mysql', 60)
+  expect(lab.cardsThatSay(/Pod of db (is|was) ready/)).toEqual([])
+})
+
+test('a command that another one had to correct is not summed up as a success', () => {
+  lab.try('create deployment shop --image=ngnix', 20, 'set image deployment/shop ngnix=nginx', 30)
+  expect(lab.cards().map(({ outcome }) => outcome?.en)).toEqual(['was ErrImagePull', 'rolled out'])
+})
+
+test('an image that the page only assumes to exist is told as such', () => {
+  lab.try('run known --image=redis', 'run mine --image=someone/made-up', 20)
+  expect(lab.cardsThatSay(/pretends that the image exists/)).toEqual(['You created Pod mine'])
+})
+
+test.each(['run box --image=ubuntu', 'create deployment box --image=ubuntu'])(
+  'after `%s` the card says why the container ends, and its repair keeps it running',
+  (line) => {
+    lab.try(line, 30)
+    const told = lab.cards()[0]?.lines.find(({ text }) => /has no server/.test(text.en))
+    lab.do(told?.remedy?.line ?? '')
+    lab.wait(60)
+    const { branch, length } = lab.session
+    const pods = branch.stage.at(length).pods.values()
+    expect(pods.filter(({ name }) => name.startsWith('box')).map(({ ready }) => ready)).toEqual([true])
+  },
+)

@@ -168,6 +168,12 @@ export function askRegistry(image: string): RegistryAnswer {
   return digest !== '' || hasTag(official, tag) ? 'found' : 'no-tag'
 }
 
+/** True for an image that can be pulled only because the simulation doesn't know its registry's or its owner's images. */
+export function isAssumed(image: string): boolean {
+  const { registry, repository, name } = parseImage(image)
+  return registry !== 'registry.k8s.io' && (registry !== 'docker.io' || repository !== `library/${name}`)
+}
+
 /** The closest existing image for a mistyped name; null: none is close. */
 export function nearestImage(image: string): string | null {
   const { name, tag } = parseImage(image)

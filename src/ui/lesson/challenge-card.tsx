@@ -156,7 +156,8 @@ function Hint({ challenge, source }: { readonly challenge: string; readonly sour
           title={texts.takeCommand}
           onClick={() => fillTerminal(command)}
         >
-          <span aria-hidden="true">↳</span> <CommandLine line={command} />
+          <span aria-hidden="true">↳</span>{' '}
+          {commands.length === 1 ? texts.takeCommand : <CommandLine line={command} />}
         </button>
       ))}
     </div>

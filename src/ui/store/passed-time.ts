@@ -22,11 +22,19 @@ export const usePassedTime = create<PassedTime>(() => ({ wait: null }))
 /** A step forward, or a command. The page shows the answer of a command at once, even if kubectl had to wait a minute for it. */
 type Jumper = 'step' | 'command'
 
-let asked: { readonly by: Jumper; readonly at: number } = { by: 'step', at: Number.NEGATIVE_INFINITY }
+let asked: { readonly by: Jumper; until: number } = { by: 'step', until: 0 }
 
-/** If time jumps now, the page has passed over a wait. */
-export function expectJump(by: Jumper): void {
-  asked = { by, at: performance.now() }
+/**
+ * If time jumps now, the page has passed over a wait.
+ * @param answer the call that may cause the jump, if it can take long
+ */
+export function expectJump(by: Jumper, answer: Promise<unknown> = Promise.resolve()): void {
+  const own = { by, until: Number.POSITIVE_INFINITY }
+  const expire = (): void => {
+    own.until = performance.now() + stepMillis
+  }
+  asked = own
+  answer.then(expire, expire)
 }
 
 /** The wait to tell of when one clock follows another; null: none. */
@@ -50,7 +58,7 @@ export function watchPassedTime(): () => void {
   const unsubscribe = useView.subscribe(({ clock }, { clock: before }) => {
     if (clock === before) return
     if (clock.now < before.now) return tell(null)
-    const expected = performance.now() - asked.at < stepMillis ? asked.by : null
+    const expected = performance.now() < asked.until ? asked.by : null
     const wait = waitBetween(before, clock, expected)
     if (wait !== null) tell(wait)
   })

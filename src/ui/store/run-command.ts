@@ -17,6 +17,7 @@ export function runCommand(
   files: Readonly<Record<string, string>>,
   typed = false,
 ): Promise<OutputView> {
-  expectJump('command')
-  return call('kubectl', { line, files, follow: true, ...(typed ? { typed } : {}) })
+  const answer = call('kubectl', { line, files, follow: true, ...(typed ? { typed } : {}) })
+  expectJump('command', answer)
+  return answer
 }

@@ -2,7 +2,7 @@
 
 import type { Text } from '../../../protocol/text.ts'
 import type { Container, Pod } from '../../../sim/api/objects.ts'
-import { missingVariable } from '../../../sim/workloads/index.ts'
+import { imageProfile, missingVariable } from '../../../sim/workloads/index.ts'
 import { scopeOf } from '../scene.ts'
 import type { Remedy } from '../story.ts'
 import { text } from '../texts.ts'
@@ -19,6 +19,7 @@ export function crashTrouble(pod: Pod, container: Container): CrashTrouble {
   const { image = '', name } = container
   const variable = missingVariable(container)
   const target = templateOf(pod)
+  if (hasOnlyFinished(pod, name)) return finishes(pod, container, target)
   if (variable === null || target === null) return { say: keepsEnding, remedy: readLog(pod, name) }
   return {
     say: (pods) =>
@@ -31,6 +32,45 @@ export function crashTrouble(pod: Pod, container: Container): CrashTrouble {
       text: text('Set a password', '设置密码'),
     },
   }
+}
+
+function hasOnlyFinished({ status }: Pod, container: string): boolean {
+  const own = status.containerStatuses?.find(({ name }) => name === container)
+  return own?.lastState?.terminated?.exitCode === 0
+}
+
+/** The program ends without an error, and is restarted all the same. */
+function finishes(pod: Pod, container: Container, target: string | null): CrashTrouble {
+  const { image = '', name, command, args } = container
+  if (command !== undefined || args !== undefined || imageProfile(image).role !== 'shell' || target === null)
+    return {
+      say: (pods) =>
+        text(
+          `The program in ${pods.en} finishes without an error. But it’s meant to keep running, so the kubelet restarts it again and again. Work that has an end belongs in a Job.`,
+          `${pods['zh-CN']} 里的程序正常结束了。可它本该一直运行，所以 kubelet 一再重启它。做完就结束的事，要用 Job。`,
+        ),
+      remedy: readLog(pod, name),
+    }
+  return {
+    say: (pods) =>
+      text(
+        `${image} has no server. Its program waits for typing, gets none, and ends at once. The kubelet restarts it in ${pods.en} again and again.`,
+        `${image} 里没有服务程序：它启动后等人输入，等不到就马上结束。kubelet 只好在 ${pods['zh-CN']} 里一再重启它。`,
+      ),
+    remedy: {
+      line: withSleep(pod, container, target),
+      text: text('Keep it running with sleep', '用 sleep 让它一直运行'),
+    },
+  }
+}
+
+/** The command of a Pod can't be changed, so a single Pod is made anew. */
+function withSleep({ metadata }: Pod, { name, image }: Container, target: string): string {
+  const scope = scopeOf(metadata.namespace)
+  if (target.startsWith('pod/'))
+    return `kubectl delete ${target}${scope} --now; kubectl run ${metadata.name}${scope} --image=${image} -- sleep infinity`
+  const patch = { spec: { template: { spec: { containers: [{ name, command: ['sleep', 'infinity'] }] } } } }
+  return `kubectl patch ${target}${scope} -p '${JSON.stringify(patch)}'`
 }
 
 const keepsEnding = (pods: Text): Text =>

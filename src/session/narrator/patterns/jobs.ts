@@ -94,7 +94,7 @@ function progress(job: Job): News {
   const { name } = job.metadata
   return {
     key: 'done',
-    grows: true,
+    repeats: true,
     short: text(`${done} of ${wanted} done`, `${done}/${wanted} 已完成`),
     say: () =>
       text(

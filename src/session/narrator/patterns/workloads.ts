@@ -2,7 +2,8 @@
 
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
-import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
+import { parseTime } from '../../../sim/api/formats/time.ts'
+import type { ContainerStatus, Deployment, KubeObject, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
 import { maxUnavailable } from '../../../sim/controllers/deployment/arithmetic.ts'
 import { isCutOff, wishFor } from '../credit.ts'
@@ -107,7 +108,7 @@ function ready(
       key: `ready/${key}`,
       about: [key],
       ...(repair === undefined ? {} : { card: repair.seq }),
-      grows: true,
+      repeats: !isWhole && wanted > 0,
       ...(ready > before ? { fulfils: { workload: `${resource}/${key}`, field: 'replicas' } } : {}),
       ...(wanted === 0 && SCALABLE.has(kind)
         ? { remedy: backFromZero(kind, key, formerSize(story, `${resource}/${key}`)) }
@@ -141,15 +142,23 @@ const backFromZero = (kind: string, key: string, size: number): Remedy => ({
   text: text(`Run ${count(size, 'Pod').en} again`, `恢复到 ${size} 个 Pod`),
 })
 
+/** A run that is over this soon was a failed start. */
+const BRIEF_MICROS = 10_000_000
+
+function keepsCrashing({ restartCount, lastState }: ContainerStatus): boolean {
+  if (lastState?.terminated === undefined) return false
+  const { exitCode, startedAt = '', finishedAt = '' } = lastState.terminated
+  const ran = (parseTime(finishedAt) ?? Number.NaN) - (parseTime(startedAt) ?? Number.NaN)
+  return ran < BRIEF_MICROS || (restartCount > 1 && exitCode !== 0)
+}
+
 /** True if a Pod of the workload crashes again and again, and is ready only in between. */
 const keepsEnding = (story: Story, workload: string): boolean =>
   objectsOf<Pod>(story, 'pods').some(
     ({ metadata, status }) =>
       metadata.name.startsWith(`${workload}-`) &&
       metadata.deletionTimestamp === undefined &&
-      status.containerStatuses?.some(
-        ({ restartCount, lastState }) => restartCount > 1 && (lastState?.terminated?.exitCode ?? 0) !== 0,
-      ) === true,
+      status.containerStatuses?.some(keepsCrashing) === true,
   )
 
 function sentence(kind: string, name: string, ready: number, wanted: number): Text {

@@ -36,8 +36,8 @@ const WORKLOADS = ['deployments', 'statefulsets']
 const noAddress = (thing: Thing, cluster: Cluster): Finding =>
   mended(
     text(
-      `${thing.name} has no address yet. A Service gives it one.`,
-      `${thing.name} 还没有地址。要有地址，先给它创建一个 Service。`,
+      `${thing.name} has no address yet. It takes two steps: a Service gives it one, and then you can ask it from inside the cluster.`,
+      `${thing.name} 还没有地址。要分两步：先给它创建一个 Service，再从集群内部访问。`,
     ),
     text(
       'A Deployment only keeps Pods running. A Service has a name and an address that stay, and passes requests on to the Pods.',

@@ -79,6 +79,7 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
   ],
   'misspelt-kubectl': [
     ['kubctl get pods', 'kubectl get pods'],
+    ['kubclt get pods', 'kubectl get pods'],
     ['sudo kubeclt get podes | grep web', 'sudo kubectl get pods | grep web'],
     ['kubectl.exe get pods', 'kubectl get pods'],
   ],
@@ -300,6 +301,9 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
     ],
   ],
   'which-port': [['kubectl expose deployment stuck', 'kubectl expose deployment stuck --port=80']],
+  'created-again': [
+    ['kubectl create deployment web --image=nginx --replicas=5', 'kubectl scale deployment web --replicas=5'],
+  ],
   'exposed-already': [
     ['kubectl expose deployment web --port=80', 'kubectl get service web'],
     ['kubectl expose web', 'kubectl get service web'],

@@ -103,6 +103,30 @@ const exposedAlready: Slip = {
   },
 }
 
+/** `create deployment web --replicas=5`, to get more copies of a Deployment that exists. */
+const createdAgain: Slip = {
+  name: 'created-again',
+  answer: /deployments.apps "[^"]*" already exists/,
+  find({ kubectl, values }, cluster) {
+    const number = kubectl?.flags.find(({ spec }) => spec?.name === 'replicas')?.value
+    if (kubectl?.path !== 'create deployment' || number == null) return null
+    const [thing] = cluster.named(values[kubectl.args[0] ?? 0] ?? '', ['deployments'])
+    if (thing === undefined || String(specOf<{ readonly replicas: number }>(thing).replicas) === number)
+      return null
+    return mended(
+      text(
+        `${thing.name} exists already. To change its number of copies, use \`scale\`.`,
+        `${thing.name} 已经存在。要改副本数，用 \`scale\`。`,
+      ),
+      text(
+        '`create` only makes new things, and never changes one that exists.',
+        '`create` 只能新建，不会修改已有的对象。',
+      ),
+      `kubectl scale deployment ${thing.name}${cluster.scope(thing)} --replicas=${number}`,
+    )
+  },
+}
+
 /** `scale pod web-1`: a single Pod can't be scaled. */
 const notScalable: Slip = {
   name: 'not-scalable',
@@ -207,6 +231,7 @@ export const WORKLOADS: readonly Slip[] = [
   portAsName,
   whichPort,
   exposedAlready,
+  createdAgain,
   notScalable,
   whichContainer,
 ]

@@ -22,7 +22,7 @@ export const narrator = {
   skipping: 'Skipping…',
   from: (act: string) => `from: ${act}`,
   readOn: 'Read on',
-  stillStuck: 'Some Pods still can’t start.',
+  stillStuck: 'Not every Pod is running.',
   cameFrom: (act: string, time: string) => `Meanwhile, following up on “${act}” (${time}):`,
   afterAct: (act: string, time: string) => `After “${act}” (${time}):`,
   comesFrom: (act: string, time: string) => `Still to come, because of “${act}” (${time}):`,

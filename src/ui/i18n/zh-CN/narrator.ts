@@ -25,7 +25,7 @@ export const narrator: Texts<typeof english> = {
   skipping: '正在跳过……',
   from: (act) => `起因：${act}`,
   readOn: '往下读',
-  stillStuck: '还有 Pod 无法启动。',
+  stillStuck: '还有 Pod 没跑起来。',
   cameFrom: (act, time) => `同时，“${act}”（${time}）的后续：`,
   afterAct: (act, time) => `“${act}”（${time}）之后：`,
   comesFrom: (act, time) => `接下来，因为“${act}”（${time}）：`,

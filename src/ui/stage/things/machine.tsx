@@ -41,6 +41,7 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
           {host.up && isCutOff ? <b className="ready-False">{texts.cutOff}</b> : null}
           {systemPods === 0 || !host.up ? null : <small>{texts.systemPods(systemPods)}</small>}
           {host.role === 'docker' && host.up ? <small>{texts.besideCluster}</small> : null}
+          {host.role === 'node' && host.up && node === undefined ? <small>{texts.notInCluster}</small> : null}
           {node === undefined || notes.length === 0 ? null : (
             <span className={`ready ready-${node.isNew ? 'new' : node.ready}`}>
               {(host.up ? notes : notes.slice(0, 1)).join(' · ')}

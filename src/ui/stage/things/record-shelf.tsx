@@ -1,7 +1,7 @@
 // The records that people can read: workloads and other things that they wrote, and Pods that have no machine yet. They stand in etcd, or
 // on kube-apiserver's line where etcd is folded.
 
-import type { PodView, WorkloadView } from '../../../protocol/views.ts'
+import type { PodView, StageView, WorkloadView } from '../../../protocol/views.ts'
 import { textWidth } from '../../design/text-width.ts'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
@@ -56,8 +56,13 @@ const SQUARE = 19
 /** The least width for a Pod's name and its node. */
 const WITH_NODE = 150
 
-export function RecordShelf({ data: { rows, columns: most, width, isOnLine, letter } }: ShelfProps) {
+/** From this width on, records on the line say where they come from. Readers took kube-apiserver for their home. */
+const WITH_SOURCE = 400
+
+export function RecordShelf({ data: { rows, columns: most, width: whole, isOnLine, letter } }: ShelfProps) {
   const texts = useTexts().stage
+  const hasSource = isOnLine && rows === 1 && whole >= WITH_SOURCE
+  const width = hasSource ? whole - textWidth(texts.fromEtcd, letter) : whole
   const workloads = useView(({ stage }) => stage.workloads)
   const pods = useView(({ stage }) => stage.pods)
   const hasBands = useView(({ views }) => Object.keys(views.services ?? {}).length > 0)
@@ -74,12 +79,14 @@ export function RecordShelf({ data: { rows, columns: most, width, isOnLine, lett
         .filter((pod) => pod.recorded && !isSystem(pod) && pod.node !== null)
         .sort((a, b) => b.seq - a.seq)
   const waiting = Object.values(pods).filter((pod) => pod.recorded && !isSystem(pod) && pod.node === null)
+  const squares = (workload: WorkloadView) => (isOnLine ? squaresOf(workload, { pods, workloads }) : null)
   // A Service has its own line.
   const written = Object.values(workloads)
     .filter(
       (one) => isReaders(one) && !(hasBands && one.kind === 'Service') && !(isOnLine && one.owner !== null),
     )
     .sort((a, b) => rankOf(a) - rankOf(b) || (a.key < b.key ? -1 : 1))
+    .map((one) => countingSquares(one, squares(one)))
   const count = waiting.length + written.length
   const columnsFor = (papers: number): number =>
     isOnLine ? most : Math.max(1, Math.min(most, Math.ceil(papers / rows)))
@@ -93,14 +100,15 @@ export function RecordShelf({ data: { rows, columns: most, width, isOnLine, lett
   const records = fits(placed, WITH_KIND) ? placed : fits(owned, WITH_NODE) ? owned : []
   // If the records of the Pods don't fit, the shelf shows the number of Pods.
   const hasSum = placed.length > records.length && count + records.length < rows * most && count > 0
+  const areOthers = owned.length === 0 || waiting.length + records.length > 0
   const columns = columnsFor(count + records.length + Number(hasSum))
   const room = rows * columns
   // The last place tells the number of the others, unless it is the only one.
   const shown = count > room ? Math.max(1, room - 1) : room
   /** A cut name would say nothing. So the long state goes first, and then the kind. */
   const hasRoomFor = ({ kind, name, progress }: WorkloadView, state: string): boolean => {
-    const squares = isOnLine ? Math.min(progress?.wanted ?? 0, MOST_SQUARES) : 0
-    return textWidth(`${kind} ${name}${state}`, letter) + squares * SQUARE + PAPER_FRAME <= width / columns
+    const wanted = isOnLine ? Math.min(progress?.wanted ?? 0, MOST_SQUARES) : 0
+    return textWidth(`${kind} ${name}${state}`, letter) + wanted * SQUARE + PAPER_FRAME <= width / columns
   }
   const shownState = (workload: WorkloadView): string => {
     const long = stateOf(workload, texts) ?? ''
@@ -126,18 +134,26 @@ export function RecordShelf({ data: { rows, columns: most, width, isOnLine, lett
             {versions.get(`${workload.namespace}/${workload.kind}/${workload.name}`)?.version}
           </i>
         ) : null}
-        {isOnLine ? <Squares workload={workload} /> : null}
+        <Squares pods={squares(workload)} />
         {stateOf(workload, texts) === null ? null : <b>{shownState(workload)}</b>}
       </StageItem>
     )),
   ]
   return (
-    <div className="papers" style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}>
+    <div
+      className="papers"
+      style={{ gridTemplateColumns: `${hasSource ? 'auto ' : ''}repeat(${columns}, minmax(0, 1fr))` }}
+    >
+      {hasSource && count > 0 ? <small className="more">{texts.fromEtcd}</small> : null}
       {papers.slice(0, shown)}
       {records.map((pod) => (
         <PodRecord key={pod.uid} pod={pod} width={width / columns} />
       ))}
-      {hasSum ? <small className="more">{texts.podsOf(placed.length)}</small> : null}
+      {hasSum ? (
+        <small className="more">
+          {(areOthers ? texts.otherPods : texts.podsOf)(placed.length - records.length)}
+        </small>
+      ) : null}
       {count > shown && room > 1 ? (
         <small className="more">{texts.moreRecords(count - shown + placed.length - records.length)}</small>
       ) : null}
@@ -168,25 +184,38 @@ function PodRecord({ pod, width }: { readonly pod: PodView; readonly width: numb
 /** More are told by their number alone. */
 const MOST_SQUARES = 8
 
-/** A square for each Pod on record: filled when it is ready. */
-function Squares({ workload: { progress, kind, name, namespace } }: { readonly workload: WorkloadView }) {
-  const pods = useView(({ stage }) => stage.pods)
-  const sets = useView(({ stage }) => stage.workloads)
-  const versions = useVersions()
+/** The Pods on record that get a square beside their workload. Null: the workload has no squares. */
+function squaresOf(
+  { progress, kind, name, namespace }: WorkloadView,
+  { pods, workloads }: Pick<StageView, 'pods' | 'workloads'>,
+): readonly PodView[] | null {
   if (progress === null || progress.ends === true || progress.wanted > MOST_SQUARES) return null
-  const owners = Object.values(sets)
+  const owners = Object.values(workloads)
     .filter((one) => one.namespace === namespace && one.owner === `${kind}/${name}`)
     .map((one) => `${one.kind}/${one.name}`)
-  const own = Object.values(pods).filter(
+  return Object.values(pods).filter(
     (pod) =>
       pod.recorded &&
       pod.namespace === namespace &&
       !pod.deleting &&
       [`${kind}/${name}`, ...owners].includes(pod.owner ?? ''),
   )
+}
+
+/** The number beside the squares counts them. The workload's own status follows a moment later, and would contradict them. */
+function countingSquares(workload: WorkloadView, squares: readonly PodView[] | null): WorkloadView {
+  const { progress } = workload
+  if (progress === null || squares === null) return workload
+  return { ...workload, progress: { ...progress, ready: squares.filter(({ ready }) => ready).length } }
+}
+
+/** A square is filled when its Pod is ready. */
+function Squares({ pods }: { readonly pods: readonly PodView[] | null }) {
+  const versions = useVersions()
+  if (pods === null) return null
   return (
     <span className="squares" aria-hidden="true">
-      {own.map(({ uid, ready, owner }) => (
+      {pods.map(({ uid, ready, namespace, owner }) => (
         <i
           key={uid}
           className={`${ready ? 'is-ready' : ''}${versions.get(`${namespace}/${owner}`)?.isLight === true ? ' is-light' : ''}`}

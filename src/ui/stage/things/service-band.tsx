@@ -13,7 +13,10 @@ export function ServiceBand({ data: { id, look } }: NodeProps<ProcessNode>) {
   const service = useView(({ views }) => views.services?.[id])
   const isLosing = useIsLosing(id)
   const name = id.slice(id.indexOf('/') + 1)
-  const isBehind = Object.keys(service?.behind ?? {}).length > 0
+  // The rules of a deleted node stay old for good, but it is no node any more.
+  const isBehind = useView(({ stage }) =>
+    Object.keys(service?.behind ?? {}).some((node) => node in stage.nodes),
+  )
   const isEmpty = service === undefined || service.listed.length === 0
   const says =
     service === undefined
