@@ -168,7 +168,12 @@ test('in front of a class, time waits at each moment with trouble', { tag: '@rar
   })
   await expect(page.getByRole('status').getByText(vitrine.texts.timeline.held)).toBeAttached()
   await expect(vitrine.narration.getByText(/get no answer/).first()).toBeVisible()
-  expect((await vitrine.state()).now - cut).toBeLessThan(5_000_000)
+  const { now } = await vitrine.state()
+  expect(now - cut).toBeLessThan(5_000_000)
+  // A look at the details is no wish to go on.
+  await vitrine.column.getByRole('button', { name: vitrine.texts.visits.unfold }).click()
+  await page.waitForTimeout(1_000)
+  expect((await vitrine.state()).now).toBe(now)
 })
 
 interface Screen {

@@ -231,3 +231,16 @@ test('the scheduler shows its last decision only for a while', { tag: '@rare' },
   await vitrine.pass(30)
   await expect(vitrine.thing('kube-scheduler-1')).toContainText(vitrine.texts.stage.kinds['kube-scheduler'])
 })
+
+test('a deleted node is labelled, and the requests that its old rules lose are explained', {
+  tag: '@rare',
+}, async ({ open, page }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  await vitrine.openShop()
+  for (const line of ['delete node node-3', 'rollout restart deployment web']) {
+    await page.evaluate((typed) => window.vitrine!.kubectl(typed), line)
+    await vitrine.pass(90)
+  }
+  await expect(vitrine.thing('node-3')).toContainText(vitrine.texts.stage.notInCluster)
+  await expect(vitrine.narration.getByRole('status')).toContainText('the machine whose Node you deleted')
+})

@@ -261,9 +261,9 @@ chapters:
         title: { en: The same command works, zh-CN: 同一条命令，这次成功了 }
         text:
           en: |-
-            kube-apiserver and the kubelets go on within seconds. Controllers and scheduler still wait for their Leases.
+            kube-apiserver can write again. The kubelets report at their next try. Controllers and scheduler still wait for their Leases.
           zh-CN: |-
-            kube-apiserver 和 kubelet 几秒内就恢复了。控制器和调度器还要先拿回租约。
+            kube-apiserver 又能写入了。kubelet 下次重试时就会上报。控制器和调度器还要先拿回租约。
         look: [kubectl, etcd, nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/note created/' }

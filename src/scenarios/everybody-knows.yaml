@@ -109,7 +109,7 @@ chapters:
     intro:
       en: A minute passes.
       zh-CN: 过一分钟。
-    button: { en: Wait a minute, zh-CN: 等一分钟 }
+    button: { en: 'Wait a minute, and look at the clock', zh-CN: 等一分钟，再看看时间 }
     do:
       # A second more, so that the last minute has neither window's first request in it.
       - wait: 61s
@@ -272,7 +272,7 @@ chapters:
       - id: caught-up
         joins: true
         short: { en: catches up, zh-CN: 补上 }
-        title: { en: The kubelet asks what it missed, zh-CN: kubelet 问到了错过的变化 }
+        title: { en: The kubelet catches up, zh-CN: kubelet 补上了错过的变化 }
         text:
           en: |-
             It reads its list again, the Pods of node-1. One of them has to go, so the kubelet stops the container. kube-apiserver never had to keep track of what node-1 missed.

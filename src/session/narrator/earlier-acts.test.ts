@@ -289,3 +289,15 @@ test('a wrong image that was taken back needs no repair, even while its Pod is s
   lab.do('rollout undo deployment web')
   expect(repairs()).toEqual([])
 })
+
+test('the correction of an image is not blamed for a failure that is stored just before it', () => {
+  const { session } = lab
+  lab.try(...MISSPELT)
+  const failure = () =>
+    session.branch.kernel
+      .pending()
+      .find((one) => one.type === 'request' && /"ImagePullBackOff"/.test(JSON.stringify(one.message)))
+  while (failure() === undefined) session.goTo(session.cursor + 200)
+  lab.do(CORRECTED)
+  expect(lab.cardsThatSay(/image ngnix/)).toEqual(['You created Deployment shop'])
+})

@@ -10,7 +10,7 @@ test('a command that worked in part is not called refused', () => {
   lab.try(`delete pod ${name} elephant --wait=false`)
   expect(newest()?.act.en).toBe(`Only a part of “kubectl delete pod ${name} elephant --wait=false” worked`)
   expect(newest()?.lines.findLast(({ tone }) => tone === 'trouble')?.text.en).toMatch(
-    new RegExp(`^This worked: \`pod "${name}" deleted.*\`\\. The rest didn’t: There’s no “elephant”`),
+    new RegExp(`^This worked: \`pod "${name}" deleted.*\`\\. The rest didn’t: There’s no Pod “elephant”`),
   )
 })
 

@@ -237,7 +237,7 @@ const WRITES: Stories = {
     ),
   ],
   'create serviceaccount': [story('robot', /saves/, 'create serviceaccount robot')],
-  create: [story('web', /already exists/, 'create deployment web --image=nginx')],
+  create: [story('web', /already exists/, 'create deployment web --image=nginx:1.27')],
   expose: [story('front', /rules on every node/, 'expose deployment web --name=front --port=80')],
   debug: [story('node-debugger', /has done its work/, 'debug node/node-1 --image=busybox -- hostname')],
   run: [
@@ -275,7 +275,7 @@ const WRITES: Stories = {
     story('one', /No controller replaces/, 'run one --image=nginx:1.27', 10, 'delete pod one --wait=false'),
     story('db-1', /creates db-1 again/, 'apply -f db.yaml', 20, 'delete pod db-1 --wait=false'),
     story('web', /garbage collector/, 'delete deployment web'),
-    story('nosuch', /There’s no “nosuch”/, 'delete deployment nosuch'),
+    story('nosuch', /There’s no Deployment “nosuch”/, 'delete deployment nosuch'),
   ],
   'rollout pause': [story('web', /saves/, 'rollout pause deployment web')],
   'rollout restart': [story('web', /The rollout is complete/, 'rollout restart deployment web')],

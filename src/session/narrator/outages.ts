@@ -19,6 +19,7 @@ import { hasOldPort, oldPortText, wrongPortOf, wrongPortText } from './wrong-por
  * `deleted`: the Service is gone. `renewed`: it was made anew, and its visitors have the old address. `strangers`: no Pod has the
  * labels that it selects. `empty`: none of its Pods is ready. `stale`: its list is out of date, and the controllers can't work.
  * `no-rules`: a machine is back without forwarding rules, and the cluster can't be read. `old-rules`: a kube-proxy doesn't run.
+ * `deleted-node`: requests still pass a machine that has left the cluster, and has lost its kube-proxy with that.
  * `port`: its Pods listen on another port. `old-port`: its list has an earlier port, and no controller runs. `catching-up`: losses outlast
  * a standstill, because clients reconnect late.
  */
@@ -31,6 +32,7 @@ export interface Outage {
     | 'stale'
     | 'no-rules'
     | 'old-rules'
+    | 'deleted-node'
     | 'port'
     | 'old-port'
     | 'catching-up'
@@ -79,8 +81,10 @@ function reasonOf(
   if (isLate) return 'old-port'
   if (isStale) return 'stale'
   if (faultBehindOldRules(present, name) !== undefined) return 'old-rules'
-  if (readyBehind(present, service.metadata).length > 0)
-    return isLosing && lacksRules(present) ? 'no-rules' : null
+  if (readyBehind(present, service.metadata).length > 0) {
+    if (isLosing && lacksRules(present)) return 'no-rules'
+    return passesDeletedNode(name, present) ? 'deleted-node' : null
+  }
   const hasPods = objectsOf<Pod>(present, 'pods').some(
     (pod) => pod.metadata.namespace === service.metadata.namespace,
   )
@@ -99,6 +103,16 @@ function catchesUp(service: string, present: Present): boolean {
   const { standstill, visits } = present.story()
   const revived = present.acts.find(({ seq }) => seq === standstill?.endedBy)?.at ?? 0
   return last.loss.since < revived && visits.services[service]?.share !== 100
+}
+
+/** True if a machine without a Node and without a kube-proxy has lately sent a request the wrong way. */
+function passesDeletedNode(service: string, { stage, story }: Present): boolean {
+  const machines = allOf(stage, 'kube-proxy').flatMap(({ host, up }) =>
+    !up && !stage.nodes.has(host) && stage.hosts.get(host)?.up === true ? [host] : [],
+  )
+  if (machines.length === 0) return false
+  const visitors = story().visits.visitors[service] ?? []
+  return visitors.some(({ entrance, ok }) => ok === false && machines.includes(entrance))
 }
 
 function lacksRules(present: Present): boolean {
@@ -194,6 +208,11 @@ export function outageText({ reason, service: { metadata, spec }, port, wrong }:
       return text(
         `One machine still sends requests for ${name} to Pods that are gone. Its kube-proxy would change the rules, and it isn’t working.`,
         `有一台机器还把发往 ${name} 的请求转给已经不在的 Pod。规则由它的 kube-proxy 更新，而 kube-proxy 没有在工作。`,
+      )
+    case 'deleted-node':
+      return text(
+        `Some requests for ${name} still pass through the machine whose Node you deleted. Its kube-proxy is gone, so its rules are out of date. Turn it off and on again to bring it back.`,
+        `发往 ${name} 的一些请求，仍然经过你移出集群的那台机器。它的 kube-proxy 已经没了，转发规则是旧的。断电再开机，它就会重新加入。`,
       )
     case 'catching-up':
       return text(

@@ -5,6 +5,7 @@ import type { PodView } from '../../projections/stage-view.ts'
 import type { Text } from '../../protocol/text.ts'
 import type { Narration, NarrationCard, NarrationLine } from '../../protocol/views.ts'
 import { faultDeed } from '../fault-words.ts'
+import { makesAnew } from './acts/commands.ts'
 import { headlineOf, slipHeadline } from './acts/index.ts'
 import { isPartlyDone } from './acts/refusals.ts'
 import { wishFor } from './credit.ts'
@@ -12,6 +13,7 @@ import type { Line } from './lines.ts'
 import { linesOf, SETTLED_MICROS } from './lines.ts'
 import type { PartInLoss } from './narration-view.ts'
 import { OUTLASTING_MICROS } from './patterns/answered-again.ts'
+import { FOR_GOOD } from './patterns/pod-evictions.ts'
 import { WAITS } from './patterns/pod-trouble.ts'
 import { resultsByEvent, secondActOf } from './second-act.ts'
 import type { Act, Story, Told } from './story.ts'
@@ -57,7 +59,8 @@ export function narrationAt(
   const moment: Moment = { cursor, isStuck, acts, pods: stage.pods.values(), byEvent, said, results, unborn }
   const newest = done.findLast(({ what }) => what.kind !== 'happening')
   const cards = done.flatMap((known) => {
-    const own = told.filter((one) => one.act === known.seq)
+    const isRemade = known.what.kind === 'command' && makesAnew(known.what.written)
+    const own = told.filter((one) => one.act === known.seq && !(isRemade && one.key === FOR_GOOD.key))
     const act = failsLater(known, own, cursor) ? { ...known, refused: false } : known
     const headline = own.some(isSlip) ? headlineOfSlip(act, act === newest) : headlineOf(act)
     if (headline === null || isSentAnew(act, done)) return []
@@ -129,7 +132,7 @@ function cardOf(
     loss !== null && tone === 'trouble' && at < mended && mended + OUTLASTING_MICROS <= cursor
   const past = all
     .flatMap((line) => soFar(line, cursor) ?? [])
-    .map((one) => (isMended(one) ? asItWas(one) : asItIs(one, said, pods)))
+    .map((one) => (isMended(one) ? asItWas(one) : asItIs(one, said, pods, cursor)))
   const afterOf = (one: Told): Act | undefined => secondActOf(one, act, byEvent.get(one.seq) ?? [], acts)
   const lines = past
     .filter((one) => !one.repeats || past.findLast(({ key }) => key === one.key) === one)
@@ -257,10 +260,12 @@ const asItWas = (one: Told): Shown => ({
 })
 
 /** Tells a state that has ended in the past. */
-function asItIs(one: Told, said: readonly Told[], pods: readonly PodView[]): Shown {
+function asItIs(one: Told, said: readonly Told[], pods: readonly PodView[], now: number): Shown {
   const { was, until, key, seq, text, lastsWhile } = one
   if (lastsWhile !== null)
-    return pods.some(lastsWhile) ? { ...one, result: one.short } : { ...asItWas(one), isCured: true }
+    return pods.some((pod) => lastsWhile(pod, now))
+      ? { ...one, result: one.short }
+      : { ...asItWas(one), isCured: true }
   if (was === null) return { ...one, result: one.short }
   // The same trouble may be back, because of other acts. One that waits for good news lasts while its numbers change.
   const isOver = said.some(

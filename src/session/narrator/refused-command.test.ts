@@ -28,7 +28,7 @@ test('a slip has the words of its card, and the error itself', () => {
 test('what fails for a reason of its own has that reason', () => {
   const refused = inspectEnd('kubectl delete deployment elephant')
   expect(refused?.said).toBe('Error from server (NotFound): deployments.apps "elephant" not found')
-  expect(refused?.reason['zh-CN']).toBe('集群中没有“elephant”。')
+  expect(refused?.reason['zh-CN']).toBe('集群中没有叫“elephant”的 Deployment。')
 })
 
 test('what a command waited for in vain is no matter of etcd', () => {

@@ -88,7 +88,10 @@ export interface Telling {
   readonly was?: Text
   readonly wasShort?: Text
   /** Trouble of Pods. It lasts while some Pod on the stage `has` it. Afterwards the card says `was`. */
-  readonly ailment?: { readonly has: (pod: PodView) => boolean; readonly was: (items: Items) => Text }
+  readonly ailment?: {
+    readonly has: (pod: PodView, now: number) => boolean
+    readonly was: (items: Items) => Text
+  }
   /** Matches other keys whose good news end the state, too. */
   readonly until?: RegExp
   /** Matches the keys of earlier states that this sentence ends. */
@@ -215,7 +218,7 @@ export interface Told {
   readonly text: Text
   readonly was: Text | null
   readonly wasShort: Text | null
-  readonly lastsWhile: ((pod: PodView) => boolean) | null
+  readonly lastsWhile: ((pod: PodView, now: number) => boolean) | null
   readonly until: RegExp | null
   readonly ends: RegExp | null
   readonly awaits: boolean

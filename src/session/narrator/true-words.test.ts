@@ -219,9 +219,22 @@ test('the look ahead tells a busy moment as the recording does later', () => {
   expect(lab.cardsThatSay(/deletes 98 Pods/)).toHaveLength(1)
 })
 
-test('a Pod that never worked is not told as ready', () => {
-  lab.try('create deployment db --image=mysql', 60)
-  expect(lab.cardsThatSay(/Pod of db (is|was) ready/)).toEqual([])
+test.each(['create deployment db --image=mysql', 'run db --image=mysql'])(
+  'after `%s` the Pod is never told as ready or as cured, until its repair has run',
+  (line) => {
+    const repair = () => lab.cards()[0]?.lines.findLast(({ remedy }) => remedy !== null)?.remedy?.line
+    lab.try(line, 10)
+    for (let step = 0; step < 40; step++, lab.wait(0.5)) expect(repair()).toMatch(/MYSQL_ROOT_PASSWORD/)
+    expect(lab.cardsThatSay(/Pod (of )?db (is|was) ready/)).toEqual([])
+    lab.try(line, 10, () => lab.do(repair() ?? ''), 60)
+    expect(lab.cardsThatSay(/Pod (of )?db is ready|rollout is complete/)).toContain(lab.cards()[1]?.act.en)
+    expect(lab.cardsThatSay(/No controller replaces/)).toEqual([])
+  },
+)
+
+test('Pods of a larger number are no replacements, even while another Pod is Terminating', () => {
+  lab.try({ fault: 'host-down', target: 'node-2' }, 400, 'scale deployment web --replicas=200', 40)
+  expect(lab.cardsThatSay(/Pods.* as a replacement/)).toEqual([])
 })
 
 test('a command that another one had to correct is not summed up as a success', () => {

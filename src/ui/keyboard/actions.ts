@@ -62,9 +62,11 @@ export function setClockMode(mode: ClockMode): void {
 /** Moves between the moments of the reader's own acts. At their end it returns to the lesson. */
 async function alongActs(direction: Direction): Promise<void> {
   const wasAway = isAway()
+  // In front of a class the key returns to the lesson when the column says so, and not before.
+  const busy = direction === 1 ? document.querySelector('.narrator-return')?.ariaBusy : undefined
+  if (busy === 'false') return comeBack()
+  const isTooEarly = busy === 'true'
   let told = await call('narrate')
-  // In front of a class the key returns to the lesson only after the column has said so.
-  const isTooEarly = direction === 1 && document.querySelector('.narrator-return[aria-busy="true"]') !== null
   const at = () => momentInDetour(told.cards, useView.getState().clock.now, direction)
   const isWorthIt = (moment: number | null): boolean =>
     moment !== null && (direction === -1 || !isAtOnce(moment - useView.getState().clock.now))

@@ -5,9 +5,9 @@ import { useEffect, useRef, useState } from 'react'
 import type { NarrationCard } from '../../protocol/views.ts'
 import { useHowLong } from '../design/moment.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
-import { request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
 import { noteSkip } from '../store/recent-skip.ts'
+import { waitForClass } from '../store/steady-presses.ts'
 import { useView } from '../store/view.ts'
 import type { Offer } from './offer.ts'
 import { lastsMillis, offerNow } from './offer.ts'
@@ -23,8 +23,8 @@ function useWaitForClass(isWorthIt: boolean): void {
   const isHeld = isClass && isWorthIt
   useEffect(() => {
     if (!isHeld) return
-    request('hold', true)
-    return () => request('hold', false)
+    waitForClass(true)
+    return () => waitForClass(false)
   }, [isHeld])
 }
 

@@ -54,8 +54,8 @@ const isWithin = ({ left, right, top, bottom }: DOMRect, { x, y }: Spot): boolea
   x > left - REST && x < right + REST && y > top - REST && y < bottom + REST
 
 function tellHost(): void {
-  const { on, typing, covered, looking } = useHeld.getState()
-  if (covered || looking) return request('hold', true)
+  const { on, typing, covered, looking, taught } = useHeld.getState()
+  if (covered || looking || taught) return request('hold', true)
   // Send `false` even if no frame has confirmed the stop yet: the pointer may only have passed by.
   if (!(on || typing)) request('hold', false)
   // The motion of a lesson's beat is short, and ends by itself.
@@ -156,6 +156,12 @@ function onClick(event: MouseEvent): void {
 /** Nothing happens behind a blank screen, or behind the dialog that shares this moment. */
 export function waitBehind(covered: boolean): void {
   useHeld.setState({ covered })
+  tellHost()
+}
+
+/** Time waits while a teacher talks about a moment. */
+export function waitForClass(taught: boolean): void {
+  useHeld.setState({ taught })
   tellHost()
 }
 

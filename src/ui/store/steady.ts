@@ -11,6 +11,8 @@ interface Held {
   readonly covered: boolean
   /** True while the user looks into a thing that he selected during a lesson's motion. */
   readonly looking: boolean
+  /** True while a class reads a moment of a detour. Only the Skip button or the play button goes on. */
+  readonly taught: boolean
 }
 
 export const useHeld = create<Held>(() => ({
@@ -18,6 +20,7 @@ export const useHeld = create<Held>(() => ({
   typing: false,
   covered: false,
   looking: false,
+  taught: false,
 }))
 
 /** Keeps the value unchanged while the user is about to press such a button. */

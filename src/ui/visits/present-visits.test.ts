@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { JourneyView } from '../../protocol/views.ts'
-import { presentVisits } from './present-visits.ts'
+import { presentVisits, visitOf } from './present-visits.ts'
 
 const SERVICE = 'default/web'
 const visit = (node: string, how: string): JourneyView => ({
@@ -27,4 +27,14 @@ test.each<[string, readonly JourneyView[], readonly JourneyView[]]>([
 ])('the street shows only who would end so now: %s', (_case, journeys, shown) => {
   const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
   expect(presentVisits({ views: { visits: { journeys } }, stage }, SERVICE)).toEqual(shown)
+})
+
+test.each([
+  ['the newest requests were lucky', [SERVED, SERVED, SERVED, LOST]],
+  ['new rules have outdated all answers', [{ ...SERVED, isOutdated: true } as const, LOST]],
+])('the street loses the share that the percentage says: %s', (_case, journeys) => {
+  const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
+  const seen = { views: { visits: { journeys, services: { [SERVICE]: { share: 50 } } } }, stage }
+  const street = [-2, -1, 0, 1, 2, 3].map((index) => visitOf(seen, SERVICE, index)?.end?.ok)
+  expect(street).toEqual([false, true, false, true, false, true])
 })

@@ -5,7 +5,12 @@ import type { JourneyView } from '../../protocol/views.ts'
 /** The parts of the page's view that it reads. */
 interface Seen {
   readonly views: {
-    readonly visits?: { readonly journeys: readonly JourneyView[] } | undefined
+    readonly visits?:
+      | {
+          readonly journeys: readonly JourneyView[]
+          readonly services?: Readonly<Record<string, { readonly share: number | null }>>
+        }
+      | undefined
   }
   readonly stage: { readonly hosts: Readonly<Record<string, { readonly up: boolean }>> }
 }
@@ -43,3 +48,28 @@ function oneRound(visits: readonly JourneyView[]): readonly JourneyView[] {
     size > 1 && new Set(round).size === size && round.every((fate, index) => fate === fates[size + index])
   return takeTurns ? visits.slice(size, 2 * size) : visits
 }
+
+/**
+ * The request that the visitor with this number stands for. The newest requests are too few to show the Service's percentage, so
+ * that decides which visitors are lost, and spreads them evenly.
+ * @param index negative for those who were there before the page
+ */
+export function visitOf(seen: Seen, name: string, index: number): JourneyView | undefined {
+  const present = presentVisits(seen, name)
+  const lost = present.filter(({ end }) => end?.ok !== true)
+  const fresh = present.filter(({ end }) => end?.ok === true)
+  const answered = fresh.length > 0 ? fresh : earlierAnswers(seen, name)
+  const share = (seen.views.visits?.services?.[name]?.share ?? 0) / 100
+  if (lost.length === 0 || answered.length === 0 || share === 0 || share === 1)
+    return present.at(index % present.length)
+  const before = Math.floor(index * share)
+  return Math.floor((index + 1) * share) > before
+    ? answered.at(before % answered.length)
+    : lost.at((index - before) % lost.length)
+}
+
+/** Right after new rules, the only answers are those by the old ones. */
+const earlierAnswers = ({ views, stage }: Seen, name: string): readonly JourneyView[] =>
+  (views.visits?.journeys ?? [])
+    .filter(({ service, end, to }) => service === name && end?.ok && stage.hosts[to?.node ?? '']?.up)
+    .slice(-1)

@@ -93,9 +93,20 @@ export function outsideHeadline(written: readonly Written[]): Text | null {
     : text(said.en.replace(/^You/, 'Somebody'), said['zh-CN'].replace(/^你/, '有人'))
 }
 
+/** True for a line that deletes one thing, and creates it again. */
+export const makesAnew = ([first, second, ...more]: readonly Written[]): boolean =>
+  first?.method === 'DELETE' &&
+  second?.method === 'POST' &&
+  more.length === 0 &&
+  first.resource === second.resource &&
+  first.object === second.object
+
+const MADE_ANEW = say('You deleted …, and created it again', '你删除并重新创建了 …')
+
 function headline(verb: string, written: readonly Written[]): Text | null {
   const [first] = written
   if (first === undefined) return null
+  if (makesAnew(written)) return MADE_ANEW(thingsOf(written), written)
   // A drain cordons its node first, and then evicts Pods.
   const same = written.filter(
     ({ method, resource }) => method === first.method && resource === first.resource,

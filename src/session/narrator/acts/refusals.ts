@@ -1,5 +1,6 @@
 // Plain words for the reasons of refused commands: a table of kubectl's error messages.
 import type { Text } from '../../../protocol/text.ts'
+import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
 import { text } from '../texts.ts'
 import { isChanging, verbOf } from './commands.ts'
 
@@ -52,8 +53,13 @@ const REFUSALS: readonly (readonly [RegExp, Explain])[] = [
           ),
   ],
   [
-    /"([^"]+)" not found/,
-    ([, name]) => text(`There’s no “${name}” in the cluster.`, `集群中没有“${name}”。`),
+    /(?:([\w.]+) )?"([^"]+)" not found/,
+    ([, resource = '', name]) => {
+      const kind = KINDS.find(resource)?.kind
+      return kind === undefined
+        ? text(`There’s no “${name}” in the cluster.`, `集群中没有“${name}”。`)
+        : text(`There’s no ${kind} “${name}” in the cluster.`, `集群中没有叫“${name}”的 ${kind}。`)
+    },
   ],
   [/"([^"]+)" already exists/, ([, name]) => text(`“${name}” already exists.`, `“${name}”已经存在。`)],
   [

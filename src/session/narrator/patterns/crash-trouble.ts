@@ -1,12 +1,30 @@
 // The reason why a container keeps ending, as far as its image is known, and the repair.
 
+import type { PodView } from '../../../projections/stage-view.ts'
 import type { Text } from '../../../protocol/text.ts'
+import { parseTime } from '../../../sim/api/formats/time.ts'
 import type { Container, Pod } from '../../../sim/api/objects.ts'
 import { imageProfile, missingVariable } from '../../../sim/workloads/index.ts'
 import { scopeOf } from '../scene.ts'
 import type { Remedy } from '../story.ts'
 import { text } from '../texts.ts'
 import { templateOf } from './image-trouble.ts'
+
+/** A run that is over this soon was a failed start. */
+const BRIEF_MICROS = 10_000_000
+
+/** True if a Pod with this status is ready only between two crashes. */
+export const keepsCrashing = ({ containerStatuses = [] }: Pod['status']): boolean =>
+  containerStatuses.some(({ restartCount, lastState }) => {
+    if (lastState?.terminated === undefined) return false
+    const { exitCode, startedAt = '', finishedAt = '' } = lastState.terminated
+    const ran = (parseTime(finishedAt) ?? Number.NaN) - (parseTime(startedAt) ?? Number.NaN)
+    return ran < BRIEF_MICROS || (restartCount > 1 && exitCode !== 0)
+  })
+
+/** True if a container was restarted, and hasn't run long enough since to count as cured. */
+export const isOnTrial = ({ containers }: PodView, now: number): boolean =>
+  containers.some(({ restarts, lives }) => restarts > 0 && now - (lives.at(-1) ?? 0) < BRIEF_MICROS)
 
 interface CrashTrouble {
   readonly say: (pods: Text) => Text
@@ -18,7 +36,7 @@ const WAITS = text('The kubelet waits longer before each restart.', 'kubelet 每
 export function crashTrouble(pod: Pod, container: Container): CrashTrouble {
   const { image = '', name } = container
   const variable = missingVariable(container)
-  const target = templateOf(pod)
+  const target = repairable(pod)
   if (hasOnlyFinished(pod, name)) return finishes(pod, container, target)
   if (variable === null || target === null) return { say: keepsEnding, remedy: readLog(pod, name) }
   return {
@@ -28,7 +46,9 @@ export function crashTrouble(pod: Pod, container: Container): CrashTrouble {
         `${pods['zh-CN']} 的容器反复崩溃：没有变量 ${variable}，${image} 不会启动。${WAITS['zh-CN']}`,
       ),
     remedy: {
-      line: `kubectl set env ${target}${scopeOf(pod.metadata.namespace)} ${variable}=secret`,
+      line: target.startsWith('pod/')
+        ? runAnew(pod, image, `--env=${variable}=secret`)
+        : `kubectl set env ${target}${scopeOf(pod.metadata.namespace)} ${variable}=secret`,
       text: text('Set a password', '设置密码'),
     },
   }
@@ -64,13 +84,21 @@ function finishes(pod: Pod, container: Container, target: string | null): CrashT
   }
 }
 
-/** The command of a Pod can't be changed, so a single Pod is made anew. */
-function withSleep({ metadata }: Pod, { name, image }: Container, target: string): string {
-  const scope = scopeOf(metadata.namespace)
-  if (target.startsWith('pod/'))
-    return `kubectl delete ${target}${scope} --now; kubectl run ${metadata.name}${scope} --image=${image} -- sleep infinity`
+/** The object that a repair changes. A single Pod must be made anew, so it counts only if `kubectl run` can make it again. */
+function repairable(pod: Pod): string | null {
+  const target = templateOf(pod)
+  return target?.startsWith('pod/') === true && pod.metadata.labels?.run !== pod.metadata.name ? null : target
+}
+
+function runAnew({ metadata: { name, namespace } }: Pod, image: string, more: string): string {
+  const scope = scopeOf(namespace)
+  return `kubectl delete pod ${name}${scope} --now; kubectl run ${name}${scope} --image=${image} ${more}`
+}
+
+function withSleep(pod: Pod, { name, image = '' }: Container, target: string): string {
+  if (target.startsWith('pod/')) return runAnew(pod, image, '-- sleep infinity')
   const patch = { spec: { template: { spec: { containers: [{ name, command: ['sleep', 'infinity'] }] } } } }
-  return `kubectl patch ${target}${scope} -p '${JSON.stringify(patch)}'`
+  return `kubectl patch ${target}${scopeOf(pod.metadata.namespace)} -p '${JSON.stringify(patch)}'`
 }
 
 const keepsEnding = (pods: Text): Text =>

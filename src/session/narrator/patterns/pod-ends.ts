@@ -23,7 +23,8 @@ export function tellPodEnd(change: Change<Pod>, scene: Scene): readonly Telling[
   if (previous === null) return []
   const isEnding = pod === null || pod.status.phase === 'Failed'
   const orphan = isEnding ? tellOrphan(change.key, previous, scene.story) : undefined
-  if (orphan !== undefined) return [orphan]
+  if (orphan !== undefined)
+    return ownerOf(previous) === undefined ? [orphan, { ...orphan, ...FOR_GOOD }] : [orphan]
   if (pod === null) return [gone(change, previous, scene)]
   if (ownerOf(pod) === undefined && ownerOf(previous)?.kind === 'ReplicaSet')
     return [{ about: ownersOf(change, previous), items: { [shortName(change.key)]: '' }, ...RELEASED }]

@@ -1,5 +1,5 @@
 // Sentences about new Pods: their author, their node, and their readiness.
-import { parseApiPath } from '../../../projections/facts.ts'
+import { parseApiPath, parseRegistryKey } from '../../../projections/facts.ts'
 import { causesOf } from '../../../projections/lookup.ts'
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
@@ -14,6 +14,7 @@ import type { Change } from './change.ts'
 import { conditionOf } from './change.ts'
 import { whyThere } from './choice.ts'
 import { keepsData } from './claims.ts'
+import { keepsCrashing } from './crash-trouble.ts'
 import { scheduleOfPod } from './jobs.ts'
 import { oneFewer } from './one-fewer.ts'
 import { isMember, tellMember } from './stateful-sets.ts'
@@ -97,7 +98,9 @@ function made(change: Change<Pod>, pod: Pod, scene: Scene): readonly Telling[] {
       (other) =>
         ownerOf(other)?.name === owner.name &&
         (other.metadata.deletionTimestamp !== undefined || other.status.phase === 'Failed'),
-    ) && !isWanted(change, scene)
+    ) &&
+    !isWanted(change, scene) &&
+    !wasScaledLast(`${pod.metadata.namespace}/${owner.name}`, scene)
   const told = story.told.findLast(({ key, items: all }) => key.startsWith('made/') && name in all)
   const key =
     told?.key ?? `made/${owner.name}${isOutdated(pod, story) ? '/outdated' : isInstead ? '/instead' : ''}`
@@ -154,6 +157,12 @@ function isWanted({ event }: Change<Pod>, { events }: Scene): boolean {
     if (resource !== 'pods' && resource !== 'events' && subresource !== 'status') return true
   }
   return false
+}
+
+/** A controller creates many Pods in batches, and the causes of a later batch don't lead to the new number. */
+function wasScaledLast(owner: string, { story, events }: Scene): boolean {
+  const write = events.find(story.gaps.get(owner) ?? 0)
+  return write?.type === 'storage' && 'key' in write && parseRegistryKey(write.key).resource !== 'pods'
 }
 
 /** The Pod had no node before, and a sentence has already said that it waits. */
@@ -358,6 +367,7 @@ function began(change: Change<Pod>, pod: Pod, { story }: Scene): readonly Tellin
       ? [{ ...UNCOUNTED, about: concerns(change, pod), items: { [name]: node } }]
       : []
   }
+  if (keepsCrashing(pod.status)) return []
   return [
     {
       key: `runs/${name}`,

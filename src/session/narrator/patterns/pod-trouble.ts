@@ -10,7 +10,7 @@ import { objectAt, ownerOf } from '../scene.ts'
 import type { Scene, Story, Telling } from '../story.ts'
 import { plain, podsOf, text } from '../texts.ts'
 import type { Change } from './change.ts'
-import { crashTrouble } from './crash-trouble.ts'
+import { crashTrouble, isOnTrial } from './crash-trouble.ts'
 import { crashOf } from './faults.ts'
 import { foundDead, UNKNOWN_END } from './found-dead.ts'
 import { imageTrouble, templateWish } from './image-trouble.ts'
@@ -90,8 +90,10 @@ function waits(
       wasShort: text(`was ${reason}`, `曾为 ${reason}`),
       say: (items) => say(podsOf(items), image),
       ailment: {
-        has: (one) =>
-          !one.deleting && STUCK.test(one.status) && (one.owner?.split('/')[1] ?? keyOf(one)) === whose,
+        has: (one, now) =>
+          !one.deleting &&
+          (STUCK.test(one.status) || (reason === 'CrashLoopBackOff' && isOnTrial(one, now))) &&
+          (one.owner?.split('/')[1] ?? keyOf(one)) === whose,
         was: (items) => couldNotRun(podsOf(items), reason, image),
       },
       ...(trouble?.remedy == null ? {} : { remedy: trouble.remedy, mends: templateWish(pod) }),

@@ -94,7 +94,10 @@ export function authorOfTemplate(pod: Pod, story: Story): Act | undefined {
   const family = familyOf(pod, story)
   if (family?.isNew !== true) return undefined
   const { namespace, name } = family.deployment.metadata
-  return wishFor(story, { workload: `deployments/${namespace}/${name}`, field: 'template' })
+  // A later command may be on its way to etcd already.
+  const born = story.born.get(pod.metadata.name) ?? Number.POSITIVE_INFINITY
+  const acts = story.acts.filter(({ at }) => at <= born)
+  return wishFor({ acts }, { workload: `deployments/${namespace}/${name}`, field: 'template' })
 }
 
 /** The image of this container in the first ReplicaSet that the Pod's Deployment still has, besides the Pod's own. */

@@ -2,8 +2,7 @@
 
 import { shortName } from '../../../protocol/names.ts'
 import type { Text } from '../../../protocol/text.ts'
-import { parseTime } from '../../../sim/api/formats/time.ts'
-import type { ContainerStatus, Deployment, KubeObject, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
+import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../sim/api/objects.ts'
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
 import { maxUnavailable } from '../../../sim/controllers/deployment/arithmetic.ts'
 import { isCutOff, wishFor } from '../credit.ts'
@@ -14,6 +13,7 @@ import type { Remedy, Scene, Story, Telling } from '../story.ts'
 import { count, text } from '../texts.ts'
 import type { Change } from './change.ts'
 import { conditionOf } from './change.ts'
+import { keepsCrashing } from './crash-trouble.ts'
 import { nobodyCollects, nobodyReacts } from './no-controller.ts'
 import { isStarting } from './services.ts'
 import type { Versions } from './versions.ts'
@@ -142,23 +142,13 @@ const backFromZero = (kind: string, key: string, size: number): Remedy => ({
   text: text(`Run ${count(size, 'Pod').en} again`, `恢复到 ${size} 个 Pod`),
 })
 
-/** A run that is over this soon was a failed start. */
-const BRIEF_MICROS = 10_000_000
-
-function keepsCrashing({ restartCount, lastState }: ContainerStatus): boolean {
-  if (lastState?.terminated === undefined) return false
-  const { exitCode, startedAt = '', finishedAt = '' } = lastState.terminated
-  const ran = (parseTime(finishedAt) ?? Number.NaN) - (parseTime(startedAt) ?? Number.NaN)
-  return ran < BRIEF_MICROS || (restartCount > 1 && exitCode !== 0)
-}
-
 /** True if a Pod of the workload crashes again and again, and is ready only in between. */
 const keepsEnding = (story: Story, workload: string): boolean =>
   objectsOf<Pod>(story, 'pods').some(
     ({ metadata, status }) =>
       metadata.name.startsWith(`${workload}-`) &&
       metadata.deletionTimestamp === undefined &&
-      status.containerStatuses?.some(keepsCrashing) === true,
+      keepsCrashing(status),
   )
 
 function sentence(kind: string, name: string, ready: number, wanted: number): Text {

@@ -247,7 +247,9 @@ const otherKind: Slip = {
   find(typed, cluster, answer) {
     const wrong = wrongName(typed, cluster, answer)
     if (wrong === null || !USUAL.includes(wrong.resource)) return null
-    const isNear = cluster.meant(wrong.name, [wrong.resource]).length > 0
+    // Who names a thing that was there means that one.
+    const isNear =
+      cluster.meant(wrong.name, [wrong.resource]).length > 0 || cluster.wasThere(wrong.resource, wrong.name)
     const found = isNear ? cluster.named(wrong.name) : cluster.meant(wrong.name)
     const among = kindsFor(typed.kubectl?.path ?? '')
     const [thing] = found.filter(
@@ -265,15 +267,20 @@ const otherKind: Slip = {
     const kind = KINDS.nameOf(wrong.resource)
     return {
       say:
-        pod === undefined
+        thing.name !== wrong.name
           ? text(
-              `No ${kind} is called ${thing.name}, but a ${thing.type} is.`,
-              `没有叫 ${thing.name} 的 ${kind}，叫这个名字的是 ${thing.type}。`,
+              `No ${kind} is called ${wrong.name}. Did you mean the ${thing.type} ${thing.name}${pod === undefined ? '' : ', or one of its Pods'}?`,
+              `没有叫 ${wrong.name} 的 ${kind}。你是指 ${thing.type} ${thing.name}${pod === undefined ? ' ' : '，或者它的 Pod '}吗？`,
             )
-          : text(
-              `${thing.name} is a ${thing.type}. Its Pods have longer names.`,
-              `${thing.name} 是 ${thing.type}，它的 Pod 名字更长。`,
-            ),
+          : pod === undefined
+            ? text(
+                `No ${kind} is called ${thing.name}, but a ${thing.type} is.`,
+                `没有叫 ${thing.name} 的 ${kind}，叫这个名字的是 ${thing.type}。`,
+              )
+            : text(
+                `${thing.name} is a ${thing.type}. Its Pods have longer names.`,
+                `${thing.name} 是 ${thing.type}，它的 Pod 名字更长。`,
+              ),
       why: text(
         'A Deployment makes its Pods and adds some letters to its own name, so that each Pod has one of its own.',
         'Deployment 创建 Pod 时，会在自己的名字后面加几个字符，让每个 Pod 都有自己的名字。',
@@ -311,6 +318,23 @@ const misspeltName: Slip = {
   },
 }
 
+/** The name was right, but the thing is gone, and nothing has taken its place. */
+const goneName: Slip = {
+  name: 'gone-name',
+  answer: NOT_FOUND,
+  find(typed, cluster, answer) {
+    const wrong = wrongName(typed, cluster, answer)
+    if (answer === '' || wrong === null || !cluster.wasThere(wrong.resource, wrong.name)) return null
+    const kind = KINDS.nameOf(wrong.resource)
+    return mended(
+      text(`The ${kind} ${wrong.name} was deleted.`, `${kind} ${wrong.name} 已经删除了。`),
+      text('kubectl only finds what is in the records now.', 'kubectl 只能查到记录里现在还有的东西。'),
+      `kubectl get ${wrong.resource}`,
+      text('See which there are', '看看有哪些'),
+    )
+  },
+}
+
 export const NAMES: readonly Slip[] = [
   noNamespace,
   kindsWithSpace,
@@ -319,5 +343,6 @@ export const NAMES: readonly Slip[] = [
   otherNamespace,
   otherKind,
   misspeltName,
+  goneName,
   nothingHere,
 ]

@@ -110,8 +110,8 @@ const noSuchPod: Slip = {
               `没有 Pod ${name}，但有 ${thing.name}。`,
             )
           : text(
-              `${thing.name} is a ${thing.type}, not a Pod. Say so, and kubectl picks one of its Pods.`,
-              `${thing.name} 是 ${thing.type}，不是 Pod。写明种类，kubectl 会从它的 Pod 里选一个。`,
+              `${thing.name} is a ${thing.type}, not a Pod. Write \`${word}\`, and kubectl picks one of its Pods.`,
+              `${thing.name} 是 ${thing.type}，不是 Pod。写成 \`${word}\`，kubectl 会从它的 Pod 里选一个。`,
             ),
       OF_ONE_POD,
       typed.line([...words.slice(0, place), word, ...scope, ...words.slice(place + 1)]),

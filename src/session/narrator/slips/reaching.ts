@@ -62,6 +62,12 @@ function fromElsewhere(host: string, thing: Thing): Text {
       )
 }
 
+const byAddressOnly = (pod: string, address: string): Text =>
+  text(
+    `A Pod’s name isn’t an address. ${pod} has the address ${address}, which only works inside the cluster.`,
+    `Pod 的名字不是地址。${pod} 的地址是 ${address}，只能在集群内部访问。`,
+  )
+
 const INSIDE = text(
   'Pods and Services have addresses in a network of the cluster. Its nodes can use them, your computer can’t.',
   'Pod 和 Service 的地址属于集群自己的网络。节点在其中，你的电脑不在。',
@@ -88,7 +94,7 @@ const fromOutside: Slip = {
     if (thing === undefined || name === undefined) return null
     const at = port === '' ? portOf(thing, cluster) : Number(port)
     return {
-      say: fromElsewhere(host, thing),
+      say: thing.resource === 'pods' && !isAddress ? byAddressOnly(host, name) : fromElsewhere(host, thing),
       why: cluster.isVisited(thing)
         ? text(`${INSIDE.en} ${SENT.en}`, `${INSIDE['zh-CN']}${SENT['zh-CN']}`)
         : INSIDE,

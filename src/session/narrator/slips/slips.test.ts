@@ -24,6 +24,8 @@ lab.do('create deployment stuck --image=registry.invalid/stuck:1')
 lab.do('create deployment idle --image=nginx:1.29 --replicas=0')
 // An example of the help reads its log. On node-1 it would keep the node from being drained.
 lab.do(`run box --image=nginx:1.29 --overrides='{"spec":{"nodeName":"node-3"}}'`)
+lab.do('run nginx --image=nginx:1.29')
+lab.do('delete pod nginx --now')
 lab.wait(10)
 const { session } = lab
 const base = session.cursor
@@ -302,8 +304,21 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
   ],
   'which-port': [['kubectl expose deployment stuck', 'kubectl expose deployment stuck --port=80']],
   'created-again': [
-    ['kubectl create deployment web --image=nginx --replicas=5', 'kubectl scale deployment web --replicas=5'],
+    ['kubectl create deployment web --image=nginx --replicas=5', 'kubectl scale deployment/web --replicas=5'],
+    [
+      'kubectl create deployment web --image=redis --replicas=3',
+      'kubectl set image deployment/web nginx=redis',
+    ],
+    ['kubectl run box --image=redis', 'kubectl set image pod/box box=redis'],
   ],
+  'single-pod': [
+    [
+      'kubectl scale deployment box --replicas=3',
+      'kubectl create deployment box --image=nginx:1.29 --replicas=3',
+    ],
+    ['kubectl scale pod box --replicas=3', 'kubectl create deployment box --image=nginx:1.29 --replicas=3'],
+  ],
+  'gone-name': [['kubectl delete pod nginx', 'kubectl get pods']],
   'exposed-already': [
     ['kubectl expose deployment web --port=80', 'kubectl get service web'],
     ['kubectl expose web', 'kubectl get service web'],
@@ -398,7 +413,7 @@ const RIGHT = [
   'kubectl get csr web',
   'kubectl exec POD -- sh -c "exit 1"',
   'kubectl exec POD -- ls /nowhere',
-  'kubectl create deployment web --image=nginx',
+  'kubectl create deployment web --image=nginx:1.27',
   "kubectl annotate pod POD note='你好，世界'",
   'kubectl run front --image=nginx -- deployment web',
   'kubectl auth can-i delete pods --as=ann',

@@ -1,5 +1,5 @@
 // Lines about Deployments and other workloads: the number of copies, the port, and the image.
-import type { Pod } from '../../../sim/api/objects.ts'
+import type { Deployment, Pod } from '../../../sim/api/objects.ts'
 import { text } from '../texts.ts'
 import { SCALABLE, specOf } from './cluster.ts'
 import { has, thingIn } from './missing.ts'
@@ -103,29 +103,76 @@ const exposedAlready: Slip = {
   },
 }
 
-/** `create deployment web --replicas=5`, to get more copies of a Deployment that exists. */
+const ONLY_NEW = text(
+  '`create` and `run` only make new things, and never change one that exists.',
+  '`create` 和 `run` 只能新建，不会修改已有的对象。',
+)
+const CREATES: Readonly<Record<string, string>> = { 'create deployment': 'deployments', run: 'pods' }
+
+/** `create deployment web` once more, with a corrected image or with another number of copies. */
 const createdAgain: Slip = {
   name: 'created-again',
-  answer: /deployments.apps "[^"]*" already exists/,
+  answer: /(deployments.apps|pods) "[^"]*" already exists/,
   find({ kubectl, values }, cluster) {
-    const number = kubectl?.flags.find(({ spec }) => spec?.name === 'replicas')?.value
-    if (kubectl?.path !== 'create deployment' || number == null) return null
-    const [thing] = cluster.named(values[kubectl.args[0] ?? 0] ?? '', ['deployments'])
-    if (thing === undefined || String(specOf<{ readonly replicas: number }>(thing).replicas) === number)
-      return null
+    if (kubectl === null || !Object.hasOwn(CREATES, kubectl.path)) return null
+    const [thing] = cluster.named(values[kubectl.args[0] ?? 0] ?? '', [CREATES[kubectl.path] ?? ''])
+    if (thing === undefined) return null
+    const given = (flag: string) => kubectl.flags.find(({ spec }) => spec?.name === flag)?.value ?? null
+    const [image, number] = [given('image'), given('replicas')]
+    const spec = specOf<Deployment['spec'] & Pod['spec']>(thing)
+    const [container] = (spec.template?.spec ?? spec).containers ?? []
+    const target = `${thing.kind}/${thing.name}${cluster.scope(thing)}`
+    if (number !== null && number !== String(spec.replicas))
+      return mended(
+        text(
+          `${thing.name} exists already. To change its number of copies, use \`scale\`.`,
+          `${thing.name} 已经存在。要改副本数，用 \`scale\`。`,
+        ),
+        ONLY_NEW,
+        `kubectl scale ${target} --replicas=${number}`,
+      )
+    if (container === undefined || image === null || image === container.image) return null
     return mended(
       text(
-        `${thing.name} exists already. To change its number of copies, use \`scale\`.`,
-        `${thing.name} 已经存在。要改副本数，用 \`scale\`。`,
+        `${thing.name} exists already, with the image ${container.image}. To change that, use \`set image\`.`,
+        `${thing.name} 已经存在，镜像是 ${container.image}。要换镜像，用 \`set image\`。`,
       ),
-      text(
-        '`create` only makes new things, and never changes one that exists.',
-        '`create` 只能新建，不会修改已有的对象。',
-      ),
-      `kubectl scale deployment ${thing.name}${cluster.scope(thing)} --replicas=${number}`,
+      ONLY_NEW,
+      `kubectl set image ${target} ${container.name}=${image}`,
     )
   },
 }
+
+/** `scale deployment web`, where web is a Pod from `kubectl run`. */
+const singlePod: Slip = {
+  name: 'single-pod',
+  answer: /not found|no objects passed|could not find the requested resource|doesn't have a resource type/,
+  find({ kubectl, values }, cluster) {
+    const number = kubectl?.flags.find(({ spec }) => spec?.name === 'replicas')?.value
+    if (kubectl?.path !== 'scale' || number == null) return null
+    const [pod, ...others] = cluster.named(values[kubectl.args.at(-1) ?? 0]?.split('/').at(-1) ?? '', [
+      ...SCALABLE,
+      'pods',
+    ])
+    if (pod?.resource !== 'pods' || others.length > 0 || pod.object.metadata.ownerReferences !== undefined)
+      return null
+    const [container] = (pod.object as Pod).spec.containers
+    return mended(
+      text(
+        `${pod.name} is a single Pod, and a Pod can’t be scaled. For copies you need a Deployment.`,
+        `${pod.name} 是单独的一个 Pod，不能扩缩。要多个副本，得用 Deployment。`,
+      ),
+      HAS_REPLICAS,
+      `kubectl create deployment ${pod.name}${cluster.scope(pod)} --image=${container?.image} --replicas=${number}`,
+      text('Create a Deployment', '创建一个 Deployment'),
+    )
+  },
+}
+
+const HAS_REPLICAS = text(
+  'A Deployment has a number of replicas, and makes or deletes Pods until it’s right.',
+  'Deployment 里写着副本数，会一直增减 Pod，直到数量相符。',
+)
 
 /** `scale pod web-1`: a single Pod can't be scaled. */
 const notScalable: Slip = {
@@ -141,10 +188,7 @@ const notScalable: Slip = {
         'A Pod can’t be scaled. How many there are is up to what made it.',
         'Pod 本身不能扩缩，数量由创建它的资源决定。',
       ),
-      why: text(
-        'A Deployment has a number of replicas, and makes or deletes Pods until it’s right.',
-        'Deployment 里写着副本数，会一直增减 Pod，直到数量相符。',
-      ),
+      why: HAS_REPLICAS,
       lines:
         owner === null || !SCALABLE.includes(owner.resource)
           ? []
@@ -232,6 +276,7 @@ export const WORKLOADS: readonly Slip[] = [
   whichPort,
   exposedAlready,
   createdAgain,
+  singlePod,
   notScalable,
   whichContainer,
 ]

@@ -9,7 +9,7 @@ export const stage = {
     absent: 'hasn’t got it',
     waiting: 'waiting',
     writing: 'writing',
-    early: 'doesn’t count yet',
+    early: 'no majority yet',
     saved: 'saved',
     late: 'saved later',
   },

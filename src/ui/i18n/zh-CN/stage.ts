@@ -11,7 +11,7 @@ export const stage: Texts<typeof english> = {
     absent: '还没收到',
     waiting: '排队中',
     writing: '写入中',
-    early: '还不算数',
+    early: '还没过半数',
     saved: '已存好',
     late: '之后才存好',
   },

@@ -2,7 +2,7 @@
 
 import type { StageView } from '../../../protocol/views.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
-import { useView } from '../../store/view.ts'
+import { followed, useView } from '../../store/view.ts'
 
 export interface NodeWords {
   readonly host: StageView['hosts'][string]
@@ -29,6 +29,8 @@ export function useNodeWords(id: string): NodeWords | null {
   const texts = useTexts().stage
   const host = useView(({ stage }) => stage.hosts[id])
   const node = useView(({ stage }) => stage.nodes[id])
+  // A lesson uses a mild taint only to steer its Pods. Readers would wonder about the label.
+  const isTaught = useView((view) => followed(view) !== null)
   if (host === undefined) return null
   const ready = node === undefined ? null : texts.ready[node.ready]
   const strict = (node?.taints ?? []).filter((taint) => !taint.endsWith(':PreferNoSchedule'))
@@ -45,7 +47,7 @@ export function useNodeWords(id: string): NodeWords | null {
   const endsPods = taints.some((taint) => taint.endsWith(':NoExecute'))
   const notes =
     node === undefined || node.ready === 'True'
-      ? [...cordoned, ...new Set(words), ...mild, ...full]
+      ? [...cordoned, ...new Set(words), ...(isTaught ? [] : mild), ...full]
       : [texts.ready[node.ready], ...(endsPods ? [texts.tainted] : [])]
   const told = [...cordoned, ...taints, ...mild]
   const said = [

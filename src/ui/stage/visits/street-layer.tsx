@@ -4,7 +4,7 @@ import './visits.css'
 import { useEffect, useMemo, useRef } from 'react'
 import { isPausedByUser, useView } from '../../store/view.ts'
 import { isSilent } from '../../visits/is-silent.ts'
-import { presentVisits } from '../../visits/present-visits.ts'
+import { visitOf } from '../../visits/present-visits.ts'
 import type { Path, Point } from '../places/geometry.ts'
 import { placeOf } from '../places/layout.ts'
 import type { Layout, Street } from '../places/scene.ts'
@@ -187,10 +187,7 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
   const errandFor = (index: number): Errand | null => {
     const view = useView.getState()
     const { stage } = view
-    // Visitors take the outcomes in turn, so that the street loses the same share as the Service.
-    const samples = presentVisits(view, visitedName(view, name))
-    // Those who were there before the page have negative numbers.
-    const sample = samples.at(index % samples.length)
+    const sample = visitOf(view, visitedName(view, name), index)
     if (sample === undefined) return null
     const { entrance, to } = sample
     const ok = sample.end?.ok ?? false
