@@ -220,7 +220,7 @@ test('a command that waits a minute for its answer says that the minute has pass
   for (const target of ['etcd-1', 'etcd-2'])
     await page.evaluate((member) => window.vitrine!.fault({ fault: 'host-down', target: member }), target)
   await vitrine.kubectl('kubectl get pods')
-  await expect(page.getByRole('status').getByText(/^1 min.* later$/)).toBeVisible()
+  await expect(page.getByRole('status').getByText(/^1\smin later$/)).toBeVisible()
 })
 
 test('the scheduler shows its last decision only for a while', { tag: '@rare' }, async ({ open, page }) => {
@@ -243,4 +243,13 @@ test('a deleted node is labelled, and the requests that its old rules lose are e
   }
   await expect(vitrine.thing('node-3')).toContainText(vitrine.texts.stage.notInCluster)
   await expect(vitrine.narration.getByRole('status')).toContainText('the machine whose Node you deleted')
+})
+
+test('the map names the fourth node, and a log explains its clock', { tag: '@rare' }, async ({ open }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  await expect(vitrine.thing('kube-apiserver-1')).toContainText('control-plane-1')
+  await vitrine.openShop()
+  expect(await vitrine.kubectl('kubectl logs deployment/web')).toMatch(
+    /The clock in logs started \d+\ss before/,
+  )
 })

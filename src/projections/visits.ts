@@ -381,6 +381,10 @@ const come = (
   who: Pick<VisitedService, 'perSecond' | 'from' | 'machines'>,
 ): VisitsState => ({
   ...visits,
+  // The requests of earlier visitors say nothing about the new ones.
+  journeys: visits.journeys.map(
+    (one): JourneyView => (one.service === name ? { ...one, isOutdated: true } : one),
+  ),
   visitors: { ...visits.visitors, [name]: [] },
   services: { ...visits.services, [name]: { ...(visits.services[name] ?? nobody), ...who, share: null } },
 })

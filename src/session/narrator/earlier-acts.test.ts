@@ -158,7 +158,9 @@ test('a deleted Deployment waits for the controllers, and then has the blame for
   expect(told()).toMatch(/its Pods run on/)
   lab.do({ heal: 'fault-2' })
   lab.wait(90)
-  expect(lab.cardsThatSay(/(No request|All requests) to web/)).toEqual(['You deleted Deployment web'])
+  expect(lab.cardsThatSay(/(No request|All requests) to web|refused from now on/)).toEqual([
+    'You deleted Deployment web',
+  ])
 })
 
 test('the third member of etcd gets no thanks for the recovery that the second has begun', () => {

@@ -14,7 +14,7 @@ const said = (card: NarrationCard | undefined) => card?.lines.map(({ text }) => 
 test('a Service whose Pods were scaled away has Pods again', () => {
   lab.try(visitors, 2, 'scale deployment web --replicas=0', 10)
   const [, before] = soFar()
-  expect(said(before)).toContain('All requests to web are refused: the Service has no ready Pod.')
+  expect(said(before)).toContain('The Service web has no ready Pod, so its requests are refused from now on.')
   expect(said(before)).toContain('The Service web stays, but it has no Pods left to answer requests.')
   lab.do('scale deployment web --replicas=2')
   lab.wait(20)

@@ -19,6 +19,8 @@ export interface NarrationLine {
   readonly tone: 'plain' | 'trouble' | 'good' | 'hint'
   /** The card tells it to close its story, but its act did not bring it about. */
   readonly isNoResult?: true
+  /** It began at its time, and tells of things that followed over some seconds. */
+  readonly isGradual?: true
   /** A later act that this needed, too: the headline and the time of its card. */
   readonly after?: { readonly act: Text; readonly at: number }
 }

@@ -40,7 +40,7 @@ test('a wrong selector is to blame, and not the restart of the controllers that 
   expect(textOf(lab.cards().at(-1)!)).toMatch(/selects `app=wbe`, and no Pod matches/)
   for (const step of [{ heal: 'fault-1' }, 40]) lab.do(step)
   const [selecting] = lab.cardsThatSay(/app=wbe/)
-  expect(lab.cardsThatSay(/All requests to web are refused/)).toEqual([selecting])
+  expect(lab.cardsThatSay(/All requests to web are refused|refused from now on/)).toEqual([selecting])
   expect(lab.cardsThatSay(/has no ready Pod to send/)).toEqual([selecting])
   const { outages, suggestions } = judged()
   expect(outages[0]?.en).toMatch(/app=wbe/)

@@ -235,17 +235,20 @@ function isOwedElsewhere(one: Told, results: readonly Told[], acts: readonly Act
 }
 
 /** The last sentence of a line, with the time and the event of the first. */
-const latestOf = (line: Line): Told => {
+const latestOf = (line: Line): Joined => {
   const [{ at, seq }] = line
-  return { ...(line.at(-1) ?? line[0]), at, seq }
+  const last = line.at(-1) ?? line[0]
+  return { ...last, at, seq, ...(last.at - at >= SETTLED_MICROS ? { isGradual: true } : {}) }
 }
 
+type Joined = Told & Pick<NarrationLine, 'isGradual'>
+
 /** The line at this moment. Undefined: it hasn't begun. */
-function soFar([first, ...more]: Line, cursor: number): Told | undefined {
+function soFar([first, ...more]: Line, cursor: number): Joined | undefined {
   return first.at > cursor ? undefined : latestOf([first, ...more.filter(({ at }) => at <= cursor)])
 }
 
-interface Shown extends Told {
+interface Shown extends Joined {
   /** Its name, while it counts as a result of the act. */
   readonly result: Text | null
   /** No Pod has this trouble any more. */
@@ -285,8 +288,8 @@ function helpOf({ about }: Act, lines: readonly Told[], isStuck: boolean): 0 | 1
   return about.has('kube-apiserver') ? 2 : 1
 }
 
-function lineOf(one: Told & Pick<Shown, 'isCured'> & { readonly after: Act | undefined }): NarrationLine {
-  const { key, at, seq, from, text, short, why, remedy, tone, isNoResult, isCured, after } = one
+function lineOf(one: Joined & Pick<Shown, 'isCured'> & { readonly after: Act | undefined }): NarrationLine {
+  const { key, at, seq, from, text, short, why, remedy, tone, isNoResult, isCured, isGradual, after } = one
   const deed = after === undefined ? null : headlineOf(after)
   return {
     key,
@@ -298,6 +301,7 @@ function lineOf(one: Told & Pick<Shown, 'isCured'> & { readonly after: Act | und
     remedy,
     tone: isCured ? 'plain' : tone,
     ...(isNoResult ? { isNoResult } : {}),
+    ...(isGradual ? { isGradual } : {}),
     ...(after === undefined || deed === null ? {} : { after: { act: deed, at: after.at } }),
   }
 }

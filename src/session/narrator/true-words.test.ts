@@ -259,3 +259,37 @@ test.each(['run box --image=ubuntu', 'create deployment box --image=ubuntu'])(
     expect(pods.filter(({ name }) => name.startsWith('box')).map(({ ready }) => ready)).toEqual([true])
   },
 )
+
+test('the corrected image of a single Pod is not told as missing', () => {
+  lab.try('run box --image=ngnix', 10, 'set image pod/box box=nginx', 10)
+  expect(lab.cardsThatSay(/image ngnix/)).toEqual(['You created Pod box'])
+  expect(lab.cardsThatSay(/pull the image nginx/)).toEqual([])
+})
+
+test('after everything is deleted, no Service waits for Pods or leads to them', () => {
+  lab.try('delete all --all', 30)
+  expect(told().join()).not.toMatch(/can’t answer yet|keep running|to its Pods/)
+})
+
+test('a line that went on for seconds says that its time is only its start', () => {
+  lab.try('set image deployment/web nginx=nginx:1.28', 30)
+  const isGradual = (key: string) => lab.cards()[0]?.lines.find((line) => line.key.startsWith(key))?.isGradual
+  expect([isGradual('replica-set/'), isGradual('made/')]).toEqual([undefined, true])
+})
+
+test('a change that a Pod doesn’t allow is explained, and the refusal is that of kube-apiserver', () => {
+  lab.try('run box --image=nginx', 5, 'set env pod/box A=1')
+  const [line] = lab.cards()[1]?.lines ?? []
+  expect(line?.text.en).toMatch(/^Once a Pod exists/)
+  expect(line?.why?.en).toMatch(/^kube-apiserver checks/)
+})
+
+test.each([
+  ['kubectl scale deployment/shop --replicas=2', 'kubectl scale deployment/web --replicas=2'],
+  ['kubectl delete deployment shop', undefined],
+  ['how do I get node-1 back', 'kubectl get all'],
+  ['怎么删除 web', 'kubectl get all'],
+])('with one Deployment, `%s` is answered with %s', (line, offered) => {
+  lab.try(({ session }) => session.kubectl(line, {}, true), 1)
+  expect(lab.cards()[0]?.lines[0]?.remedy?.line).toBe(offered)
+})

@@ -70,7 +70,9 @@ export function Card({ card, cards, rest, skippedAt, isChosen, choose }: CardPro
             line={line}
             time={
               isFirst && line.tone !== 'hint'
-                ? (followsSecondAct(card.lines, index) ? clock : since)(line.at)
+                ? followsSecondAct(card.lines, index)
+                  ? clock(line.at)
+                  : since(line.at, goesOn(moments, index))
                 : null
             }
             after={firstNamed(card.lines, index)}
@@ -117,11 +119,23 @@ function firstNamed(lines: readonly NarrationLine[], index: number): NarrationLi
 const followsSecondAct = (lines: readonly NarrationLine[], index: number): boolean =>
   lines.slice(0, index + 1).some(({ after }) => after !== undefined)
 
+/** True if the moment that begins with this line has a line that went on for seconds. Its time is then only a start. */
+function goesOn(
+  moments: readonly { readonly line: NarrationLine; readonly isFirst: boolean }[],
+  first: number,
+): boolean {
+  const next = moments.findIndex(({ isFirst }, index) => isFirst && index > first)
+  return moments.slice(first, next < 0 ? undefined : next).some(({ line }) => line.isGradual)
+}
+
 /** The time from the act to an effect. It is the same before and after the effect happens. The Skip button shows the remaining time. */
-function useSince(card: NarrationCard): (at: number) => string {
+function useSince(card: NarrationCard): (at: number, isStart?: boolean) => string {
   const texts = useTexts().narrator
   const howLong = useHowLong()
-  return (at) => (isAtOnce(at - card.at) ? texts.atOnce : texts.after(howLong(at - card.at)))
+  return (at, isStart = false) => {
+    if (isAtOnce(at - card.at)) return isStart ? texts.fromStart : texts.atOnce
+    return (isStart ? texts.fromOn : texts.after)(howLong(at - card.at))
+  }
 }
 
 /** The future effects of this act. If another act has the next one, only that: the Skip button leads there. */
@@ -151,7 +165,13 @@ function Ahead({ card, cards, rest, isChosen }: Pick<CardProps, 'card' | 'cards'
           <Line
             key={`${line.key} ${line.seq}`}
             line={line}
-            time={isFirst ? (isOther || followsSecondAct(lines, index) ? clock : since)(line.at) : null}
+            time={
+              isFirst
+                ? isOther || followsSecondAct(lines, index)
+                  ? clock(line.at)
+                  : since(line.at, goesOn(momentsOf(lines), index))
+                : null
+            }
             after={firstNamed(lines, index)}
             hasHappened={false}
             matters={false}

@@ -171,8 +171,14 @@ const lookOf = ({ guests, masters, isMemory }: Layout, kind: string): string => 
   return kind === 'etcd' && isMemory ? 'subject' : 'open'
 }
 
-const lineLookOf = ({ balancer, records }: Layout): string =>
-  balancer !== null ? 'piece' : Object.keys(records).length > 0 ? 'records' : 'whole'
+const lineLookOf = ({ balancer, records, guests }: Layout): string =>
+  balancer !== null
+    ? 'piece'
+    : Object.keys(records).length > 0
+      ? 'records'
+      : guests === 'open'
+        ? 'empty'
+        : 'whole'
 
 const timingOf = ({ isMemory, opened }: Layout): string =>
   isMemory ? 'writes' : opened === null ? 'requests' : 'lives'

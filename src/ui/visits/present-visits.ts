@@ -60,8 +60,7 @@ export function visitOf(seen: Seen, name: string, index: number): JourneyView | 
   const fresh = present.filter(({ end }) => end?.ok === true)
   const answered = fresh.length > 0 ? fresh : earlierAnswers(seen, name)
   const share = (seen.views.visits?.services?.[name]?.share ?? 0) / 100
-  if (lost.length === 0 || answered.length === 0 || share === 0 || share === 1)
-    return present.at(index % present.length)
+  if (lost.length === 0 || answered.length === 0 || share === 0) return present.at(index % present.length)
   const before = Math.floor(index * share)
   return Math.floor((index + 1) * share) > before
     ? answered.at(before % answered.length)

@@ -131,6 +131,14 @@ const REFUSALS: readonly (readonly [RegExp, Explain])[] = [
       ),
   ],
   [
+    /pod updates may not change fields/,
+    () =>
+      text(
+        'Once a Pod exists, little of it can be changed besides its image. Delete it, and create it again the way you want it.',
+        'Pod 创建之后，除了镜像，几乎什么都不能改。只能删掉它，再按你想要的样子重新创建。',
+      ),
+  ],
+  [
     /is invalid: ([^\n]+)/,
     ([, why]) =>
       text(`kube-apiserver rejected it as invalid: ${why}`, `内容无效，kube-apiserver 没有接受：${why}`),
@@ -206,7 +214,8 @@ export function refusedBy(stderr: string): Text {
     )
   if (said === '')
     return text('The program ended with an error and gave no reason.', '程序以错误结束，没有说明原因。')
-  return stderr.includes('Error from server')
+  // kubectl prints the server's answer about an invalid object without its usual prefix.
+  return /Error from server|" is invalid: /.test(stderr)
     ? text(
         `kube-apiserver checks each request before it saves anything. Its answer: ${said}`,
         `kube-apiserver 保存之前会检查每个请求。它回复：${said}`,

@@ -33,7 +33,8 @@ export function tellFirstRules({ before, story }: Scene): readonly Telling[] {
   return changed.flatMap(([key]): Telling[] => {
     const service = key.slice(key.indexOf('/') + 1)
     const created = stillNew(story, service)
-    if (created === undefined) return []
+    // The Service kubernetes leads to kube-apiserver, and not to Pods.
+    if (created === undefined || service === 'default/kubernetes') return []
     const proxies = allOf(story.stage, 'kube-proxy')
     const hosts = proxies.flatMap((one) => (works(one) && !isCutOff(story, one.host) ? [one.host] : []))
     if (!hosts.every((host) => story.rules.get(`${host}/${service}`)?.leads === true)) return []

@@ -65,8 +65,8 @@ export const SAYS: Readonly<Record<Ending, (service: string) => Said>> = {
 export const ALL_LOST: Readonly<Partial<Record<Ending, (service: string) => Said>>> = {
   refused: (service) => ({
     is: text(
-      `All requests to ${service} are refused: the Service has no ready Pod.`,
-      `发往 ${service} 的请求全部被拒绝：Service 没有就绪的 Pod。`,
+      `The Service ${service} has no ready Pod, so its requests are refused from now on.`,
+      `Service ${service} 没有就绪的 Pod，请求开始被拒绝。`,
     ),
     was: text(
       `All requests to ${service} were refused: the Service had no ready Pod.`,

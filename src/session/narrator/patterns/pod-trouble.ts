@@ -65,6 +65,9 @@ function waits(
   const say = trouble?.say ?? (Object.hasOwn(WAITING, reason) ? WAITING[reason] : undefined)
   if (say === undefined || before?.state?.waiting?.reason === reason) return []
   const isImage = reason.includes('Image')
+  // After a Pod has got another image, its kubelet repeats the failure of the earlier one for a moment.
+  const [, failed] = /image "([^"]+)"/.exec(now.state?.waiting?.message ?? '') ?? []
+  if (trouble !== null && isImage && isOtherImage(image, failed)) return []
   const whose = ownerOf(pod)?.name ?? change.key
   const key = `${WAITS}${isImage ? 'image' : reason}/${whose}`
   // An image that doesn't exist is not the fault of the act that asked for one more Pod, nor of the act that took it back.
@@ -111,7 +114,7 @@ const keyOf = ({ namespace, name }: PodView): string => `${namespace}/${name}`
 
 function couldNotRun({ en, 'zh-CN': zh }: Text, reason: string, image: string): Text {
   if (reason === 'CrashLoopBackOff')
-    return text(`The container in ${en} kept ending.`, `${zh} 的容器当时反复退出。`)
+    return text(`A container kept ending in ${en}.`, `${zh} 的容器当时反复退出。`)
   return reason.includes('Image')
     ? text(
         `The kubelet couldn’t pull the image ${image}, so it couldn’t start ${en}. That’s over now.`,

@@ -83,12 +83,12 @@ function tellAddress(service: Service | null, key: string, isDeleted: boolean): 
     {
       key: addressKey(key),
       about: [key],
-      ...(isDeleted ? { ends: new RegExp(`^port/${key}$`) } : {}),
+      ...(isDeleted ? { ends: new RegExp(`^(port/${key}|${endpointsKey(key)})$`) } : {}),
       say: () =>
         isDeleted
           ? text(
-              `The address ${address} no longer leads anywhere. The Pods behind it keep running.`,
-              `地址 ${address} 失效了，后面的 Pod 继续运行。`,
+              `The address ${address} no longer leads anywhere. Deleting a Service stops no Pod.`,
+              `地址 ${address} 失效了。删除 Service 不会停掉 Pod。`,
             )
           : text(
               `${name} gets the address ${address}. It stays the same while Pods come and go.`,

@@ -2,7 +2,7 @@
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
 import { text } from '../texts.ts'
 import type { Cluster, Thing } from './cluster.ts'
-import { resourceOf, USUAL } from './cluster.ts'
+import { ROLLED_OUT, resourceOf, USUAL } from './cluster.ts'
 import { choice, isTyped, kindsFor, withScope } from './kinds.ts'
 import { nearest } from './near.ts'
 import type { Meaning, Slip, Typed } from './slip.ts'
@@ -290,13 +290,26 @@ const otherKind: Slip = {
   },
 }
 
+/** If there is only one workload of this kind, any name probably means that. But no guess is offered for a deletion. */
+function onlyWorkload(
+  { kubectl }: Typed,
+  { resource, name }: WrongName,
+  cluster: Cluster,
+): Thing | undefined {
+  if (kubectl?.path === 'delete' || !ROLLED_OUT.includes(resource)) return undefined
+  if (cluster.named(name).length > 0 || cluster.wasThere(resource, name)) return undefined
+  const [only, ...others] = cluster.all(resource).filter((one) => cluster.isAtHand(one))
+  return others.length === 0 ? only : undefined
+}
+
 const misspeltName: Slip = {
   name: 'misspelt-name',
   answer: NOT_FOUND,
   find(typed, cluster, answer) {
     const wrong = wrongName(typed, cluster, answer)
-    const [thing] = wrong === null ? [] : cluster.meant(wrong.name, [wrong.resource])
-    if (wrong === null || thing === undefined) return null
+    if (wrong === null) return null
+    const [thing = onlyWorkload(typed, wrong, cluster)] = cluster.meant(wrong.name, [wrong.resource])
+    if (thing === undefined) return null
     const wasThere = cluster.wasThere(wrong.resource, wrong.name)
     return mended(
       wasThere

@@ -165,17 +165,21 @@ const localTool: Slip = {
   },
 }
 
+const HELP = /^(?:help(?: me)?|帮助|帮帮我|怎么用|怎么办|[?？])[?？!！。]*$/i
+/** No program has such a name. */
+const QUESTION = /^(?:(?:how|what|why|where|can|please) \w+ |怎么|怎样|如何|为什么|什么是|请问|我想|我要)/i
+
 /** The user doesn't know what to type. */
 const asksForHelp: Slip = {
   name: 'asks-for-help',
   answer: /./,
   succeeds: true,
   find: ({ values }) =>
-    /^(?:help(?: me)?|帮助|帮帮我|怎么用|怎么办|[?？])[?？!！。]*$/i.test(values.join(' '))
+    HELP.test(values.join(' ')) || QUESTION.test(values.join(' '))
       ? {
           say: text(
-            'This terminal takes commands. Those for the cluster begin with `kubectl`.',
-            '这个终端用来输入命令。操作集群的命令都以 `kubectl` 开头。',
+            'This terminal takes commands, and no questions. Those for the cluster begin with `kubectl`.',
+            '这个终端只认命令，不回答问题。操作集群的命令都以 `kubectl` 开头。',
           ),
           why: text(
             'The order is: kubectl, what to do, the kind of thing, its name. `--help` after a command explains it.',

@@ -11,6 +11,8 @@ export const kubectl = {
   run: 'Run',
   meanwhile: (line: string) => `Meanwhile, from “${line}”, which still runs:`,
   running: 'running…',
+  logClock: (time: string) =>
+    `The clock in logs started ${time} before the page’s, when the machines were turned on.`,
   exit: (code: number) => `exit code ${code}`,
   showMore: (left: number) => `Show more · ${left} ${left === 1 ? 'line' : 'lines'} left`,
   gaveUp: '^C',

@@ -5,6 +5,8 @@ export const narrator = {
   earlier: (count: number) => `Show ${count} earlier`,
   fewer: 'Show fewer',
   atOnce: 'at once',
+  fromStart: 'from the start',
+  fromOn: (time: string) => `from ${time} on`,
   after: (time: string) => `after ${time}`,
   goTo: (time: string) => `Go to ${time}`,
   why: 'why?',

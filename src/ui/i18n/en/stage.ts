@@ -110,6 +110,7 @@ export const stage = {
   cutOff: 'no network',
   powerless: 'no power',
   besideCluster: 'no cluster',
+  runsOn: (node: string) => `on the node ${node}, with controllers and scheduler`,
   notInCluster: 'not in the cluster',
   fromEtcd: 'from etcd:',
   powerOn: 'Power on',

@@ -14,6 +14,7 @@ export const kubectl: Texts<typeof english> = {
   run: '运行',
   meanwhile: (line) => `同时，还在运行的“${line}”输出：`,
   running: '运行中……',
+  logClock: (time) => `日志里的时钟从机器开机算起，比页面上的时间快 ${time}。`,
   exit: (code) => `退出码 ${code}`,
   showMore: (left) => `继续显示 · 还剩 ${left} 行`,
   gaveUp: '^C',

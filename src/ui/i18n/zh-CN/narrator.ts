@@ -8,6 +8,8 @@ export const narrator: Texts<typeof english> = {
   earlier: (count) => `显示更早的 ${count} 条`,
   fewer: '收起',
   atOnce: '马上',
+  fromStart: '马上开始',
+  fromOn: (time) => `${time}后开始`,
   after: (time) => `${time}后`,
   goTo: (time) => `转到 ${time}`,
   why: '为什么？',

@@ -99,6 +99,7 @@ export const stage: Texts<typeof english> = {
   cutOff: '断网',
   powerless: '断电',
   besideCluster: '不在集群中',
+  runsOn: (node) => `和控制器、调度器同在节点 ${node} 上`,
   notInCluster: '不在集群中',
   fromEtcd: '来自 etcd：',
   powerOn: '恢复供电',

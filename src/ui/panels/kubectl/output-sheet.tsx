@@ -4,6 +4,7 @@
 import type { ReactNode } from 'react'
 import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import type { CommandView } from '../../../protocol/views.ts'
+import { useHowLong } from '../../design/moment.ts'
 import { isTable } from '../../design/printed.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { usePractice } from '../../store/exercise.ts'
@@ -159,9 +160,10 @@ function Command({ command, isNewest }: { readonly command: CommandView; readonl
   const texts = useTexts().kubectl
   const isPractising = usePractice() !== null
   const { printed, exitCode } = command
+  const clockNote = useClockNote(command)
   // The editor was closed, and the command had nothing to say.
   if (command.sign === EDITOR_SIGN && printed.length === 0 && exitCode === 0) return null
-  const note = exitCode === null ? texts.running : exitCode === 0 ? null : texts.exit(exitCode)
+  const note = exitCode === null ? texts.running : exitCode === 0 ? clockNote : texts.exit(exitCode)
   const hint = !isNewest ? null : !isPractising ? (
     <Meanwhile after={command.seq} />
   ) : exitCode === null ? null : (
@@ -186,6 +188,15 @@ function Command({ command, isNewest }: { readonly command: CommandView; readonl
       ))}
     </Line>
   )
+}
+
+/** The lab's clock begins when the cluster is ready, so the times in a log seem to lie in the future. Null: there are no such times. */
+function useClockNote({ line, printed }: CommandView): string | null {
+  const texts = useTexts().kubectl
+  const howLong = useHowLong()
+  const start = useView(({ timeline, practice }) => (practice === null ? timeline.start : 0))
+  const hasTimes = /\blogs\b/.test(line) && printed.some(({ text }) => /\d\d:\d\d:\d\d/.test(text))
+  return hasTimes && start > 0 ? texts.logClock(howLong(start)) : null
 }
 
 const MEANWHILE_LINES = 4

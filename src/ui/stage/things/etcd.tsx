@@ -22,6 +22,8 @@ export function EtcdFrame() {
   const leader = all.find(({ up, role }) => up && role === 'leader')
   const have = newest?.acknowledged.length ?? 0
   const need = Math.floor(all.length / 2) + 1
+  // A leader needs a moment to notice that it is alone. Its last write is no news then.
+  const hasMajority = all.filter(({ up }) => up).length >= need
   return (
     <div className="etcd-frame">
       <span>
@@ -29,7 +31,7 @@ export function EtcdFrame() {
         {leader === undefined ? null : <span className="is-gloss">{texts.etcd}</span>}
         {leader === undefined ? <b className="warns">{texts.noLeader}</b> : null}
       </span>
-      {newest === undefined || leader === undefined || !(isCopying || isLab) ? null : (
+      {newest === undefined || leader === undefined || !hasMajority || !(isCopying || isLab) ? null : (
         <small>{texts.copies(have, all.length, have >= need)}</small>
       )}
     </div>

@@ -2,7 +2,7 @@
 
 import type { StageView } from '../../../protocol/views.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
-import { followed, useView } from '../../store/view.ts'
+import { useView } from '../../store/view.ts'
 
 export interface NodeWords {
   readonly host: StageView['hosts'][string]
@@ -30,7 +30,7 @@ export function useNodeWords(id: string): NodeWords | null {
   const host = useView(({ stage }) => stage.hosts[id])
   const node = useView(({ stage }) => stage.nodes[id])
   // A lesson uses a mild taint only to steer its Pods. Readers would wonder about the label.
-  const isTaught = useView((view) => followed(view) !== null)
+  const isTaught = useView(({ lesson }) => lesson !== null)
   if (host === undefined) return null
   const ready = node === undefined ? null : texts.ready[node.ready]
   const strict = (node?.taints ?? []).filter((taint) => !taint.endsWith(':PreferNoSchedule'))
@@ -42,8 +42,8 @@ export function useNodeWords(id: string): NodeWords | null {
   // A cordoned node has a taint that says the same.
   const keys = taints.map((taint) => taint.slice(0, taint.lastIndexOf(':')))
   const own = keys.filter((key) => cordoned.length === 0 || key !== 'unschedulable')
-  // A node that is back keeps this taint for some seconds, and its name would contradict "Ready".
-  const words = own.map((key) => (key === 'unreachable' ? texts.stillTainted : key))
+  // A node that is back keeps this taint for some seconds, and its name would contradict "Ready". Only a lesson explains it.
+  const words = own.flatMap((key) => (key !== 'unreachable' ? [key] : isTaught ? [texts.stillTainted] : []))
   const endsPods = taints.some((taint) => taint.endsWith(':NoExecute'))
   const notes =
     node === undefined || node.ready === 'True'

@@ -112,6 +112,9 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
         ({ server, client }) => server === id && (fleet === null || !client.includes('/')),
       ).length + (fleet?.watches ?? 0),
   )
+  // `kubectl get nodes` lists this machine, and the map has no card for it.
+  const isLab = useIsLab()
+  const node = useView(({ stage }) => stage.nodes[stage.processes[id]?.host ?? '']?.name)
   if (words === null) return null
   const { process, isAlone, state, gloss, down } = words
   return (
@@ -128,6 +131,9 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
         {process.up ? null : <span>{down}</span>}
         {process.up && look === 'records' ? (
           <span className="api-line-says">{texts.records.title}</span>
+        ) : null}
+        {process.up && look === 'empty' && isLab && node !== undefined ? (
+          <small className="api-line-host">{texts.runsOn(node)}</small>
         ) : null}
       </StageItem>
     </>
