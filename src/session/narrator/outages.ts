@@ -211,8 +211,8 @@ export function outageText({ reason, service: { metadata, spec }, port, wrong }:
       )
     case 'deleted-node':
       return text(
-        `Some requests for ${name} still pass through the machine whose Node you deleted. Its kube-proxy is gone, so its rules are out of date. Turn it off and on again to bring it back.`,
-        `发往 ${name} 的一些请求，仍然经过你移出集群的那台机器。它的 kube-proxy 已经没了，转发规则是旧的。断电再开机，它就会重新加入。`,
+        `Some requests for ${name} still pass through the machine whose Node you deleted. Its kube-proxy has stopped, so its rules are out of date. Turn it off and on again to bring it back.`,
+        `发往 ${name} 的一些请求，仍然经过你移出集群的那台机器。它的 kube-proxy 已经停了，转发规则是旧的。断电再开机，它就会重新加入。`,
       )
     case 'catching-up':
       return text(

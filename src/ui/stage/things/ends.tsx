@@ -8,7 +8,7 @@ export type ProcessNode = Node<{
   readonly id: string
   /**
    * The amount of detail: `open` or `tab` for the things on the line, `subject` for etcd's members when the beat is about them,
-   * `whole`, `records` or `piece` for the line, `open` or `thin` for a Service, `stacked` for a program inside its machine.
+   * `whole`, `empty`, `records` or `piece` for the line, `open` or `thin` for a Service, `stacked` for a program inside its machine.
    */
   readonly look: 'open' | 'tab' | 'subject' | 'whole' | 'empty' | 'records' | 'piece' | 'thin' | 'stacked'
 }>
