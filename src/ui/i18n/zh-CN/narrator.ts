@@ -9,7 +9,7 @@ export const narrator: Texts<typeof english> = {
   fewer: '收起',
   atOnce: '马上',
   fromStart: '马上开始',
-  fromOn: (time) => `${time}后开始`,
+  fromOn: (time) => `${time}后起`,
   after: (time) => `${time}后`,
   goTo: (time) => `转到 ${time}`,
   why: '为什么？',
