@@ -128,7 +128,7 @@ test('the return of one machine does not end the losses at another one', () => {
 
 test('a power cut is not blamed for losses after the last Pod has left the list', () => {
   lab.try(send, 2, { fault: 'host-down', target: 'node-2' }, 10, 'scale deployment web --replicas=0', 60)
-  expect(lab.cardsThatSay(/requests to web (are refused|get no answer)/)).toEqual([
+  expect(lab.cardsThatSay(/requests to web (are refused|get no answer)|refused from now on/)).toEqual([
     'You scaled Deployment web to 0',
   ])
 })
