@@ -22,10 +22,13 @@ export function secondActOf(
   // Two faults with the same trouble would each have been enough.
   const isTwin = (act: Act, { key }: Told): boolean =>
     own.what.kind === 'fault' && act.what.kind === 'fault' && key === line.key && !line.isNoResult
+  // A fault that spoils the outcome of an event didn't bring the event about: the scheduler would have chosen that node anyway.
+  const onlySpoils = (act: Act, { key, tone }: Told): boolean =>
+    act.what.kind === 'fault' && tone === 'trouble' && line.tone === 'plain' && key !== line.key
   return acts.findLast(
     (act) =>
       act.seq > own.seq &&
       act.at <= line.at &&
-      ofEvent.some((other) => other.act === act.seq && !isTwin(act, other)),
+      ofEvent.some((other) => other.act === act.seq && !isTwin(act, other) && !onlySpoils(act, other)),
   )
 }
