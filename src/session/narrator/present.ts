@@ -150,7 +150,7 @@ function cardOf(
   const isDetail = ({ key, tone }: Told): boolean =>
     act.what.kind === 'heal' && tone === 'good' && key.startsWith(`works/${act.what.target}/`)
   // A command has asked for its results, even if they needed a repair. But if it needed another command, or if the act is a fault,
-  // the good news are those of the later act.
+  // the good news belongs to the later act.
   const isOwed = ({ after, tone, key }: (typeof lines)[number]): boolean =>
     after !== undefined &&
     tone !== 'trouble' &&

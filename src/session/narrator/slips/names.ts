@@ -247,7 +247,7 @@ const otherKind: Slip = {
   find(typed, cluster, answer) {
     const wrong = wrongName(typed, cluster, answer)
     if (wrong === null || !USUAL.includes(wrong.resource)) return null
-    // Who names a thing that was there means that one.
+    // If a thing had this name before, the user means that one.
     const isNear =
       cluster.meant(wrong.name, [wrong.resource]).length > 0 || cluster.wasThere(wrong.resource, wrong.name)
     const found = isNear ? cluster.named(wrong.name) : cluster.meant(wrong.name)

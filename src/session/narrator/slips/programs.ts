@@ -166,7 +166,7 @@ const localTool: Slip = {
 }
 
 const HELP = /^(?:help(?: me)?|帮助|帮帮我|怎么用|怎么办|[?？])[?？!！。]*$/i
-/** No program has such a name. */
+/** A question in plain words. No program begins like that. */
 const QUESTION = /^(?:(?:how|what|why|where|can|please) \w+ |怎么|怎样|如何|为什么|什么是|请问|我想|我要)/i
 
 /** The user doesn't know what to type. */
