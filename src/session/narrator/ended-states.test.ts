@@ -32,3 +32,8 @@ test('a new Service gets the news of all Pods that it waited for', () => {
   lab.try('create deployment shop --image=nginx:1.27 --replicas=3', 'expose deployment shop --port=80', 20)
   expect(soFar().at(-1)?.outcome?.en).toBe('leads to 3 Pods')
 })
+
+test('a stuck rollout that was taken back is told in the past', () => {
+  lab.try('set image deployment/web nginx=nginx:9.99', 620, 'rollout undo deployment web', 30)
+  expect(lab.cards().map(({ outcome }) => outcome?.en)).toEqual(['rollout was stuck', 'rolled out'])
+})

@@ -303,7 +303,7 @@ const rolledOut = ({ key, uid, wanted, versions }: Rollout, lost: number): Telli
   key: rolloutOf(uid),
   about: [key],
   fulfils: { workload: `deployments/${key}`, field: 'template' },
-  ends: new RegExp(`^ready/${key}$`),
+  ends: new RegExp(`^(ready|late)/${key}$`),
   grows: true,
   tone: 'good',
   short: text('rolled out', '上线完成'),
@@ -337,6 +337,11 @@ const late = (key: string, { total, updated }: Counts, story: Story): Telling =>
   ...cardOfRollout(key, story),
   tone: 'trouble',
   short: text('rollout stuck', '上线停滞'),
+  wasShort: text('rollout was stuck', '上线曾停滞'),
+  was: text(
+    `The rollout of ${shortName(key)} was stuck for too long, and counted as failed.`,
+    `${shortName(key)} 的上线当时太久没有进展，算作失败。`,
+  ),
   say: () =>
     text(
       `The rollout of ${shortName(key)} has been stuck for too long and counts as failed.${total > updated ? ' The Pods from before keep running.' : ''}`,
