@@ -11,8 +11,8 @@ export const tellNodeDeleted = (node: string): Telling => ({
   short: text('out of the cluster', '已移出集群'),
   say: () =>
     text(
-      `The cluster forgets ${node}, and puts no new Pods there. The machine still runs. To bring it back, turn it off and on again.`,
-      `集群不再记得 ${node}，新的 Pod 不会调度过去。机器还开着，断电再开机，它就会重新加入。`,
+      `The cluster forgets ${node}, and puts no new Pods there. The machine itself stays as it is, and joins again the next time it’s turned on.`,
+      `集群不再记得 ${node}，新的 Pod 不会调度过去。机器本身不受影响，下次开机时会重新加入。`,
     ),
   why: text(
     'A Node is only the record of a machine. A kubelet creates it when it starts, so the node is back after a restart of its kubelet.',
