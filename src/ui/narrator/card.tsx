@@ -34,7 +34,7 @@ export function Card({ card, cards, rest, skippedAt, isChosen, choose }: CardPro
   const texts = useTexts().narrator
   const translated = useTranslated()
   const clock = useClock()
-  const since = useSince(card)
+  const timeOf = useTimeOf(card)
   const matters = mattersNow(card.lines)
   const sought = skippedAt === null ? undefined : card.lines.find(({ at }) => at > skippedAt)
   const place = useRef<HTMLElement>(null)
@@ -68,13 +68,7 @@ export function Card({ card, cards, rest, skippedAt, isChosen, choose }: CardPro
           <Line
             key={`${line.key} ${line.seq}`}
             line={line}
-            time={
-              isFirst && line.tone !== 'hint'
-                ? followsSecondAct(card.lines, index)
-                  ? clock(line.at)
-                  : since(line.at, goesOn(moments, index))
-                : null
-            }
+            time={isFirst && line.tone !== 'hint' ? timeOf(card.lines, index) : null}
             after={firstNamed(card.lines, index)}
             hasHappened
             matters={line === matters}
@@ -120,19 +114,23 @@ const followsSecondAct = (lines: readonly NarrationLine[], index: number): boole
   lines.slice(0, index + 1).some(({ after }) => after !== undefined)
 
 /** True if the moment that begins with this line has a line that went on for seconds. Its time is then only a start. */
-function goesOn(
-  moments: readonly { readonly line: NarrationLine; readonly isFirst: boolean }[],
-  first: number,
-): boolean {
-  const next = moments.findIndex(({ isFirst }, index) => isFirst && index > first)
-  return moments.slice(first, next < 0 ? undefined : next).some(({ line }) => line.isGradual)
+function goesOn(lines: readonly NarrationLine[], first: number): boolean {
+  const next = momentsOf(lines).findIndex(({ isFirst }, index) => isFirst && index > first)
+  return lines.slice(first, next < 0 ? undefined : next).some(({ isGradual }) => isGradual)
 }
 
-/** The time from the act to an effect. It is the same before and after the effect happens. The Skip button shows the remaining time. */
-function useSince(card: NarrationCard): (at: number, isStart?: boolean) => string {
+/**
+ * The label of the moment that begins with a line: the time from the act to it. It is the same before and after the effect
+ * happens. The Skip button shows the remaining time.
+ */
+function useTimeOf(card: NarrationCard): (lines: readonly NarrationLine[], index: number) => string {
   const texts = useTexts().narrator
+  const clock = useClock()
   const howLong = useHowLong()
-  return (at, isStart = false) => {
+  return (lines, index) => {
+    const at = lines[index]?.at ?? card.at
+    if (followsSecondAct(lines, index)) return clock(at)
+    const isStart = goesOn(lines, index)
     if (isAtOnce(at - card.at)) return isStart ? texts.fromStart : texts.atOnce
     return (isStart ? texts.fromOn : texts.after)(howLong(at - card.at))
   }
@@ -147,7 +145,7 @@ function Ahead({ card, cards, rest, isChosen }: Pick<CardProps, 'card' | 'cards'
   const next = nextMoment(cards, card, now)
   const cause = next?.card ?? card
   const isOther = cause !== card
-  const since = useSince(card)
+  const timeOf = useTimeOf(card)
   if (next === undefined) return <p className="narrator-rest">{rest}</p>
   if (isOther && isChosen) return null
   const lines = isOther ? next.card.next.filter(({ at }) => at <= next.at) : card.next
@@ -165,13 +163,7 @@ function Ahead({ card, cards, rest, isChosen }: Pick<CardProps, 'card' | 'cards'
           <Line
             key={`${line.key} ${line.seq}`}
             line={line}
-            time={
-              isFirst
-                ? isOther || followsSecondAct(lines, index)
-                  ? clock(line.at)
-                  : since(line.at, goesOn(momentsOf(lines), index))
-                : null
-            }
+            time={isFirst ? (isOther ? clock(line.at) : timeOf(lines, index)) : null}
             after={firstNamed(lines, index)}
             hasHappened={false}
             matters={false}

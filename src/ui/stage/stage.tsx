@@ -171,14 +171,12 @@ const lookOf = ({ guests, masters, isMemory }: Layout, kind: string): string => 
   return kind === 'etcd' && isMemory ? 'subject' : 'open'
 }
 
-const lineLookOf = ({ balancer, records, guests }: Layout): string =>
-  balancer !== null
-    ? 'piece'
-    : Object.keys(records).length > 0
-      ? 'records'
-      : guests === 'open'
-        ? 'empty'
-        : 'whole'
+/** `empty`: etcd is drawn open and shows the records, so none stand on the line. */
+function lineLookOf({ balancer, records, guests }: Layout): string {
+  if (balancer !== null) return 'piece'
+  if (Object.keys(records).length > 0) return 'records'
+  return guests === 'open' ? 'empty' : 'whole'
+}
 
 const timingOf = ({ isMemory, opened }: Layout): string =>
   isMemory ? 'writes' : opened === null ? 'requests' : 'lives'
