@@ -300,6 +300,11 @@ test('the correction of an image is not blamed for a failure that is stored just
       .pending()
       .find((one) => one.type === 'request' && /"ImagePullBackOff"/.test(JSON.stringify(one.message)))
   while (failure() === undefined) session.goTo(session.cursor + 200)
-  lab.do(CORRECTED)
-  expect(lab.cardsThatSay(/image ngnix/)).toEqual(['You created Deployment shop'])
+  const sent = session.cursor
+  // The command's write must be on its way when the failure is stored. That takes a few milliseconds.
+  for (const early of [1_000, 3_000, 5_000, 7_000, 9_000]) {
+    session.seek({ at: sent - early })
+    lab.do(CORRECTED)
+    expect(lab.cardsThatSay(/image ngnix/)).toEqual(['You created Deployment shop'])
+  }
 })

@@ -233,7 +233,10 @@ test.each(['create deployment db --image=mysql', 'run db --image=mysql'])(
 )
 
 test('Pods of a larger number are no replacements, even while another Pod is Terminating', () => {
-  lab.try({ fault: 'host-down', target: 'node-2' }, 400, 'scale deployment web --replicas=200', 40)
+  lab.try({ fault: 'host-down', target: 'node-2' }, 400, 'scale deployment web --replicas=500')
+  // The look ahead tells it first, and keeps only the newest events.
+  lab.narration()
+  lab.wait(40)
   expect(lab.cardsThatSay(/Pods.* as a replacement/)).toEqual([])
 })
 
