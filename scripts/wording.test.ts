@@ -43,7 +43,7 @@ function* chineseIn(value: unknown): Generator<string> {
   else for (const inner of Object.values(value)) yield* chineseIn(inner)
 }
 
-test.each(scenarioNames())('the lesson %s keeps to the words of the Chinese documentation', (name) => {
+test.each(scenarioNames())('the lesson %s uses the Chinese terms that its readers know', (name) => {
   const prose = [...chineseIn(findScenario(name))]
   expect(prose.flatMap((text) => breaches(text, CHINESE_TERMS))).toEqual([])
   expect(prose.filter((text) => JOINED.test(text))).toEqual([])
@@ -58,4 +58,15 @@ test.each([
   ['80 % answered', 1],
 ])('%s breaks %i rules of English', (text, count) => {
   expect(breaches(text, ENGLISH_STYLE)).toHaveLength(count)
+})
+
+test.each([
+  ['scheduler 和 controller-manager 先 list，再 watch，这叫 list-watch。', 0],
+  ['先预选，再优选。', 0],
+  ['过滤事件', 0],
+  ['先过滤，再打分。', 1],
+  ['领导者监视名字空间。', 3],
+  ['etcd 是账本。', 1],
+])('%s breaks %i rules of Chinese', (text, count) => {
+  expect(breaches(text, CHINESE_TERMS)).toHaveLength(count)
 })

@@ -1,30 +1,32 @@
-// Rules for the page's texts that a program can check: one term for each thing, as in the official Chinese documentation, and
-// everyday English. Each rule has a forbidden text and its replacement.
+// Rules for the page's texts that a program can check: one term for each thing, and everyday English. The Chinese terms are
+// those of courses and interviews, also where the official translation differs. Each rule has a forbidden text and its replacement.
 
 export type Rule = readonly [wrong: RegExp, right: string]
 
 /** For all texts, including lessons. Commands and fields in `code` are exempt. */
 export const CHINESE_TERMS: readonly Rule[] = [
-  [/调谐/, '协调'],
-  [/(?<!（)预选|(?<!（)优选/, '过滤（预选）、打分（优选）'],
+  [/协调|对账/, '调谐'],
+  [/过滤[^。]{0,20}打分|\*\*(?:过滤|打分)\*\*/, '预选、优选'],
   [/(?<!向 kube-)apiserver[^，。：；]{0,8}上报/, 'apiserver 通知、推送；上报只向上'],
   [/(?<!kube-|[\w/])apiserver|API 服务器/, 'kube-apiserver'],
-  [/leader(?! *election)/i, '领导者'],
-  [/follower/i, '跟随者'],
-  [/(?<![\w-])scheduler/i, '调度器'],
-  [/(?<!（|-)controller-manager/, '控制器管理器'],
-  [/(?<!（|· )watch(?!）)/, '监视'],
-  [/(?<!程序在|开始)监听/, '监视（端口才用监听）'],
+  [/领导者|领头|\bleader(?! *election)/, 'Leader'],
+  [/跟随者|\bfollower/, 'Follower'],
+  [/监视/, '监听、watch'],
+  [/账本|账房|记忆/, 'etcd、kube-apiserver'],
+  [/名单/, 'list；Service 的端点、端点列表'],
+  [/选择算符/, '标签选择器'],
+  [/报警|警报/, '告警'],
+  [/体面/, '优雅终止'],
   [/多数派|法定|不足半数/, '过半数、不过半数'],
   [/业务容器/, '应用容器'],
-  [/命名空间/, '名字空间'],
+  [/名字空间/, '命名空间'],
   [/退避/, '等待时间加倍'],
   [/伸缩/, '扩缩'],
-  [/垃圾回收/, '垃圾收集'],
+  [/垃圾收集/, '垃圾回收'],
   [/属主引用|所有者/, '属主'],
   [/逐出/, '驱逐'],
   [/缺省/, '默认'],
-  [/选主/, '领导者选举'],
+  [/选主/, 'Leader 选举'],
   [/预备?候选(?!人)|预备候选人/, '预候选人'],
   [/应答|答复/, '响应'],
   [/网页服务器/, 'Web 服务器'],

@@ -25,7 +25,7 @@ export const noOrphans: Check = {
   title: { en: 'No orphan outlives its owner', 'zh-CN': '没有失去属主的孤儿' },
   explains: {
     en: 'Once things are quiet, nothing is left of which every owner is gone: the garbage collector has cleared it away.',
-    'zh-CN': '平静之后，不存在属主已全部消失的对象：垃圾收集器都已清理。',
+    'zh-CN': '平静之后，不存在属主已全部消失的对象：垃圾回收器都已清理。',
   },
   settles: true,
   start: (recorded) => ({ settled: () => orphans(recorded) }),

@@ -44,7 +44,7 @@ export const quotasCounted: Check = {
   title: { en: 'Quotas count what there is', 'zh-CN': '资源配额与实际用量一致' },
   explains: {
     en: 'Once things are quiet, what a ResourceQuota says is used is what the objects of its namespace use.',
-    'zh-CN': '平静之后，ResourceQuota 记录的用量等于其名字空间中对象的实际用量。',
+    'zh-CN': '平静之后，ResourceQuota 记录的用量等于其命名空间中对象的实际用量。',
   },
   settles: true,
   start: (recorded) => ({ settled: () => miscounted(recorded) }),

@@ -118,11 +118,11 @@ class Commits {
 
 export const raftLeaderCompleteness: Check = {
   name: 'raft-leader-completeness',
-  title: { en: 'Leaders have all that was committed', 'zh-CN': '领导者拥有全部已提交的条目' },
+  title: { en: 'Leaders have all that was committed', 'zh-CN': 'Leader 拥有全部已提交的条目' },
   explains: {
     en: 'Whatever was committed is in the log of every later leader, and a leader commits older entries only along with one of its own. A leader without them would undo writes that clients were told of.',
     'zh-CN':
-      '凡已提交的条目，之后每个领导者的日志里都有；旧任期的条目只随本任期的条目一起提交。缺了它们的领导者会撤销客户端已得到确认的写入。',
+      '凡已提交的条目，之后每个 Leader 的日志里都有；旧任期的条目只随本任期的条目一起提交。缺了它们的 Leader 会撤销客户端已得到确认的写入。',
   },
   start: () => new Commits(),
 }

@@ -358,7 +358,7 @@ chapters:
           zh-CN: |-
             `TargetPort` 是 8080，而 nginx 用的是 80，所以访客到了 Pod 门口，全被拒绝。
 
-            另一个常见的错误，是 Service 要找的标签和 Pod 对不上。那样的话，名单是空的。
+            另一个常见的错误，是 Service 要找的标签和 Pod 对不上。那样的话，端点列表是空的。
         look: [kubectl, nodes]
         proof: { kind: output }
         legs:

@@ -70,7 +70,7 @@ chapters:
     title: { en: Two are gone, zh-CN: 停两个 }
     intro:
       en: Stop the second follower. Only the leader is left.
-      zh-CN: 再停掉另一个跟随者，只剩领导者。
+      zh-CN: 再停掉另一个 Follower，只剩 Leader。
     do:
       - fault: { fault: process-down, target: $follower }
         as: two
@@ -95,9 +95,9 @@ chapters:
 
             A leader that doesn't hear from a majority for about a second stops leading. That's called **check quorum**.
           zh-CN: |-
-            领导者的数据是完整的，一两秒后却主动退位。它分不清另外两个是停了，还是断了网、已经另选领导者。怕写出两份不同的数据，干脆不写。
+            Leader 的数据是完整的，一两秒后却主动退位。它分不清另外两个是停了，还是断了网、已经另选 Leader。怕写出两份不同的数据，干脆不写。
 
-            一段时间（选举超时）内联系不上过半数成员，领导者就会退位，这叫 **check quorum**。
+            一段时间（选举超时）内联系不上过半数成员，Leader 就会退位，这叫 **check quorum**。
         look: [etcd]
         legs:
           - { type: process, step: down, target: '/^etcd-/' }
@@ -150,7 +150,7 @@ chapters:
 
             Such an error never tells whether something was saved. Look before you repeat the command.
           zh-CN: |-
-            kube-apiserver 收到了请求，可 etcd 没有领导者，存不进去。等了 34 秒，只好放弃：`context deadline exceeded`。
+            kube-apiserver 收到了请求，可 etcd 没有 Leader，存不进去。等了 34 秒，只好放弃：`context deadline exceeded`。
 
             超时不等于没写进去，只说明结果未知。重试之前，先看一眼。
         look: [kubectl, etcd, nodes]
@@ -229,21 +229,21 @@ chapters:
       - id: elected
         joins: true
         short: { en: elected, zh-CN: 选出 }
-        title: { en: The two have a leader, zh-CN: 两个成员选出了领导者 }
+        title: { en: The two have a leader, zh-CN: 两个成员选出了 Leader }
         text:
           en: The two have a leader.
-          zh-CN: 两个成员选出了领导者。
+          zh-CN: 两个成员选出了 Leader。
         on: { type: raft-state, role: leader }
         after: first-back
       - id: leads-again
         joins: true
-        short: { en: leader, zh-CN: 领导者 }
+        short: { en: leader, zh-CN: Leader }
         title: { en: 'One member is back, and etcd writes again', zh-CN: 恢复一个，etcd 又能写入了 }
         text:
           en: |-
             Two of three make a majority, and within a second or two they have a leader. Nothing is lost: whatever was saved went to two members at least, so one of these two has it.
           zh-CN: |-
-            3 个里又有了 2 个，一两秒内就选出领导者。数据也没丢，因为每次写入至少存进了两个成员，现在这两个里总有一个存着。
+            3 个里又有了 2 个，一两秒内就选出 Leader。数据也没丢，因为每次写入至少存进了两个成员，现在这两个里总有一个存着。
         look: [etcd, nodes]
         on: { type: raft-entry, step: committed }
         after: elected
@@ -351,7 +351,7 @@ challenges:
         stays: true
         when:
           - etcdMembers: [0, 1]
-      - says: { en: 'After that, it has a leader again', zh-CN: 之后，又有了领导者 }
+      - says: { en: 'After that, it has a leader again', zh-CN: 之后，又有了 Leader }
         follows: true
         when:
           - event: { type: process, step: up, target: '/^etcd-/' }
@@ -366,14 +366,14 @@ challenges:
   - id: quick
     title:
       en: Stop two members, and have a leader again within 15 seconds
-      zh-CN: 停掉两个成员，15 秒内重新选出领导者
+      zh-CN: 停掉两个成员，15 秒内重新选出 Leader
     hint:
       en: 'Right-click a member: its menu stops it, and starts it again. The clock goes slowly here.'
       zh-CN: 右键点击一个成员，菜单里可以停止，也可以重新启动。这里的时钟走得很慢。
     from: caught-up
     compare:
       en: In the lesson, etcd was without a leader for more than a minute.
-      zh-CN: 这一课里，etcd 有一分多钟没有领导者。
+      zh-CN: 这一课里，etcd 有一分多钟没有 Leader。
     within: 15s
     goal:
       - says: { en: etcd has lost its majority, zh-CN: etcd 不过半数了 }
@@ -384,7 +384,7 @@ challenges:
         follows: true
         when:
           - event: { type: process, step: up, target: '/^etcd-/' }
-      - says: { en: 'After that, etcd has a leader again', zh-CN: 之后，etcd 又有了领导者 }
+      - says: { en: 'After that, etcd has a leader again', zh-CN: 之后，etcd 又有了 Leader }
         follows: true
         when:
           - etcdMembers: [2, 3]

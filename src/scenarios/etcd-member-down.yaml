@@ -24,27 +24,27 @@ chapters:
     title: { en: Three members, zh-CN: 三个成员 }
     intro:
       en: When the cluster came up, the three members elected one of them.
-      zh-CN: 集群启动时，三个成员选出了一个领导者。
+      zh-CN: 集群启动时，三个成员选出了一个 Leader。
     milestones:
       - id: elected
-        short: { en: leader, zh-CN: 领导者 }
-        title: { en: One of the three leads, zh-CN: 三个成员，一个领导者 }
+        short: { en: leader, zh-CN: Leader }
+        title: { en: One of the three leads, zh-CN: 三个成员，一个 Leader }
         text:
           en: |-
             If all three wrote as they liked, they'd soon disagree. So every write goes to the **leader**, and the leader copies it to the two **followers**. It was elected, with a majority of the votes.
 
             At the start, each member waits for a leader's heartbeat, for a random time. The first one to run out of patience asks for votes. Since then it sends a heartbeat every 100 ms.
           zh-CN: |-
-            三个成员各写各的，很快就对不上了。所以每次写入都先到**领导者**，再由它复制给两个**跟随者**。领导者是投票选出来的，要得到过半数的票。
+            三个成员各写各的，很快就对不上了。所以每次写入都先到 **Leader**，再由它复制给两个 **Follower**。Leader 是投票选出来的，要得到过半数的票。
 
-            启动时，每个成员随机等一段时间，看有没有领导者的心跳。最先等完的请求投票。当选之后，它每 100 毫秒发一次心跳。
+            启动时，每个成员随机等一段时间，看有没有 Leader 的心跳。最先等完的请求投票。当选之后，它每 100 毫秒发一次心跳。
         look: [etcd, nodes]
         on: { type: raft-state, role: leader }
   - id: follower-fails
     title: { en: One is gone, zh-CN: 停一个 }
     intro:
       en: Stop one of the two followers.
-      zh-CN: 停掉两个跟随者中的一个。
+      zh-CN: 停掉两个 Follower 中的一个。
     do:
       - fault: { fault: process-down, target: $follower }
         as: follower
@@ -52,12 +52,12 @@ chapters:
     milestones:
       - id: follower-down
         short: { en: 2 left, zh-CN: 剩 2 个 }
-        title: { en: 'A follower stops, two members are left', zh-CN: 一个跟随者停了，还剩两个 }
+        title: { en: 'A follower stops, two members are left', zh-CN: 一个 Follower 停了，还剩两个 }
         text:
           en: |-
             The leader doesn't do anything about it. It just keeps sending, in case the member comes back.
           zh-CN: |-
-            领导者不用处理什么，只管继续发数据，等它恢复。
+            Leader 不用处理什么，只管继续发数据，等它恢复。
         look: [etcd, nodes]
         on: { type: process, step: down, target: '/^etcd-/' }
     questions:
@@ -72,7 +72,7 @@ chapters:
             right: false
             because:
               en: It's as fast as ever. The leader doesn't wait for the missing one.
-              zh-CN: 和平时一样快，领导者不用等停掉的成员。
+              zh-CN: 和平时一样快，Leader 不用等停掉的成员。
           - id: 'no'
             text: { en: 'No, one is missing', zh-CN: 不能，缺了一个 }
             right: false
@@ -136,7 +136,7 @@ chapters:
 
             After a long time away, that would be too much. Then the member gets a **snapshot** of everything instead.
           zh-CN: |-
-            以前的数据还在它的磁盘上。领导者问清存到了哪里，把后面的补发过去，不用你修什么。
+            以前的数据还在它的磁盘上。Leader 问清存到了哪里，把后面的补发过去，不用你修什么。
 
             如果离开太久，要补的太多，就直接发一份完整的**快照**。
         look: [etcd, nodes]
@@ -147,20 +147,20 @@ chapters:
         after: caught-up
         ask:
           en: Now the leader stops, just as you save something. What happens to your write?
-          zh-CN: 你正要写入，领导者却停了。这次写入会怎样？
+          zh-CN: 你正要写入，Leader 却停了。这次写入会怎样？
         options:
           - id: waits
             text: { en: It has to wait, zh-CN: 得等一会儿 }
             right: true
             because:
               en: Two members are left, but it takes a leader to save something.
-              zh-CN: 还有两个成员，但写入要经过领导者。
+              zh-CN: 还有两个成员，但写入要经过 Leader。
           - id: follower
-            text: { en: A follower takes it, zh-CN: 由跟随者接收 }
+            text: { en: A follower takes it, zh-CN: 由 Follower 接收 }
             right: false
             because:
               en: Followers pass every write on to the leader, and there is none.
-              zh-CN: 跟随者只会转交给领导者，而现在没有领导者。
+              zh-CN: Follower 只会转交给 Leader，而现在没有 Leader。
           - id: fails
             text: { en: It fails at once, zh-CN: 马上失败 }
             right: false
@@ -170,32 +170,32 @@ chapters:
     expect:
       - etcdLeader: true
   - id: leader-fails
-    title: { en: The leader is gone, zh-CN: 停掉领导者 }
+    title: { en: The leader is gone, zh-CN: 停掉 Leader }
     intro:
       en: Stop the leader, just as you save something.
-      zh-CN: 正要写入时，停掉领导者。
+      zh-CN: 正要写入时，停掉 Leader。
     do:
       - fault: { fault: process-down, target: $leader }
         as: leader
       - kubectl: create configmap second
     milestones:
       - id: leader-down
-        short: { en: no leader, zh-CN: 没有领导者 }
-        title: { en: The leader stops, zh-CN: 领导者停止 }
+        short: { en: no leader, zh-CN: 没有 Leader }
+        title: { en: The leader stops, zh-CN: Leader 停止 }
         text:
           en: The leader stops.
-          zh-CN: 领导者停止。
+          zh-CN: Leader 停止。
         on: { type: process, step: down, target: '/^etcd-/' }
         after: caught-up
       - id: asked
         joins: true
         short: { en: write, zh-CN: 写入 }
-        title: { en: 'No leader, so kubectl waits', zh-CN: 没有领导者，kubectl 只好等着 }
+        title: { en: 'No leader, so kubectl waits', zh-CN: 没有 Leader，kubectl 只好等着 }
         text:
           en: |-
             Two of three members are left, and that's still a majority. But neither of them may take the write before they agree on a new leader.
           zh-CN: |-
-            3 个成员还剩 2 个，仍然过半数。但要先选出新的领导者，才能写入。
+            3 个成员还剩 2 个，仍然过半数。但要先选出新的 Leader，才能写入。
         look: [kubectl, etcd]
         legs:
           - { type: process, step: down, target: '/^etcd-/' }
@@ -221,8 +221,8 @@ chapters:
         after: pre-vote
       - id: new-leader
         joins: true
-        short: { en: new leader, zh-CN: 新领导者 }
-        title: { en: The other two elect a new leader, zh-CN: 剩下两个选出新的领导者 }
+        short: { en: new leader, zh-CN: 新 Leader }
+        title: { en: The other two elect a new leader, zh-CN: 剩下两个选出新的 Leader }
         text:
           en: |-
             For a second, no heartbeat came. So one of the two asks for votes. With its own and the other's, it has two of three. Only a member that has everything can win, so nothing is lost.
@@ -244,7 +244,7 @@ chapters:
 
             It can end less well. kubectl may answer `etcdserver: request timed out`. Then you type the line again.
           zh-CN: |-
-            选举只用了 1 秒，可跟随者已经把写入转给了停掉的领导者。等到 7 秒超时，kube-apiserver 重试才成功。访客根本没等，因为打开页面用不着 etcd。
+            选举只用了 1 秒，可 Follower 已经把写入转给了停掉的 Leader。等到 7 秒超时，kube-apiserver 重试才成功。访客根本没等，因为打开页面用不着 etcd。
 
             也可能没这么顺利，kubectl 会报 `etcdserver: request timed out`，再执行一次就行。
         look: [kubectl, etcd, nodes]
@@ -256,26 +256,26 @@ chapters:
         after: goes-on
         ask:
           en: The old leader comes back. Who leads now?
-          zh-CN: 旧领导者恢复以后，由谁领导？
+          zh-CN: 旧 Leader 恢复以后，谁是 Leader？
         options:
           - id: old
             text: { en: The old one, zh-CN: 旧的 }
             right: false
             because:
               en: It starts as a follower, like every member.
-              zh-CN: 每个成员启动时都是跟随者，它也一样。
+              zh-CN: 每个成员启动时都是 Follower，它也一样。
           - id: new
             text: { en: The new one, zh-CN: 新的 }
             right: true
             because:
               en: A leader stays as long as a majority hears from it.
-              zh-CN: 只要和过半数成员保持联系，领导者就不换。
+              zh-CN: 只要和过半数成员保持联系，Leader 就不换。
           - id: both
             text: { en: Both of them, zh-CN: 两个一起 }
             right: false
             because:
               en: There's only ever one, or they'd write different things.
-              zh-CN: 领导者只能有一个，否则会写出不同的内容。
+              zh-CN: Leader 只能有一个，否则会写出不同的内容。
     expect:
       - output: { exitCode: 0 }
       - etcdLeader: true
@@ -283,32 +283,32 @@ chapters:
     title: { en: All three, zh-CN: 三个都在 }
     intro:
       en: Start the old leader again.
-      zh-CN: 重新启动旧领导者。
+      zh-CN: 重新启动旧 Leader。
     do:
       - heal: leader
       - wait: 1s
     milestones:
       - id: old-back
         short: { en: back, zh-CN: 恢复 }
-        title: { en: The old leader is back, zh-CN: 旧领导者恢复 }
+        title: { en: The old leader is back, zh-CN: 旧 Leader 恢复 }
         text:
           en: The old leader starts.
-          zh-CN: 旧领导者启动。
+          zh-CN: 旧 Leader 启动。
         on: { type: process, step: up, target: $leader-down.target }
         after: goes-on
       - id: old-caught-up
         joins: true
         short: { en: catches up, zh-CN: 补上 }
-        title: { en: The old leader is a follower now, zh-CN: 旧领导者成了跟随者 }
+        title: { en: The old leader is a follower now, zh-CN: 旧 Leader 成了 Follower }
         text:
           en: |-
             The new leader sends it what it missed, and there are three complete copies again. So the next member may fail.
 
             What if the old leader had written something on its own, without a majority? It would drop that now. kubectl was never told that it was saved.
           zh-CN: |-
-            新的领导者把落下的部分补发过去，又有了三份完整的数据。再坏一个也不怕。
+            新的 Leader 把落下的部分补发过去，又有了三份完整的数据。再坏一个也不怕。
 
-            如果旧领导者独自写过什么，没有过半数成员存好，现在就会丢掉。kubectl 也从没收到过“已保存”。
+            如果旧 Leader 独自写过什么，没有过半数成员存好，现在就会丢掉。kubectl 也从没收到过“已保存”。
         look: [etcd, nodes]
         on: { type: raft-entry, step: persisted, process: $leader-down.target }
         after: old-back
@@ -322,7 +322,7 @@ recap:
   - lead: { en: 1 s, zh-CN: 1 秒 }
     text:
       en: The leader was gone for that long. Then the other two had elected a new one.
-      zh-CN: 领导者停了，只过了这么久，剩下的两个就选出了新的。
+      zh-CN: Leader 停了，只过了这么久，剩下的两个就选出了新的。
   - lead: { en: 0 lost, zh-CN: 0 次丢失 }
     text:
       en: Every saved write is still there, and both members have caught up.
@@ -331,14 +331,14 @@ challenges:
   - id: make-one-lead
     title:
       en: Make another member the leader, with all three running in the end
-      zh-CN: 换一个成员当领导者，最后三个都在运行
+      zh-CN: 换一个成员当 Leader，最后三个都在运行
     hint:
       en: On a real machine, `etcdctl move-leader` hands over the lead. Here, stop the leader for a moment.
-      zh-CN: 在真实的机器上，可以用 `etcdctl move-leader` 移交。这里把领导者停一会儿就行。
+      zh-CN: 在真实的机器上，可以用 `etcdctl move-leader` 移交。这里把 Leader 停一会儿就行。
     from: old-caught-up
     compare:
       en: 'In the lesson, the election took 1 s.'
-      zh-CN: 这一课里，1 秒后就有了新的领导者。
+      zh-CN: 这一课里，1 秒后就有了新的 Leader。
     goal:
       - says: { en: The members have voted again, zh-CN: 成员重新投了票 }
         when:
@@ -346,7 +346,7 @@ challenges:
       - says: { en: You stopped one and started it again, zh-CN: 你停掉的成员又启动了 }
         when:
           - event: { type: process, step: up, target: '/^etcd-/' }
-      - says: { en: etcd has a new leader, zh-CN: etcd 有了新的领导者 }
+      - says: { en: etcd has a new leader, zh-CN: etcd 有了新的 Leader }
         when:
           - event: { type: raft, inner: MsgVote }
           - etcdLeader: true
@@ -356,7 +356,7 @@ challenges:
       zh-CN: 趁 etcd-1 不在写入内容，最后让它补上
     hint:
       en: '`kubectl create configmap news` saves something small. The leader does the rest, once etcd-1 is back.'
-      zh-CN: '`kubectl create configmap news` 可以写入一点东西。etcd-1 恢复后，领导者会补发。'
+      zh-CN: '`kubectl create configmap news` 可以写入一点东西。etcd-1 恢复后，Leader 会补发。'
     from: old-caught-up
     compare:
       en: 'In the lesson, catching up took a tenth of a second.'

@@ -61,7 +61,7 @@ chapters:
           en: |-
             The **leader** passes your write on to both followers, and each of the three has a disk of its own. So a single dead disk can't lose it.
           zh-CN: |-
-            **领导者**把写入发给两个跟随者，三个成员各存到自己的磁盘上。坏掉任何一块，数据都还在。
+            **Leader** 把写入发给两个 Follower，三个成员各存到自己的磁盘上。坏掉任何一块，数据都还在。
         look: [kubectl, etcd]
         legs:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
@@ -94,7 +94,7 @@ chapters:
         after: fast
         ask:
           en: Now one follower's disk needs 200 ms. Your write goes in through the leader. How long do you wait?
-          zh-CN: 一个跟随者的磁盘写一次要 200 毫秒。你的写入直接交给领导者，要等多久？
+          zh-CN: 一个 Follower 的磁盘写一次要 200 毫秒。你的写入直接交给 Leader，要等多久？
         options:
           - id: as-before
             text: { en: 'A few ms, as before', zh-CN: 几毫秒，和之前一样 }
@@ -115,10 +115,10 @@ chapters:
               en: Times aren't averaged. This write goes to all three, and two are enough.
               zh-CN: 不是取平均。这次写入发给三个成员，两个存好就够。
   - id: one-slow
-    title: { en: "A follower's disk", zh-CN: 跟随者的磁盘 }
+    title: { en: "A follower's disk", zh-CN: Follower 的磁盘 }
     intro:
       en: Slow one follower's disk, and save something again.
-      zh-CN: 让一个跟随者的磁盘变慢，再写入一次。
+      zh-CN: 让一个 Follower 的磁盘变慢，再写入一次。
     do:
       - fault: { fault: disk-slow, target: $follower, milliseconds: 200 }
         as: first-disk
@@ -133,7 +133,7 @@ chapters:
 
             Here, kube-apiserver stays with one member. A real one that's given all three addresses takes them in turn, and every third write would be slow. With kubeadm, each kube-apiserver asks the member on its own machine.
           zh-CN: |-
-            慢的跟随者也会存好，只是晚一点，那时你早就拿到结果了。只有直接交给这个成员的请求，才要等它的磁盘。
+            慢的 Follower 也会存好，只是晚一点，那时你早就拿到结果了。只有直接交给这个成员的请求，才要等它的磁盘。
 
             这里的 kube-apiserver 固定找一个成员。真实的 kube-apiserver 如果配了三个地址，会轮流找，于是每三次写入就有一次慢。用 kubeadm 安装时，它只找本机的成员。
         look: [kubectl, etcd]
@@ -150,25 +150,25 @@ chapters:
         after: still-fast
         ask:
           en: Now it's the leader's disk that needs 200 ms. How long do you wait?
-          zh-CN: 换成领导者的磁盘，每次写入要 200 毫秒。你要等多久？
+          zh-CN: 换成 Leader 的磁盘，每次写入要 200 毫秒。你要等多久？
         options:
           - id: as-before
             text: { en: A few ms again, zh-CN: 还是几毫秒 }
             right: false
             because:
               en: Both followers have it at once, but the leader answers only after its own write.
-              zh-CN: 两个跟随者马上就存好了，可领导者要等自己写完才返回结果。
+              zh-CN: 两个 Follower 马上就存好了，可 Leader 要等自己写完才返回结果。
           - id: as-the-disk
             text: { en: Some 200 ms, zh-CN: 200 毫秒左右 }
             right: true
             because:
               en: The leader answers only after its own write.
-              zh-CN: 领导者要等自己写完，才返回结果。
+              zh-CN: Leader 要等自己写完，才返回结果。
   - id: leader-slow
-    title: { en: The leader's disk, zh-CN: 领导者的磁盘 }
+    title: { en: The leader's disk, zh-CN: Leader 的磁盘 }
     intro:
       en: Slow the leader's disk instead, and save something again.
-      zh-CN: 换成让领导者的磁盘变慢，再写入一次。
+      zh-CN: 换成让 Leader 的磁盘变慢，再写入一次。
     do:
       - fault: { fault: disk-slow, target: $leader, milliseconds: 200 }
         as: second-disk
@@ -177,16 +177,16 @@ chapters:
     milestones:
       - id: slow
         short: { en: slow, zh-CN: 变慢了 }
-        title: { en: A slow leader makes everything slow, zh-CN: 领导者一慢，整个集群都慢 }
+        title: { en: A slow leader makes everything slow, zh-CN: Leader 一慢，整个集群都慢 }
         text:
           en: |-
             It's a single disk again, but every write goes through the leader. So now every change in the cluster takes 200 ms, yours and those of all components.
 
             Two slow followers do the same: one fast member of three is no majority. A good disk needs about 1 ms for a write. Shared and spinning disks need much longer, and that's the most common reason for a slow etcd.
           zh-CN: |-
-            还是只有一块磁盘慢，可每次写入都要经过领导者。现在，集群里的每个改动都要 200 毫秒，不管是你还是各个组件发出的。
+            还是只有一块磁盘慢，可每次写入都要经过 Leader。现在，集群里的每个改动都要 200 毫秒，不管是你还是各个组件发出的。
 
-            两个跟随者都慢，结果也一样，因为 3 个里只剩 1 个快的，不过半数。好磁盘写一次约 1 毫秒，和别人共用的磁盘、机械硬盘要慢得多。etcd 变慢，多半是这个原因。
+            两个 Follower 都慢，结果也一样，因为 3 个里只剩 1 个快的，不过半数。好磁盘写一次约 1 毫秒，和别人共用的磁盘、机械硬盘要慢得多。etcd 变慢，多半是这个原因。
         look: [kubectl, etcd]
         legs:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
@@ -288,7 +288,7 @@ recap:
     text:
       en: A write counts when two of three members have it on disk. They don't wait for the third.
       zh-CN: 3 个成员里有 2 个存进磁盘，写入就算成功。不用等第三个。
-  - lead: { en: 1 leader, zh-CN: 1 个领导者 }
+  - lead: { en: 1 leader, zh-CN: 1 个 Leader }
     text:
       en: Every write goes through it. When its disk is slow, the whole cluster is.
       zh-CN: 每次写入都经过它。它的磁盘一慢，整个集群都慢。
@@ -315,16 +315,16 @@ challenges:
   - id: without-the-leader
     title:
       en: Make writes slow without touching the leader's disk, and time one
-      zh-CN: 不碰领导者的磁盘，也让写入变慢，再计时
+      zh-CN: 不碰 Leader 的磁盘，也让写入变慢，再计时
     hint:
       en: 'Two of three have to save each write. Right-click a member of etcd, open “More ways to break it…”, and choose “Slow the disk”. Then measure: `time kubectl create configmap test`'
       zh-CN: 每次写入要 3 个里的 2 个存好。右键点击 etcd 成员，打开“更多故障……”，选“磁盘变慢”。然后计时：`time kubectl create configmap test`
     from: side-by-side
     compare:
       en: In the lesson, one slow follower wasn't enough.
-      zh-CN: 这一课里，只有一个跟随者慢还不够。
+      zh-CN: 这一课里，只有一个 Follower 慢还不够。
     goal:
       - output: { stderr: 'real\s+0m0\.[1-9]' }
-    broken: { en: The leader's disk became slow, zh-CN: 领导者的磁盘变慢了 }
+    broken: { en: The leader's disk became slow, zh-CN: Leader 的磁盘变慢了 }
     keep:
       - never: { type: fault, step: injected, target: etcd-1 }

@@ -31,7 +31,7 @@ chapters:
         title: { en: One window asks for the Pods, zh-CN: 一个窗口查询 Pod }
         text:
           en: It gets the whole list.
-          zh-CN: 它收到整份名单。
+          zh-CN: 它收到完整的列表。
         on: { type: output, stdout: /Running/ }
       - id: asks
         joins: true
@@ -43,9 +43,9 @@ chapters:
 
             The program `watch` repeats a command and shows the result. It has nothing to do with the watch that comes next.
           zh-CN: |-
-            同一个问题，一遍遍地问，每次都收到整份名单。这叫**轮询**（polling）。这样可行，很多程序就是这么做的。
+            同一个问题，一遍遍地问，每次都收到完整的列表。这叫**轮询**（polling）。这样可行，很多程序就是这么做的。
 
-            这里的 `watch` 程序只是反复执行命令，和下面要讲的监视（watch）没有关系。
+            这里的 `watch` 程序只是反复执行命令，和下面要讲的监听（watch）没有关系。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
         legs:
@@ -59,18 +59,18 @@ chapters:
     title: { en: Ask once, zh-CN: 只问一次 }
     intro:
       en: Your second window gets the list once, and stays on the line.
-      zh-CN: 第二个窗口只取一次名单，然后一直连着。
+      zh-CN: 第二个窗口只 list 一次，然后一直连着。
     do:
       - kubectl: kubectl get pods --watch
         background: true
     milestones:
       - id: listens
         short: { en: listens, zh-CN: 听着 }
-        title: { en: The other gets one list and stays on the line, zh-CN: 另一个只取一次名单，然后一直连着 }
+        title: { en: The other gets one list and stays on the line, zh-CN: 另一个只 list 一次，然后一直连着 }
         text:
           en: |-
             It got the same list, with a version number on it. Its second and last request says: tell me what changes **after this version**. That's a **watch**, and every component of the cluster does it this way.
-          zh-CN: 它收到同样的名单，上面带着版本号。它再发最后一个请求，只要**这个版本之后**的变化，这叫**监视**（watch）。集群的所有组件都是这样做的。
+          zh-CN: 它收到同样的列表，上面带着版本号。它再发最后一个请求，只要**这个版本之后**的变化，这叫**监听**（watch）。集群的所有组件都是这样做的。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
         legs:
@@ -91,7 +91,7 @@ chapters:
             right: false
             because:
               en: A watcher never has to ask again.
-              zh-CN: 监视的窗口不用再问，有变化自然会收到。
+              zh-CN: 监听的窗口不用再问，有变化自然会收到。
           - id: one
             text: { en: 0 and 0, zh-CN: 0 个和 0 个 }
             right: false
@@ -139,11 +139,11 @@ chapters:
     milestones:
       - id: told
         short: { en: told, zh-CN: 得知 }
-        title: { en: The watching window knows at once, zh-CN: 监视的窗口马上就知道了 }
+        title: { en: The watching window knows at once, zh-CN: 监听的窗口马上就知道了 }
         text:
           en: |-
             The new Pod is saved, and a few milliseconds later the news is there: one line, not the whole list. The scheduler got it at the same moment and can pick a node right away.
-          zh-CN: 新 Pod 一存进 etcd，监视 Pod 的组件几毫秒内就收到通知，而且只有一行。调度器也同时收到，马上就能挑节点。
+          zh-CN: 新 Pod 一存进 etcd，监听 Pod 的组件几毫秒内就收到通知，而且只有一行。调度器也同时收到，马上就能挑节点。
         look: [kubectl, kube-scheduler-1]
         proof: { kind: conversations }
         legs:
@@ -158,7 +158,7 @@ chapters:
         text:
           en: |-
             It had to wait for its next question, and got the whole list again for one new Pod. Should it ask more often? Then kube-apiserver would be busy answering. A watch is faster **and** cheaper.
-          zh-CN: 它要等到下一次才问，为了一个新 Pod，又收到整份名单。问得更勤也行，可 kube-apiserver 就忙不过来了。监视既更快，**又**更省。
+          zh-CN: 它要等到下一次才问，为了一个新 Pod，又收到完整的列表。问得更勤也行，可 kube-apiserver 就忙不过来了。监听既更快，**又**更省。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
         legs:
@@ -279,9 +279,9 @@ chapters:
 
             When a watch ends in the normal way, there's no need for the list: the component names the last version it saw, and gets every change since then. If that version is too old, the answer is `410 Gone`, and it reads the list after all.
           zh-CN: |-
-            它重新读了一遍自己的名单，也就是 node-1 上的 Pod。其中一个要删除，于是它停掉容器。kube-apiserver 不用记着 node-1 错过了什么。
+            它重新 list 了一遍 node-1 上的 Pod。其中一个要删除，于是它停掉容器。kube-apiserver 不用记着 node-1 错过了什么。
 
-            监视如果是正常结束的，就不用重读名单：组件报出最后见到的版本号，就能收到之后的所有变化。版本太旧时，会返回 `410 Gone`，这才要重读名单。
+            监听如果是正常结束的，就不用重新 list：组件报出最后见到的版本号，就能收到之后的所有变化。版本太旧时，会返回 `410 Gone`，这才要重新 list。
         look: [kube-apiserver-1, node-1]
         legs:
           - { type: response, to: node-1/kubelet, method: GET, resource: pods }
@@ -293,10 +293,10 @@ chapters:
       - pods: { prefix: shop-, ready: true, count: 4 }
       - pods: { prefix: shop-, deleting: true, count: 0 }
 recap:
-  - lead: { en: 1 list, zh-CN: 1 份名单 }
+  - lead: { en: 1 list, zh-CN: 1 次 list }
     text:
       en: A component reads it once. After that, a **watch** brings only what changes.
-      zh-CN: 组件只读一次，之后由**监视**送来变化。
+      zh-CN: 组件只读一次，之后由**监听**送来变化。
   - lead: { en: 30 to 0, zh-CN: 30 比 0 }
     text:
       en: That many requests in a quiet minute. Polling asks even when nothing happens.
@@ -304,7 +304,7 @@ recap:
   - lead: { en: 45 s, zh-CN: 45 秒 }
     text:
       en: If its checks get no reply for that long, a component drops the line, reads the list again, and is up to date.
-      zh-CN: 这么久连检查都没有响应，组件就放弃旧连接，再读一遍名单，就又是最新的了。
+      zh-CN: 这么久连检查都没有响应，组件就放弃旧连接，再 list 一遍，就又是最新的了。
 challenges:
   - id: deaf
     title:
@@ -345,7 +345,7 @@ challenges:
       en: In the lesson, a Pod was added.
       zh-CN: 这一课里，是多了一个 Pod。
     goal:
-      - says: { en: A watch of yours saw a Pod go, zh-CN: 你的监视收到 Pod 离开的通知 }
+      - says: { en: A watch of yours saw a Pod go, zh-CN: 你的监听收到 Pod 离开的通知 }
         when:
           - event: { type: watch, event: DELETED, to: kubectl }
       - says: { en: No Pod of the shop is left, zh-CN: shop 一个 Pod 都不剩 }

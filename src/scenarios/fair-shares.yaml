@@ -76,7 +76,7 @@ chapters:
           en: |-
             Each team has a **namespace** of its own, so both can call something `web` without a clash. But that only divides names, not machines. The lab came first and took them all.
           zh-CN: |-
-            两个团队各有一个**名字空间**（namespace），同名也不冲突。但名字空间只管名字，不划分机器。实验室先来，就把机器占满了。
+            两个团队各有一个**命名空间**（namespace），同名也不冲突。但命名空间只管名字，不划分机器。实验室先来，就把机器占满了。
         look: [kube-scheduler-1, owners, nodes]
         legs:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
@@ -125,7 +125,7 @@ chapters:
           en: |-
             A **ResourceQuota** holds for one namespace. It can limit Pods, CPU, memory, disks and more. From now on, each new Pod is counted before it's saved.
           zh-CN: |-
-            **ResourceQuota** 管一个名字空间，可以限制 Pod、CPU、内存、磁盘等。从现在起，新建 Pod 都要先查配额，超了就不创建。
+            **ResourceQuota** 管一个命名空间，可以限制 Pod、CPU、内存、磁盘等。从现在起，新建 Pod 都要先查配额，超了就不创建。
         look: [kubectl, owners, nodes]
         proof: { kind: output }
         legs:
@@ -300,13 +300,13 @@ chapters:
             right: false
             because:
               en: Her Role only counts in the lab's namespace. A ClusterRole can count everywhere.
-              zh-CN: 她的角色只在实验室的名字空间里有效。要处处有效，得用 ClusterRole。
+              zh-CN: 她的角色只在实验室的命名空间里有效。要处处有效，得用 ClusterRole。
           - id: 'no'
             text: { en: 'No, only those of the lab', zh-CN: 不能，只能看实验室的 }
             right: true
             because:
               en: A Role only counts in its own namespace.
-              zh-CN: 角色只在自己的名字空间里有效。
+              zh-CN: 角色只在自己的命名空间里有效。
   - id: next-door
     title: { en: Next door, zh-CN: 隔壁 }
     intro:
@@ -331,7 +331,7 @@ chapters:
         on: { type: output, stdout: '/^no/' }
         after: allowed
 recap:
-  - lead: { en: Namespace, zh-CN: 名字空间 }
+  - lead: { en: Namespace, zh-CN: 命名空间 }
     text:
       en: It divides names. To limit a team's share of the machines, you need a quota.
       zh-CN: 只划分名字。要限制各自用多少，还得有配额。

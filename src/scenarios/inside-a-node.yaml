@@ -239,7 +239,7 @@ chapters:
           en: |-
             The kubelet compares two lists. kube-apiserver says what should run here, and containerd says what does. One container is missing, so it has to be started. That's what a kubelet does all day.
           zh-CN: |-
-            kubelet 对照两份名单：该运行什么，看 kube-apiserver；实际在运行什么，看 containerd。少一个，就启动一个。它整天忙的就是这件事。
+            kubelet 对照两份列表：该运行什么，看 kube-apiserver；实际在运行什么，看 containerd。少一个，就启动一个。它整天忙的就是这件事。
         look: [programs, node-1]
         legs:
           - { type: process, step: up, target: node-1/kubelet }

@@ -6,7 +6,7 @@ about:
     The **control plane** decides what runs where. Here it has three machines, each with an apiserver, controllers and a scheduler. Cut the
     power to one, then to all. Will your shop still sell?
   zh-CN: >-
-    **控制平面**决定什么在哪里运行。这里有三台机器，每台都有 kube-apiserver、控制器和调度器。先断一台的电，再全部断电。小店还能营业吗？
+    **控制平面**（Master）决定什么在哪里运行。这里有三台机器，每台都有 kube-apiserver、控制器和调度器。先断一台的电，再全部断电。小店还能营业吗？
 seed: 7
 topology: { controlPlanes: 3, etcd: 3, nodes: 3 }
 settle: 20s
@@ -23,12 +23,12 @@ chapters:
     title: { en: Three machines, zh-CN: 三台机器 }
     intro:
       en: Ask the cluster who leads.
-      zh-CN: 看看由哪台机器领导。
+      zh-CN: 看看哪台机器是 Leader。
     do:
       - kubectl: get leases kube-controller-manager kube-scheduler -n kube-system
     milestones:
       - id: leases
-        short: { en: who leads, zh-CN: 领导者 }
+        short: { en: who leads, zh-CN: Leader }
         title: { en: 'One works, two wait', zh-CN: 一台干活，两台待命 }
         text:
           en: |-
@@ -38,22 +38,22 @@ chapters:
           zh-CN: |-
             三个 kube-apiserver 都在响应。但如果有两组控制器，同一个 Pod 会补两次。所以只有持有**租约**（Lease）的一组干活，每 2 秒续一次期。
 
-            调度器也是这样，有自己的租约，领导者可以在另一台机器上。
+            调度器也是这样，有自己的租约，Leader 可以在另一台机器上。
         look: [control-plane, kubectl]
         proof: { kind: output }
         on: { type: output, stdout: /kube-controller-manager/ }
   - id: one-fails
-    title: { en: The leader dies, zh-CN: 领导者断电 }
+    title: { en: The leader dies, zh-CN: Leader 断电 }
     intro:
       en: Cut the power to the machine that leads.
-      zh-CN: 切断领导者那台机器的电源。
+      zh-CN: 切断 Leader 所在机器的电源。
     do:
       - fault: { fault: host-down, target: $hostOfLeader(kube-controller-manager) }
         as: first
     milestones:
       - id: dark
         short: { en: dark, zh-CN: 断电 }
-        title: { en: The leading controllers are gone, zh-CN: 领头的控制器断电了 }
+        title: { en: The leading controllers are gone, zh-CN: Leader 所在的机器断电了 }
         text:
           en: |-
             The other two machines are fine, but their controllers still see a valid Lease. So they keep waiting. Your visitors never use the control plane anyway.
@@ -80,13 +80,13 @@ chapters:
             right: true
             because:
               en: Any apiserver can save it, but only leading controllers create the Pod.
-              zh-CN: 哪个 kube-apiserver 都能存，但要等控制器有了领导者，才会创建 Pod。
+              zh-CN: 哪个 kube-apiserver 都能存，但要等控制器有了 Leader，才会创建 Pod。
           - id: at-once
             text: { en: It runs at once, zh-CN: 马上就运行 }
             right: false
             because:
               en: It's saved, but the controllers that would create the Pod aren't allowed to yet.
-              zh-CN: 存是存好了，可控制器还没有领导者，不会创建 Pod。
+              zh-CN: 存是存好了，可控制器还没有 Leader，不会创建 Pod。
   - id: wish
     title: { en: One more copy, zh-CN: 加一个副本 }
     intro:
@@ -116,18 +116,18 @@ chapters:
           en: |-
             For 15 seconds the Lease wasn't renewed. Why wait so long? The old leader could be alive and just slow, and two must never work at once.
           zh-CN: |-
-            租约 15 秒没有续期，才能由别的控制器接手。为什么等这么久？原来的领导者也许只是慢，而两组绝不能同时干活。
+            租约 15 秒没有续期，才能由别的控制器接手。为什么等这么久？原来的 Leader 也许只是慢，而两组绝不能同时干活。
         look: [control-plane]
         on: { type: leadership, lease: kube-controller-manager, leader: 'true' }
         after: stored
       - id: third
         short: { en: a new Pod, zh-CN: 新的 Pod }
-        title: { en: The new leader creates the third Pod, zh-CN: 新领导者创建第三个 Pod }
+        title: { en: The new leader creates the third Pod, zh-CN: 新 Leader 创建第三个 Pod }
         text:
           en: |-
             It reads the records: three wanted, two there. You don't have to repeat the command, because it was never lost.
           zh-CN: |-
-            新领导者一查记录，要 3 个，只有 2 个，就补了一个。你的要求一直存着，不用再执行一遍命令。
+            新 Leader 一查记录，要 3 个，只有 2 个，就补了一个。你的要求一直存着，不用再执行一遍命令。
         look: [control-plane]
         on: { type: storage, op: put, resource: pods, object: '/^default\/shop-/', phase: Pending, node: '' }
         after: takes-over
@@ -138,7 +138,7 @@ chapters:
           en: |-
             You lost the leader, and all it cost you was a short wait. Your visitors lost nothing.
           zh-CN: |-
-            领导者断电，你只是多等了十几秒，访客一个也没丢。
+            Leader 断电，你只是多等了十几秒，访客一个也没丢。
         look: [control-plane, nodes]
         on: { type: storage, op: put, resource: deployments, object: default/shop, readyReplicas: '3' }
         after: third
@@ -226,7 +226,7 @@ chapters:
         after: blind
       - id: leads-again
         joins: true
-        short: { en: leads, zh-CN: 领导 }
+        short: { en: leads, zh-CN: Leader }
         title: { en: One machine is enough, zh-CN: 一台就够 }
         text:
           en: |-
@@ -245,7 +245,7 @@ chapters:
       - event: { type: leadership, lease: kube-scheduler, leader: 'true' }
       - pods: { prefix: shop-, phase: Running, ready: true, count: 3 }
 recap:
-  - lead: { en: 1 leader, zh-CN: 1 个领导者 }
+  - lead: { en: 1 leader, zh-CN: 1 个 Leader }
     text:
       en: Only one set of controllers works at a time. The others wait for its Lease.
       zh-CN: 同一时间只有一组控制器干活，其余的等着接手租约。
@@ -261,10 +261,10 @@ challenges:
   - id: choose-leader
     title:
       en: Make control-plane-3 lead the controllers
-      zh-CN: 让 control-plane-3 上的控制器领导
+      zh-CN: 让 control-plane-3 上的控制器成为 Leader
     hint:
       en: You can't appoint a leader. But a machine without power can't take the Lease.
-      zh-CN: 领导者没法指定。不过，断了电的机器拿不到租约。
+      zh-CN: Leader 没法指定。不过，断了电的机器拿不到租约。
     from: leads-again
     compare:
       en: In the lesson, it took some 15 s until another one led.

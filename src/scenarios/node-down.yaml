@@ -177,7 +177,7 @@ chapters:
           zh-CN: |-
             **Service** 只把访客转给就绪的 Pod，现在一个也没有，于是直接拒绝。比一直等着好，但小店还是关着。
 
-            Pod 的地址写在 **EndpointSlice** 里。断电的 Pod 还在名单上，只是标着 `ready: false`。各节点的 kube-proxy 照名单写规则，由内核转发。
+            Pod 的地址写在 **EndpointSlice** 里。断电的 Pod 还在端点列表里，只是标着 `ready: false`。各节点的 kube-proxy 照列表写规则，由内核转发。
         look: [records, nodes]
         on: { type: storage, op: put, resource: deployments, object: default/web, readyReplicas: '0' }
         from: not-ready

@@ -58,9 +58,9 @@ chapters:
 
             Only kube-apiserver talks to etcd.
           zh-CN: |-
-            启动时，每个组件都先向 kube-apiserver 要一份清单，这叫 **list**。然后连接一直开着，有变化就收到通知，这叫**监视**（watch）。所以不用反复去问。
+            启动时，每个组件都先向 kube-apiserver 要一份清单，这叫 **list**。然后连接一直开着，有变化就收到通知，这叫**监听**（watch）。所以不用反复去问。
 
-            图中的虚线就是这些连接。kubelet 只问自己这台机器的 Pod。清单带有版本号，监视从这个版本接着开始，中间不会漏掉变化。监视结束了，新的就从最后见到的版本接上；如果那个版本太旧，或者连接失去了响应，就重新 list 一遍。
+            图中的虚线就是这些连接。kubelet 只问自己这台机器的 Pod。清单带有版本号，监听从这个版本接着开始，中间不会漏掉变化。监听结束了，新的就从最后见到的版本接上；如果那个版本太旧，或者连接失去了响应，就重新 list 一遍。
 
             只有 kube-apiserver 会访问 etcd。
         look: [control-plane, node-1, node-2, node-3]
@@ -78,7 +78,7 @@ chapters:
           - { type: request, from: node-2/kubelet, resource: pods, watch: 'true' }
           - { type: request, from: node-3/kubelet, resource: pods, watch: 'true' }
   - id: submit
-    title: { en: Your request is saved, zh-CN: 要求存进账本 }
+    title: { en: Your request is saved, zh-CN: 要求存进 etcd }
     intro:
       en: Ask for one copy of web.
       zh-CN: 要一份 web。
@@ -130,7 +130,7 @@ chapters:
           zh-CN: |-
             kube-apiserver 把你的要求存进 **etcd**。三个成员里有两个写进磁盘，就已经算成功，不用等第三个，它随后会跟上。从现在起，断电也丢不了。
 
-            其中一个成员是领导者：它接受写入，再复制给其他成员。这套规则叫 **Raft**。过半数就够，所以坏掉一个成员也不会丢数据。
+            其中一个成员是 Leader：它接受写入，再复制给其他成员。这套规则叫 **Raft**。过半数就够，所以坏掉一个成员也不会丢数据。
         look: [kube-apiserver-1, etcd]
         proof: { kind: members }
         on: { type: storage, op: put, resource: replicasets, fresh: 'true' }
@@ -139,7 +139,7 @@ chapters:
     title: { en: One copy is missing, zh-CN: 还差一份 }
     intro:
       en: kube-apiserver sends the news to every component that watches ReplicaSets.
-      zh-CN: kube-apiserver 通知所有监视 ReplicaSet 的组件。
+      zh-CN: kube-apiserver 通知所有监听 ReplicaSet 的组件。
     milestones:
       - id: '3'
         short: { en: notice, zh-CN: 通知 }
@@ -159,9 +159,9 @@ chapters:
 
             Kubernetes calls this **reconciling**. A controller doesn't care what happened before, only about the difference now. That's why it also finds its way after a crash. All the controllers run in one program, kube-controller-manager.
           zh-CN: |-
-            要 1 份，有 0 份。**控制器**的工作就是找出差别再补上，所以它要创建一个 Pod。它不停地对账，集群才能一直是你要的样子。
+            要 1 份，有 0 份。**控制器**的工作就是找出差别再补上，所以它要创建一个 Pod。它不停地对比，集群才能一直是你要的样子。
 
-            这叫**协调**（reconcile）。控制器不管之前发生过什么，只看现在差多少，所以崩溃重启之后也能接着干。各种控制器都在同一个程序里运行，叫控制器管理器（controller-manager）。
+            这叫**调谐**（reconcile）。控制器不管之前发生过什么，只看现在差多少，所以崩溃重启之后也能接着干。各种控制器都在同一个程序里运行，叫控制器管理器（controller-manager）。
         on: { type: reconcile, step: start, controller: replicaset-controller, key: default/web }
         from: '3'
       - id: '5'
@@ -226,7 +226,7 @@ chapters:
         text:
           en: |-
             That's what the **scheduler** watches for. The machines, or **nodes**, see nothing yet: each kubelet only watches for Pods that carry its own node's name. This Pod carries none.
-          zh-CN: '**调度器**监视的就是这种 Pod。各个节点还什么都没收到，因为 kubelet 只监视写着自己节点名的 Pod，而这个 Pod 还没有节点名。'
+          zh-CN: '**调度器**监听的就是这种 Pod。各个节点还什么都没收到，因为 kubelet 只监听写着自己节点名的 Pod，而这个 Pod 还没有节点名。'
         look: [kube-scheduler-1, nodes]
         on: { type: watch, event: ADDED, resource: pods, toKind: kube-scheduler }
         from: '6'
@@ -239,7 +239,7 @@ chapters:
 
             Free CPU is one of many things it looks at. Memory, ports, taints and the Pod's own rules count, too. Each score is 0 to 100, times a weight. The highest sum wins, and a tie is decided by lot.
           zh-CN: |-
-            调度器先**过滤**（预选），node-3 放不下，出局。再**打分**（优选），剩下的节点里 node-1 最空。它算的是 Pod 请求了多少，不是用了多少。全靠计算，不用问节点。
+            调度器先**预选**（filter），node-3 放不下，出局。再**优选**（score），给剩下的打分，node-1 最高。它算的是 Pod 请求了多少，不是用了多少。全靠计算，不用问节点。
 
             除了 CPU，它还看内存、端口、污点和 Pod 自己的要求。每一项打 0 到 100 分，乘以权重，总分最高者胜出，平分就抽签。
         look: [kube-scheduler-1, node-1, node-2, node-3]
@@ -257,7 +257,7 @@ chapters:
       - id: '10'
         joins: true
         short: { en: bound, zh-CN: 已绑定 }
-        title: { en: The choice is saved. node-1 gets no call, zh-CN: 选择存进账本，没有通知 node-1 }
+        title: { en: The choice is saved. node-1 gets no call, zh-CN: 选择存进 etcd，没有通知 node-1 }
         text:
           en: |-
             The scheduler has node-1 written on the Pod, which is called a **binding**. Why not just call node-1? It might be rebooting and miss the call. A note is still there when it's back.
@@ -317,13 +317,13 @@ chapters:
             right: false
             because:
               en: The controller isn't waiting for an answer. It watches, like everyone else.
-              zh-CN: 控制器并不等回复，它和别的组件一样，靠监视。
+              zh-CN: 控制器并不等回复，它和别的组件一样，靠监听。
           - id: apiserver
             text: { en: kube-apiserver, zh-CN: kube-apiserver }
             right: true
             because:
               en: It saves the choice, and node-1 sees it because it watches.
-              zh-CN: 它把选择存好，node-1 一直监视着，自然会看到。
+              zh-CN: 它把选择存好，node-1 一直监听着，自然会看到。
   - id: run
     title: { en: node-1 gets to work, zh-CN: node-1 开始干活 }
     intro:
@@ -348,7 +348,7 @@ chapters:
 
             The kubelet checks once more that the Pod fits. If another Pod was faster, it refuses this one.
           zh-CN: |-
-            node-1 上的 **kubelet** 一直监视写着自己节点名的 Pod，现在等到了一个。在这之前，没有一台机器为 `web` 做过任何事。
+            node-1 上的 **kubelet** 一直监听写着自己节点名的 Pod，现在等到了一个。在这之前，没有一台机器为 `web` 做过任何事。
 
             kubelet 会再检查一次放不放得下。要是别的 Pod 抢先占了位置，就会拒绝这一个。
         look: [kube-apiserver-1, $nodeOf(web-)]
@@ -408,7 +408,7 @@ chapters:
 
             All containers of a Pod share one address.
           zh-CN: |-
-            前 12 步都是准备，到这一步 `web` 才真正运行。node-1 拉取了镜像，containerd 在 pause 旁边启动了你的容器。这时账本还不知道。
+            前 12 步都是准备，到这一步 `web` 才真正运行。node-1 拉取了镜像，containerd 在 pause 旁边启动了你的容器。这时 etcd 里的记录还没更新。
 
             同一个 Pod 的容器共用一个地址。
         look: [$nodeOf(web-)]
@@ -426,7 +426,7 @@ chapters:
       - id: satisfied
         joins: true
         short: { en: 1 of 1, zh-CN: 1 / 1 }
-        title: { en: 'The controller counts again: nothing is missing', zh-CN: 控制器再对账：一份不少 }
+        title: { en: 'The controller counts again: nothing is missing', zh-CN: 控制器再次调谐：一份不少 }
         text:
           en: |-
             The kubelet reports that `web` runs, and kube-apiserver saves that, too. 1 wanted, 1 there: the controller has nothing to do until something changes.
@@ -479,7 +479,7 @@ chapters:
         text:
           en: |-
             `kubectl get pods` reads this from the records, no machine is asked. Your Pod took three seconds. And in all that time, nobody gave node-1 an order: one component saves something, and the next one sees it.
-          zh-CN: '`kubectl get pods` 只查账本，不问任何机器。从命令到运行一共花了 3 秒，这期间没有谁给 node-1 下过命令。前一个组件存好，后一个看到了，就接着干。'
+          zh-CN: '`kubectl get pods` 只查记录，不问任何机器。从命令到运行一共花了 3 秒，这期间没有谁给 node-1 下过命令。前一个组件存好，后一个看到了，就接着干。'
         proof: { kind: output }
         look: [kubectl, nodes]
         on: { type: output, stdout: '/ 1\/1  *Running/' }
@@ -494,7 +494,7 @@ recap:
   - lead: { en: 0 orders, zh-CN: 0 条命令 }
     text:
       en: The scheduler sent nothing to node-1. It saved its choice, and node-1 was watching.
-      zh-CN: 调度器没有通知过 node-1。它只存下选择，而 node-1 一直监视着。
+      zh-CN: 调度器没有通知过 node-1。它只存下选择，而 node-1 一直监听着。
   - lead: { en: 3 s, zh-CN: 3 秒 }
     text:
       en: That's how long it took your Pod to run. Fetching the image took most of it.

@@ -61,7 +61,7 @@ chapters:
           zh-CN: |-
             你要了两个容器，节点却先启动了第三个：**pause**。它只管睡觉，但整个 Pod 共有的东西都由它占着，首先就是地址。
 
-            有这个睡着的进程在，Linux 内核的三个**名字空间**就一直开着：网络、主机名（UTS）和共享内存（IPC）。containerd 会先接好网络，再启动 pause。
+            有这个睡着的进程在，Linux 内核的三个**命名空间**就一直开着：网络、主机名（UTS）和共享内存（IPC）。containerd 会先接好网络，再启动 pause。
         look: [pods/default/bakery]
         proof: { kind: pod, pod: default/bakery }
         legs:

@@ -43,7 +43,7 @@ chapters:
         proof: { kind: object, key: services/default/shop, fields: [spec.clusterIP, spec.selector] }
         on: { type: storage, op: put, resource: services, object: default/shop }
       - id: list
-        short: { en: a list of Pods, zh-CN: Pod 名单 }
+        short: { en: a list of Pods, zh-CN: 端点列表 }
         title: { en: A controller lists the Pods, zh-CN: 控制器列出 Pod }
         text:
           en: A controller makes a list of the shop's Pods.
@@ -53,7 +53,7 @@ chapters:
       - id: rules
         joins: true
         short: { en: rules, zh-CN: 规则 }
-        title: { en: Every node gets the list of Pods, zh-CN: 每个节点都有一份 Pod 名单 }
+        title: { en: Every node gets the list of Pods, zh-CN: 每个节点都有一份端点列表 }
         text:
           en: |-
             A controller lists all Pods with the **label** `app=shop`. On each node, **kube-proxy** turns the list into rules for the kernel: send requests for the shop to one of these three.
@@ -62,9 +62,9 @@ chapters:
 
             The rules here are IPVS, where Pods take turns. IPVS is deprecated. Most clusters use iptables or nftables, which pick a Pod at random.
           zh-CN: |-
-            控制器把带**标签** `app=shop` 的 Pod 列成名单。每个节点上的 **kube-proxy** 再照名单写好内核的转发规则：访问小店的请求，转给这三个 Pod 之一。
+            控制器把带**标签** `app=shop` 的 Pod 写进**端点列表**。每个节点上的 **kube-proxy** 再照列表写好内核的转发规则：访问小店的请求，转给这三个 Pod 之一。
 
-            这份名单叫 **EndpointSlice**。未就绪的 Pod 也可能在上面，只是标着 `ready: false`，不会有访客转过去。
+            这份列表叫 **EndpointSlice**。未就绪的 Pod 也可能在上面，只是标着 `ready: false`，不会有访客转过去。
 
             这里用的是 IPVS，几个 Pod 轮流接待。IPVS 已经弃用，多数集群用 iptables 或 nftables，随机选一个 Pod。
         look: [rules, nodes]
@@ -129,7 +129,7 @@ chapters:
           en: |-
             The controller changed the list, and every node changed its rules. That takes about a second. A visitor who comes in that second may still be sent to the old Pod, and get nothing.
           zh-CN: |-
-            控制器改了名单，每个节点跟着改了规则，前后大约一秒。这一秒里进来的访客，还可能转到旧 Pod，打不开页面。
+            控制器改了端点列表，每个节点跟着改了规则，前后大约一秒。这一秒里进来的访客，还可能转到旧 Pod，打不开页面。
         look: [kube-controller-manager-1, rules, nodes]
         legs:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
@@ -226,7 +226,7 @@ chapters:
         title: { en: Every third visitor is lost, zh-CN: 三个访客丢一个 }
         text:
           en: node-3 still works from the old list. The other two nodes have the new one, but no visitor comes in there.
-          zh-CN: node-3 还在用旧名单，把访客往已经删除的 Pod 那里送。另外两个节点的名单是新的，可访客不从那里进来。
+          zh-CN: node-3 还在用旧的端点列表，把访客往已经删除的 Pod 那里送。另外两个节点的列表是新的，可访客不从那里进来。
         look: [rules, nodes]
         proof: { kind: none }
         legs:
@@ -252,7 +252,7 @@ chapters:
 
             A Pod can bridge that second: with `preStop` it keeps serving for a while before it stops.
           zh-CN: |-
-            它读取最新的名单，马上补上了落下的变化。规则总比名单慢一点，平时大约一秒。
+            它读取最新的端点列表，马上补上了落下的变化。规则总比列表慢一点，平时大约一秒。
 
             这一秒可以靠 Pod 来补：设置 `preStop`，停止前先等几秒，期间照常响应。
         look: [rules, nodes]
@@ -297,12 +297,12 @@ chapters:
       - wait: 6s
     milestones:
       - id: nobody
-        short: { en: an empty list, zh-CN: 空名单 }
-        title: { en: 'The change is saved, and the list is empty', zh-CN: 修改成功，名单空了 }
+        short: { en: an empty list, zh-CN: 没有端点 }
+        title: { en: 'The change is saved, and the list is empty', zh-CN: 修改成功，端点列表空了 }
         text:
           en: |-
             No Pod has the label `app=shopp`, so the controller clears the list. Nothing shows an error. Visitors still get in, until the nodes get the new list.
-          zh-CN: 没有 Pod 带标签 `app=shopp`，控制器就把名单清空了。哪里都没有报错。访客这会儿还进得来，等各节点拿到新名单，就进不来了。
+          zh-CN: 没有 Pod 带标签 `app=shopp`，控制器就把端点列表清空了。哪里都没有报错。访客这会儿还进得来，等各节点拿到新列表，就进不来了。
         look: [kube-controller-manager-1, rules, nodes]
         proof: { kind: backends, service: default/shop }
         on: { type: storage, op: put, resource: endpointslices, object: '/^default\/shop-/' }
@@ -313,7 +313,7 @@ chapters:
         text:
           en: |-
             Three healthy Pods, and nobody can reach them. If this happens to you, check the labels first: `kubectl get endpointslices` shows if the list is empty.
-          zh-CN: 三个 Pod 都正常，访客却一个也进不来。碰到这种情况，先查标签。`kubectl get endpointslices` 能看出名单是不是空的。
+          zh-CN: 三个 Pod 都正常，访客却一个也进不来。碰到这种情况，先查标签。`kubectl get endpointslices` 能看出端点列表是不是空的。
         look: [rules, nodes]
         proof: { kind: none }
         legs:
@@ -336,7 +336,7 @@ chapters:
         text:
           en: |-
             Label, list, rules, request: each step follows from the one before. When visitors can't find a Pod, go along this chain and see where it breaks.
-          zh-CN: 标签、名单、规则、请求，一环接一环。访客找不到 Pod 时，就沿着这条链查，看断在哪一环。
+          zh-CN: 标签、端点、规则、请求，一环接一环。访客找不到 Pod 时，就沿着这条链查，看断在哪一环。
         look: [rules, nodes]
         proof: { kind: none }
         legs:

@@ -32,19 +32,19 @@ chapters:
         text:
           en: |-
             You type a command, and **kubectl** takes it to **kube-apiserver**. Everyone else goes there, too: they hardly ever talk to each other. A machine of the cluster is called a **node**.
-          zh-CN: 你敲的命令，由 **kubectl** 交给 **kube-apiserver**。别的组件也都只找它。kube-apiserver 好比账房，查账记账都经过它。集群里的机器叫**节点**。
+          zh-CN: 你敲的命令，由 **kubectl** 交给 **kube-apiserver**。别的组件也都只找它。集群里的机器叫**节点**。
         look: [kubectl, kube-apiserver-1, nodes]
         on: { type: output, stdout: '/node-1/' }
       - id: memory
-        short: { en: records, zh-CN: 账本 }
-        title: { en: etcd keeps the records, zh-CN: etcd 是账本 }
+        short: { en: records, zh-CN: 记录 }
+        title: { en: etcd keeps the records, zh-CN: 记录都存在 etcd 里 }
         text:
           en: |-
             You asked for three copies of `shop`, and kube-apiserver saved that in **etcd**. What isn't in there doesn't exist for Kubernetes. So there are three members, and you can lose one.
 
             A request for a number of equal copies is called a **Deployment**. It has a helper that keeps the number right, the **ReplicaSet**. A later lesson shows both at work.
           zh-CN: |-
-            你要 3 个 `shop` 副本，kube-apiserver 就把这条要求存进 **etcd**。账本里没有的，集群就不知道。所以账本由三个成员各存一份，丢一份也不要紧。
+            你要 3 个 `shop` 副本，kube-apiserver 就把这条要求存进 **etcd**。etcd 里没有的，集群就不知道。所以数据由三个成员各存一份，丢一份也不要紧。
 
             “要几个一样的副本”，这种要求叫 **Deployment**。它有个帮手 **ReplicaSet**，负责让数量始终正确。后面的课会讲它们怎样配合。
         look: [kube-apiserver-1, etcd]
@@ -59,9 +59,9 @@ chapters:
 
             kube-apiserver, etcd, the controllers and the scheduler together are called the **control plane**. The controllers all run in one program, kube-controller-manager. Older texts call a machine of the control plane the master.
           zh-CN: |-
-            要 3 个，有 0 个，**控制器**就在账本里添了 3 个 Pod，**调度器**给每个 Pod 填上一个节点。两个组件都只改账本，不亲手启动什么。
+            要 3 个，有 0 个，**控制器**就创建了 3 个 Pod，**调度器**给每个 Pod 填上一个节点。两个组件都只改记录，不亲手启动什么。
 
-            kube-apiserver、etcd、控制器和调度器合称**控制平面**。各种控制器都在同一个程序里运行，叫控制器管理器（controller-manager）。运行控制平面的机器，老资料叫 Master。
+            kube-apiserver、etcd、控制器和调度器合称**控制平面**（Master）。各种控制器都在同一个程序里运行，叫控制器管理器（controller-manager）。运行控制平面的机器，常叫 Master 节点。
         look: [kube-apiserver-1, kube-controller-manager-1, kube-scheduler-1]
         legs:
           - { type: watch, event: ADDED, resource: deployments, toKind: kube-controller-manager }
@@ -88,7 +88,7 @@ chapters:
 
             A **Pod** is one copy of your program, running in a container or in several.
           zh-CN: |-
-            每个节点上都有一个 **kubelet**。账本里哪个 Pod 写着自己的节点名，它就把容器启动起来，之后每 10 秒发一次心跳。
+            每个节点上都有一个 **kubelet**。哪个 Pod 的记录里写着自己的节点名，它就把容器启动起来，之后每 10 秒发一次心跳。
 
             **Pod** 就是一个运行中的副本，里面有一个或几个容器。
         look: [kube-apiserver-1, nodes]
@@ -132,7 +132,7 @@ chapters:
             right: false
             because:
               en: kubectl only has your request saved, and that still works.
-              zh-CN: kubectl 只负责把要求存进账本，这一步没有问题。
+              zh-CN: kubectl 只负责提交要求，存进 etcd，这一步没有问题。
           - id: anywhere
             text: { en: It starts on any node, zh-CN: 随便在哪个节点启动 }
             right: false
@@ -140,7 +140,7 @@ chapters:
               en: A kubelet starts a Pod only if the Pod carries its node's name.
               zh-CN: kubelet 只启动写着自己节点名的 Pod，而这个名字要由调度器来填。
           - id: waits
-            text: { en: 'It''s saved, and it waits', zh-CN: 存进账本，一直等着 }
+            text: { en: 'It''s saved, and it waits', zh-CN: 存进 etcd，一直等着 }
             right: true
             because:
               en: 'Only one step is missing: the choice of a node.'
@@ -170,7 +170,7 @@ chapters:
         text:
           en: |-
             No scheduler, no node. No node, no container. kubectl calls that `Pending`. There's no error to find, only a step that never happens.
-          zh-CN: 控制器把第四个 Pod 添进了账本。可没有调度器，就没有节点；没有节点，就没有容器。kubectl 显示 `Pending`（等待中）。没有报错，只是少了一步。
+          zh-CN: 控制器创建了第四个 Pod。可没有调度器，就没有节点；没有节点，就没有容器。kubectl 显示 `Pending`（等待中）。没有报错，只是少了一步。
         look: [kube-controller-manager-1, kube-scheduler-1, nodes]
         legs:
           - { type: request, from: kubectl, method: [PUT, PATCH], resource: deployments }
@@ -196,7 +196,7 @@ chapters:
 
             It took a while, because there may be several schedulers, and only one may work at a time: the one that holds the **Lease**. This one was killed and couldn't give its Lease back, so the new one waited until it ran out, after 15 seconds. After a clean stop, there's no wait.
           zh-CN: |-
-            不用谁提醒，调度器自己查账本，发现有个 Pod 没有节点，就挑了一个。每个组件都这样工作，所以停一会儿也能补上。
+            不用谁提醒，调度器自己查记录，发现有个 Pod 没有节点，就挑了一个。每个组件都这样工作，所以停一会儿也能补上。
 
             之所以等了一会儿，是因为调度器可以有好几个，同一时刻只许一个干活，也就是持有**租约**（Lease）的那一个。旧的是强行停掉的，来不及交还租约，新的只好等 15 秒，到它过期。正常停止会先交还，就不用等。
         look: [kube-scheduler-1, nodes]
@@ -225,7 +225,7 @@ chapters:
         text:
           en: |-
             Their job is to compare: what do you want, and what's there? If something is missing, they add it. For now, nothing is missing.
-          zh-CN: 控制器的工作是对账：你要几个，现在有几个，少了就补。眼下什么都不缺。
+          zh-CN: 控制器的工作是调谐：你要几个，现在有几个，少了就补。眼下什么都不缺。
         look: [kube-controller-manager-1, nodes]
         on: { type: process, step: down, target: kube-controller-manager-1 }
         after: placed
@@ -245,7 +245,7 @@ chapters:
         text:
           en: |-
             kubectl isn't lying: your blog is saved. But kube-apiserver only keeps the records, it gives no orders. The controller that should add the Pod is off, so the blog stays at `0/1`.
-          zh-CN: kubectl 没有骗你，博客的要求已经存好。但 kube-apiserver 只管记账，不下命令；该添上 Pod 的控制器又停着，所以一直是 `0/1`。
+          zh-CN: kubectl 没有骗你，博客的要求已经存好。但 kube-apiserver 只管存取记录，不下命令；该添上 Pod 的控制器又停着，所以一直是 `0/1`。
         look: [kubectl, kube-apiserver-1, kube-controller-manager-1, etcd]
         legs:
           - { type: request, from: kubectl, method: POST, resource: deployments }
@@ -269,7 +269,7 @@ chapters:
         text:
           en: |-
             A controller finds a blog without a Pod and adds one. The scheduler picks a node. The kubelet there starts it. Everyone does one job, and there's no boss.
-          zh-CN: 控制器对账时发现博客没有 Pod，就添上一个；调度器挑节点，那里的 kubelet 启动容器。每个组件只做一件事，谁也不指挥谁。
+          zh-CN: 控制器调谐时发现博客没有 Pod，就添上一个；调度器挑节点，那里的 kubelet 启动容器。每个组件只做一件事，谁也不指挥谁。
         look: [kube-controller-manager-1, kube-scheduler-1, nodes]
         legs:
           - { type: process, step: up, target: kube-controller-manager-1 }
@@ -332,7 +332,7 @@ chapters:
         text:
           en: |-
             You can't look, and you can't change anything. Controllers, scheduler and kubelets are cut off from the records, too. All they can do is try again.
-          zh-CN: 看不了，也改不了。控制器、调度器和 kubelet 也都查不了账本，只能一次次重试。
+          zh-CN: 看不了，也改不了。控制器、调度器和 kubelet 也都读不到记录，只能一次次重试。
         look: [kubectl, kube-apiserver-1, nodes]
         proof: { kind: output }
         on: { type: output, stderr: /refused/ }
@@ -350,7 +350,7 @@ chapters:
         title: { en: The shop keeps selling, zh-CN: 小店照常营业 }
         text:
           en: Running Pods keep running, control plane or not. You just can't change them.
-          zh-CN: 没有控制平面，运行中的 Pod 照样运行，只是改不了。访客直接到节点，账房关门也不碍事。
+          zh-CN: 没有控制平面，运行中的 Pod 照样运行，只是改不了。访客直接到节点，不经过 kube-apiserver。
         look: [nodes]
         legs:
           - { type: traffic-request, from: kubectl }
@@ -393,7 +393,7 @@ chapters:
         text:
           en: |-
             It saves nothing itself, and reads the records from etcd again. The others ask what's new and carry on. Look at `RESTARTS`: that's the crash you couldn't see.
-          zh-CN: kube-apiserver 自己不存账，账都在 etcd 里。别的组件问一声有什么变化，就接着干。`RESTARTS` 那一列，记着刚才那次崩溃。
+          zh-CN: kube-apiserver 自己不存数据，数据都在 etcd 里。别的组件问一声有什么变化，就接着干。`RESTARTS` 那一列，记着刚才那次崩溃。
         look: [kubectl, control-plane, nodes]
         legs:
           - { type: process, step: up, target: kube-apiserver-1 }
@@ -410,11 +410,11 @@ recap:
   - lead: { en: 1 way in, zh-CN: 1 个入口 }
     text:
       en: Everything goes through kube-apiserver. It keeps the records in etcd and gives no orders.
-      zh-CN: 查账记账都经过 kube-apiserver。它把账存进 etcd，但不下命令。
+      zh-CN: 读写都经过 kube-apiserver。它把记录存进 etcd，但不下命令。
   - lead: { en: 2 helpers, zh-CN: 2 个帮手 }
     text:
       en: Controllers add what's missing, and the scheduler picks a node for each Pod.
-      zh-CN: 控制器对账，少了就补；调度器为每个 Pod 挑节点。
+      zh-CN: 控制器负责调谐，少了就补；调度器为每个 Pod 挑节点。
   - lead: { en: 3 nodes, zh-CN: 3 个节点 }
     text:
       en: Your containers run there. The kubelets restart them, even when all the others are off.
@@ -426,7 +426,7 @@ challenges:
       zh-CN: 删掉一个 Pod，先不让集群补，再让它补上
     hint:
       en: Who compares what you want with what's there? Stop that one first, then `kubectl delete pod`.
-      zh-CN: 哪个组件负责对账？先停掉它，再用 `kubectl delete pod`。
+      zh-CN: 哪个组件负责调谐？先停掉它，再用 `kubectl delete pod`。
     from: open
     compare:
       en: In the lesson, the blog waited in the same way.

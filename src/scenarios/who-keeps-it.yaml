@@ -324,7 +324,7 @@ chapters:
           zh-CN: |-
             Deployment 删除了，它的 ReplicaSet 跟着删除，Pod 也一样。想彻底停掉什么，就删你当初要的那个对象，不要去删由它产生的 Pod。
 
-            控制器里有一个叫**垃圾收集器**，专门找属主已经删除的对象。
+            控制器里有一个叫**垃圾回收器**，专门找属主已经删除的对象。
         look: [kube-controller-manager-1, owners, nodes]
         legs:
           - { type: request, from: kubectl, method: DELETE, resource: deployments }

@@ -83,7 +83,7 @@ chapters:
           zh-CN: |-
             三台机器组成了一个**集群**。你只说要三份，没说放在哪里。用 Kubernetes 就是这样：你说要什么，剩下的由它安排。
 
-            负责安排的是画在机器上方的**控制平面**，下一课会介绍。
+            负责安排的是画在机器上方的**控制平面**（Master），下一课会介绍。
         look: [docker-host, nodes]
         legs:
           - { type: request, from: kubectl, method: POST, resource: deployments }

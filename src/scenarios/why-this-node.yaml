@@ -333,7 +333,7 @@ chapters:
         after: labelled
       - id: most-room
         joins: true
-        short: { en: scores, zh-CN: 打分 }
+        short: { en: scores, zh-CN: 优选 }
         title: { en: 'Two nodes fit, and the emptier one wins', zh-CN: 两个都放得下，选了更空的 }
         text:
           en: |-
@@ -341,7 +341,7 @@ chapters:
 
             Room is one of several scores. It also counts if the image is already there.
           zh-CN: |-
-            调度器先**过滤**，node-3 出局。剩下两个再**打分**，CPU 和内存剩得越多，分越高。所以 `search` 去了 `report` 刚腾出来的节点。
+            调度器先**预选**，node-3 出局。剩下两个再**优选**，也就是打分，CPU 和内存剩得越多，分越高。所以 `search` 去了 `report` 刚腾出来的节点。
 
             空不空只是其中一项。镜像是不是已经在节点上，也算分。
         look: [kube-scheduler-1, nodes]

@@ -11,26 +11,26 @@ export const NAMESPACES: Phrases<NamespaceFact> = {
   'publish-root-ca': ({ namespace }) =>
     text(
       `publishing the certificate authority in namespace ${namespace}`,
-      `在名字空间 ${namespace} 发布 CA 证书`,
+      `在命名空间 ${namespace} 发布 CA 证书`,
     ),
   'create-service-account': ({ namespace, serviceAccount }) =>
     text(
       `namespace ${namespace} has no ServiceAccount ${serviceAccount}: creating it`,
-      `名字空间 ${namespace} 没有服务账号 ${serviceAccount}：创建它`,
+      `命名空间 ${namespace} 没有服务账号 ${serviceAccount}：创建它`,
     ),
   'empty-namespace': ({ namespace }) =>
-    text(`namespace ${namespace} is being deleted: emptying it`, `名字空间 ${namespace} 正在删除：先清空它`),
+    text(`namespace ${namespace} is being deleted: emptying it`, `命名空间 ${namespace} 正在删除：先清空它`),
   'wait-for-content': ({ namespace, left, seconds }) =>
     text(
       `namespace ${namespace} still has ${left}: looking again in ${seconds} s`,
-      `名字空间 ${namespace} 里还有 ${left}：${seconds} 秒后再看`,
+      `命名空间 ${namespace} 里还有 ${left}：${seconds} 秒后再看`,
     ),
   'finalize-namespace': ({ namespace }) =>
-    text(`namespace ${namespace} is empty: letting it go`, `名字空间 ${namespace} 已空：放行删除`),
+    text(`namespace ${namespace} is empty: letting it go`, `命名空间 ${namespace} 已空：放行删除`),
   'count-quota': ({ quota, namespace }) =>
     text(
       `quota ${quota} of namespace ${namespace}: counting what is used`,
-      `统计名字空间 ${namespace} 的用量，更新资源配额 ${quota}`,
+      `统计命名空间 ${namespace} 的用量，更新资源配额 ${quota}`,
     ),
 }
 
@@ -65,7 +65,7 @@ export const DEPENDENTS: Phrases<DependentFact> = {
 }
 
 export const CLUSTER: Phrases<ClusterFact> = {
-  sync: ({ key }) => text(`syncing ${key}`, `正在协调 ${key}`),
+  sync: ({ key }) => text(`syncing ${key}`, `正在调谐 ${key}`),
   'install-addons': () =>
     text('the cluster is new: installing kube-proxy and CoreDNS', '集群是新的：安装 kube-proxy 和 CoreDNS'),
   'request-load-balancer': ({ service }) =>
@@ -79,7 +79,7 @@ export const CLUSTER: Phrases<ClusterFact> = {
       `Service ${service} 不再需要负载均衡器：归还它的地址`,
     ),
   'write-endpoint-slices': () =>
-    text('updating a Service’s list (EndpointSlice)', '更新 Service 的名单（EndpointSlice）'),
+    text('updating a Service’s list (EndpointSlice)', '更新 Service 的端点列表（EndpointSlice）'),
   'aggregate-cluster-role': ({ clusterRole, rules }) =>
     text(
       `ClusterRole ${clusterRole} is made of others, which have ${rules} rules now`,

@@ -15,7 +15,7 @@ interface Counted {
 }
 
 const replicas = ({ have, want }: Counted, common: Text): Label =>
-  label(text(`reconcile: has ${have}, wants ${want}`, `协调：有 ${have} 要 ${want}`), common)
+  label(text(`reconcile: has ${have}, wants ${want}`, `调谐：有 ${have} 要 ${want}`), common)
 
 const load = ({ have, want }: Counted): Label =>
   label(
@@ -26,9 +26,9 @@ const load = ({ have, want }: Counted): Label =>
 const NO_LONGER_NEEDED = label(text('Pod no longer needed', '不再需要这个 Pod'))
 
 const LABELS: Labels = {
-  'create-pods': (fact) => replicas(fact, text('reconcile: Pods missing', '协调：缺少 Pod')),
-  'delete-pods': (fact) => replicas(fact, text('reconcile: too many Pods', '协调：Pod 过多')),
-  'create-replica-set': () => label(text('no ReplicaSet for it yet', '协调：还没有 ReplicaSet')),
+  'create-pods': (fact) => replicas(fact, text('reconcile: Pods missing', '调谐：缺少 Pod')),
+  'delete-pods': (fact) => replicas(fact, text('reconcile: too many Pods', '调谐：Pod 过多')),
+  'create-replica-set': () => label(text('no ReplicaSet for it yet', '调谐：还没有 ReplicaSet')),
   'scale-replica-set': ({ have, want }) =>
     label(
       text(`ReplicaSet: ${have} → ${want}`, `ReplicaSet：${have} → ${want}`),

@@ -91,11 +91,11 @@ function requestWords(facts: Facts, kind: string): Text {
   const { method, path = '', watch, subresource, object = '', fromKind } = facts
   const isOwnPods = fromKind === 'kubelet' && kind === 'Pod'
   if (isOwnPods && watch === 'true')
-    return { en: 'watch: tell me about my Pods', 'zh-CN': '监视：我的 Pod 有变化就通知我' }
+    return { en: 'watch: tell me about my Pods', 'zh-CN': '监听：我的 Pod 有变化就通知我' }
   if (isOwnPods && method === 'GET' && (object === '' || object.endsWith('/')))
     return { en: 'list: which Pods are mine?', 'zh-CN': 'list：哪些 Pod 归我？' }
   if (watch === 'true')
-    return { en: `watch: tell me about every ${kind}`, 'zh-CN': `监视：${kind} 有变化就通知我` }
+    return { en: `watch: tell me about every ${kind}`, 'zh-CN': `监听：${kind} 有变化就通知我` }
   if (subresource === 'log') return { en: 'show its log', 'zh-CN': '查看日志' }
   if (path.endsWith('/stats/summary')) return { en: 'how much is in use?', 'zh-CN': '现在用了多少？' }
   if (method === 'GET')
@@ -128,13 +128,13 @@ function watchWords({ event }: Facts, kind: string): Text {
 }
 
 function raftWords({ inner = '', reject }: Facts): Text {
-  if (inner === 'MsgProp') return { en: 'for the leader', 'zh-CN': '转给领导者' }
+  if (inner === 'MsgProp') return { en: 'for the leader', 'zh-CN': '转给 Leader' }
   if (inner === 'MsgApp') return { en: 'copy', 'zh-CN': '复制' }
   if (inner === 'MsgAppResp') return { en: 'got it', 'zh-CN': '存好了' }
   if (/Vote$/.test(inner)) return { en: 'vote for me?', 'zh-CN': '选我吗？' }
   if (/VoteResp$/.test(inner))
     return reject === 'true' ? { en: 'no', 'zh-CN': '不选' } : { en: 'yes', 'zh-CN': '选你' }
-  return { en: '“I lead”', 'zh-CN': '“我是领导者”' }
+  return { en: '“I lead”', 'zh-CN': '“我是 Leader”' }
 }
 
 const CALLS: Readonly<Record<string, Text>> = {
@@ -193,8 +193,8 @@ function workWords(facts: Facts, kind: string): Text {
       return { en: 'a container has changed', 'zh-CN': '容器状态有变化' }
     case 'leadership':
       return facts.leader === 'true'
-        ? { en: 'leads now', 'zh-CN': '成为领导者' }
-        : { en: 'no longer leads', 'zh-CN': '不再是领导者' }
+        ? { en: 'leads now', 'zh-CN': '成为 Leader' }
+        : { en: 'no longer leads', 'zh-CN': '不再是 Leader' }
     default:
       return same(kind === '' ? (facts.type ?? '') : kind)
   }

@@ -197,7 +197,7 @@ export function outageText({ reason, service: { metadata, spec }, port, wrong }:
     case 'stale':
       return text(
         `The list of the Service ${name} still leads to ${wrong.map(({ en }) => en).join(', and to ')}. The controllers would change it, and they aren’t working.`,
-        `Service ${name} 的名单还指向${wrong.map((one) => one['zh-CN']).join('，以及')}。名单由控制器更新，而控制器没有在工作。`,
+        `Service ${name} 的端点列表还指向${wrong.map((one) => one['zh-CN']).join('，以及')}。列表由控制器更新，而控制器没有在工作。`,
       )
     case 'no-rules':
       return text(
@@ -225,7 +225,7 @@ export function outageText({ reason, service: { metadata, spec }, port, wrong }:
     case 'empty':
       return text(
         `The Service ${name} has no ready Pod on its list.`,
-        `Service ${name} 的名单上没有就绪的 Pod。`,
+        `Service ${name} 的端点列表里没有就绪的 Pod。`,
       )
   }
 }

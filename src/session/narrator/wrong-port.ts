@@ -48,7 +48,7 @@ export const wrongPortText = (service: string, { sent, open }: WrongPort): Text 
 export const oldPortText = (service: string): Text =>
   text(
     `The Service ${service} has a new port, but its list still has the old one. The controllers would change it, and they aren’t running.`,
-    `Service ${service} 的端口改了，名单上却还是旧端口。名单由控制器更新，而控制器没有运行。`,
+    `Service ${service} 的端口改了，端点列表里却还是旧端口。列表由控制器更新，而控制器没有运行。`,
   )
 
 /** True if the Service's list has another port than the Service sends to. */

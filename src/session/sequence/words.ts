@@ -67,15 +67,15 @@ export const POD_FOR_NODE = label(text('a Pod for this node', '分配给本节�
 export const CALL_RUNTIME = label(text('start the Pod', '让运行时启动 Pod'))
 export const STOP_RUNTIME = label(text('stop its containers', '停止容器'))
 export const EXEC_RUNTIME = label(text('run a command in it', '在容器里执行命令'))
-export const LIST_WATCH = label(text('list, then watch', '先 list，再监视'))
+export const LIST_WATCH = label(text('list, then watch', '先 list，再监听'))
 
 export function scheduleLabel(node: string | null | undefined): Label {
-  if (node === null) return label(text('filter: no node fits', '过滤：没有合适的节点'))
-  const common = text('filter, score', '过滤，打分')
-  return label(node === undefined ? common : text(`filter, score: ${node}`, `过滤，打分：${node}`), common)
+  if (node === null) return label(text('filter: no node fits', '预选：没有合适的节点'))
+  const common = text('filter, score', '预选，优选')
+  return label(node === undefined ? common : text(`filter, score: ${node}`, `预选，优选：${node}`), common)
 }
 
-export const RECONCILE = label(text('reconcile', '协调'))
+export const RECONCILE = label(text('reconcile', '调谐'))
 
 export function faultLabel(fault: string, isOver: boolean): Label {
   const title = faultTitle(fault)
@@ -106,4 +106,4 @@ export function visitLabel(type: string, answer: string | undefined): Label | un
 export const ASKS_FIRST = label(text('would you vote for me?', '预投票：会选我吗？'))
 export const VOTES = label(text('election', '选举'))
 export const leaderLabel = (member: string): Label =>
-  label(text(`${member} leads`, `${member} 成为领导者`), text('new leader', '新的领导者'))
+  label(text(`${member} leads`, `${member} 成为 Leader`), text('new leader', '新的 Leader'))

@@ -10,7 +10,7 @@ export const diskLost: Fault = {
   title: { en: 'Destroy the disk', 'zh-CN': '磁盘损坏' },
   explains: {
     en: 'The member stops, and all its data is gone. When restored, it joins empty, gets everything from the leader, and only then votes.',
-    'zh-CN': '该成员停止，数据全部丢失。恢复后作为空成员加入，先从领导者取得全部数据，之后才有投票权。',
+    'zh-CN': '该成员停止，数据全部丢失。恢复后作为空成员加入，先从 Leader 取得全部数据，之后才有投票权。',
   },
   told: {
     did: { en: 'destroyed the disk of …', 'zh-CN': '毁掉了 … 的磁盘' },

@@ -16,14 +16,14 @@ export const watchEventLost: Fault = {
       },
     },
   },
-  title: { en: 'Drop the next watch event', 'zh-CN': '丢掉下一个监视事件' },
+  title: { en: 'Drop the next watch event', 'zh-CN': '丢掉下一个监听事件' },
   explains: {
     en: 'The next event for this client vanishes. Its copy stays wrong until that object changes again, or until the client lists everything again.',
     'zh-CN':
-      '发给这个客户端的下一个监视事件会丢失，双方都不知道。对象再次变化或重新 list 之前，它的缓存都是错的。',
+      '发给这个客户端的下一个监听事件会丢失，双方都不知道。对象再次变化或重新 list 之前，它的缓存都是错的。',
   },
   told: {
-    did: { en: 'hid the next watch event from …', 'zh-CN': '让 … 收不到下一个监视事件' },
+    did: { en: 'hid the next watch event from …', 'zh-CN': '让 … 收不到下一个监听事件' },
     heal: {
       do: { en: 'Let … see every event', 'zh-CN': '恢复 … 的事件通知' },
       did: { en: 'let … see every event again', 'zh-CN': '恢复了 … 的事件通知' },

@@ -9,7 +9,7 @@ test.each([
   ['a number stays with what it counts', '缺 200 个 Pod。|控制器管理器|一开始|请求|几个？'],
   ['a preposition stays with its noun', '把访客|引到| |80 端口。'],
   ['的 stays with what is before it', '切断| |node-1 的|网络'],
-  ['a term stays whole', '那是|另一个名字空间'],
+  ['a term stays whole', '那是|另一个命名空间'],
   ['punctuation ends a phrase and begins none', '先看|放不放得下，|再看|哪个最合适'],
   ['an opening mark begins a phrase', '意思|是“记下来了”'],
   ['a flag stays whole', '“kubectl| |expose| |web| |--type=NodePort| |-n| |shop”|没有成功'],

@@ -9,7 +9,7 @@ const HOLDS =
   /^(?:.{0,2}[个台份条次块家层位种步天些]|没有|.[不没]|可以|已经|正在|还[是有]|只[有能]|不[会能再]|多少|多久|什么|不用|一直|重新|马上|仍然|继续|任何|所有|其中|[\d.]+)$/
 /** Terms that are longer than the words in a dictionary. */
 const TERMS =
-  /(控制器管理器|节点控制器|负载均衡器|控制平面|名字空间|过半数|出事|一会儿|怎么样|运行时|不可达|未就绪)/
+  /(控制器管理器|节点控制器|负载均衡器|控制平面|命名空间|端点列表|调谐|过半数|出事|一会儿|怎么样|运行时|不可达|未就绪)/
 
 /** Matches an option of a command. Its hyphens belong to it. */
 const FLAG = /^--?[A-Za-z]/

@@ -55,7 +55,7 @@ const VERBS: Readonly<Record<string, Say>> = {
   'set env': say('You changed the environment of …', '你修改了 … 的环境变量'),
   'set resources': say('You changed what … requests', '你修改了 … 的资源请求'),
   'set serviceaccount': say('You changed the service account of …', '你修改了 … 的服务账号'),
-  'set selector': say('You changed which Pods … selects', '你修改了 … 的标签选择算符'),
+  'set selector': say('You changed which Pods … selects', '你修改了 … 的标签选择器'),
   'set subject': say('You changed who … applies to', '你修改了 … 的授权对象'),
   'rollout restart': say('You restarted …', '你重启了 …'),
   'rollout undo': say('You rolled … back', '你回滚了 …'),

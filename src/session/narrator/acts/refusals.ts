@@ -20,7 +20,7 @@ const REFUSALS: readonly (readonly [RegExp, Explain])[] = [
           )
         : text(
             `${user} may not ${verb} ${resource} in the namespace ${namespace}. That takes two things there: a Role that allows it, and a RoleBinding that gives this Role to exactly “${user}”.`,
-            `${user} 无权在名字空间 ${namespace} 中对 ${resource} 执行 ${verb}。这个名字空间里两样都要有：允许这样做的 Role，以及把它授予“${user}”的 RoleBinding，名字要一字不差。`,
+            `${user} 无权在命名空间 ${namespace} 中对 ${resource} 执行 ${verb}。这个命名空间里两样都要有：允许这样做的 Role，以及把它授予“${user}”的 RoleBinding，名字要一字不差。`,
           ),
   ],
   [
@@ -28,7 +28,7 @@ const REFUSALS: readonly (readonly [RegExp, Explain])[] = [
     ([, quota, requested, used, limited]) =>
       text(
         `The quota ${quota} of this namespace is too small: ${limited} is allowed, ${used} is in use, and this asks for ${requested}.`,
-        `这个名字空间的资源配额 ${quota} 不够用：上限 ${limited}，已用 ${used}，这次还要 ${requested}。`,
+        `这个命名空间的资源配额 ${quota} 不够用：上限 ${limited}，已用 ${used}，这次还要 ${requested}。`,
       ),
   ],
   [
@@ -45,11 +45,11 @@ const REFUSALS: readonly (readonly [RegExp, Explain])[] = [
       bound === 'minimum'
         ? text(
             `A LimitRange of this namespace asks for at least ${amount} of ${resource} for each ${what}.`,
-            `这个名字空间的 LimitRange 要求每个 ${what} 的 ${resource} 至少为 ${amount}。`,
+            `这个命名空间的 LimitRange 要求每个 ${what} 的 ${resource} 至少为 ${amount}。`,
           )
         : text(
             `A LimitRange of this namespace allows each ${what} at most ${amount} of ${resource}.`,
-            `这个名字空间的 LimitRange 限制每个 ${what} 的 ${resource} 最多为 ${amount}。`,
+            `这个命名空间的 LimitRange 限制每个 ${what} 的 ${resource} 最多为 ${amount}。`,
           ),
   ],
   [

@@ -74,7 +74,7 @@ function leftOut(behind: Act | undefined): Text {
   if (program === 'kubelet')
     return text(
       ` The cluster has heard nothing from the kubelet on ${target}, and has taken its Pods off the list.`,
-      `集群一直没收到 ${target} 上 kubelet 的消息，就把它的 Pod 移出了名单。`,
+      `集群一直没收到 ${target} 上 kubelet 的消息，就把它的 Pod 移出了端点列表。`,
     )
   if (!silences(behind)) return text('', '')
   return text(` None goes to ${target} any more.`, `请求不再转给 ${target}。`)

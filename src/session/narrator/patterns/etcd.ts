@@ -15,7 +15,7 @@ export function tellElection({ process }: RaftEvent, { before, story }: Scene): 
     const say = () =>
       text(
         `${process} still wins the election, with a vote that was already on its way. Without a majority it can’t stay the leader.`,
-        `${process} 靠一张已经发出的选票赢得了选举。但成员不过半数，它当不了多久领导者。`,
+        `${process} 靠一张已经发出的选票赢得了选举。但成员不过半数，它当不了多久 Leader。`,
       )
     return [{ key: 'late-leader', about: ['etcd', process], say }]
   }
@@ -24,16 +24,16 @@ export function tellElection({ process }: RaftEvent, { before, story }: Scene): 
       key: 'leader',
       about: ['etcd', process],
       tone: 'good',
-      short: text(`new leader ${process}`, `新领导者 ${process}`),
+      short: text(`new leader ${process}`, `新 Leader ${process}`),
       say: () =>
         leader.id === last?.id
           ? text(
               `The members of etcd elect ${process} again (term ${leader.term}).`,
-              `etcd 成员再次选出 ${process} 为领导者（任期 ${leader.term}）。`,
+              `etcd 成员再次选出 ${process} 为 Leader（任期 ${leader.term}）。`,
             )
           : text(
               `The members of etcd elect ${process} as their new leader (term ${leader.term}).`,
-              `etcd 成员选出新的领导者 ${process}（任期 ${leader.term}）。`,
+              `etcd 成员选出新的 Leader ${process}（任期 ${leader.term}）。`,
             ),
     },
   ]
@@ -72,7 +72,7 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
   const short = wasLost ? REGAINED : text(`${left} of ${all} members`, `${left}/${all} 个成员`)
   const hasLed = before.stage.leaders.get('etcd')?.id === target && left < membersOf(before.stage).running
   const pause = hasLed
-    ? text(' It only pauses for a moment, to elect a new leader.', '只是要停顿片刻，先选出新的领导者。')
+    ? text(' It only pauses for a moment, to elect a new leader.', '只是要停顿片刻，先选出新的 Leader。')
     : text('', '')
   return [
     {
@@ -83,7 +83,7 @@ export function tellMajority({ target }: ProcessEvent, { before, story }: Scene)
       say: () =>
         text(
           `${left} of ${all} etcd members ${left === 1 ? 'is' : 'are'} running. ${needed === 1 ? 'One is' : `${needed} are`} enough, so etcd ${wasLost ? 'can read and write again, as soon as it has a leader' : 'keeps reading and writing'}.${pause.en}`,
-          `${running}，${left === all ? '' : '已过半数，'}${wasLost ? '有了领导者就又能读写' : '照常读写'}。${pause['zh-CN']}`,
+          `${running}，${left === all ? '' : '已过半数，'}${wasLost ? '有了 Leader 就又能读写' : '照常读写'}。${pause['zh-CN']}`,
         ),
       was: wasLost
         ? text(

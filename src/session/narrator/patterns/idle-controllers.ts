@@ -39,19 +39,19 @@ export function prolonged(
   return {
     card,
     short: text('losses go on', '失败持续'),
-    wasShort: text('list stayed old', '名单没有更新'),
+    wasShort: text('list stayed old', '端点没有更新'),
     say: () =>
       text(
         `Requests to ${name} keep failing while the controllers aren’t working: only they would take the Pod that doesn’t answer off the Service’s list.`,
-        `控制器不工作，发往 ${name} 的请求就会一直有失败：只有控制器会把不响应的 Pod 从 Service 的名单上去掉。`,
+        `控制器不工作，发往 ${name} 的请求就会一直有失败：只有控制器会把不响应的 Pod 从 Service 的端点列表中去掉。`,
       ),
     was: text(
       `Meanwhile the controllers didn’t work, so nothing could take the Pod that didn’t answer off the list of ${name}.`,
-      `这期间控制器没有工作，不响应的 Pod 就没法从 ${name} 的名单上去掉。`,
+      `这期间控制器没有工作，不响应的 Pod 就没法从 ${name} 的端点列表中去掉。`,
     ),
     why: text(
       'kube-controller-manager watches the heartbeats of the nodes, and writes the list of each Service. Nothing else does.',
-      '检查节点的心跳、更新每个 Service 的名单，都只由 kube-controller-manager 来做。',
+      '检查节点的心跳、更新每个 Service 的端点列表，都只由 kube-controller-manager 来做。',
     ),
   }
 }

@@ -136,11 +136,11 @@ export const lostToLateRules = (service: string, node: string): Reason => ({
     once: true,
     is: text(
       `Some requests to ${shortName(service)} still fail: the kube-proxy on ${node} hasn’t read the Service’s new list yet.`,
-      `发往 ${shortName(service)} 的一些请求仍然失败：${node} 的 kube-proxy 还没有读到 Service 的新名单。`,
+      `发往 ${shortName(service)} 的一些请求仍然失败：${node} 的 kube-proxy 还没有读到 Service 最新的端点列表。`,
     ),
     was: text(
       `Some requests to ${shortName(service)} still failed: the kube-proxy on ${node} hadn’t read the Service’s new list yet.`,
-      `当时发往 ${shortName(service)} 的一些请求仍然失败，因为 ${node} 的 kube-proxy 还没有读到 Service 的新名单。`,
+      `当时发往 ${shortName(service)} 的一些请求仍然失败，因为 ${node} 的 kube-proxy 还没有读到 Service 最新的端点列表。`,
     ),
   },
   why: text(
@@ -201,7 +201,7 @@ export const lostToEmptyRules = (service: string, node: string): Reason => ({
   },
   why: text(
     'Each machine has its own rules. Its kube-proxy changes them when it has read the Service’s new list.',
-    '每台机器有自己的转发规则。本机的 kube-proxy 读到 Service 的新名单以后，才会更新。',
+    '每台机器有自己的转发规则。本机的 kube-proxy 读到 Service 最新的端点列表以后，才会更新。',
   ),
 })
 

@@ -21,7 +21,7 @@ export const POD_GONE = text(
 )
 export const UNKNOWN_NAME = text(
   'DNS only knows Services that exist, and each Pod looks in its own namespace first.',
-  'DNS 里只有现存的 Service；每个 Pod 先在自己的名字空间里查找。',
+  'DNS 里只有现存的 Service；每个 Pod 先在自己的命名空间里查找。',
 )
 
 /** A machine without power or network can't report it. */
@@ -76,11 +76,11 @@ export const ALL_LOST: Readonly<Partial<Record<Ending, (service: string) => Said
   'timed-out': (service) => ({
     is: text(
       `No request to ${service} gets an answer: none of the Pods on its list can be reached.`,
-      `发往 ${service} 的请求全都没有响应：名单上的 Pod 一个也连不上。`,
+      `发往 ${service} 的请求全都没有响应：端点列表里的 Pod 一个也连不上。`,
     ),
     was: text(
       `No request to ${service} got an answer: none of the Pods on its list could be reached.`,
-      `当时发往 ${service} 的请求全都没有响应，因为名单上的 Pod 一个也连不上。`,
+      `当时发往 ${service} 的请求全都没有响应，因为端点列表里的 Pod 一个也连不上。`,
     ),
   }),
 }

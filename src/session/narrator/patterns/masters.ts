@@ -70,7 +70,7 @@ function effectOf(component: ProcessView, isSilent: boolean, story: Story): Effe
   if (onlyWaited(component, story)) {
     const leader = story.stage.leaders.get(kind)?.id ?? ''
     return {
-      effect: text(`It was only on standby: ${leader} leads.`, `停的只是备用的，领导者是 ${leader}。`),
+      effect: text(`It was only on standby: ${leader} leads.`, `停的只是备用的，Leader 是 ${leader}。`),
     }
   }
   if (ELECTED.has(kind)) return { effect: untilElected(kind), why: LEASE }
@@ -91,7 +91,7 @@ function effectOf(component: ProcessView, isSilent: boolean, story: Story): Effe
 const untilElected = (kind: string): Text =>
   text(
     `It was the leader. Until another one takes over, ${idle(kind).en}.`,
-    `停的正是领导者。别的实例接替之前，${idle(kind)['zh-CN']}。`,
+    `停的正是 Leader。别的实例接替之前，${idle(kind)['zh-CN']}。`,
   )
 
 const LEASE = text(

@@ -101,7 +101,7 @@ const COLLECTED: Pick<Telling, 'key' | 'say' | 'why'> = {
   say: (pods) =>
     text(
       `The garbage collector deletes ${podsOf(pods).en}, whose owner is gone.`,
-      `垃圾收集器删除 ${podsOf(pods)['zh-CN']}，因为属主已不存在。`,
+      `垃圾回收器删除 ${podsOf(pods)['zh-CN']}，因为属主已不存在。`,
     ),
   why: text(
     'Each object names its owner: a Pod names its ReplicaSet, which names its Deployment. Once the owner is gone, the object goes too.',
@@ -164,7 +164,7 @@ const stopping = (seconds: number): Pick<Telling, 'key' | 'say' | 'why'> => ({
   say: (pods) => stoppingOn(Object.values(pods), seconds),
   why: text(
     'First the program gets a SIGTERM, so that it can finish its work. If it’s still running when the time is up, it’s killed.',
-    '程序先收到 SIGTERM 信号，可以把手头的事做完；时间到了还没结束才会被强制终止。',
+    '这是优雅终止：程序先收到 SIGTERM 信号，可以把手头的事做完；时间到了还没结束才会被强制终止。',
   ),
 })
 

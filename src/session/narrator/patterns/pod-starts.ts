@@ -351,7 +351,7 @@ const UNCOUNTED: Omit<Telling, 'about'> = {
   say: (pods) =>
     text(
       `The kubelet needs no controller to start ${podsOf(pods).en}. Only the lists and counts stay as they were.`,
-      `kubelet 不靠控制器也能启动 ${podsOf(pods)['zh-CN']}，只是名单和计数都不会更新。`,
+      `kubelet 不靠控制器也能启动 ${podsOf(pods)['zh-CN']}，只是端点列表和计数都不会更新。`,
     ),
 }
 

@@ -174,7 +174,7 @@ const tellApiservers = (living: number, card: number | undefined): Telling => ({
   about: ['kube-apiserver'],
   why: text(
     'Each kube-apiserver renews a key in etcd every 10 seconds. When a key expires, the others take that address off the list.',
-    '每个 kube-apiserver 每 10 秒在 etcd 中给自己的键续期。键过期了，其余的就把这个地址从名单中去掉。',
+    '每个 kube-apiserver 每 10 秒在 etcd 中给自己的键续期。键过期了，其余的就把这个地址从端点列表中去掉。',
   ),
   say: () =>
     text(
@@ -240,11 +240,11 @@ function withoutPods(service: string, why: None): State {
 const withPods = (service: string, pods: Text): State => ({
   is: text(
     `The Service ${service} now has ${pods.en} on its list.`,
-    `Service ${service} 的名单上现在有 ${pods['zh-CN']}。`,
+    `Service ${service} 的端点列表里现在有 ${pods['zh-CN']}。`,
   ),
   was: text(
     `The Service ${service} then had ${pods.en} on its list.`,
-    `Service ${service} 的名单上当时有 ${pods['zh-CN']}。`,
+    `Service ${service} 的端点列表里当时有 ${pods['zh-CN']}。`,
   ),
 })
 

@@ -43,13 +43,13 @@ function besideOtherQuotas({ metadata }: KubeObject, { story }: Scene): readonly
   const say = () =>
     text(
       `It doesn’t replace ${names.en}. A new object has to fit into every quota of its namespace.`,
-      `它不会取代 ${names['zh-CN']}。新对象必须同时满足名字空间里的每一个配额。`,
+      `它不会取代 ${names['zh-CN']}。新对象必须同时满足命名空间里的每一个配额。`,
     )
   return [{ key: `other-quotas/${metadata.name}`, about: [], say }]
 }
 
 function controllerName(controller: string): Text {
-  if (controller === 'garbage-collector-controller') return text('The garbage collector', '垃圾收集器')
+  if (controller === 'garbage-collector-controller') return text('The garbage collector', '垃圾回收器')
   const name = controller.replace(/-controller$/, '')
   return text(`The ${name} controller`, `${name} 控制器`)
 }

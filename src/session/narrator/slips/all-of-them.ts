@@ -38,8 +38,8 @@ const allNamespaces: Slip = {
     if (flag === undefined || !/^(all|\*)$/.test(flag.value ?? '') || cluster.hasNamespace('all')) return null
     if (kubectl?.command?.flags.some(({ name }) => name === 'all-namespaces') !== true) return null
     return mended(
-      text('For all namespaces, write `-A`.', '要看所有名字空间，写 `-A`。'),
-      text('After `-n`, kubectl expects the name of one namespace.', '`-n` 后面要写一个名字空间的名字。'),
+      text('For all namespaces, write `-A`.', '要看所有命名空间，写 `-A`。'),
+      text('After `-n`, kubectl expects the name of one namespace.', '`-n` 后面要写一个命名空间的名字。'),
       typed.with(flag.at, flag.end - flag.at + 1, '-A'),
     )
   },

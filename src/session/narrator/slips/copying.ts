@@ -87,7 +87,7 @@ const copyOfWhom: Slip = {
       saidOf(name, thing, pod),
       text(
         'Files are copied from or to one container, so `cp` wants the name of a single Pod: `pod:path`, or `namespace/pod:path`.',
-        '文件只能和某一个容器互相复制，所以 `cp` 要写 Pod 的名字：`pod:路径`，或者 `名字空间/pod:路径`。',
+        '文件只能和某一个容器互相复制，所以 `cp` 要写 Pod 的名字：`pod:路径`，或者 `命名空间/pod:路径`。',
       ),
       typed.with(
         at,
@@ -107,7 +107,7 @@ function saidOf(name: string, thing: Thing, pod: Thing): Text {
   return thing.name === name
     ? text(
         `${pod.name} is in the namespace ${pod.namespace}.`,
-        `${pod.name} 在名字空间 ${pod.namespace} 里。`,
+        `${pod.name} 在命名空间 ${pod.namespace} 里。`,
       )
     : text(`There’s no Pod ${name}, but there’s ${pod.name}.`, `没有 Pod ${name}，但有 ${pod.name}。`)
 }

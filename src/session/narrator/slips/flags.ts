@@ -94,7 +94,7 @@ function sayMissing(flag: string, name: string, value: string | null): Text {
   if (name === 'namespace')
     return text(
       `After \`${flag}\`, kubectl expects the name of a namespace.`,
-      `\`${flag}\` 后面要写名字空间的名字。`,
+      `\`${flag}\` 后面要写命名空间的名字。`,
     )
   return value === null
     ? text(
@@ -138,7 +138,7 @@ const linesNotNamespace: Slip = {
     return mended(
       text(
         'In kubectl, `-n` is the namespace. For the number of lines, there’s `--tail`.',
-        '在 kubectl 里，`-n` 是名字空间。要限制行数，用 `--tail`。',
+        '在 kubectl 里，`-n` 是命名空间。要限制行数，用 `--tail`。',
       ),
       text(
         '`-n` means the same in all commands of kubectl, even where other tools count lines with it.',

@@ -112,7 +112,7 @@ export const LOOKING = {
     words: 'use use-context use-namespace set-namespace switch cd ns kubens',
     rule: text(
       'Your default namespace is part of your configuration.',
-      '默认用哪个名字空间，写在你的 kubectl 配置里。',
+      '默认用哪个命名空间，写在你的 kubectl 配置里。',
     ),
     lines({ words }, cluster) {
       const name = words.findLast((word) => cluster.hasNamespace(word))

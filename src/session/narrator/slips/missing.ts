@@ -123,7 +123,7 @@ const rolloutWhat: Slip = {
     if (kubectl.path === 'config') {
       const lines = intentOf('use')?.lines(targetOf(words, cluster), cluster) ?? []
       return {
-        say: text('The namespace is a part of the current context.', '默认名字空间属于当前上下文。'),
+        say: text('The namespace is a part of the current context.', '默认命名空间属于当前上下文。'),
         why: TOP,
         lines,
       }
@@ -219,9 +219,9 @@ const nameEverywhere: Slip = {
     return mended(
       text(
         'A name counts in one namespace only, so `-A` and a name don’t go together.',
-        '名字只在一个名字空间里有效，所以 `-A` 不能和名字一起用。',
+        '名字只在一个命名空间里有效，所以 `-A` 不能和名字一起用。',
       ),
-      text('Two namespaces may each have a Pod of the same name.', '两个名字空间里可以有同名的 Pod。'),
+      text('Two namespaces may each have a Pod of the same name.', '两个命名空间里可以有同名的 Pod。'),
       typed.with(
         flag.at,
         1,

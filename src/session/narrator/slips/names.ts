@@ -172,10 +172,10 @@ const noNamespace: Slip = {
     const isNew = /^(create|run|apply|expose)/.test(kubectl?.path ?? '')
     const line = meant !== null ? typed.with(flag.at, flag.end - flag.at + 1, '-n', meant) : null
     return {
-      say: text(`There’s no namespace ${name}.`, `没有名字空间 ${name}。`),
+      say: text(`There’s no namespace ${name}.`, `没有命名空间 ${name}。`),
       why: text(
         '`kubectl get` doesn’t complain. In a namespace that doesn’t exist, there’s simply nothing.',
-        '`kubectl get` 不会报错，因为不存在的名字空间里本来就什么也没有。',
+        '`kubectl get` 不会报错，因为不存在的命名空间里本来就什么也没有。',
       ),
       lines: [
         line !== null
@@ -193,7 +193,7 @@ const noNamespace: Slip = {
 
 const NAMESPACES = text(
   'kubectl looks in one namespace only. That’s `default`, unless you name another with `-n`.',
-  'kubectl 只看一个名字空间。不用 `-n` 指定，就是 `default`。',
+  'kubectl 只看一个命名空间。不用 `-n` 指定，就是 `default`。',
 )
 
 /** The thing exists, but in another namespace. */
@@ -208,7 +208,7 @@ const otherNamespace: Slip = {
     return mended(
       text(
         `${thing.name} is in the namespace ${thing.namespace}.`,
-        `${thing.name} 在名字空间 ${thing.namespace} 里。`,
+        `${thing.name} 在命名空间 ${thing.namespace} 里。`,
       ),
       NAMESPACES,
       flag === undefined
@@ -233,7 +233,7 @@ const nothingHere: Slip = {
     const [place] = own
     if (place === undefined || own.length > 1 || place === cluster.namespace) return null
     return mended(
-      text(`There are some in the namespace ${place}.`, `名字空间 ${place} 里有。`),
+      text(`There are some in the namespace ${place}.`, `命名空间 ${place} 里有。`),
       NAMESPACES,
       typed.line([...typed.words, '-n', place]),
     )

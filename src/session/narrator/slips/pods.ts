@@ -102,7 +102,7 @@ const noSuchPod: Slip = {
       there !== null
         ? text(
             `${thing.name} is in the namespace ${thing.namespace}.`,
-            `${thing.name} 在名字空间 ${thing.namespace} 里。`,
+            `${thing.name} 在命名空间 ${thing.namespace} 里。`,
           )
         : thing.resource === 'pods'
           ? text(

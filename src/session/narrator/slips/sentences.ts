@@ -28,7 +28,7 @@ const inPlace: Slip = {
         return mended(
           text(
             `A namespace is named with \`-n\`: \`-n ${place}\`.`,
-            `指定名字空间要用 \`-n\`：\`-n ${place}\`。`,
+            `指定命名空间要用 \`-n\`：\`-n ${place}\`。`,
           ),
           text('`-n` is short for `--namespace`.', '`-n` 是 `--namespace` 的简写。'),
           typed.with(at, 2, '-n', place),

@@ -10,7 +10,7 @@ export const scale = {
   anotherHint: 'Starts empty. This cluster will be deleted.',
   size: 'Nodes',
   masters: 'Control plane nodes (masters)',
-  members: 'etcd members (the cluster’s memory)',
+  members: 'etcd members',
   bears: (members: number, losses: number) =>
     losses === 0
       ? 'One member: if you lose it, you can’t read or change the cluster.'

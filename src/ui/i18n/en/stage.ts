@@ -2,7 +2,7 @@
 
 export const stage = {
   stage: 'Cluster',
-  etcd: ': the cluster’s memory',
+  etcd: ': key-value store',
   copies: (have: number, all: number, isEnough: boolean) =>
     `newest write: ${have} of ${all}${isEnough ? ' ✓' : ''}`,
   copyStates: {

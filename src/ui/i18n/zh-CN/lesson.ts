@@ -47,8 +47,8 @@ export const lesson: Texts<typeof english> = {
   broken: '有个本该一直运行的停了',
   hasIt: '已存好',
   node: '节点',
-  filter: '1 过滤：放得下吗',
-  score: '2 打分：余量',
+  filter: '1 预选：放得下吗',
+  score: '2 优选：余量',
   fits: '放得下',
   refusal: (reason) =>
     /Insufficient cpu/.test(reason)
@@ -60,7 +60,7 @@ export const lesson: Texts<typeof english> = {
           : /affinity\/selector/.test(reason)
             ? '没有那个标签'
             : reason,
-  allScores: '全部过滤与打分',
+  allScores: '全部预选与优选',
   recordOf: (key) => `记录：${key}`,
   empty: '还是空的',
 }

@@ -51,6 +51,6 @@ export const narrator: Texts<typeof english> = {
   deletePod: '删除一个 Pod',
   badImage: '上线一个不存在的镜像',
   addNode: '添加一个节点，看看怎么加入',
-  leaderOfEtcd: (member) => `etcd 领导者 ${member}`,
+  leaderOfEtcd: (member) => `etcd Leader ${member}`,
   stopScheduler: '停止调度器',
 }

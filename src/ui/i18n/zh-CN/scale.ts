@@ -13,7 +13,7 @@ export const scale: Texts<typeof english> = {
   anotherHint: '从空集群开始，现在这个集群会删除。',
   size: '节点',
   masters: '控制平面节点（Master）',
-  members: 'etcd（集群的记忆）的成员数',
+  members: 'etcd 成员数',
   bears: (members, losses) =>
     losses === 0
       ? '只有一个成员：它一停，集群就看不了，也改不了。'

@@ -18,7 +18,7 @@ export const sequence: Texts<typeof english> = {
   nodes: (count) => `${count} 个节点`,
   now: '现在',
   request: '请求',
-  watch: '监视事件',
+  watch: '监听事件',
   answered: '已响应',
   work: '内部处理',
   later: (time) => `${time}后`,

@@ -20,10 +20,10 @@ export const traffic: Texts<typeof english> = {
     gets: '读一个对象',
     writes: 'create、update、patch、delete',
     watches: '打开一条长连接',
-    events: '沿监视的长连接主动送来，不必询问',
+    events: '沿监听的长连接主动送来，不必询问',
     failures: '报告失败的响应',
   },
   saves: (events, watches, lists) =>
-    `组件先读一遍（list，${lists} 次），之后有变化才收到通知（${watches} 条监视，${events} 次变化），不用反复去问。`,
+    `组件先读一遍（list，${lists} 次），之后有变化才收到通知（${watches} 条监听，${events} 次变化），不用反复去问。`,
   nothing: 'kube-apiserver 还没有收到请求。',
 }
