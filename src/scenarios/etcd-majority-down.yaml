@@ -195,11 +195,11 @@ chapters:
         title: { en: "You're blind, your shop is open", zh-CN: 你什么也看不到，小店还开着 }
         text:
           en: |-
-            kube-apiserver remembers what it last read from etcd. Is that still current? Only a majority of etcd can tell, so it waits, and gives up after a minute. Your visitors keep shopping.
+            kube-apiserver has a cache of what it read from etcd. Is its `resourceVersion` still the latest? Only a majority of etcd can tell, so it waits, and gives up after a minute. Your visitors keep shopping.
 
             When this lasts for more than about 80 seconds, kube-apiserver's liveness probe fails, too, and the kubelet restarts it again and again.
           zh-CN: |-
-            kube-apiserver 手里有一份缓存，但确认不了是不是最新的，等了一分钟，只好报错。访客不经过它，照样买东西。
+            kube-apiserver 手里有一份缓存，但确认不了它的版本（`resourceVersion`）是不是最新的，等了一分钟，只好报错。访客不经过控制平面，照样买东西。
 
             要是过了 80 秒左右还没恢复，kube-apiserver 的存活探针也会失败，kubelet 就会一次次重启它。
         look: [kubectl, etcd, nodes]
@@ -273,9 +273,9 @@ chapters:
         title: { en: Controllers and scheduler are back at work, zh-CN: 控制器和调度器恢复工作 }
         text:
           en: |-
-            Their Leases have run out, so they can take them again. They read the records and go on from there. All that time, your shop was open.
+            Their Leases have run out, so they can take them again. They start their list-watch again and reconcile from there. All that time, your shop was open.
           zh-CN: |-
-            租约已经过期，两者重新拿到手，再读一遍记录，接着工作。这期间，小店一直在营业。
+            租约已经过期，两者重新拿到手，重新 list-watch，接着调谐和调度。这期间，小店一直在营业。
         legs:
           - { type: request, fromKind: [kube-scheduler, kube-controller-manager], method: PUT, resource: leases }
           - { type: leadership, leader: 'true' }

@@ -3,10 +3,10 @@ name: etcd-member-down
 title: { en: What if etcd loses a machine?, zh-CN: etcd 坏了一台，会怎样？ }
 about:
   en: >-
-    Everything a cluster knows is in **etcd**: what you want, and what runs where. Lose that, and the cluster forgets your shop. So three
+    Everything a cluster knows is in **etcd**, the control plane's key-value store. Lose that, and your shop's records are gone. So three
     members keep a copy each. What if one of them fails?
   zh-CN: >-
-    集群知道的一切都在 **etcd** 里：你要运行什么，什么在哪里运行。丢了这些，集群就忘了你的小店。所以有三个成员，各存一份。坏掉一个会怎样？
+    集群的全部状态都在 **etcd** 里，它是控制平面的键值存储。丢了这些数据，小店的记录也就丢了。所以有三个成员，各存一份。坏掉一个会怎样？
 seed: 7
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s
@@ -31,11 +31,11 @@ chapters:
         title: { en: One of the three leads, zh-CN: 三个成员，一个 Leader }
         text:
           en: |-
-            If all three wrote as they liked, they'd soon disagree. So every write goes to the **leader**, and the leader copies it to the two **followers**. It was elected, with a majority of the votes.
+            If all three wrote as they liked, they'd soon disagree. So every write goes to the **leader**, and the leader copies it to the two **followers**. It was elected, with a majority of the votes. These rules are called **Raft**.
 
             At the start, each member waits for a leader's heartbeat, for a random time. The first one to run out of patience asks for votes. Since then it sends a heartbeat every 100 ms.
           zh-CN: |-
-            三个成员各写各的，很快就对不上了。所以每次写入都先到 **Leader**，再由它复制给两个 **Follower**。Leader 是投票选出来的，要得到过半数的票。
+            三个成员各写各的，很快就对不上了。所以每次写入都先到 **Leader**，再由它复制给两个 **Follower**。Leader 要得到过半数的票才能当选。这套规则叫 **Raft**。
 
             启动时，每个成员随机等一段时间，看有没有 Leader 的心跳。最先等完的请求投票。当选之后，它每 100 毫秒发一次心跳。
         look: [etcd, nodes]

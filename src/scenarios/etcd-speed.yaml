@@ -211,9 +211,9 @@ chapters:
         title: { en: Fifty Pods are hundreds of writes, zh-CN: 50 个 Pod，几百次写入 }
         text:
           en: |-
-            A Pod is saved when it's created, when it gets a node, and each time its state changes. They all run in the end, but they had to queue for the slow disk.
+            A Pod is saved when it's created, when it gets a node, and each time its state changes, always with a new `resourceVersion`. A watch reports a change only after that. They all run in the end, but they queued for the slow disk.
           zh-CN: |-
-            每个 Pod 创建时要存，分到节点时要存，状态一变又要存。最后全都运行起来了，只是都在慢磁盘前排过队。
+            每个 Pod 创建时要存，分到节点时要存，状态一变又要存，每次都有新的 `resourceVersion`。存好了，监听的组件才收到通知。最后全都运行起来了，只是都在慢磁盘前排过队。
         look: [etcd, nodes]
         legs:
           - { type: request, from: kubectl, method: POST, resource: deployments }

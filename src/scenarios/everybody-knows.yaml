@@ -65,12 +65,12 @@ chapters:
         background: true
     milestones:
       - id: listens
-        short: { en: listens, zh-CN: 听着 }
-        title: { en: The other gets one list and stays on the line, zh-CN: 另一个只 list 一次，然后一直连着 }
+        short: { en: list-watch, zh-CN: list-watch }
+        title: { en: 'The other lists once, then watches', zh-CN: 另一个先 list，再监听 }
         text:
           en: |-
-            It got the same list, with a version number on it. Its second and last request says: tell me what changes **after this version**. That's a **watch**, and every component of the cluster does it this way.
-          zh-CN: 它收到同样的列表，上面带着版本号。它再发最后一个请求，只要**这个版本之后**的变化，这叫**监听**（watch）。集群的所有组件都是这样做的。
+            It got the same list, with a version number on it, the `resourceVersion`. Its second and last request says: tell me what changes after this version. That's a **watch**. Every component of the cluster works with this **list-watch**.
+          zh-CN: 它收到同样的列表，上面带着版本号 `resourceVersion`。再发最后一个请求，只要这个版本之后的变化，这叫**监听**（watch）。两步合称 **list-watch**，所有组件都这样做。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
         legs:
@@ -223,8 +223,8 @@ chapters:
         title: { en: 'After 45 seconds, the kubelet hangs up', zh-CN: 45 秒后，kubelet 放弃旧连接 }
         text:
           en: |-
-            No news and a dead line look the same, so the kubelet tests it from time to time. After 45 seconds without a reply, it drops the line and dials again. It can't get through yet.
-          zh-CN: 没有消息和断了线，看起来一样，所以 kubelet 会定时检查连接。45 秒没有响应，它就放弃旧连接，重新去连。可现在还连不上。
+            A quiet watch and a dead line look the same, so the kubelet tests the line from time to time. After 45 seconds without a reply, it drops the line and tries to list again. It can't get through yet.
+          zh-CN: 监听没有消息，和断了线看起来一样，所以 kubelet 会定时检查连接。45 秒没有响应，它就放弃旧连接，重新 list。可现在还连不上。
         look: [node-1, kube-apiserver-1]
         on: { type: request, from: node-1/kubelet, resource: pods, watch: 'false' }
         after: missed
@@ -275,13 +275,13 @@ chapters:
         title: { en: The kubelet catches up, zh-CN: kubelet 补上了错过的变化 }
         text:
           en: |-
-            It reads its list again, the Pods of node-1. One of them has to go, so the kubelet stops the container. kube-apiserver never had to keep track of what node-1 missed.
+            It lists the Pods of node-1 again, and watches from the new `resourceVersion`. One Pod has to go, so the kubelet stops the container. kube-apiserver never had to keep track of what node-1 missed.
 
-            When a watch ends in the normal way, there's no need for the list: the component names the last version it saw, and gets every change since then. If that version is too old, the answer is `410 Gone`, and it reads the list after all.
+            When a watch ends in the normal way, there's no need for the list: the component names the last `resourceVersion` it saw, and gets every change since then. If that version is too old, the answer is `410 Gone`, and it lists after all.
           zh-CN: |-
-            它重新 list 了一遍 node-1 上的 Pod。其中一个要删除，于是它停掉容器。kube-apiserver 不用记着 node-1 错过了什么。
+            它重新 list 了 node-1 上的 Pod，再从新的 `resourceVersion` 开始监听。有一个 Pod 要删除，于是它停掉容器。kube-apiserver 不用记着 node-1 错过了什么。
 
-            监听如果是正常结束的，就不用重新 list：组件报出最后见到的版本号，就能收到之后的所有变化。版本太旧时，会返回 `410 Gone`，这才要重新 list。
+            监听如果是正常结束的，就不用重新 list：组件报出最后见到的 `resourceVersion`，就能收到之后的所有变化。版本太旧时，会返回 `410 Gone`，这才要重新 list。
         look: [kube-apiserver-1, node-1]
         legs:
           - { type: response, to: node-1/kubelet, method: GET, resource: pods }
@@ -295,8 +295,8 @@ chapters:
 recap:
   - lead: { en: 1 list, zh-CN: 1 次 list }
     text:
-      en: A component reads it once. After that, a **watch** brings only what changes.
-      zh-CN: 组件只读一次，之后由**监听**送来变化。
+      en: A component lists once. After that, a watch brings only what changes. That's **list-watch**.
+      zh-CN: 组件只 list 一次，之后由监听送来变化。这就是 **list-watch**。
   - lead: { en: 30 to 0, zh-CN: 30 比 0 }
     text:
       en: That many requests in a quiet minute. Polling asks even when nothing happens.

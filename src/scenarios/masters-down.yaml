@@ -3,7 +3,7 @@ name: masters-down
 title: { en: What if the control plane dies?, zh-CN: 控制平面宕机了会怎样？ }
 about:
   en: >-
-    The **control plane** decides what runs where. Here it has three machines, each with an apiserver, controllers and a scheduler. Cut the
+    The **control plane** (master) decides what runs where. Here it has three machines, each with an apiserver, controllers and a scheduler. Cut the
     power to one, then to all. Will your shop still sell?
   zh-CN: >-
     **控制平面**（Master）决定什么在哪里运行。这里有三台机器，每台都有 kube-apiserver、控制器和调度器。先断一台的电，再全部断电。小店还能营业吗？
@@ -32,11 +32,11 @@ chapters:
         title: { en: 'One works, two wait', zh-CN: 一台干活，两台待命 }
         text:
           en: |-
-            All three apiservers answer. But if two sets of controllers replaced the same lost Pod, you'd have one too many. So only one set works: the one that holds the **Lease**, and renews it every 2 seconds.
+            All three apiservers answer. But if two sets of controllers replaced the same lost Pod, you'd have one too many. So only the **leader** works: the set that holds the **Lease**, and renews it every 2 seconds.
 
             Schedulers do the same, with a Lease of their own. It can be on another machine.
           zh-CN: |-
-            三个 kube-apiserver 都在响应。但如果有两组控制器，同一个 Pod 会补两次。所以只有持有**租约**（Lease）的一组干活，每 2 秒续一次期。
+            三个 kube-apiserver 都在响应。但如果有两组控制器，同一个 Pod 会补两次。所以只有持有**租约**（Lease）的一组干活，叫 **Leader**，每 2 秒续一次期。
 
             调度器也是这样，有自己的租约，Leader 可以在另一台机器上。
         look: [control-plane, kubectl]
@@ -125,9 +125,9 @@ chapters:
         title: { en: The new leader creates the third Pod, zh-CN: 新 Leader 创建第三个 Pod }
         text:
           en: |-
-            It reads the records: three wanted, two there. You don't have to repeat the command, because it was never lost.
+            It starts its list-watch and reconciles: three wanted, two there. You don't have to repeat the command, because it was never lost.
           zh-CN: |-
-            新 Leader 一查记录，要 3 个，只有 2 个，就补了一个。你的要求一直存着，不用再执行一遍命令。
+            新 Leader 先 list-watch，再调谐：要 3 个，只有 2 个，就补了一个。你的要求一直存着，不用再执行一遍命令。
         look: [control-plane]
         on: { type: storage, op: put, resource: pods, object: '/^default\/shop-/', phase: Pending, node: '' }
         after: takes-over
@@ -188,9 +188,9 @@ chapters:
         title: { en: 'The control plane is dead, the shop is open', zh-CN: 控制平面全部断电，小店照常营业 }
         text:
           en: |-
-            Each kubelet still knows what it was last told to run, so it keeps that running. The rules that lead visitors to the Pods stay as they are, too.
+            Each kubelet's watch is dead, but it still knows what it was last told to run, so it keeps that running. The rules that lead visitors to the Pods stay as they are, too.
           zh-CN: |-
-            kubelet 联系不上控制平面，就照最后一次读到的记录，让 Pod 继续运行。转发访客的规则也都保持原样。
+            kubelet 联系不上控制平面，监听也断了，就照最后一次读到的记录，让 Pod 继续运行。转发访客的规则也都保持原样。
         look: [control-plane, nodes]
         on: { type: host, step: down }
         after: runs
@@ -230,11 +230,11 @@ chapters:
         title: { en: One machine is enough, zh-CN: 一台就够 }
         text:
           en: |-
-            Everything it needs to know is in etcd. It takes the Lease and compares: three wanted, three there. After all that, there's nothing to do.
+            Everything it needs to know is in etcd. It takes the Lease and reconciles: three wanted, three there. After all that, there's nothing to do.
 
             This works because etcd has machines of its own here, and they ran on. If your etcd shares the control plane's machines, as `kubeadm` sets it up, two of three have to come back first.
           zh-CN: |-
-            该知道的都在 etcd 里，用不着另外两台。它取得租约，对照记录：要 3 个，有 3 个。折腾半天，什么都不用做。
+            该知道的都在 etcd 里，用不着另外两台。它取得租约，开始调谐：要 3 个，有 3 个。折腾半天，什么都不用做。
 
             这里的 etcd 有自己的机器，一直在运行，所以一台就够。如果像 `kubeadm` 那样，etcd 和控制平面在同一批机器上，三台里要先回来两台。
         look: [control-plane, nodes]

@@ -42,25 +42,25 @@ prepare:
 toScale: always
 chapters:
   - id: watching
-    title: { en: Everyone watches kube-apiserver, zh-CN: 每个组件都盯着 kube-apiserver }
+    title: { en: Everyone watches kube-apiserver, zh-CN: 每个组件都监听 kube-apiserver }
     intro:
       en: First a look back at the cluster's start. Who talks to whom?
       zh-CN: 先回头看看集群启动的时候，谁和谁有来往？
     milestones:
       - id: '0'
         short: { en: list · watch, zh-CN: list · watch }
-        title: { en: Everyone watches kube-apiserver, zh-CN: 每个组件都盯着 kube-apiserver }
+        title: { en: Everyone watches kube-apiserver, zh-CN: 每个组件都监听 kube-apiserver }
         text:
           en: |-
-            At its start, each component asked kube-apiserver once: what's there? That's a **list**. Then it kept the line open: tell me what changes. That's a **watch**. So it never has to ask again.
+            At its start, each component asked kube-apiserver once: what's there? That's a **list**. Then it kept the line open: tell me what changes after this `resourceVersion`. That's a **watch**. With this **list-watch**, it never has to ask again.
 
-            The dotted lines are these open lines. A kubelet only asks for the Pods of its own machine. The answer to a list carries a version number, and the watch goes on from there, so nothing gets lost in between. When a watch ends, a new one starts at the last version seen. If that one is too old, or the line went dead, the component lists again.
+            The dotted lines are these open lines. A kubelet only asks for the Pods of its own machine. The answer to a list carries a version number, the `resourceVersion`, and the watch goes on from there, so nothing gets lost in between. When a watch ends, a new one starts at the last version seen. If that one is too old, or the line went dead, the component lists again.
 
             Only kube-apiserver talks to etcd.
           zh-CN: |-
-            启动时，每个组件都先向 kube-apiserver 要一份清单，这叫 **list**。然后连接一直开着，有变化就收到通知，这叫**监听**（watch）。所以不用反复去问。
+            启动时，每个组件先向 kube-apiserver **list** 一次，拿到现有对象和版本号 `resourceVersion`。然后连接一直开着，**监听**（watch）这之后的变化。这叫 **list-watch**，不用反复去问。
 
-            图中的虚线就是这些连接。kubelet 只问自己这台机器的 Pod。清单带有版本号，监听从这个版本接着开始，中间不会漏掉变化。监听结束了，新的就从最后见到的版本接上；如果那个版本太旧，或者连接失去了响应，就重新 list 一遍。
+            图中的虚线就是这些连接。kubelet 只问自己这台机器的 Pod。监听从 list 返回的 `resourceVersion` 接着开始，中间不会漏掉变化。监听结束了，新的就从最后见到的版本接上；如果那个版本太旧，或者连接失去了响应，就重新 list 一遍。
 
             只有 kube-apiserver 会访问 etcd。
         look: [control-plane, node-1, node-2, node-3]
@@ -155,13 +155,13 @@ chapters:
         title: { en: A controller finds that one copy is missing, zh-CN: 控制器发现还差一份 }
         text:
           en: |-
-            You want 1, and there are 0, so it will create a Pod. That's a **controller's** whole job: it compares all the time, and makes up the difference. So your cluster stays the way you want it.
+            You want 1, and there are 0, so it will create a Pod. That's a **controller's** whole job, called **reconciling**: it compares the desired state with the current state, and makes up the difference. So your cluster stays the way you want it.
 
-            Kubernetes calls this **reconciling**. A controller doesn't care what happened before, only about the difference now. That's why it also finds its way after a crash. All the controllers run in one program, kube-controller-manager.
+            A controller doesn't care what happened before, only about the difference now. That's why it also finds its way after a crash. All the controllers run in one program, kube-controller-manager.
           zh-CN: |-
-            要 1 份，有 0 份。**控制器**的工作就是找出差别再补上，所以它要创建一个 Pod。它不停地对比，集群才能一直是你要的样子。
+            要 1 份，有 0 份，所以**控制器**要创建一个 Pod。对比期望状态和当前状态，再补上差别，这叫**调谐**（reconcile）。它不停地调谐，集群才能一直是你要的样子。
 
-            这叫**调谐**（reconcile）。控制器不管之前发生过什么，只看现在差多少，所以崩溃重启之后也能接着干。各种控制器都在同一个程序里运行，叫控制器管理器（controller-manager）。
+            控制器不管之前发生过什么，只看现在差多少，所以崩溃重启之后也能接着干。各种控制器都在同一个程序里运行，叫 controller-manager（控制器管理器）。
         on: { type: reconcile, step: start, controller: replicaset-controller, key: default/web }
         from: '3'
       - id: '5'
@@ -426,7 +426,7 @@ chapters:
       - id: satisfied
         joins: true
         short: { en: 1 of 1, zh-CN: 1 / 1 }
-        title: { en: 'The controller counts again: nothing is missing', zh-CN: 控制器再次调谐：一份不少 }
+        title: { en: 'The controller reconciles again: nothing is missing', zh-CN: 控制器再次调谐：一份不少 }
         text:
           en: |-
             The kubelet reports that `web` runs, and kube-apiserver saves that, too. 1 wanted, 1 there: the controller has nothing to do until something changes.
@@ -478,8 +478,8 @@ chapters:
         title: { en: web runs on node-1, zh-CN: web 在 node-1 上运行 }
         text:
           en: |-
-            `kubectl get pods` reads this from the records, no machine is asked. Your Pod took three seconds. And in all that time, nobody gave node-1 an order: one component saves something, and the next one sees it.
-          zh-CN: '`kubectl get pods` 只查记录，不问任何机器。从命令到运行一共花了 3 秒，这期间没有谁给 node-1 下过命令。前一个组件存好，后一个看到了，就接着干。'
+            `kubectl get pods` reads this from the records, no machine is asked. Your Pod took three seconds. And in all that time, the control plane gave node-1 no order: one component saves something, and the next one's watch reports it.
+          zh-CN: '`kubectl get pods` 只查记录，不问任何机器。从命令到运行一共花了 3 秒，这期间控制平面没有给 node-1 下过命令。前一个组件存好，后一个监听到了，就接着干。'
         proof: { kind: output }
         look: [kubectl, nodes]
         on: { type: output, stdout: '/ 1\/1  *Running/' }

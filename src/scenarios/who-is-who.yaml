@@ -40,11 +40,11 @@ chapters:
         title: { en: etcd keeps the records, zh-CN: 记录都存在 etcd 里 }
         text:
           en: |-
-            You asked for three copies of `shop`, and kube-apiserver saved that in **etcd**. What isn't in there doesn't exist for Kubernetes. So there are three members, and you can lose one.
+            You asked for three copies of `shop`, and kube-apiserver saved that in **etcd**, the cluster's key-value store. What isn't in there doesn't exist for Kubernetes. So there are three members, and you can lose one.
 
             A request for a number of equal copies is called a **Deployment**. It has a helper that keeps the number right, the **ReplicaSet**. A later lesson shows both at work.
           zh-CN: |-
-            你要 3 个 `shop` 副本，kube-apiserver 就把这条要求存进 **etcd**。etcd 里没有的，集群就不知道。所以数据由三个成员各存一份，丢一份也不要紧。
+            你要 3 个 `shop` 副本，kube-apiserver 就把这条要求存进 **etcd**，集群的键值存储。etcd 里没有的，集群就不知道。所以数据由三个成员各存一份，丢一份也不要紧。
 
             “要几个一样的副本”，这种要求叫 **Deployment**。它有个帮手 **ReplicaSet**，负责让数量始终正确。后面的课会讲它们怎样配合。
         look: [kube-apiserver-1, etcd]
@@ -55,13 +55,13 @@ chapters:
         title: { en: 'Controllers add Pods, the scheduler picks nodes', zh-CN: 控制器添 Pod，调度器挑节点 }
         text:
           en: |-
-            Three copies wanted, none there: so a **controller** added three Pods to the records. The **scheduler** wrote a node next to each. Neither of them started anything.
+            Three copies wanted, none there: so a **controller** added three Pods. The **scheduler** wrote a node next to each. Neither started anything. With kube-apiserver and etcd, they make up the **control plane**, also called the master.
 
-            kube-apiserver, etcd, the controllers and the scheduler together are called the **control plane**. The controllers all run in one program, kube-controller-manager. Older texts call a machine of the control plane the master.
+            The controllers all run in one program, kube-controller-manager. A machine of the control plane is often called a master node.
           zh-CN: |-
-            要 3 个，有 0 个，**控制器**就创建了 3 个 Pod，**调度器**给每个 Pod 填上一个节点。两个组件都只改记录，不亲手启动什么。
+            要 3 个，有 0 个，**控制器**就创建 3 个 Pod，**调度器**给每个填上节点。两者都只改记录，不启动容器。加上 kube-apiserver 和 etcd，合称**控制平面**（Master）。
 
-            kube-apiserver、etcd、控制器和调度器合称**控制平面**（Master）。各种控制器都在同一个程序里运行，叫控制器管理器（controller-manager）。运行控制平面的机器，常叫 Master 节点。
+            各种控制器都在同一个程序里运行，叫 controller-manager（控制器管理器）。运行控制平面的机器，常叫 Master 节点。
         look: [kube-apiserver-1, kube-controller-manager-1, kube-scheduler-1]
         legs:
           - { type: watch, event: ADDED, resource: deployments, toKind: kube-controller-manager }
@@ -84,11 +84,11 @@ chapters:
         title: { en: Each node starts its own Pods, zh-CN: 节点启动自己的 Pod }
         text:
           en: |-
-            Every node has a **kubelet**. When a Pod in the records carries its node's name, the kubelet starts the containers. Then it checks in every 10 seconds: still here.
+            Every node has a **kubelet**. It watches kube-apiserver for Pods that carry its node's name, and starts their containers. Then it checks in every 10 seconds: still here.
 
             A **Pod** is one copy of your program, running in a container or in several.
           zh-CN: |-
-            每个节点上都有一个 **kubelet**。哪个 Pod 的记录里写着自己的节点名，它就把容器启动起来，之后每 10 秒发一次心跳。
+            每个节点上都有一个 **kubelet**，一直监听着 kube-apiserver。哪个 Pod 写着自己的节点名，它就把容器启动起来，之后每 10 秒发一次心跳。
 
             **Pod** 就是一个运行中的副本，里面有一个或几个容器。
         look: [kube-apiserver-1, nodes]
@@ -192,11 +192,11 @@ chapters:
         title: { en: The scheduler finds the Pod that waited, zh-CN: 调度器找到了在等的 Pod }
         text:
           en: |-
-            Nobody had to tell it. It looks through the records, finds a Pod without a node and picks one. Every component works like this, so a break does no lasting harm.
+            Nobody had to tell it. It lists the Pods, finds one without a node and picks one. Then it watches for more. Every component works like this (**list-watch**), so a break does no lasting harm.
 
             It took a while, because there may be several schedulers, and only one may work at a time: the one that holds the **Lease**. This one was killed and couldn't give its Lease back, so the new one waited until it ran out, after 15 seconds. After a clean stop, there's no wait.
           zh-CN: |-
-            不用谁提醒，调度器自己查记录，发现有个 Pod 没有节点，就挑了一个。每个组件都这样工作，所以停一会儿也能补上。
+            不用提醒，调度器先 list 所有 Pod，发现有个没有节点，就挑了一个，再监听（watch）之后的变化。这叫 **list-watch**。每个组件都这样，所以停一会儿也能补上。
 
             之所以等了一会儿，是因为调度器可以有好几个，同一时刻只许一个干活，也就是持有**租约**（Lease）的那一个。旧的是强行停掉的，来不及交还租约，新的只好等 15 秒，到它过期。正常停止会先交还，就不用等。
         look: [kube-scheduler-1, nodes]
@@ -224,8 +224,8 @@ chapters:
         title: { en: 'The controllers are off, and the shop is open', zh-CN: 控制器停了，小店还开着 }
         text:
           en: |-
-            Their job is to compare: what do you want, and what's there? If something is missing, they add it. For now, nothing is missing.
-          zh-CN: 控制器的工作是调谐：你要几个，现在有几个，少了就补。眼下什么都不缺。
+            Their job is to compare: what do you want, and what's there? If something is missing, they add it. That's called **reconciling**. For now, nothing is missing.
+          zh-CN: 控制器不停地对比：你要几个，现在有几个，少了就补。这叫**调谐**（reconcile）。眼下什么都不缺。
         look: [kube-controller-manager-1, nodes]
         on: { type: process, step: down, target: kube-controller-manager-1 }
         after: placed
@@ -268,7 +268,7 @@ chapters:
         title: { en: The blog starts after all, zh-CN: 博客终于开起来了 }
         text:
           en: |-
-            A controller finds a blog without a Pod and adds one. The scheduler picks a node. The kubelet there starts it. Everyone does one job, and there's no boss.
+            A controller reconciles: it finds a blog without a Pod and adds one. The scheduler picks a node. The kubelet there starts it. Everyone does one job, and there's no boss.
           zh-CN: 控制器调谐时发现博客没有 Pod，就添上一个；调度器挑节点，那里的 kubelet 启动容器。每个组件只做一件事，谁也不指挥谁。
         look: [kube-controller-manager-1, kube-scheduler-1, nodes]
         legs:
@@ -392,8 +392,8 @@ chapters:
         title: { en: 'kube-apiserver is back, and knows everything', zh-CN: kube-apiserver 回来，一样没忘 }
         text:
           en: |-
-            It saves nothing itself, and reads the records from etcd again. The others ask what's new and carry on. Look at `RESTARTS`: that's the crash you couldn't see.
-          zh-CN: kube-apiserver 自己不存数据，数据都在 etcd 里。别的组件问一声有什么变化，就接着干。`RESTARTS` 那一列，记着刚才那次崩溃。
+            It saves nothing itself, and reads the records from etcd again. The others reconnect their watches and carry on. Look at `RESTARTS`: that's the crash you couldn't see.
+          zh-CN: kube-apiserver 自己不存数据，数据都在 etcd 里。别的组件重新连上监听，就接着干。`RESTARTS` 那一列，记着刚才那次崩溃。
         look: [kubectl, control-plane, nodes]
         legs:
           - { type: process, step: up, target: kube-apiserver-1 }
@@ -413,7 +413,7 @@ recap:
       zh-CN: 读写都经过 kube-apiserver。它把记录存进 etcd，但不下命令。
   - lead: { en: 2 helpers, zh-CN: 2 个帮手 }
     text:
-      en: Controllers add what's missing, and the scheduler picks a node for each Pod.
+      en: Controllers reconcile, so they add what's missing. The scheduler picks a node for each Pod.
       zh-CN: 控制器负责调谐，少了就补；调度器为每个 Pod 挑节点。
   - lead: { en: 3 nodes, zh-CN: 3 个节点 }
     text:
