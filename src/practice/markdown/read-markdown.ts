@@ -187,16 +187,16 @@ function withoutUse<T extends PhrasingContent>([first, ...others]: readonly T[])
 
 function textWithPorts(nodes: readonly PhrasingContent[]): readonly Inline[] {
   return nodes.flatMap((node): readonly Inline[] => {
-    if (node.type !== 'text' || node.value === '') return []
-    const port = PORT.exec(node.value)
-    if (port === null) return [{ kind: 'text', text: node.value }]
-    const before = node.value.slice(0, port.index)
-    const after = { ...node, value: node.value.slice(port.index + port[0].length) }
-    return [
-      ...(before === '' ? [] : [{ kind: 'text', text: before } as const]),
-      portLink(port, '', []),
-      ...textWithPorts([after]),
-    ]
+    if (node.type !== 'text') return []
+    const inlines: Inline[] = []
+    let from = 0
+    for (const port of node.value.matchAll(new RegExp(PORT, 'g'))) {
+      if (port.index > from) inlines.push({ kind: 'text', text: node.value.slice(from, port.index) })
+      inlines.push(portLink(port, '', []))
+      from = port.index + port[0].length
+    }
+    if (from < node.value.length) inlines.push({ kind: 'text', text: node.value.slice(from) })
+    return inlines
   })
 }
 
