@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../sim/api/json.ts'
 import { applyStrategicMergePatch } from '../sim/api/patches/strategic-merge-patch.ts'
-import { processorTime } from '../sim/kernel/testing/processor-time.ts'
 import { threeWayPatch } from './apply-patch.ts'
 
 const spec = (spec: JsonObject): JsonObject => ({ spec })
@@ -113,10 +112,15 @@ test('a type without a schema gets a merge patch', () => {
   )
 })
 
-test('long lists in another order take a moment', () => {
-  const list = Array.from({ length: 10_000 }, (_, i) => ({ name: `c${i}` }))
+test('long lists in another order are not compared entry by entry', () => {
+  let reads = 0
+  const list = Array.from({ length: 1_000 }, (_, i) => ({
+    get name() {
+      reads++
+      return `c${i}`
+    },
+  }))
   const [now, wanted] = [containers(...list), containers(...list.toReversed())]
-  const spent = processorTime()
   expect(threeWayPatch('Pod', now, wanted, now)).toHaveProperty('spec')
-  expect(spent()).toBeLessThan(1_000)
+  expect(reads).toBeLessThan(20 * list.length)
 })

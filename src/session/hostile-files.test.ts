@@ -2,18 +2,16 @@
 // in every engine. Harmless files that only look suspicious are accepted.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { Parser } from 'yaml'
 import { YAML_LIMITS } from '../kubectl/bounded-yaml.ts'
 import { parseManifests } from '../kubectl/manifest.ts'
-import { processorTime } from '../sim/kernel/testing/processor-time.ts'
+import { countDeliveries } from '../sim/kernel/testing/delivery-count.ts'
 import { errorOf, SessionHost } from './host.ts'
 import { LIMITS } from './limits.ts'
 import { BUILD } from './outside/share.ts'
 import { patternProblem } from './scenario/pattern-cost.ts'
 import { parseScenario } from './scenario/scenario-file.ts'
-
-/** The longest processor time, in milliseconds. It includes the other test thread, and a slow machine needs half of it. */
-const MOMENT = 4_000
 
 const corpus = join(import.meta.dirname, 'corpus')
 /** The first line of each file says how it is refused: `# refused: words`, or `# taken`. */
@@ -30,6 +28,20 @@ function refusalOf(text: string): string | null {
   return 'error' in parsed ? parsed.error.message : null
 }
 
+/** Counts the tokens that reach the YAML parser until the test ends. */
+function countTokens(): () => number {
+  const { next } = Parser.prototype
+  let count = 0
+  Parser.prototype.next = function (this: Parser, token) {
+    count++
+    return next.call(this, token)
+  }
+  onTestFinished(() => {
+    Parser.prototype.next = next
+  })
+  return () => count
+}
+
 describe('manifests', () => {
   test.each(filesIn('manifests'))('%s: %s', (_name, verdict, text) => {
     const refusal = refusalOf(text)
@@ -39,49 +51,65 @@ describe('manifests', () => {
 
   const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n'
   const { depth, tokens, documents, characters } = YAML_LIMITS
-  test.each<readonly [what: string, text: string, says: string]>([
-    ['a hundred thousand lists in each other', '['.repeat(100_000), `nested deeper than ${depth} levels`],
-    ['as many mappings', '{a: '.repeat(100_000), `nested deeper than ${depth} levels`],
-    ['as many list marks', '- '.repeat(100_000), `nested deeper than ${depth} levels`],
-    ['as many key marks', '? '.repeat(100_000), `nested deeper than ${depth} levels`],
+  // The parser must stop where the text passes a limit, and not read on.
+  test.each<readonly [what: string, text: string, says: string, maxTokens: number]>([
+    [
+      'a hundred thousand lists in each other',
+      '['.repeat(100_000),
+      `nested deeper than ${depth} levels`,
+      500,
+    ],
+    ['as many mappings', '{a: '.repeat(100_000), `nested deeper than ${depth} levels`, 500],
+    ['as many list marks', '- '.repeat(100_000), `nested deeper than ${depth} levels`, 500],
+    ['as many key marks', '? '.repeat(100_000), `nested deeper than ${depth} levels`, 500],
     [
       'stairs',
       Array.from({ length: 2_000 }, (_, i) => `${' '.repeat(i)}k:\n`).join(''),
       `nested deeper than ${depth}`,
+      500,
     ],
     [
       'a mapping of a hundred thousand keys',
       Array.from({ length: 100_000 }, (_, i) => `k${i}: v\n`).join(''),
       `more than ${tokens} words`,
+      tokens,
     ],
-    ['a million comments', '#\n'.repeat(1_000_000), `more than ${tokens} words`],
-    ['documents by the thousand', `---\n${head}`.repeat(documents + 1), `more than ${documents} documents`],
+    ['a million comments', '#\n'.repeat(1_000_000), `more than ${tokens} words`, tokens],
+    [
+      'documents by the thousand',
+      `---\n${head}`.repeat(documents + 1),
+      `more than ${documents} documents`,
+      30 * documents,
+    ],
     [
       'a List of too many',
       JSON.stringify({ apiVersion: 'v1', kind: 'List', items: Array.from({ length: 5_001 }, () => ({})) }),
       'more than 5000 objects',
+      16_000,
     ],
-    ['directives without end', '%FOO\n'.repeat(100_000), 'more than 1000 directives and tags'],
-    ['unknown tags', `${head}a: [${'!f x, '.repeat(40_000)}]\n`, 'more than 1000 directives and tags'],
-    ['a text without end', 'x'.repeat(characters + 1), `longer than ${characters} characters`],
+    ['directives without end', '%FOO\n'.repeat(100_000), 'more than 1000 directives and tags', 2_000],
+    ['unknown tags', `${head}a: [${'!f x, '.repeat(40_000)}]\n`, 'more than 1000 directives and tags', 7_000],
+    ['a text without end', 'x'.repeat(characters + 1), `longer than ${characters} characters`, 500],
     [
       'a long text, many times',
       `${head}data: {a: &a ${'x'.repeat(100_000)}, b: [${'*a,'.repeat(60)}]}\n`,
       'its aliases make it longer',
+      500,
     ],
-    ['a million brackets that close nothing', '{}'.repeat(1_000_000), 'Unexpected flow-map-start'],
-    ['half a character', `${head}data: {a: "\ud800"}\n`, 'control characters are not allowed'],
-    ['a zero', `${head}data: {a: "\0"}\n`, 'control characters are not allowed'],
-    ['a byte order mark inside', `${head}data: {a: "\ufeff"}\n`, 'control characters are not allowed'],
+    ['a million brackets that close nothing', '{}'.repeat(1_000_000), 'Unexpected flow-map-start', 500],
+    ['half a character', `${head}data: {a: "\ud800"}\n`, 'control characters are not allowed', 500],
+    ['a zero', `${head}data: {a: "\0"}\n`, 'control characters are not allowed', 500],
+    ['a byte order mark inside', `${head}data: {a: "\ufeff"}\n`, 'control characters are not allowed', 500],
     [
       'a number of a million digits',
       `${head}a: ${'9'.repeat(1_000_000)}\n`,
       'not a number that JSON can hold',
+      500,
     ],
-  ])('%s', (_what, text, says) => {
-    const spent = processorTime()
+  ])('%s', (_what, text, says, maxTokens) => {
+    const parsed = countTokens()
     expect(refusalOf(text)).toContain(says)
-    expect(spent()).toBeLessThan(MOMENT)
+    expect(parsed()).toBeLessThanOrEqual(maxTokens)
   })
 
   test('a byte order mark in front and line ends of Windows are fine', () => {
@@ -123,13 +151,7 @@ describe('scenario files', () => {
     '[(?]x',
     'a{2}?b',
     'a?a?a*b',
-  ])('the pattern %s is fine, and quick', (source) => {
-    expect(patternProblem(source)).toBeUndefined()
-    const spent = processorTime()
-    for (const text of ['a'.repeat(4_096), '*'.repeat(4_096), 'web-'.repeat(1_000)])
-      new RegExp(source).test(text)
-    expect(spent()).toBeLessThan(MOMENT)
-  })
+  ])('the pattern %s is fine', (source) => expect(patternProblem(source)).toBeUndefined())
 })
 
 const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url')
@@ -176,7 +198,7 @@ test.each<readonly [what: string, link: string, code: string]>([
   const before = host.call('state', [])
   const wanted = { ...open, shared }
   await host.prepare('open', [wanted])
-  const spent = processorTime()
+  const deliveries = countDeliveries()
   let refused: unknown
   try {
     host.call('open', [wanted])
@@ -184,6 +206,7 @@ test.each<readonly [what: string, link: string, code: string]>([
     refused = error
   }
   expect(errorOf(refused).code).toBe(code)
-  expect(spent()).toBeLessThan(2 * MOMENT)
+  // Starting the scenario's cluster takes about 4,000.
+  expect(deliveries()).toBeLessThan(10_000)
   expect(host.call('state', [])).toEqual(before)
 })

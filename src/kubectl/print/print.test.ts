@@ -1,7 +1,6 @@
 // The layouts of text: tabs, JSONPath, YAML and JSON.
 import { expect, test } from 'vitest'
 import type { Json } from '../../sim/api/json.ts'
-import { processorTime } from '../../sim/kernel/testing/processor-time.ts'
 import { jsonPath } from './json-path.ts'
 import { toJsonText } from './serialize.ts'
 import { sortedBy } from './sort-by.ts'
@@ -107,17 +106,15 @@ test.each([
 })
 
 test.each([
-  ['blanks without end', `{.items[?(@${' '.repeat(50_000)}x]}`],
-  ['an operator without end', `{.items[?(@.x=${'='.repeat(50_000)})]}`],
-  ['things found over and over', `{${'..a'.repeat(8)}}`],
-  ['ranges that double', `${"{range ['a','a']}".repeat(39)}x`],
-  ['ranges in ranges', '{range .a}'.repeat(20_000)],
-])('jsonpath with %s is an error, and soon', (_what, template) => {
+  ['blanks without end', `{.items[?(@${' '.repeat(50_000)}x]}`, 'unterminated filter'],
+  ['an operator without end', `{.items[?(@.x=${'='.repeat(50_000)})]}`, 'unrecognized character in action'],
+  ['things found over and over', `{${'..a'.repeat(8)}}`, 'the output would be longer than'],
+  ['ranges that double', `${"{range ['a','a']}".repeat(39)}x`, 'the output would be longer than'],
+  ['ranges in ranges', '{range .a}'.repeat(20_000), 'more than 64 ranges within each other'],
+])('jsonpath with %s is refused', (_what, template, error) => {
   let nested: Json = 1
   for (let i = 0; i < 40; i++) nested = { a: nested }
-  const spent = processorTime()
-  expect(() => jsonPath(template)(nested)).toThrow()
-  expect(spent()).toBeLessThan(10_000)
+  expect(() => jsonPath(template)(nested)).toThrow(error)
 })
 
 test('a key keeps its name, whatever it is', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest'
 import { LIMITS } from '../../session/limits.ts'
-import { processorTime } from '../../sim/kernel/testing/processor-time.ts'
 import type { Block, Inline } from './document.ts'
+import { prepared } from './prepare.ts'
 import { readMarkdown } from './read-markdown.ts'
 
 const read = (...lines: readonly string[]): readonly Block[] =>
@@ -102,13 +102,15 @@ test('lists, tables and quotes keep their parts', () => {
 })
 
 test.each(['> ', '- ', '*a **b ', '[', '<details>', '~~a', '{{TRAFFIC_HOST1_80}}', '[a]('])(
-  'a text that repeats "%s" is read in time',
+  'a text that repeats "%s" is read without exhausting the stack',
   (part) => {
-    const spent = processorTime()
-    readMarkdown(part.repeat(LIMITS.exerciseText / part.length), '')
-    expect(spent()).toBeLessThan(20_000)
+    expect(() => readMarkdown(part.repeat(LIMITS.exerciseText / part.length), '')).not.toThrow()
   },
 )
+
+test.each(['> ', '- ', '1. '])('the parser gets at most twenty levels of "%s"', (sign) => {
+  expect(prepared(`${sign.repeat(10_000)}a`)).toBe(`${sign.repeat(20)}a`)
+})
 
 test('lists inside of each other end somewhere', () => {
   const lines = Array.from({ length: 280 }, (_, depth) => `${'  '.repeat(depth)}- a`)

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { CallName } from '../../protocol/calls.ts'
-import { processorTime } from '../../sim/kernel/testing/processor-time.ts'
+import { countDeliveries } from '../../sim/kernel/testing/delivery-count.ts'
 import { errorOf, SessionHost } from '../host.ts'
 
 const NAMES = [
@@ -168,7 +168,8 @@ const argument = fc.oneof(
   fc.constantFrom<unknown>('main', 'constructor', 'fault-1', 'ndjson'),
 )
 
-const SLOW = 5_000
+/** The most deliveries that one call may cause. The usual seed needs about 400. */
+const MAX_DELIVERIES = 50_000
 const RUNS = Number(process.env.RUNS ?? 300)
 const SEED = Number(process.env.SEED ?? 1)
 
@@ -180,6 +181,7 @@ test('whatever is asked is answered or refused, and what is refused changes noth
   await host.prepare('open', [open])
   host.call('open', [open])
   await host.prepare('state', [])
+  const deliveries = countDeliveries()
   const refusals = new Map<string, number>()
   await fc.assert(
     fc.asyncProperty(
@@ -187,7 +189,6 @@ test('whatever is asked is answered or refused, and what is refused changes noth
       fc.array(argument, { maxLength: 2 }),
       async (name, args) => {
         const before = host.call('state', [])
-        const spent = processorTime()
         try {
           await host.prepare(name, args)
           host.call(name as CallName, args as never)
@@ -199,7 +200,7 @@ test('whatever is asked is answered or refused, and what is refused changes noth
           expect(host.call('state', []), name).toEqual(before)
           refusals.set(code, (refusals.get(code) ?? 0) + 1)
         }
-        expect(spent(), name).toBeLessThan(SLOW)
+        expect(deliveries(), name).toBeLessThan(MAX_DELIVERIES)
         expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false)
       },
     ),

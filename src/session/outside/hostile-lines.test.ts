@@ -2,7 +2,7 @@
 // of them, and no part of the cluster crashes.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { processorTime } from '../../sim/kernel/testing/processor-time.ts'
+import { countDeliveries } from '../../sim/kernel/testing/delivery-count.ts'
 import { SessionHost } from '../host.ts'
 
 const verbs = [
@@ -320,14 +320,15 @@ async function opened(seed: number): Promise<SessionHost> {
   return host
 }
 
-/** Milliseconds that one line may take on a slow machine. */
-const SLOW = 5_000
+/** The most deliveries that a line, a manifest and the pause after them may cause. The usual seed needs about 500. */
+const MAX_DELIVERIES = 50_000
 
 const RUNS = Number(process.env.RUNS ?? 40)
 const SEED = Number(process.env.SEED ?? 1)
 
 test('no command line and no manifest makes the cluster fall over', { timeout: 600_000 }, async () => {
   const host = await opened(7)
+  const deliveries = countDeliveries()
   fc.assert(
     fc.property(
       line,
@@ -342,7 +343,6 @@ test('no command line and no manifest makes the cluster fall over', { timeout: 6
       ),
       fc.integer({ min: 0, max: 10 }),
       (text, file, verb, pause) => {
-        const spent = processorTime()
         for (const call of [
           { line: text.slice(0, 8192) },
           { line: `kubectl ${verb} x.yaml`, files: { 'x.yaml': file } },
@@ -351,7 +351,7 @@ test('no command line and no manifest makes the cluster fall over', { timeout: 6
           expect(typeof answer.exitCode).toBe('number')
         }
         host.call('seek', [{ at: host.call('state', []).now + pause * 200_000 }])
-        expect(spent()).toBeLessThan(SLOW)
+        expect(deliveries()).toBeLessThan(MAX_DELIVERIES)
         expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false)
       },
     ),

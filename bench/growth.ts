@@ -1,0 +1,131 @@
+// Finds work that grows quadratically with hostile input: `npm run bench:growth`. Each case runs with a small and a large input in
+// the same process, so the ratio of the times doesn't depend on the machine. These cases have no steps that a unit test could count.
+
+import { manifestsIn } from '../src/computer/programs/helm/chart/manifests.ts'
+import { renderFiles } from '../src/computer/programs/helm/testing/rendering.ts'
+import { goTemplate } from '../src/kubectl/print/go-template.ts'
+import { jsonPath } from '../src/kubectl/print/json-path.ts'
+import { toYamlText } from '../src/kubectl/print/yaml-text.ts'
+import { readMarkdown } from '../src/practice/markdown/read-markdown.ts'
+import { LIMITS } from '../src/session/limits.ts'
+import type { Json } from '../src/sim/api/json.ts'
+import { applyJsonPatch } from '../src/sim/api/patches/json-patch.ts'
+import { Trial } from '../src/sim/apiserver/testing/trial-apiserver.ts'
+import { cpuOf } from './measure.ts'
+
+/** The large input is this many times the small one. */
+const FACTOR = 8
+/** The most that a unit of the large input may cost, in units of the small one. Linear work gives 1, quadratic work `FACTOR`. */
+const MAX_GROWTH = 4
+/** The Markdown library is quadratic for some unclosed marks, which `LIMITS.exerciseText` bounds. It must not get worse. */
+const MAX_MARKDOWN_GROWTH = 2 * FACTOR
+/** A case is repeated for so long, because a single short run is below the resolution of the clock. */
+const SAMPLE_MILLIS = 200
+
+type Case = readonly [what: string, size: number, run: (size: number) => unknown, maxGrowth?: number]
+
+const many = <Item>(length: number, item: (index: number) => Item): Item[] =>
+  Array.from({ length }, (_, index) => item(index))
+
+const create = (resource: string, spec: Json): unknown =>
+  new Trial({ silent: true }).call('POST', `/api/v1/namespaces/default/${resource}`, {
+    body: { metadata: { name: 'long' }, spec },
+  })
+
+const render = (template: string) =>
+  renderFiles({ 'Chart.yaml': 'name: a\nversion: 1.0.0\n', 'templates/a.yaml': template }).files
+
+/** Runs work that must end with an error. */
+function refused(work: () => unknown): void {
+  try {
+    work()
+  } catch {
+    return
+  }
+  throw new Error('The input was expected to be refused.')
+}
+
+const MARKDOWN = ['> ', '- ', '*a **b ', '[', '<details>', '~~a', '{{TRAFFIC_HOST1_80}}', '[a](']
+
+const CASES: readonly Case[] = [
+  [
+    'JSON patch: operations on one map',
+    10_000,
+    (size) =>
+      applyJsonPatch(
+        { data: {} },
+        many(size, (at) => ({ op: 'add', path: `/data/key-${at}`, value: 'x' })),
+      ),
+  ],
+  [
+    'apiserver: ports of a Service',
+    15_000,
+    (size) =>
+      create('services', { type: 'NodePort', ports: many(size, (at) => ({ name: `p${at}`, port: at + 1 })) }),
+  ],
+  [
+    'apiserver: spread constraints of a Pod',
+    15_000,
+    (size) =>
+      create('pods', {
+        containers: [{ name: 'app', image: 'nginx' }],
+        topologySpreadConstraints: many(size, (at) => ({
+          topologyKey: `zone-${at}`,
+          maxSkew: 1,
+          whenUnsatisfiable: 'DoNotSchedule',
+        })),
+      }),
+  ],
+  [
+    'YAML output: digits in keys',
+    200_000,
+    (size) => toYamlText({ [`${'1'.repeat(size)}-2`]: 0, [`${'1'.repeat(size)}-1`]: 0 }),
+  ],
+  ['JSONPath: blanks', 50_000, (size) => refused(() => jsonPath(`{.items[?(@${' '.repeat(size)}x]}`)({}))],
+  [
+    'JSONPath: an operator',
+    50_000,
+    (size) => refused(() => jsonPath(`{.items[?(@.x=${'='.repeat(size)})]}`)({})),
+  ],
+  [
+    'Go template: arguments',
+    50_000,
+    (size) => goTemplate(`{{len (print ${'(.n) '.repeat(size)})}}`)({ n: 'x' }),
+  ],
+  ['Go template: fields', 50_000, (size) => goTemplate(`{{${'.a'.repeat(size)}}}`)({})],
+  ['helm: snakecase', 300_000, (size) => render(`{{ snakecase (repeat ${size} "A") | len }}`)],
+  [
+    'helm: semverCompare',
+    300_000,
+    (size) => refused(() => render(`{{ semverCompare (repeat ${size} "1") "1.0.0" }}`)),
+  ],
+  ['helm: empty lines', 300_000, (size) => manifestsIn(render(`a: 1${'\n'.repeat(size)}b: 2`), 'a')],
+  ...MARKDOWN.map(
+    (part): Case => [
+      `Markdown: "${part}"`,
+      LIMITS.exerciseText,
+      (size) => readMarkdown(part.repeat(size / part.length), ''),
+      MAX_MARKDOWN_GROWTH,
+    ],
+  ),
+]
+
+/** Milliseconds of processor time for one run. */
+function millisOf(run: () => unknown): number {
+  let [total, runs] = [0, 0]
+  for (; total < SAMPLE_MILLIS; runs++) total += cpuOf(run)
+  return total / runs
+}
+
+console.log('| input | large input | growth |\n|---|---|---|')
+for (const [what, size, run, maxGrowth = MAX_GROWTH] of CASES) {
+  // The first sample only warms up the compiler.
+  millisOf(() => run(size / FACTOR))
+  const small = millisOf(() => run(size / FACTOR))
+  const large = millisOf(() => run(size))
+  const growth = large / small / FACTOR
+  if (growth > maxGrowth) process.exitCode = 1
+  console.log(
+    `| ${what} | ${large.toFixed(1)} ms | ${growth.toFixed(1)}${growth > maxGrowth ? ': too steep' : ''} |`,
+  )
+}
