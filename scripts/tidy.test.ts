@@ -84,6 +84,25 @@ test.each([
   expect(untidy('e2e/a.spec.ts', text)).toEqual([expect.stringContaining('every test runs')])
 })
 
+test.each([
+  ['Date.now()'],
+  ['new Date()'],
+  ['performance.now()'],
+  ['globalThis.performance.now()'],
+  ['process.cpuUsage()'],
+  ['process.hrtime.bigint()'],
+  ["import { cpuUsage as used } from 'node:process'"],
+])('only a unit test may not read a clock: %s', (line) => {
+  for (const path of ['src/a.test.ts', 'src/sim/testing/a.ts', 'scripts/a.test.ts'])
+    expect(untidy(path, line)).toEqual([expect.stringContaining('reads no clock')])
+  for (const path of ['src/worker/a.ts', 'bench/a.ts', 'e2e/a.spec.ts', 'clients/a.test.ts'])
+    expect(untidy(path, header + line)).toEqual([])
+})
+
+test('a fixed date and the simulated time are no clocks', () => {
+  expect(untidy('src/a.test.ts', 'new Date(0); Date.UTC(2026, 0); kernel.now')).toEqual([])
+})
+
 test('the pure layers are pure, and their tests need not be', () => {
   const text = `${header}let x = 1`
   expect(untidy('src/sim/a.ts', text)).toHaveLength(1)

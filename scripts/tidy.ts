@@ -17,6 +17,17 @@ const emptyInCompounds = ['util', 'utils', 'helper', 'helpers', 'misc']
 const pureLayers = ['src/sim/', 'src/projections/']
 const testFunctions = ['test', 'it', 'describe', 'suite', 'bench']
 const silencers = ['skip', 'only', 'todo', 'fixme', 'skipIf', 'runIf', 'fails', 'fail']
+/** What tells the elapsed time or the processor's time, as a member of `process` or imported from its module. */
+const processClocks = ['cpuUsage', 'threadCpuUsage', 'resourceUsage', 'hrtime', 'uptime']
+const clocks = [
+  'Date.now',
+  'performance.now',
+  'performance.mark',
+  'performance.measure',
+  'vi.getRealSystemTime',
+]
+/** Tests in other folders drive real browsers and programs, and may report how long those took. */
+const unitTestFolders = ['src/', 'scripts/']
 
 /** Pages of the web keep the names that they have there. */
 const namedByOthers = 'src/computer/examples/documentation/'
@@ -99,18 +110,50 @@ function checkSilencedTests(file: SourceFile): readonly string[] {
   return found
 }
 
+function checkClocks(file: SourceFile): readonly string[] {
+  const found: string[] = []
+  const report = (start: number, name: string): void => {
+    const advice = 'a unit test reads no clock; count steps or bytes, or measure in bench/.'
+    found.push(`${file.path}:${lineAt(file.text, start)}: ${name}: ${advice}`)
+  }
+  const nameOf = (node: ESTree.Node): string => {
+    if (node.type === 'MemberExpression') return nameOf(node.property)
+    return node.type === 'Identifier' ? node.name : ''
+  }
+  new Visitor({
+    MemberExpression: ({ object, property, start }) => {
+      const [owner, member] = [nameOf(object), nameOf(property)]
+      const name = `${owner}.${member}`
+      if (clocks.includes(name) || (owner === 'process' && processClocks.includes(member)))
+        report(start, name)
+    },
+    NewExpression: (node) => {
+      if (nameOf(node.callee) === 'Date' && node.arguments.length === 0) report(node.start, 'new Date()')
+    },
+    ImportDeclaration: ({ source, specifiers, start }) => {
+      if (source.value !== 'node:process') return
+      for (const one of specifiers)
+        if (one.type === 'ImportSpecifier' && processClocks.includes(nameOf(one.imported)))
+          report(start, nameOf(one.imported))
+    },
+  }).visit(parse(file).program)
+  return found
+}
+
 /** @returns one line for each finding in the files of `src`, `e2e`, `bench` and `scripts` */
 export function findUntidy(files: readonly SourceFile[]): readonly string[] {
   return files.flatMap((file) => {
     const name = checkName(file.path)
     if (!isCode(file.path)) return name
     const test = isTest(file.path) || /\.(spec|bench)\.ts$/.test(file.path)
+    const unitTest = isTest(file.path) && unitTestFolders.some((folder) => file.path.startsWith(folder))
     const pure = pureLayers.some((layer) => file.path.startsWith(layer))
     return [
       ...name,
       ...checkSize(file),
       ...checkLeftovers(file),
       ...(test ? checkSilencedTests(file) : checkHeader(file)),
+      ...(unitTest ? checkClocks(file) : []),
       ...(pure && !test ? findImpurities(file) : []),
     ]
   })
