@@ -10,9 +10,9 @@ import type { RecordedEvent, TraceEvent } from '../../sim/kernel/trace.ts'
 import type { Recording } from '../history/recording.ts'
 import type { Change } from './change.ts'
 import { changeOf } from './change.ts'
-import { APISERVER, ETCD } from './lanes.ts'
+import { APISERVER, ETCD, placeOf } from './lanes.ts'
 import type { BookedRow, Step } from './row-book.ts'
-import { RowBook } from './row-book.ts'
+import { keyOf, RowBook } from './row-book.ts'
 import { messageOf, stepOf, workOf } from './steps.ts'
 import * as words from './words.ts'
 
@@ -44,6 +44,8 @@ const BORN: ReadonlySet<string> = new Set(['created', 'bound'])
 const SILENT: ReadonlySet<string> = new Set(['events', 'leases'])
 /** The most writes to remember. Their news and votes follow soon. */
 const MOST_REMEMBERED = 2_000
+/** The most causes between a step and the watch event that it reacts to. */
+const MAX_CAUSES = 16
 
 type Recorded<Type extends RecordedEvent['type']> = RecordedEvent & { readonly type: Type }
 
@@ -57,6 +59,8 @@ export class SequenceFold {
   private readonly told = new Map<string, Told>()
   /** The number of members that had the entry when it was committed, keyed by the `seq` of the request to etcd. */
   private readonly votes = new Map<number, number>()
+  /** The row of each delivered watch event, keyed by its `seq`. */
+  private readonly delivered = new Map<number, BookedRow>()
   private hostsAt = -1
   /** The term of the last known leader. */
   private term = 0
@@ -71,8 +75,11 @@ export class SequenceFold {
       const event = this.recording.event(this.length)
       if (event === undefined) continue
       const milestone = marks.milestoneOf(event.seq)
-      const add = (step: Step | null, isMilestone = true): BookedRow | null =>
-        step === null ? null : this.book.add(step, marks.groupOf(event), isMilestone ? milestone : null)
+      const add = (step: Step | null, isMilestone = true): BookedRow | null => {
+        if (step === null) return null
+        this.findActor(step, event)
+        return this.book.add(step, marks.groupOf(event), isMilestone ? milestone : null)
+      }
       const row = this.read(event, add, milestone !== null)
       if (milestone === null || row?.milestone === milestone) continue
       if (row === null || row.milestone !== null) add(marks.stepFor(milestone, event))
@@ -97,7 +104,7 @@ export class SequenceFold {
       case 'response':
         return this.readAnswer(event as Delivery)
       case 'watch':
-        return this.readNews(event as Delivery, add)
+        return this.readNews(event as Delivery, add, isMilestone)
       case 'storage':
         return this.readWrite(event as Recorded<'storage'>, add, isMilestone)
       case 'host':
@@ -182,7 +189,7 @@ export class SequenceFold {
   }
 
   /** Adds a watcher to the change's row. All watchers of a change share one row. */
-  private readNews(event: Delivery, add: Add): BookedRow | null {
+  private readNews(event: Delivery, add: Add, isMilestone: boolean): BookedRow | null {
     const { object } = (event.message as WatchMessage).event
     const { metadata } = object as { readonly metadata?: { readonly resourceVersion?: string } }
     const told = this.told.get(metadata?.resourceVersion ?? '')
@@ -190,12 +197,30 @@ export class SequenceFold {
     const { change, resource, by } = told
     const step = messageOf(event, `news ${resource} ${change.kind}`, change.news ?? undefined, 'watch')
     if (step === null) return null
-    // The client that asked for a change gets the event, too. It gets an arrow only if no other client does.
+    // The client that asked for a change gets the event, too. It is shown only if it acts, or if no other client gets it.
     const isOwn = by === event.to && BORN.has(change.kind)
     const heard = { ...step, isPart: true, ...(isOwn ? { to: [], own: step.to } : {}) }
     if (told.row === null) told.row = add(heard)
     else this.book.touch(told.row, heard)
+    if (told.row === null) return null
+    remember(this.delivered, event.seq, told.row)
+    // A milestone names the receiver that matters, so its arrow is right before that receiver has done anything.
+    if (isMilestone) for (const place of step.to) this.book.addActor(told.row, place)
     return told.row
+  }
+
+  /** A component acts on a watch event if that event is the nearest one among the causes of the component's step. */
+  private findActor({ from }: Step, event: TraceEvent): void {
+    let distance = 0
+    for (const cause of causesOf(this.recording, event)) {
+      if (distance++ > MAX_CAUSES) return
+      if (cause.type !== 'watch') continue
+      const row = this.delivered.get(cause.seq)
+      const receiver = placeOf((cause as Delivery).to)
+      if (row === undefined || receiver === undefined) return
+      if (from.some((place) => keyOf(place) === keyOf(receiver))) this.book.addActor(row, receiver)
+      return
+    }
   }
 }
 

@@ -151,6 +151,7 @@ function plannedRow(
     shape: step.shape,
     from: idsOf(step.from, lanes),
     to: idsOf(step.to, lanes),
+    actors: step.shape === 'watch' ? idsOf(step.to, lanes) : [],
     label: step.label.one,
     ...{ count: 1, known: false, answer: null, write: null, votes: null, power: null },
   }
@@ -194,6 +195,7 @@ function rowOf(row: BookedRow, lanes: Lanes, { cursor, members, newest }: Moment
     from,
     known: row.isKnown && milestone === null,
     to: idsOf(row.to.size > 0 ? row.to.values() : (row.own ?? []), lanes),
+    actors: idsOf(row.actors.values(), lanes),
     label: label.one,
     answer: answerOf(row, cursor),
     write: row.write?.id ?? null,

@@ -32,6 +32,8 @@ export interface BookedRow extends Omit<Step, 'from' | 'to' | 'label' | 'seq'> {
   readonly isKnown: boolean
   readonly from: Map<string, Place>
   readonly to: Map<string, Place>
+  /** The receivers of a watch event that act on it. */
+  readonly actors: Map<string, Place>
   label: Label
   count: number
   /** The `seq` and the time of the newest event. */
@@ -54,7 +56,7 @@ const MOST_ROWS = 300
 /** The most events of a row that can be selected. */
 const MOST_SEQS = 64
 
-const keyOf = ({ kind, node }: Place): string => `${kind} ${node}`
+export const keyOf = ({ kind, node }: Place): string => `${kind} ${node}`
 
 export class RowBook {
   readonly rows: BookedRow[] = []
@@ -84,6 +86,7 @@ export class RowBook {
       isKnown: step.isPart === true && seenIn !== undefined && seenIn !== group,
       from: new Map(),
       to: new Map(),
+      actors: new Map(),
       count: 1,
       lastSeq: 0,
       lastAt: 0,
@@ -95,6 +98,12 @@ export class RowBook {
     this.recent.set(key, row)
     this.touch(row, step)
     return row
+  }
+
+  /** Marks a receiver that acts on the row's watch event. */
+  addActor(row: BookedRow, place: Place): void {
+    row.to.set(keyOf(place), place)
+    row.actors.set(keyOf(place), place)
   }
 
   /** Adds an event to a row. */

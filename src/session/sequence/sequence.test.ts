@@ -64,6 +64,14 @@ describe('the creation of a Pod', () => {
     ])
   })
 
+  test('a watch event names the component that acts on it, from its first moment on', () => {
+    for (const [step, actor] of Object.entries({ 3: 'controllers', 7: 'scheduler', 11: 'kubelet' }))
+      for (const moment of [step, '13.3']) {
+        const row = at(moment).rows.find(({ milestone }) => milestone === step)
+        expect(row?.actors.map(anywhere), `step ${step} at ${moment}`).toEqual([actor])
+      }
+  })
+
   test('tells of the image and of the last report, too', () => {
     session.goTo(session.branch.head)
     const told = sequenceOf(session, followed).rows.map(({ label }) => label['zh-CN'])
@@ -144,6 +152,23 @@ test('whoever leaves the script gets groups of his own, and nothing that has not
   ])
   expect(rows.map(({ state }) => state)).not.toContain('coming')
   expect(rows.at(-1)).toMatchObject({ power: 'off', from: ['scheduler'], state: 'now' })
+})
+
+test('without a milestone, the causes tell who acts on a watch event', async () => {
+  const host = new SessionHost()
+  await host.prepare('open', [{ scenario: 'pod-creation' }])
+  await host.prepare('sequence', [])
+  host.call('open', [{ scenario: 'pod-creation' }])
+  host.call('kubectl', [{ line: 'create deployment api --image=nginx' }])
+  host.call('seek', [{ at: host.call('state', []).now + 1_000_000 }])
+  const { rows } = host.call('sequence', [])
+  const watched = rows.filter(({ shape, group }) => shape === 'watch' && group.startsWith('act-'))
+  expect(watched.map(({ label, actors }) => anywhere(`${label.en}: ${actors}`))).toEqual([
+    'a new Deployment: controllers',
+    'a new ReplicaSet: controllers',
+    'a new Pod: scheduler',
+    'a Pod for: kubelet',
+  ])
 })
 
 test('a fault that stops nothing is told at both ends of its connection', async () => {

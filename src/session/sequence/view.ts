@@ -31,6 +31,8 @@ export interface SequenceRow {
   /** Ids of lanes. Own work has no `to`. */
   readonly from: readonly string[]
   readonly to: readonly string[]
+  /** The receivers of a watch event that act on it; the others only note it. Empty as long as no receiver has acted. */
+  readonly actors: readonly string[]
   readonly label: Text
   /** True for a part of another step that an earlier group has shown. The view may leave it out. */
   readonly known: boolean

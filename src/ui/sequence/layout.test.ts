@@ -20,7 +20,7 @@ const lanes = [
 
 const row = (id: string, from: string, to: string | null, more: Partial<SequenceRow> = {}): SequenceRow => ({
   ...{ id, seq: 1, seqs: [1], at: 0, milestone: null, group: 'one', known: false, count: 1 },
-  ...{ shape: to === null ? 'work' : 'message', from: [from], to: to === null ? [] : [to] },
+  ...{ shape: to === null ? 'work' : 'message', from: [from], to: to === null ? [] : [to], actors: [] },
   label: { en: 'ask for a ReplicaSet', 'zh-CN': '请求创建 ReplicaSet' },
   ...{ answer: null, write: null, votes: null, power: null, state: 'past' },
   ...more,
@@ -63,6 +63,19 @@ test('an answer is a tick where the write is, or at the request when no write is
   expect(first?.answered).toBeNull()
   expect(second?.answered).toEqual({ x: first?.x, since: first?.y, state: 'ok' })
   expect(layoutIn(1010, [asked]).rows[0]?.answered?.x).toBe(first?.end)
+})
+
+test.each([
+  [['controllers'], 'controllers', ['scheduler']],
+  [['scheduler'], 'scheduler', ['controllers']],
+  [['controllers', 'scheduler'], 'scheduler', []],
+  [[], 'scheduler', ['controllers']],
+])('if %j act on a watch event, its arrow ends at %s, and %j get a ring', (actors, end, rings) => {
+  const event = row('event', 'apiserver', null, { shape: 'watch', to: ['controllers', 'scheduler'], actors })
+  const layout = layoutIn(1010, [event])
+  const laneAt = (x: number) => layout.lanes.find((one) => one.x === x)?.lane.id
+  expect(laneAt(layout.rows[0]!.end)).toBe(end)
+  expect(layout.rows[0]!.others.map(laneAt)).toEqual(rings)
 })
 
 test('a pause is told, and a machine without power is dark until it is back', () => {

@@ -32,6 +32,12 @@ export function Legend({ known, withKnown, onKnown }: Props) {
       </span>
       <span>
         <svg width="12" height="12" aria-hidden="true">
+          <circle cx="6" cy="6" r="3.6" />
+        </svg>
+        {texts.noted}
+      </span>
+      <span>
+        <svg width="12" height="12" aria-hidden="true">
           <path className="is-tick" d="M1.5 6.5l3 3L10.500 2.500" />
         </svg>
         {texts.answered}

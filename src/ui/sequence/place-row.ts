@@ -20,6 +20,8 @@ export interface PlacedRow {
   readonly half: number
   /** Other lanes that send or receive the same message. */
   readonly others: readonly number[]
+  /** The lanes with an arrowhead: `end`, and other receivers that act on a watch event. */
+  readonly tips: readonly number[]
   readonly label: { readonly x: number; readonly anchor: 'start' | 'end' }
   /** The lane that receives an answer in this row, and the height at which its wait began. */
   readonly answered: {
@@ -74,19 +76,22 @@ export function placeRow(
     ids.flatMap((id) => lanes.get(id) ?? []).sort((a, b) => a.x - b.x)
   const from = lanesOf(row.from)
   const to = lanesOf(row.to).map(({ x }) => x)
-  // Draw the longest arrow. Other senders and receivers get a dot on it.
+  const actors = lanesOf(row.actors).map(({ x }) => x)
+  // Draw the longest arrow to a receiver that acts. Other senders and receivers get a ring.
   const first = from.reduce(
     (best, lane) => (distance(lane.x, to[0]) > distance(best.x, to[0]) ? lane : best),
     from[0] ?? { x: 0, kind: 'apiserver' as const },
   )
   const { x, kind } = first
-  const end = to.reduce((best, lane) => (distance(lane, x) > distance(best, x) ? lane : best), to[0] ?? x)
+  const ends = actors.length > 0 ? actors : to
+  const end = ends.reduce((best, lane) => (distance(lane, x) > distance(best, x) ? lane : best), x)
+  const tips = [...new Set([end, ...actors])]
   const y = top + height * (row.shape === 'work' ? 0.5 : row.state === 'now' ? 0.66 : 0.72)
   const half = signHalf(row, text)
   const all = from.map((lane) => lane.x)
   return {
-    ...{ row, top, height, y, x, end, kind, half },
-    others: [...all, ...to].filter((one) => one !== x && one !== end),
+    ...{ row, top, height, y, x, end, kind, half, tips },
+    others: [...all, ...to].filter((one) => one !== x && !tips.includes(one)),
     label: placeLabel(row, { x, end, from: all, room: half + 0.4 * text }, columns),
     answered: answerAt(row, { y, end, isShown: shown.has(row.write ?? '') }, before),
   }

@@ -77,7 +77,7 @@ interface Part {
   readonly text: number
 }
 
-function Arrow({ placed: { row, x, end, y, half }, text }: Part) {
+function Arrow({ placed: { row, x, end, tips, y, half }, text }: Part) {
   const sign = Math.sign(end - x)
   const size = (row.state === 'now' ? 0.85 : 0.62) * text
   const tip = end - sign * 2
@@ -88,7 +88,13 @@ function Arrow({ placed: { row, x, end, y, half }, text }: Part) {
         pathLength={row.shape === 'watch' ? undefined : 1}
         d={`M${x + sign * half} ${y}H${tip - sign * size * 0.8}`}
       />
-      <path className="sequence-head" d={`M${tip} ${y}l${-sign * size} ${-size / 2}v${size}z`} />
+      {tips.map((lane) => (
+        <path
+          key={lane}
+          className="sequence-head"
+          d={`M${lane - sign * 2} ${y}l${-sign * size} ${-size / 2}v${size}z`}
+        />
+      ))}
     </>
   )
 }

@@ -9,7 +9,7 @@ import { RowList, rowAfter } from './row-list.tsx'
 
 const row = (id: string, state: SequenceRow['state']): SequenceRow => ({
   ...{ id, seq: 7, seqs: [7], at: 9_000, milestone: id, group: 'one', known: false, count: 1, state },
-  ...{ shape: 'message', from: ['scheduler'], to: ['apiserver'] },
+  ...{ shape: 'message', from: ['scheduler'], to: ['apiserver'], actors: [] },
   label: { en: 'bind the Pod', 'zh-CN': '绑定 Pod' },
   ...{ answer: 'ok', write: null, votes: null, power: null },
 })

@@ -16,6 +16,7 @@ export const sequence = {
   now: 'Now',
   request: 'request',
   watch: 'watch event',
+  noted: 'only notes it',
   answered: 'answered',
   work: 'own work',
   later: (time: string) => `${time} later`,

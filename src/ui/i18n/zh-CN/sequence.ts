@@ -19,6 +19,7 @@ export const sequence: Texts<typeof english> = {
   now: '现在',
   request: '请求',
   watch: '监听事件',
+  noted: '收到但不处理',
   answered: '已响应',
   work: '内部处理',
   later: (time) => `${time}后`,
