@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises'
 import type { Locator } from '@playwright/test'
 import { expectAccessible } from './accessible.ts'
 import type { VitrinePage } from './vitrine-page.ts'
-import { expect, literally, test } from './vitrine-page.ts'
+import { expect, languages, literally, test } from './vitrine-page.ts'
 
 async function showSequence({ page, texts }: VitrinePage): Promise<Locator> {
   await page.getByRole('button', { name: texts.app.views.sequence, exact: true }).click()
@@ -41,6 +41,27 @@ test("steps, selection and moments are the map's", async ({ open }) => {
   const told = inChinese.locator('[aria-current="step"]')
   await expect(told.getByRole('button', { name: literally(chinese.step('4')) })).toBeVisible()
 })
+
+/** The size of the smallest text in the picture, in pixels. */
+const smallestText = (sequence: Locator): Promise<number> =>
+  sequence
+    .locator('text')
+    .evaluateAll((all) => Math.min(...all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize))))
+
+for (const language of languages)
+  test(`all steps of the first lesson fit a small laptop: ${language}`, async ({ open, page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 })
+    const vitrine = await open({ language, query: { step: '13.3' } })
+    await vitrine.finishLesson()
+    const sequence = await showSequence(vitrine)
+    for (const step of ['0', '13.3'])
+      await expect(
+        sequence.getByRole('button', { name: literally(vitrine.texts.sequence.step(step)) }),
+      ).toBeInViewport({ ratio: 1 })
+    const scroller = sequence.locator('.sequence-scroller')
+    expect(await scroller.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0)
+    expect(await smallestText(sequence)).toBeGreaterThanOrEqual(12)
+  })
 
 test('is exported whole, as a drawing with real text', { tag: '@rare' }, async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })

@@ -25,9 +25,12 @@ export function LastCommand() {
   const texts = useTexts().app
   const start = useView(({ timeline }) => timeline.start)
   const command = useTerminal().findLast(({ at }) => at >= start)
-  const isProof = useView(
-    ({ lesson }) => lesson?.readsOutput === true && lesson.phase !== 'moving' && !lesson.away,
-  )
+  const isSequence = useMode((mode) => mode.view === 'sequence')
+  const isProof = useView(({ lesson }) => {
+    // Beside the summary of a lesson, the sequence needs the room to show all steps.
+    if (isSequence && lesson?.phase === 'end') return false
+    return lesson?.readsOutput === true && lesson.phase !== 'moving' && !lesson.away
+  })
   const present = useMode((mode) => mode.present)
   if (command === undefined) return null
   const printed = command.printed

@@ -7,7 +7,7 @@ import type { Catalogue } from '../i18n/catalogue.ts'
 import { select, subjectKey, useSelection } from '../store/selection.ts'
 import { useView } from '../store/view.ts'
 import type { Layout, PlacedLane } from './layout.ts'
-import { isForAll } from './place-row.ts'
+import { fineSize, isForAll } from './place-row.ts'
 import { laneName, laneRole } from './words.ts'
 
 interface Props {
@@ -24,7 +24,7 @@ interface Head {
   readonly width: number
 }
 
-const LINE = 1.2
+const LINE = 1.15
 
 /** The process of a lane that has but one. */
 function processOf({ kind, node }: SequenceLane, controlPlanes: number): string | null {
@@ -39,7 +39,7 @@ export function LaneHeads({ layout, texts }: Props) {
   const { width, text, spacing, isNarrow } = layout
   const controlPlanes = useView(({ scenario }) => scenario?.topology.controlPlanes ?? 1)
   const selected = useSelection((selection) => subjectKey(selection.selected))
-  const size = (isForAll(text) ? 1 : isNarrow ? 0.8 : 0.96) * text
+  const size = isForAll(text) || isNarrow ? fineSize(text) : 0.96 * text
   const isStaggered = spacing < 5.6 * text
   const heads = layout.lanes.map((lane) => placeHead(lane, layout, size, isStaggered, texts))
   const lines = Math.max(1, ...heads.map((head) => head.lines.length + (head.role === '' ? 0 : 1)))
@@ -70,7 +70,7 @@ export function LaneHeads({ layout, texts }: Props) {
                   className={at < own.length ? 'sequence-name' : 'sequence-role'}
                   x={x}
                   y={bottom - LINE * size * (words.length - 1 - at)}
-                  fontSize={at < own.length ? size : Math.max(size * 0.92, isForAll(text) ? text : 0)}
+                  fontSize={at < own.length ? size : fineSize(text)}
                 >
                   {line}
                 </text>
@@ -114,7 +114,7 @@ function placeHead(
   const lines = wrapped(isLong ? name.replace('kube-', '') : name, room / bold, size)
   const isPlain = isStaggered && isForAll(text) && lane.lane.node === null
   const role = isPlain ? '' : laneRole(lane.lane, texts)
-  const wide = Math.max(...lines.map((line) => textWidth(line, size) * bold), textWidth(role, size * 0.92))
+  const wide = Math.max(...lines.map((line) => textWidth(line, size) * bold), textWidth(role, fineSize(text)))
   const x = Math.max(wide / 2 + 3, Math.min(lane.x, width - wide / 2 - 3))
   return { lane, lines, role, x, width: wide + 8 }
 }

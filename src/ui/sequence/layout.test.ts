@@ -36,8 +36,8 @@ const everywhere = lanes.flatMap(({ id }) => [
   row(`${id} asks`, id, id === 'apiserver' ? 'runtime' : 'apiserver'),
 ])
 
-const layoutIn = (width: number, rows: readonly SequenceRow[]) =>
-  layoutOf(viewOf(rows), rows, { width, text: 14, language: 'en' })
+const layoutIn = (width: number, rows: readonly SequenceRow[], height = 2000) =>
+  layoutOf(viewOf(rows), rows, { width, height, text: 14, language: 'en' })
 
 describe.each([390, 640, 1010])('in %i px', (width) => {
   test('no words leave the picture', () => {
@@ -54,6 +54,12 @@ describe.each([390, 640, 1010])('in %i px', (width) => {
     for (const [index, one] of rows.entries())
       expect(one.top + one.height).toBeLessThanOrEqual(rows[index + 1]?.top ?? height)
   })
+})
+
+test('rows move closer to fit a low window, but stay high enough for a pointer', () => {
+  const roomy = layoutIn(1010, everywhere).height
+  expect(layoutIn(1010, everywhere, roomy).height).toBeLessThan(roomy - 50)
+  for (const { height } of layoutIn(1010, everywhere, 100).rows) expect(height).toBeGreaterThanOrEqual(24)
 })
 
 test('an answer is a tick where the write is, or at the request when no write is drawn', () => {

@@ -9,6 +9,8 @@ import { groupSize, placeRow } from './place-row.ts'
 
 export interface Room {
   readonly width: number
+  /** The visible height, including the names of the lanes. */
+  readonly height: number
   /** The page's font size, in pixels. */
   readonly text: number
   readonly language: Language
@@ -53,21 +55,45 @@ export interface Layout {
 }
 
 const NARROW_EMS = 40
+/** The height of the lanes' names with three lines, which is the most that a wide picture usually needs. */
+const HEADS_EMS = 4
+/** The height of a line of a group's title, in units of the font size. */
+export const GROUP_LINE = 1.1
 /** The shortest pause that is shown. */
 const PAUSE_MICROS = 1_000_000
+
+/** Vertical lengths, in units of the font size: the first one where there is room, the second one where the rows must be tight. */
+type Span = readonly [roomy: number, tight: number]
+
+/** The height of a row, and the distance from its top to its arrow. A tight row is still 24 px high, as a pointer needs it. */
+const ROWS = {
+  message: { height: [2.3, 1.72], y: [1.66, 1.14] },
+  work: { height: [1.9, 1.72], y: [0.95, 1] },
+  now: { height: [4.6, 2.8], y: [3.04, 1.8] },
+} as const satisfies Record<string, Record<string, Span>>
+const PAUSE: Span = [1.6, 1.1]
+const BETWEEN_GROUPS: Span = [0.4, 0.1]
+const BELOW_TITLE: Span = [0.8, 0.2]
+const BELOW_ROWS: Span = [1, 0]
+/** The degrees of tightness to try, from roomy (0) to tight (1). With few degrees the rows seldom move. */
+const TIGHTNESS = [0, 0.25, 0.5, 0.75]
 
 export function layoutOf(view: SequenceView, rows: readonly SequenceRow[], room: Room): Layout {
   const { width, text } = room
   const isNarrow = width < NARROW_EMS * text
-  const left = isNarrow ? 0.6 * text : (room.language === 'en' ? 9.2 : 8.6) * text
+  const left = isNarrow ? 0.6 * text : (room.language === 'en' ? 9.8 : 8.6) * text
   const right = width - (isNarrow ? 0.6 : 4.4) * text
   const spacing = (right - left) / Math.max(1, view.lanes.length)
   const lanes = view.lanes.map((lane, index) => ({ lane, x: left + spacing * (index + 0.5) }))
-  const down = placeDown(view, rows, {
+  const columns = {
     ...{ left, right, text, isNarrow, language: room.language },
     lanes: new Map(lanes.map(({ lane: { id, kind }, x }) => [id, { x, kind }])),
     shown: new Set(rows.map(({ id }) => id)),
-  })
+  }
+  // The rows move closer until all of them fit. On a phone they never would, and fingers need the room.
+  const fits = (tightness: number): boolean =>
+    placeDown(view, rows, columns, tightness).height <= room.height - HEADS_EMS * text
+  const down = placeDown(view, rows, columns, isNarrow ? 0 : (TIGHTNESS.find(fits) ?? 1))
   const now = down.rows.findLast(({ row }) => row.state !== 'coming')
   return {
     ...{ width, text, isNarrow, spacing, ...down },
@@ -81,8 +107,10 @@ function placeDown(
   view: SequenceView,
   rows: readonly SequenceRow[],
   columns: Columns & { readonly isNarrow: boolean },
+  tightness: number,
 ): Pick<Layout, 'rows' | 'groups' | 'gaps' | 'height'> {
   const { text, isNarrow, language, left } = columns
+  const pixels = ([roomy, tight]: Span): number => (roomy + (tight - roomy) * tightness) * text
   const groups: PlacedGroup[] = []
   const gaps: PlacedGap[] = []
   const placed: PlacedRow[] = []
@@ -92,11 +120,11 @@ function placeDown(
   let before: SequenceRow | undefined
   for (const row of rows) {
     const isNewGroup = row.group !== before?.group
-    if (isNewGroup && before !== undefined) top = Math.max(top, free) + 0.4 * text
+    if (isNewGroup && before !== undefined) top = Math.max(top, free) + pixels(BETWEEN_GROUPS)
     const micros = pauseBetween(before, row, view.start)
     if (micros >= PAUSE_MICROS) {
-      gaps.push({ row: row.id, top, height: 1.6 * text, micros })
-      top += 1.6 * text
+      gaps.push({ row: row.id, top, height: pixels(PAUSE), micros })
+      top += pixels(PAUSE)
     }
     const group = isNewGroup ? view.groups.find(({ id }) => id === row.group) : undefined
     if (group !== undefined) {
@@ -104,24 +132,20 @@ function placeDown(
       const lines = isNarrow ? [title] : balanced(title, left - 1.6 * text, groupSize(text))
       groups.push({ group, top, lines })
       if (isNarrow) top += 1.8 * text
-      else free = top + (lines.length * 1.25 + 0.8) * text
+      else free = top + lines.length * GROUP_LINE * text + pixels(BELOW_TITLE)
     }
-    const height = heightOf(row) * text
-    placed.push(placeRow(row, top, height, columns, placed))
+    const spans = ROWS[row.state === 'now' ? 'now' : row.shape === 'work' ? 'work' : 'message']
+    const height = pixels(spans.height)
+    placed.push(placeRow(row, { top, height, y: top + pixels(spans.y) }, columns, placed))
     top += height
     before = row
   }
-  return { rows: placed, groups, gaps, height: Math.max(top, free) + text }
+  return { rows: placed, groups, gaps, height: Math.max(top, free) + pixels(BELOW_ROWS) }
 }
 
 /** The pause between two rows; 0 if one of them is before the story or in the future. */
 const pauseBetween = (before: SequenceRow | undefined, { at }: SequenceRow, start: number): number =>
   before === undefined || before.at === null || before.at < start || at === null ? 0 : at - before.at
-
-function heightOf({ state, shape }: SequenceRow): number {
-  if (state === 'now') return 4.6
-  return shape === 'work' ? 1.9 : 2.3
-}
 
 function darkOf(
   lane: string,

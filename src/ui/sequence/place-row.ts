@@ -44,13 +44,15 @@ export interface Columns {
 
 /** True for a presentation. No text is smaller than the normal size then, so the last row of the room can read it. */
 export const isForAll = (text: number): boolean => text >= 18
+/** The smallest text, in pixels. */
+const MIN_TEXT = 12
 /** The size of times and other small text. */
-export const fineSize = (text: number): number => (isForAll(text) ? 1 : 0.84) * text
+export const fineSize = (text: number): number => Math.max(MIN_TEXT, (isForAll(text) ? 1 : 0.84) * text)
 export const groupSize = (text: number): number => (isForAll(text) ? 1 : 0.9) * text
 export const labelSize = ({ state }: SequenceRow, text: number): number =>
   (state === 'now' ? 1.2 : isForAll(text) ? 1 : 0.96) * text
 export const numberSize = ({ state }: SequenceRow, text: number): number =>
-  (state === 'now' || isForAll(text) ? 1 : 0.76) * text
+  state === 'now' ? text : fineSize(text)
 
 /** Half the height of the sign. */
 export function signRadius(row: SequenceRow, text: number): number {
@@ -60,14 +62,13 @@ export function signRadius(row: SequenceRow, text: number): number {
 
 function signHalf(row: SequenceRow, text: number): number {
   const number = numberOf(row)
-  const width = number === null ? 0 : textWidth(number, numberSize(row, text)) + 0.6 * text
+  const width = number === null ? 0 : textWidth(number, numberSize(row, text)) + 0.45 * text
   return Math.max(signRadius(row, text), width / 2)
 }
 
 export function placeRow(
   row: SequenceRow,
-  top: number,
-  height: number,
+  { top, height, y }: Pick<PlacedRow, 'top' | 'height' | 'y'>,
   columns: Columns,
   before: readonly PlacedRow[],
 ): PlacedRow {
@@ -86,7 +87,6 @@ export function placeRow(
   const ends = actors.length > 0 ? actors : to
   const end = ends.reduce((best, lane) => (distance(lane, x) > distance(best, x) ? lane : best), x)
   const tips = [...new Set([end, ...actors])]
-  const y = top + height * (row.shape === 'work' ? 0.5 : row.state === 'now' ? 0.66 : 0.72)
   const half = signHalf(row, text)
   const all = from.map((lane) => lane.x)
   return {

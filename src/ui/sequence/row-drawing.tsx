@@ -42,7 +42,7 @@ export function RowDrawing(props: Props) {
       <text
         className="sequence-label"
         x={label.x}
-        y={row.shape === 'work' ? y + 0.35 * size : y - (isNow ? 0.95 : 0.5) * text}
+        y={row.shape === 'work' ? y + 0.35 * size : y - (isNow ? 0.7 : 0.36) * text}
         textAnchor={label.anchor}
         fontSize={size}
       >

@@ -39,7 +39,7 @@ test('the arrow keys lead to every row and stop at the ends', () => {
 })
 
 test('each row is an item with a button; the present one is where the Tab key stops', () => {
-  const layout = layoutOf(view, view.rows, { width: 1000, text: 14, language: 'en' })
+  const layout = layoutOf(view, view.rows, { width: 1000, height: 800, text: 14, language: 'en' })
   const markup = renderToStaticMarkup(<RowList {...{ view, layout, texts, language: 'en' }} />)
   const items = markup.split('<li').slice(1)
   expect(items).toHaveLength(3)

@@ -62,7 +62,7 @@ export function RowList({ view, layout, texts, language }: Shown) {
   return (
     <ol ref={list} className="sequence-rows" aria-label={texts.steps} onKeyDown={onKeyDown}>
       {rows.map((placed, index) => {
-        const { row, top, height, x, y } = placed
+        const { row, top, height, x } = placed
         const sentence = sentenceOf(row, view, texts, language)
         const tabIndex = index === tabStop ? 0 : -1
         const number = 2 * text
@@ -88,7 +88,7 @@ export function RowList({ view, layout, texts, language }: Shown) {
               className="sequence-go"
               data-stage-item={`moment ${row.id}`}
               tabIndex={tabIndex}
-              style={{ left: x - number / 2, top: y - top - number / 2, width: number, height: number }}
+              style={{ left: x - number / 2, top: 0, width: number, height }}
               aria-label={texts.goTo(
                 [momentOf(row, view.start), row.label[language]].filter(Boolean).join(' '),
               )}

@@ -5,6 +5,7 @@ import type { SequenceView } from '../../protocol/views.ts'
 import { useDuration } from '../design/moment.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'
 import type { Layout, PlacedLane } from './layout.ts'
+import { GROUP_LINE } from './layout.ts'
 import { fineSize, groupSize } from './place-row.ts'
 import { RowDrawing } from './row-drawing.tsx'
 import { momentOf, sentenceOf } from './words.ts'
@@ -37,7 +38,7 @@ export function Sheet({ view, layout, texts, language, emphasisOf }: Props) {
       ))}
       {gaps.map(({ row, top, height: high, micros }) => (
         <g key={row} className="sequence-gap" style={{ transform: `translateY(${top}px)` }}>
-          <rect className="sequence-paper" y={high * 0.18} width={width} height={high * 0.64} />
+          <rect className="sequence-paper" y={high / 2 - 0.45 * text} width={width} height={0.9 * text} />
           <text x={middle} y={high / 2 + 0.3 * text} fontSize={fineSize(text)}>
             {texts.later(duration(micros))}
           </text>
@@ -47,7 +48,7 @@ export function Sheet({ view, layout, texts, language, emphasisOf }: Props) {
         <g key={group.id} className="sequence-group" style={{ transform: `translateY(${top}px)` }}>
           {index === 0 ? null : <line x2={width} />}
           {lines.map((line, at) => (
-            <text key={line} x={0.9 * text} y={(1.45 + at * 1.25) * text} fontSize={groupSize(text)}>
+            <text key={line} x={0.9 * text} y={(1.2 + at * GROUP_LINE) * text} fontSize={groupSize(text)}>
               {line}
             </text>
           ))}
