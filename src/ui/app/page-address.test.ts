@@ -35,6 +35,7 @@ test.each([
   ['?masters=4', 'masters', 'validMasters'],
   ['?at=soon', 'at', 'validTime'],
   ['?lang=fr', 'lang', 'validLanguage'],
+  ['?view=list', 'view', 'validView'],
   ['?present=yes', 'present', 'validFlag'],
   ['?step=3&at=2s', 'at', 'validStepOrAt'],
   ['?connect=http://127.0.0.1:6443', 'connect', 'validConnect'],

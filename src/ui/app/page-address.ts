@@ -1,10 +1,11 @@
-// Parses the page's address: ?scenario= &seed= &nodes= &etcd= &masters= &step=|at= &lang= &present=1 &embed=1, or ?exercise=
-// &exercises=, or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported and ignored, and the
-// page still works.
+// Parses the page's address: ?scenario= &seed= &nodes= &etcd= &masters= &step=|at= &lang= &view= &present=1 &embed=1, or
+// ?exercise= &exercises=, or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported
+// and ignored, and the page still works.
 
 import type { OpenOptions, Position } from '../../protocol/calls.ts'
 import type { Language } from '../../protocol/text.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'
+import type { Mode } from '../store/mode.ts'
 
 export interface PageAddress {
   readonly scenario: string | null
@@ -24,6 +25,7 @@ export interface PageAddress {
   readonly masters: Masters | null
   readonly position: Position | null
   readonly language: Language | null
+  readonly view: Mode['view'] | null
   readonly present: boolean
   readonly embed: boolean
   /** True for the cluster of the `vitrine serve` that has sent the page. */
@@ -49,6 +51,7 @@ export interface AddressProblem {
     | 'validTime'
     | 'validFlag'
     | 'validLanguage'
+    | 'validView'
     | 'validStepOrAt'
     | 'validConnect'
     | 'validPath'
@@ -101,6 +104,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     masters: read('masters', 'validMasters', oneOf(masterCounts)),
     position: step !== null ? { step } : at !== null ? { at } : null,
     language,
+    view: read('view', 'validView', oneOf(views)),
     present: flag('present'),
     embed: flag('embed'),
     attached: flag('attached'),
@@ -140,8 +144,10 @@ export const masterCounts: readonly Masters[] = [1, 2, 3]
 const levels = [1, 2, 3, 4] as const
 export type Level = (typeof levels)[number]
 
+const views: readonly Mode['view'][] = ['map', 'sequence']
+
 const oneOf =
-  <T extends number>(valid: readonly T[]) =>
+  <T extends number | string>(valid: readonly T[]) =>
   (text: string): T | null =>
     valid.find((one) => String(one) === text) ?? null
 

@@ -34,6 +34,7 @@ export async function startPage(startHost: () => HostConnection): Promise<Compon
   const course = asksForNothing(address)
   const isList = address.exercises !== null && address.exercise === null
   useMode.setState({
+    view: address.view ?? 'map',
     present: address.present,
     embed: address.embed,
     attached: address.attached,

@@ -65,6 +65,7 @@ export const app = {
   validMasters: '1, 2 or 3',
   validSeed: 'a whole number from 0 to 4294967295',
   validTime: 'a duration such as 2.5s, 400ms or 1m30s',
+  validView: 'map or sequence',
   validFlag: '1, or absent',
   validLanguage: 'zh-CN or en',
   validStepOrAt: 'either step or at, not both',

@@ -65,6 +65,7 @@ export const app: Texts<typeof english> = {
   validMasters: ' 1、2 或 3',
   validSeed: ' 0 到 4294967295 的整数',
   validTime: '时长，例如 2.5s、400ms 或 1m30s',
+  validView: ' map 或 sequence',
   validFlag: ' 1，或不写',
   validLanguage: ' zh-CN 或 en',
   validStepOrAt: '二选一：step 或 at',
