@@ -63,6 +63,16 @@ for (const language of languages)
     expect(await smallestText(sequence)).toBeGreaterThanOrEqual(12)
   })
 
+test('a phone opens it by its address, and shows the current step', async ({ open, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const vitrine = await open({ query: { step: '9', view: 'sequence' } })
+  const sequence = page.getByRole('region', { name: vitrine.texts.sequence.title, exact: true })
+  await expect(sequence.locator('[aria-current="step"]')).toBeInViewport({ ratio: 1 })
+  expect(await smallestText(sequence)).toBeGreaterThanOrEqual(12)
+  await vitrine.button(vitrine.texts.app.views.map).click()
+  await expect(vitrine.stage).toBeVisible()
+})
+
 test('is exported whole, as a drawing with real text', { tag: '@rare' }, async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { page, texts } = vitrine

@@ -100,7 +100,7 @@ export function LaneHeads({ layout, texts }: Props) {
 
 function placeHead(
   lane: PlacedLane,
-  { width, text, spacing }: Layout,
+  { width, text, spacing, isNarrow }: Layout,
   size: number,
   isStaggered: boolean,
   texts: Catalogue['sequence'],
@@ -112,7 +112,10 @@ function placeHead(
   const bold = 1.08
   const isLong = textWidth(name, size) * bold > room
   const lines = wrapped(isLong ? name.replace('kube-', '') : name, room / bold, size)
-  const isPlain = isStaggered && isForAll(text) && lane.lane.node === null
+  // On a phone the roles would run into each other. Only the kubelet keeps its second line, which names the node.
+  const isPlain = isNarrow
+    ? lane.lane.kind !== 'kubelet'
+    : isStaggered && isForAll(text) && lane.lane.node === null
   const role = isPlain ? '' : laneRole(lane.lane, texts)
   const wide = Math.max(...lines.map((line) => textWidth(line, size) * bold), textWidth(role, fineSize(text)))
   const x = Math.max(wide / 2 + 3, Math.min(lane.x, width - wide / 2 - 3))

@@ -33,10 +33,11 @@ const viewOf = (rows: readonly SequenceRow[]): SequenceView => ({
 
 const everywhere = lanes.flatMap(({ id }) => [
   row(`${id} works`, id, null),
+  row(`${id} works long`, id, null, { label: { en: 'reconcile: has 10, wants 12 Pods', 'zh-CN': '' } }),
   row(`${id} asks`, id, id === 'apiserver' ? 'runtime' : 'apiserver'),
 ])
 
-const layoutIn = (width: number, rows: readonly SequenceRow[], height = 2000) =>
+const layoutIn = (width: number, rows: readonly SequenceRow[], height = 4000) =>
   layoutOf(viewOf(rows), rows, { width, height, text: 14, language: 'en' })
 
 describe.each([390, 640, 1010])('in %i px', (width) => {

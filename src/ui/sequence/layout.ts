@@ -5,7 +5,7 @@ import type { Language } from '../../protocol/text.ts'
 import type { SequenceGroup, SequenceLane, SequenceRow, SequenceView } from '../../protocol/views.ts'
 import { balanced } from '../design/text-width.ts'
 import type { Columns, PlacedRow } from './place-row.ts'
-import { groupSize, placeRow } from './place-row.ts'
+import { groupSize, placeBeside, placeRow } from './place-row.ts'
 
 export interface Room {
   readonly width: number
@@ -69,6 +69,7 @@ type Span = readonly [roomy: number, tight: number]
 const ROWS = {
   message: { height: [2.3, 1.72], y: [1.66, 1.14] },
   work: { height: [1.9, 1.72], y: [0.95, 1] },
+  workBelowLabel: { height: [3, 3], y: [2.1, 2.1] },
   now: { height: [4.6, 2.8], y: [3.04, 1.8] },
 } as const satisfies Record<string, Record<string, Span>>
 const PAUSE: Span = [1.6, 1.1]
@@ -134,7 +135,7 @@ function placeDown(
       if (isNarrow) top += 1.8 * text
       else free = top + lines.length * GROUP_LINE * text + pixels(BELOW_TITLE)
     }
-    const spans = ROWS[row.state === 'now' ? 'now' : row.shape === 'work' ? 'work' : 'message']
+    const spans = ROWS[formOf(row, columns)]
     const height = pixels(spans.height)
     placed.push(placeRow(row, { top, height, y: top + pixels(spans.y) }, columns, placed))
     top += height
@@ -146,6 +147,12 @@ function placeDown(
 /** The pause between two rows; 0 if one of them is before the story or in the future. */
 const pauseBetween = (before: SequenceRow | undefined, { at }: SequenceRow, start: number): number =>
   before === undefined || before.at === null || before.at < start || at === null ? 0 : at - before.at
+
+function formOf(row: SequenceRow, columns: Columns): keyof typeof ROWS {
+  if (row.state === 'now') return 'now'
+  if (row.shape !== 'work') return 'message'
+  return placeBeside(row, columns) === null ? 'workBelowLabel' : 'work'
+}
 
 function darkOf(
   lane: string,

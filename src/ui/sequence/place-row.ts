@@ -22,7 +22,7 @@ export interface PlacedRow {
   readonly others: readonly number[]
   /** The lanes with an arrowhead: `end`, and other receivers that act on a watch event. */
   readonly tips: readonly number[]
-  readonly label: { readonly x: number; readonly anchor: 'start' | 'end' }
+  readonly label: { readonly x: number; readonly y: number; readonly anchor: 'start' | 'end' }
   /** The lane that receives an answer in this row, and the height at which its wait began. */
   readonly answered: {
     readonly x: number
@@ -92,37 +92,49 @@ export function placeRow(
   return {
     ...{ row, top, height, y, x, end, kind, half, tips },
     others: [...all, ...to].filter((one) => one !== x && !tips.includes(one)),
-    label: placeLabel(row, { x, end, from: all, room: half + 0.4 * text }, columns),
+    label: placeLabel(row, { x, end, y }, columns),
     answered: answerAt(row, { y, end, isShown: shown.has(row.write ?? '') }, before),
   }
 }
 
 const distance = (a: number, b: number | undefined): number => Math.abs(a - (b ?? a))
 
-interface Way {
-  readonly x: number
-  readonly end: number
-  readonly from: readonly number[]
-  /** Distance between the first lane and the label. */
-  readonly room: number
+function labelWidth(row: SequenceRow, { text, language }: Columns): number {
+  const count = row.count > 1 ? ` ×${row.count}` : ''
+  return textWidth(row.label[language] + count, labelSize(row, text)) * (row.state === 'now' ? 1.06 : 1)
+}
+
+/** The distance between a lane and a label beside the lane's sign. */
+const labelDistance = (row: SequenceRow, text: number): number => signHalf(row, text) + 0.4 * text
+
+/** The place for the label of own work, beside its signs. Null if neither side has room, so the label must stand above. */
+export function placeBeside(row: SequenceRow, columns: Columns): Omit<PlacedRow['label'], 'y'> | null {
+  const signs = row.from.flatMap((id) => columns.lanes.get(id)?.x ?? [])
+  const room = labelDistance(row, columns.text)
+  const width = labelWidth(row, columns)
+  const [before, after] = [Math.min(...signs) - room, Math.max(...signs) + room]
+  if (after + width <= columns.right) return { x: after, anchor: 'start' }
+  return before - width >= 0 ? { x: before, anchor: 'end' } : null
 }
 
 /** Places the label near the start of the arrow, and inside of the picture. */
 function placeLabel(
   row: SequenceRow,
-  { x, end, from, room }: Way,
-  { left, right, text, language }: Columns,
+  { x, end, y }: Pick<PlacedRow, 'x' | 'end' | 'y'>,
+  columns: Columns,
 ): PlacedRow['label'] {
-  const isNow = row.state === 'now'
-  const count = row.count > 1 ? ` ×${row.count}` : ''
-  const width = textWidth(row.label[language] + count, labelSize(row, text)) * (isNow ? 1.06 : 1)
+  const { left, right, text } = columns
+  const room = labelDistance(row, text)
+  const width = labelWidth(row, columns)
+  const above = y - (row.state === 'now' ? 0.7 : 0.42) * text
   if (row.shape === 'work') {
-    const last = Math.max(...from, x)
-    const fits = last + room + width <= right
-    return fits ? { x: last + room, anchor: 'start' } : { x: Math.min(...from, x) - room, anchor: 'end' }
+    const beside = placeBeside(row, columns)
+    if (beside !== null) return { ...beside, y: y + 0.35 * labelSize(row, text) }
+    const start = Math.max(left, Math.min(x - width / 2, right - width))
+    return { x: start, y: y - signRadius(row, text) - 0.35 * text, anchor: 'start' }
   }
-  if (end < x) return { x: Math.max(x - room, Math.min(left + width, right)), anchor: 'end' }
-  return { x: Math.min(x + room, Math.max(right - width, left)), anchor: 'start' }
+  if (end < x) return { x: Math.max(x - room, Math.min(left + width, right)), y: above, anchor: 'end' }
+  return { x: Math.min(x + room, Math.max(right - width, left)), y: above, anchor: 'start' }
 }
 
 interface Arrival {

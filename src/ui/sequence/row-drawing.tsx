@@ -26,7 +26,6 @@ export function RowDrawing(props: Props) {
   const { text, spacing, language, texts, sentence, moment, timeAt, emphasis } = props
   const placed = fromItsTop(props.placed)
   const { row, y, x, end, others, label, kind } = placed
-  const isNow = row.state === 'now'
   const size = labelSize(row, text)
   return (
     <g
@@ -39,13 +38,7 @@ export function RowDrawing(props: Props) {
         <circle key={one} className="sequence-stop" cx={one} cy={y} r={0.26 * text} />
       ))}
       <Sign placed={placed} text={text} />
-      <text
-        className="sequence-label"
-        x={label.x}
-        y={row.shape === 'work' ? y + 0.35 * size : y - (isNow ? 0.7 : 0.36) * text}
-        textAnchor={label.anchor}
-        fontSize={size}
-      >
+      <text className="sequence-label" x={label.x} y={label.y} textAnchor={label.anchor} fontSize={size}>
         {row.label[language]}
         {row.count > 1 ? <tspan className="sequence-count">{` ×${row.count}`}</tspan> : null}
       </text>
@@ -69,6 +62,7 @@ export function RowDrawing(props: Props) {
 const fromItsTop = (placed: PlacedRow): PlacedRow => ({
   ...placed,
   y: placed.y - placed.top,
+  label: { ...placed.label, y: placed.label.y - placed.top },
   answered: placed.answered && { ...placed.answered, since: placed.answered.since - placed.top },
 })
 
