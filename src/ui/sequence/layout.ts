@@ -57,6 +57,8 @@ export interface Layout {
 const NARROW_EMS = 40
 /** The height of the lanes' names with three lines, which is the most that a wide picture usually needs. */
 const HEADS_EMS = 4
+/** The height of the note that stands below the rows while a question is open. */
+const NOTE_EMS = 5.3
 /** The height of a line of a group's title, in units of the font size. */
 export const GROUP_LINE = 1.1
 /** The shortest pause that is shown. */
@@ -92,8 +94,8 @@ export function layoutOf(view: SequenceView, rows: readonly SequenceRow[], room:
     shown: new Set(rows.map(({ id }) => id)),
   }
   // The rows move closer until all of them fit. On a phone they never would, and fingers need the room.
-  const fits = (tightness: number): boolean =>
-    placeDown(view, rows, columns, tightness).height <= room.height - HEADS_EMS * text
+  const free = room.height - (HEADS_EMS + (view.covered ? NOTE_EMS : 0)) * text
+  const fits = (tightness: number): boolean => placeDown(view, rows, columns, tightness).height <= free
   const down = placeDown(view, rows, columns, isNarrow ? 0 : (TIGHTNESS.find(fits) ?? 1))
   const now = down.rows.findLast(({ row }) => row.state !== 'coming')
   return {

@@ -20,6 +20,8 @@ export interface PlacedRow {
   readonly half: number
   /** Other lanes that send or receive the same message. */
   readonly others: readonly number[]
+  /** All lanes that send the message. */
+  readonly senders: readonly number[]
   /** The lanes with an arrowhead: `end`, and other receivers that act on a watch event. */
   readonly tips: readonly number[]
   readonly label: { readonly x: number; readonly y: number; readonly anchor: 'start' | 'end' }
@@ -78,7 +80,7 @@ export function placeRow(
   const from = lanesOf(row.from)
   const to = lanesOf(row.to).map(({ x }) => x)
   const actors = lanesOf(row.actors).map(({ x }) => x)
-  // Draw the longest arrow to a receiver that acts. Other senders and receivers get a ring.
+  // Draw the longest arrow to a receiver that acts. Other senders get a dot, and other receivers a ring.
   const first = from.reduce(
     (best, lane) => (distance(lane.x, to[0]) > distance(best.x, to[0]) ? lane : best),
     from[0] ?? { x: 0, kind: 'apiserver' as const },
@@ -88,10 +90,10 @@ export function placeRow(
   const end = ends.reduce((best, lane) => (distance(lane, x) > distance(best, x) ? lane : best), x)
   const tips = [...new Set([end, ...actors])]
   const half = signHalf(row, text)
-  const all = from.map((lane) => lane.x)
+  const senders = from.map((lane) => lane.x)
   return {
-    ...{ row, top, height, y, x, end, kind, half, tips },
-    others: [...all, ...to].filter((one) => one !== x && !tips.includes(one)),
+    ...{ row, top, height, y, x, end, kind, half, senders, tips },
+    others: [...senders, ...to].filter((one) => one !== x && !tips.includes(one)),
     label: placeLabel(row, { x, end, y }, columns),
     answered: answerAt(row, { y, end, isShown: shown.has(row.write ?? '') }, before),
   }

@@ -25,7 +25,7 @@ interface Props {
 export function RowDrawing(props: Props) {
   const { text, spacing, language, texts, sentence, moment, timeAt, emphasis } = props
   const placed = fromItsTop(props.placed)
-  const { row, y, x, end, others, label, kind } = placed
+  const { row, y, x, end, others, senders, label, kind } = placed
   const size = labelSize(row, text)
   return (
     <g
@@ -33,15 +33,21 @@ export function RowDrawing(props: Props) {
       style={{ transform: `translateY(${placed.top}px)` }}
     >
       <title>{sentence}</title>
-      {end === x ? null : <Arrow placed={placed} text={text} />}
-      {others.map((one) => (
-        <circle key={one} className="sequence-stop" cx={one} cy={y} r={0.26 * text} />
-      ))}
-      <Sign placed={placed} text={text} />
       <text className="sequence-label" x={label.x} y={label.y} textAnchor={label.anchor} fontSize={size}>
         {row.label[language]}
         {row.count > 1 ? <tspan className="sequence-count">{` ×${row.count}`}</tspan> : null}
       </text>
+      {end === x ? null : <Arrow placed={placed} text={text} />}
+      {others.map((one) => (
+        <circle
+          key={one}
+          className={`sequence-stop${senders.includes(one) ? ' is-sender' : ''}`}
+          cx={one}
+          cy={y}
+          r={0.26 * text}
+        />
+      ))}
+      <Sign placed={placed} text={text} />
       {row.votes === null ? null : (
         <Votes
           {...{ ...row.votes, x: end + 0.7 * text, y, text }}
