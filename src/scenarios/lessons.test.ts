@@ -16,7 +16,9 @@ import { isOnItsWay } from '../ui/stage/pods/pod-state.ts'
 await loadScenarios()
 
 const LANGUAGES = ['en', 'zh-CN'] as const
-const MOST_WORDS = { en: 45, 'zh-CN': 90 } as const
+const LIMITS = { beats: 17, words: { en: 45, 'zh-CN': 90 } } as const
+/** pod-creation has a beat for each numbered step, and shares its column with the rail. */
+const RAIL_LIMITS = { beats: 20, words: { en: 38, 'zh-CN': 75 } } as const
 const KEEPS_RUNNING = /^watch |--watch/
 /** One frame of the screen. */
 const FRAME_MILLIS = 16
@@ -149,12 +151,13 @@ describe.each(lessonNames())('%s', (name) => {
   const scenario = findScenario(name)
   const { beats, questions, labels } = readings.get(name)!
   const moving = beats.slice(1)
+  const limits = name === 'pod-creation' ? RAIL_LIMITS : LIMITS
 
   test('comes to its end, with a beat for each idea', () => {
     expect(beats.map(({ view }) => view.beat)).toEqual(beats.map((_, index) => index + 1))
     expect(beats).toHaveLength(beats[0]?.view.beats ?? 0)
     expect(beats.length).toBeGreaterThanOrEqual(8)
-    expect(beats.length).toBeLessThanOrEqual(17)
+    expect(beats.length).toBeLessThanOrEqual(limits.beats)
   })
 
   test('each beat moves for 2 to 8 seconds, and for 3 at most where it is known', () => {
@@ -211,7 +214,7 @@ describe.each(lessonNames())('%s', (name) => {
   test.each(LANGUAGES)('each beat is said in few words (%s)', (language) => {
     const tooLong = beats
       .map(({ text }) => [text.id, wordsIn(text.words[language], language)] as const)
-      .filter(([, words]) => words > MOST_WORDS[language])
+      .filter(([, words]) => words > limits.words[language])
     expect(tooLong).toEqual([])
   })
 
@@ -253,6 +256,23 @@ test.each(LANGUAGES)('pod-creation takes a reader 8 to 12 minutes (%s)', (langua
   const minutes = [...beats, ...guesses].reduce((sum, millis) => sum + millis, 0) / 60_000
   expect(minutes).toBeGreaterThanOrEqual(8)
   expect(minutes).toBeLessThanOrEqual(12)
+})
+
+test('pod-creation: each numbered step is a beat of its own', () => {
+  const steps = Array.from({ length: 14 }, (_, step) => [String(step)])
+  expect(readings.get('pod-creation')!.beats.map(({ text }) => text.milestones)).toEqual([
+    ...[[], ...steps, ['13.1'], ['13.2'], ['13.3']],
+    ...[['reported', 'satisfied'], ['seen']],
+  ])
+})
+
+test('pod-creation: kubectl says "created" in the beat after the question about it', () => {
+  const { beats } = readings.get('pod-creation')!
+  const question = findScenario('pod-creation')
+    .chapters.flatMap(({ questions }) => questions)
+    .find(({ id }) => id === 'what-does-created-mean')
+  const said = beats.findIndex(({ answer }) => answer.printed.includes('created'))
+  expect(beats[said - 1]?.text.id).toBe(question?.after)
 })
 
 /** The seconds on the clock between the words of two beats. */

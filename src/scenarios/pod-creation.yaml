@@ -1,12 +1,13 @@
 # The flagship: thirteen steps of a Pod's creation, each reached through its causes from the user's command. Its nodes are
-# in use already, one of them too full, so that the scheduler's choice can be seen.
+# in use already, one of them too full, so that the scheduler's choice can be seen. Each numbered step is a beat of its
+# own. A beat about a message rests just before the message arrives.
 name: pod-creation
 title: { en: What happens when you create a Pod?, zh-CN: 创建一个 Pod，要经过哪些步骤？ }
 about:
   en: >-
-    These machines are busy, and you want one more thing to run there: a copy of `web`. One command will do. But a dozen steps lie between that command and a running **Pod**. Follow them one by one.
+    These machines are busy, and you want one more thing to run there: a copy of `web`. One command will do. But 13 steps lie between that command and a running **Pod**. Follow them one by one.
   zh-CN: >-
-    这三台机器都有活干，你还想运行一份 `web`。敲一条命令就够了，可从这条命令到 **Pod** 运行起来，中间有十几步。一步一步跟着看。
+    这三台机器都有活干，你还想运行一份 `web`。敲一条命令就够了，可从这条命令到 **Pod** 运行起来，中间有 13 步。一步一步跟着看。
 seed: 11
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
@@ -105,15 +106,15 @@ chapters:
         title: { en: You send one file, zh-CN: 你提交一个文件 }
         text:
           en: |-
-            It asks for one copy of `web`, with half a CPU kept for it. “So many copies, all alike”: that's a **ReplicaSet**. kube-apiserver first checks who you are and what you may do.
+            It asks for one copy of `web`, with half a CPU kept for it. “So many copies, all alike”: that's a **ReplicaSet**. This **write** starts a loop: write, store, notify, act.
 
-            There are four checks: **authentication** (who are you?), **authorization** (may you?), **admission** (should it be changed or refused?) and **validation** (does it make sense?).
+            kube-apiserver puts every write through four checks: **authentication** (who are you?), **authorization** (may you?), **admission** (should it be changed or refused?) and **validation** (does it make sense?).
 
             Most people write a Deployment. Its controller then writes the ReplicaSet for them.
           zh-CN: |-
-            文件里写着：要一份 `web`，给它留半个 CPU。这种“要几份一样的”叫 **ReplicaSet**。kube-apiserver 先核对你是谁、有没有权限。
+            文件里写着：要一份 `web`，给它留半个 CPU。这种“要几份一样的”叫 **ReplicaSet**。这次**写入**是一轮循环的开头，后面还有存储、通知、行动。
 
-            一共四道检查：**身份认证**（你是谁？）、**鉴权**（你可以吗？）、**准入**（要修改或拒绝吗？）和**校验**（内容合理吗？）。
+            每次写入，kube-apiserver 都要做四道检查：**身份认证**（你是谁？）、**鉴权**（你可以吗？）、**准入**（要修改或拒绝吗？）和**校验**（内容合理吗？）。
 
             平时大家更多写 Deployment，它的控制器会替你写出这个 ReplicaSet。
         proof: { kind: file, name: web.yaml, fields: ['replicas:', 'resources:'] }
@@ -124,11 +125,11 @@ chapters:
         title: { en: Two disks of three are enough, zh-CN: 三块磁盘，写好两块就够 }
         text:
           en: |-
-            kube-apiserver saves your request in **etcd**. As soon as two of its three members had it on disk, it counted. Nobody waited for the third, which follows a moment later. From now on, your request survives a power cut.
+            kube-apiserver checks your request and **stores** it in etcd. Two of the three members have it on disk, so it counts. The third follows a moment later. From now on, your request survives a power cut.
 
             One member leads: it takes the write and copies it to the others. The rules for this are called **Raft**. A majority is enough, so one member can fail and nothing is lost.
           zh-CN: |-
-            kube-apiserver 把你的要求存进 **etcd**。三个成员里有两个写进磁盘，就已经算成功，不用等第三个，它随后会跟上。从现在起，断电也丢不了。
+            kube-apiserver 检查过你的要求，把它**存储**到 etcd。三个成员里有两个写进磁盘就算成功，第三个随后跟上。从现在起，断电也丢不了。
 
             其中一个成员是 Leader：它接受写入，再复制给其他成员。这套规则叫 **Raft**。过半数就够，所以坏掉一个成员也不会丢数据。
         look: [kube-apiserver-1, etcd]
@@ -143,55 +144,71 @@ chapters:
     milestones:
       - id: '3'
         short: { en: notice, zh-CN: 通知 }
-        title: { en: News of a ReplicaSet, zh-CN: 有新的 ReplicaSet }
+        title: { en: kube-apiserver announces the new ReplicaSet, zh-CN: 新 ReplicaSet 的通知发出了 }
         text:
-          en: kube-apiserver tells the controllers about the new ReplicaSet.
-          zh-CN: kube-apiserver 通知控制器：有新的 ReplicaSet。
+          en: |-
+            kube-apiserver **notifies**: an `ADDED` event goes down every watch on ReplicaSets. The controllers will act on it. The scheduler only notes it. The kubelets get nothing, because they don't watch ReplicaSets.
+
+            kube-apiserver doesn't know who needs the news. It watches etcd, and passes each change to every watch that matches. The event carries the whole object, so the receiver doesn't have to ask for it.
+
+            The scheduler keeps track of ReplicaSets so that it can spread their Pods over the nodes.
+          zh-CN: |-
+            kube-apiserver 向每个监听 ReplicaSet 的组件发出**通知**，这是一个 `ADDED` 事件。控制器会据此行动，调度器只更新缓存。kubelet 不监听 ReplicaSet，所以收不到。
+
+            kube-apiserver 不知道谁用得上这条消息。它监听 etcd，把每个变化转给所有条件相符的监听。事件里带着完整的对象，收到后不必再查。
+
+            调度器关注 ReplicaSet，是为了把同一组 Pod 分散到不同节点。
+        look: [kube-apiserver-1, kube-controller-manager-1, kube-scheduler-1, nodes]
         on: { type: watch, event: ADDED, resource: replicasets, toKind: kube-controller-manager }
         from: '2'
       - id: '4'
-        joins: true
         short: { en: compare, zh-CN: 对比 }
         title: { en: A controller finds that one copy is missing, zh-CN: 控制器发现还差一份 }
         text:
           en: |-
-            You want 1, and there are 0, so it will create a Pod. That's a **controller's** whole job, called **reconciling**: it compares the desired state with the current state, and makes up the difference. So your cluster stays the way you want it.
+            You want 1, and there are 0, so the controller **acts**. That's its whole job, called **reconciling**: compare the desired state with the current state, and make up the difference. Round one of the loop is complete.
 
             A controller doesn't care what happened before, only about the difference now. That's why it also finds its way after a crash. All the controllers run in one program, kube-controller-manager.
           zh-CN: |-
-            要 1 份，有 0 份，所以**控制器**要创建一个 Pod。对比期望状态和当前状态，再补上差别，这叫**调谐**（reconcile）。它不停地调谐，集群才能一直是你要的样子。
+            要 1 份，有 0 份，控制器就要**行动**。对比期望状态和当前状态，再补上差别，这叫**调谐**（reconcile）。循环的第一轮到此走完。
 
             控制器不管之前发生过什么，只看现在差多少，所以崩溃重启之后也能接着干。各种控制器都在同一个程序里运行，叫 controller-manager（控制器管理器）。
         on: { type: reconcile, step: start, controller: replicaset-controller, key: default/web }
         from: '3'
       - id: '5'
         short: { en: asks, zh-CN: 请求 }
-        title: { en: The controller creates a Pod, zh-CN: 控制器创建 Pod }
+        title: { en: The controller asks for a Pod, zh-CN: 控制器提交一个 Pod }
         text:
-          en: The controller sends the record of a new Pod.
-          zh-CN: 控制器提交一条 Pod 记录。
+          en: |-
+            Round two starts with a **write**, too. The controller fills in a Pod from the template in your file, and sends it to kube-apiserver. It uses the same API as you do.
+
+            The Pod names the ReplicaSet as its **owner**. The controller only supplies the start of its name, `web-`. kube-apiserver adds five random characters.
+          zh-CN: |-
+            第二轮同样从**写入**开始。控制器按你文件里的模板填好一个 Pod，提交给 kube-apiserver。用的 API 和你的是同一套。
+
+            这个 Pod 注明了**属主**是哪个 ReplicaSet。控制器只给出名字的开头 `web-`，后面 5 个随机字符由 kube-apiserver 补上。
+        look: [kube-controller-manager-1, kube-apiserver-1]
         on: { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
         from: '4'
       - id: '6'
-        joins: true
         short: { en: Pod stored, zh-CN: 存 Pod }
         title: { en: “Created” means saved, zh-CN: created 的意思是“存好了” }
         text:
           en: |-
-            kubectl says `created`. Don't celebrate yet: it means saved, not running. The controller has added the Pod's record to yours. That makes two records in etcd, and no container.
+            kubectl says `created`. Don't celebrate yet: it means your ReplicaSet is saved, not running. Now etcd **stores** the Pod, too. That makes two records, and no container.
 
-            The controller made the Pod's record from the template in your file, and put the name of the ReplicaSet on it as its **owner**.
+            `created` is the answer to step 1. kubectl doesn't wait for the Pod: the controller just got going before that answer reached your terminal.
           zh-CN: |-
-            kubectl 显示 `created`，意思是你的要求存进了 etcd。控制器照此新建了一条 Pod 记录。两条都只是记录，`web` 还没有运行。
+            kubectl 显示 `created`，意思只是你的 ReplicaSet 存好了。现在 Pod 也**存储**到了 etcd。两条都只是记录，`web` 还没有运行。
 
-            控制器按你文件里的模板写出 Pod 的记录，并注明**属主**是哪个 ReplicaSet。
+            `created` 是对第 1 步的响应，kubectl 并不等 Pod。只是响应还没传回你的终端，控制器就已经动手了。
         look: [kubectl, kube-apiserver-1, kube-controller-manager-1, etcd]
         proof: { kind: object, key: pods/default/$pod(web-), fields: [status.phase, spec.nodeName] }
         on: { type: storage, op: put, resource: pods, fresh: 'true' }
         from: '5'
     questions:
       - id: what-does-created-mean
-        after: '4'
+        after: '5'
         ask:
           en: kubectl is about to say “created”. What's new on the three machines by then?
           zh-CN: kubectl 马上会显示 `created`。这时，三台机器上新启动了什么？
@@ -225,8 +242,9 @@ chapters:
         title: { en: The scheduler sees a Pod without a node, zh-CN: 调度器看到一个没有节点的 Pod }
         text:
           en: |-
-            That's what the **scheduler** watches for. The machines, or **nodes**, see nothing yet: each kubelet only watches for Pods that carry its own node's name. This Pod carries none.
-          zh-CN: '**调度器**监听的就是这种 Pod。各个节点还什么都没收到，因为 kubelet 只监听写着自己节点名的 Pod，而这个 Pod 还没有节点名。'
+            kube-apiserver **notifies** again, and that's what the **scheduler** waits for. The controllers only note it. The kubelets get nothing: each watches its own node's Pods, and this Pod has no node yet.
+          zh-CN: |-
+            kube-apiserver 再次发出**通知**，**调度器**等的就是这种 Pod。控制器只更新缓存。kubelet 收不到，因为各自只监听本节点的 Pod，而这个 Pod 还没有节点。
         look: [kube-scheduler-1, nodes]
         on: { type: watch, event: ADDED, resource: pods, toKind: kube-scheduler }
         from: '6'
@@ -235,11 +253,11 @@ chapters:
         title: { en: 'First what fits, then where there''s most room', zh-CN: 先看放不放得下，再看哪里最空 }
         text:
           en: |-
-            The scheduler **filters**: node-3 is out. Then it **scores** the others: node-1 has the most room. It counts what Pods requested, not what they use. It's all arithmetic, and no node is asked.
+            The scheduler **acts**. It **filters**: node-3 is out. Then it **scores** the others: node-1 has the most room. It counts what Pods requested, not what they use. It's all arithmetic.
 
             Free CPU is one of many things it looks at. Memory, ports, taints and the Pod's own rules count, too. Each score is 0 to 100, times a weight. The highest sum wins, and a tie is decided by lot.
           zh-CN: |-
-            调度器先**预选**（filter），node-3 放不下，出局。再**优选**（score），给剩下的打分，node-1 最高。它算的是 Pod 请求了多少，不是用了多少。全靠计算，不用问节点。
+            轮到调度器**行动**。先**预选**（filter），node-3 放不下，出局。再**优选**（score），给剩下的打分，node-1 最高。算的是 Pod 请求了多少，不是用了多少。
 
             除了 CPU，它还看内存、端口、污点和 Pod 自己的要求。每一项打 0 到 100 分，乘以权重，总分最高者胜出，平分就抽签。
         look: [kube-scheduler-1, node-1, node-2, node-3]
@@ -248,29 +266,35 @@ chapters:
         from: '7'
       - id: '9'
         short: { en: binding, zh-CN: 绑定 }
-        title: { en: The scheduler sends its choice, zh-CN: 调度器提交选择 }
-        text:
-          en: The scheduler sends its choice
-          zh-CN: 调度器提交选择
-        on: { type: request, fromKind: kube-scheduler, method: POST, resource: pods, subresource: binding }
-        from: '8'
-      - id: '10'
-        joins: true
-        short: { en: bound, zh-CN: 已绑定 }
-        title: { en: The choice is saved. node-1 gets no call, zh-CN: 选择存进 etcd，没有通知 node-1 }
+        title: { en: 'The scheduler tells kube-apiserver, not node-1', zh-CN: 调度器只告诉 kube-apiserver }
         text:
           en: |-
-            The scheduler has node-1 written on the Pod, which is called a **binding**. Why not just call node-1? It might be rebooting and miss the call. A note is still there when it's back.
+            Round three: the scheduler **writes** its choice, called a **binding**. Why not just call node-1? It might be rebooting and miss the call. A note is still there when it's back.
 
             So the scheduler doesn't need any machine's address.
 
-            It doesn't wait for the write, either. It already counts the Pod as placed, so its next choice takes these CPUs into account.
+            It doesn't wait for the write, either. It already counts the Pod as placed, so its next choice takes this half CPU into account.
           zh-CN: |-
-            调度器只让 kube-apiserver 在 Pod 的记录里填上 node-1，这叫**绑定**（binding）。直接通知 node-1，万一关着机就丢了；记录一直都在。
+            第三轮，调度器把选择**写入** kube-apiserver，这叫**绑定**（binding）。为什么不直接找 node-1？万一它正在重启，消息就丢了；记录却一直都在。
 
             所以，调度器不必知道任何机器的地址。
 
-            它也不等写入完成，就先当这个 Pod 已经放好，下次挑节点时会扣掉它占的 CPU。
+            它也不等写入完成，就先当这个 Pod 已经放好，下次挑节点时会扣掉这半个 CPU。
+        look: [kube-scheduler-1, kube-apiserver-1]
+        on: { type: request, fromKind: kube-scheduler, method: POST, resource: pods, subresource: binding }
+        from: '8'
+      - id: '10'
+        short: { en: bound, zh-CN: 已绑定 }
+        title: { en: The Pod's record now names node-1, zh-CN: Pod 的记录里填上了 node-1 }
+        text:
+          en: |-
+            etcd **stores** no new record this time. The blank in the Pod's record is filled in: `nodeName` is node-1. The Pod is still `Pending`, and node-1 doesn't know yet.
+
+            Once it's set, `nodeName` can't change. A Pod never moves: it can only be replaced by a new one.
+          zh-CN: |-
+            这次**存储**没有新增记录，只是在 Pod 空着的 `nodeName` 里填上了 node-1。Pod 仍是 `Pending`（等待中），node-1 还不知道这件事。
+
+            `nodeName` 一旦填上就不能再改。Pod 不会搬家，只能换一个新的。
         look: [kube-scheduler-1, etcd, $nodeOf(web-)]
         proof: { kind: object, key: pods/default/$pod(web-), fields: [spec.nodeName, status.phase] }
         on: { type: storage, op: put, resource: pods, fresh: 'false' }
@@ -332,23 +356,29 @@ chapters:
     milestones:
       - id: '11'
         short: { en: notice, zh-CN: 通知 }
-        title: { en: News for node-1, zh-CN: 通知 node-1 }
+        title: { en: 'For node-1, the Pod is new', zh-CN: 对 node-1 来说，这是新 Pod }
         text:
-          en: kube-apiserver tells the kubelet on node-1 about its new Pod.
-          zh-CN: kube-apiserver 通知 node-1 的 kubelet：有一个新 Pod。
+          en: |-
+            kube-apiserver **notifies** a third time. The controllers and the scheduler know this Pod, so they get `MODIFIED`. node-1's kubelet gets `ADDED`: only now does the Pod match its watch. The other kubelets get nothing.
+
+            This kubelet watches with a **field selector**, `spec.nodeName=node-1`. kube-apiserver does the filtering, so even in a huge cluster a kubelet only gets its own Pods.
+          zh-CN: |-
+            第三次**通知**。控制器和调度器见过这个 Pod，收到的是 `MODIFIED`。发给 node-1 的 kubelet 的却是 `ADDED`，因为 Pod 这时才符合它的监听条件。其他 kubelet 收不到。
+
+            这个 kubelet 监听时带着**字段选择器** `spec.nodeName=node-1`。筛选由 kube-apiserver 完成，所以集群再大，kubelet 也只收到自己的 Pod。
+        look: [kube-apiserver-1, kube-controller-manager-1, kube-scheduler-1, nodes]
         on: { type: watch, resource: pods, toKind: kubelet, object: '/^default\/web-/' }
         from: '10'
       - id: '12'
-        joins: true
         short: { en: kubelet, zh-CN: 接手 }
-        title: { en: node-1 sees its new Pod, zh-CN: node-1 看到了自己的新 Pod }
+        title: { en: node-1's kubelet takes the Pod, zh-CN: node-1 的 kubelet 接手 Pod }
         text:
           en: |-
-            The **kubelet** on node-1 watches for Pods with its node's name, and now there is one. Until this moment, no machine had lifted a finger for `web`.
+            Now the kubelet **acts**: from here on, it's in charge of this Pod. That ends round three. Until this moment, no node had lifted a finger for `web`.
 
             The kubelet checks once more that the Pod fits. If another Pod was faster, it refuses this one.
           zh-CN: |-
-            node-1 上的 **kubelet** 一直监听写着自己节点名的 Pod，现在等到了一个。在这之前，没有一台机器为 `web` 做过任何事。
+            轮到 kubelet **行动**，这个 Pod 从此归它管，第三轮也走完了。在这之前，三个节点都没有为 `web` 做过任何事。
 
             kubelet 会再检查一次放不放得下。要是别的 Pod 抢先占了位置，就会拒绝这一个。
         look: [kube-apiserver-1, $nodeOf(web-)]
@@ -358,29 +388,30 @@ chapters:
         short: { en: runtime, zh-CN: 运行时 }
         title: { en: The kubelet calls containerd, zh-CN: kubelet 调用 containerd }
         text:
-          en: The kubelet asks containerd to prepare the Pod.
-          zh-CN: kubelet 让 containerd 准备 Pod。
+          en: |-
+            The kubelet doesn't run containers itself. It asks **containerd** to prepare a place for the Pod, its **sandbox**. This is a direct call on the same machine, outside the loop.
+
+            The call is `RunPodSandbox`, part of an interface named **CRI**. Until Kubernetes 1.24, Docker could stand in between. Its images still run as they are.
+          zh-CN: |-
+            kubelet 自己不运行容器，而是调用 **containerd**，先给 Pod 准备一块地方，叫**沙箱**（sandbox）。这是同一台机器上的直接调用，不走前面的循环。
+
+            这个调用叫 `RunPodSandbox`，属于 **CRI** 接口。Kubernetes 1.24 之前，中间还可以隔着 Docker；Docker 构建的镜像现在照样能用。
+        look: [$nodeOf(web-)]
         on: { type: cri, fromKind: kubelet, call: RunPodSandbox }
         from: '12'
       - id: '13.1'
-        joins: true
         short: { en: pause, zh-CN: pause }
         title: { en: First comes a container that does nothing, zh-CN: 先来一个什么都不做的容器 }
         text:
           en: |-
-            It's called **pause**, and it only sleeps. But as long as it's there, your Pod keeps its place, whatever happens to your own container. **containerd** starts it: the kubelet doesn't run containers itself.
+            It's called **pause**, and it only sleeps. You didn't ask for it, and it isn't in your file. containerd starts one in every Pod, to hold the sandbox open.
 
-            The kubelet speaks to containerd through an interface called **CRI**. Until Kubernetes 1.24, Docker could stand in between. Its images still run as they are.
-
-            The place that pause keeps is the Pod's **sandbox**: its network and its host name. containerd sets up the network first and then starts pause. Docker did it in the order that you see here.
+            A real containerd sets up the network first and then starts pause. Docker did it in the order that you see here.
           zh-CN: |-
-            它叫 **pause**，只管睡觉。可只要它在，不管你的容器出什么事，Pod 的位置都还在。kubelet 自己不运行容器，动手的是 **containerd**。
+            它叫 **pause**，只管睡觉。你的文件里没有它，但 containerd 会在每个 Pod 里先启动一个，用来占住沙箱。
 
-            kubelet 通过叫作 **CRI** 的接口调用 containerd。Kubernetes 1.24 之前，中间还可以隔着 Docker；Docker 构建的镜像现在照样能用。
-
-            pause 占住的位置叫 Pod **沙箱**，包括网络和主机名。图中的先后是 Docker 的做法；containerd 先接好网络，再启动 pause。
+            图中的先后是 Docker 的做法；真实的 containerd 先接好网络，再启动 pause。
         look: [$nodeOf(web-)]
-        proof: { kind: pod, pod: default/$pod(web-) }
         on: { type: runtime, step: sandbox-created, pod: '/^default\/web-/' }
         from: '13'
       - id: '13.2'
@@ -388,15 +419,14 @@ chapters:
         title: { en: The Pod gets an address, zh-CN: Pod 有了地址 }
         text:
           en: |-
-            Not your container, the Pod: it gets an IP address of its own. Each node has a range of addresses to give away, so no two Pods have the same one, wherever they run.
+            containerd calls a network plugin, which picks a free IP address. Each node has its own range to give away, so no two Pods get the same one, wherever they run.
 
-            A network plugin does this. It's called through an interface named **CNI**.
+            The plugin is called through an interface named **CNI**.
           zh-CN: |-
-            这个 IP 地址属于 Pod，不属于哪个容器。每个节点都有一段地址可以分配，所以不管在哪里运行，两个 Pod 的地址都不会重复。
+            containerd 调用网络插件，分到一个空闲的 IP 地址。每个节点各有一段地址，所以不管在哪里运行，两个 Pod 的地址都不会重复。
 
-            这件事由网络插件完成，调用它的接口叫 **CNI**。
+            调用网络插件的接口叫 **CNI**。
         look: [$nodeOf(web-)]
-        proof: { kind: pod, pod: default/$pod(web-) }
         on: { type: runtime, step: network-ready, pod: '/^default\/web-/' }
         from: '13'
       - id: '13.3'
@@ -404,15 +434,14 @@ chapters:
         title: { en: Now your container starts, zh-CN: 现在，你的容器启动了 }
         text:
           en: |-
-            Twelve steps were preparation. This is the first one that runs `web`: node-1 fetched the image, and containerd started your container next to pause. The records don't know it yet.
+            Everything so far was preparation. This is the first step that runs `web`: node-1 fetched the image, and containerd started your container next to pause. The records don't know it yet.
 
             All containers of a Pod share one address.
           zh-CN: |-
-            前 12 步都是准备，到这一步 `web` 才真正运行。node-1 拉取了镜像，containerd 在 pause 旁边启动了你的容器。这时 etcd 里的记录还没更新。
+            前面都是准备，到这一步 `web` 才真正运行。node-1 拉取了镜像，containerd 在 pause 旁边启动了你的容器。这时 etcd 里的记录还没更新。
 
             同一个 Pod 的容器共用一个地址。
         look: [$nodeOf(web-)]
-        proof: { kind: pod, pod: default/$pod(web-) }
         on: { type: runtime, step: container-started, pod: '/^default\/web-/' }
         from: '13'
       - id: reported
@@ -426,11 +455,16 @@ chapters:
       - id: satisfied
         joins: true
         short: { en: 1 of 1, zh-CN: 1 / 1 }
-        title: { en: 'The controller reconciles again: nothing is missing', zh-CN: 控制器再次调谐：一份不少 }
+        title: { en: 'The same loop, three times', zh-CN: 同一个循环，走了三轮 }
         text:
           en: |-
-            The kubelet reports that `web` runs, and kube-apiserver saves that, too. 1 wanted, 1 there: the controller has nothing to do until something changes.
-          zh-CN: kubelet 上报 `web` 已经运行，这条也存进了 etcd。要 1 份，有 1 份，控制器没事可做，直到情况再有变化。
+            A program **writes**. etcd **stores** it. kube-apiserver **notifies** all who watch. One of them **acts**. node-1 never got an order. The kubelet's report that `web` runs has no number, but it's stored and announced, too.
+
+            The report reaches the controller, which reconciles again: 1 wanted, 1 there. It saves that count, and has nothing more to do until something changes.
+          zh-CN: |-
+            一方**写入**，etcd **存储**，kube-apiserver **通知**所有监听者，其中一个**行动**。node-1 从没接到过命令。最后 kubelet 上报 `web` 已运行，这一步没有编号，但同样要存储、通知。
+
+            控制器收到通知，再次调谐：要 1 份，有 1 份。它把这个数存好，之后就没事可做，直到情况再有变化。
         look: [node-1, kube-apiserver-1, etcd, kube-controller-manager-1]
         legs:
           - { type: request, fromKind: kubelet, resource: pods, subresource: status, object: '/web-/' }
@@ -461,8 +495,8 @@ chapters:
             text: { en: The same one, zh-CN: 和原来一样 }
             right: true
             because:
-              en: The address belongs to the Pod, and pause held on to it.
-              zh-CN: 地址属于 Pod，pause 一直替它占着。
+              en: The address belongs to the Pod. Holding on to it is what pause is for.
+              zh-CN: 地址属于 Pod，不属于容器。pause 的用处就是一直占着它。
     expect:
       - pods: { prefix: web-, phase: Running, ready: true, count: 1 }
   - id: look
@@ -478,8 +512,9 @@ chapters:
         title: { en: web runs on node-1, zh-CN: web 在 node-1 上运行 }
         text:
           en: |-
-            `kubectl get pods` reads this from the records, no machine is asked. Your Pod took three seconds. And in all that time, the control plane gave node-1 no order: one component saves something, and the next one's watch reports it.
-          zh-CN: '`kubectl get pods` 只查记录，不问任何机器。从命令到运行一共花了 3 秒，这期间控制平面没有给 node-1 下过命令。前一个组件存好，后一个监听到了，就接着干。'
+            `kubectl get pods` reads this from the records, and asks no node. It says `Running` only because the kubelet reported it. All 13 steps took about three seconds.
+          zh-CN: |-
+            `kubectl get pods` 只查记录，不问任何节点。能显示 `Running`，是因为 kubelet 刚才上报过。13 步走完，一共花了大约 3 秒。
         proof: { kind: output }
         look: [kubectl, nodes]
         on: { type: output, stdout: '/ 1\/1  *Running/' }

@@ -109,7 +109,7 @@ test('an object that was edited and saved is played', async () => {
 
 /** The start page and links name the last step of a beat. */
 test.each([
-  ['pod-creation', [4, 10]],
+  ['pod-creation', [4, 19]],
   ['rolling-update', [3, 7]],
   ['who-is-who', [14]],
   ['everybody-knows', [5]],
