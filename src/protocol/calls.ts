@@ -7,6 +7,7 @@ import type { FleetFocus } from '../projections/fleet-patch.ts'
 import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
 import type { VisitSpec } from '../projections/visits.ts'
+import type { FollowOptions } from '../session/creation/creation-view.ts'
 import type { TrialView } from '../session/lesson/lesson-view.ts'
 import type { LineHint, Narration } from '../session/narrator/narration-view.ts'
 import type { FaultSpec } from '../session/playing/fault-spec.ts'
@@ -27,7 +28,7 @@ export type StepSize = 'message' | 'write' | 'chapter' | 'until-quiet'
 
 export type Direction = 1 | -1
 
-/** A moment: a time in microseconds, a milestone or chapter id, the trace event with a `seq`, or an end. */
+/** A moment: a time in microseconds, a milestone or chapter id, a step of the followed Pod, the trace event with a `seq`, or an end. */
 export type Position =
   /**
    * `rest`: goes on for up to a second, until everything that belongs to that moment is written. `playsOn`: a running clock keeps
@@ -141,6 +142,8 @@ export interface OpenOptions {
   /** The text of an `images.yaml`, which says what unknown images do. Default: as in the scenario. */
   readonly images?: string
   readonly position?: Position
+  /** True to open the scenario's cluster without its lesson. */
+  readonly free?: true
   /** A shared session, from the fragment of an address. With `exercise`, what somebody did in it, up to `position`. */
   readonly shared?: string
   /** The user's own scenario file, in YAML. */
@@ -216,6 +219,8 @@ export interface Calls {
   events(query: RowQuery): RowPage
   /** Names the nodes and Pods of a large cluster that frames describe in detail, until the next such call. */
   focus(focus: FleetFocus): null
+  /** Lets frames describe the creation of a Pod, and paces a playing clock by its steps. Null ends both. */
+  follow(options: FollowOptions | null): null
   inspect(subject: Subject): Inspection
   /** The acts of people on this branch, with their consequences. Each call simulates a part of the future. */
   narrate(): Narration

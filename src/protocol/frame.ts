@@ -5,6 +5,7 @@ import type { FleetPatch } from '../projections/fleet-patch.ts'
 import type { ViewStates } from '../projections/index.ts'
 import type { Level, Row } from '../projections/rows.ts'
 import type { StageView } from '../projections/stage-view.ts'
+import type { ArchitectureView, MessageLabel } from '../session/creation/creation-view.ts'
 import type { LessonView } from '../session/lesson/lesson-view.ts'
 import type { ScenarioView } from './scenario.ts'
 import type { Text } from './text.ts'
@@ -49,6 +50,7 @@ export interface Flight {
   readonly followed: boolean
   /** True if the message will never arrive. */
   readonly lost: boolean
+  readonly watchEvent?: MessageLabel
 }
 
 /**
@@ -57,6 +59,8 @@ export interface Flight {
  */
 export interface ClockView {
   readonly now: number
+  /** The part of a microsecond by which the picture is beyond `now`. A watch event travels for only some 50 of them. */
+  readonly fraction?: number
   readonly rate: number
   readonly until: number
   readonly playing: boolean
@@ -165,6 +169,8 @@ export interface Frame {
   readonly story?: StoryView
   /** Null if the scenario has no lesson. */
   readonly lesson?: LessonView | null
+  /** Null until the call `follow` asks for it. */
+  readonly architecture?: ArchitectureView | null
   /** Null if no exercise is open. */
   readonly practice?: PracticeView | null
   /** The newest rows of level `story` up to the cursor, newest last. The events panel asks for more with `events`. */

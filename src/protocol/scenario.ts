@@ -56,6 +56,8 @@ export interface ScenarioView extends ScenarioSummary {
   readonly toScale?: 'always' | 'choice' | undefined
   readonly chapters: readonly ChapterText[]
   readonly beats: readonly BeatText[]
+  /** True if its milestones are the numbered steps of a Pod's creation. */
+  readonly teachesSteps: boolean
   /** The results of the lesson: a few words such as "50 s", and a sentence. */
   readonly recap: readonly { readonly lead: Text; readonly text: Text }[]
   readonly advice?: AdviceText | undefined

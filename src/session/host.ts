@@ -124,6 +124,7 @@ export class SessionHost {
     state: () => this.later.clusterState(this.opened.session, this.opened.lesson.view()),
     events: (query) => queryRows(this.opened.session, query),
     focus: (focus) => this.done(() => this.opened.screen.focus(focus)),
+    follow: (options) => this.done(() => this.opened.player.follower.follow(options)),
     inspect: (subject) => this.later.inspect(this.opened.session, subject),
     narrate: () => this.later.narrate(this.opened.session),
     trials: () => this.later.trialsOf(this.opened.session),
@@ -317,8 +318,9 @@ export class SessionHost {
 
   private seek(position: Position): null {
     const { session, player, lesson } = this.opened
-    session.seek(position)
-    if (!('step' in position && lesson.follow(position.step))) lesson.leave()
+    const at = player.follower.resolve(position)
+    session.seek(at)
+    if (!('step' in at && lesson.follow(at.step))) lesson.leave()
     player.sought(position)
     return null
   }
@@ -349,7 +351,8 @@ export class SessionHost {
       size: { ...options, ...shared },
       images: told === undefined ? undefined : this.later.parseImages(told),
       isTimed: startTime !== undefined,
-      isAttached: attached !== null,
+      // Nobody teaches on a cluster that others use.
+      isFree: attached !== null || options.free === true,
     })
     const seed = shared?.seed ?? options.seed ?? scenario.seed
     forgetClusters()

@@ -9,10 +9,11 @@ interface Wanted {
   readonly images: Scenario['topology']['images']
   /** True if the cluster has a time of its own, as it has for other people's programs. */
   readonly isTimed: boolean
-  readonly isAttached: boolean
+  /** True for the cluster alone, without the lesson. */
+  readonly isFree: boolean
 }
 
-export function wantedScenario(own: Scenario, { size, images, isTimed, isAttached }: Wanted): Scenario {
+export function wantedScenario(own: Scenario, { size, images, isTimed, isFree }: Wanted): Scenario {
   const { topology } = own
   const { nodes = topology.nodes, etcd = topology.etcd, masters = topology.controlPlanes } = size
   return {
@@ -22,7 +23,6 @@ export function wantedScenario(own: Scenario, { size, images, isTimed, isAttache
       ...(images === undefined ? {} : { images }),
       ...(isTimed ? { watchesAllKinds: true } : {}),
     },
-    // Nobody teaches on a cluster that others use.
-    ...(isAttached ? { chapters: [], challenges: [] } : {}),
+    ...(isFree ? { chapters: [], challenges: [] } : {}),
   }
 }

@@ -1,4 +1,5 @@
 // A lesson's beats, from its scenario: an opening, then one for each milestone, or for several that are shown together.
+import { ROUNDS } from '../../protocol/creation-steps.ts'
 import type { Chapter, Milestone, Scenario } from '../scenario/scenario.ts'
 import type { BeatText } from './lesson-view.ts'
 import { OPENING } from './opening.ts'
@@ -7,15 +8,22 @@ export interface Beat {
   /** Null for the opening. */
   readonly chapter: Chapter | null
   readonly milestones: readonly Milestone[]
+  /** The view that the beat names, or else the view of the beat before it. */
+  readonly view: BeatText['view']
 }
 
-export function beatsOf({ chapters }: Pick<Scenario, 'chapters'>): readonly Beat[] {
-  const beats: { chapter: Chapter | null; milestones: Milestone[] }[] = [{ chapter: null, milestones: [] }]
+export function beatsOf({ chapters, view = 'map' }: Pick<Scenario, 'chapters' | 'view'>): readonly Beat[] {
+  const beats: { chapter: Chapter | null; milestones: Milestone[]; view: Beat['view'] }[] = [
+    { chapter: null, milestones: [], view },
+  ]
   for (const chapter of chapters) {
     for (const milestone of chapter.milestones) {
       const last = beats.at(-1)
-      if (milestone.joins && last?.chapter === chapter) last.milestones.push(milestone)
-      else beats.push({ chapter, milestones: [milestone] })
+      const named = milestone.view ?? last?.view ?? view
+      if (milestone.joins && last?.chapter === chapter) {
+        last.milestones.push(milestone)
+        last.view = named
+      } else beats.push({ chapter, milestones: [milestone], view: named })
     }
   }
   return beats
@@ -33,6 +41,7 @@ export function beatText({ title, about }: Pick<Scenario, 'title' | 'about'>, be
     words: both((language) => partsOf((last?.text ?? about)[language])[0]),
     more: both((language) => partsOf((last?.text ?? about)[language])[1]),
     known: last?.known ?? false,
+    view: beat.view,
   }
 }
 
@@ -62,10 +71,10 @@ export function questionsAfter(
   return chapters.flatMap(({ questions }) => questions).filter(({ after }) => ids?.includes(after))
 }
 
-/** The beat after which the first question comes, from 1. 0: there is no question. */
-export function firstAsked(scenario: Pick<Scenario, 'chapters'>): number {
-  const beats = beatsOf(scenario)
-  return 1 + beats.findIndex((_beat, index) => questionsAfter(scenario, beats, index).length > 0)
+/** True if the scenario's milestones are the numbered steps of a Pod's creation. */
+export function teachesSteps({ chapters }: Pick<Scenario, 'chapters'>): boolean {
+  const ids = new Set(chapters.flatMap(({ milestones }) => milestones.map(({ id }) => id)))
+  return ROUNDS.node.every((id) => ids.has(id))
 }
 
 /** True if a chapter with operations begins with this beat. The previous chapter is over by then. */

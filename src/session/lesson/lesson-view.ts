@@ -1,6 +1,7 @@
 // The data of a lesson for the page: the texts of its beats are sent once, the current position with each frame.
 
 import type { DecisionView } from '../../projections/inspection.ts'
+import type { MessageLabel } from '../creation/creation-view.ts'
 import type { OwnerView } from './owner-view.ts'
 
 type Text = Readonly<Record<'zh-CN' | 'en', string>>
@@ -44,6 +45,8 @@ export interface BeatText {
   readonly more: Text
   /** True if an earlier lesson has taught this beat. */
   readonly known: boolean
+  /** The view that shows it, unless the reader has chosen another. */
+  readonly view: 'architecture' | 'map'
 }
 
 /** One step of a beat's motion: messages that travel together, or something that a component does by itself. */
@@ -61,6 +64,9 @@ export interface Leg {
     readonly to: string
     readonly seq: number
     readonly command?: number
+    readonly watchEvent?: MessageLabel
+    /** True for the request that opens a watch. */
+    readonly opensWatch?: true
   }[]
   /** The number of messages of one kind that this leg stands for. */
   readonly count: number

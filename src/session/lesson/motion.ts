@@ -1,10 +1,12 @@
 // The timing of a beat: each step's time on the screen, and the virtual time for each millisecond. Only one thing moves at a
 // time. A beat takes 2 to 8 seconds, or at most 3 if an earlier lesson has taught it.
 import type { Text } from '../../protocol/text.ts'
+import { isRequest } from '../../sim/api/messages.ts'
 import type { Delivery, Message } from '../../sim/kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../sim/kernel/trace.ts'
 import { isMessage } from '../../sim/kernel/trace.ts'
 import type { TrafficAnswer, TrafficRequest } from '../../sim/net/traffic.ts'
+import { watchLabel } from '../creation/messages.ts'
 import type { Recording } from '../history/recording.ts'
 import { decisionView } from '../showing/decisions.ts'
 import { waitWords } from './leg-words.ts'
@@ -140,7 +142,7 @@ function legOf(
     const [from, to] = isMessage(event) ? endsOf(recording, event) : [doerOf(event), doerOf(event)]
     if (ways.has(`${from} ${to}`)) continue
     const own = from === 'kubectl' || to === 'kubectl' ? commandOf(recording, event) : {}
-    ways.set(`${from} ${to}`, { from, to, seq: event.seq, ...own })
+    ways.set(`${from} ${to}`, { from, to, seq: event.seq, ...own, ...watchOf(event) })
   }
   const [first] = events
   return {
@@ -152,6 +154,12 @@ function legOf(
     lost: events.some(({ seq }) => recording.isLost(seq)),
     decision: first?.type === 'schedule' && 'decision' in first ? decisionView(first as ScheduleEvent) : null,
   }
+}
+
+function watchOf(event: TraceEvent): Pick<Leg['ways'][number], 'watchEvent' | 'opensWatch'> {
+  if (isRequest(event)) return event.message.request.query.watch === 'true' ? { opensWatch: true } : {}
+  const watchEvent = isMessage(event) ? watchLabel(event) : undefined
+  return watchEvent === undefined ? {} : { watchEvent }
 }
 
 /** The command that a message of the user's computer belongs to. Each request of a command follows from the answer before it. */

@@ -40,6 +40,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
       file: z.optional(upTo(LIMITS.file)),
       exercise: z.optional(folder),
       attached: z.optional(upTo(LIMITS.path)),
+      free: z.optional(z.literal(true)),
     }),
   ]),
   scenarios: nothing,
@@ -96,6 +97,9 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   stopRequests: z.tuple([visitSpec.shape.service]),
   state: nothing,
   focus: z.tuple([z.strictObject({ nodes: list(LIMITS.focus), pods: list(LIMITS.focus) })]),
+  follow: z.tuple([
+    z.nullable(z.strictObject({ pod: z.nullable(upTo(512)), restMillis: z.nullable(within(0, 60_000)) })),
+  ]),
   events: z.tuple([
     z.strictObject({
       level: z.enum(['story', 'detail', 'noise']),

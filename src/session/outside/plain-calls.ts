@@ -1,4 +1,4 @@
-// The first calls of the page, which open a lesson and continue it. They are simple enough to check without the schemas, which
+// The first calls of the page, which open a lesson, continue it or throw a switch. They are simple enough to check without the schemas, which
 // are large and load later.
 import type { CallName } from '../../protocol/calls.ts'
 
@@ -13,12 +13,19 @@ const MOST_CHARACTERS = 64
 
 const isName = (value: unknown): boolean => typeof value === 'string' && value.length <= MOST_CHARACTERS
 
-const isPlace = (value: unknown): boolean =>
+const isNull = (value: unknown): boolean => value === null
+const isMillis = (value: unknown): boolean =>
+  Number.isInteger(value) && Number(value) >= 0 && Number(value) <= 60_000
+
+/** True for a plain object with exactly these members, in this order. */
+const hasOnly = (value: unknown, members: Readonly<Record<string, (member: unknown) => boolean>>): boolean =>
   typeof value === 'object' &&
   value !== null &&
-  Object.keys(value).join() === 'step' &&
-  'step' in value &&
-  isName(value.step)
+  Object.getPrototypeOf(value) === Object.prototype &&
+  Object.keys(value).join() === Object.keys(members).join() &&
+  Object.entries(value).every(([name, member]) => members[name]?.(member))
+
+const isPlace = (value: unknown): boolean => hasOnly(value, { step: isName })
 
 /** True if a call certainly fits its schema. `checkCall` must judge all others. */
 export function isPlain(name: string, args: readonly unknown[]): boolean {
@@ -26,12 +33,18 @@ export function isPlain(name: string, args: readonly unknown[]): boolean {
   if (args.length === 0) return WITHOUT_ARGUMENTS.has(name)
   if (args.length > 1) return false
   if (name === 'hold') return typeof options === 'boolean'
+  if (name === 'follow') return options === null || hasOnly(options, { pod: isNull, restMillis: isMillis })
+  if (name === 'fault') return hasOnly(options, { fault: isName, target: isName })
+  if (name === 'heal') return isName(options)
+  if (name === 'play') return hasOnly(options, {})
   if (name === 'exercise' || name === 'course') return isFolder(options)
   if (name !== 'open' || typeof options !== 'object' || options === null || !('scenario' in options))
     return false
   return Object.entries(options).every(
     ([member, value]) =>
-      (member === 'scenario' && isName(value)) || (member === 'position' && isPlace(value)),
+      (member === 'scenario' && isName(value)) ||
+      (member === 'position' && isPlace(value)) ||
+      (member === 'free' && value === true),
   )
 }
 

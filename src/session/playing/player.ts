@@ -2,6 +2,9 @@
 // A host calls `tick` with the milliseconds that went by; nothing here reads a clock.
 import type { Position } from '../../protocol/calls.ts'
 import type { ClockMode, ClockView } from '../../protocol/frame.ts'
+import { Follower } from '../creation/follower.ts'
+import type { Pace } from '../creation/step-pacer.ts'
+import { StepPacer } from '../creation/step-pacer.ts'
 import type { Branch } from '../history/branch.ts'
 import { isQuiet } from '../history/quiet.ts'
 import type { Session } from '../session.ts'
@@ -49,7 +52,11 @@ export class Player {
   mode: ClockMode = 'teaching'
   speed = 1
   stopped: ClockView['stopped'] = null
+  readonly follower: Follower
   private readonly session: Session
+  private readonly pacer: StepPacer
+  /** The last tick, if the followed Pod has set its pace. */
+  private paced: Pace | null = null
   private quiet: { readonly branch: Branch | null; readonly at: number; readonly is: boolean } = {
     branch: null,
     at: 0,
@@ -62,6 +69,8 @@ export class Player {
 
   constructor(session: Session) {
     this.session = session
+    this.follower = new Follower(session)
+    this.pacer = new StepPacer(session, this.follower)
     if (!session.branch.world.scale.taught) this.mode = 'real'
     this.position = session.cursor
   }
@@ -75,7 +84,7 @@ export class Player {
     this.stopped = null
     // The clock doesn't stop before the consequences of the reader's own acts, even if they take minutes.
     if (!this.isFree && this.session.isChapterOver() && this.isAtEndOfStory()) this.session.runChapter()
-    this.position = this.session.cursor
+    this.jumped()
   }
 
   pause(): void {
@@ -109,6 +118,7 @@ export class Player {
 
   /** Call it after the cursor has jumped. Playing continues from there. */
   jumped(): void {
+    this.paced = null
     this.position = this.session.cursor
   }
 
@@ -122,18 +132,25 @@ export class Player {
     if (!this.playing || this.held) return false
     const { session } = this
     if (session.attached?.isLost(this.position) === true) this.position = session.branch.head
+    // An act moves the cursor on by a microsecond.
+    this.position = Math.max(this.position, session.cursor)
     this.countSinceAct(millis)
     this.simulateAhead(this.nextStop())
     // The simulation may have found an earlier stop, and a long or fast tick would pass it.
     const stop = this.nextStop()
     const least = this.position + millis * this.leastRate * this.speed
-    const wanted = this.mode === 'real' ? least : Math.max(least, this.teachingTarget(millis * this.speed))
+    const usual = this.mode === 'real' ? least : Math.max(least, this.teachingTarget(millis * this.speed))
+    const isPaced = this.isFree && this.mode === 'teaching'
+    this.paced = isPaced ? this.pacer.advance(this.position, millis * this.speed, usual) : null
+    // An attached page has to catch up with its cluster.
+    const wanted = Math.max(this.paced?.position ?? usual, session.attached === null ? 0 : least)
+    if (this.paced !== null) this.sinceAct.millis = 0
     const limit = Math.min(stop.at, session.branch.head)
     this.position = Math.min(wanted, limit)
     const before = session.cursor
     session.goTo(Math.floor(this.position))
     if (this.position >= stop.at && stop.at <= session.branch.head) this.halt(stop.reason)
-    return session.cursor !== before || !this.playing
+    return session.cursor !== before || !this.playing || (this.paced?.rate ?? 0) > 0
   }
 
   /** The rate until the next frame, in microseconds per screen millisecond. */
@@ -147,6 +164,7 @@ export class Player {
     const end = isTaught ? stretch.to.at : session.branch.head
     const waits = !this.isFree && stretch?.idle === true && stretch.to.at - stretch.from.at >= SKIP_MICROS
     const isRunning = this.playing && !this.held
+    const { paced } = this
     return {
       now,
       rate: isRunning ? Math.max(teachingRate, leastRate) : 0,
@@ -158,6 +176,9 @@ export class Player {
       skipping:
         isRunning && this.mode === 'teaching' && waits ? { from: stretch.from.at, to: stretch.to.at } : null,
       stopped: this.stopped,
+      ...(isRunning && paced !== null
+        ? { fraction: this.position - now, rate: paced.rate * this.speed, until: Math.max(now, paced.until) }
+        : {}),
     }
   }
 

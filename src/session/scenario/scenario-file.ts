@@ -117,6 +117,8 @@ const operation = z.union([
   z.strictObject({ until: list(expectation).check(z.minLength(1)) }),
 ])
 
+const view = z.enum(['architecture', 'map'])
+
 const proof = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('decision') }).check(z.describe("The scheduler's table.")),
   z.strictObject({ kind: z.literal('output') }).check(z.describe('What the last command printed.')),
@@ -180,6 +182,9 @@ const milestone = z.strictObject({
         'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `owners`: Pods stand beside what they belong to; `permissions`: how kube-apiserver judges a request; `rules`: the list by which each machine sends visitors on; `records`: what the records say, above each machine; `programs`: the programs inside the named machines. Absent: whoever takes part.',
       ),
     ),
+  view: z
+    .optional(view)
+    .check(z.describe('The view that shows it. Absent: the view of the milestone before it.')),
   proof: z.optional(proof).check(z.describe('What proves it. Absent: what fits its event.')),
   legs: z
     .optional(list(factPattern))
@@ -325,6 +330,7 @@ const scenarioFile = z
     prepare: z
       ._default(list(operation), [])
       .check(z.describe('What is done before the story starts, so that the cluster is not empty.')),
+    view: z.optional(view).check(z.describe('The view that the lesson begins with. Absent: the map.')),
     look: z
       .optional(list(name))
       .check(z.describe('What matters before anything happens, as in a milestone. Absent: everything.')),

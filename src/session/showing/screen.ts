@@ -26,12 +26,13 @@ import type { Text } from '../../protocol/text.ts'
 import type { FleetFocus, LessonView, ViewStates } from '../../protocol/views.ts'
 import type { Delivery } from '../../sim/kernel/process.ts'
 import { isMessage } from '../../sim/kernel/trace.ts'
+import { watchLabel } from '../creation/messages.ts'
 import type { Practice } from '../exercise/practice.ts'
 import type { Branch } from '../history/branch.ts'
 import { recordingView } from '../history/kept-events.ts'
 import { MOST_CARDS } from '../history/scale.ts'
 import { sharedUntil } from '../history/shared-until.ts'
-import { beatsOf, beatText } from '../lesson/beats.ts'
+import { beatsOf, beatText, teachesSteps } from '../lesson/beats.ts'
 import { legWords } from '../lesson/leg-words.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { asTyped } from '../outside/typed-line.ts'
@@ -126,6 +127,7 @@ export class Screen {
       ...this.ifChanged('timeline', () => this.timeline()),
       ...this.ifChanged('story', () => this.story()),
       ...this.lessonIfOther(),
+      ...this.ifChanged('architecture', () => player.follower.view()),
       ...this.ifChanged('practice', () => this.practice?.view ?? null),
       ...this.ifOthers('recent', this.recent(length)),
       ...this.ifOthers('current', this.current()),
@@ -209,7 +211,9 @@ export class Screen {
       if (standing.level === 'noise' && !this.withNoise) continue
       const row = this.row(index, event.seq)
       if (row === undefined) continue
+      const watchEvent = watchLabel(event)
       flights.push({
+        ...(watchEvent && { watchEvent }),
         seq: event.seq,
         type: event.type,
         from: event.from,
@@ -434,6 +438,7 @@ export function scenarioView({ scenario, seed }: Pick<Session, 'scenario' | 'see
       }
     }),
     beats: beatsOf(scenario).map((beat) => beatText(scenario, beat)),
+    teachesSteps: teachesSteps(scenario),
     recap: scenario.recap,
     advice: scenario.advice,
     challenges: scenario.challenges.map(({ id, title, compare, goal, broken = null, within }) => {

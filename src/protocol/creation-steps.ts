@@ -1,0 +1,34 @@
+// The one numbering of a Pod's creation. Steps 1 to 12 are one loop, three times: write, store, notify, act. The rail, the
+// lesson's column, the Sequence view and `?step=` all use these ids.
+
+/** The steps of each round, in order. A Deployment's round and the kubelet's report have no numbers. */
+export const ROUNDS = {
+  owner: ['owner-write', 'owner-store', 'owner-notify', 'owner-act'],
+  workload: ['1', '2', '3', '4'],
+  pod: ['5', '6', '7', '8'],
+  binding: ['9', '10', '11', '12'],
+  node: ['13', '13.1', '13.2', '13.3'],
+  report: ['report-write', 'report-store', 'report-notify'],
+} as const
+
+export type Round = keyof typeof ROUNDS
+export type StepId = (typeof ROUNDS)[Round][number]
+
+export const VERBS = ['write', 'store', 'notify', 'act'] as const
+
+/** `run` stands for the work on the node, which is no part of the loop. */
+export type Verb = (typeof VERBS)[number] | 'run'
+
+const ALL = Object.entries(ROUNDS) as [Round, readonly string[]][]
+
+export const isStepId = (id: string): id is StepId => ALL.some(([, steps]) => steps.includes(id))
+
+export const isNumbered = (id: StepId): boolean => /^\d/.test(id)
+
+export const roundOf = (id: StepId): Round => ALL.find(([, steps]) => steps.includes(id))?.[0] ?? 'node'
+
+export function verbOf(id: StepId): Verb {
+  const round = roundOf(id)
+  const steps: readonly StepId[] = ROUNDS[round]
+  return round === 'node' ? 'run' : (VERBS[steps.indexOf(id)] ?? 'run')
+}

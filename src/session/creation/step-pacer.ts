@@ -1,0 +1,149 @@
+// Paces a playing clock by the followed Pod: each of its messages travels for about a second, each step rests for the reader,
+// and a long wait passes faster and faster. Other traffic gets no time of its own.
+import { isNumbered } from '../../protocol/creation-steps.ts'
+import type { Delivery } from '../../sim/kernel/process.ts'
+import { isMessage } from '../../sim/kernel/trace.ts'
+import type { Session } from '../session.ts'
+import type { CreationAt, Follower } from './follower.ts'
+import { raftBody } from './messages.ts'
+
+/** Screen milliseconds of a step's message, and of every other one. */
+const STEP_MESSAGE_MILLIS = 850
+const OTHER_MESSAGE_MILLIS = 600
+/** The pace of a real cluster, and the fastest pace of a wait, in microseconds a millisecond of the screen. */
+const REAL_RATE = 1_000
+const MAX_RATE = 80_000
+/** A wait passes in real time for this long. A dark node gets longer, because the reader may want to switch it on again. */
+const REAL_MILLIS = 1_800
+const DARK_NODE_MILLIS = 5_000
+/** After that, the pace doubles in this time. */
+const DOUBLING_MILLIS = 600
+/** A step that hasn't come within this time is no longer waited for. */
+const MAX_WAIT_MICROS = 600_000_000
+/** The most events that one tick simulates. */
+const EVENTS_PER_TICK = 3_000
+/** No vote is on its way for longer, unless a fault delays it. */
+const VOTE_MICROS = 5_000
+
+/** A stretch of virtual time that takes `millis` on the screen. It may have no length, and is a rest then. */
+interface Cue {
+  readonly from: number
+  readonly until: number
+  readonly millis: number
+}
+
+export interface Pace {
+  /** The new position of the cursor, in microseconds with a fraction. */
+  readonly position: number
+  /** Microseconds a millisecond of the screen from there, at most up to `until`. */
+  readonly rate: number
+  readonly until: number
+}
+
+export class StepPacer {
+  private readonly session: Session
+  private readonly follower: Follower
+  /** The rest that has begun last, and how much of it has passed. */
+  private rest = { at: -1, millis: 0 }
+  /** The screen time since the last cue or act. */
+  private waited = { acts: 0, millis: 0 }
+
+  constructor(session: Session, follower: Follower) {
+    this.session = session
+    this.follower = follower
+  }
+
+  /**
+   * Advances by `millis` of screen time.
+   * @param usual the position that the clock would reach without a followed Pod
+   * @returns null if the usual pace holds
+   */
+  advance(position: number, millis: number, usual: number): Pace | null {
+    const { follower, session } = this
+    if (follower.options?.restMillis == null) return null
+    const here = follower.at(Math.floor(position))
+    const acts = session.branch.commands.length
+    const waited = this.waited.acts === acts ? this.waited.millis + millis : 0
+    const waitRate = waitRateOf(here, waited)
+    const reach = waitRate === null ? usual : this.simulate(position + millis * waitRate)
+    // A step's first message belongs to it a microsecond after it has left.
+    const ahead = follower.at(Math.min(session.branch.head, Math.ceil(reach) + 1))
+    const cues = [
+      ...this.cuesOf(here),
+      ...this.cuesOf(ahead),
+      ...(waitRate === null ? [] : this.votes(position, reach)),
+    ]
+    const rest = Math.max(
+      0,
+      ...cues.filter(({ from, until }) => from === position && until === position).map((cue) => cue.millis),
+    )
+    const flying = cues.filter(({ from, until }) => from <= position && position < until)
+    this.waited = { acts, millis: rest > 0 || flying.length > 0 ? 0 : waited }
+    if (rest > 0) {
+      this.rest = { at: position, millis: millis + (this.rest.at === position ? this.rest.millis : 0) }
+      if (this.rest.millis < rest) return { position, rate: 0, until: position }
+    }
+    const until = Math.min(...cues.flatMap((cue) => [cue.from, cue.until]).filter((at) => at > position))
+    if (flying.length === 0 && waitRate === null && until > usual) return null
+    if (flying.length === 0) return { position: Math.min(reach, until), rate: 0, until: position }
+    const rate = Math.min(...flying.map((cue) => (cue.until - cue.from) / cue.millis))
+    return { position: Math.min(position + millis * rate, until), rate, until }
+  }
+
+  /** Simulates up to a moment, or for as long as a tick may. Returns the moment that was reached. */
+  private simulate(wanted: number): number {
+    const { session } = this
+    const { branch } = session
+    const limit = session.reachable(Math.ceil(wanted) + 1)
+    const enough = branch.recording.length + EVENTS_PER_TICK
+    if (branch.head < limit) session.simulate(limit, () => branch.recording.length >= enough)
+    return Math.min(wanted, branch.head)
+  }
+
+  private cuesOf(creation: CreationAt | null): readonly Cue[] {
+    if (creation === null) return []
+    const restMillis = this.follower.options?.restMillis ?? 0
+    const rest = (at: number, millis: number): Cue => ({ from: at, until: at, millis })
+    const flights = creation.tickets.flatMap(({ sentAt, arrivesAt, step, type, from }): readonly Cue[] => {
+      const millis =
+        step !== null && isNumbered(step) && type !== 'copy' ? STEP_MESSAGE_MILLIS : OTHER_MESSAGE_MILLIS
+      const isNews = type === 'watch' && from.startsWith('kube-apiserver')
+      return [
+        { from: sentAt, until: arrivesAt, millis },
+        ...(isNews ? [rest(arrivesAt, restMillis / 3)] : []),
+      ]
+    })
+    const rests = creation.view.steps.flatMap(({ id, endsAt, from, to }) => {
+      // A component's own work has no message during which the reader could begin to read.
+      const millis = isNumbered(id) ? restMillis + (from === to ? STEP_MESSAGE_MILLIS : 0) : restMillis / 3
+      return endsAt === null ? [] : [rest(endsAt, millis)]
+    })
+    return [...flights, ...rests]
+  }
+
+  /** The votes of an election in etcd, which the followed Pod has to wait for. */
+  private votes(from: number, until: number): readonly Cue[] {
+    const { recording } = this.session.branch
+    const votes: Delivery[] = []
+    const end = recording.lengthAt(Math.ceil(until))
+    for (let index = recording.lengthAt(from - VOTE_MICROS); index < end; index++) {
+      const event = recording.event(index)
+      if (event?.type === 'raft' && isMessage(event) && raftBody(event).type.startsWith('MsgVote'))
+        votes.push(event)
+    }
+    return votes.map(({ sentAt, deliveredAt }) => ({
+      from: sentAt,
+      until: deliveredAt,
+      millis: STEP_MESSAGE_MILLIS,
+    }))
+  }
+}
+
+/** The pace between two cues. Null if nothing will come without the user. */
+function waitRateOf(creation: CreationAt | null, waitedMillis: number): number | null {
+  if (creation === null) return null
+  const { stop, isOver } = creation.view
+  if (stop === null ? isOver || creation.idleMicros > MAX_WAIT_MICROS : !stop.isReplaceable) return null
+  const beyond = waitedMillis - (stop === null ? REAL_MILLIS : DARK_NODE_MILLIS)
+  return Math.min(MAX_RATE, REAL_RATE * 2 ** (Math.max(0, beyond) / DOUBLING_MILLIS))
+}
