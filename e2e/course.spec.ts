@@ -42,29 +42,6 @@ test('somebody new begins the first lesson, and later goes on where he left it',
   await expect(page.getByRole('button', { name: lesson.playByItself })).toBeVisible()
 })
 
-test('the small picture ends with a question, and a click on it opens the lesson that answers', {
-  tag: '@rare',
-}, async ({ page }) => {
-  await openStart(page)
-  const picture = page.getByRole('link', { name: en.course.openPicture('Docker works. Why Kubernetes?') })
-  await expect(picture.locator('[data-asks="false"]')).toBeVisible()
-  // The power fails after some ten seconds.
-  await expect(picture.locator('[data-asks="true"]')).toContainText('?', { timeout: 40_000 })
-  await picture.click()
-  await expect(page).toHaveURL(/scenario=why-kubernetes/)
-})
-
-test('a script is told that no scenario is open', async ({ page }) => {
-  await openStart(page)
-  const refusal = await page.evaluate(() =>
-    window.vitrine!.state().then(
-      () => '',
-      (error: Error) => error.message,
-    ),
-  )
-  expect(refusal).toContain('?scenario=')
-})
-
 test('the start page fits its window and is accessible, in both languages', async ({ page }) => {
   await openStart(page)
   for (const language of languages) {

@@ -26,12 +26,12 @@ function largestChunk(...beginnings: readonly string[]): string {
 const always = [largestChunk(...languages.map((language) => `${language}-`)), largestChunk('first-frame-')]
 
 /**
- * On a slow phone connection (1.6 Mbit/s), 250 KB take a little more than a second, and 800 KB about four. About 60 KB of the
- * 800 are the shell, because containers run their commands from the first Pod on.
+ * On a slow phone connection (1.6 Mbit/s), 250 KB take a little more than a second, and 900 KB four and a half. About 60 KB of the
+ * 900 are the shell, because containers run their commands from the first Pod on.
  */
 const budgets = [
   { until: 'a lesson is seen', kilobytes: 250, files: [...firstLoad(dist, ['app'], false), ...always] },
-  { until: 'it can be played', kilobytes: 800, files: [...firstLoad(dist, ['app']), ...always] },
+  { until: 'it can be played', kilobytes: 900, files: [...firstLoad(dist, ['app']), ...always] },
 ]
 
 for (const { until, kilobytes, files } of budgets) {

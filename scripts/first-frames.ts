@@ -1,11 +1,11 @@
 // Vite plugin: `import frames from '…/scenarios/index.ts?first-frames'` yields, for each scenario, how to load the frame that
-// it begins with. A page shows that frame at once, while the simulation is loaded and boots the same cluster. `asking` loads the
-// picture of the start page: the first lesson, when it asks its first question.
+// it begins with. A page shows that frame at once, while the simulation is loaded and boots the same cluster. `?free-frame` is the
+// same without the lesson, for the start page.
 
 import { readFile } from 'node:fs/promises'
 import type { Plugin } from 'vite'
 import { namesIn } from './lesson-summaries.ts'
-import { camera, lessonBeats, scenarioReader } from './page-sources.ts'
+import { camera, scenarioReader } from './page-sources.ts'
 
 /** JSON has no typed arrays, which the picture of a large cluster is made of. */
 const asText = (frame: unknown): string =>
@@ -20,7 +20,7 @@ const REVIVER =
 export const firstFrames = (): Plugin => ({
   name: 'vitrine:first-frames',
   load: {
-    filter: { id: /\/src\/scenarios\/(index\.ts\?first-frames|[^/]+\.yaml\?(first|asking)-frame)$/ },
+    filter: { id: /\/src\/scenarios\/(index\.ts\?first-frames|[^/]+\.yaml\?(first|free)-frame)$/ },
     async handler(id) {
       const file = id.replace(/\?.*$/, '')
       const source = await readFile(file, 'utf8')
@@ -29,9 +29,8 @@ export const firstFrames = (): Plugin => ({
         const entries = names.map(
           (name) => `${JSON.stringify(name)}: () => import('./${name}.yaml?first-frame')`,
         )
-        const asking = `export const asking = () => import('./${names[0]}.yaml?asking-frame')`
         return {
-          code: `export default { ${entries.join(', ')} }\n${asking}\n`,
+          code: `export default { ${entries.join(', ')} }\n`,
           map: null,
           moduleType: 'js',
         }
@@ -39,10 +38,9 @@ export const firstFrames = (): Plugin => ({
       this.addWatchFile(file)
       const { parseScenario } = await scenarioReader()
       const { firstFrame } = await camera()
-      const { firstAsked } = await lessonBeats()
       const scenario = parseScenario(source)
-      const beat = id.endsWith('?asking-frame') ? firstAsked(scenario) : 1
-      const text = JSON.stringify(asText(firstFrame(scenario, beat)))
+      const shown = id.endsWith('?free-frame') ? { ...scenario, chapters: [], challenges: [] } : scenario
+      const text = JSON.stringify(asText(firstFrame(shown)))
       return { code: `export default JSON.parse(${text}, ${REVIVER})\n`, map: null, moduleType: 'js' }
     },
   },

@@ -11,7 +11,7 @@ import { lessonBeats, readingTime, scenarioReader } from './page-sources.ts'
 const MOTION_MILLIS = 5_000
 
 async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
-  const { beatsOf, beatText, firstAsked } = await lessonBeats()
+  const { beatsOf, beatText } = await lessonBeats()
   const { readingMillis } = await readingTime()
   const { name, title, about } = scenario
   const beats = beatsOf(scenario)
@@ -34,7 +34,6 @@ async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
     about,
     beats: beats.map((beat) => beatText(scenario, beat).id),
     ends: beats.map((beat) => beat.milestones.at(-1)?.id ?? beatText(scenario, beat).id),
-    asks: firstAsked(scenario),
     minutes: { en: minutes('en'), 'zh-CN': minutes('zh-CN') },
   }
 }

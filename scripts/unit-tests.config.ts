@@ -42,7 +42,7 @@ export default defineConfig({
     rollupOptions: {
       input: Object.fromEntries([...tests, SETUP].map((file) => [file.replace(/\.tsx?$/, ''), file])),
       // No compiled test shows a lesson's first frame, and drawing all of them takes 20 s.
-      external: /\?(first|asking)-frame$/,
+      external: /\?(first|free)-frame$/,
       treeshake: false,
       output: { entryFileNames: '[name].js' },
     },

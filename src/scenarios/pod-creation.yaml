@@ -11,6 +11,7 @@ about:
 seed: 11
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
+view: architecture
 look: [kubectl, nodes]
 prepare:
   - kubectl: create -f neighbours.yaml

@@ -8,8 +8,12 @@ declare module '*?first-frames' {
   const frames: Readonly<
     Record<string, () => Promise<{ readonly default: import('../protocol/frame.ts').Frame }>>
   >
-  export const asking: () => Promise<{ readonly default: import('../protocol/frame.ts').Frame }>
   export default frames
+}
+
+declare module '*?free-frame' {
+  const frame: import('../protocol/frame.ts').Frame
+  export default frame
 }
 
 declare module '*?names' {

@@ -18,8 +18,7 @@ import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'
 import { Screen } from './screen.ts'
 
-/** @param beat the beat whose end the frame shows, from 1 */
-export function firstFrame(scenario: Scenario, beat = 1): Frame {
+export function firstFrame(scenario: Scenario): Frame {
   // Commands that prepare the cluster may need them, such as `docker run`.
   arrive(TOOLS)
   machinePartsArrive(MACHINE_PARTS)
@@ -29,7 +28,8 @@ export function firstFrame(scenario: Scenario, beat = 1): Frame {
   commandsArrive(COMMANDS)
   const { seed } = scenario
   const session = new Session({ scenario, seed, world: worldFor(scenario, seed) })
-  const lesson = new Lesson(session)
-  if (beat > 1) lesson.goTo(beat)
-  return new Screen(session, new Player(session), lesson).frame()
+  const player = new Player(session)
+  // The start page looks back at step 0 before its simulation has started.
+  if (scenario.chapters.length === 0) player.follower.follow({ pod: null, restMillis: null })
+  return new Screen(session, player, new Lesson(session)).frame()
 }

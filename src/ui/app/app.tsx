@@ -4,7 +4,9 @@ import '../design/tokens.css'
 import '../design/base.css'
 import './app.css'
 import './present.css'
+import '../architecture/page-layout.css'
 import { lazy, Suspense, useEffect } from 'react'
+import { ArchitectureView } from '../architecture/architecture-view.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { fulfil } from '../keyboard/actions.ts'
 import { shortcut } from '../keyboard/keys.ts'
@@ -16,6 +18,7 @@ import { Stage } from '../stage/stage.tsx'
 import { useHasNight, usePractice } from '../store/exercise.ts'
 import { openDialog, setPresent, useMode } from '../store/mode.ts'
 import { useSettings } from '../store/settings.ts'
+import { useShownView } from '../store/shown-view.ts'
 import { useIsLab } from '../store/use-is-lab.ts'
 import { useView } from '../store/view.ts'
 import { PassedBanner } from '../timeline/passed-banner.tsx'
@@ -41,6 +44,9 @@ const SequenceView = lazy(() =>
   import('../sequence/sequence-view.tsx').then((module) => ({ default: module.SequenceView })),
 )
 
+/** Outside a lesson, the clock rests this long after each step of the followed Pod. */
+const REST_MILLIS = 900
+
 /** A large cluster takes a while to come up. */
 function Waiting() {
   const texts = useTexts().app
@@ -53,9 +59,9 @@ function Waiting() {
   )
 }
 
-/** The current moment, as a map of the cluster or as a sequence of messages. */
+/** The current moment, in the view that is chosen. */
 function Picture() {
-  const view = useMode((mode) => mode.view)
+  const view = useShownView()
   const hasNight = useHasNight()
   if (hasNight)
     return (
@@ -63,6 +69,7 @@ function Picture() {
         <NightPicture />
       </Suspense>
     )
+  if (view === 'architecture') return <ArchitectureView restMillis={REST_MILLIS} />
   if (view === 'map') return <Stage />
   return (
     <Suspense fallback={null}>
@@ -137,6 +144,7 @@ function Page() {
   const isTold = useIsTold()
   const isLab = useIsLab() && !isPractising
   const hasTools = useSettings(({ tools }) => tools)
+  const shown = useShownView()
   useDocumentAttributes()
   useKeys()
   useAutoplayEnds()
@@ -153,7 +161,11 @@ function Page() {
       {embed ? null : <Header />}
       <Notices />
       <Failure />
-      <main className="work" data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}>
+      <main
+        className="work"
+        data-view={shown}
+        data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
+      >
         <div className="stage-place">
           {embed || present ? <Title /> : null}
           {!opened ? <Waiting /> : isPractising && !hasMap && !isTold ? null : <Picture />}

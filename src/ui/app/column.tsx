@@ -2,6 +2,7 @@
 // effects of the user's acts.
 
 import { lazy, Suspense } from 'react'
+import { CreationPanel } from '../architecture/creation-panel.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { ChallengeCard } from '../lesson/challenge-card.tsx'
 import { LessonColumn } from '../lesson/lesson-column.tsx'
@@ -9,6 +10,7 @@ import { panels } from '../panels/index.ts'
 import { useHasNight, usePractice } from '../store/exercise.ts'
 import { comeBack, useFollowed } from '../store/lesson.ts'
 import { select, useSelection } from '../store/selection.ts'
+import { useShownView } from '../store/shown-view.ts'
 import { isInPast, useView } from '../store/view.ts'
 import { PanelBody } from './panel-body.tsx'
 import { ExerciseColumn } from './practice-parts.ts'
@@ -85,6 +87,7 @@ function Content() {
 function OwnWay() {
   const { app } = useTexts()
   const lesson = useView((view) => view.lesson)
+  const isArchitecture = useShownView() === 'architecture'
   return (
     <>
       {lesson === null ? null : (
@@ -93,6 +96,7 @@ function OwnWay() {
         </button>
       )}
       {lesson?.challenge == null ? null : <ChallengeCard challenge={lesson.challenge} />}
+      {isArchitecture ? <CreationPanel /> : null}
       <Suspense fallback={null}>
         <NarratorColumn />
       </Suspense>

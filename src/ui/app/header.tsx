@@ -6,9 +6,10 @@ import { switchLanguage } from '../i18n/switch-language.ts'
 import { useLanguage, useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { shortcut } from '../keyboard/keys.ts'
 import { usePractice } from '../store/exercise.ts'
-import { openDialog, setLab, setPresent, switchView, useMode } from '../store/mode.ts'
+import { openDialog, setLab, setPresent, useMode, VIEWS } from '../store/mode.ts'
 import type { Theme } from '../store/settings.ts'
 import { changeSettings, useSettings } from '../store/settings.ts'
+import { chooseView, useShownView } from '../store/shown-view.ts'
 import { useIsLab } from '../store/use-is-lab.ts'
 import { useLessonAddress } from '../store/use-lesson-address.ts'
 import { useView } from '../store/view.ts'
@@ -98,22 +99,31 @@ function HelpButton() {
   )
 }
 
+const VIEW_ICONS = {
+  architecture: 'M2 2h5v4H2ZM9 10h5v4H9ZM4.5 6v6H9',
+  map: 'M2 2.5h12M2 13.5h12M3.5 6h3v4h-3ZM9.5 6h3v4h-3Z',
+  sequence: 'M3 2v12M13 2v12M3 5.5h7M6 10.5h7',
+} as const
+
 function ViewSwitch() {
   const texts = useTexts().app
-  const view = useMode((mode) => mode.view)
+  const view = useShownView()
   return (
     <fieldset className="view-switch">
       <legend className="visually-hidden">{texts.view}</legend>
-      {(['map', 'sequence'] as const).map((each) => (
+      {VIEWS.map((each) => (
         <button
           type="button"
           key={each}
           aria-pressed={each === view}
           aria-keyshortcuts={shortcut('switch-view')}
           title={shortcut('switch-view')}
-          onClick={() => (each === view ? undefined : switchView())}
+          onClick={() => chooseView(each)}
         >
-          {texts.views[each]}
+          <svg viewBox="0 0 16 16" width="15" height="15" aria-hidden="true">
+            <path d={VIEW_ICONS[each]} />
+          </svg>
+          <span>{texts.views[each]}</span>
         </button>
       ))}
     </fieldset>

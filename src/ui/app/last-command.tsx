@@ -1,5 +1,6 @@
 // Shows the last command and its output below the stage: on one line, or completely if the lesson explains the output.
 
+import { Legend } from '../architecture/legend.tsx'
 import { inPlace } from '../design/in-place.ts'
 import { fitPrinted, isTable } from '../design/printed.ts'
 import { ScrollBox } from '../design/scroll-box.tsx'
@@ -7,6 +8,7 @@ import { WholeWords } from '../design/whole-words.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { shortcut } from '../keyboard/keys.ts'
 import { openTerminal, useMode } from '../store/mode.ts'
+import { useShownView } from '../store/shown-view.ts'
 import { fullLine, useTerminal } from '../store/terminal.ts'
 import { useView } from '../store/view.ts'
 
@@ -25,14 +27,16 @@ export function LastCommand() {
   const texts = useTexts().app
   const start = useView(({ timeline }) => timeline.start)
   const command = useTerminal().findLast(({ at }) => at >= start)
-  const isSequence = useMode((mode) => mode.view === 'sequence')
+  const view = useShownView()
   const isProof = useView(({ lesson }) => {
     // Beside the summary of a lesson, the sequence needs the room to show all steps.
-    if (isSequence && lesson?.phase === 'end') return false
+    if (view === 'sequence' && lesson?.phase === 'end') return false
     return lesson?.readsOutput === true && lesson.phase !== 'moving' && !lesson.away
   })
   const present = useMode((mode) => mode.present)
-  if (command === undefined) return null
+  const legend = view === 'architecture' ? <Legend /> : null
+  // The strip stands from the start, so that the figure doesn't move when the first command comes.
+  if (command === undefined) return legend === null ? null : <div className="last-command">{legend}</div>
   const printed = command.printed
     .map(({ text }) => text)
     .join('')
@@ -59,6 +63,7 @@ export function LastCommand() {
         ) : null}
         {isTabular && !isWhole ? <span className="printed">{texts.rows(lines.length - 1)}</span> : null}
       </button>
+      {legend}
       {isWhole ? (
         <ScrollBox as="pre" data-wraps={!isTabular}>
           <code>{inPlace(fitPrinted(printed, room).map(asLine))}</code>

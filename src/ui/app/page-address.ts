@@ -5,7 +5,8 @@
 import type { OpenOptions, Position } from '../../protocol/calls.ts'
 import type { Language } from '../../protocol/text.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'
-import type { Mode } from '../store/mode.ts'
+import type { ViewName } from '../store/mode.ts'
+import { VIEWS } from '../store/mode.ts'
 
 export interface PageAddress {
   readonly scenario: string | null
@@ -25,7 +26,7 @@ export interface PageAddress {
   readonly masters: Masters | null
   readonly position: Position | null
   readonly language: Language | null
-  readonly view: Mode['view'] | null
+  readonly view: ViewName | null
   readonly present: boolean
   readonly embed: boolean
   /** True for the cluster of the `vitrine serve` that has sent the page. */
@@ -104,7 +105,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     masters: read('masters', 'validMasters', oneOf(masterCounts)),
     position: step !== null ? { step } : at !== null ? { at } : null,
     language,
-    view: read('view', 'validView', oneOf(views)),
+    view: read('view', 'validView', oneOf(VIEWS)),
     present: flag('present'),
     embed: flag('embed'),
     attached: flag('attached'),
@@ -143,8 +144,6 @@ export const masterCounts: readonly Masters[] = [1, 2, 3]
 
 const levels = [1, 2, 3, 4] as const
 export type Level = (typeof levels)[number]
-
-const views: readonly Mode['view'][] = ['map', 'sequence']
 
 const oneOf =
   <T extends number | string>(valid: readonly T[]) =>

@@ -34,11 +34,11 @@ export async function startPage(startHost: () => HostConnection): Promise<Compon
   const course = asksForNothing(address)
   const isList = address.exercises !== null && address.exercise === null
   useMode.setState({
-    view: address.view ?? 'map',
+    view: address.view,
     present: address.present,
     embed: address.embed,
     attached: address.attached,
-    course: course || address.notes || address.results || isList || address.exam !== null,
+    course: address.notes || address.results || isList || address.exam !== null,
   })
   const page = address.notes
     ? showNotes()
@@ -94,15 +94,18 @@ async function showPractice(
 
 async function showCourse(startHost: () => HostConnection): Promise<ComponentType> {
   const page = import('../course/course-page.tsx')
-  installAutomation(page.then(() => {}))
-  const { CoursePage, playPicture } = await page
-  // The start page needs no simulation, so draw it first.
-  painted().then(() => {
+  // The stored picture needs no simulation, so it is drawn first.
+  const opened = page.then(async ({ openCluster }) => {
+    await painted()
     connect(startHost())
-    playPicture()
-    fetchOtherLanguages()
-    keepForOffline()
+    await openCluster()
   })
+  installAutomation(opened)
+  opened
+    .then(fetchOtherLanguages, (error: unknown) => useView.setState({ lost: reasonOf(error) }))
+    .then(keepForOffline)
+  const { CoursePage, showStoredCluster } = await page
+  showStoredCluster()
   return CoursePage
 }
 

@@ -11,7 +11,5 @@ export interface LessonSummary {
   readonly beats: readonly string[]
   /** The last milestone of each beat. A link with this step opens the beat at its end. */
   readonly ends: readonly string[]
-  /** The beat after which the lesson asks its first question, from 1. 0: it asks none. */
-  readonly asks: number
   readonly minutes: Readonly<Record<Language, number>>
 }

@@ -10,7 +10,6 @@ const lesson = (name: string): LessonSummary => ({
   about: text,
   beats: ['opening', 'middle', 'last'],
   ends: ['opening', 'middle', 'last'],
-  asks: 0,
   minutes: { en: 1, 'zh-CN': 1 },
 })
 const lessons = [lesson('one'), lesson('two'), lesson('three')]

@@ -1,4 +1,4 @@
-// Chooses the main button of the start page: begin, continue, or start the next lesson.
+// Chooses the lesson that the start page offers: begin, continue, or start the next lesson.
 
 import type { Progress } from '../store/progress.ts'
 import type { LessonSummary } from './lesson-summary.ts'

@@ -8,19 +8,12 @@ import { openNotes } from '../notes/use-notes.ts'
 import { killOf, openMenu, useCatalogue } from '../stage/menu/stage-menu.ts'
 import { call, request } from '../store/host.ts'
 import { comeBack, goBack, goOn } from '../store/lesson.ts'
-import {
-  closeTerminal,
-  openDialog,
-  openTerminal,
-  setPresent,
-  switchView,
-  toggleWholePicture,
-  useMode,
-} from '../store/mode.ts'
+import { closeTerminal, openDialog, openTerminal, setPresent, useMode } from '../store/mode.ts'
 import { expectJump } from '../store/passed-time.ts'
 import { hasJustSkipped, noteSkip } from '../store/recent-skip.ts'
 import { askWhy, select, useSelection } from '../store/selection.ts'
 import { useSettings } from '../store/settings.ts'
+import { nextView } from '../store/shown-view.ts'
 import { useHeld } from '../store/steady.ts'
 import { waitBehind } from '../store/steady-presses.ts'
 import { useView } from '../store/view.ts'
@@ -221,10 +214,8 @@ export function fulfil(wish: Wish): void {
       return openNotes()
     case 'help':
       return openDialog('help')
-    case 'whole-picture':
-      return toggleWholePicture()
     case 'switch-view':
-      return switchView()
+      return nextView()
     case 'escape':
       return leave()
   }

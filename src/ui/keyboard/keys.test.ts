@@ -18,7 +18,6 @@ test.each<[string, Wish | null]>([
   ['PageUp', 'previous-milestone'],
   ['Shift+?', 'help'],
   ['Alt+k', 'kill'],
-  ['Alt+0', 'whole-picture'],
   ['Control+k', null],
   ['Control+Alt+k', null],
   ['Meta+ArrowRight', null],
@@ -36,7 +35,6 @@ test('no letter, digit or other sign acts without Alt', () => {
 
 test('with Option a Mac names the sign, and the place of the key says which it is', () => {
   expect(wishOf({ ...pressOf('Alt+π'), code: 'KeyP' }, false)).toBe('present')
-  expect(wishOf({ ...pressOf('Alt+º'), code: 'Digit0' }, false)).toBe('whole-picture')
   // On other keyboard layouts, the letter counts, not the position.
   expect(wishOf({ ...pressOf('Alt+w'), code: 'KeyZ' }, false)).toBe('why')
 })

@@ -37,7 +37,6 @@ export const altKeys = {
   why: 'W',
   kill: 'K',
   'switch-view': 'M',
-  'whole-picture': '0',
   present: 'P',
   notes: 'N',
 } as const

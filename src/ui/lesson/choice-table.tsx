@@ -9,7 +9,8 @@ import { select } from '../store/selection.ts'
 const MOST_ROWS = 6
 const ROOM = 'NodeResourcesFit'
 
-const roomOf = ({ scores }: NodeDecisionView): number | null =>
+/** The points for free room, from 0 to 100. */
+export const roomOf = ({ scores }: NodeDecisionView): number | null =>
   scores.find(({ plugin }) => plugin === ROOM)?.normalized ?? null
 
 /** The first reason that a filter gave. */

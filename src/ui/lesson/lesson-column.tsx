@@ -6,9 +6,12 @@ import type { ReactNode } from 'react'
 import type { ScenarioView } from '../../protocol/scenario.ts'
 import type { Text } from '../../protocol/text.ts'
 import type { BeatText, Leg, LessonView } from '../../protocol/views.ts'
+import { useCreation } from '../architecture/followed-pod.ts'
+import { SaveFigure } from '../architecture/save-figure.tsx'
 import { Prose } from '../design/prose.tsx'
 import { WholeWords } from '../design/whole-words.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useShownView } from '../store/shown-view.ts'
 import { useView } from '../store/view.ts'
 import { GoOn } from './go-on.tsx'
 import { LessonEnd } from './lesson-end.tsx'
@@ -116,6 +119,8 @@ function Words({ lesson, beat, children }: WordsProps) {
   const texts = useTexts().lesson
   const translated = useTranslated()
   const more = translated(beat.more)
+  const isReported = useCreation()?.steps.at(-1)?.id === 'report-notify'
+  const isComplete = useShownView() === 'architecture' && isReported
   return (
     <article className="lesson-words">
       <h2>
@@ -125,6 +130,7 @@ function Words({ lesson, beat, children }: WordsProps) {
       <div className="lesson-prose" aria-live="polite">
         <Prose source={translated(beat.words)} />
       </div>
+      {isComplete ? <SaveFigure /> : null}
       <ProofView proof={lesson.proof} lesson={lesson} />
       {more === '' ? null : (
         <details

@@ -3,6 +3,7 @@
 import type { CSSProperties } from 'react'
 import type { ScenarioView } from '../../protocol/scenario.ts'
 import type { LessonView } from '../../protocol/views.ts'
+import { Rail } from '../architecture/rail.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
 
@@ -16,11 +17,25 @@ export function Progress({
   readonly scenario: ScenarioView
   readonly lesson: LessonView
 }) {
-  const texts = useTexts().lesson
+  const { lesson: texts, architecture } = useTexts()
   const translated = useTranslated()
   const beats = scenario.beats.length
   const chapterOf = (index: number): string | null => scenario.beats[index]?.chapter ?? null
   const chapter = scenario.chapters.find(({ id }) => id === chapterOf(lesson.beat - 1))
+  const step = scenario.beats[lesson.beat - 1]?.milestones.find((id) => /^\d/.test(id))
+  // The steps have one numbering, so this lesson doesn't count its beats.
+  if (scenario.teachesSteps)
+    return (
+      <div className="progress has-rail">
+        <p>
+          <span>{translated(chapter?.title ?? scenario.title)}</span>
+          <span className="progress-count">
+            {step !== undefined ? architecture.stepOf(step) : lesson.beat > 1 ? architecture.after : null}
+          </span>
+        </p>
+        <Rail />
+      </div>
+    )
   return (
     <nav className="progress" aria-label={texts.progress}>
       <p>

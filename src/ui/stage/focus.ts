@@ -43,7 +43,7 @@ function focusIn(view: View): Focus | null {
 }
 
 export function useFocus(): Focus | null {
-  const whole = useMode((mode) => mode.whole || mode.lab)
+  const isLab = useMode((mode) => mode.lab)
   const focus = useView(focusIn)
-  return whole ? null : focus
+  return isLab ? null : focus
 }

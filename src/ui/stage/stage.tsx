@@ -2,13 +2,15 @@
 // are the reader's. Arrow keys go from thing to thing.
 
 import '@xyflow/react/dist/base.css'
+import './styles/items.css'
 import './stage.css'
 import type { Node } from '@xyflow/react'
 import { Panel, ReactFlow, ReactFlowProvider, useReactFlow, ViewportPortal } from '@xyflow/react'
-import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react'
+import { lazy, Suspense, useEffect, useMemo, useRef } from 'react'
+import type { Size } from '../design/use-size.ts'
+import { useSize } from '../design/use-size.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useFollowed } from '../store/lesson.ts'
-import { useMode } from '../store/mode.ts'
 import { select } from '../store/selection.ts'
 import { useView } from '../store/view.ts'
 import { moveFocus } from './arrow-focus.ts'
@@ -26,6 +28,7 @@ import type { Plan } from './places/topology.ts'
 import { usePlan } from './places/topology.ts'
 import { PodLayer } from './pods/pods.tsx'
 import { StageTools } from './stage-tools.tsx'
+import { STILL_FLOW } from './still-flow.ts'
 import { nodeTypes } from './things/nodes.tsx'
 import { Silence } from './things/silence.tsx'
 
@@ -41,15 +44,8 @@ const OwnerLayer = lazy(() =>
 const FleetLayer = lazy(() =>
   import('./fleet/fleet-layer.tsx').then((module) => ({ default: module.FleetLayer })),
 )
-/** The library describes keys that do nothing here, in English only. */
-const silent = {
-  'node.a11yDescription.default': '',
-  'node.a11yDescription.keyboardDisabled': '',
-  'edge.a11yDescription.default': '',
-}
 
-/** @param small the picture has little room: few and large things, as for a presentation */
-export function Stage({ small = false }: { readonly small?: boolean }) {
+export function Stage() {
   const texts = useTexts().stage
   const box = useRef<HTMLElement>(null)
   const size = useSize(box)
@@ -62,51 +58,27 @@ export function Stage({ small = false }: { readonly small?: boolean }) {
         aria-label={texts.stage}
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
-        <ReactFlowProvider>{size === null ? null : <Picture {...size} small={small} />}</ReactFlowProvider>
+        <ReactFlowProvider>{size === null ? null : <Picture {...size} />}</ReactFlowProvider>
       </section>
       <StageMenuLayer />
     </>
   )
 }
 
-/** Below the picture is the button that shows everything. */
-const TOOLS = 26
-
-interface Size {
-  readonly width: number
-  readonly height: number
-}
-
-function useSize(box: { readonly current: HTMLElement | null }): Size | null {
-  const [size, setSize] = useState<Size | null>(null)
-  useEffect(() => {
-    if (box.current === null) return
-    const observer = new ResizeObserver(([entry]) => {
-      if (entry === undefined) return
-      const { width, height } = entry.contentRect
-      if (width > 0 && height > 0) setSize({ width: Math.round(width), height: Math.round(height) })
-    })
-    observer.observe(box.current)
-    return () => observer.disconnect()
-  }, [box])
-  return size
-}
-
-function Picture({ width, height, small }: Size & { readonly small: boolean }) {
+function Picture({ width, height }: Size) {
   const isTaught = useFollowed() !== null
-  const plan = usePlan(width, height - (isTaught && !small ? TOOLS : 0), small)
+  const plan = usePlan(width, height)
   const { layout } = plan
   const focus = useFocus()
   const nodes = useMemo(() => nodesOf(plan, focus), [plan, focus])
   const edges = useLinks(layout, focus)
   const flow = useReactFlow()
   const beat = useView(({ lesson }) => lesson?.beat)
-  const whole = useMode((mode) => mode.whole)
   const isPractising = useView(({ practice }) => practice !== null)
   // The picture is laid out for its space, so it needs no zoom. The reader's own zoom lasts until something else is laid out.
   useEffect(() => {
     flow.setViewport({ x: 0, y: 0, zoom: 1 })
-  }, [flow, width, height, beat, whole])
+  }, [flow, width, height, beat])
   const hasVisits = Object.keys(layout.bands).length > 0 || Object.keys(layout.streets).length > 0
   return (
     <ReactFlow
@@ -116,20 +88,9 @@ function Picture({ width, height, small }: Size & { readonly small: boolean }) {
       nodeTypes={nodeTypes}
       edgeTypes={edgeTypes}
       {...linkHandlers}
-      nodesDraggable={false}
-      nodesConnectable={false}
-      nodesFocusable={false}
-      edgesFocusable={false}
-      elementsSelectable={false}
-      disableKeyboardA11y
-      ariaLabelConfig={silent}
-      deleteKeyCode={null}
-      selectionKeyCode={null}
-      multiSelectionKeyCode={null}
-      zoomOnDoubleClick={false}
+      {...STILL_FLOW}
       minZoom={layout.fleet === null ? 1 : 0.2}
       maxZoom={layout.fleet === null ? 4 : 24}
-      proOptions={{ hideAttribution: true }}
       onPaneClick={() => select(null)}
     >
       <ViewportPortal>

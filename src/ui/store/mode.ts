@@ -5,12 +5,16 @@ import type { ClockMode } from '../../protocol/frame.ts'
 import { showTools, useSettings } from './settings.ts'
 import { teaches, useView } from './view.ts'
 
+/** `architecture`: components and their messages. `map`: Pods and their visitors. `sequence`: messages over time. */
+export const VIEWS = ['architecture', 'map', 'sequence'] as const
+export type ViewName = (typeof VIEWS)[number]
+
 export interface Mode {
   readonly present: boolean
   readonly embed: boolean
   /** True if the page shows a cluster that runs elsewhere, and others use it, too. */
   readonly attached: boolean
-  /** True on the start page and in the teacher's notes, which have no cluster to act on. */
+  /** True on pages that have no cluster to act on, such as the teacher's notes. */
   readonly course: boolean
   /** True in the lab, which shows the clock, the terminal and the door to all other tools. */
   readonly lab: boolean
@@ -22,10 +26,8 @@ export interface Mode {
   readonly given: string | null
   /** The id of the task whose hint is open. */
   readonly hint: string | null
-  /** `map`: the cluster as a picture. `sequence`: its messages over time. */
-  readonly view: 'map' | 'sequence'
-  /** True to show everything, even if the lesson speaks of a part only. */
-  readonly whole: boolean
+  /** The view that the reader or the address has chosen. Null: the lesson chooses. */
+  readonly view: ViewName | null
   /** True if the screen is blank, after the clicker's B. */
   readonly blank: boolean
   /** The panel id of the drawer's open tab. */
@@ -49,8 +51,7 @@ export const useMode = create<Mode>(() => ({
   typed: '',
   given: null,
   hint: null,
-  view: 'map',
-  whole: false,
+  view: null,
   blank: false,
   drawerTab: null,
   dialog: null,
@@ -59,10 +60,6 @@ export const useMode = create<Mode>(() => ({
   focusWish: null,
 }))
 
-/** Switches between the whole picture and the part that the lesson speaks of. */
-export const toggleWholePicture = (): void => useMode.setState(({ whole }) => ({ whole: !whole }))
-export const switchView = (): void =>
-  useMode.setState(({ view }) => ({ view: view === 'map' ? 'sequence' : 'map' }))
 export const setLab = (lab: boolean): void => useMode.setState({ lab })
 export const setPresent = (present: boolean): void => useMode.setState({ present, blank: false })
 export const openDialog = (dialog: string | null): void => useMode.setState({ dialog })

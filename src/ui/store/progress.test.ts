@@ -30,11 +30,17 @@ test.each([
 
 const tiny = { en: 'Tiny', 'zh-CN': '小' }
 const beat = (id: string): BeatText => ({
-  ...{ id, chapter: null, milestones: [], title: tiny, words: tiny, more: tiny, known: false },
+  ...{ id, chapter: null, milestones: [], title: tiny, words: tiny, more: tiny, known: false, view: 'map' },
 })
 const scenario: ScenarioView = {
   ...{ name: 'tiny', title: tiny, about: tiny, seed: 1, topology: { controlPlanes: 1, etcd: 1, nodes: 1 } },
-  ...{ chapters: [], beats: [beat('opening'), beat('bound')], recap: [], challenges: [] },
+  ...{
+    chapters: [],
+    beats: [beat('opening'), beat('bound')],
+    recap: [],
+    challenges: [],
+    teachesSteps: false,
+  },
 }
 const stands = (lesson: Partial<LessonView>): void =>
   useView.setState({

@@ -16,6 +16,7 @@ import type {
 } from '../../protocol/frame.ts'
 import type { ScenarioView } from '../../protocol/scenario.ts'
 import type {
+  ArchitectureView,
   FleetPatch,
   LessonView,
   PracticeView,
@@ -54,6 +55,8 @@ export interface View {
   readonly story: StoryView
   /** Null if the scenario has no lesson. */
   readonly lesson: LessonView | null
+  /** Null while no view follows a Pod. */
+  readonly architecture: ArchitectureView | null
   /** Null if the page was opened without an exercise. */
   readonly practice: PracticeView | null
   readonly recent: readonly Row[]
@@ -109,6 +112,7 @@ const emptyView: View = {
   timeline: { start: 0, head: 0, marks: [], branches: [], axis: [] },
   story: { chapter: null, milestone: null, reached: [], commandReady: false },
   lesson: null,
+  architecture: null,
   practice: null,
   recent: [],
   current: [],
@@ -154,6 +158,7 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     timeline: frame.timeline ?? before.timeline,
     story: frame.story ?? before.story,
     lesson: frame.lesson === undefined ? before.lesson : frame.lesson,
+    architecture: frame.architecture === undefined ? before.architecture : frame.architecture,
     practice: frame.practice === undefined ? before.practice : frame.practice,
     recent: frame.recent ?? before.recent,
     current: frame.current ?? before.current,

@@ -3,7 +3,28 @@
 export const course = {
   headline: 'A whole Kubernetes cluster, in this page',
   about:
-    'A cluster is many machines that run your containers together. Watch one work, stop it, break it, and see why things happen. Nothing to install.',
+    'Create a Pod, the unit that runs your containers, and follow its 13 steps. Then switch off a node or an etcd member, and see where it gets stuck. Nothing to install.',
+  button: { create: 'Create a Pod', creating: 'Creating…', pause: 'Pause', goOn: 'Continue' },
+  newToThis: 'New to this?',
+  startOver: 'Start over',
+  idle: {
+    well: { heading: 'This cluster is live', line: 'Each switch cuts a machine’s power, at any moment.' },
+    electing: { heading: 'etcd has lost its leader', line: 'The other members elect a new one.' },
+    noMember: { heading: 'etcd has lost a member', line: 'Two of three are a majority, so it still stores.' },
+    noMajority: {
+      heading: 'etcd has no majority',
+      line: 'Pods keep running. Create one, and see where it stops.',
+    },
+    noMaster: {
+      heading: 'The master is off',
+      line: 'Pods keep running. Create one, and see where it stops.',
+    },
+    noNode: {
+      heading: 'A node is off',
+      line: 'Its Pods no longer run. The control plane notices after 50 seconds.',
+    },
+    lost: { heading: 'The simulation has stopped', line: 'Load the page again.' },
+  },
   invite: {
     begin: (title: string) => `Start: ${title}`,
     continue: (title: string) => `Continue: ${title}`,
@@ -11,7 +32,6 @@ export const course = {
     again: (title: string) => `Replay: ${title}`,
   },
   left: (minutes: number) => `${minutes} min left`,
-  length: (minutes: number, beats: number) => `${minutes} minutes, in ${beats} small steps`,
   minutes: (minutes: number) => `${minutes} min`,
   done: '✓ done',
   works: 'How it works',
@@ -29,7 +49,6 @@ export const course = {
     backToCluster: 'Back to your cluster',
     startAnew: 'A new cluster',
   },
-  openPicture: (title: string) => `A preview of the lesson. Open it: ${title}`,
   readResults: 'Read students’ results',
   teachers: 'For teachers',
   lessonToShow: 'Lesson to show',
@@ -39,6 +58,4 @@ export const course = {
   embedHint: 'Paste this into your page:',
   embedAllow: (origin: string) =>
     `If the frame stays empty, one of two sites forbids it: yours has to allow frames from ${origin} (frame-src), and that server must not send X-Frame-Options.`,
-  playYourself: 'Try it yourself',
-  findOut: 'Find out',
 }

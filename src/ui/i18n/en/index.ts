@@ -1,6 +1,7 @@
 // The sections in English that the first screen needs, and the small ones; late.ts has the rest.
 
 import { app } from './app.ts'
+import { architecture } from './architecture.ts'
 import { course } from './course.ts'
 import { design } from './design.ts'
 import { events } from './events.ts'
@@ -18,6 +19,7 @@ import { yaml } from './yaml.ts'
 
 export const en = {
   app,
+  architecture,
   course,
   design,
   events,

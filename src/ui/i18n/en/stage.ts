@@ -164,8 +164,6 @@ export const stage = {
   watchesOf: (resources: string) => `watch: ${resources}`,
   flightSays: (from: string, to: string, label: string) => `${from} → ${to}: ${label}`,
   rowSays: (process: string, label: string) => `${process}: ${label}`,
-  wholePicture: 'Show everything',
-  whatMatters: 'Focus',
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
   fit: 'Zoom to fit',

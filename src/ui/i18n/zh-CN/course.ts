@@ -5,7 +5,20 @@ import type { Texts } from '../texts.ts'
 
 export const course: Texts<typeof english> = {
   headline: '一整个 Kubernetes 集群，\n就在这个网页里',
-  about: '集群就是许多台机器一起运行你的容器。看它怎么工作，停掉它，弄坏它，弄清每件事为什么发生。无需安装。',
+  about:
+    '创建一个 Pod（运行容器的单位），跟着看完 13 步。再关掉一个节点或 etcd 成员，看看卡在哪里。无需安装。',
+  button: { create: '创建一个 Pod', creating: '正在创建……', pause: '暂停', goOn: '继续' },
+  newToThis: '第一次接触？',
+  startOver: '从头再来',
+  idle: {
+    well: { heading: '这个集群正在运行', line: '每个开关控制一台机器的电源，随时可以按。' },
+    electing: { heading: 'etcd 失去了 Leader', line: '其余成员正在选举。' },
+    noMember: { heading: 'etcd 少了一个成员', line: '3 个剩 2 个，仍然过半数，照常写入。' },
+    noMajority: { heading: 'etcd 成员不过半数', line: '已有的 Pod 照常运行。再创建一个，看看停在哪里。' },
+    noMaster: { heading: 'Master 断电了', line: '已有的 Pod 照常运行。再创建一个，看看停在哪里。' },
+    noNode: { heading: '有节点断电了', line: '上面的 Pod 已经停止，控制平面要 50 秒后才发现。' },
+    lost: { heading: '模拟已停止', line: '请重新加载页面。' },
+  },
   invite: {
     begin: (title: string) => `开始：${title}`,
     continue: (title: string) => `继续：${title}`,
@@ -13,7 +26,6 @@ export const course: Texts<typeof english> = {
     again: (title: string) => `再来一遍：${title}`,
   },
   left: (minutes: number) => `还剩 ${minutes} 分钟`,
-  length: (minutes: number, beats: number) => `${minutes} 分钟，${beats} 小步`,
   minutes: (minutes: number) => `${minutes} 分钟`,
   done: '✓ 已学完',
   works: '怎样运作',
@@ -31,7 +43,6 @@ export const course: Texts<typeof english> = {
     backToCluster: '回到你的集群',
     startAnew: '换一个新集群',
   },
-  openPicture: (title: string) => `课程预览，点击打开：${title}`,
   readResults: '查看学生的成绩',
   teachers: '给老师',
   lessonToShow: '要展示的课程',
@@ -41,6 +52,4 @@ export const course: Texts<typeof english> = {
   embedHint: '把这一行放进你的网页，就能嵌入这一课：',
   embedAllow: (origin: string) =>
     `如果框架里是空白，请检查两处：你的网站要允许嵌入 ${origin}（frame-src），那边的服务器不能发送 X-Frame-Options。`,
-  playYourself: '动手试试',
-  findOut: '看看答案',
 }

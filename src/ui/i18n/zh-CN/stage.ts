@@ -153,8 +153,6 @@ export const stage: Texts<typeof english> = {
   watchesOf: (resources) => `监听：${resources}`,
   flightSays: (from, to, label) => `${from} → ${to}：${label}`,
   rowSays: (process, label) => `${process}：${label}`,
-  wholePicture: '显示全部',
-  whatMatters: '只看重点',
   zoomIn: '放大',
   zoomOut: '缩小',
   fit: '适合窗口',

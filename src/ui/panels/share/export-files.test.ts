@@ -11,6 +11,7 @@ const scenario: ScenarioView = {
   seed: 11,
   topology: { controlPlanes: 1, etcd: 3, nodes: 3 },
   chapters: [],
+  teachesSteps: false,
   beats: [],
   recap: [],
   challenges: [],

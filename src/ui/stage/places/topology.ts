@@ -257,16 +257,14 @@ export interface Plan {
 /** A phone's width, or a small window's. */
 const NARROW = 620
 
-/** @param small true if the picture has little room and needs few and large things, in a page of every size */
-export function usePlan(width: number, height: number, small: boolean): Plan {
+export function usePlan(width: number, height: number): Plan {
   const key = useTopologyKey()
   const hidesDocker = useHidesDocker()
   const fleet = useView((view) => view.fleet?.names)
   const present = useMode((mode) => mode.present)
-  const whole = useMode((mode) => mode.whole || mode.lab)
+  const whole = useMode((mode) => mode.lab)
   const needs = useView((view) => {
-    const all = needsIn(view, whole, key)
-    return textOf(small ? { ...all, programs: [] } : all)
+    return textOf(needsIn(view, whole, key))
   })
   const isPractising = useView((view) => view.practice !== null)
   const chosen = useSelection(({ selected }) =>
@@ -283,7 +281,7 @@ export function usePlan(width: number, height: number, small: boolean): Plan {
       view.scenario?.toScale === 'always' ||
       (view.scenario?.toScale === 'choice' && compares(followed(view)?.look ?? [])),
   )
-  const large = present || small || width < NARROW
+  const large = present || width < NARROW
   return useMemo(() => {
     const given = JSON.parse(needs) as Needs
     const everybody = shownOf(parseKey(key), hidesDocker, isPractising)

@@ -1,0 +1,149 @@
+// The Architecture view: the cluster's components, and the messages between them. It is laid out for its room, and drawn from the
+// view alone.
+
+import '@xyflow/react/dist/base.css'
+import '../stage/styles/items.css'
+import './architecture.css'
+import './boxes/records.css'
+import './messages/messages.css'
+import './rail.css'
+import { ReactFlow, ViewportPortal } from '@xyflow/react'
+import type { CSSProperties } from 'react'
+import { useEffect, useMemo, useRef } from 'react'
+import { useSize } from '../design/use-size.ts'
+import { useTexts } from '../i18n/use-texts.ts'
+import { moveFocus } from '../stage/arrow-focus.ts'
+import { StageMenuLayer } from '../stage/menu/menu-layer.tsx'
+import { openMenu } from '../stage/menu/stage-menu.ts'
+import { STILL_FLOW } from '../stage/still-flow.ts'
+import { call } from '../store/host.ts'
+import { useMode } from '../store/mode.ts'
+import { hover, select } from '../store/selection.ts'
+import { useView } from '../store/view.ts'
+import type { BoxNode } from './boxes/index.tsx'
+import { nodesOf, nodeTypes } from './boxes/index.tsx'
+import { selectMachine } from './boxes/machines.tsx'
+import { endLookBack, useChosenPod } from './followed-pod.ts'
+import { clamp, FONT } from './layout/geometry.ts'
+import { MessageLayer } from './messages/message-layer.tsx'
+import { FigureContext, useLaidOutFigure } from './use-figure.ts'
+import type { WireEdge } from './wires.tsx'
+import { edgesOf, edgeTypes, linkOf } from './wires.tsx'
+
+/** The room in which the figure is complete at its own size. In a larger one it grows. */
+const FULL = { width: 954, height: 666 }
+const MAX_SCALE = 1.7
+const PRESENT_FONT = 16
+
+/** @param restMillis how long a playing clock rests after each step of the followed Pod */
+export function ArchitectureView({ restMillis }: { readonly restMillis: number }) {
+  const texts = useTexts().architecture
+  const box = useRef<HTMLElement>(null)
+  const size = useSize(box)
+  useFollowing(restMillis)
+  return (
+    <>
+      <section
+        ref={box}
+        id="stage"
+        className="architecture"
+        aria-label={texts.figure}
+        onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
+      >
+        {size === null ? null : <Diagram {...size} />}
+      </section>
+      <StageMenuLayer />
+    </>
+  )
+}
+
+/** Asks the host to follow a Pod for as long as the view is shown, and again in each new session. */
+function useFollowing(restMillis: number): void {
+  const pod = useChosenPod((chosen) => chosen.pod)
+  const scenario = useView((view) => view.scenario)
+  useEffect(() => {
+    // The stored first frame is shown before a session is open. Its real first frame brings the scenario again.
+    if (scenario !== null) call('follow', { pod, restMillis }).catch(() => undefined)
+  }, [scenario, pod, restMillis])
+  useEffect(
+    () => () => {
+      endLookBack()
+      call('follow', null).catch(() => undefined)
+    },
+    [],
+  )
+}
+
+const linkAt = ({ data }: WireEdge) => (data === undefined ? null : linkOf(useView.getState(), data.wire))
+
+function Diagram({ width, height }: { readonly width: number; readonly height: number }) {
+  const { linkName } = useTexts().stage
+  const isPresent = useMode((mode) => mode.present)
+  // On a wide projector the figure needs less height than it can use, so its letters grow sooner.
+  const fitting = Math.min(width / FULL.width, height / (isPresent ? 500 : FULL.height))
+  const figure = useLaidOutFigure(
+    width,
+    height,
+    clamp(fitting, isPresent ? PRESENT_FONT / FONT : 1, MAX_SCALE),
+  )
+  const nodes = useMemo(() => nodesOf(figure), [figure])
+  const edges = useMemo(() => edgesOf(figure, linkName), [figure, linkName])
+  const { scale } = figure
+  const style = {
+    width: figure.width * scale,
+    height: figure.height * scale,
+    '--unit': `${scale}px`,
+  } as CSSProperties
+  return (
+    <FigureContext value={figure}>
+      <div className="figure" style={style}>
+        <ReactFlow<BoxNode, WireEdge>
+          {...STILL_FLOW}
+          nodes={nodes}
+          edges={edges}
+          nodeTypes={nodeTypes}
+          edgeTypes={edgeTypes}
+          zIndexMode="manual"
+          panOnDrag={false}
+          zoomOnScroll={false}
+          zoomOnPinch={false}
+          preventScrolling={false}
+          panActivationKeyCode={null}
+          zoomActivationKeyCode={null}
+          onPaneClick={() => select(null)}
+          onNodeClick={({ target }, { data }) => {
+            if (target instanceof Element && target.closest('button') === null) selectMachine(data.box)
+          }}
+          onNodeContextMenu={(event, { data: { box } }) => {
+            if (box.type !== 'machine' || box.host === undefined) return
+            event.preventDefault()
+            openMenu({
+              subject: { kind: 'host', name: box.host },
+              name: box.host,
+              x: event.clientX,
+              y: event.clientY,
+            })
+          }}
+          onEdgeClick={(_event, edge) => select(linkAt(edge))}
+          onEdgeMouseEnter={(_event, edge) => hover(linkAt(edge))}
+          onEdgeMouseLeave={() => hover(null)}
+          onEdgeContextMenu={(event, edge) => {
+            const subject = linkAt(edge)
+            if (subject === null) return
+            event.preventDefault()
+            openMenu({
+              subject,
+              name: linkName(subject.from, subject.to),
+              x: event.clientX,
+              y: event.clientY,
+            })
+          }}
+        >
+          <ViewportPortal>
+            <MessageLayer />
+          </ViewportPortal>
+        </ReactFlow>
+      </div>
+    </FigureContext>
+  )
+}

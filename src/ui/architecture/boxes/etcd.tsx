@@ -1,0 +1,273 @@
+// etcd: its members with their switches, and the records that they hold together.
+
+import type { CSSProperties, ReactNode } from 'react'
+import type { CreationObject, CreationView } from '../../../protocol/views.ts'
+import { useTexts } from '../../i18n/use-texts.ts'
+import { isSystem } from '../../stage/pods/system-pods.ts'
+import { StageItem } from '../../stage/stage-item.tsx'
+import { copyState, useNewestWrite } from '../../stage/things/newest-write.ts'
+import type { View } from '../../store/view.ts'
+import { followed, useView } from '../../store/view.ts'
+import { isElecting, lacksMajority, runningMembers } from '../etcd-state.ts'
+import { firstFitting, nameForms, objectText, widthOf } from '../fit-text.ts'
+import { useCreation } from '../followed-pod.ts'
+import { MIN_MEMBER_WIDTH, sheetsIn } from '../layout/etcd.ts'
+import type { Rect } from '../layout/geometry.ts'
+import { columns } from '../layout/geometry.ts'
+import { PowerSwitch } from '../power-switch.tsx'
+import { useFigure } from '../use-figure.ts'
+import type { BoxProps } from './machines.tsx'
+import { useHasPower } from './machines.tsx'
+
+export const Etcd = () => (
+  <div className="figure-etcd" data-stopped={useView(({ stage }) => lacksMajority(stage))} />
+)
+
+export function Member({ box: { id, rect } }: BoxProps) {
+  const { stage: texts, architecture } = useTexts()
+  const role = useView(({ stage }) => (stage.members[id]?.up === true ? stage.members[id].role : 'dead'))
+  const host = useView(({ stage }) => stage.processes[id]?.host ?? id)
+  const isAlone = useView(({ stage }) => stage.hosts[host]?.role === 'etcd')
+  const isLeaderless = useView(({ stage }) => lacksMajority(stage)) && role !== 'leader'
+  const hasPower = useHasPower(host)
+  const state = !hasPower
+    ? texts.powerless
+    : role === 'dead'
+      ? architecture.stopped
+      : isLeaderless
+        ? texts.noLeader
+        : texts.roles[role]
+  const look =
+    rect.width < MIN_MEMBER_WIDTH ? 'narrow' : rect.height > 70 ? 'tall' : rect.width >= 176 ? 'row' : 'lines'
+  return (
+    <div
+      className="figure-member"
+      data-look={look}
+      data-role={isLeaderless && role !== 'dead' ? 'follower' : role}
+      data-dark={!hasPower}
+    >
+      <StageItem subject={{ kind: 'member', id }} name={`${id}, ${state}`} className="figure-member-face">
+        <b>{id}</b> {look === 'narrow' ? null : <em>{state}</em>}
+        {look === 'tall' && role !== 'dead' ? <MemberLog id={id} /> : null}
+      </StageItem>
+      {/* A stacked member shares the power of its master. */}
+      {isAlone ? <PowerSwitch host={host} /> : null}
+    </div>
+  )
+}
+
+function MemberLog({ id }: { readonly id: string }) {
+  const { stage: texts, architecture } = useTexts()
+  const member = useView(({ stage }) => stage.members[id])
+  const isElection = useView(({ stage }) => isElecting(stage))
+  const write = useNewestWrite()
+  if (member === undefined) return null
+  const state = write === undefined ? 'absent' : copyState(write, member, [])
+  const vote =
+    member.role === 'candidate'
+      ? architecture.ownVote
+      : member.leader === '' && member.vote !== ''
+        ? architecture.hasVoted
+        : ''
+  return (
+    <>
+      <span>{texts.term(member.term)}</span>
+      <span>
+        {isElection
+          ? vote
+          : architecture.copy[
+              state === 'absent' || state === 'writing' || state === 'waiting' ? 'lacks' : 'has'
+            ]}
+      </span>
+    </>
+  )
+}
+
+/** The votes that the candidate of the newest term has. A vote counts when it has arrived. */
+function votesIn({ stage, flights, clock }: View): number {
+  const members = Object.values(stage.members)
+  const [candidate] = members
+    .filter(({ up, role }) => up && role === 'candidate')
+    .sort((a, b) => b.term - a.term)
+  const isOnItsWay = (voter: string): boolean =>
+    flights.some(
+      ({ from, to, deliveredAt }) => from === voter && to === candidate?.id && deliveredAt > clock.now,
+    )
+  return members.filter(
+    ({ id, term, vote }) => term === candidate?.term && vote === candidate.id && !isOnItsWay(id),
+  ).length
+}
+
+export function Records({ box: { rect } }: BoxProps) {
+  const texts = useTexts().architecture
+  const all = useView(({ stage }) => Object.keys(stage.members).length)
+  const running = useView(({ stage }) => runningMembers(stage))
+  const votes = useView((view) => (isElecting(view.stage) ? votesIn(view) : null))
+  const creation = useCreation()
+  const needed = Math.floor(all / 2) + 1
+  const sheets = sheetsIn(rect, {
+    owner: creation?.owner != null,
+    workload: creation?.plan.includes('1') === true,
+  })
+  const hasRecord =
+    creation?.steps.some(({ id, seq }) => ['owner-store', '2', '6'].includes(id) && seq !== null) === true
+  const tally =
+    running < needed ? texts.membersLeft(running, all) : votes === null ? null : texts.votes(votes, all)
+  // The numbers on the records stay. Then the members say that they have no leader, and the line below the figure says why.
+  const room = hasRecord ? (creation?.uid === null ? sheets.pod : sheets.others) : rect
+  return (
+    <div className="figure-records">
+      {creation === null || !hasRecord ? null : <FollowedRecords creation={creation} area={rect} />}
+      {room === null ? null : tally === null || room.width < 190 ? (
+        hasRecord && sheets.others === null ? null : (
+          <OtherRecords area={rect} place={hasRecord ? (sheets.others ?? room) : rect} />
+        )
+      ) : (
+        <Placed area={rect} place={room} className="figure-tally" isBad={running < needed}>
+          {room.width < 330 ? null : (
+            <span aria-hidden="true">
+              {'●'.repeat(votes ?? running) + '○'.repeat(all - (votes ?? running))}
+            </span>
+          )}
+          <b>{tally}</b> {texts.itTakes(needed)}
+        </Placed>
+      )}
+    </div>
+  )
+}
+
+interface PlacedProps {
+  readonly area: Rect
+  readonly place: Rect
+  readonly className: string
+  readonly isBad?: boolean
+  readonly children: ReactNode
+}
+
+function usePlace(area: Rect, place: Rect): CSSProperties {
+  const { scale } = useFigure()
+  return { left: (place.x - area.x) * scale, width: place.width * scale }
+}
+
+const Placed = ({ area, place, className, isBad = false, children }: PlacedProps) => (
+  <div className={className} style={usePlace(area, place)} data-bad={isBad}>
+    {children}
+  </div>
+)
+
+/** Records that the followed Pod has nothing to do with, counted by kind. */
+function OtherRecords({ area, place }: { readonly area: Rect; readonly place: Rect }) {
+  const texts = useTexts().architecture
+  const nodes = useView(({ stage, fleet }) => fleet?.names.length ?? Object.keys(stage.nodes).length)
+  const pods = useView(
+    ({ stage, fleet }) =>
+      fleet?.pods ?? Object.values(stage.pods).filter((pod) => pod.recorded && !isSystem(pod)).length,
+  )
+  const write = useNewestWrite()
+  const isTaught = useView((view) => followed(view)?.look.includes('etcd') === true)
+  const newest = isTaught && write?.record != null ? [[texts.newestWrite, write.record.kind] as const] : []
+  const kinds = [...newest, [texts.nodeRecords, String(nodes)], [texts.podRecords, String(pods)]] as const
+  if (place.width < kinds.length * 100)
+    return (
+      <Placed area={area} place={place} className="figure-sheet is-other">
+        <span>{texts.nodeRecords},</span>
+        <span>{texts.podRecords}, …</span>
+      </Placed>
+    )
+  const width = Math.min(place.width, kinds.length * 124)
+  return columns({ ...place, x: place.x + place.width - width, width }, kinds.length, 6).map(
+    (column, index) => (
+      <Placed key={kinds[index]?.[0]} area={area} place={column} className="figure-sheet is-other">
+        <b>{kinds[index]?.[0]}</b>
+        <span>{firstFitting(column.width - 16, kinds[index]?.[1] ?? '')}</span>
+      </Placed>
+    ),
+  )
+}
+
+function FollowedRecords({ creation, area }: { readonly creation: CreationView; readonly area: Rect }) {
+  const { owner, workload, uid, plan } = creation
+  const sheets = sheetsIn(area, { owner: owner !== null, workload: plan.includes('1') })
+  return (
+    <>
+      {owner === null || sheets.owner === null ? null : (
+        <WorkloadSheet object={owner} area={area} place={sheets.owner} isNumbered={false} />
+      )}
+      {workload === null || sheets.workload === null ? null : (
+        <WorkloadSheet object={workload} area={area} place={sheets.workload} isNumbered />
+      )}
+      {uid === null || sheets.pod === null ? null : <PodSheet uid={uid} area={area} place={sheets.pod} />}
+    </>
+  )
+}
+
+/** The room for a step's number at the left of a sheet, and the margin at its right. */
+const NUMBER = 32
+const MARGIN = 10
+/** The width of a letter in the font of fields. */
+const MONO = 7.9
+
+interface SheetProps {
+  readonly area: Rect
+  readonly place: Rect
+}
+
+function WorkloadSheet({
+  object: { key, kind, name },
+  area,
+  place,
+  isNumbered,
+}: SheetProps & { readonly object: CreationObject; readonly isNumbered: boolean }) {
+  const texts = useTexts().architecture
+  const isStored = useView(({ stage }) => key in stage.workloads)
+  const wanted = useView(({ stage }) => stage.workloads[key]?.progress?.wanted)
+  const style = usePlace(area, place)
+  if (!isStored) return null
+  const room = place.width - MARGIN - (isNumbered ? NUMBER : 8)
+  const field = ['Job', 'CronJob', 'DaemonSet'].includes(kind) ? '' : `replicas: ${wanted}`
+  const hasField = isNumbered && field !== '' && field.length * MONO <= room
+  return (
+    <StageItem
+      subject={{ kind: 'object', key }}
+      object={key}
+      name={texts.record(kind, name)}
+      className={`figure-sheet${isNumbered ? ' has-number' : ''}`}
+      style={style}
+    >
+      <b>{hasField ? firstFitting(room, `${kind} ${name}`, kind) : firstFitting(room, kind)}</b>
+      {hasField ? <code>{field}</code> : <span>{firstFitting(room, ...nameForms(name))}</span>}
+    </StageItem>
+  )
+}
+
+function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
+  const texts = useTexts().architecture
+  const pod = useView(({ stage }) => stage.pods[uid])
+  const style = usePlace(area, place)
+  if (pod?.recorded !== true) return null
+  const key = `pods/${pod.namespace}/${pod.name}`
+  const room = place.width - MARGIN - NUMBER
+  const phase = pod.deleting ? pod.status : pod.phase
+  const title = objectText(room - widthOf(phase) - 10, 'Pod', pod.name)
+  return (
+    <StageItem
+      subject={{ kind: 'object', key }}
+      object={key}
+      name={texts.record('Pod', pod.name)}
+      className="figure-sheet has-number"
+      style={style}
+    >
+      <span className="figure-sheet-row">
+        <b>{title}</b> <em data-phase={phase}>{phase}</em>
+      </span>
+      <code>
+        {'nodeName:'}{' '}
+        {pod.node === null ? (
+          <i className="figure-blank" />
+        ) : (
+          <b>{(pod.node.length + 10) * MONO <= room + MARGIN ? pod.node : nameForms(pod.node)[1]}</b>
+        )}
+      </code>
+    </StageItem>
+  )
+}

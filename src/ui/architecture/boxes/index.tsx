@@ -1,0 +1,71 @@
+// The boxes of the figure as nodes of React Flow. Frames, machines and etcd are groups.
+
+import type { Node, NodeProps, NodeTypes } from '@xyflow/react'
+import { Handle, Position } from '@xyflow/react'
+import type { ComponentType } from 'react'
+import type { Box, BoxType } from '../layout/figure.ts'
+import type { ScaledFigure } from '../use-figure.ts'
+import { Etcd, Member, Records } from './etcd.tsx'
+import type { BoxProps } from './machines.tsx'
+import { Balancer, Frame, Label, Machine, MachineName, Stack } from './machines.tsx'
+import { OpenedPod, Pods } from './pods.tsx'
+import { Apiserver, Chip, Client } from './processes.tsx'
+
+export type BoxNode = Node<{ readonly box: Box }>
+
+/** The layers from the back. Wires lie above the cards and below the programs. */
+export const WIRE_LAYER = 3
+
+const BOXES: Readonly<Record<BoxType, readonly [ComponentType<BoxProps>, layer: number]>> = {
+  frame: [Frame, 0],
+  notch: [Frame, 1],
+  label: [Label, 4],
+  machine: [Machine, 2],
+  etcd: [Etcd, 2],
+  pod: [OpenedPod, 2],
+  name: [MachineName, 4],
+  member: [Member, 4],
+  records: [Records, 4],
+  apiserver: [Apiserver, 4],
+  client: [Client, 4],
+  chip: [Chip, 4],
+  balancer: [Balancer, 4],
+  pods: [Pods, 4],
+  stack: [Stack, 4],
+}
+
+function BoxView({ data: { box } }: NodeProps<BoxNode>) {
+  const [Content] = BOXES[box.type]
+  return (
+    <>
+      <Content box={box} />
+      {/* Edges need handles. Each wire has its own path, so the handles are never seen. */}
+      <Handle type="source" position={Position.Bottom} isConnectable={false} />
+      <Handle type="target" position={Position.Top} isConnectable={false} />
+    </>
+  )
+}
+
+export const nodeTypes: NodeTypes = { box: BoxView }
+
+/** With its size and handles given, React Flow draws a node and its edges before it has measured them. */
+const handles: NonNullable<Node['handles']> = [
+  { type: 'source', position: Position.Bottom, x: 0, y: 0 },
+  { type: 'target', position: Position.Top, x: 0, y: 0 },
+]
+
+export function nodesOf({ boxes, scale }: ScaledFigure): BoxNode[] {
+  return boxes.map((box) => {
+    const { id, type, rect, parent } = box
+    const origin = boxes.find((other) => other.id === parent)?.rect ?? { x: 0, y: 0 }
+    return {
+      ...{ id, type: 'box', data: { box }, handles, zIndex: BOXES[type][1] },
+      ...(parent === undefined ? {} : { parentId: parent }),
+      position: { x: (rect.x - origin.x) * scale, y: (rect.y - origin.y) * scale },
+      width: rect.width * scale,
+      height: rect.height * scale,
+      // The library's own word for a node is English only.
+      domAttributes: { 'aria-roledescription': undefined },
+    }
+  })
+}

@@ -1,0 +1,91 @@
+// The frames, and the cards of the machines with their names and switches.
+
+import { useTexts } from '../../i18n/use-texts.ts'
+import { StageItem } from '../../stage/stage-item.tsx'
+import { select } from '../../store/selection.ts'
+import { useView } from '../../store/view.ts'
+import { firstFitting, widthOf } from '../fit-text.ts'
+import type { Box } from '../layout/figure.ts'
+import { PowerSwitch } from '../power-switch.tsx'
+import { useFigure } from '../use-figure.ts'
+
+export interface BoxProps {
+  readonly box: Box
+}
+
+export const useHasPower = (host: string | undefined): boolean =>
+  useView(({ stage }) => stage.hosts[host ?? '']?.up !== false)
+
+export const Frame = ({ box }: BoxProps) => <div className={`figure-${box.type}`} />
+
+export function Label({ box: { id, rect } }: BoxProps) {
+  const texts = useTexts().architecture
+  if (id === 'label etcd') return <b className="figure-label is-etcd">etcd</b>
+  if (id === 'label workers') return <b className="figure-label">{texts.workers}</b>
+  return (
+    <b className="figure-label" data-lines={rect.height > 30 ? 2 : 1}>
+      {texts.controlPlane} <span>{texts.master}</span>
+    </b>
+  )
+}
+
+/** The card itself. Its name is the button that stands for it. */
+export const Machine = ({ box }: BoxProps) => (
+  <div className="figure-machine" data-dark={!useHasPower(box.host)} />
+)
+
+/** The room that the switch takes beside a name. */
+const SWITCH = 44
+
+export function MachineName({ box: { host = '', rect } }: BoxProps) {
+  const { stage: texts } = useTexts()
+  const hasPower = useHasPower(host)
+  const ready = useView(({ stage }) => stage.nodes[host]?.ready)
+  const recorded = ready === undefined || ready === 'True' ? '' : 'NotReady'
+  const states = [...(hasPower ? [] : [texts.powerless]), ...(recorded === '' ? [] : [recorded])]
+  const state = firstFitting(
+    rect.width - SWITCH - widthOf(host) - 10,
+    states.join(', '),
+    ...states.toReversed(),
+  )
+  return (
+    <div
+      className="figure-name"
+      data-dark={!hasPower}
+      data-lines={rect.height > 36 ? 2 : 1}
+      data-tight={widthOf(host) + SWITCH > rect.width}
+    >
+      <StageItem
+        subject={{ kind: 'host', name: host }}
+        name={[host, ...states].join(', ')}
+        className="figure-host"
+      >
+        <b>{host}</b> {state === '' ? null : <em>{state}</em>}
+      </StageItem>
+      <PowerSwitch host={host} />
+    </div>
+  )
+}
+
+export function Balancer() {
+  const texts = useTexts().architecture
+  return (
+    <div className="figure-balancer">
+      <b>{texts.balancer}</b> {texts.forApiservers}
+    </div>
+  )
+}
+
+/** The nodes that have no card. The Map shows them all. */
+export function Stack() {
+  const texts = useTexts().architecture
+  const { moreNodes } = useFigure()
+  return (
+    <div className="figure-stack">
+      <b>+{moreNodes}</b> {texts.nodes(moreNodes)}
+    </div>
+  )
+}
+
+export const selectMachine = ({ type, host }: Box): void =>
+  select(type === 'machine' && host !== undefined ? { kind: 'host', name: host } : null)

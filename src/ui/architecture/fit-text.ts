@@ -1,0 +1,19 @@
+// Chooses words that fit their box. The figure never cuts or shrinks a text; it takes a shorter one.
+import { textWidth } from '../design/text-width.ts'
+import { FONT } from './layout/geometry.ts'
+
+/** The estimate is for regular letters, and most of the figure's are heavier. */
+const BOLDNESS = 1.05
+
+export const widthOf = (text: string): number => textWidth(text, FONT) * BOLDNESS
+
+/** The first text that fits; empty if none does. */
+export const firstFitting = (room: number, ...texts: readonly string[]): string =>
+  texts.find((text) => widthOf(text) <= room) ?? ''
+
+/** A name, and then the generated end by which it differs from its siblings: `web-7d9d8b6bf7-xrsp2`, `xrsp2`. */
+export const nameForms = (name: string): readonly string[] => [name, name.slice(name.lastIndexOf('-') + 1)]
+
+/** The kind with as much of the name as fits. */
+export const objectText = (room: number, kind: string, name: string): string =>
+  firstFitting(room, ...nameForms(name).map((form) => `${kind} ${form}`.trim()), kind)

@@ -1,0 +1,55 @@
+// The Pod that the Architecture view follows, and the look back at step 0.
+
+import { create } from 'zustand'
+import type { StepId } from '../../protocol/creation-steps.ts'
+import type { CreationView } from '../../protocol/views.ts'
+import type { View } from '../store/view.ts'
+import { followed, useView } from '../store/view.ts'
+
+/** `namespace/name`. Null: the first Pod of the newest change. */
+export const useChosenPod = create<{ readonly pod: string | null }>(() => ({ pod: null }))
+
+/** The creation to show. A lesson about something else shows no numbers that it hasn't explained. */
+export const creationOf = (view: View): CreationView | null =>
+  followed(view) !== null && view.scenario?.teachesSteps !== true
+    ? null
+    : (view.architecture?.creation ?? null)
+
+export const useCreation = (): CreationView | null => useView(creationOf)
+
+/** The step after the newest one. Null if none will follow, or if the newest one isn't done. */
+export function upcomingStep({ steps, plan, isOver }: CreationView): StepId | null {
+  const last = steps.at(-1)
+  return last === undefined || last.seq === null || isOver ? null : (plan[plan.indexOf(last.id) + 1] ?? null)
+}
+
+/** The parts of step 0. Each takes `LOOK_BACK_MILLIS` on the screen. */
+export const LOOK_BACK_PARTS = ['list', 'answer', 'watch'] as const
+export const LOOK_BACK_MILLIS = 1_500
+
+interface LookBack {
+  /** The value of `performance.now()` at which the look began. Null: the view shows the present. */
+  readonly since: number | null
+  /** True until the watches have been opened. */
+  readonly isWatchAhead: boolean
+}
+
+/** Step 0 happened when each component started, so outside the lesson the view looks back at it while the clock stands. */
+export const useLookBack = create<LookBack>(() => ({ since: null, isWatchAhead: false }))
+
+/** Resolves when the three parts have been shown. The last one stays until the clock moves. */
+export async function lookBack(): Promise<void> {
+  const since = performance.now()
+  useLookBack.setState({ since, isWatchAhead: true })
+  await new Promise((resolve) => setTimeout(resolve, LOOK_BACK_MILLIS * (LOOK_BACK_PARTS.length - 0.35)))
+  if (useLookBack.getState().since === since) useLookBack.setState({ isWatchAhead: false })
+  await new Promise((resolve) => setTimeout(resolve, LOOK_BACK_MILLIS * 0.8))
+}
+
+export function endLookBack(): void {
+  if (useLookBack.getState().since !== null) useLookBack.setState({ since: null, isWatchAhead: false })
+}
+
+useView.subscribe(({ clock }, before) => {
+  if (clock.now !== before.clock.now) endLookBack()
+})

@@ -1,0 +1,34 @@
+// Turns a scene into a figure. The same scene always gives the same figure, so the picture depends on the moment alone.
+import { barsFigure, MIN_BARS_WIDTH } from './bars.ts'
+import type { Figure, Scene } from './figure.ts'
+import { hubFigure, MIN_HUB_WIDTH } from './hub.ts'
+import { GAP, MIN_NODE_WIDTH, STACK_WIDTH } from './workers.ts'
+
+const MAX_NODES = 6
+const MAX_HUB_NODES = 3
+
+export function layOut(scene: Scene): Figure {
+  const [master, second] = scene.masters
+  const fitsHub = scene.width >= MIN_HUB_WIDTH && scene.nodes.length + scene.moreNodes <= MAX_HUB_NODES
+  return master !== undefined && second === undefined && fitsHub
+    ? hubFigure(scene, master)
+    : barsFigure({ ...scene, width: Math.max(scene.width, MIN_BARS_WIDTH) })
+}
+
+/**
+ * The nodes that get a card, in their order. If not all fit, those that take part come first, and the others are counted.
+ * @param wanted the nodes that take part, the most important first
+ */
+export function nodesToDraw(
+  all: readonly string[],
+  wanted: readonly string[],
+  width: number,
+): readonly string[] {
+  const fitting = (room: number): number =>
+    Math.min(MAX_NODES, Math.floor((room + GAP) / (MIN_NODE_WIDTH + GAP)))
+  const row = Math.max(width, MIN_BARS_WIDTH) - (width < 760 ? 16 : 32)
+  if (all.length <= fitting(row)) return all
+  const candidates = new Set([...wanted.filter((name) => all.includes(name)), ...all.slice(0, MAX_NODES)])
+  const drawn = [...candidates].slice(0, fitting(row - STACK_WIDTH - GAP))
+  return drawn.sort((a, b) => all.indexOf(a) - all.indexOf(b))
+}

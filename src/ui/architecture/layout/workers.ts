@@ -1,0 +1,250 @@
+// Lays out the worker nodes in their frame: each with its programs and Pods, and one of them opened for the steps 12 to 13.3.
+import type { Box, Part, Scene, Wire } from './figure.ts'
+import { joined, machineBox, slot, WORKERS } from './figure.ts'
+import type { Rect } from './geometry.ts'
+import { bottom, centre, clamp, columns, mix, point, rect, right } from './geometry.ts'
+
+export const MIN_NODE_HEIGHT = 108
+export const MIN_NODE_WIDTH = 106
+const MIN_OPENED_WIDTH = 340
+export const STACK_WIDTH = 66
+export const GAP = 8
+const FOOT = 26
+/** The height of the row in which the other nodes wait while the opened one needs the whole width. */
+const FOLDED = 34
+export const LABEL = 20
+
+/** Where the wires of a node end: the top edges of its kubelet and its kube-proxy. */
+export interface NodePorts {
+  readonly host: string
+  readonly request: { readonly x: number; readonly y: number }
+  readonly watch: { readonly x: number; readonly y: number }
+  readonly proxy: { readonly x: number; readonly y: number }
+  readonly card: Rect
+}
+
+interface NodePart extends Part {
+  readonly ports: readonly NodePorts[]
+}
+
+const stackWidth = ({ moreNodes }: Scene): number => (moreNodes > 0 ? STACK_WIDTH + GAP : 0)
+
+const isFolding = (scene: Scene, width: number): boolean =>
+  scene.opened !== null &&
+  width - stackWidth(scene) - (scene.nodes.length - 1) * (MIN_NODE_WIDTH + GAP) < MIN_OPENED_WIDTH
+
+/** The height that the folded nodes add to the frame. */
+export const foldedHeight = (scene: Scene, width: number): number =>
+  isFolding(scene, width) ? FOLDED + 4 : 0
+
+/** @param frame the whole frame; `row` is the place of the nodes in it */
+export function workersPart(scene: Scene, frame: Rect, row: Rect): NodePart {
+  const { nodes, opened } = scene
+  const folds = isFolding(scene, row.width)
+  const others = folds ? rect(row.x, bottom(row) + 4, row.width, FOLDED) : row
+  const area = { ...others, width: others.width - stackWidth(scene) }
+  const cards = folds ? foldedCards(scene, row, area) : cardsInRow(scene, area)
+  const parts = nodes.map((host, index) => {
+    const card = cards[index] ?? row
+    if (host === opened) return openedNode(host, card)
+    return folds
+      ? { ...machine(host, card, { ...card, x: card.x + 4, width: card.width - 10 }), ports: [] }
+      : closedNode(host, card)
+  })
+  const label = rect(
+    row.x + 6,
+    bottom(others) + (bottom(frame) - bottom(others) - LABEL) / 2,
+    row.width - 12,
+    LABEL,
+  )
+  const boxes: Box[] = [
+    { id: WORKERS, type: 'frame', rect: frame },
+    { id: 'label workers', type: 'label', rect: label, parent: WORKERS },
+    ...(scene.moreNodes === 0
+      ? []
+      : [
+          {
+            id: 'stack',
+            type: 'stack',
+            rect: { ...others, x: right(row) - STACK_WIDTH, width: STACK_WIDTH },
+            parent: WORKERS,
+          } as const,
+        ]),
+  ]
+  return { ...joined({ boxes, wires: [] }, ...parts), ports: parts.flatMap(({ ports }) => ports) }
+}
+
+function cardsInRow({ nodes, opened }: Scene, area: Rect): readonly Rect[] {
+  const widest = opened === null ? 420 : 620
+  const used = Math.min(area.width, nodes.length * (widest + GAP) - GAP)
+  const row = { ...area, x: area.x + (area.width - used) / 2, width: used }
+  if (opened === null || nodes.length === 1) return columns(row, nodes.length, GAP)
+  const room = row.width - GAP * (nodes.length - 1)
+  const other = Math.max(MIN_NODE_WIDTH, (room - 570) / (nodes.length - 1))
+  let { x } = row
+  return nodes.map((host) => {
+    const width = host === opened ? room - other * (nodes.length - 1) : other
+    x += width + GAP
+    return { ...row, x: x - width - GAP, width }
+  })
+}
+
+function foldedCards({ nodes, opened }: Scene, row: Rect, area: Rect): readonly Rect[] {
+  const folded = nodes.filter((host) => host !== opened)
+  const places = columns(area, Math.max(1, folded.length), GAP)
+  return nodes.map((host) => places[folded.indexOf(host)] ?? row)
+}
+
+function machine(host: string, card: Rect, name: Rect): Part {
+  const parent = machineBox(host)
+  return {
+    boxes: [
+      { id: parent, type: 'machine', rect: card, parent: WORKERS, host },
+      { id: `name ${host}`, type: 'name', rect: name, parent, host },
+    ],
+    wires: [],
+  }
+}
+
+const program = (host: string, kind: string, place: Rect): Box => ({
+  id: `${host}/${kind}`,
+  type: kind === 'kubelet' || kind === 'kube-proxy' ? 'client' : 'chip',
+  rect: place,
+  parent: machineBox(host),
+  host,
+})
+
+const podsBox = (host: string, place: Rect): readonly Box[] =>
+  place.height < 20 || place.width < 70
+    ? []
+    : [{ id: `pods ${host}`, type: 'pods', rect: place, parent: machineBox(host), host }]
+
+function portsOf(host: string, card: Rect, kubelet: Rect, proxy: Rect, proxyX: number): NodePorts {
+  const { x, y } = centre(kubelet)
+  const apart = kubelet.width < 130 ? 13 : 8
+  const top = y - kubelet.height / 2
+  return {
+    host,
+    card,
+    request: point(x - apart, top),
+    watch: point(x + apart, top),
+    proxy: point(proxyX, proxy.y),
+  }
+}
+
+function closedNode(host: string, card: Rect): NodePart {
+  const pad = card.height < 130 || card.width < 130 ? 5 : 9
+  const inner = rect(card.x + pad, card.y + pad, card.width - 2 * pad, card.height - 2 * pad - FOOT)
+  const gap = card.height < 130 ? 4 : 7
+  const isWide = card.width >= 250
+  const kubelet = isWide
+    ? { ...inner, width: inner.width - 92, height: card.height < 130 ? 42 : 46 }
+    : { ...inner, width: inner.width - 10, height: card.height < 122 ? 24 : 38 }
+  const proxy = isWide
+    ? { ...kubelet, x: right(inner) - 86, width: 86 }
+    : rect(inner.x, bottom(kubelet) + 3, inner.width, 20)
+  const top = bottom(proxy) + (isWide ? gap : 3)
+  const hasOwnRow = bottom(inner) - top >= 22 + 3 + 20 && inner.width >= 124
+  const hasChips = isWide || hasOwnRow
+  const chips = hasChips
+    ? [
+        program(host, 'containerd', rect(inner.x, top, 82, 22)),
+        program(host, 'cni', rect(inner.x + 86, top, 38, 22)),
+      ]
+    : []
+  const podsTop = hasOwnRow ? top + 22 + (isWide ? gap : 3) : top
+  const podsLeft = hasChips && !hasOwnRow ? inner.x + 128 : inner.x
+  const pods = podsBox(
+    host,
+    rect(podsLeft, podsTop, right(inner) - podsLeft, Math.max(bottom(inner) - podsTop, 20)),
+  )
+  const { boxes } = machine(host, card, rect(inner.x, bottom(card) - pad - FOOT + 2, inner.width, FOOT))
+  return {
+    boxes: [
+      ...boxes,
+      program(host, 'kubelet', kubelet),
+      program(host, 'kube-proxy', proxy),
+      ...chips,
+      ...pods,
+    ],
+    wires: [],
+    ports: [portsOf(host, card, kubelet, proxy, isWide ? centre(proxy).x : right(proxy) - 5)],
+  }
+}
+
+/** The rows of an opened Pod below its name: pause, its address, its container. */
+export function podRows(pod: Rect): readonly [number, number, number] {
+  const step = (pod.height - 24) / 3
+  const first = pod.y + 21 + step / 2
+  return [first, first + step, first + 2 * step]
+}
+
+function openedNode(host: string, card: Rect): NodePart {
+  const room = clamp((card.width - MIN_OPENED_WIDTH) / 220, 0, 1)
+  const isTall = card.height >= 150
+  const pad = isTall ? 9 : 5
+  const inner = rect(card.x + pad, card.y + pad, card.width - 2 * pad, card.height - 2 * pad)
+  const kubelet = { ...inner, width: mix(64, 88, room), height: inner.height - FOOT - 2 }
+  const podWidth = mix(96, 124, room)
+  const pod = {
+    ...inner,
+    x: right(inner) - podWidth,
+    width: podWidth,
+    height: isTall ? kubelet.height : inner.height,
+  }
+  const [first, second, third] = podRows(pod)
+  const runtimeWidth = mix(82, 92, room)
+  const gaps = pod.x - right(kubelet) - runtimeWidth
+  const after = Math.min(gaps / 2, 104)
+  const runtime = rect(pod.x - after - runtimeWidth, inner.y + 23, runtimeWidth, bottom(pod) - inner.y - 23)
+  const proxy = { ...runtime, y: inner.y, height: 20 }
+  const hasRoomForCni = after >= 92
+  const cni = hasRoomForCni
+    ? rect(pod.x - 48, second - 11, 38, 22)
+    : rect(centre(runtime).x - 19, bottom(runtime) - 26, 38, 22)
+  const before = runtime.x - right(kubelet)
+  const middle = right(kubelet) + before / 2
+  const beside = hasRoomForCni ? right(runtime) + 26 : right(runtime) + after / 2 - 2
+  const lower = Math.min(third, bottom(kubelet) - 11)
+  const wire = (
+    id: string,
+    from: Rect,
+    to: number,
+    y: number,
+    x: number,
+    ends: readonly [string, string],
+  ): Wire => ({
+    ...{ id, type: 'request', from: ends[0], to: ends[1], mark: point(x, y) },
+    points: [point(right(from), y), point(to, y)],
+    ticket: slot(point(x, y), from === kubelet ? before - 4 : 0),
+  })
+  const [kubeletId, runtimeId, podId] = [`${host}/kubelet`, `${host}/containerd`, 'opened pod']
+  const caption = (y: number): Pick<Wire, 'caption'> =>
+    before >= 112 ? { caption: slot(point(middle, y), before) } : {}
+  const wires: Wire[] = [
+    { ...wire('13', kubelet, runtime.x, first, middle, [kubeletId, runtimeId]), ...caption(first - 20) },
+    wire('13.1', runtime, pod.x, first, beside, [runtimeId, podId]),
+    wire('13.2', runtime, pod.x, second, beside, [runtimeId, `${host}/cni`]),
+    {
+      ...wire('13.3', kubelet, runtime.x, lower, middle, [kubeletId, runtimeId]),
+      ...(isTall ? caption(lower - 20) : {}),
+    },
+    wire('container', runtime, pod.x, third, beside, [runtimeId, podId]),
+  ]
+  const { boxes } = machine(
+    host,
+    card,
+    rect(inner.x, bottom(inner) - FOOT + 2, Math.min(112, runtime.x - inner.x - 2), FOOT),
+  )
+  return {
+    boxes: [
+      ...boxes,
+      ...[program(host, 'kubelet', kubelet), program(host, 'kube-proxy', proxy)],
+      ...[program(host, 'containerd', runtime), program(host, 'cni', cni)],
+      { id: podId, type: 'pod', rect: pod, parent: machineBox(host), host },
+      ...(isTall ? podsBox(host, rect(runtime.x, bottom(inner) - 22, right(inner) - runtime.x, 22)) : []),
+    ],
+    wires,
+    ports: [portsOf(host, card, kubelet, proxy, centre(proxy).x)],
+  }
+}

@@ -1,0 +1,122 @@
+// The rail: a row for each round of the loop and a column for each verb. It shows where the followed Pod is, and its numbers jump.
+
+import './rail.css'
+import type { Round, StepId } from '../../protocol/creation-steps.ts'
+import { isNumbered, ROUNDS, roundOf, VERBS, verbOf } from '../../protocol/creation-steps.ts'
+import type { CreationView } from '../../protocol/views.ts'
+import { useTexts } from '../i18n/use-texts.ts'
+import { request } from '../store/host.ts'
+import { select } from '../store/selection.ts'
+import { followed, useView } from '../store/view.ts'
+import { endLookBack, lookBack, useCreation, useLookBack } from './followed-pod.ts'
+import type { StepState } from './marks.tsx'
+import { stateOfStep, stepName } from './marks.tsx'
+
+const USUAL_PLAN: readonly StepId[] = [...ROUNDS.workload, ...ROUNDS.pod, ...ROUNDS.binding, ...ROUNDS.node]
+const ROWS: readonly Round[] = ['owner', 'workload', 'pod', 'binding', 'node']
+
+/** In the lesson, a number leads to its words. Elsewhere it leads to its moment. */
+function jumpTo(step: StepId | '0'): void {
+  const view = useView.getState()
+  const beat = view.scenario?.beats.findIndex(({ milestones }) => milestones.includes(step)) ?? -1
+  select(null)
+  endLookBack()
+  if (followed(view) !== null) request('beat', beat + 1)
+  else if (step !== '0') request('seek', { step })
+  else {
+    request('pause')
+    void lookBack()
+  }
+}
+
+/** True while step 0 is shown, in the lesson or by a look back. */
+export function useIsAtStepZero(): boolean {
+  const isTaught = useView((view) => view.scenario?.beats[(followed(view)?.beat ?? 0) - 1]?.id === '0')
+  return useLookBack(({ since }) => since !== null) || isTaught
+}
+
+/** A Pod can't jump beyond the step at which it is stopped. */
+function isReachable(creation: CreationView | null, id: StepId): boolean {
+  if (creation === null) return false
+  const step = creation.steps.find((one) => one.id === id)
+  return step?.seq != null || (creation.stop === null && !creation.isOver)
+}
+
+export function Rail() {
+  const texts = useTexts().architecture
+  const creation = useCreation()
+  const isZero = useIsAtStepZero()
+  const isTaught = useView((view) => followed(view) !== null)
+  const plan = creation?.plan ?? USUAL_PLAN
+  const stateOf = (id: StepId): StepState => {
+    const state = creation === null ? 'later' : stateOfStep(creation, id)
+    return isZero && state === 'now' ? 'done' : state
+  }
+  const present = plan.find((id) => ['now', 'stopped'].includes(stateOf(id)))
+  const round = present === undefined ? (creation === null ? 'workload' : 'node') : roundOf(present)
+  const nameOf = (row: Round): string =>
+    row === 'owner'
+      ? (creation?.owner?.kind ?? '')
+      : row === 'workload'
+        ? (creation?.workload?.kind ?? 'ReplicaSet')
+        : texts.rounds[row]
+  return (
+    <nav className="step-rail" aria-label={texts.rail}>
+      <div className="rail-head">
+        <button
+          type="button"
+          className="rail-zero"
+          aria-current={isZero ? 'step' : undefined}
+          onClick={() => jumpTo('0')}
+        >
+          <i className="figure-number" data-state={isZero ? 'now' : 'done'} data-round="watch">
+            0
+          </i>{' '}
+          <span>{texts.listThenWatch}</span>
+        </button>
+        {VERBS.map((verb) => (
+          <span
+            key={verb}
+            data-state={present !== undefined && verbOf(present) === verb ? stateOf(present) : undefined}
+          >
+            {texts.verbs[verb]}
+          </span>
+        ))}
+      </div>
+      {ROWS.filter((row) => plan.some((id) => roundOf(id) === row)).map((row) => (
+        <div
+          key={row}
+          className="rail-row"
+          data-round={row}
+          data-present={row === (round === 'report' ? 'node' : round)}
+          data-begun={ROUNDS[row].some((id) => !['later', 'next'].includes(stateOf(id)))}
+        >
+          <b>{nameOf(row)}</b>
+          {ROUNDS[row].map((id) =>
+            plan.includes(id) ? (
+              <button
+                type="button"
+                key={id}
+                data-beat-mark
+                aria-label={stepName(id, texts)}
+                aria-current={id === present ? 'step' : undefined}
+                disabled={!isTaught && !isReachable(creation, id)}
+                onClick={() => jumpTo(id)}
+              >
+                <i
+                  className={`figure-number${isNumbered(id) ? '' : ' is-blank'}`}
+                  data-round={row}
+                  data-state={stateOf(id)}
+                >
+                  {isNumbered(id) ? id : null}
+                </i>
+              </button>
+            ) : (
+              <span key={id} />
+            ),
+          )}
+        </div>
+      ))}
+    </nav>
+  )
+}

@@ -1,0 +1,141 @@
+// One line about the followed Pod: the present step, what it waits for, or what the loop lacks, with the switch that brings it back.
+
+import './rail.css'
+import type { StepId } from '../../protocol/creation-steps.ts'
+import { isNumbered, roundOf } from '../../protocol/creation-steps.ts'
+import type { Blocker, CreationView } from '../../protocol/views.ts'
+import { howLong } from '../design/format-time.ts'
+import { WholeWords } from '../design/whole-words.tsx'
+import type { Catalogue } from '../i18n/catalogue.ts'
+import { useTexts } from '../i18n/use-texts.ts'
+import { call, playAfter, request } from '../store/host.ts'
+import { restore } from '../store/strike.ts'
+import type { View } from '../store/view.ts'
+import { useView } from '../store/view.ts'
+import { creationOf, useCreation } from './followed-pod.ts'
+import { PowerIcon, setPower } from './power-switch.tsx'
+import { useIsAtStepZero } from './rail.tsx'
+
+type Texts = Catalogue['architecture']
+
+interface Words {
+  readonly heading: string
+  readonly line: string
+}
+
+function blockerLine(blocker: Blocker, { stop }: CreationView, texts: Texts): string {
+  switch (blocker.kind) {
+    case 'power':
+      if (stop?.isReplaceable === true) return texts.lacks.node(blocker.host)
+      return stop?.step === null ? texts.lacks.runningNode(blocker.host) : texts.lacks.power(blocker.host)
+    case 'majority':
+      return texts.lacks.majority(blocker.running, blocker.all, blocker.needed)
+    case 'fault':
+      return texts.lacks.process(blocker.process)
+    case 'command':
+      return texts.lacks.command
+    case 'image':
+      return texts.lacks.image(blocker.message)
+    case 'refused':
+      return texts.lacks.refused(blocker.message)
+    case 'unschedulable':
+      return texts.lacks.unschedulable(blocker.message.split('. ')[0] ?? '')
+  }
+}
+
+const headingOf = (id: StepId, texts: Texts): string =>
+  isNumbered(id) ? texts.stepOf(id) : roundOf(id) === 'owner' ? texts.before : texts.after
+
+const stopHeading = (id: StepId, texts: Texts): string =>
+  isNumbered(id) ? texts.stopsAt(id) : roundOf(id) === 'owner' ? texts.stopsBefore : texts.stopsAfter
+
+function wordsOf(creation: CreationView, texts: Texts): Words {
+  const { steps, stop, wait, isOver, owner, workload, pod, node, plan } = creation
+  const step = steps.at(-1)
+  const names = {
+    owner: owner?.kind ?? '',
+    workload: workload?.kind ?? 'ReplicaSet',
+    pod: pod?.name ?? '',
+    node: node ?? '',
+  }
+  if (stop !== null) {
+    const heading = stop.step === null ? texts.nothingRuns(names.pod) : stopHeading(stop.step, texts)
+    return { heading, line: blockerLine(stop.blocker, creation, texts) }
+  }
+  if (step === undefined) return { heading: '', line: '' }
+  if (isOver && step.id === plan.at(-1))
+    return { heading: texts.allDone(names.pod, names.node), line: texts.summary }
+  if (isOver) return { heading: texts.deleted, line: texts.deletedLine }
+  const line = texts.steps[step.id]({
+    ...names,
+    isByUser: step.from === 'kubectl',
+    isList: step.verb === 'list',
+  })
+  return { heading: headingOf(step.id, texts), line: wait === null ? line : texts.waitsLine[wait] }
+}
+
+/** The time that the present wait has taken, in whole seconds. 0 while the steps follow each other. */
+function secondsWaited(view: View): number {
+  const creation = creationOf(view)
+  if (creation === null || (creation.wait === null && creation.stop === null)) return 0
+  const faults = creation.stop === null ? [] : Object.values(view.stage.faults).map(({ since }) => since)
+  const since = Math.max(creation.steps.at(-1)?.beginsAt ?? 0, ...faults)
+  return Math.floor((view.clock.now - since) / 1_000_000)
+}
+
+/** @param idle the words while no Pod is followed */
+export function StepLine({ idle }: { readonly idle?: Words }) {
+  const { architecture: texts, design } = useTexts()
+  const creation = useCreation()
+  const isZero = useIsAtStepZero()
+  const seconds = useView(secondsWaited)
+  const words = isZero
+    ? { heading: texts.stepOf('0'), line: texts.stepZero }
+    : creation === null
+      ? idle
+      : wordsOf(creation, texts)
+  if (words === undefined) return null
+  const stop = isZero ? null : (creation?.stop ?? null)
+  const tone = stop !== null ? 'stopped' : creation?.isOver === false || isZero ? 'now' : 'done'
+  return (
+    <div className="step-line" data-state={tone}>
+      <p role="status">
+        <b>{words.heading}</b>{' '}
+        <span>
+          <WholeWords>{words.line}</WholeWords>
+        </span>
+      </p>
+      {seconds < 3 || isZero ? null : <time>{texts.later(howLong(seconds * 1_000_000, design.units))}</time>}
+      {stop === null ? null : <Fix blocker={stop.blocker} />}
+    </div>
+  )
+}
+
+/** Sends a command once more, and plays what follows from its first message on. */
+export async function sendCommand(line: string, files: Readonly<Record<string, string>>): Promise<void> {
+  request('play', {})
+  await playAfter(call('kubectl', { line, files }))
+}
+
+function Fix({ blocker }: { readonly blocker: Blocker }) {
+  const texts = useTexts().architecture
+  const stage = useView((view) => view.stage)
+  const process = blocker.kind === 'majority' ? stage.processes[blocker.member] : undefined
+  const host = blocker.kind === 'power' ? blocker.host : process?.host
+  const fault =
+    blocker.kind === 'fault'
+      ? blocker.fault
+      : Object.values(stage.faults).find(({ target }) => target === process?.id)?.id
+  const button = (label: string, press: () => unknown) => (
+    <button type="button" className="step-fix" onClick={() => void press()}>
+      <PowerIcon /> {label}
+    </button>
+  )
+  if (host !== undefined && stage.hosts[host]?.up === false)
+    return button(texts.powerOn(host), () => setPower(host, true))
+  if (fault !== undefined)
+    return button(texts.restore(stage.faults[fault]?.target ?? ''), () => restore(fault))
+  return blocker.kind === 'command'
+    ? button(texts.sendAgain, () => sendCommand(blocker.line, blocker.files).catch(() => {}))
+    : null
+}

@@ -1,0 +1,158 @@
+// Texts of the Architecture view: the names in the figure, the rail, and one line for each step of a Pod's creation.
+
+/** The kinds of the Pod's owners, its name and its node. `isList`: the step's message was the answer to a list. */
+export interface StepNames {
+  readonly owner: string
+  readonly workload: string
+  readonly pod: string
+  readonly node: string
+  readonly isByUser: boolean
+  readonly isList: boolean
+}
+
+const writer = ({ isByUser }: StepNames): string => (isByUser ? 'kubectl' : 'The controller')
+
+export const architecture = {
+  figure: 'Architecture of the cluster',
+  controlPlane: 'Control plane',
+  master: '(master)',
+  workers: 'Worker nodes',
+  balancer: 'load balancer',
+  forApiservers: 'for kube-apiserver',
+  nodes: (count: number): string => (count === 1 ? 'node' : 'nodes'),
+  you: 'you',
+  onlyWayIn: 'the only way in',
+  jobs: { 'kube-controller-manager': 'keeps things as asked', 'kube-scheduler': 'finds each Pod a node' },
+  stopped: 'stopped',
+  frozen: 'frozen',
+  standby: 'standby',
+  waits: 'waits',
+  power: (host: string) => `Power of ${host}`,
+  powerOn: (host: string) => `Power on ${host}`,
+  powerOff: (host: string) => `Power off ${host}`,
+  restore: (target: string) => `Restore ${target}`,
+  request: 'request',
+  watch: 'watch',
+  watches: (what: string) => `watch ${what}`,
+  kinds: (first: string, second: string) => (second === '' ? `${first}s, …` : `${first}s, ${second}s, …`),
+  podsOf: (node: string) => `${node}’s Pods, …`,
+  ownPods: 'its Pods',
+  watchBroken: 'watch broken',
+  broken: 'no watch',
+  listing: 'lists…',
+  listedThenWatched: 'listed, watches again',
+  listed: 'listed again',
+  resumedAt: (version: string) => `watch resumed at ${version}`,
+  resumed: 'resumed',
+  actsOnIt: 'acts on it',
+  onlyNotesIt: 'only notes it',
+  notesIt: 'notes it',
+  getsNothing: 'gets nothing',
+  will: { '4': 'will compare', '8': 'will pick a node', '12': 'will take it' },
+  picked: (node: string) => `picked ${node}`,
+  noNodeFits: 'no node fits',
+  takesPod: 'takes the Pod',
+  takesIt: 'takes it',
+  filter: 'filter',
+  score: 'score',
+  record: (kind: string, name: string) => `Record of ${kind} ${name}`,
+  nodeRecords: 'Nodes',
+  podRecords: 'Pods',
+  newestWrite: 'Last write',
+  copy: { has: '✓ last write', lacks: 'lacks last write' },
+  ownVote: 'own vote',
+  hasVoted: 'has voted',
+  membersLeft: (running: number, all: number) =>
+    `${running} ${running === 1 ? 'member' : 'members'} of ${all}.`,
+  votes: (votes: number, all: number) => `${votes} ${votes === 1 ? 'vote' : 'votes'} of ${all}.`,
+  itTakes: (needed: number) => `It takes ${needed}.`,
+  pause: 'pause',
+  container: 'container',
+  pulling: 'pulling…',
+  store: 'store',
+  waitsForEtcd: 'waits for etcd',
+  ticket: (label: string, from: string, to: string) => `${label}, from ${from} to ${to}`,
+  rail: 'Steps of the Pod’s creation',
+  listThenWatch: 'list, watch',
+  verbs: { write: 'write', store: 'store', notify: 'notify', act: 'act' },
+  rounds: { pod: 'Pod', binding: 'Pod gets a node', node: 'On the node', report: 'Report' },
+  stepName: (id: string) => `Step ${id}`,
+  stepOf: (id: string) => `Step ${id} of 13`,
+  before: 'Before step 1',
+  after: 'After step 13',
+  stepZero:
+    'Earlier, at its start, each component asked what exists (list). Since then it keeps a line open for changes (watch).',
+  steps: {
+    'owner-write': (names: StepNames) => `${writer(names)} sends the ${names.owner} to kube-apiserver.`,
+    'owner-store': ({ owner }: StepNames) => `etcd stores the ${owner}.`,
+    'owner-notify': ({ owner }: StepNames) => `The controllers’ watch brings the ${owner}.`,
+    'owner-act': ({ owner }: StepNames) => `The ${owner}’s controller finds that it has work to do.`,
+    '1': (names: StepNames) =>
+      `${writer(names)} sends a ${names.workload} to kube-apiserver. It says how many Pods should run.`,
+    '2': ({ workload }: StepNames) =>
+      `kube-apiserver stores the ${workload} in etcd. It counts once most members have it.`,
+    '3': ({ workload, isList }: StepNames) =>
+      isList
+        ? `The controllers have started again. Their list brings the ${workload}.`
+        : `kube-apiserver notifies every watch on ${workload}s. The controller acts on it.`,
+    '4': () => 'The controller reconciles: it compares what you want with what exists. A Pod is missing.',
+    '5': (names: StepNames) => `${writer(names)} asks kube-apiserver to create a Pod.`,
+    '6': () => 'etcd stores the Pod. So far it’s only a record, and nothing runs.',
+    '7': ({ isList }: StepNames) =>
+      isList
+        ? 'The scheduler has started again. Its list brings a Pod without a node.'
+        : 'The scheduler’s watch brings a Pod without a node. The kubelets get nothing yet.',
+    '8': ({ node }: StepNames) =>
+      `The scheduler filters the nodes, scores those that fit, and picks ${node}.`,
+    '9': ({ node }: StepNames) =>
+      `The scheduler sends its choice, a Binding, to kube-apiserver. It never calls ${node}.`,
+    '10': ({ node }: StepNames) => `etcd stores the choice: the Pod’s record now names ${node}.`,
+    '11': ({ node, isList }: StepNames) =>
+      isList
+        ? `The kubelet on ${node} missed the event. It lists its Pods, and finds this one.`
+        : `The kubelet on ${node} watches for Pods with its node’s name, so it’s notified.`,
+    '12': ({ node }: StepNames) => `The kubelet takes the Pod. Only now does ${node} do anything for it.`,
+    '13': () => 'The kubelet asks containerd, which runs containers, to prepare a sandbox for the Pod.',
+    '13.1': () => 'containerd starts pause. This container only sleeps, and holds the Pod’s network.',
+    '13.2': () => 'The network plugin (CNI) gives the Pod its own IP address.',
+    '13.3': () => 'The kubelet has containerd fetch the image and start your container.',
+    'report-write': () => 'Your container runs. The kubelet reports that to kube-apiserver.',
+    'report-store': () => 'etcd stores the Pod’s new status.',
+    'report-notify': () => 'Every watch on this Pod gets its new status.',
+  },
+  waitsLine: {
+    election: 'etcd has no leader. The other members elect one, and then the loop goes on.',
+    restart: 'A component is starting again, or waits for its Lease. Then the loop goes on.',
+    pull: 'containerd fetches the image. That takes longer than all the other steps together.',
+    retry: 'A message got no answer, or a connection is dead. Its sender tries again after a time-out.',
+  },
+  later: (time: string) => `${time} later`,
+  stopsAt: (id: string) => `The loop stops at step ${id}`,
+  stopsBefore: 'The loop stops before step 1',
+  stopsAfter: 'The loop stops at the kubelet’s report',
+  nothingRuns: (pod: string) => `${pod} no longer runs`,
+  lacks: {
+    power: (host: string) => `This step needs ${host}, which has no power.`,
+    node: (host: string) =>
+      `${host} has no power. If it stays off, another Pod takes over in about six minutes.`,
+    runningNode: (host: string) => `${host} has no power, and no controller replaces this Pod now.`,
+    majority: (running: number, all: number, needed: number) =>
+      `etcd stores nothing without a majority: it has ${running} of ${all} members, and needs ${needed}.`,
+    process: (process: string) => `This step needs ${process}, which is stopped or cut off.`,
+    command: 'kubectl got no answer and gave up. Nothing was stored, so it has to send the request again.',
+    refused: (message: string) => `kube-apiserver refused it: ${message}`,
+    unschedulable: (message: string) => `No node fits: ${message}`,
+    image: (image: string) => `containerd can’t fetch the image ${image}.`,
+  },
+  sendAgain: 'Send it again',
+  allDone: (pod: string, node: string) => `${pod} started on ${node}`,
+  summary:
+    'One loop, again and again: write, store, notify, act. The node never got an order: it was watching.',
+  deleted: 'Deleted',
+  deletedLine: 'The object was deleted, so no more steps follow.',
+  followedPod: 'The followed Pod',
+  follow: 'Follow',
+  newestPod: 'the newest change',
+  save: 'Save this figure',
+  saveAs: (format: string) => `Save this figure as ${format}`,
+}

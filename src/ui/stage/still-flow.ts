@@ -1,0 +1,21 @@
+// The options of React Flow for a picture that nobody edits. Its things are buttons of their own, so the library selects nothing.
+
+export const STILL_FLOW = {
+  nodesDraggable: false,
+  nodesConnectable: false,
+  nodesFocusable: false,
+  edgesFocusable: false,
+  elementsSelectable: false,
+  disableKeyboardA11y: true,
+  // The library describes keys that do nothing here, in English only.
+  ariaLabelConfig: {
+    'node.a11yDescription.default': '',
+    'node.a11yDescription.keyboardDisabled': '',
+    'edge.a11yDescription.default': '',
+  },
+  deleteKeyCode: null,
+  selectionKeyCode: null,
+  multiSelectionKeyCode: null,
+  zoomOnDoubleClick: false,
+  proOptions: { hideAttribution: true },
+} as const

@@ -1,0 +1,24 @@
+// Which view is shown: the one that the reader has chosen, or else the one that the lesson's step names.
+
+import type { ViewName } from './mode.ts'
+import { useMode, VIEWS } from './mode.ts'
+import type { View } from './view.ts'
+import { useView } from './view.ts'
+
+/** A task keeps the view of the step that it starts from. Without a lesson it is the Map. */
+const namedView = ({ scenario, lesson }: View): ViewName =>
+  scenario?.beats[(lesson?.beat ?? 0) - 1]?.view ?? 'map'
+
+export function useShownView(): ViewName {
+  const named = useView(namedView)
+  return useMode(({ view }) => view) ?? named
+}
+
+/** A reader who returns to the lesson's view lets the lesson choose again. */
+export const chooseView = (view: ViewName): void =>
+  useMode.setState({ view: view === namedView(useView.getState()) ? null : view })
+
+export function nextView(): void {
+  const shown = useMode.getState().view ?? namedView(useView.getState())
+  chooseView(VIEWS[(VIEWS.indexOf(shown) + 1) % VIEWS.length] ?? shown)
+}
