@@ -11,6 +11,7 @@ about:
 seed: 8
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s
+view: architecture
 look: [etcd, nodes]
 prepare:
   - kubectl: create deployment web --image=nginx:1.29 --replicas=2
@@ -102,7 +103,7 @@ chapters:
         legs:
           - { type: process, step: down, target: '/^etcd-/' }
           - { type: raft, inner: MsgHeartbeat }
-          - { type: traffic-answer, to: kubectl, answer: answered }
+        proof: { kind: visits, service: default/web }
         on: { type: raft-state, role: [follower, pre-candidate], process: '/^etcd-/', leader: '' }
         after: second-down
   - id: stuck
@@ -142,6 +143,7 @@ chapters:
         on: { type: process, step: down, target: kube-controller-manager-1 }
         after: steps-down
       - id: write-fails
+        view: map
         short: { en: write fails, zh-CN: 写入失败 }
         title: { en: "You can't change anything any more", zh-CN: 现在什么也改不了 }
         text:
@@ -219,6 +221,7 @@ chapters:
       - heal: one
     milestones:
       - id: first-back
+        view: architecture
         short: { en: 2 of 3, zh-CN: 2 / 3 }
         title: { en: A second member is back, zh-CN: 第二个成员恢复 }
         text:
@@ -340,8 +343,8 @@ challenges:
       en: Stop two members, then save something with only one of them back
       zh-CN: 停掉两个成员，只恢复一个，让写入成功
     hint:
-      en: 'Right-click a member to stop it, or to start it again. `kubectl create configmap saved` tells you whether writes work.'
-      zh-CN: '右键点击一个成员，可以停止或重新启动。用 `kubectl create configmap saved` 看写入是否成功。'
+      en: 'Each member has a power switch. `kubectl create configmap saved` tells you whether writes work.'
+      zh-CN: '每个成员都有电源开关。用 `kubectl create configmap saved` 看写入是否成功。'
     from: caught-up
     compare:
       en: In the lesson, too, one came back, and that made two.
@@ -368,8 +371,8 @@ challenges:
       en: Stop two members, and have a leader again within 15 seconds
       zh-CN: 停掉两个成员，15 秒内重新选出 Leader
     hint:
-      en: 'Right-click a member: its menu stops it, and starts it again. The clock goes slowly here.'
-      zh-CN: 右键点击一个成员，菜单里可以停止，也可以重新启动。这里的时钟走得很慢。
+      en: A member's power switch stops it, and starts it again. The clock goes slowly here.
+      zh-CN: 用成员上的电源开关，可以停止，也可以重新启动。这里的时钟走得很慢。
     from: caught-up
     compare:
       en: In the lesson, etcd was without a leader for more than a minute.

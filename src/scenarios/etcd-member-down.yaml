@@ -10,6 +10,7 @@ about:
 seed: 7
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s
+view: architecture
 look: [etcd, nodes]
 prepare:
   - kubectl: create deployment web --image=nginx:1.29 --replicas=2
@@ -240,11 +241,11 @@ chapters:
         title: { en: 'Seven seconds late, your write is saved', zh-CN: 晚了 7 秒，写入成功 }
         text:
           en: |-
-            The election took one second. But a follower had already passed your write to the dead leader. After 7 seconds it timed out, and kube-apiserver tried again. Your visitors didn't wait at all: a page doesn't need etcd.
+            The election took one second. But a follower had already passed your write to the dead leader. After 7 seconds it timed out, and kube-apiserver tried again. The Pods ran on all the time: they don't need etcd.
 
             It can end less well. kubectl may answer `etcdserver: request timed out`. Then you type the line again.
           zh-CN: |-
-            选举只用了 1 秒，可 Follower 已经把写入转给了停掉的 Leader。等到 7 秒超时，kube-apiserver 重试才成功。访客根本没等，因为打开页面用不着 etcd。
+            选举只用了 1 秒，可 Follower 已经把写入转给了停掉的 Leader。等到 7 秒超时，kube-apiserver 重试才成功。Pod 一直在运行，它们用不着 etcd。
 
             也可能没这么顺利，kubectl 会报 `etcdserver: request timed out`，再执行一次就行。
         look: [kubectl, etcd, nodes]
@@ -333,8 +334,8 @@ challenges:
       en: Make another member the leader, with all three running in the end
       zh-CN: 换一个成员当 Leader，最后三个都在运行
     hint:
-      en: On a real machine, `etcdctl move-leader` hands over the lead. Here, stop the leader for a moment.
-      zh-CN: 在真实的机器上，可以用 `etcdctl move-leader` 移交。这里把 Leader 停一会儿就行。
+      en: On a real machine, `etcdctl move-leader` hands over the lead. Here, switch the leader off for a moment.
+      zh-CN: 在真实的机器上，可以用 `etcdctl move-leader` 移交。这里用电源开关把 Leader 关一会儿就行。
     from: old-caught-up
     compare:
       en: 'In the lesson, the election took 1 s.'

@@ -10,6 +10,7 @@ about:
 seed: 6
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
+view: architecture
 look: [etcd]
 chapters:
   - id: idle
@@ -46,6 +47,7 @@ chapters:
       - kubectl: time kubectl create configmap one
     milestones:
       - id: asked
+        view: map
         short: { en: asked, zh-CN: 请求 }
         title: { en: You save something, zh-CN: 发出请求 }
         text:

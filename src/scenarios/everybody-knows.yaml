@@ -180,6 +180,7 @@ chapters:
       - kubectl: delete pod -l app=shop --field-selector=spec.nodeName=node-1 --wait=false
     milestones:
       - id: deleted
+        view: architecture
         short: { en: deleted, zh-CN: 删除 }
         title: { en: The Pod on node-1 has to go, zh-CN: node-1 上的 Pod 要删除 }
         text:
@@ -203,6 +204,7 @@ chapters:
         look: [kube-apiserver-1, nodes]
         legs:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
+          - { type: watch, event: MODIFIED, resource: pods, to: node-1/kubelet }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: runtime, step: container-started }
         on: { type: storage, op: put, resource: deployments, object: default/shop, readyReplicas: '4' }

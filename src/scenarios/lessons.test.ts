@@ -275,6 +275,41 @@ test('pod-creation: kubectl says "created" in the beat after the question about 
   expect(beats[said - 1]?.text.id).toBe(question?.after)
 })
 
+describe('the lessons about the control plane', () => {
+  const viewsOf = (name: string): readonly string[] => readings.get(name)!.beats.map(({ text }) => text.view)
+  const mostlyArchitecture = [
+    'who-is-who',
+    'pod-creation',
+    'etcd-member-down',
+    'etcd-majority-down',
+    'masters-down',
+  ]
+
+  test.each([...mostlyArchitecture, 'everybody-knows', 'etcd-speed'])(
+    '%s uses the Architecture view, and changes its view twice at most',
+    (name) => {
+      const views = viewsOf(name)
+      expect(views).toContain('architecture')
+      expect(views.slice(1).filter((view, index) => view !== views[index]).length).toBeLessThanOrEqual(2)
+    },
+  )
+
+  test.each(mostlyArchitecture)('%s shows most of its steps in the Architecture view', (name) => {
+    const views = viewsOf(name)
+    expect(views.filter((view) => view === 'architecture').length).toBeGreaterThan(views.length / 2)
+  })
+
+  test.each([
+    ['who-is-who', 'still-sells'],
+    ['everybody-knows', 'counted'],
+    ['etcd-majority-down', 'read-fails'],
+    ['etcd-speed', 'slow'],
+    ['masters-down', 'none-left'],
+  ])('%s shows %s on the Map, which alone draws clients, windows and disks', (name, id) => {
+    expect(readings.get(name)!.beats.find(({ text }) => text.id === id)?.text.view).toBe('map')
+  })
+})
+
 /** The seconds on the clock between the words of two beats. */
 function secondsBetween(name: string, from: string, to: string): number {
   const at = (id: string): number => readings.get(name)?.beats.find(({ text }) => text.id === id)?.at ?? NaN

@@ -10,6 +10,7 @@ about:
 seed: 7
 topology: { controlPlanes: 3, etcd: 3, nodes: 3 }
 settle: 20s
+view: architecture
 prepare:
   - kubectl: create deployment shop --image=nginx:1.29 --replicas=2
   - kubectl: create service loadbalancer shop --tcp=80:80
@@ -56,9 +57,13 @@ chapters:
         title: { en: The leading controllers are gone, zh-CN: Leader 所在的机器断电了 }
         text:
           en: |-
-            The other two machines are fine, but their controllers still see a valid Lease. So they keep waiting. Your visitors never use the control plane anyway.
+            The other two machines are fine, but their controllers still see a valid Lease. So they keep waiting. The Pods run on.
+
+            The watch of node-1 went to the dead machine. Its kubelet notices that after about 45 seconds, and connects to another apiserver.
           zh-CN: |-
-            另外两台机器没事，可那里的控制器看到租约还没过期，只能继续待命。访客不受影响，因为他们从不经过控制平面。
+            另外两台机器没事，可那里的控制器看到租约还没过期，只能继续待命。Pod 照样运行。
+
+            node-1 的监听连的正是断电的那台。kubelet 大约 45 秒后才会发现，再改连另一个 kube-apiserver。
         look: [control-plane, nodes]
         on: { type: host, step: down }
         after: leases
@@ -129,6 +134,9 @@ chapters:
           zh-CN: |-
             新 Leader 先 list-watch，再调谐：要 3 个，只有 2 个，就补了一个。你的要求一直存着，不用再执行一遍命令。
         look: [control-plane]
+        legs:
+          - { type: request, fromKind: kube-controller-manager, method: GET, watch: 'false', resource: deployments }
+          - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
         on: { type: storage, op: put, resource: pods, object: '/^default\/shop-/', phase: Pending, node: '' }
         after: takes-over
       - id: runs
@@ -136,10 +144,14 @@ chapters:
         title: { en: The third copy runs, zh-CN: 第三个副本运行起来 }
         text:
           en: |-
-            You lost the leader, and all it cost you was a short wait. Your visitors lost nothing.
+            You lost the leader, and all it cost you was a short wait. The first two copies never stopped.
           zh-CN: |-
-            Leader 断电，你只是多等了十几秒，访客一个也没丢。
+            Leader 断电，你只是多等了十几秒，原来的两个副本一刻也没停。
         look: [control-plane, nodes]
+        legs:
+          - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
+          - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
+          - { type: runtime, step: container-started }
         on: { type: storage, op: put, resource: deployments, object: default/shop, readyReplicas: '3' }
         after: third
     questions:
@@ -184,6 +196,7 @@ chapters:
       - kubectl: get pods --request-timeout=5s
     milestones:
       - id: none-left
+        view: map
         short: { en: none left, zh-CN: 全部断电 }
         title: { en: 'The control plane is dead, the shop is open', zh-CN: 控制平面全部断电，小店照常营业 }
         text:
@@ -217,6 +230,7 @@ chapters:
       - heal: second
     milestones:
       - id: power
+        view: architecture
         short: { en: power, zh-CN: 恢复供电 }
         title: { en: One machine is back, zh-CN: 一台机器恢复 }
         text:

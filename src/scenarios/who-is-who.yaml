@@ -9,6 +9,7 @@ about:
 seed: 11
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
+view: architecture
 look: [nodes]
 prepare:
   - kubectl: get nodes
@@ -48,6 +49,9 @@ chapters:
 
             “要几个一样的副本”，这种要求叫 **Deployment**。它有个帮手 **ReplicaSet**，负责让数量始终正确。后面的课会讲它们怎样配合。
         look: [kube-apiserver-1, etcd]
+        legs:
+          - { type: request, from: kubectl, method: POST, resource: deployments }
+          - { type: etcd-request, op: txn, key: /deployments.default.shop/ }
         on: { type: storage, op: put, resource: deployments, object: default/shop, fresh: 'true' }
         after: you
       - id: deciders
@@ -221,7 +225,7 @@ chapters:
     milestones:
       - id: controllers-stop
         short: { en: no controllers, zh-CN: 无控制器 }
-        title: { en: 'The controllers are off, and the shop is open', zh-CN: 控制器停了，小店还开着 }
+        title: { en: 'The controllers are off, and the Pods run on', zh-CN: 控制器停了，Pod 照样运行 }
         text:
           en: |-
             Their job is to compare: what do you want, and what's there? If something is missing, they add it. That's called **reconciling**. For now, nothing is missing.
@@ -246,7 +250,7 @@ chapters:
           en: |-
             kubectl isn't lying: your blog is saved. But kube-apiserver only keeps the records, it gives no orders. The controller that should add the Pod is off, so the blog stays at `0/1`.
           zh-CN: kubectl 没有骗你，博客的要求已经存好。但 kube-apiserver 只管存取记录，不下命令；该添上 Pod 的控制器又停着，所以一直是 `0/1`。
-        look: [kubectl, kube-apiserver-1, kube-controller-manager-1, etcd]
+        look: [kubectl, kube-apiserver-1, kube-controller-manager-1]
         legs:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: etcd-request, op: txn, key: /deployments.default.blog/ }
@@ -331,8 +335,8 @@ chapters:
         title: { en: kubectl gets no answer, zh-CN: kubectl 连不上集群 }
         text:
           en: |-
-            You can't look, and you can't change anything. Controllers, scheduler and kubelets are cut off from the records, too. All they can do is try again.
-          zh-CN: 看不了，也改不了。控制器、调度器和 kubelet 也都读不到记录，只能一次次重试。
+            You can't look, and you can't change anything. Controllers, scheduler and kubelets are cut off from the records, too. Their watches are broken, and all they can do is try again.
+          zh-CN: 看不了，也改不了。控制器、调度器和 kubelet 也都读不到记录，监听全断了，只能一次次重试。
         look: [kubectl, kube-apiserver-1, nodes]
         proof: { kind: output }
         on: { type: output, stderr: /refused/ }
@@ -346,6 +350,7 @@ chapters:
       - wait: 4s
     milestones:
       - id: still-sells
+        view: map
         short: { en: still open, zh-CN: 照常营业 }
         title: { en: The shop keeps selling, zh-CN: 小店照常营业 }
         text:
@@ -384,10 +389,12 @@ chapters:
       - heal: apiserver
       - until:
           - node: { name: node-1, ready: 'True' }
-      - wait: 4s
+      # Each client waits longer after every failed try. By then all of them watch again.
+      - wait: 30s
       - kubectl: get pods
     milestones:
       - id: open
+        view: architecture
         short: { en: open, zh-CN: 开门 }
         title: { en: 'kube-apiserver is back, and knows everything', zh-CN: kube-apiserver 回来，一样没忘 }
         text:
@@ -449,8 +456,8 @@ challenges:
       en: Stop the whole control plane and start it again, with the shop open
       zh-CN: 停掉整个控制平面再启动，小店不关门
     hint:
-      en: 'Right-click `kube-scheduler-1`, `kube-controller-manager-1` and `kube-apiserver-1`: each menu stops the program and starts it again.'
-      zh-CN: 右键点击 `kube-scheduler-1`、`kube-controller-manager-1` 和 `kube-apiserver-1`：菜单里可以停掉，也可以重新启动。
+      en: 'Right-click `kube-scheduler`, `kube-controller-manager` and `kube-apiserver`: each menu stops the program and starts it again.'
+      zh-CN: 右键点击 `kube-scheduler`、`kube-controller-manager` 和 `kube-apiserver`：菜单里可以停掉，也可以重新启动。
     from: open
     compare:
       en: In the lesson, only one was off at a time.
