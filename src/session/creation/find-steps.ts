@@ -7,7 +7,6 @@ import { ROUNDS } from '../../protocol/creation-steps.ts'
 import type { RequestMessage } from '../../sim/api/messages.ts'
 import type { Delivery } from '../../sim/kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../sim/kernel/trace.ts'
-import { isMessage } from '../../sim/kernel/trace.ts'
 import type { TrackedObject } from './creation-log.ts'
 import type { Followed } from './followed-object.ts'
 import { asObject, callOf, copiedPuts, putOf } from './messages.ts'
@@ -21,10 +20,12 @@ export interface FoundStep {
   readonly event: TraceEvent | undefined
 }
 
+export type BegunStep = FoundStep & { readonly beginsAt: number }
+
 export interface Creation {
   readonly objects: Partial<Record<'owner' | 'workload' | 'pod', TrackedObject>>
   readonly plan: readonly StepId[]
-  readonly steps: readonly FoundStep[]
+  readonly steps: readonly BegunStep[]
   readonly node: string | null
 }
 
@@ -71,20 +72,23 @@ export function findSteps({ object, since }: Followed, moment: Moment): Creation
     ...ROUNDS.report,
   ]
   const objects = { ...(owner && { owner }), ...(workload && { workload }), ...(pod && { pod }) }
-  return { objects, plan, node: own.node, steps: steps.filter((step) => hasBegun(step, moment.now)) }
+  return { objects, plan, node: own.node, steps: begunSteps(steps, moment.now) }
 }
 
-/** A component's message may leave at the very moment that ends the step before, so it counts a microsecond later. */
-export function beginsAt({ event, hops }: FoundStep): number {
-  const first = hops[0] ?? event
-  if (first === undefined) return Number.POSITIVE_INFINITY
-  const isLater = isMessage(first) && first.from !== 'kubectl'
-  return first.at + (isLater ? 1 : 0)
+/** The messages that lead to a step may leave at the very moment that ends the step before, so they count a microsecond later. */
+const firstMoment = ({ event, hops }: FoundStep): number =>
+  Math.min(event?.at ?? Number.POSITIVE_INFINITY, (hops[0]?.at ?? Number.POSITIVE_INFINITY) + 1)
+
+const beginOf = (steps: readonly FoundStep[]): number => Math.min(...steps.map(firstMoment))
+
+/** Gives each step a moment of its own, and leaves out those that haven't begun. */
+function begunSteps(steps: readonly FoundStep[], now: number): readonly BegunStep[] {
+  return steps.flatMap((step, index) => {
+    const first = firstMoment(step)
+    const beginsAt = first === steps[index - 1]?.event?.at ? first + 1 : first
+    return beginsAt <= now ? [{ ...step, beginsAt }] : []
+  })
 }
-
-const hasBegun = (step: FoundStep, now: number): boolean => beginsAt(step) <= now
-
-const beginOf = (steps: readonly FoundStep[]): number => Math.min(...steps.map(beginsAt))
 
 function controllerSteps(
   round: Extract<Round, 'owner' | 'workload'>,

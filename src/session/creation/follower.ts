@@ -21,8 +21,8 @@ import type {
   FollowOptions,
   ListWatch,
 } from './creation-view.ts'
-import type { Creation, FoundStep, Moment } from './find-steps.ts'
-import { beginsAt, findSteps } from './find-steps.ts'
+import type { BegunStep, Creation, Moment } from './find-steps.ts'
+import { findSteps } from './find-steps.ts'
 import { findStop, findWait } from './find-stop.ts'
 import type { Followed } from './followed-object.ts'
 import { newestChange } from './followed-object.ts'
@@ -115,7 +115,7 @@ export class Follower {
       steps,
       tickets: tickets
         .filter(
-          ({ sentAt, arrivesAt, restsIn }) => sentAt < now && (now <= arrivesAt || restsIn === current.id),
+          ({ sentAt, arrivesAt, restsIn }) => restsIn === current.id || (sentAt < now && now <= arrivesAt),
         )
         .map(({ restsIn: _restsIn, ...ticket }) => ticket),
       decision: decision !== undefined && 'decision' in decision ? decisionView(decision) : null,
@@ -213,7 +213,7 @@ function objectView(object: TrackedObject | undefined, now: number): CreationObj
   return { kind, namespace, name, key: `${resourceOf(object)}/${namespace}/${name}` }
 }
 
-function stepView(step: FoundStep): CreationStep {
+function stepView(step: BegunStep): CreationStep {
   const { id, object, event, hops } = step
   const message =
     event !== undefined && isMessage(event) ? event : hops.findLast(({ type }) => type !== 'raft')
@@ -223,7 +223,7 @@ function stepView(step: FoundStep): CreationStep {
     seq: event?.seq ?? null,
     from: message?.from ?? worker,
     to: message?.to ?? worker,
-    beginsAt: beginsAt(step),
+    beginsAt: step.beginsAt,
     endsAt: event === undefined ? null : endOf(event),
     ...(message === undefined
       ? { verb: '', kind: object.kind, name: object.name }

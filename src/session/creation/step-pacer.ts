@@ -131,11 +131,10 @@ export class StepPacer {
       if (event?.type === 'raft' && isMessage(event) && raftBody(event).type.startsWith('MsgVote'))
         votes.push(event)
     }
-    return votes.map(({ sentAt, deliveredAt }) => ({
-      from: sentAt,
-      until: deliveredAt,
-      millis: STEP_MESSAGE_MILLIS,
-    }))
+    return votes.flatMap(({ sentAt, deliveredAt }) => [
+      { from: sentAt, until: deliveredAt, millis: STEP_MESSAGE_MILLIS },
+      { from: deliveredAt, until: deliveredAt, millis: OTHER_MESSAGE_MILLIS },
+    ])
   }
 }
 
