@@ -164,6 +164,7 @@ function Page() {
       <main
         className="work"
         data-view={shown}
+        data-tools={isLab || isPractising || typing}
         data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
       >
         <div className="stage-place">

@@ -15,7 +15,7 @@ import { sheetsIn } from './layout/etcd.ts'
 import type { Figure, Wire } from './layout/figure.ts'
 import { MARK, MIN_NUMBERED_HEIGHT, requestWire, watchWire } from './layout/figure.ts'
 import type { Point, Rect } from './layout/geometry.ts'
-import { bottom, centre, point, right } from './layout/geometry.ts'
+import { bottom, centre, overlap, point, rect, right } from './layout/geometry.ts'
 import { useFigure } from './use-figure.ts'
 
 export type StepState = 'done' | 'now' | 'next' | 'stopped' | 'later'
@@ -126,7 +126,13 @@ function placeOf(
   }
 }
 
-/** @param taken a line for each ticket: its wire, its step and its look, separated by tabs */
+/** The place that a ticket takes on a wire. */
+export interface Taken {
+  readonly wire: string
+  readonly rect: Rect
+}
+
+/** @param taken a list of `Taken` as JSON, so that the numbers aren't drawn again while a ticket travels */
 export const Marks = memo(function Marks({ taken }: { readonly taken: string }) {
   const texts = useTexts().architecture
   const figure = useFigure()
@@ -135,7 +141,7 @@ export const Marks = memo(function Marks({ taken }: { readonly taken: string }) 
   const isLooking = useLookBack(({ since }) => since !== null)
   if (creation === null || isLooking) return null
   const { scale } = figure
-  const tickets = taken.split('\n').map((line) => line.split('\t'))
+  const tickets = JSON.parse(taken) as readonly Taken[]
   const placed = marks.flatMap((mark) => {
     const place = placeOf(figure, creation, mark)
     return place === null ? [] : [{ mark, ...place }]
@@ -147,12 +153,15 @@ export const Marks = memo(function Marks({ taken }: { readonly taken: string }) 
     )
     // A blank square says only that something without a number happened here.
     if (!isNumbered(id) && neighbours.length > 0) return null
-    const ticket = tickets.findLast(([name]) => name === wire?.id)
-    const isCovered = ticket !== undefined && (ticket[2] !== 'notes' || wire?.aside === undefined)
-    const spot = ticket !== undefined && !isCovered ? (wire?.aside ?? at) : at
+    const ticket = tickets.find((one) => one.wire === wire?.id)
+    const spot = (ticket === undefined ? undefined : wire?.aside) ?? at
     const rank = neighbours.findIndex((other) => other.mark === mark)
     const offset = rank < 0 ? 0 : (rank - (neighbours.length - 1) / 2) * (MARK + 4)
     const [x, y] = [spot.x + offset, spot.y]
+    const own = rect(x - MARK / 2 + 2, y - MARK / 2, MARK - 4, MARK)
+    // The ticket of the present step carries its number.
+    const isCarried = ticket !== undefined && id === creation.steps.at(-1)?.id
+    const isCovered = isCarried || tickets.some((one) => overlap(one.rect, own))
     const caption = wire?.caption
     const hasCaption =
       caption !== undefined && ticket === undefined && verb !== '' && rank === neighbours.length - 1
@@ -197,7 +206,9 @@ export const WireTitles = memo(function WireTitles({ taken }: { readonly taken: 
   const { wires, scale } = useFigure()
   const isReported = useView((view) => creationOf(view)?.steps.at(-1)?.id === 'report-notify')
   return wires.map(({ id, title }) =>
-    title === undefined || taken.includes(`${id}\t`) || (isReported && title.word === 'watch') ? null : (
+    title === undefined ||
+    taken.includes(JSON.stringify(id)) ||
+    (isReported && title.word === 'watch') ? null : (
       <span
         key={id}
         className={`figure-title is-${title.word}`}

@@ -90,7 +90,7 @@ export function StepLine({ idle }: { readonly idle?: Words }) {
   const isZero = useIsAtStepZero()
   const seconds = useView(secondsWaited)
   const words = isZero
-    ? { heading: texts.stepOf('0'), line: texts.stepZero }
+    ? { heading: texts.stepName('0'), line: texts.stepZero }
     : creation === null
       ? idle
       : wordsOf(creation, texts)

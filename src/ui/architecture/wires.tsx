@@ -9,7 +9,7 @@ import { useView } from '../store/view.ts'
 import { WIRE_LAYER } from './boxes/index.tsx'
 import { leaderOf } from './etcd-state.ts'
 import type { Wire } from './layout/figure.ts'
-import { BALANCER, ETCD } from './layout/figure.ts'
+import { BALANCER, ETCD, OPENED_POD } from './layout/figure.ts'
 import { pathOf, pointAlong } from './layout/geometry.ts'
 import { useIsWatchAhead } from './messages/travellers.ts'
 import type { ScaledFigure } from './use-figure.ts'
@@ -99,9 +99,11 @@ function Line({ wire }: { readonly wire: Wire }) {
 
 export const edgeTypes: EdgeTypes = { wire: WireView }
 
+const NAMES: Readonly<Record<string, string>> = { [ETCD]: 'etcd', [OPENED_POD]: 'Pod' }
+
 export const edgesOf = ({ wires }: ScaledFigure, nameOf: (from: string, to: string) => string): WireEdge[] =>
   wires.map((wire) => ({
     ...{ id: wire.id, source: wire.from, target: wire.to, type: 'wire', data: { wire }, zIndex: WIRE_LAYER },
-    ariaLabel: nameOf(wire.from.replace(ETCD, 'etcd'), wire.to.replace(ETCD, 'etcd')),
+    ariaLabel: nameOf(NAMES[wire.from] ?? wire.from, NAMES[wire.to] ?? wire.to),
     domAttributes: { 'aria-roledescription': undefined },
   }))

@@ -32,7 +32,7 @@ export function LiveCluster({ invitation }: { readonly invitation: Invitation | 
   const state = useView(stateOf)
   useEffect(resendFailedCommands, [])
   return (
-    <section className="live" data-begun={hasBegun}>
+    <section className="live">
       <div className="live-lead">
         <h1>
           <WholeWords>{texts.headline}</WholeWords>

@@ -273,7 +273,7 @@ function linesFor({ width, height }: Rect, { watch, role, notice, trouble, work 
   if (height < 38) return []
   if (height >= 60 && width < 110) return [trouble ?? notice ?? work ?? watch, NO_LINE]
   if (height >= 90) return [watch, notice ?? NO_LINE, trouble ?? work ?? role]
-  if (height >= 60) return [notice ?? watch, trouble ?? work ?? role]
+  if (height >= 72) return [notice ?? watch, trouble ?? work ?? role]
   const isWatchNews = watch.tone === 'bad' || watch.tone === 'now'
   return [trouble ?? notice ?? (isWatchNews ? watch : (work ?? watch))]
 }

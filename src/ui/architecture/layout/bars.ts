@@ -36,14 +36,14 @@ export function barsFigure(scene: Scene): Figure {
   const minEtcd = minEtcdHeight(right(inner) - etcdLeft, scene.members.length)
   const hasBalancer = masters.length > 1
   const isStacked = (inner.width - 6 * (masters.length - 1)) / masters.length < SIDE_BY_SIDE_WIDTH
-  const minCard = isStacked ? 194 : hasBalancer ? 131 : 154
+  const minCard = isStacked ? 177 : hasBalancer ? 130 : 154
   const folded = foldedHeight(scene, width - 4 * pad)
   const head = isBeside ? 4 : 36
   const minHeight =
     head +
     minEtcd +
     minCard +
-    (hasBalancer ? 40 : 0) +
+    (hasBalancer ? 37 : 0) +
     MIN_NODE_HEIGHT +
     folded +
     LABEL +
@@ -57,9 +57,9 @@ export function barsFigure(scene: Scene): Figure {
   const cards = {
     ...inner,
     y: bottom(etcd) + grow(8, 26) + (isStacked ? 8 : 0),
-    height: minCard + grow(0, isStacked ? 20 : 52),
+    height: minCard + grow(0, isStacked ? 40 : 52),
   }
-  const balancer = hasBalancer ? { ...inner, y: bottom(cards) + grow(18, 28), height: 22 } : null
+  const balancer = hasBalancer ? { ...inner, y: bottom(cards) + grow(15, 28), height: 22 } : null
   const frame = rect(GUTTER, top, width - GUTTER - pad, bottom(balancer ?? cards) + 4 - top)
   const row = rect(
     2 * pad,
@@ -167,16 +167,21 @@ function balancerWires(server: string, x: number, from: number, balancer: Rect |
 function wideMaster(master: MasterScene, card: Rect, etcd: Rect, balancer: Rect | null): MasterPart {
   const inner = rect(card.x + 5, card.y + 30, card.width - 10, card.height - 35)
   const apiserver = { ...inner, y: bottom(inner) - BAR, height: BAR }
-  const height = card.height >= 176 ? 64 : 44
+  const height = card.height >= 188 ? 74 : 44
   const width = Math.min(230, (inner.width - 30) / 2)
   const controllers = { ...inner, width, height }
   const scheduler = { ...controllers, x: right(inner) - width }
   const gap: readonly [number, number] = [bottom(controllers), apiserver.y]
-  const clientWires = (client: string, box: Rect): readonly Wire[] =>
-    pair(client, master.apiserver, [box.x + 14, box.x + (box.width + 26) / 2], gap, {
-      x: box.x + (box.width + 26) / 2,
-      width: box.width - 26,
-    })
+  const clientWires = (client: string, box: Rect): readonly Wire[] => {
+    const watchX = box.x + Math.max(98, box.width * 0.6)
+    const room = { x: box.x + (box.width + 26) / 2, width: box.width - 26 }
+    return pair(client, master.apiserver, [box.x + 24, watchX], gap, room).map((wire) =>
+      // A request's ticket leaves the number on the watch in sight.
+      wire.type === 'request'
+        ? { ...wire, ticket: slot(point((box.x + watchX) / 2 - 7, wire.ticket.y), watchX - box.x - 14) }
+        : wire,
+    )
+  }
   const { x } = centre(card)
   // etcd's wires pass between the two components. etcd may begin further right than the first master.
   const turn = (bottom(etcd) + card.y) / 2
@@ -189,7 +194,8 @@ function wideMaster(master: MasterScene, card: Rect, etcd: Rect, balancer: Rect 
       point(port, bottom(etcd)),
     ]
   }
-  const ticket = slot(point(x, (gap[0] + gap[1]) / 2), Math.min(190, card.width - 90))
+  const beside = right(card) - x - 16
+  const ticket = slot(point(x + 12 + beside / 2, card.y + 15), beside)
   const server = master.apiserver
   const wires: Wire[] = [
     ...clientWires(master.controllers, controllers),
@@ -222,7 +228,7 @@ function wideMaster(master: MasterScene, card: Rect, etcd: Rect, balancer: Rect 
 function stackedMaster(master: MasterScene, card: Rect, etcd: Rect, balancer: Rect | null): MasterPart {
   const isNarrow = card.width < 160
   const name = rect(card.x + 2, card.y + 2, card.width - 4, isNarrow ? 42 : 28)
-  const height = 26 + (isNarrow ? 0 : 8)
+  const height = 26 + (isNarrow ? 0 : 6)
   const controllers = rect(card.x + 3, bottom(name) + 1, card.width - 6, height)
   const scheduler = { ...controllers, y: bottom(card) - 3 - height }
   const apiserver = { ...controllers, y: (controllers.y + scheduler.y + height - BAR) / 2, height: BAR }

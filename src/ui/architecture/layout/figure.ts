@@ -92,6 +92,7 @@ export interface Part {
 
 export const KUBECTL = 'kubectl'
 export const ETCD = 'group etcd'
+export const OPENED_POD = 'opened pod'
 export const BALANCER = 'balancer'
 export const CONTROL_PLANE = 'frame control-plane'
 export const WORKERS = 'frame workers'

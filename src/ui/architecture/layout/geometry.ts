@@ -21,6 +21,9 @@ export const centre = ({ x, y, width, height }: Rect): Point => point(x + width 
 export const clamp = (value: number, min: number, max: number): number => Math.min(max, Math.max(min, value))
 export const mix = (from: number, to: number, share: number): number => from + (to - from) * share
 
+export const overlap = (a: Rect, b: Rect): boolean =>
+  a.x < right(b) && b.x < right(a) && a.y < bottom(b) && b.y < bottom(a)
+
 /** Divides a rectangle into columns of equal width. */
 export function columns(area: Rect, count: number, gap: number): readonly Rect[] {
   const width = (area.width - gap * (count - 1)) / count

@@ -2,7 +2,7 @@
 import { barsFigure, MIN_BARS_WIDTH } from './bars.ts'
 import type { Figure, Scene } from './figure.ts'
 import { hubFigure, MIN_HUB_WIDTH } from './hub.ts'
-import { GAP, MIN_NODE_WIDTH, STACK_WIDTH } from './workers.ts'
+import { GAP, MIN_NODE_WIDTH, MIN_OPENED_WIDTH, STACK_WIDTH } from './workers.ts'
 
 const MAX_NODES = 6
 const MAX_HUB_NODES = 3
@@ -29,6 +29,10 @@ export function nodesToDraw(
   const row = Math.max(width, MIN_BARS_WIDTH) - (width < 760 ? 16 : 32)
   if (all.length <= fitting(row)) return all
   const candidates = new Set([...wanted.filter((name) => all.includes(name)), ...all.slice(0, MAX_NODES)])
-  const drawn = [...candidates].slice(0, fitting(row - STACK_WIDTH - GAP))
+  const beside = row - STACK_WIDTH - GAP
+  // One of them may be opened, and a wide room keeps the others in its row.
+  const count =
+    width < 760 ? fitting(beside) : Math.min(MAX_NODES, 1 + fitting(beside - MIN_OPENED_WIDTH - GAP))
+  const drawn = [...candidates].slice(0, count)
   return drawn.sort((a, b) => all.indexOf(a) - all.indexOf(b))
 }

@@ -1,17 +1,17 @@
 // Lays out the worker nodes in their frame: each with its programs and Pods, and one of them opened for the steps 12 to 13.3.
 import type { Box, Part, Scene, Wire } from './figure.ts'
-import { joined, machineBox, slot, WORKERS } from './figure.ts'
+import { joined, machineBox, OPENED_POD, slot, WORKERS } from './figure.ts'
 import type { Rect } from './geometry.ts'
 import { bottom, centre, clamp, columns, mix, point, rect, right } from './geometry.ts'
 
 export const MIN_NODE_HEIGHT = 108
 export const MIN_NODE_WIDTH = 106
-const MIN_OPENED_WIDTH = 340
+export const MIN_OPENED_WIDTH = 340
 export const STACK_WIDTH = 66
 export const GAP = 8
 const FOOT = 26
 /** The height of the row in which the other nodes wait while the opened one needs the whole width. */
-const FOLDED = 34
+const FOLDED = 30
 export const LABEL = 20
 
 /** Where the wires of a node end: the top edges of its kubelet and its kube-proxy. */
@@ -142,9 +142,9 @@ function closedNode(host: string, card: Rect): NodePart {
     : { ...inner, width: inner.width - 10, height: card.height < 122 ? 24 : 38 }
   const proxy = isWide
     ? { ...kubelet, x: right(inner) - 86, width: 86 }
-    : rect(inner.x, bottom(kubelet) + 3, inner.width, 20)
-  const top = bottom(proxy) + (isWide ? gap : 3)
-  const hasOwnRow = bottom(inner) - top >= 22 + 3 + 20 && inner.width >= 124
+    : rect(inner.x, bottom(kubelet) + 4, inner.width, 20)
+  const top = bottom(proxy) + (isWide ? gap : 4)
+  const hasOwnRow = bottom(inner) - top >= 22 + 4 + 20 && inner.width >= 124
   const hasChips = isWide || hasOwnRow
   const chips = hasChips
     ? [
@@ -152,7 +152,7 @@ function closedNode(host: string, card: Rect): NodePart {
         program(host, 'cni', rect(inner.x + 86, top, 38, 22)),
       ]
     : []
-  const podsTop = hasOwnRow ? top + 22 + (isWide ? gap : 3) : top
+  const podsTop = hasOwnRow ? top + 22 + (isWide ? gap : 4) : top
   const podsLeft = hasChips && !hasOwnRow ? inner.x + 128 : inner.x
   const pods = podsBox(
     host,
@@ -201,7 +201,7 @@ function openedNode(host: string, card: Rect): NodePart {
   const hasRoomForCni = after >= 92
   const cni = hasRoomForCni
     ? rect(pod.x - 48, second - 11, 38, 22)
-    : rect(centre(runtime).x - 19, bottom(runtime) - 26, 38, 22)
+    : rect(centre(runtime).x - 19, bottom(runtime) - 27, 38, 24)
   const before = runtime.x - right(kubelet)
   const middle = right(kubelet) + before / 2
   const beside = hasRoomForCni ? right(runtime) + 26 : right(runtime) + after / 2 - 2
@@ -218,7 +218,7 @@ function openedNode(host: string, card: Rect): NodePart {
     points: [point(right(from), y), point(to, y)],
     ticket: slot(point(x, y), from === kubelet ? before - 4 : 0),
   })
-  const [kubeletId, runtimeId, podId] = [`${host}/kubelet`, `${host}/containerd`, 'opened pod']
+  const [kubeletId, runtimeId, podId] = [`${host}/kubelet`, `${host}/containerd`, OPENED_POD]
   const caption = (y: number): Pick<Wire, 'caption'> =>
     before >= 112 ? { caption: slot(point(middle, y), before) } : {}
   const wires: Wire[] = [

@@ -1,18 +1,19 @@
 // Draws the messages on the wires, and the numbers that they leave behind. Both need to know where a ticket rests.
 
 import { useEffect, useMemo, useState } from 'react'
-import { isNumbered } from '../../../protocol/creation-steps.ts'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'
 import { select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
-import { firstFitting, objectText, widthOf } from '../fit-text.ts'
 import { useLookBack } from '../followed-pod.ts'
 import type { Point } from '../layout/geometry.ts'
-import { clamp, mix, pathOf, point, pointAlong, shareNear } from '../layout/geometry.ts'
+import { centre, clamp, overlap, pathOf, point, pointAlong, shareNear } from '../layout/geometry.ts'
+import type { Taken } from '../marks.tsx'
 import { Marks, WireTitles } from '../marks.tsx'
 import { useFigure } from '../use-figure.ts'
 import type { Route } from './routes.ts'
 import { routeOf } from './routes.ts'
+import type { TicketShape } from './ticket-shape.ts'
+import { shapeOf } from './ticket-shape.ts'
 import type { Traveller } from './travellers.ts'
 import { travellersAt } from './travellers.ts'
 
@@ -52,29 +53,30 @@ function eased(progress: number): number {
 export function MessageLayer() {
   const figure = useFigure()
   const { scale } = figure
+  const words = { texts: useTexts().architecture, language: useLanguage() }
   const routed = useTravellers().flatMap((traveller) => {
     const route = routeOf(figure, traveller)
     return route === null ? [] : [{ traveller, route }]
   })
-  const labelled = routed.filter(
-    ({ traveller, route }) => traveller.label !== null && (route.rest.width > 0 || traveller.step === null),
+  const shaped = routed.flatMap(({ traveller, route }) => {
+    const shape = shapeOf(traveller, route, figure.width, words)
+    return shape === null ? [] : [{ traveller, route, shape }]
+  })
+  // Of tickets that would cover each other, the followed Pod's newest one stays.
+  const tickets = shaped.filter(
+    ({ shape }, index) => !shaped.slice(index + 1).some((later) => overlap(shape.rect, later.shape.rect)),
   )
-  // A wire has room for one ticket: the newest.
-  const placeOf = ({ route }: (typeof routed)[number]): string => `${route.rest.x} ${route.rest.y}`
-  const tickets = labelled.filter(
-    (one) => one === labelled.findLast((other) => placeOf(other) === placeOf(one)),
+  const taken = JSON.stringify(
+    tickets.map(({ route, shape }): Taken => ({ wire: route.wire?.id ?? '', rect: shape.rect })),
   )
-  const taken = tickets
-    .map(({ route, traveller }) => `${route.wire?.id}\t${traveller.step ?? ''}\t${traveller.look}`)
-    .join('\n')
   return (
     <div className="figure-messages">
       <svg width="1" height="1" aria-hidden="true">
-        {routed.map(({ traveller: { seq, look, progress, isEvent }, route }) => {
+        {routed.map(({ traveller: { seq, look, progress }, route }) => {
           const share = eased(progress)
           const { x, y } = pointAlong(route.points, share)
           return (
-            <g key={seq} className="figure-trail" data-look={look} data-event={isEvent}>
+            <g key={seq} className="figure-trail" data-look={look}>
               {look === 'other' ? null : (
                 <path d={pathOf(route.points, scale)} pathLength={1} strokeDasharray={`${share} 1`} />
               )}
@@ -85,62 +87,32 @@ export function MessageLayer() {
       </svg>
       <WireTitles taken={taken} />
       <Marks taken={taken} />
-      {tickets.map(({ traveller, route }) => (
-        <TicketView key={traveller.seq} traveller={traveller} route={route} />
+      {tickets.map((ticket) => (
+        <TicketView key={ticket.traveller.seq} {...ticket} />
       ))}
     </div>
   )
 }
 
 /** A ticket comes out of its sender, and stops at its place on the wire. The dot goes on to the receiver. */
-function spotOf({ points, rest }: Route, progress: number): Point {
+function spotOf({ points }: Route, rest: Point, progress: number): Point {
   const end = shareNear(points, rest)
   const [here, there] = [pointAlong(points, end * progress), pointAlong(points, end)]
-  return point(here.x + mix(0, rest.x - there.x, progress), here.y + mix(0, rest.y - there.y, progress))
+  return point(here.x + (rest.x - there.x) * progress, here.y + (rest.y - there.y) * progress)
 }
 
-const PADDING = 14
-const NUMBER = 24
-/** The room of a ticket on a wire that has none of its own. */
-const DEFAULT_ROOM = 120
-/** What an older number needs beside a ticket on the same wire. */
-const ASIDE = 30
+interface TicketProps {
+  readonly traveller: Traveller
+  readonly route: Route
+  readonly shape: TicketShape
+}
 
-function TicketView({ traveller, route }: { readonly traveller: Traveller; readonly route: Route }) {
+function TicketView({ traveller, route, shape: { number, head, tail, body, rect } }: TicketProps) {
   const texts = useTexts().architecture
-  const language = useLanguage()
-  const { scale, width: figureWidth } = useFigure()
-  const { seq, from, to, label, step, look, progress } = traveller
-  if (label === null) return null
-  const aside = look === 'notes' ? route.wire?.aside : undefined
-  const number =
-    step !== null && isNumbered(step) && route.rest.width >= 100 && !/^13\.[12]/.test(step) ? step : null
-  const room = (route.rest.width || DEFAULT_ROOM) - PADDING - (aside === undefined ? 0 : ASIDE)
-  const beside = room - (number === null ? 0 : NUMBER + 4 * (number.length - 1))
-  const verb =
-    'verb' in label
-      ? label.verb !== 'put'
-        ? label.verb
-        : look === 'stranded'
-          ? texts.waitsForEtcd
-          : texts.store
-      : label[language]
-  const [head, body] = !('verb' in label)
-    ? [firstFitting(Math.max(room, 150), verb, verb.split(/[:：]/)[0] ?? '') || verb, '']
-    : route.rest.isTall === true
-      ? [verb, objectText(room, label.kind, label.name)]
-      : [verb, '']
-  const tail =
-    'verb' in label && route.rest.isTall !== true
-      ? objectText(beside - widthOf(`${verb} `), label.kind, label.name)
-      : ''
-  const hasNumber = number !== null && widthOf(head) <= beside + 6
-  const share = eased(progress)
-  const spot = spotOf(route, share)
-  const half = (Math.max(widthOf(`${head} ${tail}`) + (hasNumber ? NUMBER : 0), widthOf(body)) + PADDING) / 2
-  const shift = aside === undefined ? 0 : Math.sign(route.rest.x - aside.x) * (ASIDE / 2) * share
-  const x = clamp(spot.x + shift, half + 2, figureWidth - half - 2)
-  const name = 'verb' in label ? `${label.verb} ${label.kind} ${label.name}`.trim() : verb
+  const { scale } = useFigure()
+  const { seq, from, to, label, look, progress } = traveller
+  const { x, y } = spotOf(route, centre(rect), eased(progress))
+  const name = label !== null && 'verb' in label ? `${head} ${label.kind} ${label.name}`.trim() : head
   return (
     <button
       type="button"
@@ -150,11 +122,11 @@ function TicketView({ traveller, route }: { readonly traveller: Traveller; reado
       data-from={from}
       data-to={to}
       aria-label={texts.ticket(name, from, to)}
-      style={{ translate: `${x * scale}px ${spot.y * scale}px`, opacity: Math.min(1, progress * 6) }}
+      style={{ translate: `${x * scale}px ${y * scale}px`, opacity: Math.min(1, progress * 6) }}
       onClick={() => select({ kind: 'event', seq })}
     >
       <span>
-        {hasNumber ? <i className="figure-number">{number}</i> : null}
+        {number === null ? null : <i className="figure-number">{number}</i>}
         <b>{head}</b> {tail}
       </span>
       {body === '' ? null : <span>{body}</span>}

@@ -8,6 +8,7 @@ import type { CreationView, Leg, MessageLabel, Ticket } from '../../../protocol/
 import { motionMillis, useMotion } from '../../lesson/motion-clock.ts'
 import type { View } from '../../store/view.ts'
 import { followed, virtualNow } from '../../store/view.ts'
+import { lacksMajority } from '../etcd-state.ts'
 import { creationOf, LOOK_BACK_MILLIS, LOOK_BACK_PARTS, useLookBack } from '../followed-pod.ts'
 import { clamp } from '../layout/geometry.ts'
 import type { Ends } from './routes.ts'
@@ -52,7 +53,8 @@ export function travellersAt(
   const legOf = (seq: number): Leg | undefined => legs.find(({ ways }) => ways.some((way) => way.seq === seq))
   const timed = tickets.map((ticket) => {
     const leg = legOf(ticket.seq)
-    return leg === undefined ? ticket : { ...ticket, progress: shareOf(leg.from, leg.to, millis) }
+    if (leg !== undefined) return { ...ticket, progress: shareOf(leg.from, leg.to, millis) }
+    return lesson.phase === 'moving' ? ticket : { ...ticket, progress: 1 }
   })
   // Without numbers to mark the way, the last messages stay while the reader reads.
   const leg = legs.findLast(
@@ -104,8 +106,14 @@ function inFlight(
     .filter(({ level, sentAt, deliveredAt }) => level === 'story' && sentAt < now && now < deliveredAt)
     .map(({ seq, from, to, sentAt, deliveredAt, watchEvent, words, followed, lost }) => {
       const isInRaft = from in stage.members && to in stage.members
+      // Without a majority, the last member asks for votes for ever.
+      const isFutile = isInRaft && lacksMajority(stage)
       const isLabelled =
-        followed && !isBusy && (creation === null || creation.isOver || isInRaft) && labels++ < MAX_LABELS
+        followed &&
+        !isBusy &&
+        !isFutile &&
+        (creation === null || creation.isOver || isInRaft) &&
+        labels++ < MAX_LABELS
       const progress = shareOf(sentAt, deliveredAt, now)
       return {
         ...{ seq, from, to, progress, step: null, isEvent: watchEvent !== undefined },

@@ -80,8 +80,7 @@ export const architecture = {
   stepOf: (id: string) => `Step ${id} of 13`,
   before: 'Before step 1',
   after: 'After step 13',
-  stepZero:
-    'Earlier, at its start, each component asked what exists (list). Since then it keeps a line open for changes (watch).',
+  stepZero: 'When it started, each component asked what exists (list), then for all changes (watch).',
   steps: {
     'owner-write': (names: StepNames) => `${writer(names)} sends the ${names.owner} to kube-apiserver.`,
     'owner-store': ({ owner }: StepNames) => `etcd stores the ${owner}.`,

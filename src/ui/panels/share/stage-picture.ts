@@ -1,8 +1,9 @@
-// Exports the current view as a picture, without its buttons. For the map the picture has the visible part, for the sequence
-// everything. The file needs no other files.
+// Exports the current view as a picture, without its buttons. For the map the picture has the visible part, for the other
+// views everything. The file needs no other files.
 
 import type { Options } from 'modern-screenshot'
 import { domToBlob, domToForeignObjectSvg } from 'modern-screenshot'
+import { drawingOfFigure } from '../../architecture/drawing.ts'
 import { drawingOf, paintingOf } from '../../sequence/picture.ts'
 
 export type PictureFormat = 'svg' | 'png'
@@ -12,8 +13,9 @@ const SCALE = 2
 
 export async function pictureOfView(format: PictureFormat): Promise<Blob> {
   const sequence = document.querySelector('.sequence')
-  if (sequence === null) return await pictureOfStage(format)
-  const drawing = drawingOf(sequence, await fontsInUse())
+  const view = sequence ?? document.querySelector('.figure')
+  if (view === null) return await pictureOfStage(format)
+  const drawing = (sequence === null ? drawingOfFigure : drawingOf)(view, await fontsInUse())
   return format === 'png' ? await paintingOf(drawing, SCALE) : asFile(drawing)
 }
 

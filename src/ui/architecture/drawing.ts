@@ -1,0 +1,103 @@
+// Turns the figure on the screen into an SVG of plain shapes and real text, which a drawing program can edit and a slide can show.
+
+const NAMESPACE = 'http://www.w3.org/2000/svg'
+const STROKES = ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'opacity']
+
+function shape(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
+  const element = document.createElementNS(NAMESPACE, name)
+  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
+  return element
+}
+
+/** Drawing programs don't know the notation of mixed colours, so each colour is painted once and read back. */
+function plainColours(): (colour: string) => string {
+  const canvas = document.createElement('canvas').getContext('2d', { willReadFrequently: true })
+  return (colour) => {
+    if (canvas === null || !/^(color|rgb|okl)/.test(colour)) return colour
+    canvas.clearRect(0, 0, 1, 1)
+    canvas.fillStyle = colour
+    canvas.fillRect(0, 0, 1, 1)
+    const [red, green, blue, alpha = 0] = canvas.getImageData(0, 0, 1, 1).data
+    if (alpha === 0) return 'none'
+    return alpha === 255
+      ? `rgb(${red},${green},${blue})`
+      : `rgba(${red},${green},${blue},${(alpha / 255).toFixed(2)})`
+  }
+}
+
+/** The layer of an element: that of the nearest node, edge or overlay around it. */
+function layerOf(element: Element): number {
+  const holder = element.closest('.react-flow__node, .react-flow__edges > svg, .react-flow__viewport-portal')
+  return holder === null ? 0 : Number(getComputedStyle(holder).zIndex) || 0
+}
+
+/** @param fonts `@font-face` rules with the font files inside */
+export function drawingOfFigure(figure: Element, fonts: string): SVGSVGElement {
+  const { left, top, width, height } = figure.getBoundingClientRect()
+  const plain = plainColours()
+
+  function boxOf(element: Element, style: CSSStyleDeclaration): readonly SVGElement[] {
+    const box = element.getBoundingClientRect()
+    const border = Number.parseFloat(style.borderTopWidth)
+    const [fill, stroke] = [plain(style.backgroundColor), border > 0 ? plain(style.borderTopColor) : 'none']
+    if (fill === 'none' && stroke === 'none') return []
+    const radius = style.borderBottomRightRadius
+    const rx = Math.min(box.height / 2, radius.endsWith('%') ? box.height : Number.parseFloat(radius))
+    const dashes = style.borderTopStyle === 'dashed' ? { 'stroke-dasharray': '4 3' } : {}
+    const place = { x: box.left - left, y: box.top - top, width: box.width, height: box.height, rx }
+    return [shape('rect', { ...place, fill, stroke, 'stroke-width': border, ...dashes })]
+  }
+
+  function textsOf(element: Element, style: CSSStyleDeclaration): readonly SVGElement[] {
+    const range = document.createRange()
+    const font = {
+      'font-family': style.fontFamily,
+      'font-size': style.fontSize,
+      'font-weight': style.fontWeight,
+    }
+    return [...element.childNodes].flatMap((node) => {
+      if (!(node instanceof Text) || node.data.trim() === '') return []
+      range.setStart(node, node.data.length - node.data.trimStart().length)
+      range.setEnd(node, node.data.trimEnd().length)
+      const box = range.getBoundingClientRect()
+      // Inter's baseline lies at four fifths of its line.
+      const text = shape('text', {
+        x: box.left - left,
+        y: box.top - top + box.height * 0.8,
+        fill: plain(style.color),
+        ...font,
+      })
+      text.textContent = node.data.trim()
+      return [text]
+    })
+  }
+
+  function outlineOf(element: SVGGeometryElement, style: CSSStyleDeclaration): readonly SVGElement[] {
+    const { a, b, c, d, e, f } = element.getScreenCTM() ?? new DOMMatrix()
+    const geometry = ['d', 'cx', 'cy', 'r', 'pathLength'].flatMap((name) => {
+      const value = element.getAttribute(name)
+      return value === null ? [] : [[name, value]]
+    })
+    const looks = STROKES.map((name) => [name, plain(style.getPropertyValue(name))])
+    const transform = `matrix(${[a, b, c, d, e - left, f - top].join(' ')})`
+    return [shape(element.localName, { ...Object.fromEntries([...geometry, ...looks]), transform })]
+  }
+
+  const shapes = [...figure.querySelectorAll('*')]
+    .filter((element) => element.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+    .map((element) => ({ element, layer: layerOf(element) }))
+    .sort((one, other) => one.layer - other.layer)
+    .flatMap(({ element }) => {
+      const style = getComputedStyle(element)
+      if (element instanceof SVGGeometryElement) return outlineOf(element, style)
+      return [...boxOf(element, style), ...textsOf(element, style)]
+    })
+  const picture = document.createElementNS(NAMESPACE, 'svg')
+  for (const [name, value] of Object.entries({ width, height, viewBox: `0 0 ${width} ${height}` }))
+    picture.setAttribute(name, String(value))
+  const faces = shape('style', {})
+  faces.textContent = fonts
+  const paper = plain(getComputedStyle(figure.parentElement ?? figure).backgroundColor)
+  picture.append(faces, shape('rect', { width, height, fill: paper }), ...shapes)
+  return picture
+}
