@@ -15,44 +15,39 @@ const lesson = (name: string): LessonSummary => ({
 const lessons = [lesson('one'), lesson('two'), lesson('three')]
 const done = { at: 'opening', done: true }
 
-test.each<[string, Omit<Progress, 'won'>, string, string, number]>([
-  ['somebody new begins the first lesson', { lessons: {}, last: null }, 'begin', 'one', 1],
+test.each<[string, Omit<Progress, 'won'>, string, string]>([
+  ['somebody new begins the first lesson', { lessons: {}, last: null }, 'begin', 'one'],
   [
     'who left a lesson half way goes on there',
     { lessons: { one: done, two: { at: 'middle', done: false } }, last: 'two' },
     'continue',
     'two',
-    2,
   ],
   [
     'who looks back into a lesson that he has done is not held there',
     { lessons: { one: { at: 'last', done: true } }, last: 'one' },
     'next',
     'two',
-    1,
   ],
-  ['after a lesson comes the next one', { lessons: { two: done }, last: 'two' }, 'next', 'three', 1],
+  ['after a lesson comes the next one', { lessons: { two: done }, last: 'two' }, 'next', 'three'],
   [
     'what was left out comes after the last one',
     { lessons: { two: done, three: done }, last: 'three' },
     'next',
     'one',
-    1,
   ],
   [
     'a beat that is no more counts as the first',
     { lessons: { one: { at: 'gone', done: false } }, last: 'one' },
     'begin',
     'one',
-    1,
   ],
   [
     'who has done all may begin again',
     { lessons: { one: done, two: done, three: done }, last: 'three' },
     'again',
     'one',
-    1,
   ],
-])('%s', (_name, progress, kind, name, beat) => {
-  expect(invitationOf(lessons, { ...progress, won: [] })).toEqual({ kind, lesson: lesson(name), beat })
+])('%s', (_name, progress, kind, name) => {
+  expect(invitationOf(lessons, { ...progress, won: [] })).toEqual({ kind, lesson: lesson(name) })
 })

@@ -5,8 +5,6 @@ import type { LessonSummary } from './lesson-summary.ts'
 
 export interface Invitation {
   readonly lesson: LessonSummary
-  /** The beat to continue at, from 1. */
-  readonly beat: number
   /** `again`: the reader has finished all lessons. */
   readonly kind: 'begin' | 'continue' | 'next' | 'again'
 }
@@ -23,18 +21,14 @@ export const minutesLeft = (minutes: number, beat: number, beats: number): numbe
 
 export function invitationOf(lessons: readonly LessonSummary[], progress: Progress): Invitation | null {
   const isDone = ({ name }: LessonSummary): boolean => progress.lessons[name]?.done === true
+  const isBegun = (lesson: LessonSummary): boolean => beatReached(lesson, progress) > 1
   const place = lessons.findIndex(({ name }) => name === progress.last)
   const last = lessons[place]
-  if (last !== undefined && !isDone(last)) {
-    const beat = beatReached(last, progress)
-    return { lesson: last, beat, kind: beat > 1 ? 'continue' : 'begin' }
-  }
+  if (last !== undefined && !isDone(last)) return { lesson: last, kind: isBegun(last) ? 'continue' : 'begin' }
   const open =
     lessons.slice(place + 1).find((lesson) => !isDone(lesson)) ?? lessons.find((lesson) => !isDone(lesson))
-  if (open !== undefined) {
-    const beat = beatReached(open, progress)
-    return { lesson: open, beat, kind: beat > 1 ? 'continue' : last === undefined ? 'begin' : 'next' }
-  }
+  if (open !== undefined)
+    return { lesson: open, kind: isBegun(open) ? 'continue' : last === undefined ? 'begin' : 'next' }
   const first = lessons[0]
-  return first === undefined ? null : { lesson: first, beat: 1, kind: 'again' }
+  return first === undefined ? null : { lesson: first, kind: 'again' }
 }
