@@ -52,8 +52,8 @@ export interface ScenarioView extends ScenarioSummary {
     /** True if the members of etcd run on the control plane machines. */
     readonly stacked?: boolean | undefined
   }
-  /** Pods are as wide as their share of the machine's CPU. `choice`: only while the scheduler compares machines. */
-  readonly toScale?: 'always' | 'choice' | undefined
+  /** True if Pods on the Map are as wide as their share of the machine's CPU. */
+  readonly toScale?: boolean | undefined
   readonly chapters: readonly ChapterText[]
   readonly beats: readonly BeatText[]
   /** True if its milestones are the numbered steps of a Pod's creation. */

@@ -41,7 +41,6 @@ prepare:
       - pods: { prefix: blog, phase: Running, ready: true }
       - pods: { prefix: shop, phase: Running, ready: true }
       - pods: { prefix: report, phase: Running, ready: true }
-toScale: always
 chapters:
   - id: watching
     title: { en: Everyone watches kube-apiserver, zh-CN: 每个组件都监听 kube-apiserver }

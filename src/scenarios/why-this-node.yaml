@@ -31,7 +31,7 @@ prepare:
                   resources: { requests: { cpu: 1800m } }
   - until:
       - pods: { prefix: report-, phase: Running, ready: true, count: 2 }
-toScale: always
+toScale: true
 chapters:
   - id: idle
     title: { en: Next to nothing to do, zh-CN: 几乎没活干 }

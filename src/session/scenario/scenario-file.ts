@@ -335,12 +335,8 @@ const scenarioFile = z
       .optional(list(name))
       .check(z.describe('What matters before anything happens, as in a milestone. Absent: everything.')),
     toScale: z
-      .optional(z.enum(['always', 'choice']))
-      .check(
-        z.describe(
-          'For lessons about room: Pods are as wide as their share of the CPU. `choice`: only in beats that look at the scheduler and several machines.',
-        ),
-      ),
+      .optional(z.boolean())
+      .check(z.describe('For lessons about room: Pods on the Map are as wide as their share of the CPU.')),
     chapters: z
       ._default(z.array(chapter).check(z.maxLength(64)), [])
       .check(z.describe('Absent: it teaches nothing, and is for free play.')),

@@ -39,7 +39,7 @@ const LOW: Sizes = {
   ...USUAL,
   ...{ pad: 10, line: 36, hang: 14, head: 34, foot: 14, band: 34, lane: 22 },
 }
-/** The picture of the start page, where no program stands between the line and the machines. */
+/** A phone's low picture, where no program stands between the line and the machines. */
 const SMALLEST: Sizes = { ...LARGE, pad: 10, line: 42, hang: 16 }
 const LEAST_MACHINE = 118
 const SMALL = 400
@@ -140,7 +140,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
     bands -
     street -
     floor
-  // In the small picture of the start page, visitors matter more than the insides of Pods.
+  // In a low picture, visitors matter more than the insides of Pods.
   const usual = scene.height < SMALL ? LEAST_IN_SMALL : LEAST_MACHINE
   const most = mostMachine(scene, usual)
   const least = Math.min(

@@ -24,7 +24,7 @@ export interface Scene {
   /** The space, in pixels. */
   readonly width: number
   readonly height: number
-  /** For a projector, a phone or the small picture of the start page: fewer things, and words of at least 16 pixels. */
+  /** For a projector or a phone: fewer things, and words of at least 16 pixels. */
   readonly large: boolean
   readonly guests: Guests
   readonly introduced: Introduced

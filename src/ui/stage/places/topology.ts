@@ -194,13 +194,13 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
   }
 })
 
-function needsIn(view: View, whole: boolean, key: string): Needs {
+function needsIn(view: View, isLab: boolean, key: string): Needs {
   const lesson = followed(view)
   if (view.practice !== null) return PRACTICE
   // On the reader's own way from a lesson, its Pods keep their size.
   if (lesson === null) return view.lesson === null ? ALL : { ...ALL, seats: view.lesson.seats }
   const needs = needsOf(lesson, key)
-  return whole ? { ...ALL, seats: needs.seats } : needs
+  return isLab ? { ...ALL, seats: needs.seats } : needs
 }
 
 const textOf = (needs: Needs): string => JSON.stringify(needs)
@@ -235,11 +235,6 @@ function servicesIn(view: View, chosen: string | null): readonly string[] {
   return own.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)).slice(0, MOST_BANDS)
 }
 
-/** The scheduler compares the machines in this beat. */
-const compares = (look: readonly string[]): boolean =>
-  look.some((name) => name.startsWith('kube-scheduler')) &&
-  (look.includes('nodes') || look.filter((name) => name.startsWith('node-')).length > 1)
-
 /** The machine through which the present visitors come in. Null: there are none, or they come in everywhere. */
 function entranceIn({ views }: View): string | null {
   const entrances = new Set((views.visits?.journeys ?? []).map(({ entrance }) => entrance))
@@ -262,10 +257,8 @@ export function usePlan(width: number, height: number): Plan {
   const hidesDocker = useHidesDocker()
   const fleet = useView((view) => view.fleet?.names)
   const present = useMode((mode) => mode.present)
-  const whole = useMode((mode) => mode.lab)
-  const needs = useView((view) => {
-    return textOf(needsIn(view, whole, key))
-  })
+  const isLab = useMode((mode) => mode.lab)
+  const needs = useView((view) => textOf(needsIn(view, isLab, key)))
   const isPractising = useView((view) => view.practice !== null)
   const chosen = useSelection(({ selected }) =>
     selected?.kind === 'object' && selected.key.startsWith('services/') ? selected.key.slice(9) : null,
@@ -276,11 +269,7 @@ export function usePlan(width: number, height: number): Plan {
     visitedNow(view).some((name) => view.views.visits?.services[name]?.machines === null),
   )
   const entrance = useView(entranceIn)
-  const isToScale = useView(
-    (view) =>
-      view.scenario?.toScale === 'always' ||
-      (view.scenario?.toScale === 'choice' && compares(followed(view)?.look ?? [])),
-  )
+  const isToScale = useView((view) => view.scenario?.toScale === true)
   const large = present || width < NARROW
   return useMemo(() => {
     const given = JSON.parse(needs) as Needs
