@@ -1,4 +1,4 @@
-// Records the living picture of the start page for the READMEs: ten seconds in which two shops sell, and then the power fails.
+// Records the start page for the READMEs: the 13 steps, and then a Pod that stops because etcd has lost its majority.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import type { Page } from '@playwright/test'
@@ -7,9 +7,8 @@ import { PNG } from 'pngjs'
 
 const { applyPalette, GIFEncoder, quantize } = gifenc
 
-const SECONDS = 10
-/** Seconds in which the question stands, at the end. */
-const ASKED_SECONDS = 4
+/** The steps play this much faster than on the page. */
+const SPEED = 2.5
 const FRAMES_A_SECOND = 8
 /** One colour of the palette stands for "as before". */
 const COLOURS = 255
@@ -27,10 +26,35 @@ interface Picture {
   readonly pixels: Uint8Array
 }
 
+/** Presses what a reader would. It goes by roles and states, so it works in both languages. */
+async function play(page: Page): Promise<void> {
+  const create = page.locator('[data-action="create"]')
+  const power = (machine: string): Promise<void> => page.getByRole('switch', { name: machine }).click()
+  const rest = (seconds: number): Promise<void> => page.waitForTimeout(seconds * 1000)
+  const shown = (selector: string): Promise<void> =>
+    page.locator(selector).waitFor({ state: 'attached', timeout: 120_000 })
+  await create.click()
+  await shown('[data-step="1"]')
+  await page.evaluate(`window.vitrine.play(${SPEED})`)
+  await shown('.save-figure')
+  await rest(2)
+  await power('etcd-2')
+  await rest(0.8)
+  await power('etcd-3')
+  await rest(0.8)
+  await create.click()
+  await shown('.step-line[data-state="stopped"]')
+  await rest(2.5)
+  await power('etcd-2')
+  await shown('[data-step="3"][data-seq]')
+  await rest(1)
+}
+
 /** @param page shows the start page */
 export async function recordLivingPicture(page: Page, file: string): Promise<void> {
-  const box = await page.locator('.miniature').boundingBox()
-  if (box === null) throw new Error('The start page has no living picture.')
+  await page.evaluate('window.vitrine.ready')
+  const box = await page.locator('.live-figure').boundingBox()
+  if (box === null) throw new Error('The start page has no figure.')
   const client = await page.context().newCDPSession(page)
   const frames: Frame[] = []
   client.on('Page.screencastFrame', ({ data, metadata, sessionId }) => {
@@ -39,13 +63,12 @@ export async function recordLivingPicture(page: Page, file: string): Promise<voi
     client.send('Page.screencastFrameAck', { sessionId }).catch(() => undefined)
   })
   await client.send('Page.startScreencast', { format: 'png' })
-  await page.locator('.miniature [data-asks="true"]').waitFor({ timeout: 60_000 })
-  await page.waitForTimeout(ASKED_SECONDS * 1000)
+  await play(page)
   await client.send('Page.stopScreencast')
-  const end = frames.at(-1)?.at ?? 0
+  const [start, end] = [frames[0]?.at ?? 0, frames.at(-1)?.at ?? 0]
   const moments = Array.from(
-    { length: SECONDS * FRAMES_A_SECOND },
-    (_, index) => end - SECONDS + (index + 1) / FRAMES_A_SECOND,
+    { length: Math.ceil((end - start) * FRAMES_A_SECOND) },
+    (_, index) => start + index / FRAMES_A_SECOND,
   )
   const pictures = moments.flatMap((at) => {
     const frame = frames.findLast((one) => one.at <= at) ?? frames[0]
@@ -72,10 +95,10 @@ function cut(
 /** Stores of each picture only what differs from the one before. */
 function encode(pictures: readonly Picture[]): Uint8Array {
   const gif = GIFEncoder()
-  const [first, last] = [pictures[0], pictures.at(-1)]
-  if (first === undefined || last === undefined) throw new Error('Nothing was recorded.')
-  // Calm and dark machines together have all colours.
-  const palette = quantize(new Uint8Array([...first.pixels, ...last.pixels]), COLOURS)
+  if (pictures.length === 0) throw new Error('Nothing was recorded.')
+  // Numbers, tickets and dark machines come at different times, so the palette is made of pictures from all along.
+  const samples = pictures.filter((_picture, index) => index % Math.ceil(pictures.length / 12) === 0)
+  const palette = quantize(new Uint8Array(Buffer.concat(samples.map(({ pixels }) => pixels))), COLOURS)
   const transparentIndex = palette.length
   const colours = [...palette, [0, 0, 0]]
   let before: Uint8Array | null = null

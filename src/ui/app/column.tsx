@@ -3,12 +3,14 @@
 
 import { lazy, Suspense } from 'react'
 import { CreationPanel } from '../architecture/creation-panel.tsx'
+import { useCreation } from '../architecture/followed-pod.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { ChallengeCard } from '../lesson/challenge-card.tsx'
 import { LessonColumn } from '../lesson/lesson-column.tsx'
 import { panels } from '../panels/index.ts'
 import { useHasNight, usePractice } from '../store/exercise.ts'
 import { comeBack, useFollowed } from '../store/lesson.ts'
+import { useMode } from '../store/mode.ts'
 import { select, useSelection } from '../store/selection.ts'
 import { useShownView } from '../store/shown-view.ts'
 import { isInPast, useView } from '../store/view.ts'
@@ -88,6 +90,9 @@ function OwnWay() {
   const { app } = useTexts()
   const lesson = useView((view) => view.lesson)
   const isArchitecture = useShownView() === 'architecture'
+  // In front of a class, the followed Pod's line is all that there is room for.
+  const isFollowing = useCreation() !== null
+  const isBand = useMode(({ present }) => present) && isArchitecture && isFollowing
   return (
     <>
       {lesson === null ? null : (
@@ -97,9 +102,11 @@ function OwnWay() {
       )}
       {lesson?.challenge == null ? null : <ChallengeCard challenge={lesson.challenge} />}
       {isArchitecture ? <CreationPanel /> : null}
-      <Suspense fallback={null}>
-        <NarratorColumn />
-      </Suspense>
+      {isBand ? null : (
+        <Suspense fallback={null}>
+          <NarratorColumn />
+        </Suspense>
+      )}
     </>
   )
 }

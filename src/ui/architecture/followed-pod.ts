@@ -17,10 +17,16 @@ export const creationOf = (view: View): CreationView | null =>
 
 export const useCreation = (): CreationView | null => useView(creationOf)
 
+/** True while the scheduler's table is the newest thing, also if no node fits. */
+export const isDeciding = (creation: CreationView | null): boolean =>
+  creation?.steps.at(-1)?.id === '8' && (creation.stop?.step ?? '8') === '8'
+
 /** The step after the newest one. Null if none will follow, or if the newest one isn't done. */
-export function upcomingStep({ steps, plan, isOver }: CreationView): StepId | null {
+export function upcomingStep({ steps, plan, isOver, stop }: CreationView): StepId | null {
   const last = steps.at(-1)
-  return last === undefined || last.seq === null || isOver ? null : (plan[plan.indexOf(last.id) + 1] ?? null)
+  return last === undefined || last.seq === null || isOver || stop !== null
+    ? null
+    : (plan[plan.indexOf(last.id) + 1] ?? null)
 }
 
 /** The parts of step 0. Each takes `LOOK_BACK_MILLIS` on the screen. */

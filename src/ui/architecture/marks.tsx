@@ -10,7 +10,7 @@ import { useTexts } from '../i18n/use-texts.ts'
 import type { View } from '../store/view.ts'
 import { followed, useView } from '../store/view.ts'
 import { firstFitting } from './fit-text.ts'
-import { creationOf, upcomingStep, useCreation, useLookBack } from './followed-pod.ts'
+import { creationOf, isDeciding, upcomingStep, useCreation, useLookBack } from './followed-pod.ts'
 import { sheetsIn } from './layout/etcd.ts'
 import type { Figure, Wire } from './layout/figure.ts'
 import { MARK, MIN_NUMBERED_HEIGHT, requestWire, watchWire } from './layout/figure.ts'
@@ -25,7 +25,7 @@ export function stateOfStep(creation: CreationView, id: StepId): StepState {
   if (stop?.step === id) return 'stopped'
   if (id === steps.at(-1)?.id && stop === null && !isOver) return 'now'
   if (steps.some((step) => step.id === id)) return 'done'
-  return id === upcomingStep(creation) && stop === null ? 'next' : 'later'
+  return id === upcomingStep(creation) ? 'next' : 'later'
 }
 
 /** The name of a step for screen readers. Those without a number are named by their place in the loop. */
@@ -112,7 +112,7 @@ function placeOf(
       return onWire(word === 'list' ? requestWire(to) : watchWire(to))
     case 'act': {
       const box = boxOf(to)
-      const hasTable = id === '8' && creation.steps.at(-1)?.id === '8'
+      const hasTable = id === '8' && isDeciding(creation)
       return box === undefined || !isNumbered(id) ? null : { at: spotInside(box, hasTable) }
     }
     case 'store': {

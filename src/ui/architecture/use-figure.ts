@@ -7,7 +7,7 @@ import { rememberLast } from '../store/remember-last.ts'
 import type { View } from '../store/view.ts'
 import { followed, useView } from '../store/view.ts'
 import { isElecting } from './etcd-state.ts'
-import { creationOf } from './followed-pod.ts'
+import { creationOf, isDeciding } from './followed-pod.ts'
 import type { Figure, MasterScene, Scene } from './layout/figure.ts'
 import { layOut, nodesToDraw } from './layout/index.ts'
 
@@ -52,7 +52,7 @@ const machinesOf = rememberLast((hosts: StageView['hosts'], processes: StageView
 
 function subjectOf(view: View): Scene['subject'] {
   const lesson = followed(view)
-  if (creationOf(view)?.steps.at(-1)?.id === '8') return 'scheduler'
+  if (isDeciding(creationOf(view))) return 'scheduler'
   const isTaught = lesson !== null && view.scenario?.teachesSteps !== true && lesson.look.includes('etcd')
   return isTaught || isElecting(view.stage) ? 'etcd' : null
 }

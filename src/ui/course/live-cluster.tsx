@@ -79,6 +79,8 @@ function MainButton() {
   const isPlaying = useView(({ clock }) => clock.playing)
   const action = isSending ? 'creating' : !isOnItsWay ? 'create' : isPlaying ? 'pause' : 'goOn'
   const press = (): void => {
+    // In a narrow window the figure stands below the button.
+    if (action === 'create') document.querySelector('.live-figure')?.scrollIntoView({ block: 'nearest' })
     if (action === 'create') return void createPod()
     if (action === 'pause') return request('pause')
     if (action !== 'goOn') return

@@ -1,11 +1,10 @@
 // etcd: its members with their switches, and the records that they hold together.
 
 import type { CSSProperties, ReactNode } from 'react'
-import type { CreationObject, CreationView } from '../../../protocol/views.ts'
+import type { CreationObject, CreationView, ProposalView } from '../../../protocol/views.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { isSystem } from '../../stage/pods/system-pods.ts'
 import { StageItem } from '../../stage/stage-item.tsx'
-import { copyState, useNewestWrite } from '../../stage/things/newest-write.ts'
 import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
 import { isElecting, lacksMajority, runningMembers } from '../etcd-state.ts'
@@ -56,13 +55,23 @@ export function Member({ box: { id, rect } }: BoxProps) {
   )
 }
 
+/** The newest write of an object. A new leader's first entry is no such write. */
+const useNewestRecord = (): ProposalView | undefined =>
+  useView(
+    ({ stage }) =>
+      Object.values(stage.proposals)
+        .filter(({ record }) => record !== null)
+        .sort((a, b) => b.index - a.index)[0],
+  )
+
 function MemberLog({ id }: { readonly id: string }) {
   const { stage: texts, architecture } = useTexts()
   const member = useView(({ stage }) => stage.members[id])
   const isElection = useView(({ stage }) => isElecting(stage))
-  const write = useNewestWrite()
+  const write = useNewestRecord()
   if (member === undefined) return null
-  const state = write === undefined ? 'absent' : copyState(write, member, [])
+  const hasIt = write !== undefined && (member.commit >= write.index || write.copies[id]?.savedAt != null)
+  const copy = write === undefined ? '' : architecture.copy[hasIt ? 'has' : 'lacks']
   const vote =
     member.role === 'candidate'
       ? architecture.ownVote
@@ -72,13 +81,7 @@ function MemberLog({ id }: { readonly id: string }) {
   return (
     <>
       <span>{texts.term(member.term)}</span>
-      <span>
-        {isElection
-          ? vote
-          : architecture.copy[
-              state === 'absent' || state === 'writing' || state === 'waiting' ? 'lacks' : 'has'
-            ]}
-      </span>
+      <span>{isElection ? vote : copy}</span>
     </>
   )
 }
@@ -163,7 +166,7 @@ function OtherRecords({ area, place }: { readonly area: Rect; readonly place: Re
     ({ stage, fleet }) =>
       fleet?.pods ?? Object.values(stage.pods).filter((pod) => pod.recorded && !isSystem(pod)).length,
   )
-  const write = useNewestWrite()
+  const write = useNewestRecord()
   const isTaught = useView((view) => followed(view)?.look.includes('etcd') === true)
   const newest = isTaught && write?.record != null ? [[texts.newestWrite, write.record.kind] as const] : []
   const kinds = [...newest, [texts.nodeRecords, String(nodes)], [texts.podRecords, String(pods)]] as const

@@ -11,7 +11,7 @@ import { StageItem } from '../../stage/stage-item.tsx'
 import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
 import { firstFitting, nameForms, widthOf } from '../fit-text.ts'
-import { creationOf, useCreation } from '../followed-pod.ts'
+import { creationOf, isDeciding, useCreation } from '../followed-pod.ts'
 import { KUBECTL, MIN_NUMBERED_HEIGHT } from '../layout/figure.ts'
 import type { Rect } from '../layout/geometry.ts'
 import { useActMark } from '../marks.tsx'
@@ -223,7 +223,7 @@ export function Client({ box }: BoxProps) {
     work: work === null ? marked : { tone: 'now', texts: [work[language]] },
   })
   const decision =
-    creation?.steps.at(-1)?.id === '8' && mark === '8' && rect.height >= 100 ? creation.decision : null
+    isDeciding(creation) && mark === '8' && rect.height >= 100 ? (creation?.decision ?? null) : null
   const isBare = mark !== null && rect.height < MIN_NUMBERED_HEIGHT
   return (
     <StageItem

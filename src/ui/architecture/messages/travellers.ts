@@ -102,25 +102,29 @@ function inFlight(
   const isBusy =
     creation !== null && !creation.isOver && creation.stop === null && creation.wait !== 'election'
   let labels = 0
-  return flights
-    .filter(({ level, sentAt, deliveredAt }) => level === 'story' && sentAt < now && now < deliveredAt)
-    .map(({ seq, from, to, sentAt, deliveredAt, watchEvent, words, followed, lost }) => {
-      const isInRaft = from in stage.members && to in stage.members
-      // Without a majority, the last member asks for votes for ever.
-      const isFutile = isInRaft && lacksMajority(stage)
-      const isLabelled =
-        followed &&
-        !isBusy &&
-        !isFutile &&
-        (creation === null || creation.isOver || isInRaft) &&
-        labels++ < MAX_LABELS
-      const progress = shareOf(sentAt, deliveredAt, now)
-      return {
-        ...{ seq, from, to, progress, step: null, isEvent: watchEvent !== undefined },
-        label: isLabelled ? (watchEvent ?? words) : null,
-        look: !isLabelled ? 'other' : lost && progress > 0.6 ? 'stranded' : 'notes',
-      }
-    })
+  return (
+    flights
+      .filter(({ level, sentAt, deliveredAt }) => level === 'story' && sentAt < now && now < deliveredAt)
+      .map(({ seq, from, to, sentAt, deliveredAt, watchEvent, words, followed, lost }) => {
+        const isInRaft = from in stage.members && to in stage.members
+        // Without a majority, the last member asks for votes for ever.
+        const isFutile = isInRaft && lacksMajority(stage)
+        const isLabelled =
+          followed &&
+          !isBusy &&
+          !isFutile &&
+          (creation === null || creation.isOver || isInRaft) &&
+          labels++ < MAX_LABELS
+        const progress = shareOf(sentAt, deliveredAt, now)
+        return {
+          ...{ seq, from, to, progress, step: null, isEvent: watchEvent !== undefined },
+          label: isLabelled ? (watchEvent ?? words) : null,
+          look: !isLabelled ? 'other' : lost && progress > 0.6 ? 'stranded' : 'notes',
+        } satisfies Traveller
+      })
+      // Between the members, dots would run over the records.
+      .filter(({ from, to, look }) => look !== 'other' || !(from in stage.members && to in stage.members))
+  )
 }
 
 const partAt = (millis: number): number =>
