@@ -53,7 +53,7 @@ test('axe finds nothing in the inspector, whatever it shows', { tag: '@rare' }, 
   const { texts, stage, column } = vitrine
   await vitrine.openTab(texts.events.title)
   const pod = stage.getByRole('button', { name: /^Pod web-/ })
-  const workload = stage.getByRole('button', { name: /^ReplicaSet web/ })
+  const workload = vitrine.thing(texts.architecture.record('ReplicaSet', 'web'))
   const event = page
     .getByRole('row')
     .filter({ hasText: texts.events.milestone('13.3') })
@@ -88,6 +88,8 @@ test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed',
   }
   await vitrine.kubectl('kubectl get nodes')
   await expectAccessible(page, '.terminal-strip')
+  // The output lies over the nodes.
+  await vitrine.button(texts.kubectl.foldOutput).click()
   await vitrine.clickThing('node-1', 'right')
   await expect(page.getByRole('menu')).toBeVisible()
   await expectAccessible(page, '[role="menu"]')
@@ -181,39 +183,52 @@ test('on a phone what is looked into takes the place of the lesson, and a questi
   await expect(options.first()).toBeInViewport({ ratio: 1 })
 })
 
-test('who asked for less motion sees the end of each beat, still, and the ways of what changed it', {
-  tag: '@rare',
-}, async ({ page, open }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  const vitrine = await open()
-  const beats = (await vitrine.state()).lesson?.beats ?? 0
-  for (let beat = 1; beat < beats; ) {
-    const { millis, ways, pictures } = await page.evaluate(async () => {
-      const started = performance.now()
-      await window.vitrine!.next()
-      const length = performance.now() - started
-      const seen = new Set<string>()
-      for (let frame = 0; frame < 12; frame++) {
-        await new Promise(requestAnimationFrame)
-        const parts = document.querySelectorAll('.react-flow__viewport, .leg, .leg circle, .pod-place')
-        seen.add(
-          [...parts].map((part) => part.outerHTML.replace(/>.*/s, '').replace(/opacity: [\d.]+/, '')).join(),
-        )
-      }
-      const done = document.querySelectorAll(
-        '.leg[data-state="done"], .leg[data-state="lost"], .trial-verdict',
-      )
-      return { millis: length, ways: done.length, pictures: seen.size }
-    })
-    const { lesson } = await vitrine.state()
-    expect(lesson?.waiting).toBe(true)
-    expect(pictures, `beat ${lesson?.beat}: nothing moves`).toBe(1)
-    if (lesson?.beat === beat) continue
-    beat = lesson?.beat ?? beats
-    expect(ways, `beat ${beat}: what travelled`).toBeGreaterThan(0)
-    expect(millis).toBeLessThan(2_000)
-  }
-})
+/** For each view: the parts that could move, and the parts that show what has travelled. */
+const drawings = {
+  architecture: {
+    moving: '.react-flow__viewport, .figure-ticket, .figure-trail > *, .figure-mark',
+    travelled: '.figure-ticket, .figure-mark[data-state="now"]',
+  },
+  map: {
+    moving: '.react-flow__viewport, .leg, .leg circle, .pod-place',
+    travelled: '.leg[data-state="done"], .leg[data-state="lost"], .trial-verdict',
+  },
+}
+
+for (const [view, drawing] of Object.entries(drawings))
+  test(`who asked for less motion sees the end of each beat, still, and the ways of what changed it (${view})`, {
+    tag: '@rare',
+  }, async ({ page, open }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    const vitrine = await open({ query: { view } })
+    const beats = (await vitrine.state()).lesson?.beats ?? 0
+    for (let beat = 1; beat < beats; ) {
+      const { millis, ways, pictures } = await page.evaluate(async ({ moving, travelled }) => {
+        const started = performance.now()
+        await window.vitrine!.next()
+        const length = performance.now() - started
+        const seen = new Set<string>()
+        for (let frame = 0; frame < 12; frame++) {
+          await new Promise(requestAnimationFrame)
+          const parts = document.querySelectorAll(moving)
+          seen.add(
+            [...parts]
+              .map((part) => part.outerHTML.replace(/>.*/s, '').replace(/opacity: [\d.]+/, ''))
+              .join(),
+          )
+        }
+        const done = document.querySelectorAll(travelled)
+        return { millis: length, ways: done.length, pictures: seen.size }
+      }, drawing)
+      const { lesson } = await vitrine.state()
+      expect(lesson?.waiting).toBe(true)
+      expect(pictures, `beat ${lesson?.beat}: nothing moves`).toBe(1)
+      if (lesson?.beat === beat) continue
+      beat = lesson?.beat ?? beats
+      expect(ways, `beat ${beat}: what travelled`).toBeGreaterThan(0)
+      expect(millis).toBeLessThan(2_000)
+    }
+  })
 
 test('the live transcript says in words what the picture shows', async ({ open }) => {
   const vitrine = await open()

@@ -28,7 +28,8 @@ test('somebody new begins the first lesson, and later goes on where he left it',
   const { course, lesson, app } = en
   const title = 'Docker works. Why Kubernetes?'
   const begin = page.getByRole('link', { name: course.invite.begin(title) })
-  const minutes = Number(/\d+/.exec(await begin.innerText())?.[0])
+  const onShelf = page.getByRole('listitem').getByRole('link', { name: title }).locator('.shelf-state')
+  const minutes = Number(/\d+/.exec(await onShelf.innerText())?.[0])
   await begin.click()
   await page.getByRole('button', { name: /^3: / }).click()
   const beats = await page.getByRole('navigation').getByRole('listitem').count()
@@ -36,7 +37,7 @@ test('somebody new begins the first lesson, and later goes on where he left it',
 
   await page.getByRole('link', { name: app.name, exact: true }).click()
   const goOn = page.getByRole('link', { name: course.invite.continue(title) })
-  await expect(goOn).toContainText(course.left(minutesLeft(minutes, 3, beats)))
+  await expect(onShelf).toHaveText(course.left(minutesLeft(minutes, 3, beats)))
   await goOn.click()
   await standsAt(page, 3, beats)
   await expect(page.getByRole('button', { name: lesson.playByItself })).toBeVisible()

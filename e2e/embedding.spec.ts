@@ -8,7 +8,7 @@ import { expect, test, watchFaults } from './vitrine-page.ts'
 
 test('kubectl answers its output, and the page shows what it did', async ({ open }) => {
   const vitrine = await open()
-  const { page, stage } = vitrine
+  const { page, texts } = vitrine
   const nodes = await page.evaluate(() => window.vitrine!.kubectl('get nodes'))
   expect(nodes).toMatchObject({ stderr: '', exitCode: 0 })
   expect(nodes.stdout).toMatch(
@@ -24,7 +24,7 @@ test('kubectl answers its output, and the page shows what it did', async ({ open
   const created = await page.evaluate(() => window.vitrine!.kubectl('run hello --image=nginx'))
   expect(created).toEqual({ stdout: 'pod/hello created\n', stderr: '', exitCode: 0 })
   // The promise resolves when the page shows the result.
-  expect(await stage.getByRole('button', { name: /^Pod hello/ }).count()).toBe(1)
+  expect(await vitrine.thing(texts.architecture.record('Pod', 'hello')).count()).toBe(1)
 })
 
 test('what moves time or the lesson resolves when the page shows its result', { tag: '@rare' }, async ({
@@ -152,7 +152,8 @@ test('?present=1 shows stage and lesson, larger; ?embed=1 them alone', { tag: '@
 test('the line of the Share panel puts the lesson into a page of another site, also where storage is refused', {
   tag: '@rare',
 }, async ({ open, browser, baseURL }) => {
-  const vitrine = await open({ query: { step: '5', present: '1' } })
+  // No question follows this step.
+  const vitrine = await open({ query: { step: '4', present: '1' } })
   const { page, texts } = vitrine
   const { beat } = (await vitrine.state()).lesson ?? {}
   await vitrine.button(texts.app.endPresent).click()
@@ -177,7 +178,7 @@ test('the line of the Share panel puts the lesson into a page of another site, a
   })
   await other.goto(address)
   const frame = other.frameLocator('iframe')
-  await expect(frame.getByRole('region', { name: texts.stage.stage, exact: true })).toBeVisible()
+  await expect(frame.getByRole('region', { name: texts.architecture.figure })).toBeVisible()
   const inside = other.frames()[1]!
   const lessonInside = () => inside.evaluate(async () => (await window.vitrine!.state()).lesson)
   await inside.evaluate(() => window.vitrine!.ready)

@@ -209,7 +209,7 @@ test('what somebody types in the terminal is text, and the arrows move in it', a
   await expect(input).toHaveValue('k w x b . [ ] p ? / v 0')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await expect(vitrine.button(texts.app.present)).toHaveAttribute('aria-pressed', 'false')
-  await expect(vitrine.button(texts.app.views.map)).toHaveAttribute('aria-pressed', 'true')
+  await expect(vitrine.button(texts.app.views.architecture)).toHaveAttribute('aria-pressed', 'true')
   expect(await vitrine.state()).toEqual(before)
 })
 

@@ -186,13 +186,23 @@ const pictureOf = async (vitrine: VitrinePage): Promise<readonly string[]> => {
   )
 }
 
+/** The name of the button that leads to a beat: its mark in the progress, or its step on the rail. */
+function markOf({ texts }: VitrinePage, lesson: string, beat: number): RegExp {
+  const step = lessons.find(({ name }) => name === lesson)?.beats[beat - 1]?.milestones[0]?.id ?? ''
+  const onRail = step === '0' ? `0 ${texts.architecture.listThenWatch}` : texts.architecture.stepName(step)
+  return new RegExp(`^${beat}: |^${literally(onRail).source}$`)
+}
+
 /** A dead machine leaves most behind that could differ. */
 for (const name of isSweep ? lessons.map((lesson) => lesson.name) : ['node-down'])
   test(`${name}: a beat has one picture, however one came to it`, async ({ page, open }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const vitrine = await open({ query: { scenario: name } })
     const goTo = (beat: number): Promise<void> =>
-      vitrine.column.getByRole('button', { name: new RegExp(`^${beat}: `) }).click()
+      vitrine.column
+        .getByRole('navigation')
+        .getByRole('button', { name: markOf(vitrine, name, beat) })
+        .click()
     const beatNow = async (): Promise<number> => (await vitrine.state()).lesson?.beat ?? 0
     const played: (readonly string[])[] = []
     for (let beat = 1; beat <= 5; beat++) {

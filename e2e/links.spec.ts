@@ -120,8 +120,8 @@ test('a scenario file of one’s own goes along with the link', { tag: '@rare' }
   await other.context().close()
 })
 
-test('a line is pointed at, chosen, and broken from its menu', async ({ page, open }) => {
-  const vitrine = await open()
+test('a line of the Map is pointed at, chosen, and broken from its menu', async ({ page, open }) => {
+  const vitrine = await open({ query: { view: 'map' } })
   await vitrine.toLab()
   await vitrine.settled()
   const line = vitrine.stage.locator('.link').filter({ hasText: 'node-3/kubelet – kube-apiserver-1' })

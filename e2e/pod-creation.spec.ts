@@ -1,5 +1,6 @@
 // The basis of the first lesson: each milestone leads back to the command of the reader, and packets are messages of the simulation.
 
+import { lessons } from './lesson-list.ts'
 import { expect, test } from './vitrine-page.ts'
 
 const milestones = [...Array.from({ length: 14 }, (_, index) => String(index)), '13.1', '13.2', '13.3']
@@ -30,7 +31,7 @@ test('a newcomer sees a cluster at work, goes on, and a Pod of his own comes to 
 })
 
 test('each beat can be gone to in the progress, and is then the one that is told', async ({ open }) => {
-  const vitrine = await open()
+  const vitrine = await open({ query: { scenario: 'node-down' } })
   const { column, texts } = vitrine
   const marks = column.getByRole('navigation', { name: texts.lesson.progress }).getByRole('button')
   const beats = (await vitrine.state()).lesson?.beats ?? 0
@@ -43,6 +44,24 @@ test('each beat can be gone to in the progress, and is then the one that is told
     await expect(mark).toHaveAttribute('aria-current', 'step')
     await expect(column.getByRole('heading', { name: title, exact: true })).toBeVisible()
     expect((await vitrine.state()).lesson).toMatchObject({ beat, waiting: true })
+  }
+})
+
+test('each step can be gone to on the rail, and the column counts it by the same number', async ({
+  open,
+}) => {
+  const vitrine = await open()
+  const { column, texts } = vitrine
+  const rail = column.getByRole('navigation', { name: texts.architecture.rail })
+  const beats = lessons.find(({ name }) => name === 'pod-creation')?.beats ?? []
+  for (const step of ['13.3', '1', '7', '4']) {
+    const mark = rail.getByRole('button', { name: texts.architecture.stepName(step), exact: true })
+    await mark.click()
+    await expect(mark).toHaveAttribute('aria-current', 'step')
+    await expect(column.getByText(texts.architecture.stepOf(step), { exact: true })).toBeVisible()
+    const beat = beats.findIndex(({ milestones }) => milestones.some(({ id }) => id === step)) + 1
+    expect((await vitrine.state()).lesson).toMatchObject({ beat, waiting: true })
+    expect(await vitrine.milestone()).toBe(step)
   }
 })
 
@@ -74,7 +93,7 @@ test('of the apiserver the inspector says who watches, of a client whom it watch
 })
 
 test('in the lab packets travel along the lines, each a message of the simulation', async ({ open }) => {
-  const vitrine = await open()
+  const vitrine = await open({ query: { view: 'map' } })
   const { page, texts } = vitrine
   await vitrine.toLab()
   // This reads the drawing itself. It has no role, because it is hidden from assistive technology.
@@ -112,9 +131,14 @@ test('in the lab packets travel along the lines, each a message of the simulatio
   expect(sent).toEqual(expect.arrayContaining(playing.messages))
 })
 
-test('Space continues while a mark of the progress has the focus', async ({ open }) => {
-  const vitrine = await open()
-  await vitrine.currentBeat.focus()
-  await vitrine.page.keyboard.press('Space')
-  await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(2)
-})
+for (const [mark, query] of [
+  ['a mark of the progress', { scenario: 'node-down' }],
+  ['a number of the rail', { step: '3' }],
+] as const)
+  test(`Space continues while ${mark} has the focus`, async ({ open }) => {
+    const vitrine = await open({ query })
+    const before = (await vitrine.state()).lesson?.beat ?? 0
+    await vitrine.currentBeat.focus()
+    await vitrine.page.keyboard.press('Space')
+    await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(before + 1)
+  })

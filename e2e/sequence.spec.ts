@@ -70,7 +70,7 @@ test('a phone opens it by its address, and shows the current step', async ({ ope
   await expect(sequence.locator('[aria-current="step"]')).toBeInViewport({ ratio: 1 })
   expect(await smallestText(sequence)).toBeGreaterThanOrEqual(12)
   await vitrine.button(vitrine.texts.app.views.map).click()
-  await expect(vitrine.stage).toBeVisible()
+  await expect(vitrine.map).toBeVisible()
 })
 
 test('is exported whole, as a drawing with real text', { tag: '@rare' }, async ({ open }) => {

@@ -60,8 +60,17 @@ export class VitrinePage {
 
   // ── the stage ─────────────────────────────────────────────────────────────────────────────────────────────────
 
+  /** The Map or the Architecture view, whichever is shown. */
   get stage(): Locator {
+    return this.map.or(this.figure)
+  }
+
+  get map(): Locator {
     return this.page.getByRole('region', { name: this.texts.stage.stage, exact: true })
+  }
+
+  get figure(): Locator {
+    return this.page.getByRole('region', { name: this.texts.architecture.figure, exact: true })
   }
 
   /** A thing on the stage. Its accessible name begins with its own name. */
@@ -71,7 +80,7 @@ export class VitrinePage {
 
   /** Clicks a thing on its name, because other things inside it react to clicks themselves. */
   async clickThing(name: string, button: 'left' | 'right' = 'left'): Promise<void> {
-    await this.thing(name).locator('strong, .member-name').first().click({ button })
+    await this.thing(name).locator('strong, b, .member-name').first().click({ button })
   }
 
   /** Selects an item in the context menu of a thing, through its submenus. */
@@ -112,11 +121,9 @@ export class VitrinePage {
     return this.column.getByRole('button').and(this.page.locator('[data-phase]'))
   }
 
-  /** The mark of the current beat in the lesson's progress. */
+  /** The mark of the current beat in the lesson's progress, or of the current step on its rail. */
   get currentBeat(): Locator {
-    return this.column
-      .getByRole('navigation', { name: this.texts.lesson.progress })
-      .locator('[aria-current="step"]')
+    return this.column.getByRole('navigation').locator('[aria-current="step"]')
   }
 
   /** The text at the end of a lesson. */
@@ -287,7 +294,7 @@ export const unreadable = ({ stage }: VitrinePage, least = 11.5): Promise<string
     const found: string[] = []
     for (const item of box.querySelectorAll<HTMLElement>('[data-stage-item]')) {
       if (item.closest('.is-aside, [inert]') !== null) continue
-      const name = item.querySelector<HTMLElement>('strong, .member-name') ?? item
+      const name = item.querySelector<HTMLElement>('strong, b, .member-name') ?? item
       const said = item.getAttribute('aria-label') ?? ''
       if (name.scrollWidth > name.clientWidth + 1 && getComputedStyle(name).textOverflow === 'ellipsis')
         found.push(`${said}: cut off`)
