@@ -84,16 +84,16 @@ test('with two of three etcd members down the terminal shows what kubectl really
 
 test('after a power cut the page shows the record and reality apart, in both languages', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
-  const { texts, stage } = vitrine
+  const { texts } = vitrine
   await vitrine.pass(5)
   const pod = (await vitrine.state()).pods.find(({ name }) => name.startsWith('web-'))
-  const card = stage.getByRole('button', { name: new RegExp(`^Pod ${pod?.name}`) })
+  const card = vitrine.thing(`Pod ${pod?.name}`)
   await expect(card).toHaveAccessibleName(new RegExp(texts.stage.pod.running))
   await vitrine.choose(pod?.node ?? '', words['host-down'].act[vitrine.language])
 
   const isApart = async (inLanguage: VitrinePage): Promise<void> => {
     const { column, texts } = inLanguage
-    const seen = inLanguage.stage.getByRole('button', { name: new RegExp(`^Pod ${pod?.name}`) })
+    const seen = inLanguage.thing(`Pod ${pod?.name}`)
     await expect(seen).toHaveAccessibleName(literally(texts.stage.pod.gap('Running')))
     await expect(seen).toHaveAccessibleName(literally(texts.stage.pod.gapReal))
     await expect(column.getByText(texts.inspector.gap)).toBeVisible()

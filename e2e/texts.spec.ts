@@ -80,7 +80,7 @@ test('in Chinese every text of the page is Chinese', async ({ open }) => {
     await expect(vitrine.column.getByRole('heading', { name: thing })).toBeVisible()
     await expectChinese(vitrine, thing)
   }
-  await vitrine.stage.getByRole('button', { name: /^Pod web-/ }).click({ button: 'right' })
+  await vitrine.stage.getByRole('button', { name: /^Pod web-\w+[,，]/ }).click({ button: 'right' })
   await expect(page.getByRole('menu')).toBeVisible()
   await expectChinese(vitrine, 'menu')
   await page.keyboard.press('Escape')
