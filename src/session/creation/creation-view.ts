@@ -71,7 +71,7 @@ export interface Stop {
 }
 
 /** Why the next step takes a while, although nothing blocks it. */
-export type Wait = 'election' | 'restart' | 'pull' | 'retry'
+export type Wait = 'election' | 'restart' | 'retry'
 
 export interface CreationObject {
   readonly kind: string

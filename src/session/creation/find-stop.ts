@@ -131,7 +131,8 @@ export function findWait(situation: Situation): Wait | null {
     if (verb === 'store' || idleMicros > PROMPT_MICROS) return 'election'
   if (idleMicros <= PROMPT_MICROS) return null
   const containers = stage.pods.get(creation.objects.pod?.uid ?? '')?.containers ?? []
-  if (containers.some(({ state }) => state === 'pulling')) return 'pull'
+  // The line of step 13.3 says that the image is fetched.
+  if (containers.some(({ state }) => state === 'pulling')) return null
   const isAtWork = (process: ProcessView): boolean => works(process) && process.leader !== false
   const writers = verb === 'store' && next !== creation.plan[1] ? previousOf(next, situation) : []
   if ([...workersOf(next, situation), ...writers].some((processes) => !processes.some(isAtWork)))

@@ -3,6 +3,7 @@ import { glanceOf } from '../../projections/phrases/index.ts'
 import type { Position } from '../../protocol/calls.ts'
 import type { StepId } from '../../protocol/creation-steps.ts'
 import { isStepId } from '../../protocol/creation-steps.ts'
+import type { Text } from '../../protocol/text.ts'
 import { KINDS } from '../../sim/apiserver/kinds/index.ts'
 import { isMessage } from '../../sim/kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
@@ -185,7 +186,8 @@ function nextStep({ steps, plan }: Creation, moment: Moment): StepId | null {
   if (last === undefined) return plan[0] ?? null
   const { event, id } = last
   const isDone =
-    event !== undefined && endOf(event) < moment.now && !(isMessage(event) && moment.isLost(event))
+    event !== undefined &&
+    (isMessage(event) ? event.deliveredAt <= moment.now && !moment.isLost(event) : event.at < moment.now)
   return isDone ? (plan[plan.indexOf(id) + 1] ?? null) : id
 }
 
@@ -213,6 +215,12 @@ function objectView(object: TrackedObject | undefined, now: number): CreationObj
   return { kind, namespace, name, key: `${resourceOf(object)}/${namespace}/${name}` }
 }
 
+/** A finding stays in the figure after the controller has acted on it, so counts are told in the past. */
+function findingOf(fact: Parameters<typeof glanceOf>[0]): Text {
+  if (fact.did !== 'create-pods' || !('want' in fact && 'have' in fact)) return glanceOf(fact)
+  return { en: `wanted ${fact.want}, had ${fact.have}`, 'zh-CN': `要 ${fact.want} 个，当时 ${fact.have} 个` }
+}
+
 function stepView(step: BegunStep): CreationStep {
   const { id, object, event, hops } = step
   const message =
@@ -228,6 +236,6 @@ function stepView(step: BegunStep): CreationStep {
     ...(message === undefined
       ? { verb: '', kind: object.kind, name: object.name }
       : labelOf(message, object)),
-    finding: event !== undefined && 'fact' in event ? glanceOf(event.fact) : null,
+    finding: event !== undefined && 'fact' in event ? findingOf(event.fact) : null,
   }
 }

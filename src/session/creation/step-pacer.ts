@@ -12,7 +12,7 @@ const STEP_MESSAGE_MILLIS = 850
 const OTHER_MESSAGE_MILLIS = 600
 /** The pace of a real cluster, and the fastest pace of a wait, in microseconds a millisecond of the screen. */
 const REAL_RATE = 1_000
-const MAX_RATE = 80_000
+const MAX_RATE = 45_000
 /** A wait passes in real time for this long. A dark node gets longer, because the reader may want to switch it on again. */
 const REAL_MILLIS = 1_800
 const DARK_NODE_MILLIS = 5_000

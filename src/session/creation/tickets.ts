@@ -5,6 +5,7 @@ import { roundOf, verbOf } from '../../protocol/creation-steps.ts'
 import type { RequestMessage } from '../../sim/api/messages.ts'
 import type { Delivery } from '../../sim/kernel/process.ts'
 import { isMessage } from '../../sim/kernel/trace.ts'
+import { endOf } from '../lesson/legs.ts'
 import type { TrackedObject } from './creation-log.ts'
 import type { MessageLabel, Ticket } from './creation-view.ts'
 import type { Creation, FoundStep, Moment } from './find-steps.ts'
@@ -65,7 +66,7 @@ export function ticketsOf({ steps, objects }: Creation, moment: Moment): readonl
     const { seq, from, to, sentAt } = message
     if (tickets.has(seq) || sentAt > moment.now) return
     tickets.set(seq, {
-      ...{ seq, from, to, sentAt, arrivesAt: message.deliveredAt - 1, type: TYPES[message.type] ?? 'call' },
+      ...{ seq, from, to, sentAt, arrivesAt: endOf(message), type: TYPES[message.type] ?? 'call' },
       ...{ step: null, receiver: null, restsIn: null, isLost: moment.isLost(message) },
       ...labelOf(message, object),
       ...fields,
@@ -102,5 +103,5 @@ function otherWatches({ object }: FoundStep, event: Delivery): readonly Delivery
 /** Tickets that leave one apiserver together take the time of the slowest of `leaders`. */
 function together(message: Delivery, leaders: readonly Delivery[]): Partial<Ticket> {
   const ends = leaders.filter(({ from, sentAt }) => from === message.from && sentAt === message.sentAt)
-  return ends.length === 0 ? {} : { arrivesAt: Math.max(...ends.map(({ deliveredAt }) => deliveredAt)) - 1 }
+  return ends.length === 0 ? {} : { arrivesAt: Math.max(...ends.map(endOf)) }
 }

@@ -32,8 +32,11 @@ export interface Step {
   readonly weight: number
 }
 
-/** The last moment of an event. A message ends just before it arrives, because its consequences start at that moment. */
-export const endOf = (event: TraceEvent): number => (isMessage(event) ? event.deliveredAt - 1 : event.at)
+/**
+ * The last moment of an event. A message ends two microseconds before it arrives: its consequences haven't begun, and an act of
+ * the reader, which comes a microsecond later, still finds it on its way.
+ */
+export const endOf = (event: TraceEvent): number => (isMessage(event) ? event.deliveredAt - 2 : event.at)
 
 /** Types of events that form a step of their own although no message travels. */
 const WORK: ReadonlySet<string> = new Set([

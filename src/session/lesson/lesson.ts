@@ -225,6 +225,8 @@ export class Lesson {
   private comeBack(): void {
     const { session } = this
     this.challenge = null
+    // The button that held the clock is gone with the reader's own acts.
+    this.isHeld = false
     session.watcher = null
     session.allowed = null
     if (session.branch.id !== this.home) session.switchBranch(this.home)

@@ -7,6 +7,7 @@ import './present.css'
 import '../architecture/page-layout.css'
 import { lazy, Suspense, useEffect } from 'react'
 import { ArchitectureView } from '../architecture/architecture-view.tsx'
+import { useIsBand } from '../architecture/use-is-band.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { fulfil } from '../keyboard/actions.ts'
 import { shortcut } from '../keyboard/keys.ts'
@@ -145,6 +146,7 @@ function Page() {
   const isLab = useIsLab() && !isPractising
   const hasTools = useSettings(({ tools }) => tools)
   const shown = useShownView()
+  const isBand = useIsBand()
   useDocumentAttributes()
   useKeys()
   useAutoplayEnds()
@@ -164,6 +166,7 @@ function Page() {
       <main
         className="work"
         data-view={shown}
+        data-band={isBand}
         data-tools={isLab || isPractising || typing}
         data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
       >

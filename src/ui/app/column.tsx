@@ -2,15 +2,14 @@
 // effects of the user's acts.
 
 import { lazy, Suspense } from 'react'
-import { CreationPanel } from '../architecture/creation-panel.tsx'
-import { useCreation } from '../architecture/followed-pod.ts'
+import { ClickerButton, CreationPanel } from '../architecture/creation-panel.tsx'
+import { useIsBand } from '../architecture/use-is-band.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { ChallengeCard } from '../lesson/challenge-card.tsx'
 import { LessonColumn } from '../lesson/lesson-column.tsx'
 import { panels } from '../panels/index.ts'
 import { useHasNight, usePractice } from '../store/exercise.ts'
 import { comeBack, useFollowed } from '../store/lesson.ts'
-import { useMode } from '../store/mode.ts'
 import { select, useSelection } from '../store/selection.ts'
 import { useShownView } from '../store/shown-view.ts'
 import { isInPast, useView } from '../store/view.ts'
@@ -90,9 +89,7 @@ function OwnWay() {
   const { app } = useTexts()
   const lesson = useView((view) => view.lesson)
   const isArchitecture = useShownView() === 'architecture'
-  // In front of a class, the followed Pod's line is all that there is room for.
-  const isFollowing = useCreation() !== null
-  const isBand = useMode(({ present }) => present) && isArchitecture && isFollowing
+  const isBand = useIsBand()
   return (
     <>
       {lesson === null ? null : (
@@ -102,7 +99,9 @@ function OwnWay() {
       )}
       {lesson?.challenge == null ? null : <ChallengeCard challenge={lesson.challenge} />}
       {isArchitecture ? <CreationPanel /> : null}
-      {isBand ? null : (
+      {isBand ? (
+        <ClickerButton />
+      ) : (
         <Suspense fallback={null}>
           <NarratorColumn />
         </Suspense>

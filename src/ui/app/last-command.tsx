@@ -29,8 +29,8 @@ export function LastCommand() {
   const command = useTerminal().findLast(({ at }) => at >= start)
   const view = useShownView()
   const isProof = useView(({ lesson }) => {
-    // Beside the summary of a lesson, the sequence needs the room to show all steps.
-    if (view === 'sequence' && lesson?.phase === 'end') return false
+    // Beside the summary of a lesson, the figure and the sequence need the room to show all steps.
+    if (view !== 'map' && lesson?.phase === 'end') return false
     return lesson?.readsOutput === true && lesson.phase !== 'moving' && !lesson.away
   })
   const present = useMode((mode) => mode.present)

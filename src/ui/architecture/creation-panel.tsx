@@ -2,11 +2,15 @@
 
 import { useTexts } from '../i18n/use-texts.ts'
 import { isSystem } from '../stage/pods/system-pods.ts'
+import { request } from '../store/host.ts'
+import { comeBack } from '../store/lesson.ts'
 import { useView } from '../store/view.ts'
 import { useChosenPod, useCreation } from './followed-pod.ts'
 import { Rail } from './rail.tsx'
 import { SaveFigure } from './save-figure.tsx'
 import { StepLine } from './step-line.tsx'
+
+const FASTER = 3
 
 export function CreationPanel() {
   const texts = useTexts().architecture
@@ -41,5 +45,34 @@ export function CreationPanel() {
       <StepLine />
       {creation?.isOver === true && creation.stop === null ? <SaveFigure /> : null}
     </section>
+  )
+}
+
+/** What a clicker does after a switch: the Pod plays by itself, and when nothing more will come, a press returns to the lesson. */
+export function ClickerButton() {
+  const { app, lesson, architecture } = useTexts()
+  const creation = useCreation()
+  const isPlaying = useView(({ clock }) => clock.playing)
+  const isOver =
+    creation === null || (creation.stop === null ? creation.isOver : !creation.stop.isReplaceable)
+  const speed = useView(({ clock }) => clock.speed)
+  const press = (): void =>
+    isOver ? comeBack() : request('play', { speed: isPlaying && speed === 1 ? FASTER : 1 })
+  return (
+    <button
+      type="button"
+      className="go-on-button"
+      aria-keyshortcuts="ArrowRight"
+      data-phase={isOver || !isPlaying ? 'words' : 'moving'}
+      onClick={press}
+    >
+      {isOver
+        ? app.backToLesson
+        : !isPlaying
+          ? lesson.goOn
+          : speed === 1
+            ? architecture.faster
+            : architecture.slower}
+    </button>
   )
 }

@@ -1,6 +1,7 @@
 // One line about the followed Pod: the present step, what it waits for, or what the loop lacks, with the switch that brings it back.
 
 import './rail.css'
+import { useShallow } from 'zustand/react/shallow'
 import type { StepId } from '../../protocol/creation-steps.ts'
 import { isNumbered, roundOf } from '../../protocol/creation-steps.ts'
 import type { Blocker, CreationView } from '../../protocol/views.ts'
@@ -23,10 +24,36 @@ interface Words {
   readonly line: string
 }
 
-function blockerLine(blocker: Blocker, { stop }: CreationView, texts: Texts): string {
+/** What the words need to know beside the creation itself. */
+interface Surroundings {
+  /** True while the record of the Pod's node says Ready. */
+  readonly isNodeReady: boolean
+  /** The dark node from which an older Pod of the same workload was evicted. Empty: there is none. */
+  readonly evictedFrom: string
+}
+
+function surroundingsOf(view: View): Surroundings {
+  const { pods, hosts, nodes } = view.stage
+  const { workload, node } = creationOf(view) ?? {}
+  const evicted = Object.values(pods).find(
+    (pod) =>
+      pod.deleting &&
+      pod.owner === `${workload?.kind}/${workload?.name}` &&
+      hosts[pod.node ?? '']?.up === false,
+  )
+  return { isNodeReady: nodes[node ?? '']?.ready === 'True', evictedFrom: evicted?.node ?? '' }
+}
+
+function blockerLine(
+  blocker: Blocker,
+  { stop }: CreationView,
+  texts: Texts,
+  { isNodeReady }: Surroundings,
+): string {
   switch (blocker.kind) {
     case 'power':
-      if (stop?.isReplaceable === true) return texts.lacks.node(blocker.host)
+      if (stop?.isReplaceable === true)
+        return (isNodeReady ? texts.lacks.silentNode : texts.lacks.notReadyNode)(blocker.host)
       return stop?.step === null ? texts.lacks.runningNode(blocker.host) : texts.lacks.power(blocker.host)
     case 'majority':
       return texts.lacks.majority(blocker.running, blocker.all, blocker.needed)
@@ -49,7 +76,7 @@ const headingOf = (id: StepId, texts: Texts): string =>
 const stopHeading = (id: StepId, texts: Texts): string =>
   isNumbered(id) ? texts.stopsAt(id) : roundOf(id) === 'owner' ? texts.stopsBefore : texts.stopsAfter
 
-function wordsOf(creation: CreationView, texts: Texts): Words {
+function wordsOf(creation: CreationView, texts: Texts, around: Surroundings): Words {
   const { steps, stop, wait, isOver, owner, workload, pod, node, plan } = creation
   const step = steps.at(-1)
   const names = {
@@ -60,12 +87,14 @@ function wordsOf(creation: CreationView, texts: Texts): Words {
   }
   if (stop !== null) {
     const heading = stop.step === null ? texts.nothingRuns(names.pod) : stopHeading(stop.step, texts)
-    return { heading, line: blockerLine(stop.blocker, creation, texts) }
+    return { heading, line: blockerLine(stop.blocker, creation, texts, around) }
   }
   if (step === undefined) return { heading: '', line: '' }
   if (isOver && step.id === plan.at(-1))
     return { heading: texts.allDone(names.pod, names.node), line: texts.summary }
   if (isOver) return { heading: texts.deleted, line: texts.deletedLine }
+  if (step.id === '4' && wait === null && around.evictedFrom !== '')
+    return { heading: headingOf(step.id, texts), line: texts.evicted(around.evictedFrom) }
   const line = texts.steps[step.id]({
     ...names,
     isByUser: step.from === 'kubectl',
@@ -89,11 +118,12 @@ export function StepLine({ idle }: { readonly idle?: Words }) {
   const creation = useCreation()
   const isZero = useIsAtStepZero()
   const seconds = useView(secondsWaited)
+  const around = useView(useShallow(surroundingsOf))
   const words = isZero
     ? { heading: texts.stepName('0'), line: texts.stepZero }
     : creation === null
       ? idle
-      : wordsOf(creation, texts)
+      : wordsOf(creation, texts, around)
   if (words === undefined) return null
   const stop = isZero ? null : (creation?.stop ?? null)
   const tone = stop !== null ? 'stopped' : creation?.isOver === false || isZero ? 'now' : 'done'

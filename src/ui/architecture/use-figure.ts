@@ -6,7 +6,6 @@ import { call } from '../store/host.ts'
 import { rememberLast } from '../store/remember-last.ts'
 import type { View } from '../store/view.ts'
 import { followed, useView } from '../store/view.ts'
-import { isElecting } from './etcd-state.ts'
 import { creationOf, isDeciding } from './followed-pod.ts'
 import type { Figure, MasterScene, Scene } from './layout/figure.ts'
 import { layOut, nodesToDraw } from './layout/index.ts'
@@ -50,11 +49,12 @@ const machinesOf = rememberLast((hosts: StageView['hosts'], processes: StageView
   return { masters, nodes: named('node') }
 })
 
+/** etcd grows only in a lesson. In free play, the switches would move under the pointer. */
 function subjectOf(view: View): Scene['subject'] {
   const lesson = followed(view)
   if (isDeciding(creationOf(view))) return 'scheduler'
   const isTaught = lesson !== null && view.scenario?.teachesSteps !== true && lesson.look.includes('etcd')
-  return isTaught || isElecting(view.stage) ? 'etcd' : null
+  return isTaught ? 'etcd' : null
 }
 
 /** The nodes that take part: the followed Pod's, those that a lesson names, and those with a fault. */

@@ -247,6 +247,7 @@ function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
   const texts = useTexts().architecture
   const pod = useView(({ stage }) => stage.pods[uid])
   const style = usePlace(area, place)
+  const isTrue = useHasPower(pod?.node ?? undefined)
   if (pod?.recorded !== true) return null
   const key = `pods/${pod.namespace}/${pod.name}`
   const room = place.width - MARGIN - NUMBER
@@ -261,7 +262,10 @@ function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
       style={style}
     >
       <span className="figure-sheet-row">
-        <b>{title}</b> <em data-phase={phase}>{phase}</em>
+        <b>{title}</b>{' '}
+        <em data-phase={phase} data-true={isTrue}>
+          {phase}
+        </em>
       </span>
       <code>
         {'nodeName:'}{' '}

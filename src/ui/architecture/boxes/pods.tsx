@@ -43,7 +43,7 @@ export function Pods({ box: { host = '', rect } }: BoxProps) {
   const all = useView(({ stage }) => stage.pods)
   const pods = (uids ?? [])
     .flatMap((uid) => all[uid] ?? [])
-    .filter((pod) => !isSystem(pod) && !(isOpened && pod.uid === opened))
+    .filter((pod) => pod.accepted && !isSystem(pod) && !(isOpened && pod.uid === opened))
   const rows = Math.max(1, Math.floor((rect.height + 4) / 26))
   const perRow = Math.max(1, Math.floor(rect.width / 96))
   const isFull = pods.length > rows * perRow

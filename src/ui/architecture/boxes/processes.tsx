@@ -121,13 +121,17 @@ function unpack(text: string): Line {
   return { tone: tone as Line['tone'], texts }
 }
 
-function watchLine({ stage, architecture }: View, { id, kind, host }: ProcessView, texts: Texts): Line {
+function watchLine(
+  { stage, architecture }: View,
+  { id, kind, host, waitsFor }: ProcessView,
+  texts: Texts,
+): Line {
   const state = watchStateOf(stage, id)
   if (state === 'broken') return { tone: 'bad', texts: [texts.watchBroken, texts.broken] }
   if (state === 'listing') return { tone: 'now', texts: [texts.listing] }
   if (state === 'none') return { tone: 'quiet', texts: [] }
   const again = architecture?.watches[id]
-  if (again?.isRecent === true)
+  if (again?.isRecent === true && waitsFor === null)
     return {
       tone: 'now',
       texts: again.isResumed

@@ -242,7 +242,10 @@ function openedNode(host: string, card: Rect): NodePart {
       ...[program(host, 'kubelet', kubelet), program(host, 'kube-proxy', proxy)],
       ...[program(host, 'containerd', runtime), program(host, 'cni', cni)],
       { id: podId, type: 'pod', rect: pod, parent: machineBox(host), host },
-      ...(isTall ? podsBox(host, rect(runtime.x, bottom(inner) - 22, right(inner) - runtime.x, 22)) : []),
+      ...podsBox(
+        host,
+        rect(inner.x + 118, bottom(inner) - 22, (isTall ? right(inner) : runtime.x - 4) - inner.x - 118, 22),
+      ),
     ],
     wires,
     ports: [portsOf(host, card, kubelet, proxy, centre(proxy).x)],

@@ -12,6 +12,8 @@ export interface StepNames {
 
 const writer = ({ isByUser }: StepNames): string => (isByUser ? 'kubectl' : 'The controller')
 
+const reported = (): string => 'The kubelet reports that the Pod runs. That’s stored and announced, too.'
+
 export const architecture = {
   figure: 'Architecture of the cluster',
   controlPlane: 'Control plane',
@@ -87,9 +89,8 @@ export const architecture = {
     'owner-notify': ({ owner }: StepNames) => `The controllers’ watch brings the ${owner}.`,
     'owner-act': ({ owner }: StepNames) => `The ${owner}’s controller finds that it has work to do.`,
     '1': (names: StepNames) =>
-      `${writer(names)} sends a ${names.workload} to kube-apiserver. It says how many Pods should run.`,
-    '2': ({ workload }: StepNames) =>
-      `kube-apiserver stores the ${workload} in etcd. It counts once most members have it.`,
+      `${writer(names)} sends a ${names.workload} to kube-apiserver. That’s a request to keep some Pods running.`,
+    '2': () => `kube-apiserver stores it in etcd, the cluster’s database. Most of its members must save it.`,
     '3': ({ workload, isList }: StepNames) =>
       isList
         ? `The controllers have started again. Their list brings the ${workload}.`
@@ -100,7 +101,7 @@ export const architecture = {
     '7': ({ isList }: StepNames) =>
       isList
         ? 'The scheduler has started again. Its list brings a Pod without a node.'
-        : 'The scheduler’s watch brings a Pod without a node. The kubelets get nothing yet.',
+        : 'The scheduler’s watch brings a Pod without a node. The nodes get nothing yet.',
     '8': ({ node }: StepNames) =>
       `The scheduler filters the nodes, scores those that fit, and picks ${node}.`,
     '9': ({ node }: StepNames) =>
@@ -110,19 +111,23 @@ export const architecture = {
       isList
         ? `The kubelet on ${node} missed the event. It lists its Pods, and finds this one.`
         : `The kubelet on ${node} watches for Pods with its node’s name, so it’s notified.`,
-    '12': ({ node }: StepNames) => `The kubelet takes the Pod. Only now does ${node} do anything for it.`,
+    '12': ({ node }: StepNames) =>
+      `The kubelet, the agent on ${node}, takes the Pod. Only now does a node do anything.`,
     '13': () => 'The kubelet asks containerd, which runs containers, to prepare a sandbox for the Pod.',
     '13.1': () => 'containerd starts pause. This container only sleeps, and holds the Pod’s network.',
     '13.2': () => 'The network plugin (CNI) gives the Pod its own IP address.',
     '13.3': () => 'The kubelet has containerd fetch the image and start your container.',
-    'report-write': () => 'Your container runs. The kubelet reports that to kube-apiserver.',
-    'report-store': () => 'etcd stores the Pod’s new status.',
-    'report-notify': () => 'Every watch on this Pod gets its new status.',
+    'report-write': reported,
+    'report-store': reported,
+    'report-notify': reported,
   },
+  evicted: (node: string) =>
+    `Time is up, so the Pod on ${node} was evicted. The controller finds a Pod missing again.`,
+  faster: 'Play faster',
+  slower: 'Play slower',
   waitsLine: {
     election: 'etcd has no leader. The other members elect one, and then the loop goes on.',
     restart: 'A component is starting again, or waits for its Lease. Then the loop goes on.',
-    pull: 'containerd fetches the image. That takes longer than all the other steps together.',
     retry: 'A message got no answer, or a connection is dead. Its sender tries again after a time-out.',
   },
   later: (time: string) => `${time} later`,
@@ -132,8 +137,10 @@ export const architecture = {
   nothingRuns: (pod: string) => `${pod} no longer runs`,
   lacks: {
     power: (host: string) => `This step needs ${host}, which has no power.`,
-    node: (host: string) =>
-      `${host} has no power. If it stays off, another Pod takes over in about six minutes.`,
+    silentNode: (host: string) =>
+      `${host} has no power. The control plane only notices after 50 s without a heartbeat.`,
+    notReadyNode: (host: string) =>
+      `${host} has no power, and is marked NotReady. Its Pods get five minutes, in case it comes back.`,
     runningNode: (host: string) => `${host} has no power, and no controller replaces this Pod now.`,
     majority: (running: number, all: number, needed: number) =>
       `etcd stores nothing without a majority: it has ${running} of ${all} members, and needs ${needed}.`,

@@ -8,7 +8,10 @@ export const course = {
   newToThis: 'New to this?',
   startOver: 'Start over',
   idle: {
-    well: { heading: 'This cluster is live', line: 'Each switch cuts a machine’s power, at any moment.' },
+    well: {
+      heading: 'This cluster is live',
+      line: 'Each switch cuts a machine’s power. A click on a part or a message opens it.',
+    },
     electing: { heading: 'etcd has lost its leader', line: 'The other members elect a new one.' },
     noMember: { heading: 'etcd has lost a member', line: 'Two of three are a majority, so it still stores.' },
     noMajority: {

@@ -5,6 +5,8 @@ import type { Texts } from '../texts.ts'
 
 const writer = ({ isByUser }: StepNames): string => (isByUser ? 'kubectl ' : '控制器')
 
+const reported = (): string => 'kubelet 上报 Pod 已经运行。这一条同样要存储、通知。'
+
 export const architecture: Texts<typeof english> = {
   figure: '集群架构图',
   controlPlane: '控制平面',
@@ -79,8 +81,8 @@ export const architecture: Texts<typeof english> = {
     'owner-notify': ({ owner }: StepNames) => `控制器监听到这个 ${owner}。`,
     'owner-act': ({ owner }: StepNames) => `${owner} 的控制器发现有活要干。`,
     '1': (names: StepNames) =>
-      `${writer(names)}把 ${names.workload} 发给 kube-apiserver，里面写着要运行几个 Pod。`,
-    '2': ({ workload }: StepNames) => `kube-apiserver 把 ${workload} 存进 etcd。过半数成员存好，才算成功。`,
+      `${writer(names)}把 ${names.workload} 发给 kube-apiserver，意思是“保持几个 Pod 运行”。`,
+    '2': () => `kube-apiserver 把它存进集群的数据库 etcd。过半数成员存好，才算成功。`,
     '3': ({ workload, isList }: StepNames) =>
       isList
         ? `控制器重新启动，从 list 的结果里看到了 ${workload}。`
@@ -99,19 +101,21 @@ export const architecture: Texts<typeof english> = {
       isList
         ? `${node} 的 kubelet 错过了通知，重新 list 时看到了这个 Pod。`
         : `${node} 的 kubelet 只监听写着本节点名字的 Pod，这次收到了通知。`,
-    '12': ({ node }: StepNames) => `kubelet 接手这个 Pod。到这时，${node} 才开始干活。`,
+    '12': ({ node }: StepNames) => `kubelet 是 ${node} 上管理 Pod 的程序，现在接手。到这时才有节点干活。`,
     '13': () => 'kubelet 调用容器运行时 containerd，为 Pod 准备沙箱。',
     '13.1': () => 'containerd 启动 pause 容器。它只管睡觉，替 Pod 占住网络。',
     '13.2': () => '网络插件（CNI）给 Pod 分配一个 IP 地址。',
     '13.3': () => 'kubelet 调用 containerd，拉取镜像，启动你的容器。',
-    'report-write': () => '容器已经运行，kubelet 向 kube-apiserver 上报。',
-    'report-store': () => 'Pod 的新状态存进 etcd。',
-    'report-notify': () => '监听这个 Pod 的组件都收到新状态。',
+    'report-write': reported,
+    'report-store': reported,
+    'report-notify': reported,
   },
+  evicted: (node: string) => `时间到了，${node} 上的 Pod 被驱逐。控制器发现又少一个 Pod。`,
+  faster: '加快',
+  slower: '放慢',
   waitsLine: {
     election: 'etcd 没有 Leader。其余成员选出新的，循环就会继续。',
     restart: '有组件正在重启，或者在等租约（Lease）。之后循环继续。',
-    pull: 'containerd 正在拉取镜像，这比其他步骤加起来还久。',
     retry: '有消息没得到响应，或者连接已经失效。发送方超时后会重试。',
   },
   later: (time: string) => `过了 ${time}`,
@@ -121,7 +125,8 @@ export const architecture: Texts<typeof english> = {
   nothingRuns: (pod: string) => `${pod} 已经不在运行`,
   lacks: {
     power: (host: string) => `这一步需要 ${host}，可是这台机器断电了。`,
-    node: (host: string) => `${host} 断电了。一直不恢复的话，大约 6 分钟后会有新 Pod 接替。`,
+    silentNode: (host: string) => `${host} 断电了。控制平面要 50 秒收不到心跳才会发现。`,
+    notReadyNode: (host: string) => `${host} 断电了，已标为 NotReady。集群再等 5 分钟，万一机器还能恢复。`,
     runningNode: (host: string) => `${host} 断电了，现在也没有控制器来补这个 Pod。`,
     majority: (running: number, all: number, needed: number) =>
       `成员不过半数，etcd 就不写入：${all} 个成员剩 ${running} 个，至少要 ${needed} 个。`,

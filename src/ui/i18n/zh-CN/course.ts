@@ -11,7 +11,7 @@ export const course: Texts<typeof english> = {
   newToThis: '第一次接触？',
   startOver: '从头再来',
   idle: {
-    well: { heading: '这个集群正在运行', line: '每个开关控制一台机器的电源，随时可以按。' },
+    well: { heading: '这个集群正在运行', line: '每个开关控制一台机器的电源。点击组件或消息，可以查看详情。' },
     electing: { heading: 'etcd 失去了 Leader', line: '其余成员正在选举。' },
     noMember: { heading: 'etcd 少了一个成员', line: '3 个剩 2 个，仍然过半数，照常写入。' },
     noMajority: { heading: 'etcd 成员不过半数', line: '已有的 Pod 照常运行。再创建一个，看看停在哪里。' },

@@ -1,0 +1,22 @@
+// In front of a class the figure takes the whole width, and the column becomes a band below it. That holds only while the column
+// has a few lines to say.
+
+import { useMode } from '../store/mode.ts'
+import { useSelection } from '../store/selection.ts'
+import { useShownView } from '../store/shown-view.ts'
+import type { View } from '../store/view.ts'
+import { useView } from '../store/view.ts'
+import { creationOf } from './followed-pod.ts'
+
+function saysLittle(view: View): boolean {
+  const { lesson } = view
+  if (lesson === null || lesson.challenge !== null) return false
+  return lesson.away ? creationOf(view) !== null : lesson.phase !== 'end' && !lesson.readsOutput
+}
+
+export function useIsBand(): boolean {
+  const isPresent = useMode(({ present }) => present)
+  const isLooking = useSelection(({ selected }) => selected !== null)
+  const isShort = useView(saysLittle)
+  return useShownView() === 'architecture' && isPresent && isShort && !isLooking
+}
