@@ -1,6 +1,7 @@
 // Measures the page's speed: frames while it plays, and jumps in a long session. `npm run perf` runs this file alone. The
 // measurements are printed and saved with the test's result.
 
+import type { Browser } from '@playwright/test'
 import { expect, test, VitrinePage } from './vitrine-page.ts'
 
 const quantile = (values: readonly number[], share: number): number => {
@@ -57,6 +58,91 @@ test('pod-creation plays at more than 50 frames a second, without a stall', asyn
     expect({ isSmooth, median, longest }).toMatchObject({ isSmooth: true })
     return
   }
+})
+
+/** Milliseconds from the start of the navigation until an element is there, in a browser that has nothing cached. */
+async function timeStartPage(browser: Browser, address: string, throwsSwitch: boolean) {
+  const context = await browser.newContext({
+    viewport: { width: 1366, height: 768 },
+    serviceWorkers: 'block',
+  })
+  const page = await context.newPage()
+  await page.addInitScript((isThrown) => {
+    const times: Record<string, number> = {}
+    Object.assign(window, { times })
+    const look = (): void => {
+      if (times.picture === undefined && document.querySelector('.react-flow__node') !== null) {
+        times.picture = performance.now()
+        if (isThrown) document.querySelector<HTMLElement>('[role="switch"][aria-label*="node-1"]')?.click()
+      }
+      // The machine turns dark only when the simulation has said so.
+      if (document.querySelector('.figure-machine[data-dark="true"]') !== null)
+        times.answer ??= performance.now()
+      requestAnimationFrame(look)
+    }
+    look()
+  }, throwsSwitch)
+  await page.goto(address, { waitUntil: 'commit' })
+  const times = await page.waitForFunction(
+    `times.${throwsSwitch ? 'answer' : 'picture'} && times`,
+    undefined,
+    { polling: 100 },
+  )
+  const { picture = Number.NaN, answer = Number.NaN } = (await times.jsonValue()) as Partial<
+    Record<string, number>
+  >
+  await context.close()
+  return { picture, answer }
+}
+
+// `BASELINE=ADDRESS npm run perf` also opens another build, in turns with this one.
+test('on the start page, a switch that is thrown at once answers within 2 s', async ({
+  browser,
+  baseURL = '',
+}) => {
+  const { BASELINE } = process.env
+  const [own, other] = [[], []] as [{ picture: number; answer: number }[], number[]]
+  for (let run = 0; run < 9; run++) {
+    own.push(await timeStartPage(browser, baseURL, true))
+    if (BASELINE !== undefined) other.push((await timeStartPage(browser, BASELINE, false)).picture)
+  }
+  const [picture, answer] = [
+    quantile(
+      own.map((one) => one.picture),
+      0.5,
+    ),
+    quantile(
+      own.map((one) => one.answer),
+      0.5,
+    ),
+  ]
+  const baseline = BASELINE === undefined ? {} : { 'first picture of the baseline, ms': quantile(other, 0.5) }
+  report('median of 9', { 'first picture, ms': picture, ...baseline, 'answer, ms': answer })
+  expect(answer).toBeLessThan(2_000)
+  if (BASELINE !== undefined) expect(picture).toBeLessThanOrEqual(quantile(other, 0.5))
+})
+
+test('the start page plays the 13 steps at more than 50 frames a second', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.goto('./?lang=en')
+  await page.getByRole('button', { name: 'Create a Pod' }).click()
+  const frames = await page.evaluate(async () => {
+    const lengths: number[] = []
+    for (let last = performance.now(); document.querySelector('.save-figure') === null; ) {
+      const now = await new Promise(requestAnimationFrame)
+      lengths.push(now - last)
+      last = now
+    }
+    return lengths.slice(2)
+  })
+  const total = frames.reduce((sum, length) => sum + length, 0)
+  const mean = (1000 * frames.length) / total
+  report('play', {
+    seconds: total / 1000,
+    'mean frames/s': mean,
+    '99th percentile, ms': quantile(frames, 0.99),
+  })
+  expect(mean).toBeGreaterThan(50)
 })
 
 /** The time from each call until the new moment is painted, in milliseconds. The moments are spread over the whole session. */

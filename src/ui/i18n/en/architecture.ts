@@ -43,7 +43,7 @@ export const architecture = {
   broken: 'no watch',
   listing: 'lists…',
   listedThenWatched: 'listed, watches again',
-  listed: 'listed again',
+  listed: 'relisted',
   resumedAt: (version: string) => `watch resumed at ${version}`,
   resumed: 'resumed',
   actsOnIt: 'acts on it',

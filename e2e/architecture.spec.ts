@@ -1,0 +1,278 @@
+// The Architecture view: the 13 steps on the start page, its switches, its tickets, and that it can be read at every size.
+
+import { readFile } from 'node:fs/promises'
+import type { Locator, Page } from '@playwright/test'
+import { ROUNDS } from '../src/protocol/creation-steps.ts'
+import { expectAccessible, isSettled } from './accessible.ts'
+import { figureFaults } from './figure-faults.ts'
+import { expect, test, VitrinePage } from './vitrine-page.ts'
+
+const STEPS = [...ROUNDS.workload, ...ROUNDS.pod, ...ROUNDS.binding, ...ROUNDS.node]
+const LAPTOP = { width: 1366, height: 768 }
+/** The steps play for about a minute, and on a slow machine for longer. */
+const PLAYED = { timeout: 150_000 }
+
+async function openStart(page: Page): Promise<VitrinePage> {
+  await page.setViewportSize(LAPTOP)
+  await page.goto('./?lang=en')
+  return new VitrinePage(page, 'en')
+}
+
+const switchOf = (page: Page, machine: string): Locator => page.getByRole('switch', { name: machine })
+const markOf = (page: Page, step: string): Locator =>
+  page.getByRole('img', { name: `Step ${step}`, exact: true })
+const lineOf = (page: Page): Locator => page.locator('.step-line')
+
+const podsOf = async (vitrine: VitrinePage): Promise<readonly string[]> =>
+  (await vitrine.state()).pods
+    .filter(({ name }) => name.startsWith('web-'))
+    .map(({ phase, node }) => `${phase} on ${node}`)
+
+/** True if a number stands on the wire or in the box with this id. */
+const standsAt = (
+  mark: Locator,
+  place: { readonly wire: string } | { readonly box: string },
+): Promise<boolean> =>
+  mark.evaluate((element, wanted) => {
+    const own = element.getBoundingClientRect()
+    const [x, y] = [own.left + own.width / 2, own.top + own.height / 2]
+    if ('box' in wanted) {
+      const box = document
+        .querySelector(`.react-flow__node[data-id="${wanted.box}"]`)
+        ?.getBoundingClientRect()
+      return box !== undefined && x > box.left && x < box.right && y > box.top && y < box.bottom
+    }
+    const path = document.querySelector<SVGPathElement>(
+      `.react-flow__edge[aria-label="${wanted.wire}"] .figure-wire-grip`,
+    )
+    return path?.isPointInStroke(new DOMPoint(x, y).matrixTransform(path.getScreenCTM()?.inverse())) === true
+  }, place)
+
+test('“Create a Pod” plays the steps 1 to 13.3 in order, each where the trace says', async ({ page }) => {
+  const vitrine = await openStart(page)
+  const shown = await page.evaluateHandle(() => {
+    const headings: string[] = []
+    new MutationObserver(() => {
+      const heading = document.querySelector('.step-line b')?.textContent ?? ''
+      if (heading !== headings.at(-1)) headings.push(heading)
+    }).observe(document.body, { subtree: true, childList: true, characterData: true })
+    return headings
+  })
+  // The press doesn't wait for the simulation.
+  await vitrine.button('Create a Pod').click()
+  await expect(lineOf(page)).toContainText('started on node-1', PLAYED)
+  const numbers = (await shown.jsonValue()).flatMap((heading) => /^Step ([\d.]+)/.exec(heading)?.[1] ?? [])
+  expect(numbers).toEqual(['0', ...STEPS])
+  await page.evaluate(() => window.vitrine!.pause())
+  await isSettled(page)
+  expect(await podsOf(vitrine)).toEqual(['Running on node-1'])
+
+  const { rows } = await vitrine.events({ level: 'story', limit: 1_000 })
+  const { linkName } = vitrine.texts.stage
+  const seqs: number[] = []
+  const traced: string[] = []
+  for (const step of STEPS) {
+    const mark = markOf(page, step)
+    const seq = Number(await mark.getAttribute('data-seq'))
+    const row = rows.find((one) => one.seq === seq)
+    if (row === undefined) throw new Error(`the trace has no event for step ${step}`)
+    seqs.push(seq)
+    traced.push(
+      `${step} ${row.type} ${row.from === null ? row.process.replace(/etcd-\d/, 'etcd') : `${row.from} ${row.to}`}`,
+    )
+    // The work of containerd stands on the wire that leads to its result, or on the call that asked for it.
+    const inner = {
+      '13.1': ['node-1/containerd', 'Pod'],
+      '13.2': ['node-1/containerd', 'node-1/cni'],
+      '13.3': ['node-1/kubelet', 'node-1/containerd'],
+    }
+    const [from, to] = inner[step as keyof typeof inner] ?? [row.from, row.to]
+    const place =
+      from == null || to == null
+        ? { box: row.type === 'storage' ? 'group etcd' : row.process }
+        : { wire: linkName(from, to) }
+    expect(await standsAt(mark, place), `step ${step} at ${JSON.stringify(place)}`).toBe(true)
+  }
+  expect(seqs).toEqual(seqs.toSorted((a, b) => a - b))
+  expect(traced).toEqual([
+    '1 request kubectl kube-apiserver-1',
+    '2 storage etcd',
+    '3 watch kube-apiserver-1 kube-controller-manager-1',
+    '4 reconcile kube-controller-manager-1',
+    '5 request kube-controller-manager-1 kube-apiserver-1',
+    '6 storage etcd',
+    '7 watch kube-apiserver-1 kube-scheduler-1',
+    '8 schedule kube-scheduler-1',
+    '9 request kube-scheduler-1 kube-apiserver-1',
+    '10 storage etcd',
+    '11 watch kube-apiserver-1 node-1/kubelet',
+    '12 runtime node-1/kubelet',
+    '13 cri node-1/kubelet node-1/containerd',
+    '13.1 runtime node-1/containerd',
+    '13.2 runtime node-1/containerd',
+    '13.3 runtime node-1/containerd',
+  ])
+  await expectAccessible(page)
+
+  for (const format of ['SVG', 'PNG']) {
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      vitrine.button(`Save this figure as ${format}`).click(),
+    ])
+    const file = await readFile(await download.path())
+    if (format === 'PNG') expect(file.subarray(1, 4).toString()).toBe('PNG')
+    else for (const step of STEPS) expect(file.toString()).toContain(`>${step}</text>`)
+  }
+})
+
+test('without two members of etcd the loop stops at step 2, and with one of them back the Pod runs', async ({
+  page,
+}) => {
+  const vitrine = await openStart(page)
+  await switchOf(page, 'etcd-1').click()
+  await switchOf(page, 'etcd-2').click()
+  await vitrine.button('Create a Pod').click()
+  await expect(lineOf(page)).toContainText('The loop stops at step 2', PLAYED)
+  await expect(lineOf(page)).toContainText('1 of 3 members')
+  await expect(vitrine.button('Step 2')).toHaveAttribute('aria-current', 'step')
+  await expect(vitrine.button('Power on etcd-1')).toBeVisible()
+  expect(await podsOf(vitrine)).toEqual([])
+  await page.evaluate(() => window.vitrine!.pause())
+  await expectAccessible(page, '.live')
+
+  await switchOf(page, 'etcd-2').click()
+  await expect(switchOf(page, 'etcd-2')).toBeChecked()
+  await page.evaluate(() => window.vitrine!.play(6))
+  await expect(lineOf(page)).toContainText('started on node-1', PLAYED)
+  expect(await podsOf(vitrine)).toEqual(['Running on node-1'])
+})
+
+test('a ticket goes to each watch that got the event, and opens its message', async ({ page, open }) => {
+  await page.setViewportSize(LAPTOP)
+  const vitrine = await open({ query: { step: '11' } })
+  await expect(vitrine.column).toContainText('Step 11 of 13')
+  await expect(vitrine.button('Step 11')).toHaveAttribute('aria-current', 'step')
+  const tickets = page.getByRole('button', { name: /, from kube-apiserver-1 to / })
+  await expect(tickets).toHaveText([/MODIFIED/, /MODIFIED/, /11.*ADDED/])
+  await expect(vitrine.thing('kube-scheduler-1')).toContainText('only notes it')
+  await expect(vitrine.thing('node-1/kubelet')).toContainText('acts on it')
+  await expect(vitrine.thing('node-2/kubelet')).toContainText('gets nothing')
+  await expectAccessible(page)
+  await tickets.last().click()
+  await expect(vitrine.column).toContainText(/resourceVersion\D+\d+/)
+})
+
+test('the rail, the column and the page’s API have one numbering', async ({ page, open }) => {
+  const vitrine = await open()
+  for (const step of ['5', '3', '13.2', '0']) {
+    if (step === '5') await page.evaluate(() => window.vitrine!.seek('5'))
+    else await page.getByRole('button', { name: step === '0' ? /^0/ : `Step ${step}`, exact: true }).click()
+    await expect(vitrine.column).toContainText(`Step ${step} of 13`)
+    await expect(vitrine.column.locator('[aria-current="step"] i')).toHaveText(step)
+  }
+})
+
+test('the lab follows any Pod, and shows a watch break and come back', async ({ page, open }) => {
+  await page.setViewportSize(LAPTOP)
+  const vitrine = await open({ query: { scenario: 'lab', view: 'architecture', nodes: '9' } })
+  await page.evaluate(() => window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=9'))
+  await vitrine.pass(10)
+  const pod = (await vitrine.state()).pods.find(
+    ({ name, node }) => name.startsWith('web-') && node === 'node-9',
+  )
+  await page.getByRole('combobox', { name: 'Follow' }).selectOption(`default/${pod?.name}`)
+  await expect(lineOf(page)).toContainText(`${pod?.name} started on node-9`)
+  await expect(page.locator('.figure-stack')).toContainText('+4 nodes')
+  await vitrine.button('Step 8').click()
+  await expect(lineOf(page)).toContainText('picks node-9')
+
+  await vitrine.pass(10)
+  const { id } = await page.evaluate(() => window.vitrine!.fault({ fault: 'partition', target: 'node-1' }))
+  await expect(page.locator('[data-wire="watch node-1/kubelet"]')).toHaveAttribute('data-state', 'broken')
+  await vitrine.pass(48)
+  await page.evaluate((fault) => window.vitrine!.heal(fault), id)
+  await vitrine.pass(10)
+  await expect(vitrine.thing('node-1/kubelet')).toContainText(/listed/)
+})
+
+test('the keyboard alone reaches every switch, and with reduced motion tickets stand still', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const vitrine = await openStart(page)
+  await page.evaluate(() => window.vitrine!.ready)
+  const reached = new Set<string>()
+  for (let presses = 0; presses < 30 && reached.size < 7; presses++) {
+    await page.keyboard.press('Tab')
+    const name = await page.evaluate(() => document.querySelector('[role="switch"]:focus')?.ariaLabel)
+    if (name != null) reached.add(name.replace('Power of ', ''))
+  }
+  const machines = (await vitrine.state()).hosts.map(({ name }) => name).filter((name) => name !== 'laptop')
+  expect([...reached].sort()).toEqual(machines.sort())
+  await page.keyboard.press('Space')
+  await expect
+    .poll(async () => (await vitrine.state()).faults.map(({ target }) => target))
+    .toEqual(['node-3'])
+
+  await vitrine.button('Create a Pod').click()
+  const places = await page.evaluate(async () => {
+    const seen = new Set<string>()
+    while (document.querySelector('[data-step="2"][data-seq]') === null) {
+      const ticket = document.querySelector<HTMLElement>('.figure-ticket[data-from="kubectl"]')
+      if (ticket !== null) seen.add(ticket.style.translate)
+      await new Promise(requestAnimationFrame)
+    }
+    return seen.size
+  })
+  expect(places).toBe(1)
+})
+
+const ROOMS = [
+  { name: 'a laptop', size: LAPTOP, minPixels: 12, query: {} },
+  {
+    name: 'the lab’s 954 × 440',
+    size: LAPTOP,
+    minPixels: 12,
+    query: { scenario: 'lab', view: 'architecture' },
+  },
+  { name: 'a projector', size: { width: 1024, height: 768 }, minPixels: 16, query: { present: '1' } },
+  { name: 'a phone', size: { width: 390, height: 844 }, minPixels: 12, query: {} },
+]
+
+for (const { name, size, minPixels, query } of ROOMS)
+  for (const masters of ['1', '3'])
+    for (const language of ['en', 'zh-CN'] as const)
+      test(`every text can be read on ${name}: ${masters} master, ${language}`, async ({ page, open }) => {
+        await page.setViewportSize(size)
+        await page.emulateMedia({ reducedMotion: 'reduce' })
+        const vitrine = await open({ language, query: { ...query, masters } })
+        const faults: string[] = []
+        const look = async (moment: string): Promise<void> => {
+          faults.push(...(await figureFaults(page, minPixels)).map((fault) => `${moment}: ${fault}`))
+        }
+        if ('scenario' in query)
+          await vitrine.figure.evaluate((figure) => {
+            figure.style.height = '440px'
+          })
+        await isSettled(page)
+        await look('at first')
+        if ('scenario' in query) {
+          expect(await page.locator('.architecture').boundingBox()).toMatchObject({ width: 954, height: 440 })
+          await page.evaluate(async () => {
+            await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
+          })
+        }
+        for (const step of [...STEPS, 'scenario' in query ? 'report-notify' : 'satisfied']) {
+          await page.evaluate((id) => window.vitrine!.seek(id), step)
+          await look(`step ${step}`)
+        }
+        if (language === 'en') await expectAccessible(page, '.work')
+        await page.evaluate(() => window.vitrine!.seek('5'))
+        for (const target of ['etcd-1', 'etcd-2', 'node-2'])
+          await page.evaluate((host) => window.vitrine!.fault({ fault: 'host-down', target: host }), target)
+        await vitrine.pass(4)
+        await expect(lineOf(page)).toContainText(vitrine.texts.architecture.stopsAt('6'))
+        await isSettled(page)
+        await look('without a majority')
+        expect(faults).toEqual([])
+      })
