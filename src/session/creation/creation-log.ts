@@ -81,6 +81,8 @@ export class CreationLog {
   private readonly pending = new Map<number, TrackedObject>()
   /** The answer to each client's newest list of Pods. */
   private readonly lists = new Map<string, Delivery>()
+  /** The `seq` of each client's newest watch of Pods. */
+  private readonly watched = new Map<string, number>()
   private revision = 0
   private read = 0
 
@@ -211,7 +213,8 @@ export class CreationLog {
     const answer = this.lists.get(client)
     const list = answer === undefined ? null : { request: answer.cause, answer: answer.seq }
     const resourceVersion = message.request.query.resourceVersion ?? ''
-    const isResumed = answer?.deliveredAt !== at
+    const isResumed = (this.watched.get(client) ?? 0) > (answer?.seq ?? 0)
+    this.watched.set(client, seq)
     this.listWatches.push({ at, client, server, list, watch: seq, resourceVersion, isResumed })
   }
 

@@ -58,7 +58,9 @@ export function ArchitectureView({ restMillis }: { readonly restMillis: number }
 }
 
 /** Asks the host to follow a Pod for as long as the view is shown, and again in each new session. */
-function useFollowing(restMillis: number): void {
+function useFollowing(wanted: number): void {
+  // A task has a pace of its own, and may have a time limit.
+  const restMillis = useView(({ lesson }) => (lesson?.challenge == null ? wanted : null))
   const pod = useChosenPod((chosen) => chosen.pod)
   const scenario = useView((view) => view.scenario)
   useEffect(() => {

@@ -24,7 +24,8 @@ export function CreationPanel() {
       .join(' '),
   )
   const pods = new Set([...listed.split(' '), chosen ?? ''].filter((pod) => pod !== ''))
-  if (creation === null && pods.size === 0) return null
+  const isTask = useView(({ lesson }) => lesson?.challenge != null)
+  if (isTask || (creation === null && pods.size === 0)) return null
   return (
     <section className="creation-panel" aria-label={texts.followedPod}>
       <label>

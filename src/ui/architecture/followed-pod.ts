@@ -4,16 +4,17 @@ import { create } from 'zustand'
 import type { StepId } from '../../protocol/creation-steps.ts'
 import type { CreationView } from '../../protocol/views.ts'
 import type { View } from '../store/view.ts'
-import { followed, useView } from '../store/view.ts'
+import { useView } from '../store/view.ts'
 
 /** `namespace/name`. Null: the first Pod of the newest change. */
 export const useChosenPod = create<{ readonly pod: string | null }>(() => ({ pod: null }))
 
 /** The creation to show. A lesson about something else shows no numbers that it hasn't explained. */
-export const creationOf = (view: View): CreationView | null =>
-  followed(view) !== null && view.scenario?.teachesSteps !== true
-    ? null
-    : (view.architecture?.creation ?? null)
+export function creationOf({ lesson, scenario, architecture }: View): CreationView | null {
+  const isOtherLesson =
+    lesson !== null && scenario?.teachesSteps !== true && (!lesson.away || lesson.challenge !== null)
+  return isOtherLesson ? null : (architecture?.creation ?? null)
+}
 
 export const useCreation = (): CreationView | null => useView(creationOf)
 

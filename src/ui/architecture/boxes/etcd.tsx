@@ -3,10 +3,10 @@
 import type { CSSProperties, ReactNode } from 'react'
 import type { CreationObject, CreationView, ProposalView } from '../../../protocol/views.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
-import { isSystem } from '../../stage/pods/system-pods.ts'
+import { isReaders, isSystem } from '../../stage/pods/system-pods.ts'
 import { StageItem } from '../../stage/stage-item.tsx'
 import type { View } from '../../store/view.ts'
-import { followed, useView } from '../../store/view.ts'
+import { useView } from '../../store/view.ts'
 import { isElecting, lacksMajority, runningMembers } from '../etcd-state.ts'
 import { firstFitting, nameForms, objectText, widthOf } from '../fit-text.ts'
 import { useCreation } from '../followed-pod.ts'
@@ -158,34 +158,52 @@ const Placed = ({ area, place, className, isBad = false, children }: PlacedProps
   </div>
 )
 
-/** Records that the followed Pod has nothing to do with, counted by kind. */
-function OtherRecords({ area, place }: { readonly area: Rect; readonly place: Rect }) {
+const SHEET = 128
+const MIN_SHEET = 100
+
+/** The other records: the user's newest objects, and the number of Pods and nodes. */
+function OtherRecords({ area, place }: SheetProps) {
   const texts = useTexts().architecture
   const nodes = useView(({ stage, fleet }) => fleet?.names.length ?? Object.keys(stage.nodes).length)
-  const pods = useView(
-    ({ stage, fleet }) =>
-      fleet?.pods ?? Object.values(stage.pods).filter((pod) => pod.recorded && !isSystem(pod)).length,
-  )
-  const write = useNewestRecord()
-  const isTaught = useView((view) => followed(view)?.look.includes('etcd') === true)
-  const newest = isTaught && write?.record != null ? [[texts.newestWrite, write.record.kind] as const] : []
-  const kinds = [...newest, [texts.nodeRecords, String(nodes)], [texts.podRecords, String(pods)]] as const
-  if (place.width < kinds.length * 100)
+  const all = useView(({ stage }) => stage.pods)
+  const inFleet = useView(({ fleet }) => fleet?.pods)
+  const workloads = useView(({ stage }) => stage.workloads)
+  const room = Math.floor(place.width / MIN_SHEET)
+  if (room < 2)
     return (
       <Placed area={area} place={place} className="figure-sheet is-other">
         <span>{texts.nodeRecords},</span>
         <span>{texts.podRecords}, …</span>
       </Placed>
     )
-  const width = Math.min(place.width, kinds.length * 124)
-  return columns({ ...place, x: place.x + place.width - width, width }, kinds.length, 6).map(
-    (column, index) => (
-      <Placed key={kinds[index]?.[0]} area={area} place={column} className="figure-sheet is-other">
-        <b>{kinds[index]?.[0]}</b>
-        <span>{firstFitting(column.width - 16, kinds[index]?.[1] ?? '')}</span>
+  const pods = Object.values(all).filter((pod) => pod.recorded && !isSystem(pod))
+  const unbound = pods.filter(({ node }) => node === null).length
+  const count = String(inFleet ?? pods.length)
+  const newest = Object.values(workloads)
+    .filter((workload) => isReaders(workload) && workload.owner === null && place === area)
+    .sort((a, b) => b.since - a.since)
+    .slice(0, room - 2)
+    .reverse()
+  const sheets = [
+    ...newest.map(({ key, kind, name }) => ({ key, title: kind, values: [name] })),
+    {
+      key: 'pods',
+      title: texts.podRecords,
+      values: [...(unbound === 0 ? [] : [texts.withUnbound(count, unbound)]), count],
+    },
+    { key: 'nodes', title: texts.nodeRecords, values: [String(nodes)] },
+  ]
+  const width = Math.min(place.width, sheets.length * SHEET)
+  const places = columns({ ...place, x: place.x + place.width - width, width }, sheets.length, 6)
+  return sheets.map(({ key, title, values }, index) => {
+    const column = places[index] ?? place
+    return (
+      <Placed key={key} area={area} place={column} className="figure-sheet is-other">
+        <b>{firstFitting(column.width - 12, title)}</b>
+        <span>{firstFitting(column.width - 12, ...values)}</span>
       </Placed>
-    ),
-  )
+    )
+  })
 }
 
 function FollowedRecords({ creation, area }: { readonly creation: CreationView; readonly area: Rect }) {
@@ -268,7 +286,7 @@ function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
         </em>
       </span>
       <code>
-        {'nodeName:'}{' '}
+        {texts.nodeName}{' '}
         {pod.node === null ? (
           <i className="figure-blank" />
         ) : (

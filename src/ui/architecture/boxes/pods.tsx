@@ -6,7 +6,7 @@ import { podState } from '../../stage/pods/pod-state.ts'
 import { isSystem } from '../../stage/pods/system-pods.ts'
 import { StageItem } from '../../stage/stage-item.tsx'
 import { useView } from '../../store/view.ts'
-import { firstFitting, nameForms, objectText, widthOf } from '../fit-text.ts'
+import { firstFitting, objectText, widthOf } from '../fit-text.ts'
 import { useCreation } from '../followed-pod.ts'
 import { podRows } from '../layout/workers.ts'
 import { useFigure } from '../use-figure.ts'
@@ -16,7 +16,7 @@ import { useHasPower } from './machines.tsx'
 /** Solid where something runs, dashed where there is only a record, crimson where it is wrong. */
 function lookOf(pod: PodView, hasPower: boolean): string {
   const { reality, isWrong } = podState(pod, hasPower)
-  return `${reality === 'running' ? 'is-running' : 'is-recorded'}${isWrong ? ' is-wrong' : ''}${hasPower ? '' : ' is-dark'}`
+  return `${reality === 'running' ? 'is-running' : 'is-recorded'}${isWrong ? ' is-wrong' : ''}${pod.deleting ? ' is-deleted' : ''}${hasPower ? '' : ' is-dark'}`
 }
 
 function usePodItem(pod: PodView, host: string) {
@@ -45,7 +45,7 @@ export function Pods({ box: { host = '', rect } }: BoxProps) {
     .flatMap((uid) => all[uid] ?? [])
     .filter((pod) => pod.accepted && !isSystem(pod) && !(isOpened && pod.uid === opened))
   const rows = Math.max(1, Math.floor((rect.height + 4) / 26))
-  const perRow = Math.max(1, Math.floor(rect.width / 96))
+  const perRow = Math.max(1, Math.floor(rect.width / 62))
   const isFull = pods.length > rows * perRow
   const shown = pods.slice(0, rows * perRow)
   const room =
@@ -69,11 +69,13 @@ function Capsule({
   readonly host: string
   readonly room: number
 }) {
+  const { podKind } = useTexts().stage
   const { look, ...item } = usePodItem(pod, host)
-  const forms = nameForms(pod.name)
+  // Pods of one workload look alike, so the workload's name says more than the generated end.
+  const forms = [pod.name, ...(pod.owner === null ? [] : [pod.name.split('-')[0] ?? ''])]
   return (
     <StageItem {...item} className={`figure-capsule ${look}`}>
-      {firstFitting(room, ...forms.map((form) => `Pod ${form}`), ...forms) || 'Pod'}
+      {firstFitting(room, ...forms.map((form) => `Pod ${form}`), ...forms) || podKind}
     </StageItem>
   )
 }

@@ -211,13 +211,10 @@ export function Client({ box }: BoxProps) {
     mark === null || creation === null
       ? null
       : { tone: 'plain', texts: actTexts(mark, creation, texts, language) }
-  const role: Line = {
-    tone: 'quiet',
-    texts:
-      isOneOfMany && kind !== 'kubelet'
-        ? [words.roles.leader]
-        : [texts.jobs[kind as keyof Texts['jobs']] ?? ''],
-  }
+  const role: Line =
+    isOneOfMany && process?.leader === true
+      ? { tone: 'plain', texts: [words.roles.leader] }
+      : { tone: 'quiet', texts: [texts.jobs[kind as keyof Texts['jobs']] ?? ''] }
   const isBesideName = notice !== null && kind === 'kubelet' && rect.width >= 160 && mark === null
   const lines = linesFor(rect, {
     watch,
@@ -262,7 +259,7 @@ export function Client({ box }: BoxProps) {
 
 interface Lines {
   readonly watch: Line
-  /** What the component is for. */
+  /** What the component is for, or that it leads. */
   readonly role: Line
   readonly notice: Line | null
   readonly trouble: Line | null
@@ -279,7 +276,7 @@ function linesFor({ width, height }: Rect, { watch, role, notice, trouble, work 
   if (height >= 90) return [watch, notice ?? NO_LINE, trouble ?? work ?? role]
   if (height >= 72) return [notice ?? watch, trouble ?? work ?? role]
   const isWatchNews = watch.tone === 'bad' || watch.tone === 'now'
-  return [trouble ?? notice ?? (isWatchNews ? watch : (work ?? watch))]
+  return [trouble ?? notice ?? (isWatchNews ? watch : (work ?? (role.tone === 'plain' ? role : watch)))]
 }
 
 /** The few words of a lesson's motion for what this component did by itself. */

@@ -37,7 +37,7 @@ const between = (a: Point, b: Point, share: number): Point =>
 const segmentsOf = (points: readonly Point[]): readonly (readonly [Point, Point])[] =>
   points.slice(1).map((to, index) => [points[index] ?? to, to])
 
-export const lengthOf = (points: readonly Point[]): number =>
+const lengthOf = (points: readonly Point[]): number =>
   segmentsOf(points).reduce((sum, [from, to]) => sum + distance(from, to), 0)
 
 /** @param share from 0 at the first point to 1 at the last */
