@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { CallName, Position } from '../protocol/calls.ts'
-import { errorOf, SessionHost } from './host.ts'
+import { errorOf } from './call-error.ts'
+import { SessionHost } from './host.ts'
 import { scenarioView } from './showing/screen.ts'
 
 test('a host opens a scenario and answers calls about it', { timeout: 60_000 }, async () => {

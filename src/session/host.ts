@@ -1,11 +1,9 @@
 // A host of the protocol: answers calls on one session and makes frames. The page's worker and the server wrap it; the
 // only things it does not have are a clock and a wire.
 import { loadToolsFor } from '../computer/programs/load-tools.ts'
-import { ExerciseError } from '../practice/exercise.ts'
 import type {
   CallAnswer,
   CallArguments,
-  CallError,
   CallName,
   FolderFiles,
   OpenOptions,
@@ -36,7 +34,6 @@ import { CommandOutput } from './playing/command-output.ts'
 import { CommandError } from './playing/commands.ts'
 import { hasChanged } from './playing/has-changed.ts'
 import { Player } from './playing/player.ts'
-import { ScenarioError } from './scenario/scenario-error.ts'
 import {
   findScenario,
   isFromKubeadm,
@@ -487,16 +484,4 @@ function beginAt(position: Position, session: Session, lesson: Lesson): void {
   session.seek(position)
   if ('step' in position) lesson.follow(position.step)
   else lesson.leave()
-}
-
-/** An error as it travels to the page. */
-export function errorOf(error: unknown): CallError {
-  if (error instanceof CommandError) {
-    const { code, message, texts } = error
-    return texts === undefined ? { code, message } : { code, message, texts }
-  }
-  if (error instanceof ExerciseError) return { code: 'BadExercise', message: error.message }
-  if (error instanceof ScenarioError) return { code: 'BadScenario', message: error.message }
-  if (error instanceof SimulationFailure) return { code: 'Failure', message: error.message }
-  return { code: 'Unexpected', message: error instanceof Error ? error.message : String(error) }
 }

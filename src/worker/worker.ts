@@ -1,7 +1,8 @@
 // The page's host in a worker. It has the wall clock, runs the simulation outside the page's main thread, answers calls and sends frames.
 
 import type { CallMessage, FromHost } from '../protocol/calls.ts'
-import { errorOf, SessionHost } from '../session/host.ts'
+import { errorOf } from '../session/call-error.ts'
+import { SessionHost } from '../session/host.ts'
 import { isQuestion } from '../session/questions.ts'
 import { ServedCluster } from './served-cluster.ts'
 

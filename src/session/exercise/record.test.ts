@@ -4,7 +4,8 @@ import { expect, test } from 'vitest'
 import { exerciseFolder } from '../../practice/testing/exercise-folder.ts'
 import type { OpenOptions } from '../../protocol/calls.ts'
 import type { PracticeView } from '../../protocol/views.ts'
-import { errorOf, SessionHost } from '../host.ts'
+import { errorOf } from '../call-error.ts'
+import { SessionHost } from '../host.ts'
 import { toBase64 } from '../outside/share.ts'
 
 const exercise = Object.fromEntries(exerciseFolder())

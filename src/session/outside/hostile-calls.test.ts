@@ -3,7 +3,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { CallName } from '../../protocol/calls.ts'
 import { countDeliveries } from '../../sim/kernel/testing/delivery-count.ts'
-import { errorOf, SessionHost } from '../host.ts'
+import { errorOf } from '../call-error.ts'
+import { SessionHost } from '../host.ts'
 
 const NAMES = [
   'open',
