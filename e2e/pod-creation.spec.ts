@@ -132,7 +132,7 @@ test('in the lab packets travel along the lines, each a message of the simulatio
 })
 
 for (const [mark, query] of [
-  ['a mark of the progress', { scenario: 'node-down' }],
+  ['a mark of the progress', { scenario: 'who-keeps-it' }],
   ['a number of the rail', { step: '3' }],
 ] as const)
   test(`Space continues while ${mark} has the focus`, async ({ open }) => {

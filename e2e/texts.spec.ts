@@ -28,8 +28,14 @@ const wordsOf = ({ page }: VitrinePage): Promise<string[]> =>
       if (trimmed !== '') words.add(trimmed)
     }
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+    // A record in etcd is named by its kind, which is a word of the API.
+    const isKind = (node: Node): boolean =>
+      node.textContent === 'Node' && node.parentElement?.closest('.figure-sheet') != null
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode())
-      if (node.parentElement?.closest('.value-line, .mono, code, pre, [lang="en"]:not(html)') === null)
+      if (
+        !isKind(node) &&
+        node.parentElement?.closest('.value-line, .mono, code, pre, [lang="en"]:not(html)') === null
+      )
         // Phrases of one sentence are texts of their own, so that lines end between them.
         add((node.parentElement?.closest('.words') ?? node).textContent)
     for (const element of document.body.querySelectorAll('*'))
