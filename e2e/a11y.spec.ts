@@ -183,15 +183,15 @@ test('on a phone what is looked into takes the place of the lesson, and a questi
   await expect(options.first()).toBeInViewport({ ratio: 1 })
 })
 
-/** For each view: the parts that could move, and the parts that show what has travelled. */
+/** For each view: the parts that could move, and the parts that show what has travelled or what a component has found. */
 const drawings = {
   architecture: {
     moving: '.react-flow__viewport, .figure-ticket, .figure-trail > *, .figure-mark',
-    travelled: '.figure-ticket, .figure-mark[data-state="now"]',
+    travelled: '.figure-ticket, .figure-mark:is([data-state="now"], [data-step="report-notify"])',
   },
   map: {
     moving: '.react-flow__viewport, .leg, .leg circle, .pod-place',
-    travelled: '.leg[data-state="done"], .leg[data-state="lost"], .trial-verdict',
+    travelled: '.leg[data-state="done"], .leg[data-state="lost"], .trial-verdict, .is-finding',
   },
 }
 
