@@ -183,13 +183,15 @@ test('on a phone what is looked into takes the place of the lesson, and a questi
   await expect(options.first()).toBeInViewport({ ratio: 1 })
 })
 
-/** For each view: the parts that could move, and the parts that show what has travelled or what a component has found. */
+/** For each view: a lesson, the parts that could move, and the parts that show what has travelled or what a component has found. */
 const drawings = {
   architecture: {
+    scenario: 'pod-creation',
     moving: '.react-flow__viewport, .figure-ticket, .figure-trail > *, .figure-mark',
     travelled: '.figure-ticket, .figure-mark:is([data-state="now"], [data-step="report-notify"])',
   },
   map: {
+    scenario: 'who-keeps-it',
     moving: '.react-flow__viewport, .leg, .leg circle, .pod-place',
     travelled: '.leg[data-state="done"], .leg[data-state="lost"], .trial-verdict, .is-finding',
   },
@@ -200,7 +202,7 @@ for (const [view, drawing] of Object.entries(drawings))
     tag: '@rare',
   }, async ({ page, open }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
-    const vitrine = await open({ query: { view } })
+    const vitrine = await open({ query: { scenario: drawing.scenario, view } })
     const beats = (await vitrine.state()).lesson?.beats ?? 0
     for (let beat = 1; beat < beats; ) {
       const { millis, ways, pictures } = await page.evaluate(async ({ moving, travelled }) => {
