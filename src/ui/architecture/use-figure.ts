@@ -57,13 +57,15 @@ function subjectOf(view: View): Scene['subject'] {
   return isTaught ? 'etcd' : null
 }
 
+const hostOf = (process: string): string => process.split('/')[0] ?? ''
+
 /** The nodes that take part: the followed Pod's, those that a lesson names, and those with a fault. */
 function partakers(view: View): readonly string[] {
   const creation = creationOf(view)
   return [
     ...(creation?.node == null ? [] : [creation.node]),
-    ...(followed(view)?.look ?? []),
-    ...Object.values(view.stage.faults).map(({ target }) => target.split('/')[0] ?? ''),
+    ...(followed(view)?.look ?? []).map(hostOf),
+    ...Object.values(view.stage.faults).map(({ target }) => hostOf(target)),
   ]
 }
 
@@ -91,10 +93,11 @@ function sceneText(view: View, width: number, height: number): string {
 export function useLaidOutFigure(width: number, height: number, scale: number): ScaledFigure {
   const text = useView((view) => sceneText(view, Math.floor(width / scale), Math.floor(height / scale)))
   const scene = useMemo(() => JSON.parse(text) as Scene, [text])
-  const isFleet = useView(({ fleet }) => fleet !== null)
+  // Each session has a scenario of its own, and has to be asked again.
+  const ofFleet = useView(({ fleet, scenario }) => (fleet === null ? null : scenario))
   useEffect(() => {
     // Frames of a large cluster describe only the nodes that a view asks for. Another part of the page reports a lost host.
-    if (isFleet) call('focus', { nodes: scene.nodes, pods: [] }).catch(() => undefined)
-  }, [isFleet, scene])
+    if (ofFleet !== null) call('focus', { nodes: scene.nodes, pods: [] }).catch(() => undefined)
+  }, [ofFleet, scene])
   return useMemo(() => ({ ...layOut(scene), scale, moreNodes: scene.moreNodes }), [scene, scale])
 }

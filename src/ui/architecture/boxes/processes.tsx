@@ -58,7 +58,8 @@ function useProcess({ id, host }: BoxProps['box']) {
   const isOneOfMany = useView(({ scenario }) => (scenario?.topology.controlPlanes ?? 1) > 1)
   const hasPower = useHasPower(host)
   const isActive = useIsActive(id)
-  const state = process === undefined ? 'stopped' : stateOf(process, isOneOfMany)
+  // The nodes of a large cluster are described a moment after they are drawn.
+  const state = process === undefined ? 'working' : stateOf(process, isOneOfMany)
   const kind = process?.kind ?? id.slice(id.indexOf('/') + 1)
   const { architecture: texts } = useTexts()
   const item = {
@@ -96,6 +97,8 @@ interface Line {
   /** The first of them that fits is shown. */
   readonly texts: readonly string[]
   readonly tone: 'watch' | 'plain' | 'bad' | 'now' | 'quiet'
+  /** True for the notice that the component acts on an event. */
+  readonly isAct?: boolean
 }
 
 type Texts = Catalogue['architecture']
@@ -158,7 +161,11 @@ function noticeLine(
   const step = steps.at(-1)
   const role = tickets.find(({ to, receiver, isLost }) => to === id && receiver !== null && !isLost)?.receiver
   if (role != null && stop === null)
-    return { tone: 'now', texts: role === 'acts' ? [texts.actsOnIt] : [texts.onlyNotesIt, texts.notesIt] }
+    return {
+      tone: 'now',
+      isAct: role === 'acts',
+      texts: role === 'acts' ? [texts.actsOnIt] : [texts.onlyNotesIt, texts.notesIt],
+    }
   const isNotice =
     step !== undefined && ['3', '7', '11'].includes(step.id) && step.seq !== null && step.verb !== 'list'
   return isNotice && kind === 'kubelet' && step.to !== id
@@ -276,7 +283,13 @@ function linesFor({ width, height }: Rect, { watch, role, notice, trouble, work 
   if (height >= 90) return [watch, notice ?? NO_LINE, trouble ?? work ?? role]
   if (height >= 72) return [notice ?? watch, trouble ?? work ?? role]
   const isWatchNews = watch.tone === 'bad' || watch.tone === 'now'
-  return [trouble ?? notice ?? (isWatchNews ? watch : (work ?? (role.tone === 'plain' ? role : watch)))]
+  // Beside the number of an earlier step, a notice would read as that step's words.
+  const isEarlier = work !== null && notice?.isAct !== true
+  return [
+    trouble ??
+      (isEarlier ? null : notice) ??
+      (isWatchNews ? watch : (work ?? (role.tone === 'plain' ? role : watch))),
+  ]
 }
 
 /** The few words of a lesson's motion for what this component did by itself. */
