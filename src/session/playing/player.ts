@@ -141,9 +141,8 @@ export class Player {
     const least = this.position + millis * this.leastRate * this.speed
     const usual = this.mode === 'real' ? least : Math.max(least, this.teachingTarget(millis * this.speed))
     const isPaced = this.isFree && this.mode === 'teaching'
-    this.paced = isPaced ? this.pacer.advance(this.position, millis * this.speed, usual) : null
-    // An attached page has to catch up with its cluster.
-    const wanted = Math.max(this.paced?.position ?? usual, session.attached === null ? 0 : least)
+    this.paced = isPaced ? this.pacer.advance(this.position, millis * this.speed * this.haste, usual) : null
+    const wanted = this.paced?.position ?? usual
     if (this.paced !== null) this.sinceAct.millis = 0
     const limit = Math.min(stop.at, session.branch.head)
     this.position = Math.min(wanted, limit)
@@ -177,7 +176,11 @@ export class Player {
         isRunning && this.mode === 'teaching' && waits ? { from: stretch.from.at, to: stretch.to.at } : null,
       stopped: this.stopped,
       ...(isRunning && paced !== null
-        ? { fraction: this.position - now, rate: paced.rate * this.speed, until: Math.max(now, paced.until) }
+        ? {
+            fraction: this.position - now,
+            rate: paced.rate * this.speed * this.haste,
+            until: Math.max(now, paced.until),
+          }
         : {}),
     }
   }
@@ -269,6 +272,11 @@ export class Player {
     if (!this.isFree) return 0
     const late = Math.max(0, this.sinceAct.millis / PATIENCE_MILLIS - 1)
     return Math.min(this.idleRate, REAL_RATE * Math.min(1, late ** 3))
+  }
+
+  /** The further an attached page is behind its cluster, the faster the followed Pod's steps pass. None is left out. */
+  private get haste(): number {
+    return 1 + 2 * Math.sqrt((this.session.attached?.leastRate(this.position) ?? 0) / REAL_RATE)
   }
 
   private get pace(): number {

@@ -66,6 +66,7 @@ export function Rail() {
         <button
           type="button"
           className="rail-zero"
+          data-beat-mark
           aria-current={isZero ? 'step' : undefined}
           onClick={() => jumpTo('0')}
         >

@@ -5,9 +5,15 @@ import { useMode, VIEWS } from './mode.ts'
 import type { View } from './view.ts'
 import { useView } from './view.ts'
 
+const PHONE_WIDTH = 760
+
 /** A task keeps the view of the step that it starts from. Without a lesson it is the Map. */
-const namedView = ({ scenario, lesson }: View): ViewName =>
-  scenario?.beats[(lesson?.beat ?? 0) - 1]?.view ?? 'map'
+function namedView({ scenario, lesson }: View): ViewName {
+  // A phone has no room for the figure and a command's output together. The Map folds to any size.
+  const showsOutput = lesson?.readsOutput === true && lesson.phase !== 'end' && !lesson.away
+  if (showsOutput && window.innerWidth <= PHONE_WIDTH) return 'map'
+  return scenario?.beats[(lesson?.beat ?? 0) - 1]?.view ?? 'map'
+}
 
 export function useShownView(): ViewName {
   const named = useView(namedView)

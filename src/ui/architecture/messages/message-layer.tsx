@@ -122,7 +122,7 @@ function TicketView({ traveller, route, shape: { number, head, tail, body, rect 
       data-from={from}
       data-to={to}
       aria-label={texts.ticket(name, from, to)}
-      style={{ translate: `${x * scale}px ${y * scale}px`, opacity: Math.min(1, progress * 6) }}
+      style={{ translate: `${x * scale}px ${y * scale}px` }}
       onClick={() => select({ kind: 'event', seq })}
     >
       <span>

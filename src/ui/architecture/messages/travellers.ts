@@ -46,7 +46,10 @@ export function travellersAt(
   const tickets = (creation?.tickets ?? []).map((ticket) => fromTicket(ticket, creation, now))
   if (lesson === null) {
     const isOwn = (seq: number): boolean => tickets.some((ticket) => ticket.seq === seq)
-    return [...inFlight(view, now, creation).filter(({ seq }) => !isOwn(seq)), ...tickets]
+    return [
+      ...inFlight(view, now, creation).filter(({ seq }) => !isOwn(seq)),
+      ...tickets.filter(({ progress }) => progress > 0),
+    ]
   }
   const millis = motionMillis(view, screenNow)
   const legs = lesson.motion.legs.filter(({ kind }) => kind === 'message')
