@@ -225,6 +225,26 @@ test('the keyboard alone reaches every switch, and with reduced motion tickets s
     return seen.size
   })
   expect(places).toBe(1)
+  await page.keyboard.press('ArrowRight')
+  await expect(lineOf(page)).toContainText('Step 3 of 13')
+  await expect(vitrine.button('Continue')).toBeVisible()
+})
+
+test('in front of a class, the clicker steps through what a dead node leads to, and then returns', async ({
+  page,
+  open,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  const vitrine = await open({ query: { step: '11', present: '1' } })
+  await switchOf(page, 'node-1').click()
+  await expect(lineOf(page)).toContainText('The loop stops at step 11')
+  await page.keyboard.press('PageDown')
+  await expect(lineOf(page)).toContainText('marked NotReady', PLAYED)
+  await expect(lineOf(page)).toContainText('the Pod on node-1 was evicted', PLAYED)
+  await page.keyboard.press('PageDown')
+  await expect(lineOf(page)).toContainText('Step 5 of 13')
+  await vitrine.button('Back to the lesson').click()
+  await expect(vitrine.column).toContainText('Step 11 of 13')
 })
 
 const ROOMS = [

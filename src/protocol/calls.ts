@@ -221,6 +221,8 @@ export interface Calls {
   focus(focus: FleetFocus): null
   /** Lets frames describe the creation of a Pod, and paces a playing clock by its steps. Null ends both. */
   follow(options: FollowOptions | null): null
+  /** Ends the rest after a step of the followed Pod. */
+  skipRest(): null
   inspect(subject: Subject): Inspection
   /** The acts of people on this branch, with their consequences. Each call simulates a part of the future. */
   narrate(): Narration

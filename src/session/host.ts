@@ -122,6 +122,7 @@ export class SessionHost {
     events: (query) => queryRows(this.opened.session, query),
     focus: (focus) => this.done(() => this.opened.screen.focus(focus)),
     follow: (options) => this.done(() => this.opened.player.follower.follow(options)),
+    skipRest: () => this.done(() => this.opened.player.pacer.skipRest()),
     inspect: (subject) => this.later.inspect(this.opened.session, subject),
     narrate: () => this.later.narrate(this.opened.session),
     trials: () => this.later.trialsOf(this.opened.session),

@@ -168,3 +168,14 @@ function isAbout(message: unknown, uid: string): boolean {
     ? Object.values(message).some((part) => isAbout(part, uid))
     : metadata.uid === uid
 }
+
+test('with a long rest, the clock waits at each step until the rest is skipped', async () => {
+  const cluster = await FollowedCluster.open()
+  cluster.host.call('follow', [{ pod: null, restMillis: 3_600_000 }])
+  cluster.createWeb()
+  for (const step of ROUNDS.workload) {
+    for (let ticks = 0; ticks < 100; ticks++) cluster.host.tick(500)
+    expect(cluster.done.at(-1)).toBe(step)
+    cluster.host.call('skipRest', [])
+  }
+})

@@ -10,6 +10,8 @@ import { raftBody } from './messages.ts'
 /** Screen milliseconds of a step's message, and of every other one. */
 const STEP_MESSAGE_MILLIS = 850
 const OTHER_MESSAGE_MILLIS = 600
+/** The longest rest after a message or a step without a number. */
+const MAX_BRIEF_MILLIS = 1_000
 /** The pace of a real cluster, and the fastest pace of a wait, in microseconds a millisecond of the screen. */
 const REAL_RATE = 1_000
 const MAX_RATE = 45_000
@@ -64,7 +66,7 @@ export class StepPacer {
     const here = follower.at(Math.floor(position))
     const acts = session.branch.commands.length
     const waited = this.waited.acts === acts ? this.waited.millis + millis : 0
-    const waitRate = waitRateOf(here, waited)
+    const waitRate = waitRateOf(here, waited, this.darkMillis)
     const reach = waitRate === null ? usual : this.simulate(position + millis * waitRate)
     // A step's first message belongs to it a microsecond after it has left.
     const ahead = follower.at(Math.min(session.branch.head, Math.ceil(reach) + 1))
@@ -90,6 +92,16 @@ export class StepPacer {
     return { position: Math.min(position + millis * rate, until), rate, until }
   }
 
+  /** Ends the present rest, or lets the present wait speed up at once. */
+  skipRest(): void {
+    this.rest.millis = Number.POSITIVE_INFINITY
+    if (this.waited.millis > 0) this.waited.millis = Math.max(this.waited.millis, this.darkMillis)
+  }
+
+  private get darkMillis(): number {
+    return Math.max(DARK_NODE_MILLIS, this.follower.options?.restMillis ?? 0)
+  }
+
   /** Simulates up to a moment, or for as long as a tick may. Returns the moment that was reached. */
   private simulate(wanted: number): number {
     const { session } = this
@@ -103,19 +115,17 @@ export class StepPacer {
   private cuesOf(creation: CreationAt | null): readonly Cue[] {
     if (creation === null) return []
     const restMillis = this.follower.options?.restMillis ?? 0
+    const brief = Math.min(restMillis / 3, MAX_BRIEF_MILLIS)
     const rest = (at: number, millis: number): Cue => ({ from: at, until: at, millis })
     const flights = creation.tickets.flatMap(({ sentAt, arrivesAt, step, type, from }): readonly Cue[] => {
       const millis =
         step !== null && isNumbered(step) && type !== 'copy' ? STEP_MESSAGE_MILLIS : OTHER_MESSAGE_MILLIS
       const isNews = type === 'watch' && from.startsWith('kube-apiserver')
-      return [
-        { from: sentAt, until: arrivesAt, millis },
-        ...(isNews ? [rest(arrivesAt, restMillis / 3)] : []),
-      ]
+      return [{ from: sentAt, until: arrivesAt, millis }, ...(isNews ? [rest(arrivesAt, brief)] : [])]
     })
     const rests = creation.view.steps.flatMap(({ id, endsAt, from, to }) => {
       // A component's own work has no message during which the reader could begin to read.
-      const millis = isNumbered(id) ? restMillis + (from === to ? STEP_MESSAGE_MILLIS : 0) : restMillis / 3
+      const millis = isNumbered(id) ? restMillis + (from === to ? STEP_MESSAGE_MILLIS : 0) : brief
       return endsAt === null ? [] : [rest(endsAt, millis)]
     })
     return [...flights, ...rests]
@@ -139,10 +149,10 @@ export class StepPacer {
 }
 
 /** The pace between two cues. Null if nothing will come without the user. */
-function waitRateOf(creation: CreationAt | null, waitedMillis: number): number | null {
+function waitRateOf(creation: CreationAt | null, waitedMillis: number, darkMillis: number): number | null {
   if (creation === null) return null
   const { stop, isOver } = creation.view
   if (stop === null ? isOver || creation.idleMicros > MAX_WAIT_MICROS : !stop.isReplaceable) return null
-  const beyond = waitedMillis - (stop === null ? REAL_MILLIS : DARK_NODE_MILLIS)
+  const beyond = waitedMillis - (stop === null ? REAL_MILLIS : darkMillis)
   return Math.min(MAX_RATE, REAL_RATE * 2 ** (Math.max(0, beyond) / DOUBLING_MILLIS))
 }

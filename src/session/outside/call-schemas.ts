@@ -98,8 +98,9 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   state: nothing,
   focus: z.tuple([z.strictObject({ nodes: list(LIMITS.focus), pods: list(LIMITS.focus) })]),
   follow: z.tuple([
-    z.nullable(z.strictObject({ pod: z.nullable(upTo(512)), restMillis: z.nullable(within(0, 60_000)) })),
+    z.nullable(z.strictObject({ pod: z.nullable(upTo(512)), restMillis: z.nullable(within(0, 3_600_000)) })),
   ]),
+  skipRest: nothing,
   events: z.tuple([
     z.strictObject({
       level: z.enum(['story', 'detail', 'noise']),

@@ -53,8 +53,8 @@ export class Player {
   speed = 1
   stopped: ClockView['stopped'] = null
   readonly follower: Follower
+  readonly pacer: StepPacer
   private readonly session: Session
-  private readonly pacer: StepPacer
   /** The last tick, if the followed Pod has set its pace. */
   private paced: Pace | null = null
   private quiet: { readonly branch: Branch | null; readonly at: number; readonly is: boolean } = {

@@ -47,6 +47,8 @@ const SequenceView = lazy(() =>
 
 /** Outside a lesson, the clock rests this long after each step of the followed Pod. */
 const REST_MILLIS = 900
+/** In front of a class, each step waits for the clicker. */
+const CLASS_REST_MILLIS = 3_600_000
 
 /** A large cluster takes a while to come up. */
 function Waiting() {
@@ -64,13 +66,15 @@ function Waiting() {
 function Picture() {
   const view = useShownView()
   const hasNight = useHasNight()
+  const isAway = useView(({ lesson }) => lesson?.away === true)
+  const restMillis = useIsBand() && isAway ? CLASS_REST_MILLIS : REST_MILLIS
   if (hasNight)
     return (
       <Suspense fallback={null}>
         <NightPicture />
       </Suspense>
     )
-  if (view === 'architecture') return <ArchitectureView restMillis={REST_MILLIS} />
+  if (view === 'architecture') return <ArchitectureView restMillis={restMillis} />
   if (view === 'map') return <Stage />
   return (
     <Suspense fallback={null}>

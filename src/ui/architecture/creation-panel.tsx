@@ -10,8 +10,6 @@ import { Rail } from './rail.tsx'
 import { SaveFigure } from './save-figure.tsx'
 import { StepLine } from './step-line.tsx'
 
-const FASTER = 3
-
 export function CreationPanel() {
   const texts = useTexts().architecture
   const creation = useCreation()
@@ -49,31 +47,24 @@ export function CreationPanel() {
   )
 }
 
-/** What a clicker does after a switch: the Pod plays by itself, and when nothing more will come, a press returns to the lesson. */
+/** What a clicker does after a switch: each press plays one step. When nothing more will come, it returns to the lesson. */
 export function ClickerButton() {
-  const { app, lesson, architecture } = useTexts()
+  const { app, lesson } = useTexts()
   const creation = useCreation()
-  const isPlaying = useView(({ clock }) => clock.playing)
   const isOver =
     creation === null || (creation.stop === null ? creation.isOver : !creation.stop.isReplaceable)
-  const speed = useView(({ clock }) => clock.speed)
-  const press = (): void =>
-    isOver ? comeBack() : request('play', { speed: isPlaying && speed === 1 ? FASTER : 1 })
+  const goOn = (): void => {
+    request('skipRest')
+    request('play', {})
+  }
   return (
     <button
       type="button"
       className="go-on-button"
       aria-keyshortcuts="ArrowRight"
-      data-phase={isOver || !isPlaying ? 'words' : 'moving'}
-      onClick={press}
+      onClick={isOver ? comeBack : goOn}
     >
-      {isOver
-        ? app.backToLesson
-        : !isPlaying
-          ? lesson.goOn
-          : speed === 1
-            ? architecture.faster
-            : architecture.slower}
+      {isOver ? app.backToLesson : lesson.goOn}
     </button>
   )
 }

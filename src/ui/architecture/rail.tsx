@@ -16,7 +16,7 @@ const USUAL_PLAN: readonly StepId[] = [...ROUNDS.workload, ...ROUNDS.pod, ...ROU
 const ROWS: readonly Round[] = ['owner', 'workload', 'pod', 'binding', 'node']
 
 /** In the lesson, a number leads to its words. Elsewhere it leads to its moment. */
-function jumpTo(step: StepId | '0'): void {
+export function jumpTo(step: StepId | '0'): void {
   const view = useView.getState()
   const beat = view.scenario?.beats.findIndex(({ milestones }) => milestones.includes(step)) ?? -1
   select(null)

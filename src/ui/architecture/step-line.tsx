@@ -112,8 +112,14 @@ function secondsWaited(view: View): number {
   return Math.floor((view.clock.now - since) / 1_000_000)
 }
 
-/** @param idle the words while no Pod is followed */
-export function StepLine({ idle }: { readonly idle?: Words }) {
+interface StepLineProps {
+  /** The words while no Pod is followed. */
+  readonly idle?: Words
+  /** A sentence that follows the summary. */
+  readonly ending?: string
+}
+
+export function StepLine({ idle, ending = '' }: StepLineProps) {
   const { architecture: texts, design } = useTexts()
   const creation = useCreation()
   const isZero = useIsAtStepZero()
@@ -132,7 +138,7 @@ export function StepLine({ idle }: { readonly idle?: Words }) {
       <p role="status">
         <b>{words.heading}</b>{' '}
         <span>
-          <WholeWords>{words.line}</WholeWords>
+          <WholeWords>{words.line === texts.summary ? words.line + ending : words.line}</WholeWords>
         </span>
       </p>
       {seconds < 3 || isZero ? null : <time>{texts.later(howLong(seconds * 1_000_000, design.units))}</time>}

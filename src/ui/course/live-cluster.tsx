@@ -19,6 +19,7 @@ import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 import type { Invitation } from './next-lesson.ts'
 import { createPod, openCluster, resendFailedCommands, useStartCluster } from './start-cluster.ts'
+import { StepButtons } from './step-buttons.tsx'
 
 const Details = lazy(() => import('./details.tsx').then((module) => ({ default: module.Details })))
 
@@ -45,7 +46,7 @@ export function LiveCluster({ invitation }: { readonly invitation: Invitation | 
       <div className="live-figure">
         <ArchitectureView restMillis={REST_MILLIS} />
         <footer>
-          <StepLine idle={texts.idle[state]} />
+          <StepLine idle={texts.idle[state]} ending={texts.trySwitch} />
           <Legend />
         </footer>
       </div>
@@ -119,7 +120,7 @@ function Steps() {
     <>
       <Rail />
       <div className="live-tools">
-        {creation?.isOver === true && creation.stop === null ? <SaveFigure /> : null}
+        {creation?.isOver === true && creation.stop === null ? <SaveFigure /> : <StepButtons />}
         <button
           type="button"
           className="quiet"

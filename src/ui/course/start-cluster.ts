@@ -18,10 +18,16 @@ export const useStartCluster = create(() => ({ sent: 0, isSending: false }))
 /** The picture that the build has stored stands until the simulation has made the same one. */
 export const showStoredCluster = (): void => showFrame(freeFrame, performance.now())
 
+let markOpen = (): void => {}
+const whenOpen = new Promise<void>((resolve) => {
+  markOpen = resolve
+})
+
 export async function openCluster(): Promise<void> {
   useStartCluster.setState({ sent: 0 })
   select(null)
   await call('open', { scenario: defaultScenario, free: true })
+  markOpen()
 }
 
 /** It asks for half a CPU, so that the scheduler has a node to filter out. */
@@ -48,7 +54,9 @@ export async function createPod(): Promise<void> {
   select(null)
   try {
     await switchesSettled()
-    if (sent === 0 && !useView.getState().clock.playing) await lookBack()
+    // A question that needs the code of commands loads it meanwhile, so that step 1 follows step 0 at once.
+    if (sent === 0 && !useView.getState().clock.playing)
+      await Promise.all([lookBack(), whenOpen.then(() => call('state'))])
     const name = sent === 0 ? 'web' : `web${sent + 1}`
     await sendCommand(`create -f ${name}.yaml`, { [`${name}.yaml`]: manifestOf(name) })
   } catch (error) {

@@ -1,6 +1,7 @@
 // etcd: its members with their switches, and the records that they hold together.
 
 import type { CSSProperties, ReactNode } from 'react'
+import { verbOf } from '../../../protocol/creation-steps.ts'
 import type { CreationObject, CreationView, ProposalView } from '../../../protocol/views.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { isReaders, isSystem } from '../../stage/pods/system-pods.ts'
@@ -9,7 +10,7 @@ import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
 import { isElecting, lacksMajority, runningMembers } from '../etcd-state.ts'
 import { firstFitting, nameForms, objectText, widthOf } from '../fit-text.ts'
-import { useCreation } from '../followed-pod.ts'
+import { creationOf, useCreation } from '../followed-pod.ts'
 import { MIN_MEMBER_WIDTH, sheetsIn } from '../layout/etcd.ts'
 import type { Rect } from '../layout/geometry.ts'
 import { columns } from '../layout/geometry.ts'
@@ -21,6 +22,20 @@ import { useHasPower } from './machines.tsx'
 export const Etcd = () => (
   <div className="figure-etcd" data-stopped={useView(({ stage }) => lacksMajority(stage))} />
 )
+
+/** True while a step stores an object, if this member has it on its disk. */
+function hasStored(view: View, member: string): boolean {
+  const step = creationOf(view)?.steps.at(-1)
+  if (step === undefined || verbOf(step.id) !== 'store' || view.stage.members[member]?.up !== true)
+    return false
+  const write = Object.values(view.stage.proposals)
+    .filter(
+      ({ record, at }) =>
+        at >= step.beginsAt && record?.kind === step.kind && record.object.endsWith(`/${step.name}`),
+    )
+    .at(-1)
+  return write?.copies[member]?.savedAt != null
+}
 
 export function Member({ box: { id, rect } }: BoxProps) {
   const { stage: texts, architecture } = useTexts()
@@ -36,6 +51,7 @@ export function Member({ box: { id, rect } }: BoxProps) {
       : isLeaderless
         ? texts.noLeader
         : texts.roles[role]
+  const hasWrite = useView((view) => hasStored(view, id)) && rect.width >= 124
   const look =
     rect.width < MIN_MEMBER_WIDTH ? 'narrow' : rect.height > 70 ? 'tall' : rect.width >= 176 ? 'row' : 'lines'
   return (
@@ -46,7 +62,7 @@ export function Member({ box: { id, rect } }: BoxProps) {
       data-dark={!hasPower}
     >
       <StageItem subject={{ kind: 'member', id }} name={`${id}, ${state}`} className="figure-member-face">
-        <b>{id}</b> {look === 'narrow' ? null : <em>{state}</em>}
+        <b>{id}</b> {look === 'narrow' ? null : <em>{hasWrite ? `${state} ✓` : state}</em>}
         {look === 'tall' && role !== 'dead' ? <MemberLog id={id} /> : null}
       </StageItem>
       {/* A stacked member shares the power of its master. */}

@@ -198,6 +198,9 @@ export function Client({ box }: BoxProps) {
     useView((view) => (process === undefined ? '' : pack(watchLine(view, process, texts)))),
   )
   const work = useLessonWork(id)
+  const isNotReady = useView(
+    ({ stage }) => kind === 'kubelet' && stage.nodes[box.host ?? '']?.ready === 'Unknown',
+  )
   const room = rect.width - PADDING
   if (id === KUBECTL)
     return (
@@ -210,7 +213,10 @@ export function Client({ box }: BoxProps) {
   const waitsFor = process?.waitsFor
   const trouble: Line | null =
     state !== 'working'
-      ? { tone: state === 'standby' ? 'quiet' : 'bad', texts: [texts[state]] }
+      ? {
+          tone: state === 'standby' ? 'quiet' : 'bad',
+          texts: [...(isNotReady ? [words.ready.False] : []), texts[state]],
+        }
       : waitsFor == null
         ? null
         : { tone: 'bad', texts: [words.waitsFor[waitsFor], texts.waits] }
@@ -327,7 +333,7 @@ function Decision({
             <span>{name}</span>
             {row.feasible ? (
               <>
-                <span>✓</span> <b>{Math.round(roomOf(row) ?? 0)}</b>
+                <span>✓</span> <b>{roomOf(row)?.toFixed() ?? '–'}</b>
               </>
             ) : (
               <em>✕ {firstFitting(room * 0.64 - widthOf('✕ '), lesson.refusal(refusalOf(row)))}</em>

@@ -124,8 +124,6 @@ export const architecture = {
   },
   evicted: (node: string) =>
     `Time is up, so the Pod on ${node} was evicted. The controller finds a Pod missing again.`,
-  faster: 'Play faster',
-  slower: 'Play slower',
   waitsLine: {
     election: 'etcd has no leader. The other members elect one, and then the loop goes on.',
     restart: 'A component is starting again, or waits for its Lease. Then the loop goes on.',
@@ -139,7 +137,7 @@ export const architecture = {
   lacks: {
     power: (host: string) => `This step needs ${host}, which has no power.`,
     silentNode: (host: string) =>
-      `${host} has no power. The control plane only notices after 50 s without a heartbeat.`,
+      `${host} has no power. The records don’t know yet: that takes 50 s without a heartbeat.`,
     notReadyNode: (host: string) =>
       `${host} has no power, and is marked NotReady. Its Pods get five minutes, in case it comes back.`,
     runningNode: (host: string) => `${host} has no power, and no controller replaces this Pod now.`,

@@ -6,6 +6,9 @@ export const course = {
     'Create a Pod, the unit that runs your containers, and follow its 13 steps. Then switch off a node or an etcd member, and see where it gets stuck. Nothing to install.',
   button: { create: 'Create a Pod', creating: 'Creating…', pause: 'Pause', goOn: 'Continue' },
   newToThis: 'New to this?',
+  stepBack: '← Back',
+  nextStep: 'Next step →',
+  trySwitch: ' Now switch off its node, or two members of etcd.',
   startOver: 'Start over',
   idle: {
     well: {

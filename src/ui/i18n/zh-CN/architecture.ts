@@ -17,7 +17,7 @@ export const architecture: Texts<typeof english> = {
   nodes: () => '个节点',
   you: '你',
   onlyWayIn: '唯一的入口',
-  jobs: { 'kube-controller-manager': '让集群保持期望状态', 'kube-scheduler': '为 Pod 挑选节点' },
+  jobs: { 'kube-controller-manager': '控制器：保持期望状态', 'kube-scheduler': '调度器：挑选节点' },
   stopped: '已停止',
   frozen: '卡住了',
   standby: '备用',
@@ -42,7 +42,7 @@ export const architecture: Texts<typeof english> = {
   actsOnIt: '要行动',
   onlyNotesIt: '只更新缓存',
   notesIt: '只缓存',
-  getsNothing: '收不到',
+  getsNothing: '没有通知',
   will: { '4': '即将调谐', '8': '即将挑选节点', '12': '即将接手' },
   picked: (node: string) => `选中 ${node}`,
   noNodeFits: '没有节点合适',
@@ -75,7 +75,7 @@ export const architecture: Texts<typeof english> = {
   stepOf: (id: string) => `第 ${id} 步，共 13 步`,
   before: '第 1 步之前',
   after: '13 步之后',
-  stepZero: '回顾：每个组件启动时，先问一遍现在有什么（list），再保持连接，监听变化（watch）。',
+  stepZero: '准备工作：每个组件启动时，先问一遍现在有什么（list），再保持连接，监听变化（watch）。',
   steps: {
     'owner-write': (names: StepNames) => `${writer(names)}把 ${names.owner} 发给 kube-apiserver。`,
     'owner-store': ({ owner }: StepNames) => `${owner} 存进 etcd。`,
@@ -103,7 +103,7 @@ export const architecture: Texts<typeof english> = {
         ? `${node} 的 kubelet 错过了通知，重新 list 时看到了这个 Pod。`
         : `${node} 的 kubelet 只监听写着本节点名字的 Pod，这次收到了通知。`,
     '12': ({ node }: StepNames) => `kubelet 是 ${node} 上管理 Pod 的程序，现在接手。到这时才有节点干活。`,
-    '13': () => 'kubelet 调用容器运行时 containerd，为 Pod 准备沙箱。',
+    '13': () => 'kubelet 调用容器运行时 containerd，为 Pod 准备运行环境（沙箱）。',
     '13.1': () => 'containerd 启动 pause 容器。它只管睡觉，替 Pod 占住网络。',
     '13.2': () => '网络插件（CNI）给 Pod 分配一个 IP 地址。',
     '13.3': () => 'kubelet 调用 containerd，拉取镜像，启动你的容器。',
@@ -112,8 +112,6 @@ export const architecture: Texts<typeof english> = {
     'report-notify': reported,
   },
   evicted: (node: string) => `时间到了，${node} 上的 Pod 被驱逐。控制器发现又少一个 Pod。`,
-  faster: '加快',
-  slower: '放慢',
   waitsLine: {
     election: 'etcd 没有 Leader。其余成员选出新的，循环就会继续。',
     restart: '有组件正在重启，或者在等租约（Lease）。之后循环继续。',
@@ -126,7 +124,7 @@ export const architecture: Texts<typeof english> = {
   nothingRuns: (pod: string) => `${pod} 已经不在运行`,
   lacks: {
     power: (host: string) => `这一步需要 ${host}，可是这台机器断电了。`,
-    silentNode: (host: string) => `${host} 断电了。控制平面要 50 秒收不到心跳才会发现。`,
+    silentNode: (host: string) => `${host} 断电了。记录还是旧的，因为控制平面要 50 秒收不到心跳才会发现。`,
     notReadyNode: (host: string) => `${host} 断电了，已标为 NotReady。集群再等 5 分钟，万一机器还能恢复。`,
     runningNode: (host: string) => `${host} 断电了，现在也没有控制器来补这个 Pod。`,
     majority: (running: number, all: number, needed: number) =>

@@ -9,6 +9,9 @@ export const course: Texts<typeof english> = {
     '创建一个 Pod（运行容器的单位），跟着看完 13 步。再关掉一个节点或 etcd 成员，看看卡在哪里。无需安装。',
   button: { create: '创建一个 Pod', creating: '正在创建……', pause: '暂停', goOn: '继续' },
   newToThis: '第一次接触？',
+  stepBack: '← 上一步',
+  nextStep: '下一步 →',
+  trySwitch: '现在试试关掉这个节点，或者 etcd 的两个成员。',
   startOver: '从头再来',
   idle: {
     well: { heading: '这个集群正在运行', line: '每个开关控制一台机器的电源。点击组件或消息，可以查看详情。' },
