@@ -60,6 +60,12 @@ test('pod-creation plays at more than 50 frames a second, without a stall', asyn
   }
 })
 
+declare global {
+  interface Window {
+    times?: Record<string, number>
+  }
+}
+
 /** Milliseconds from the start of the navigation until an element is there, in a browser that has nothing cached. */
 async function timeStartPage(browser: Browser, address: string, throwsSwitch: boolean) {
   const context = await browser.newContext({
@@ -69,7 +75,7 @@ async function timeStartPage(browser: Browser, address: string, throwsSwitch: bo
   const page = await context.newPage()
   await page.addInitScript((isThrown) => {
     const times: Record<string, number> = {}
-    Object.assign(window, { times })
+    window.times = times
     const look = (): void => {
       if (times.picture === undefined && document.querySelector('.react-flow__node') !== null) {
         times.picture = performance.now()
@@ -83,14 +89,10 @@ async function timeStartPage(browser: Browser, address: string, throwsSwitch: bo
     look()
   }, throwsSwitch)
   await page.goto(address, { waitUntil: 'commit' })
-  const times = await page.waitForFunction(
-    `times.${throwsSwitch ? 'answer' : 'picture'} && times`,
-    undefined,
-    { polling: 100 },
-  )
-  const { picture = Number.NaN, answer = Number.NaN } = (await times.jsonValue()) as Partial<
-    Record<string, number>
-  >
+  const wanted = throwsSwitch ? 'answer' : 'picture'
+  const known = (name: string) => (window.times?.[name] === undefined ? null : window.times)
+  const times = await page.waitForFunction(known, wanted, { polling: 100 })
+  const { picture = Number.NaN, answer = Number.NaN } = (await times.jsonValue()) ?? {}
   await context.close()
   return { picture, answer }
 }
@@ -98,12 +100,12 @@ async function timeStartPage(browser: Browser, address: string, throwsSwitch: bo
 // `BASELINE=ADDRESS npm run perf` also opens another build, in turns with this one.
 test('on the start page, a switch that is thrown at once answers within 2 s', async ({
   browser,
-  baseURL = '',
+  baseURL,
 }) => {
   const { BASELINE } = process.env
   const [own, other] = [[], []] as [{ picture: number; answer: number }[], number[]]
   for (let run = 0; run < 9; run++) {
-    own.push(await timeStartPage(browser, baseURL, true))
+    own.push(await timeStartPage(browser, baseURL ?? '', true))
     if (BASELINE !== undefined) other.push((await timeStartPage(browser, BASELINE, false)).picture)
   }
   const [picture, answer] = [
