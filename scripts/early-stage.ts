@@ -1,11 +1,12 @@
-// Vite plugin: the browser fetches the stage while it still reads React. Most pages show it, and would ask for it only when their
+// Vite plugin: the browser fetches the Architecture view while it still reads React. Most pages show it, and would ask for it only when their
 // first code runs. With 80 ms to the server, the first picture comes 100 ms earlier.
 
 import type { Plugin, Rolldown } from 'vite'
 
 type Chunks = ReadonlyMap<string, Rolldown.OutputChunk>
 
-const STAGE = '/src/ui/stage/stage.tsx'
+/** Its chunk has React Flow, which the Map needs, too. */
+const STAGE = '/src/ui/architecture/architecture-view.tsx'
 
 /** The file names of a chunk and of all that it imports at once. */
 function withImports(chunks: Chunks, name: string, found = new Set<string>()): ReadonlySet<string> {

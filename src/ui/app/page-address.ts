@@ -65,6 +65,9 @@ const MAX_PATH = 400
 
 export const defaultScenario = 'pod-creation'
 
+/** The cluster of the start page: that of the default lesson, without the lesson. */
+export const START_CLUSTER = { scenario: defaultScenario, free: true } as const
+
 export function parseAddress(search: string, hash: string): PageAddress {
   const query = new URLSearchParams(search)
   const problems: AddressProblem[] = []

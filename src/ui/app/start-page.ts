@@ -2,7 +2,7 @@
 
 import type { ComponentType } from 'react'
 import type { OpenOptions } from '../../protocol/calls.ts'
-import { installAutomation, painted } from '../automation.ts'
+import { installAutomation } from '../automation.ts'
 import { lab, lessonNamed } from '../course/lessons.ts'
 import { beatReached } from '../course/next-lesson.ts'
 import type { HostConnection } from '../host-connection.ts'
@@ -21,7 +21,14 @@ import { overrideSettings, useSettings } from '../store/settings.ts'
 import { useView } from '../store/view.ts'
 import { keepForOffline } from './offline.ts'
 import type { PageAddress } from './page-address.ts'
-import { asksForNothing, defaultScenario, explain, openOptions, parseAddress } from './page-address.ts'
+import {
+  asksForNothing,
+  defaultScenario,
+  explain,
+  openOptions,
+  parseAddress,
+  START_CLUSTER,
+} from './page-address.ts'
 import { loadPracticeParts } from './practice-parts.ts'
 
 /**
@@ -94,13 +101,10 @@ async function showPractice(
 
 async function showCourse(startHost: () => HostConnection): Promise<ComponentType> {
   const page = import('../course/course-page.tsx')
-  // The stored picture needs no simulation, so it is drawn first.
-  const opened = page.then(async ({ openCluster }) => {
-    await painted()
-    connect(startHost())
-    await openCluster()
-  })
-  installAutomation(opened)
+  // The simulation starts beside the page, so that a switch answers soon after the stored picture stands.
+  connect(startHost())
+  const opened = call('open', START_CLUSTER).then(() => {})
+  installAutomation(Promise.all([opened, page]).then(() => {}))
   opened
     .then(fetchOtherLanguages, (error: unknown) => useView.setState({ lost: reasonOf(error) }))
     .then(keepForOffline)

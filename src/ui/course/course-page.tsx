@@ -11,6 +11,7 @@ import { LanguageSwitch, ThemeSwitch } from '../app/header.tsx'
 import { Notices } from '../app/notices.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useProgress } from '../store/progress.ts'
+import { useView } from '../store/view.ts'
 import { ForTeachers } from './for-teachers.tsx'
 import { lessons, partsOf } from './lessons.ts'
 import { LiveCluster } from './live-cluster.tsx'
@@ -25,13 +26,15 @@ const OpenExercises = lazy(() =>
   import('../exercise/open-exercises.tsx').then((module) => ({ default: module.OpenExercises })),
 )
 
-export { openCluster, showStoredCluster } from './start-cluster.ts'
+export { showStoredCluster } from './start-cluster.ts'
 
 export function CoursePage() {
   const texts = useTexts().course
   const { app } = useTexts()
   const invitation = invitationOf(lessons, useProgress())
   const parts = partsOf(lessons)
+  // The parts below the first screen leave the processor to the simulation until it has sent a frame of its own.
+  const hasStarted = useView(({ frames, lost }) => frames > 1 || lost !== null)
   useDocumentAttributes()
   return (
     <div className="course">
@@ -48,15 +51,11 @@ export function CoursePage() {
           <Shelf title={texts.breaks} lessons={parts.breaks} first={parts.works.length + 1} />
           <section className="shelf-part">
             <h2>{texts.practice.title}</h2>
-            <Suspense fallback={null}>
-              <PracticeShelf />
-            </Suspense>
+            <Suspense fallback={null}>{hasStarted ? <PracticeShelf /> : null}</Suspense>
           </section>
         </div>
       </main>
-      <Suspense fallback={null}>
-        <OpenExercises />
-      </Suspense>
+      <Suspense fallback={null}>{hasStarted ? <OpenExercises /> : null}</Suspense>
       <footer>{invitation === null ? null : <ForTeachers first={invitation.lesson.name} />}</footer>
     </div>
   )

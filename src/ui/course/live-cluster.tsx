@@ -18,7 +18,7 @@ import { useLessonAddress } from '../store/use-lesson-address.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 import type { Invitation } from './next-lesson.ts'
-import { createPod, openCluster, resendFailedCommands, useStartCluster } from './start-cluster.ts'
+import { createPod, resendFailedCommands, startOver, useStartCluster } from './start-cluster.ts'
 import { StepButtons } from './step-buttons.tsx'
 
 const Details = lazy(() => import('./details.tsx').then((module) => ({ default: module.Details })))
@@ -125,7 +125,7 @@ function Steps() {
           type="button"
           className="quiet"
           disabled={isSending}
-          onClick={() => openCluster().catch((error: unknown) => notify(reasonOf(error)))}
+          onClick={() => startOver().catch((error: unknown) => notify(reasonOf(error)))}
         >
           {texts.startOver}
         </button>

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand'
 import freeFrame from '../../scenarios/pod-creation.yaml?free-frame'
-import { defaultScenario } from '../app/page-address.ts'
+import { START_CLUSTER } from '../app/page-address.ts'
 import { creationOf, lookBack } from '../architecture/followed-pod.ts'
 import { switchesSettled } from '../architecture/power-switch.tsx'
 import { sendCommand } from '../architecture/step-line.tsx'
@@ -16,18 +16,14 @@ import { showFrame, useView } from '../store/view.ts'
 export const useStartCluster = create(() => ({ sent: 0, isSending: false }))
 
 /** The picture that the build has stored stands until the simulation has made the same one. */
-export const showStoredCluster = (): void => showFrame(freeFrame, performance.now())
+export function showStoredCluster(): void {
+  if (!useView.getState().opened) showFrame(freeFrame, performance.now())
+}
 
-let markOpen = (): void => {}
-const whenOpen = new Promise<void>((resolve) => {
-  markOpen = resolve
-})
-
-export async function openCluster(): Promise<void> {
+export async function startOver(): Promise<void> {
   useStartCluster.setState({ sent: 0 })
   select(null)
-  await call('open', { scenario: defaultScenario, free: true })
-  markOpen()
+  await call('open', START_CLUSTER)
 }
 
 /** It asks for half a CPU, so that the scheduler has a node to filter out. */
@@ -55,8 +51,7 @@ export async function createPod(): Promise<void> {
   try {
     await switchesSettled()
     // A question that needs the code of commands loads it meanwhile, so that step 1 follows step 0 at once.
-    if (sent === 0 && !useView.getState().clock.playing)
-      await Promise.all([lookBack(), whenOpen.then(() => call('state'))])
+    if (sent === 0 && !useView.getState().clock.playing) await Promise.all([lookBack(), call('state')])
     const name = sent === 0 ? 'web' : `web${sent + 1}`
     await sendCommand(`create -f ${name}.yaml`, { [`${name}.yaml`]: manifestOf(name) })
   } catch (error) {
