@@ -179,3 +179,16 @@ test('with a long rest, the clock waits at each step until the rest is skipped',
     cluster.host.call('skipRest', [])
   }
 })
+
+test('one press ends the rest of a step, and speeds up the wait for the eviction that follows', async () => {
+  const cluster = await FollowedCluster.open()
+  cluster.createWeb()
+  const { node } = cluster.playTo('11')
+  cluster.host.call('follow', [{ pod: null, restMillis: 3_600_000 }])
+  cluster.switchOff(node ?? '')
+  for (let ticks = 0; ticks < 10; ticks++) cluster.host.tick(500)
+  cluster.host.call('skipRest', [])
+  // These are 50 s of the screen, and the eviction takes six minutes.
+  for (let ticks = 0; ticks < 100; ticks++) cluster.host.tick(500)
+  expect(cluster.creation?.stop).toBeNull()
+})

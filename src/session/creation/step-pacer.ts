@@ -49,6 +49,8 @@ export class StepPacer {
   private rest = { at: -1, millis: 0 }
   /** The screen time since the last cue or act. */
   private waited = { acts: 0, millis: 0 }
+  /** True from `skipRest` until the next action or step: the reader has asked for what comes next, so no wait begins in real time. */
+  private isHurried = false
 
   constructor(session: Session, follower: Follower) {
     this.session = session
@@ -65,8 +67,9 @@ export class StepPacer {
     if (follower.options?.restMillis == null) return null
     const here = follower.at(Math.floor(position))
     const acts = session.branch.commands.length
+    if (this.waited.acts !== acts) this.isHurried = false
     const waited = this.waited.acts === acts ? this.waited.millis + millis : 0
-    const waitRate = waitRateOf(here, waited, this.darkMillis)
+    const waitRate = waitRateOf(here, waited, this.isHurried ? 0 : this.darkMillis)
     const reach = waitRate === null ? usual : this.simulate(position + millis * waitRate)
     // A step's first message belongs to it a microsecond after it has left.
     const ahead = follower.at(Math.min(session.branch.head, Math.ceil(reach) + 1))
@@ -82,6 +85,7 @@ export class StepPacer {
     const flying = cues.filter(({ from, until }) => from <= position && position < until)
     this.waited = { acts, millis: rest > 0 || flying.length > 0 ? 0 : waited }
     if (rest > 0) {
+      if (rest > MAX_BRIEF_MILLIS && this.rest.at !== position) this.isHurried = false
       this.rest = { at: position, millis: millis + (this.rest.at === position ? this.rest.millis : 0) }
       if (this.rest.millis < rest) return { position, rate: 0, until: position }
     }
@@ -92,10 +96,11 @@ export class StepPacer {
     return { position: Math.min(position + millis * rate, until), rate, until }
   }
 
-  /** Ends the present rest, or lets the present wait speed up at once. */
+  /** Ends the present rest, and lets a wait for a dark node speed up at once. */
   skipRest(): void {
     this.rest.millis = Number.POSITIVE_INFINITY
-    if (this.waited.millis > 0) this.waited.millis = Math.max(this.waited.millis, this.darkMillis)
+    this.waited = { acts: this.session.branch.commands.length, millis: 0 }
+    this.isHurried = true
   }
 
   private get darkMillis(): number {
