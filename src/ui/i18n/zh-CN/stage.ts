@@ -58,7 +58,7 @@ export const stage: Texts<typeof english> = {
   systemPods: (count) => `另有 ${count} 个系统 Pod`,
   mostRoom: '余量最多',
   term: (term) => `任期 ${term}`,
-  noLeader: '没有 Leader',
+  noLeader: '无 Leader',
   committed: (index) => `已提交 ${index}`,
   watches: (count) => `${count} 个监听`,
   leads: '主',
