@@ -42,10 +42,13 @@ const standsAt = (
         ?.getBoundingClientRect()
       return box !== undefined && x > box.left && x < box.right && y > box.top && y < box.bottom
     }
-    const path = document.querySelector<SVGPathElement>(
+    // Two wires lead from the kubelet to containerd.
+    const paths = document.querySelectorAll<SVGPathElement>(
       `.react-flow__edge[aria-label="${wanted.wire}"] .figure-wire-grip`,
     )
-    return path?.isPointInStroke(new DOMPoint(x, y).matrixTransform(path.getScreenCTM()?.inverse())) === true
+    return [...paths].some((path) =>
+      path.isPointInStroke(new DOMPoint(x, y).matrixTransform(path.getScreenCTM()?.inverse())),
+    )
   }, place)
 
 test('“Create a Pod” plays the steps 1 to 13.3 in order, each where the trace says', async ({ page }) => {
