@@ -55,7 +55,7 @@ declare global {
 }
 
 /** Waits for two frames. Until the first one React updates the page, and until the second the browser paints it. */
-export const painted = (): Promise<void> =>
+const painted = (): Promise<void> =>
   new Promise((resolve) => {
     // A hidden page has no frames, so its callers would wait forever.
     if (document.hidden) setTimeout(resolve, 0)
