@@ -146,6 +146,8 @@ function suggestionsFor(
   const acts = future.foresight.story.acts.filter(({ at }) => at <= cursor)
   // During a standstill only the end of a fault helps. Another fault would show nothing.
   if (standstillOf(stage) !== null) return { suggestions: [], judged: true }
+  // The near future says when a new Service begins to work.
+  if (future.foresight.until < cursor + SOON_MICROS) return { suggestions: [], judged: false }
   const visited = visitedAt(session)
   const objects = branch.folds.objects.at(length)
   const candidates = [
