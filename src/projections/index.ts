@@ -1,11 +1,13 @@
 // All folds over the trace, by name. To add one: its file, and its line here; each branch then has a timeline of it. A fold that depends
 // on others keeps their states in its own and folds them first, as the narrator's story does with `stage` and `objects`.
+import { apiErrors } from './api-errors.ts'
 import { conversationsView } from './conversations.ts'
 import type { CauseLookup } from './lookup.ts'
 import type { MilestonePattern, RequestOf } from './milestones.ts'
 import { milestoneFold, noMilestones } from './milestones.ts'
 import { newestWrites } from './newest-writes.ts'
 import { permissionsView } from './permissions.ts'
+import { requestPaths } from './request-paths.ts'
 import { servicesView } from './services.ts'
 import type { StageSeed } from './stage.ts'
 import { emptyStage, foldStage } from './stage.ts'
@@ -38,6 +40,8 @@ export const foldsOver = ({ milestones, events, seed }: Trace) => ({
   },
   /** The newest write to each object. */
   objects: newestWrites,
+  paths: requestPaths,
+  apiErrors,
   milestones: { initial: noMilestones, fold: milestoneFold(milestones, events, events.requestOf) },
   ...views,
 })

@@ -16,6 +16,8 @@ export interface ProcessView {
   readonly host: string
   readonly up: boolean
   readonly frozen: boolean
+  /** Its last end: `stopped` by its unit or container, `crashed`, or the words with which it exited. Absent: it never ended. */
+  readonly lastEnd?: { readonly reason: string; readonly at: number }
   /** For components that elect a leader by Lease: true if this one leads. Null for all others. */
   readonly leader: boolean | null
   /** The missing part that keeps a running controller-manager or scheduler from working; null: it can work. */

@@ -238,7 +238,8 @@ function foldProcess(stage: Picture, event: RecordedEvent & { type: 'process' })
   if (step === 'frozen' || step === 'thawed')
     return changeProcess(stage, target, { frozen: step === 'frozen' })
   const up = step === 'up'
-  let next = changeProcess(stage, target, { up, frozen: false, says: null })
+  const end = up ? {} : { lastEnd: { reason: event.reason, at: event.at } }
+  let next = changeProcess(stage, target, { up, frozen: false, says: null, ...end })
   if (processKind(target) !== 'etcd' && !up)
     next = changeProcess(next, target, { leader: next.processes.get(target)?.leader === null ? null : false })
   const member = next.members.get(target)

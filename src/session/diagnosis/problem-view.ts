@@ -1,0 +1,45 @@
+// The diagnosis as the page and scripts get it: trees from each symptom down to its root causes.
+import type { Text } from '../../protocol/text.ts'
+
+/** A way to remove a root cause. */
+export interface Fix {
+  /** The label of a button beside the problem: "Power on". */
+  readonly text: Text
+  /** The label of a button that stands alone: "Power on node-1". */
+  readonly title: Text
+  /** The ids of faults for `heal`, or a line for the terminal. */
+  readonly does: { readonly heal: readonly string[] } | { readonly line: string }
+}
+
+/** A timer or a default that belongs to a problem, and is nothing to fix. */
+export interface ProblemNote {
+  readonly kind: string
+  readonly text: Text
+  readonly why: Text
+  readonly look: 'timer' | 'default' | 'good'
+}
+
+/** One line of the diagnosis. A problem without `causes` is a root cause. */
+export interface Problem {
+  readonly kind: string
+  /** A machine (`node-1`), a process (`node-1/kubelet`), `etcd`, or an object (`Deployment/default/web`, `PersistentVolume/data`). */
+  readonly subject: string
+  /** The subject, and those of equal problems that were merged into this one. */
+  readonly subjects: readonly string[]
+  readonly text: Text
+  /** A second, smaller line: "Did you mean nginx?" */
+  readonly detail?: Text
+  /** The rule of Kubernetes behind the problem, in a sentence or two. */
+  readonly why: Text
+  /** The command that would show the problem on a real cluster. */
+  readonly reveal?: string
+  readonly causes: readonly Problem[]
+  readonly notes: readonly ProblemNote[]
+  /** Root causes are numbered from 1. One that several symptoms share has the same number in each tree. */
+  readonly number?: number
+  /** The things that get the root's pin on the picture: as `subject`, but Pods in place of a workload. */
+  readonly pins?: readonly string[]
+  readonly fix?: Fix
+  /** Other fixes that would do as well. */
+  readonly otherFixes?: readonly Fix[]
+}
