@@ -4,9 +4,9 @@
 import { useEffect, useState } from 'react'
 import type { NarrationCard } from '../../protocol/views.ts'
 import { useClock } from '../design/moment.ts'
+import { Sentence } from '../design/sentence.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useTranslated } from '../i18n/use-texts.ts'
-import { Sentence } from '../narrator/sentence.tsx'
 import { BEFORE_MICROS } from '../narrator/times.ts'
 import { call, request } from '../store/host.ts'
 

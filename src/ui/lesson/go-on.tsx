@@ -1,9 +1,9 @@
 // The one black button: the next thing to do, named as what it is. Below it the way back, and playing by itself.
 
 import type { LessonView } from '../../protocol/views.ts'
+import { CommandLine } from '../design/command-line.tsx'
 import { WholeWords } from '../design/whole-words.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
-import { CommandLine } from '../narrator/command-line.tsx'
 import { goBack, goOn, setAutoplay, useAutoplay } from '../store/lesson.ts'
 import { closeTerminal, useMode } from '../store/mode.ts'
 import { terminalLine } from '../store/terminal-line.ts'

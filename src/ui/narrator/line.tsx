@@ -2,15 +2,15 @@
 
 import { useEffect, useRef, useState } from 'react'
 import type { NarrationLine, NarrationRemedy } from '../../protocol/views.ts'
+import { CommandLine } from '../design/command-line.tsx'
 import { useClock } from '../design/moment.ts'
+import { Sentence, withoutMarks } from '../design/sentence.tsx'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
 import { notify } from '../store/notices.ts'
 import { runCommand, tellsOnly } from '../store/run-command.ts'
 import { askWhy, select } from '../store/selection.ts'
-import { CommandLine } from './command-line.tsx'
-import { Sentence, withoutMarks } from './sentence.tsx'
 
 interface RemedyProps {
   readonly remedy: NarrationRemedy

@@ -1,6 +1,7 @@
 // Suggestions for the user, as buttons that name their effect. A button for a command shows the command line.
 
 import type { Suggestion } from '../../protocol/views.ts'
+import { CommandLine } from '../design/command-line.tsx'
 import { WholeWords } from '../design/whole-words.tsx'
 import type { Catalogue } from '../i18n/catalogue.ts'
 import { reasonOf } from '../i18n/reason-of.ts'
@@ -12,7 +13,6 @@ import { notify } from '../store/notices.ts'
 import { runCommand, tellsOnly } from '../store/run-command.ts'
 import { addNode, sendRequests, stopRequests, strike } from '../store/strike.ts'
 import { useView } from '../store/view.ts'
-import { CommandLine } from './command-line.tsx'
 
 interface Words extends Readonly<Catalogue['narrator']> {
   /** The same words as on the button of the fault. */

@@ -5,9 +5,9 @@ import type { Cause, CommandView, VisitedColumns } from '../../protocol/views.ts
 import { inPlace } from '../design/in-place.ts'
 import { useClock } from '../design/moment.ts'
 import { widthOf } from '../design/phrases.ts'
+import { Sentence } from '../design/sentence.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useTranslated } from '../i18n/use-texts.ts'
-import { Sentence } from '../narrator/sentence.tsx'
 import { useTerminal } from '../store/terminal.ts'
 import { useNight, useNightText, useVisited } from './night.ts'
 

@@ -3,10 +3,10 @@
 import type { Cause } from '../../protocol/views.ts'
 import { clockAt } from '../design/format-time.ts'
 import { inPlace } from '../design/in-place.ts'
+import { Sentence } from '../design/sentence.tsx'
 import { WholeWords } from '../design/whole-words.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
 import { useTranslated } from '../i18n/use-texts.ts'
-import { Sentence } from '../narrator/sentence.tsx'
 import { addressWith } from '../store/address-with.ts'
 import type { Done, Played } from './replay.ts'
 

@@ -1,7 +1,7 @@
 // Help: keys, the symbols of the picture, and a glossary.
 
+import { Sentence } from '../../design/sentence.tsx'
 import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
-import { Sentence } from '../../narrator/sentence.tsx'
 import { useExerciseText } from '../../store/exercise.ts'
 import { Sign } from './signs.tsx'
 import { componentColours, keyRows, signNames, termNames } from './tables.ts'

@@ -2,9 +2,9 @@
 
 import { useEffect, useRef } from 'react'
 import type { Inspection, PhaseView, RefusedCommand } from '../../../protocol/views.ts'
+import { Sentence } from '../../design/sentence.tsx'
 import { ValueTree } from '../../design/value-tree.tsx'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
-import { Sentence } from '../../narrator/sentence.tsx'
 import { goToEvent } from '../../store/go-to.ts'
 import { select, useSelection } from '../../store/selection.ts'
 import { DecisionMatrix } from './decision-matrix.tsx'

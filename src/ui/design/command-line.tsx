@@ -1,6 +1,6 @@
 // A command on a button. Lines break between its words only, not after a hyphen.
 import type { ReactNode } from 'react'
-import { inPlace } from '../design/in-place.ts'
+import { inPlace } from './in-place.ts'
 
 const whole = (word: string): ReactNode => <span>{word} </span>
 

@@ -1,8 +1,8 @@
-// A sentence of the narrator. Lines break only between words and phrases, and text in backticks is code.
+// A sentence from the host. Lines break only between words and phrases, and text in backticks is code.
 import type { ReactNode } from 'react'
-import { inPlace } from '../design/in-place.ts'
-import { Code } from '../design/prose.tsx'
-import { WholeWords } from '../design/whole-words.tsx'
+import { inPlace } from './in-place.ts'
+import { Code } from './prose.tsx'
+import { WholeWords } from './whole-words.tsx'
 
 const CODE = /`([^`]+)`/
 
