@@ -29,7 +29,14 @@ test('the page and the narrator speak everyday English', () => {
 test('texts are found in catalogues, calls and objects of both languages', () => {
   const count = (folder: string, language: string): number =>
     texts.filter((one) => one.where.startsWith(folder) && one.language === language).length
-  for (const folder of ['src/ui/i18n/', 'src/session/narrator/', 'src/session/lesson/', 'src/sim/faults/'])
+  for (const folder of [
+    'src/ui/i18n/',
+    'src/session/narrator/',
+    'src/session/catalogue/',
+    'src/session/hints/',
+    'src/session/lesson/',
+    'src/sim/faults/',
+  ])
     for (const language of ['en', 'zh-CN']) expect(count(folder, language), folder).toBeGreaterThan(30)
 })
 

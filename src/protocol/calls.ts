@@ -8,8 +8,9 @@ import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
 import type { VisitSpec } from '../projections/visits.ts'
 import type { FollowOptions } from '../session/creation/creation-view.ts'
+import type { LineHint } from '../session/hints/hint-view.ts'
 import type { TrialView } from '../session/lesson/lesson-view.ts'
-import type { LineHint, Narration } from '../session/narrator/narration-view.ts'
+import type { Narration } from '../session/narrator/narration-view.ts'
 import type { FaultSpec } from '../session/playing/fault-spec.ts'
 import type { SequenceView } from '../session/sequence/view.ts'
 import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
@@ -204,7 +205,7 @@ export interface Calls {
   check(options: { readonly trial?: boolean }): OutputView
   /** A fault of the reader's repair, such as that the next release undoes it. Null: it has none. */
   objection(): Text | null
-  /** In an exercise: the hint for the newest line, if it was mistyped. */
+  /** The hint for the newest line, if it was mistyped. In an exercise it corrects only the wording. */
   hint(): LineHint | null
   /** Goes to the end of the command that still runs in the terminal. */
   skipWait(): null

@@ -111,7 +111,7 @@ export class SessionHost {
     turnTo: (page) => this.practised((practice) => practice.turnTo(page)) ?? null,
     check: ({ trial }) => this.practised((practice) => practice.check(trial)),
     objection: () => this.practice.objection(),
-    hint: () => this.later.practiceHint(this.opened.session, this.practice),
+    hint: () => this.later.lineHint(this.opened.session, this.opened.practice),
     skipWait: () => this.practised((practice) => practice.skipWait()) ?? null,
     fault: (spec) => ({ id: this.byHand.session.fault(spec) }),
     heal: (id) => this.done(() => this.byHand.session.act({ do: 'heal', id })),

@@ -9,7 +9,7 @@ export async function loadLater() {
   const [narrator, hints, trials, sequence, inspector, state, exports, checks, files, links, replay, calls] =
     await Promise.all([
       import('./narrator/narrate.ts'),
-      import('./narrator/practice-hint.ts'),
+      import('./hints/line-hint.ts'),
       import('./lesson/trials.ts'),
       import('./sequence/index.ts'),
       import('./showing/inspect.ts'),
@@ -24,7 +24,7 @@ export async function loadLater() {
     ])
   return {
     narrate: narrator.narrate,
-    practiceHint: hints.practiceHint,
+    lineHint: hints.lineHint,
     trialsOf: trials.trialsOf,
     sequenceOf: sequence.sequenceOf,
     inspect: inspector.inspect,

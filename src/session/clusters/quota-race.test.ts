@@ -1,6 +1,6 @@
 // A full quota and a ReplicaSet that wants more: each Pod that goes makes room for exactly one.
 import { expect, test } from 'vitest'
-import { Lab } from '../narrator/testing/lab.ts'
+import { Lab } from '../testing/lab.ts'
 
 test('a quota lets no Pod too many in while Pods are deleted and replaced', () => {
   const lab = new Lab()

@@ -1,7 +1,7 @@
 // Tests that a skip ends where the records agree with the event.
 import { expect, test } from 'vitest'
 import { isMessage } from '../../sim/kernel/trace.ts'
-import { Lab } from '../narrator/testing/lab.ts'
+import { Lab } from '../testing/lab.ts'
 
 const lab = new Lab()
 const { name: pod } = lab.pod()

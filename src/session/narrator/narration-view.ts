@@ -33,14 +33,6 @@ export interface NarrationRemedy {
   readonly or?: NarrationRemedy
 }
 
-/** What was wrong with a typed line, and the lines that were probably meant. */
-export interface LineHint {
-  /** The `seq` of the command. */
-  readonly command: number
-  readonly text: Text
-  readonly lines: readonly NarrationRemedy[]
-}
-
 /** The part of an act in a time of lost requests. */
 export interface PartInLoss {
   readonly part: 'caused' | 'prolonged' | 'ended'

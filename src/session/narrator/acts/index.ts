@@ -9,6 +9,7 @@ import type { DockerRequestMessage } from '../../../sim/api/docker-engine.ts'
 import type { RequestMessage } from '../../../sim/api/messages.ts'
 import type { Delivery } from '../../../sim/kernel/process.ts'
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
+import { hasOnlyWaited, refusedHeadline } from '../../catalogue/log/refusals.ts'
 import { byYou, faultDeed } from '../../fault-words.ts'
 import { outsideWrite } from '../../outside/outside-write.ts'
 import { hostOf } from '../scene.ts'
@@ -16,7 +17,6 @@ import type { Act, Story, Written } from '../story.ts'
 import { text } from '../texts.ts'
 import { commandHeadline, outsideHeadline } from './commands.ts'
 import { changeOfContainer, dockerHeadline } from './docker.ts'
-import { hasOnlyWaited, refusedHeadline } from './refusals.ts'
 
 type FaultEvent = RecordedEvent & { readonly type: 'fault' }
 type CommandEvent = RecordedEvent & { readonly type: 'command' }

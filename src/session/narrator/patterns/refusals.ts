@@ -1,8 +1,14 @@
 // Sentences about refused commands: the probable intention of the user, or the meaning of the error.
 import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
 import { isMessage } from '../../../sim/kernel/trace.ts'
-import { failureText, hasOnlyWaited, outcomeOf, refusedBy, STOPPED_WAITING } from '../acts/refusals.ts'
-import { Cluster, slipIn } from '../slips/index.ts'
+import {
+  failureText,
+  hasOnlyWaited,
+  outcomeOf,
+  refusedBy,
+  STOPPED_WAITING,
+} from '../../catalogue/log/refusals.ts'
+import { Cluster, findHint } from '../../hints/index.ts'
 import type { Remedy, Scene, Telling } from '../story.ts'
 import { text } from '../texts.ts'
 
@@ -43,13 +49,13 @@ export function tellRefusal({ command, exitCode }: Output, scene: Scene): readon
 function tellSlip(
   command: number,
   line: string,
-  answer: Parameters<typeof slipIn>[1],
+  answer: Parameters<typeof findHint>[1],
   { story, events }: Scene,
 ): Telling | null {
   const asked = events.find(command)
   const given = asked === undefined || isMessage(asked) || asked.type !== 'command' ? {} : asked.command
   const files = 'files' in given ? Object.keys(given.files as object) : []
-  const found = slipIn(line, answer, new Cluster(story, files))
+  const found = findHint(line, answer, new Cluster(story, files, []))
   if (found === null) return null
   const [remedy, other] = found.lines.map(({ line, does }): Remedy => ({ line, text: does }))
   return {

@@ -1,7 +1,7 @@
 // Sentences about workloads whose controllers may not create Pods. The reason is in the Events of the controller's object,
 // because the Pods don't exist.
 import type { Event } from '../../../sim/api/objects.ts'
-import { refusalText } from '../acts/refusals.ts'
+import { refusalText } from '../../catalogue/log/refusals.ts'
 import type { Telling } from '../story.ts'
 import { text } from '../texts.ts'
 import type { Change } from './change.ts'

@@ -3,9 +3,9 @@
 import { leadingMember } from '../../../projections/leaders.ts'
 import type { Picture } from '../../../projections/picture.ts'
 import type { Suggestion } from '../../../protocol/views.ts'
+import { usualPort } from '../../hints/usual-port.ts'
 import type { SessionCommand } from '../../playing/commands.ts'
 import { scopeOf } from '../scene.ts'
-import { usualPort } from '../usual-port.ts'
 
 /** With this many nodes, another one is nothing new. */
 const MANY_NODES = 6

@@ -1,0 +1,26 @@
+// The inspector's data about a failed command: its line, its output, and the reason.
+
+import type { RefusedCommand } from '../../protocol/views.ts'
+import type { RecordedEvent } from '../../sim/kernel/trace.ts'
+import { failureText, refusedBy } from '../catalogue/log/refusals.ts'
+import { hintFor } from '../hints/line-hint.ts'
+import { printedBy } from '../playing/printed-by.ts'
+import type { Session } from '../session.ts'
+
+/** Returns null if the command did not fail or is still running. */
+export function refusedCommand(
+  { branch, length }: Session,
+  { command, exitCode, seq }: RecordedEvent & { readonly type: 'output' },
+): RefusedCommand | null {
+  const asked = branch.stage.at(length).terminal.get(String(command))
+  if (asked === undefined || !exitCode) return null
+  const stdout = printedBy(asked, 'stdout')
+  const said = printedBy(asked, 'stderr') || stdout
+  const hint = hintFor(asked, branch, branch.recording.indexOf(seq) + 1)
+  return {
+    line: asked.line,
+    said: said.trimEnd(),
+    reason: hint?.text ?? failureText(stdout, said),
+    rule: hint?.why ?? refusedBy(said),
+  }
+}

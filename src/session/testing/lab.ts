@@ -1,0 +1,145 @@
+// A small cluster for tests: a Deployment with three Pods behind a Service. Each trial starts at the same moment.
+
+import type { FaultSpec } from '../../protocol/views.ts'
+import { encodeBase64 } from '../../sim/api/encodings/base64.ts'
+import { publicKeyOf, requestText } from '../../sim/api/encodings/x509.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { Session } from '../session.ts'
+import { worldFor } from '../world.ts'
+
+const SECOND = 1_000_000
+
+const webOf = (replicas: number): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: ${replicas}
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.27
+        readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 5}
+`
+
+const withPods = (kind: string, name: string, more: string): string => `apiVersion: apps/v1
+kind: ${kind}
+metadata: {name: ${name}}
+spec: {${more}selector: {matchLabels: {app: ${name}}},
+  template: {metadata: {labels: {app: ${name}}}, spec: {containers: [{name: ${name}, image: "nginx:1.27"}]}}}
+`
+
+const FILES = {
+  'db.yaml': withPods('StatefulSet', 'db', 'replicas: 3, serviceName: db, '),
+  'agent.yaml': withPods('DaemonSet', 'agent', ''),
+  'web.yaml': webOf(3),
+  'two.yaml': webOf(2),
+  'vital.yaml': `apiVersion: v1
+kind: Pod
+metadata: {name: vital}
+spec:
+  priorityClassName: high
+  containers: [{name: vital, image: "nginx:1.27", resources: {requests: {cpu: 1}}}]
+`,
+  'ann.yaml': `apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: ann}
+spec:
+  signerName: kubernetes.io/kube-apiserver-client
+  usages: [client auth]
+  request: ${encodeBase64(requestText({ subject: [['CN', 'ann']], publicKey: publicKeyOf('') }, 'ann'))}
+`,
+  'greeting.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: greeting}\ndata: {hello: world}\n',
+}
+
+/** A command line, a fault, the end of a fault, a wait in seconds, or any function. */
+export type Step = string | FaultSpec | { readonly heal: string } | number | ((lab: Lab) => void)
+
+export class Lab {
+  readonly session: Session
+  /** The moment at which the current trial began. */
+  base: number
+
+  /** @param prepare operations before the start of the story */
+  constructor(controlPlanes: 1 | 3 = 1, docker = false, prepare: Scenario['prepare'] = []) {
+    const name = { en: 'Lab', 'zh-CN': '实验室' }
+    const topology = { controlPlanes, etcd: 3, nodes: 3, docker } as const
+    const scenario = {
+      name: 'lab',
+      title: name,
+      about: name,
+      seed: 7,
+      topology,
+      settle: '20s',
+      prepare,
+      chapters: [],
+      recap: [],
+      challenges: [],
+    }
+    this.session = new Session({ scenario, seed: 7, world: worldFor(scenario, 7) })
+    this.session.kubectl('apply -f web.yaml', FILES)
+    this.wait(2)
+    this.session.kubectl('expose deployment web --port=80', {})
+    this.wait(20)
+    this.base = this.session.cursor
+  }
+
+  /** Returns to the start, and performs these steps. */
+  try(...steps: readonly Step[]): void {
+    this.base -= 2
+    this.session.seek({ at: this.base })
+    for (const step of steps) this.do(step)
+  }
+
+  do(step: Step): void {
+    if (typeof step === 'number') return this.wait(step)
+    if (typeof step === 'function') return step(this)
+    if (typeof step === 'string') this.session.kubectl(step, FILES)
+    else if ('heal' in step && typeof step.heal === 'string') this.session.act({ do: 'heal', id: step.heal })
+    else this.session.fault(step as FaultSpec)
+    this.wait(1)
+  }
+
+  /** Changes and saves the file that a command has opened. */
+  edit(from: string, to: string): void {
+    const { recording } = this.session.branch
+    let index = recording.length - 1
+    for (; index > 0; index--) {
+      const event = recording.event(index)
+      if (event?.type !== 'output' || !('editor' in event) || event.editor === undefined) continue
+      const { name, text } = event.editor
+      this.session.kubectl('wq', { [name]: text.replace(from, to) }, true)
+      return this.wait(1)
+    }
+    throw new Error('no file is open')
+  }
+
+  wait(seconds: number): void {
+    this.session.goTo(this.session.cursor + seconds * SECOND)
+  }
+
+  /** Waits for a request on its way, and drops it. */
+  readonly loseRequest = (): void => {
+    const { session } = this
+    const found = () =>
+      session.branch.kernel
+        .pending()
+        .find(
+          ({ type, from, to, deliveredAt }) =>
+            type === 'request' && from !== to && deliveredAt > session.cursor + 1,
+        )
+    while (found() === undefined) session.goTo(session.cursor + 50)
+    session.fault({ fault: 'message-dropped', target: String(found()?.seq) })
+    this.wait(1)
+  }
+
+  /** The name of a Pod of the Deployment, and its node. */
+  pod(): { readonly name: string; readonly node: string } {
+    const { branch, length } = this.session
+    const pods = branch.stage.at(length).pods.values()
+    const found = pods.find(({ name, node }) => name.startsWith('web-') && node !== null)
+    return { name: found?.name ?? '', node: found?.node ?? '' }
+  }
+}
