@@ -74,8 +74,8 @@ test('a line is typed as if by hand: it stands in the terminal, and the narrator
   await expect(terminal).toContainText('$ kubectl create configmap greeting')
   await expect(terminal).toContainText('configmap/greeting created')
   await expect(vitrine.narration).toContainText('greeting')
-  const { cards } = await page.evaluate(() => window.vitrine!.narrate())
-  expect(cards.at(-1)?.act.en).toContain('greeting')
+  const log = await page.evaluate(() => window.vitrine!.log())
+  expect(log.at(-1)).toMatchObject({ actor: 'you', subject: 'ConfigMap/default/greeting' })
 
   const refusal = await page.evaluate(() =>
     window.vitrine!.shell('x'.repeat(9_000)).catch((error: Error) => error.message),

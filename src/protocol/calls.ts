@@ -10,6 +10,7 @@ import type { VisitSpec } from '../projections/visits.ts'
 import type { FollowOptions } from '../session/creation/creation-view.ts'
 import type { LineHint } from '../session/hints/hint-view.ts'
 import type { TrialView } from '../session/lesson/lesson-view.ts'
+import type { LogEntry, LogView } from '../session/log/log-view.ts'
 import type { Narration } from '../session/narrator/narration-view.ts'
 import type { FaultSpec } from '../session/playing/fault-spec.ts'
 import type { SequenceView } from '../session/sequence/view.ts'
@@ -227,6 +228,14 @@ export interface Calls {
   inspect(subject: Subject): Inspection
   /** The acts of people on this branch, with their consequences. Each call simulates a part of the future. */
   narrate(): Narration
+  /** What happened on this branch up to the cursor, oldest first. */
+  log(): readonly LogEntry[]
+  /** The entries of the next ten minutes if nobody acts. */
+  forecast(): readonly LogEntry[]
+  /** The log and the forecast as lines. Each call simulates a piece of the future. */
+  logView(): LogView
+  /** Makes a branch that repeats the user's commands, except the action with this log entry. The cursor keeps its time. */
+  replayWithout(seq: number): null
   /** The current results of the lesson's trials. Each call continues them. */
   trials(): readonly TrialView[]
   /** The history up to the cursor, as messages between lanes. */

@@ -125,6 +125,11 @@ export class SessionHost {
     skipRest: () => this.done(() => this.opened.player.pacer.skipRest()),
     inspect: (subject) => this.later.inspect(this.opened.session, subject),
     narrate: () => this.later.narrate(this.opened.session),
+    log: () => this.later.log(this.opened.session),
+    forecast: () => this.later.forecast(this.opened.session),
+    logView: () => this.later.logView(this.opened.session),
+    replayWithout: (seq) =>
+      this.moved((session) => this.later.replayWithout(session, seq, this.opened.practice !== null)),
     trials: () => this.later.trialsOf(this.opened.session),
     sequence: () => this.later.sequenceOf(this.opened.session, this.opened.lesson),
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),

@@ -6,24 +6,42 @@ import { loadTools } from '../computer/programs/load-tools.ts'
 export type Later = Awaited<ReturnType<typeof loadLater>>
 
 export async function loadLater() {
-  const [narrator, hints, trials, sequence, inspector, state, exports, checks, files, links, replay, calls] =
-    await Promise.all([
-      import('./narrator/narrate.ts'),
-      import('./hints/line-hint.ts'),
-      import('./lesson/trials.ts'),
-      import('./sequence/index.ts'),
-      import('./showing/inspect.ts'),
-      import('./showing/cluster-state.ts'),
-      import('./showing/exports.ts'),
-      import('./showing/checks-at.ts'),
-      import('./scenario/scenario-file.ts'),
-      import('./outside/shared-link.ts'),
-      import('./history/replay.ts'),
-      import('./outside/call-schemas.ts'),
-      loadTools(),
-    ])
+  const [
+    narrator,
+    log,
+    hints,
+    trials,
+    sequence,
+    inspector,
+    state,
+    exports,
+    checks,
+    files,
+    links,
+    replay,
+    calls,
+  ] = await Promise.all([
+    import('./narrator/narrate.ts'),
+    import('./log/index.ts'),
+    import('./hints/line-hint.ts'),
+    import('./lesson/trials.ts'),
+    import('./sequence/index.ts'),
+    import('./showing/inspect.ts'),
+    import('./showing/cluster-state.ts'),
+    import('./showing/exports.ts'),
+    import('./showing/checks-at.ts'),
+    import('./scenario/scenario-file.ts'),
+    import('./outside/shared-link.ts'),
+    import('./history/replay.ts'),
+    import('./outside/call-schemas.ts'),
+    loadTools(),
+  ])
   return {
     narrate: narrator.narrate,
+    log: log.log,
+    forecast: log.forecast,
+    logView: log.logView,
+    replayWithout: log.replayWithout,
     lineHint: hints.lineHint,
     trialsOf: trials.trialsOf,
     sequenceOf: sequence.sequenceOf,

@@ -306,6 +306,12 @@ export class Session {
     this.goTo(at)
   }
 
+  /** Goes to a new branch that shares the history up to `at`. */
+  branchOffAt(at: number, label: string): void {
+    this.forkAt(at, `branch-${this.nextBranch++}`, label, this.branch.id === this.kept)
+    this.goTo(at)
+  }
+
   switchBranch(id: string): void {
     const branch = this.branches.get(id)
     if (branch === undefined) {

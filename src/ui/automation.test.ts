@@ -18,7 +18,7 @@ test('window.vitrine has what the documents promise', async () => {
   const vitrine = await openVitrine()
   const promised: readonly (keyof VitrineApi)[] = [
     ...(['kubectl', 'shell', 'step', 'seek', 'play', 'pause', 'next', 'back'] as const),
-    ...(['fault', 'heal', 'state', 'events', 'narrate', 'digest'] as const),
+    ...(['fault', 'heal', 'state', 'events', 'log', 'forecast', 'digest'] as const),
   ]
   expect(promised.map((name) => typeof vitrine[name])).toEqual(promised.map(() => 'function'))
   expect(vitrine.ready).toBeInstanceOf(Promise)

@@ -10,7 +10,7 @@ import type {
   Position,
   StepSize,
 } from '../protocol/calls.ts'
-import type { CommandView, FaultSpec, Narration, RowPage, RowQuery, VisitSpec } from '../protocol/views.ts'
+import type { CommandView, FaultSpec, LogEntry, RowPage, RowQuery, VisitSpec } from '../protocol/views.ts'
 import { defaultScenario, parseMicros } from './app/page-address.ts'
 import { CallRefused } from './host-connection.ts'
 import { call } from './store/host.ts'
@@ -43,8 +43,10 @@ export interface VitrineApi {
   stopRequests(service: string): Promise<void>
   state(): Promise<ClusterState>
   events(filter?: Partial<RowQuery>): Promise<RowPage>
-  /** The acts of people on this branch with their consequences, including the next ten minutes. */
-  narrate(): Promise<Narration>
+  /** What happened up to the cursor, oldest first. */
+  log(): Promise<readonly LogEntry[]>
+  /** What will happen in the next ten minutes if nobody acts. */
+  forecast(): Promise<readonly LogEntry[]>
   digest(): Promise<string>
 }
 
@@ -179,13 +181,8 @@ export function installAutomation(opened: Promise<void>): void {
     state: (...more: unknown[]) => shown('state', ...more),
     events: async (filter = {}, ...more: unknown[]) =>
       shown('events', isRecord(filter) ? { level: 'story', limit: 200, ...filter } : filter, ...more),
-    narrate: async (...more: unknown[]) => {
-      checkOpen()
-      for (;;) {
-        const narration = await call('narrate', ...(more as CallArguments<'narrate'>))
-        if (narration.complete) return narration
-      }
-    },
+    log: (...more: unknown[]) => shown('log', ...more),
+    forecast: (...more: unknown[]) => shown('forecast', ...more),
     digest: (...more: unknown[]) => shown('digest', ...more),
   }
 }

@@ -69,7 +69,7 @@ test.each<readonly [what: string, call: (vitrine: Careless) => Promise<unknown>,
   ['one too many for pause', ({ pause }) => pause('x'), /^pause: takes no arguments/],
   ['one too many for next', ({ next }) => next(1), /^next: takes no arguments/],
   ['one too many for back', ({ back }) => back({}), /^back: takes no arguments/],
-  ['one too many for narrate', ({ narrate }) => narrate('all'), /^narrate: takes no arguments/],
+  ['one too many for log', ({ log }) => log('all'), /^log: takes no arguments/],
   ['one too many for shell', ({ shell }) => shell('kubectl get pods', 1), /^kubectl: takes one argument/],
   ['one too many for kubectl', ({ kubectl }) => kubectl('get pods', {}, 3), /^kubectl: takes one argument/],
 

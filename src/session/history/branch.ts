@@ -89,6 +89,8 @@ export class Branch {
   seen = 0
   /** The moment at which the reader left the script, or null. After it the scenario runs no operations on this branch. */
   freeSince: number | null = null
+  /** The command that this branch leaves out of its parent's history. Null: it is no such replay. */
+  without: SessionCommand | null = null
   /** Checks the invariants up to the cursor. Null until the checks are loaded. */
   judge: Judge | null = null
   readonly kernel: Kernel
@@ -164,6 +166,7 @@ export class Branch {
         : { id, parent: this.id, forkedAt: at, label }
     const twin = new Branch(this.world, origin, this.shelf, { parent: this, segment, commands: replayed })
     twin.freeSince = this.freeSince === null ? null : Math.min(this.freeSince, at)
+    if (id === this.id) twin.without = this.without
     twin.replay(before.slice(replayed.length), at)
     twin.seen = at
     return twin

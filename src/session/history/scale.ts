@@ -24,8 +24,8 @@ export interface Scale {
   readonly checked: boolean
   /** True if messages are slowed down so that users can see them. With thousands of messages at once, time would stand still. */
   readonly taught: boolean
-  /** True if the narrator explains the user's acts and simulates their future. */
-  readonly narrated: boolean
+  /** True if the log reads every event, and a forecast runs ahead. Otherwise the log has only the user's actions. */
+  readonly isLogged: boolean
   /**
    * The least time between two frames if the simulation falls behind its clock, in milliseconds. Drawing and simulating share
    * the processor.
@@ -64,7 +64,7 @@ const scales: readonly Scale[] = [
     again: AGAIN,
     checked: true,
     taught: true,
-    narrated: true,
+    isLogged: true,
     pauseMillis: 0,
   },
   {
@@ -76,7 +76,7 @@ const scales: readonly Scale[] = [
     again: AGAIN,
     checked: true,
     taught: true,
-    narrated: false,
+    isLogged: false,
     pauseMillis: 0,
   },
   {
@@ -88,7 +88,7 @@ const scales: readonly Scale[] = [
     again: AGAIN,
     checked: false,
     taught: false,
-    narrated: false,
+    isLogged: false,
     pauseMillis: 100,
   },
 ]
@@ -102,7 +102,7 @@ const largest: Scale = {
   again: AGAIN,
   checked: false,
   taught: false,
-  narrated: false,
+  isLogged: false,
   pauseMillis: 400,
 }
 

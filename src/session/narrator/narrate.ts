@@ -57,7 +57,7 @@ const firsts = new WeakMap<Branch, { readonly done: number; readonly things: Nar
 export function narrate(session: Session): Narration {
   const { branch, cursor } = session
   const done = branch.commands.filter(({ at }) => at <= cursor).length
-  if (firstAct(session) >= done || !branch.world.scale.narrated)
+  if (firstAct(session) >= done || !branch.world.scale.isLogged)
     return {
       cards: [],
       happenings: [],

@@ -1,4 +1,4 @@
-// Short labels for the user's acts on the timeline, which has no room for the narrator's sentences.
+// Short labels for the user's acts on the timeline, which has no room for sentences.
 import type { Text } from '../../protocol/text.ts'
 import { KINDS } from '../../sim/apiserver/kinds/index.ts'
 import { faultDeed } from '../fault-words.ts'
@@ -62,10 +62,12 @@ function requestLabel({ method, path, body }: SessionCommand & { readonly do: 'r
   return { en: `${how.en} ${thing}`, 'zh-CN': `${how['zh-CN']} ${thing}` }
 }
 
-/** The name of a branch: the title of its task, or the first act on it. */
+/** The name of a branch: the title of its task, the act that it leaves out, or the first act on it. */
 export function branchLabel(branch: Branch, { challenges }: Pick<Scenario, 'challenges'>): Text {
   const challenge = challenges.find(({ id }) => id === branch.label)
   if (challenge !== undefined) return challenge.title
+  const left = branch.without === null ? null : actLabel(branch.without, branch)
+  if (left !== null) return { en: `without “${left.en}”`, 'zh-CN': `去掉“${left['zh-CN']}”` }
   const first = branch.commands.find(({ at, scripted }) => at >= branch.forkedAt && !scripted)
   return (first === undefined ? null : actLabel(first.command, branch)) ?? same(branch.label)
 }

@@ -31,7 +31,7 @@ export function contradictions(
     ...ofVisitors(stage, visits),
     ...ofCounts(stage, told.at(-1)?.outcome?.en ?? ''),
     // In a large cluster nobody explains.
-    ...(branch.world.scale.narrated ? ofWaiting(stage, texts.join('\n')) : []),
+    ...(branch.world.scale.isLogged ? ofWaiting(stage, texts.join('\n')) : []),
   ].filter(({ about }) => !known.some((one) => one.about === about))
 }
 

@@ -3,7 +3,7 @@
 import { text } from '../../../projections/phrases/phrase.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
-import { isChanging, verbOf } from '../../narrator/acts/commands.ts'
+import { isChanging, verbOf } from '../../log/command-verbs.ts'
 
 /** The error that the apiserver passes on from etcd. A time-out of the command itself is different. */
 const ETCD_SILENT = /etcdserver|deadline exceeded|did not complete within|in the time allotted/i
@@ -177,10 +177,18 @@ export const STOPPED_WAITING = text(
   'kubectl 得不到响应，不再等删除结束。删除已经存进记录，仍然有效。',
 )
 
+/** The line for a command that failed completely or in part. */
+export function refusedLine(quoted: string, stdout: string, stderr: string): Text {
+  if (isPartlyDone(stdout)) return text(`Only a part of ${quoted} worked`, `${quoted} 只成功了一部分`)
+  return UNANSWERED.test(stderr)
+    ? text(`${quoted} got no answer`, `${quoted} 没有得到响应`)
+    : text(`${quoted} was refused`, `${quoted} 被拒绝`)
+}
+
 /** The headline of a command that failed completely or in part. Null: it only asked, and the answer was no. */
 export function refusedHeadline(line: string, stdout: string, stderr: string): Text | null {
   const isUnanswered = UNANSWERED.test(stderr)
-  if (!isUnanswered && !isChanging(verbOf(line))) return null
+  if (!isUnanswered && !isChanging(line)) return null
   const typed = `kubectl ${line.replace(/^\s*(kubectl|k)\s+/, '').trim()}`
   if (isPartlyDone(stdout)) return text(`Only a part of “${typed}” worked`, `“${typed}”只成功了一部分`)
   return isUnanswered

@@ -1,0 +1,33 @@
+// The form in which the catalogue describes one kind of fact.
+import type { Text } from '../../../protocol/text.ts'
+import type { Args, FactEntry } from '../../log/entry.ts'
+import type { LogLine } from '../../log/log-view.ts'
+import type { Who } from '../who.ts'
+
+/** The log is in the past tense, and the forecast in the present tense. */
+export type Tense = 'past' | 'present'
+
+/** The entries of one line, with the arguments of the newest. */
+export interface Merged extends Required<Args> {
+  readonly who: Who
+  readonly entries: readonly Pick<FactEntry, 'subject' | 'args'>[]
+  /** Chooses the words for the tense. */
+  readonly t: (past: string, present?: string) => string
+}
+
+type Words = Text | ((merged: Merged) => Text)
+
+export interface Wording {
+  /** Default: the name of the subject. Then each subject has a line of its own. */
+  readonly actor?: string | ((args: Args) => string)
+  readonly tone?: LogLine['tone']
+  /** The sentence without its actor. */
+  readonly say: (merged: Merged) => Text
+  /** Only a landmark has one. */
+  readonly short?: Words
+  readonly why?: Words
+  /** An entry joins a line whose last entry is at most this old. Default: 10. */
+  readonly mergeSeconds?: number
+  /** The line counts how often it happened: "×3". */
+  readonly repeats?: true
+}

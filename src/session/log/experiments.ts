@@ -1,0 +1,89 @@
+// Things to try in the cluster as it is now. Fixes come from the diagnosis.
+import { leadingMember } from '../../projections/leaders.ts'
+import type { WorkloadView } from '../../projections/stage-view.ts'
+import { missingIn } from '../../projections/standstill.ts'
+import { EXPERIMENTS } from '../catalogue/log/experiments.ts'
+import type { ClusterSnapshot } from '../diagnosis/cluster-view.ts'
+import { namespaceFlag } from '../diagnosis/subject.ts'
+import { usualPort } from '../hints/usual-port.ts'
+import type { Experiment } from './log-view.ts'
+import { isSystem } from './rules/change.ts'
+
+/** With this many nodes, another one is nothing new. */
+const MANY_NODES = 6
+
+const experiment = (
+  id: keyof typeof EXPERIMENTS,
+  does: Experiment['does'],
+  name: string | number = '',
+): Experiment => ({ id, text: EXPERIMENTS[id](name), does })
+
+/** The most instructive one comes first. */
+export function experimentsIn(now: ClusterSnapshot): readonly Experiment[] {
+  // While the control plane is down, another change would show nothing.
+  if (missingIn(now.stage) !== null) return []
+  const deployment = now.stage.workloads
+    .values()
+    .findLast(({ kind, namespace }) => kind === 'Deployment' && !isSystem(namespace))
+  const first = deployment === undefined ? toBegin(now) : withDeployment(now, deployment)
+  return [...first, ...withCluster(now)]
+}
+
+function toBegin({ stage }: ClusterSnapshot): readonly Experiment[] {
+  const run = experiment('run', { line: 'kubectl create deployment web --image=nginx:1.29 --replicas=3' })
+  // Only clusters from kubeadm have Pods of their own.
+  return stage.pods.values().some(({ namespace }) => isSystem(namespace))
+    ? [run, experiment('own', { line: 'kubectl get pods --all-namespaces' })]
+    : [run]
+}
+
+function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonly Experiment[] {
+  const { pods, hosts, nodes } = now.stage
+  const { namespace, name, progress, image } = deployment
+  const flag = namespaceFlag(namespace)
+  const more = (progress?.wanted ?? 0) + 2
+  const pod = pods
+    .values()
+    .filter((one) => one.recorded && !one.deleting && one.namespace === namespace && one.owner !== null)
+    .find(({ node }) => hosts.get(node ?? '')?.up === true && nodes.get(node ?? '')?.ready === 'True')
+  const expose = `kubectl expose deployment ${name}${flag} --port=${usualPort(image ?? '')}`
+  return [
+    ...visits(now),
+    ...(`${namespace}/${name}` in now.services.types ? [] : [experiment('expose', { line: expose }, name)]),
+    ...(pod?.node == null
+      ? []
+      : [
+          experiment('power', { fault: { fault: 'host-down', target: pod.node } }, pod.node),
+          experiment('delete', { line: `kubectl delete pod ${pod.name}${flag} --wait=false` }),
+        ]),
+    experiment('scale', { line: `kubectl scale deployment ${name}${flag} --replicas=${more}` }, more),
+    experiment('image', {
+      line: `kubectl set image deployment/${name}${flag} '*=registry.invalid/${name}:2'`,
+    }),
+  ]
+}
+
+/** Visitors are offered once every machine has rules for the Service, so that a quick click loses no request. */
+function visits({ services, visits: visited }: ClusterSnapshot): readonly Experiment[] {
+  const machines = Object.values(services.rules)
+  const service = Object.keys(services.types).findLast(
+    (key) => !isSystem(key) && key !== 'default/kubernetes',
+  )
+  if (service === undefined || (visited.services[service]?.perSecond ?? 0) > 0) return []
+  const works = machines.length > 0 && machines.every((rules) => (rules[service]?.length ?? 0) > 0)
+  return works ? [experiment('visits', { visits: service }, service.replace(/^.*\//, ''))] : []
+}
+
+function withCluster({ stage }: ClusterSnapshot): readonly Experiment[] {
+  const scheduler = stage.processes.values().find(({ kind, up }) => kind === 'kube-scheduler' && up)?.id
+  const leader = stage.members.size < 3 ? undefined : leadingMember(stage)?.id
+  return [
+    ...(stage.nodes.size < MANY_NODES ? [experiment('node', { adds: 'node' })] : []),
+    ...(scheduler === undefined
+      ? []
+      : [experiment('scheduler', { fault: { fault: 'process-down', target: scheduler } })]),
+    ...(leader === undefined
+      ? []
+      : [experiment('member', { fault: { fault: 'host-down', target: leader } }, leader)]),
+  ]
+}
