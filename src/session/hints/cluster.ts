@@ -77,11 +77,13 @@ export class Cluster {
   /** The names of the files in the terminal. */
   readonly files: readonly string[]
   private readonly now: Present
+  private readonly lines: readonly string[]
 
   /** @param lines the lines that have worked so far */
   constructor(now: Present, files: readonly string[], lines: readonly string[]) {
     this.now = now
     this.files = files
+    this.lines = lines
     const chosen = lines.findLast((line) => /set-context .*--namespace/.test(line))
     this.namespace = /--namespace[= ]["']?([\w-]+)/.exec(chosen ?? '')?.[1] ?? 'default'
   }
@@ -146,9 +148,8 @@ export class Cluster {
 
   /** The names of Docker's containers, on the machine beside the cluster, if one of them was started from this image. */
   dockerContainersOf(image: string): readonly string[] {
-    const containers = this.now.stage.pods.values().filter((pod) => pod.isDocker)
-    const names = containers.map(({ name }) => name)
-    const isImage = containers.some((one) => one.containers[0]?.image.split(/[/:]/).includes(image))
+    const names = this.now.stage.pods.values().flatMap(({ isDocker, name }) => (isDocker ? [name] : []))
+    const isImage = this.lines.some((line) => / run /.test(line) && line.split(/[\s:]/).includes(image))
     return isImage && !names.includes(image) ? names : []
   }
 
