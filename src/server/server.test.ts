@@ -373,9 +373,12 @@ test('an attached session repeats what others do, event by event, and what it do
   })
   await vi.waitFor(() => {
     page.call('seek', [{ end: 'head' }])
-    const told = page.call('narrate', []).cards.map(({ act }) => act.en)
-    expect(told.at(-1)).toBe('Somebody created ConfigMap after')
+    const told = page.call('log', []).map(({ text }) => text.en)
+    expect(told.at(-1)).toBe('A client created ConfigMap after')
   })
+  expect(() => page.call('replayWithout', [page.call('log', []).at(-1)?.seq ?? 0])).toThrow(
+    /only one history/,
+  )
   const output = await page.ask('kubectl', [{ line: 'kubectl create configmap mine --from-literal=a=1' }])
   expect(output.exitCode).toBeNull()
   await vi.waitFor(async () => {

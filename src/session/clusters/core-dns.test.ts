@@ -2,7 +2,7 @@
 // runs.
 import { beforeEach, expect, test } from 'vitest'
 import { Kernel } from '../../sim/kernel/kernel.ts'
-import { narrate } from '../narrator/narrate.ts'
+import { log } from '../log/index.ts'
 import { openPage } from '../testing/page.ts'
 import { worldFor } from '../world.ts'
 
@@ -59,8 +59,7 @@ test('without its Pods names end for some seconds, and what people change stays 
   page.type(`${SCALE}=0`)
   page.type('kubectl delete configmap coredns -n kube-system')
   page.wait(5)
-  const told = narrate(page.session).cards.flatMap(({ lines }) => lines.map(({ text }) => text.en))
-  expect(told).toContainEqual(expect.stringMatching(/^No CoreDNS Pod is ready/))
+  expect(log(page.session).at(-1)).toMatchObject({ kind: 'write', subject: 'ConfigMap/kube-system/coredns' })
   expect(inClient('wget -qO- http://web')).toContain("wget: bad address 'web'")
   expect(inClient('wget -T 2 -qO- http://web')).toContain("wget: bad address 'web'")
   expect(inClient('nslookup web')).toContain(';; connection timed out; no servers could be reached')

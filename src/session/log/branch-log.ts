@@ -24,19 +24,28 @@ class BranchLog {
     this.branch = branch
     this.first = last?.first ?? branch.lengthAt(start - 1)
     const { segments } = branch.recording
-    const own = segments.find((segment, place) => segment !== last?.branch.recording.segments[place])
-    const shared = Math.min(own?.before.length ?? 0, last?.length ?? 0)
+    const fork = segments.find((segment, place) => segment !== last?.branch.recording.segments[place])?.before
+    const commandsBefore = (moment: number): number => branch.commands.filter(({ at }) => at < moment).length
     const { isLogged } = branch.world.scale
-    const isContinued = last !== undefined && shared > this.first && isLogged
-    this.length = isContinued ? shared : this.first
-    this.commands = branch.commands.filter(({ at }) => at < start).length
-    const newest = branch.recording.event(this.length - 1)?.seq ?? 0
-    const entries = isContinued
-      ? last.writer.entries.filter(({ seq }) => seq <= newest)
-      : isLogged
-        ? openingOf(branch, this.first, start)
-        : []
-    this.writer = new LogWriter(clusterAt(branch, this.length, start), entries)
+    if (last === undefined || fork === undefined || fork.length <= this.first) {
+      this.length = this.first
+      this.commands = commandsBefore(start)
+      const opening = isLogged ? openingOf(branch, this.first, start) : []
+      this.writer = new LogWriter(clusterAt(branch, this.first, start), opening)
+      return
+    }
+    const { cluster, entries } = last.writer
+    this.length = isLogged ? Math.min(fork.length, last.length) : this.first
+    this.commands = Math.min(commandsBefore(fork.now), last.commands)
+    this.writer = isLogged
+      ? new LogWriter(
+          clusterAt(branch, this.length, start),
+          entries.filter(({ seq }) => seq <= fork.seq),
+        )
+      : new LogWriter(
+          cluster,
+          entries.filter(({ at }) => at < fork.now),
+        )
   }
 
   /** The entries up to a moment that has been simulated. */

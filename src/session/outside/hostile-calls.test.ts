@@ -28,6 +28,7 @@ const NAMES = [
   'inspect',
   'digest',
   'switchBranch',
+  'replayWithout',
   'share',
   'export',
 ] as const satisfies readonly CallName[]

@@ -41,7 +41,7 @@ export function actionLine(entries: readonly [ActionEntry, ...ActionEntry[]]): L
 
 const YOU = text('You', '你')
 const SCRIPT = text('The script', '脚本')
-const OUTSIDER = text('Somebody', '有人')
+const OUTSIDER = text('A client', '有客户端')
 
 const MAX_QUOTED = 48
 

@@ -13,6 +13,9 @@ export const count = (number: number, noun: string, chinese = ` ${noun}`): Text 
     `${number} 个${chinese}`,
   )
 
+/** The name of a ReplicaSet's Deployment. */
+export const withoutHash = (name: string): string => name.replace(/-[b-df-hj-np-tv-z2-9]{8,10}$/, '')
+
 /** `Deployment web`, `a ReplicaSet and 3 Pods`. A node goes by its name alone. */
 export function thingsOf(entries: readonly { readonly subject: string }[]): Text {
   const kinds = new Map<string, Set<string>>()
@@ -29,8 +32,7 @@ function thingOf(kind: string, names: readonly string[]): Text {
   if (names.length > 1) return count(names.length, kind)
   if (kind === 'Pod') return same(`Pod \`${shortPodName(name)}\``)
   // Its name ends in a hash, which tells the reader nothing.
-  if (kind === 'ReplicaSet' && /-[b-df-hj-np-tv-z2-9]{8,10}$/.test(name))
-    return text('a ReplicaSet', 'ReplicaSet')
+  if (kind === 'ReplicaSet' && withoutHash(name) !== name) return text('a ReplicaSet', 'ReplicaSet')
   return same(`${kind} ${name}`)
 }
 

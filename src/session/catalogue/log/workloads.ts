@@ -61,11 +61,7 @@ export const WORKLOADS = {
     actor: 'apiserver',
     tone: 'trouble',
     mergeSeconds: 400,
-    say: ({ entries, t }) =>
-      text(
-        `${t('refused', 'refuses')} Pods for ${thingsOf(entries).en}`,
-        `拒绝为 ${thingsOf(entries)['zh-CN']} 创建 Pod`,
-      ),
+    say: ({ name, t }) => text(`${t('refused', 'refuses')} new Pods for ${name}`, `拒绝为 ${name} 创建 Pod`),
     short: text('refused', '被拒绝'),
     why: ({ message }) => refusalText(message),
   },
@@ -118,7 +114,11 @@ export const WORKLOADS = {
   'job-complete': {
     actor,
     tone: 'good',
-    say: ({ who, t }) => text(`${t('marked', 'mark')} ${who.en} Complete`, `把 ${who.zh} 标为完成`),
+    say: ({ entries, t }) =>
+      text(
+        `${t('marked', 'mark')} ${thingsOf(entries).en} Complete`,
+        `把 ${thingsOf(entries)['zh-CN']} 标为完成`,
+      ),
     why: text(
       'A Deployment wants its Pods to run forever, and a Job wants them to finish.',
       'Deployment 的 Pod 要一直运行，Job 的 Pod 要运行到结束。',

@@ -56,6 +56,11 @@ const DISRUPTIONS: Readonly<Record<string, FactKind>> = {
 
 const hasEnded = ({ status }: Pod): boolean => status.phase === 'Succeeded' || status.phase === 'Failed'
 
+/** False if the containers never ran, or went down with their machine. */
+const wasSeenToEnd = (pod: Pod): boolean =>
+  hasEnded(pod) &&
+  statusesOf(pod).every(({ state }) => !(state?.terminated?.reason ?? 'Unknown').endsWith('Unknown'))
+
 export const podEnd: LogRule<Change<Pod>> = (change) => {
   const { subject, object: pod, previous } = change
   if (previous === null) return []
@@ -63,7 +68,7 @@ export const podEnd: LogRule<Change<Pod>> = (change) => {
   const disruption = DISRUPTIONS[conditionOf(pod ?? previous, 'DisruptionTarget')?.reason ?? '']
   if (disruption !== undefined && beginsDeletion(change)) return [fact(disruption, subject, { node })]
   // A kubelet reports the end of the containers before the record goes, and `containers` has logged that.
-  if (pod === null) return hasEnded(previous) ? [] : [fact('removed', subject)]
+  if (pod === null) return wasSeenToEnd(previous) ? [] : [fact('removed', subject)]
   if (pod.status.reason === 'Evicted' && previous.status.reason !== 'Evicted')
     return [fact('pressure-evicted', subject, { node, message: pod.status.message ?? '' })]
   const isDone = pod.status.phase === 'Succeeded' && !hasEnded(previous)

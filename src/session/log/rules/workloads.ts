@@ -3,6 +3,7 @@ import type { Deployment, Event, KubeObject } from '../../../sim/api/objects.ts'
 import type { PersistentVolumeClaim } from '../../../sim/api/volumes/objects.ts'
 import type { HorizontalPodAutoscaler, Job } from '../../../sim/apiserver/kinds/index.ts'
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
+import { withoutHash } from '../../catalogue/log/things.ts'
 import { objectAt } from '../../diagnosis/cluster-view.ts'
 import { objectSubject } from '../../diagnosis/subject.ts'
 import type { LogRule } from '../entry.ts'
@@ -86,7 +87,9 @@ export const reported: LogRule<Change<Event>> = ({ object, previous }) => {
   if (previous !== null) return []
   switch (reason) {
     case 'FailedCreate':
-      return message.includes('is forbidden') ? [fact('pods-refused', subject, { message })] : []
+      return message.includes('is forbidden')
+        ? [fact('pods-refused', subject, { name: withoutHash(involvedObject.name ?? ''), message })]
+        : []
     case 'FailedMount':
     case 'FailedCreatePodSandBox':
       return [fact('cannot-start', subject, { reason, message })]
