@@ -165,6 +165,11 @@ export interface Calls {
   kinds(): readonly KindEntry[]
   play(options: { readonly speed?: number; readonly mode?: ClockMode }): null
   pause(): null
+  /**
+   * Plays in slow motion from just before a moment, in microseconds. Null or any action ends the replay: the cursor returns to the
+   * newest moment, and the clock to its earlier state.
+   */
+  replaySlowly(at: number | null): null
   /** Stops time while the user is about to press a button. Any act ends this. */
   hold(isHeld: boolean): null
   step(options: { readonly size: StepSize; readonly direction: Direction }): null

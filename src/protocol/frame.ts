@@ -76,6 +76,8 @@ export interface ClockView {
    * cluster that an attached page shows.
    */
   readonly stopped: 'end' | 'quiet' | 'failure' | 'gone' | null
+  /** True from the call `replaySlowly` until the return to the present. */
+  readonly isReplay: boolean
   /** Progress of the motion of the lesson's beat, in screen milliseconds. */
   readonly beatMillis: number
 }

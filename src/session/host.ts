@@ -10,7 +10,7 @@ import type {
   OutputView,
   Position,
 } from '../protocol/calls.ts'
-import type { Frame } from '../protocol/frame.ts'
+import type { ClockMode, Frame } from '../protocol/frame.ts'
 import type { ScenarioView } from '../protocol/scenario.ts'
 import { KINDS } from '../sim/apiserver/kinds/index.ts'
 import { forgetClusters } from '../sim/etcd/mvcc/index.ts'
@@ -93,6 +93,7 @@ export class SessionHost {
     challenge: (id) => this.taught((lesson) => lesson.take(id)),
     beat: (number) => this.taught((lesson) => lesson.goTo(number)),
     play: ({ speed, mode }) => this.done(() => this.byHand.player.play(speed, mode)),
+    replaySlowly: (at) => this.done(() => this.replaySlowly(at)),
     pause: () => this.done(() => this.opened.player.pause()),
     hold: (isHeld) =>
       this.done(() => {
@@ -113,11 +114,11 @@ export class SessionHost {
     objection: () => this.practice.objection(),
     hint: () => this.later.lineHint(this.opened.session, this.opened.practice),
     skipWait: () => this.practised((practice) => practice.skipWait()) ?? null,
-    fault: (spec) => ({ id: this.byHand.session.fault(spec) }),
-    heal: (id) => this.done(() => this.byHand.session.act({ do: 'heal', id })),
-    addNode: () => ({ name: String(this.byHand.session.act({ do: 'add-node' })) }),
-    sendRequests: (spec) => this.done(() => this.byHand.session.act({ do: 'send-requests', ...spec })),
-    stopRequests: (service) => this.done(() => this.byHand.session.act({ do: 'stop-requests', service })),
+    fault: (spec) => ({ id: this.acting.session.fault(spec) }),
+    heal: (id) => this.done(() => this.acting.session.act({ do: 'heal', id })),
+    addNode: () => ({ name: String(this.acting.session.act({ do: 'add-node' })) }),
+    sendRequests: (spec) => this.done(() => this.acting.session.act({ do: 'send-requests', ...spec })),
+    stopRequests: (service) => this.done(() => this.acting.session.act({ do: 'stop-requests', service })),
     state: () => this.later.clusterState(this.opened.session, this.opened.lesson.view()),
     events: (query) => queryRows(this.opened.session, query),
     focus: (focus) => this.done(() => this.opened.screen.focus(focus)),
@@ -133,7 +134,7 @@ export class SessionHost {
     trials: () => this.later.trialsOf(this.opened.session),
     sequence: () => this.later.sequenceOf(this.opened.session, this.opened.lesson),
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),
-    switchBranch: (id) => this.moved((session) => session.switchBranch(id)),
+    switchBranch: (id) => this.moved(() => this.acting.session.switchBranch(id)),
     share: () => this.checkedLink(),
     export: (format) => this.later.exportAs(this.opened.session, format),
   }
@@ -312,8 +313,20 @@ export class SessionHost {
     return this.opened
   }
 
+  /** An action ends a replay first, so it happens in the present and makes no branch. */
+  private get acting(): Opened {
+    this.opened.player.endReplay()
+    return this.byHand
+  }
+
+  private replaySlowly(at: number | null): void {
+    if (at === null) this.opened.player.endReplay()
+    else this.byHand.player.beginReplay(at)
+  }
+
   private taught(act: (lesson: Lesson) => void): null {
     const { lesson, player } = this.opened
+    player.endReplay()
     act(lesson)
     player.moved()
     return null
@@ -321,6 +334,7 @@ export class SessionHost {
 
   private seek(position: Position): null {
     const { session, player, lesson } = this.opened
+    if ('end' in position && position.end === 'head') player.endReplay()
     const at = player.follower.resolve(position)
     session.seek(at)
     if (!('step' in at && lesson.follow(at.step))) lesson.leave()
@@ -375,7 +389,9 @@ export class SessionHost {
     if (options.position !== undefined) beginAt(options.position, session, lesson)
     if (attached !== null) catchUp(session, attached.history, this.onOpening)
     const texts = { file, startTime, images: told }
-    const view = this.show({ session, lesson, texts, practice: null })
+    // The start page and an attached page are there to watch messages, so they begin in slow motion, like a lesson.
+    const isLab = own.chapters.length === 0 && attached === null
+    const view = this.show({ session, lesson, texts, practice: null }, isLab ? 'real' : 'teaching')
     if (attached !== null) this.opened.player.play(1, 'teaching')
     return view
   }
@@ -396,14 +412,14 @@ export class SessionHost {
     const practice = new this.exercises.Practice(session, exercise)
     if (record !== null)
       practice.repeat(record, position !== undefined && 'at' in position ? position.at : undefined)
-    const view = this.show({ session, lesson: new Lesson(session), texts: {}, practice })
+    const view = this.show({ session, lesson: new Lesson(session), texts: {}, practice }, 'real')
     if (record === null) this.opened.player.play(1, 'real')
     return view
   }
 
-  private show(opened: Omit<Opened, 'player' | 'screen'>): ScenarioView {
+  private show(opened: Omit<Opened, 'player' | 'screen'>, mode: ClockMode): ScenarioView {
     const { session, lesson, practice } = opened
-    const player = new Player(session)
+    const player = new Player(session, mode)
     this.current = { ...opened, player, screen: new Screen(session, player, lesson, practice) }
     return scenarioView(session)
   }
@@ -443,7 +459,7 @@ export class SessionHost {
     follow = false,
     typed = false,
   }: CallArguments<'kubectl'>[0]): OutputView {
-    const { session, player, practice } = this.byHand
+    const { session, player, practice } = this.acting
     const seq = session.kubectl(line, files, typed)
     const { recording, head } = session.branch
     const output = new CommandOutput(recording, seq)

@@ -54,6 +54,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
     }),
   ]),
   pause: nothing,
+  replaySlowly: z.tuple([z.nullable(z.int())]),
   hold: z.tuple([z.boolean()]),
   step: z.tuple([
     z.strictObject({

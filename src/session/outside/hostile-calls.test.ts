@@ -12,6 +12,7 @@ const NAMES = [
   'catalogue',
   'play',
   'pause',
+  'replaySlowly',
   'hold',
   'step',
   'seek',

@@ -44,6 +44,16 @@ const REST_MICROS = 10_000_000
 /** The simulation runs at most this far ahead of the cursor in free play. */
 const IDLE_LEAD_MICROS = 20_000_000
 
+const isRest = ({ idle, from, to }: Stretch): boolean => idle && to.at - from.at >= REST_MICROS
+
+/** A slow replay of what followed a moment, and the state of the clock to return to. */
+interface Replay {
+  readonly from: number
+  /** True once the clock has stopped at the end of the consequences. The user may play on from there. */
+  readonly hasRested: boolean
+  readonly before: { readonly mode: ClockMode; readonly speed: number; readonly playing: boolean }
+}
+
 export class Player {
   playing = false
   private held = false
@@ -67,11 +77,14 @@ export class Player {
   /** The number of acts, and the screen milliseconds since the last act or since the cluster came to rest. */
   private sinceAct = { acts: 0, millis: 0 }
 
-  constructor(session: Session) {
+  private replay: Replay | null = null
+
+  /** @param mode the clock's mode at first. A large cluster has real time only. */
+  constructor(session: Session, mode: ClockMode = 'teaching') {
     this.session = session
     this.follower = new Follower(session)
     this.pacer = new StepPacer(session, this.follower)
-    if (!session.branch.world.scale.taught) this.mode = 'real'
+    this.mode = session.branch.world.scale.taught ? mode : 'real'
     this.position = session.cursor
   }
 
@@ -90,6 +103,31 @@ export class Player {
   pause(): void {
     this.playing = false
     this.ranBefore = false
+  }
+
+  /** Goes back to just before a moment, and plays on in slow motion. The history stays as it is. */
+  beginReplay(from: number): void {
+    const { mode, speed } = this
+    const before = this.replay?.before ?? { mode, speed, playing: this.playing || this.ranBefore }
+    this.session.seek({ at: from - 1 })
+    this.replay = { from, hasRested: false, before }
+    this.sinceAct.millis = 0
+    this.play(1, 'teaching')
+  }
+
+  /** Returns to the newest moment, with the clock as it was. Does nothing outside a replay. */
+  endReplay(): void {
+    if (this.replay === null) return
+    const { mode, speed, playing } = this.replay.before
+    this.replay = null
+    this.session.seek({ end: 'head' })
+    this.play(speed, mode)
+    if (!playing) this.pause()
+  }
+
+  /** The mode that the user has chosen. A replay leaves it as it is. */
+  get chosenMode(): ClockMode {
+    return this.replay?.before.mode ?? this.mode
   }
 
   /** Stops the clock for a while. It continues when `isHeld` is false again, or when the user presses play. */
@@ -131,7 +169,7 @@ export class Player {
   tick(millis: number): boolean {
     if (!this.playing || this.held) return false
     const { session } = this
-    if (session.attached?.isLost(this.position) === true) this.position = session.branch.head
+    if (this.chased?.isLost(this.position) === true) this.position = session.branch.head
     // An act moves the cursor on by a microsecond.
     this.position = Math.max(this.position, session.cursor)
     this.countSinceAct(millis)
@@ -149,6 +187,7 @@ export class Player {
     const before = session.cursor
     session.goTo(Math.floor(this.position))
     if (this.position >= stop.at && stop.at <= session.branch.head) this.halt(stop.reason)
+    this.restAfterReplay()
     return session.cursor !== before || !this.playing || (this.paced?.rate ?? 0) > 0
   }
 
@@ -175,6 +214,7 @@ export class Player {
       skipping:
         isRunning && this.mode === 'teaching' && waits ? { from: stretch.from.at, to: stretch.to.at } : null,
       stopped: this.stopped,
+      isReplay: this.replay !== null,
       ...(isRunning && paced !== null
         ? {
             fraction: this.position - now,
@@ -188,6 +228,21 @@ export class Player {
   private halt(reason: ClockView['stopped']): void {
     this.playing = false
     this.stopped = reason
+  }
+
+  /** A replay stops when the cluster has come to rest, so that it doesn't run on into later commands. */
+  private restAfterReplay(): void {
+    const { replay, position } = this
+    if (replay === null || replay.hasRested || this.paced !== null) return
+    const stretch = this.session.branch.teaching.stretchAt(position)
+    if (stretch === undefined || stretch.from.at < replay.from || !isRest(stretch)) return
+    this.replay = { ...replay, hasRested: true }
+    this.halt('quiet')
+  }
+
+  /** The cluster elsewhere that the cursor has to keep up with. A replay may fall behind it. */
+  private get chased(): Session['attached'] {
+    return this.replay === null ? this.session.attached : null
   }
 
   /** True if the consequences of all commands lie behind the cursor, so only a new command can continue the story. */
@@ -259,15 +314,15 @@ export class Player {
     const { branch } = this.session
     const acts = branch.commands.length
     const stretch = branch.teaching.stretchAt(this.position)
-    const isOver = stretch === undefined || (stretch.idle && stretch.to.at - stretch.from.at >= REST_MICROS)
+    const isOver = stretch === undefined || isRest(stretch)
     const isNew = acts !== this.sinceAct.acts || isOver
     this.sinceAct = { acts, millis: isNew ? 0 : this.sinceAct.millis + millis }
   }
 
   /** The slowest pace that is allowed now, in microseconds a millisecond of the screen. */
   private get leastRate(): number {
-    const { attached } = this.session
-    if (attached !== null) return attached.leastRate(this.position)
+    const { chased } = this
+    if (chased !== null) return chased.leastRate(this.position)
     if (this.mode === 'real') return REAL_RATE
     if (!this.isFree) return 0
     const late = Math.max(0, this.sinceAct.millis / PATIENCE_MILLIS - 1)
@@ -276,7 +331,7 @@ export class Player {
 
   /** The further an attached page is behind its cluster, the faster the followed Pod's steps pass. None is left out. */
   private get haste(): number {
-    return 1 + 2 * Math.sqrt((this.session.attached?.leastRate(this.position) ?? 0) / REAL_RATE)
+    return 1 + 2 * Math.sqrt((this.chased?.leastRate(this.position) ?? 0) / REAL_RATE)
   }
 
   private get pace(): number {
@@ -291,7 +346,7 @@ export class Player {
     const length = to.at - from.at
     const rate = (length / (to.screen - from.screen)) * this.pace
     // An attached page passes over waits, because it has to catch up.
-    if (!this.isFree || this.session.attached !== null) return rate
+    if (!this.isFree || this.chased !== null) return rate
     if (this.session.allowed === null) return Math.min(REAL_RATE, rate)
     return idle && length >= SKIP_MICROS ? this.idleRate : rate
   }

@@ -263,6 +263,10 @@ export class Screen {
     const { branch, start } = session
     branch.teach()
     const head = Math.max(branch.seen, session.cursor)
+    // The axis is as long as it is to watch.
+    const isLinear = this.player.chosenMode === 'real'
+    const millisAt = ({ teaching }: Branch, at: number): number =>
+      isLinear ? at / 1_000 : teaching.screenAt(at)
     return {
       start,
       head,
@@ -277,10 +281,15 @@ export class Screen {
           head: one.seen,
           current: one === branch,
           sharedUntil: shared,
-          ownMillis: one.teaching.screenAt(one.seen) - one.teaching.screenAt(shared),
+          ownMillis: millisAt(one, one.seen) - millisAt(one, shared),
         }
       }),
-      axis: branch.teaching.axis(start, head),
+      axis: isLinear
+        ? [
+            [start, 0],
+            [head, (head - start) / 1_000],
+          ]
+        : branch.teaching.axis(start, head),
     }
   }
 

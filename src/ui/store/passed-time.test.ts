@@ -12,6 +12,7 @@ const clock = (now: number, change: Partial<ClockView> = {}): ClockView => ({
   speed: 1,
   skipping: null,
   stopped: null,
+  isReplay: false,
   beatMillis: 0,
   ...change,
 })

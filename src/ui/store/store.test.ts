@@ -16,6 +16,7 @@ const clock: Frame['clock'] = {
   speed: 1,
   skipping: null,
   stopped: null,
+  isReplay: false,
   beatMillis: 0,
 }
 const makeFrame = (change: Partial<Frame> = {}): Frame => ({

@@ -101,6 +101,7 @@ const emptyView: View = {
     speed: 1,
     skipping: null,
     stopped: null,
+    isReplay: false,
     beatMillis: 0,
   },
   receivedAt: 0,
