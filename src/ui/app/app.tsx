@@ -1,4 +1,4 @@
-// The page: the header, the stage with the last command below it, and a column beside it. The lab also has the clock and the tools.
+// The page: the header, the stage with the last command below it, and a column beside it. The lab has the time bar and the dock there.
 
 import '../design/tokens.css'
 import '../design/base.css'
@@ -26,6 +26,7 @@ import { PassedBanner } from '../timeline/passed-banner.tsx'
 import { Timeline } from '../timeline/timeline.tsx'
 import { Column, PastNotice } from './column.tsx'
 import { DialogPanel } from './dialog-panel.tsx'
+import { Dock } from './dock.tsx'
 import { useDocumentAttributes } from './document-attributes.ts'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Guard } from './guard.tsx'
@@ -36,8 +37,6 @@ import { PracticeBar } from './practice-parts.ts'
 import { TerminalStrip } from './terminal-strip.tsx'
 import { Transcript } from './transcript.tsx'
 
-// Only experts open it.
-const Drawer = lazy(() => import('./drawer.tsx').then((module) => ({ default: module.Drawer })))
 const NightPicture = lazy(() =>
   import('../night/index.tsx').then((module) => ({ default: module.NightPicture })),
 )
@@ -148,9 +147,12 @@ function Page() {
   const hasMap = useSettings(({ map }) => map)
   const isTold = useIsTold()
   const isLab = useIsLab() && !isPractising
-  const hasTools = useSettings(({ tools }) => tools)
+  const isTask = useView(({ lesson }) => lesson?.challenge != null)
   const shown = useShownView()
   const isBand = useIsBand()
+  // A switch in the figure leaves the lesson, too. The figure keeps its room until the reader asks for the terminal.
+  const isOwnWay = isAway && (isTask || shown !== 'architecture')
+  const hasDock = !embed && !isPractising && (isLab || isOwnWay || typing)
   useDocumentAttributes()
   useKeys()
   useAutoplayEnds()
@@ -185,19 +187,11 @@ function Page() {
           <PassedBanner />
           {hasColumn ? null : <PastNotice />}
           {present ? <LeavePresent /> : null}
-          {embed || isTold ? null : isPractising || isLab || isAway || typing ? (
-            <TerminalStrip />
-          ) : (
-            <LastCommand />
-          )}
+          {embed || isTold || hasDock ? null : isPractising ? <TerminalStrip /> : <LastCommand />}
         </div>
         {hasColumn ? <Column /> : null}
         {isLab || isAway ? <Timeline /> : null}
-        {isLab && !present && !embed && hasTools ? (
-          <Suspense fallback={null}>
-            <Drawer />
-          </Suspense>
-        ) : null}
+        {hasDock ? <Dock hasTools={(isLab || isAway) && !present} /> : null}
       </main>
       <Transcript />
       <DialogPanel />

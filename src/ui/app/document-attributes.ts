@@ -20,7 +20,9 @@ export function useDocumentAttributes(): void {
     root.dataset.present = String(present)
     root.dataset.embed = String(embed)
     root.style.setProperty('--column-width', `${sizes.column}px`)
-    root.style.setProperty('--drawer-height', `${sizes.drawer}px`)
+    root.style.setProperty('--dock-height', `${sizes.dock}px`)
+    root.style.setProperty('--dock-with-tool-height', `${sizes.dockWithTool}px`)
+    root.style.setProperty('--tool-width', `${sizes.tool}px`)
     document.title = `${app.name} · ${app.tagline}`
   }, [language, theme, dark, present, embed, sizes, app])
 }

@@ -1,4 +1,4 @@
-// The edge of a panel, to be dragged or moved with the arrow keys.
+// The edge of a panel, to be dragged or moved with the arrow keys. It stands in the panel, at its upper or left edge.
 
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { useTexts } from '../i18n/use-texts.ts'
@@ -10,30 +10,39 @@ const step = 24
 export function Resizer({ place }: { readonly place: Place }) {
   const { app } = useTexts()
   const size = useSettings((settings) => settings.sizes[place])
-  const name = place === 'column' ? app.resizeColumn : app.resizeDrawer
+  const isUpperEdge = place === 'dock' || place === 'dockWithTool'
+  const name = isUpperEdge ? app.resizeDock : place === 'tool' ? app.resizeTool : app.resizeColumn
   const [min, max] = sizeLimits[place]
   const onPointerDown = (event: PointerEvent<HTMLHRElement>): void => {
     event.preventDefault()
     event.currentTarget.setPointerCapture(event.pointerId)
   }
-  const onPointerMove = (event: PointerEvent<HTMLHRElement>): void => {
-    if (!event.currentTarget.hasPointerCapture(event.pointerId)) return
-    resize(place, place === 'column' ? window.innerWidth - event.clientX : window.innerHeight - event.clientY)
+  const onPointerMove = ({
+    currentTarget,
+    pointerId,
+    clientX,
+    clientY,
+  }: PointerEvent<HTMLHRElement>): void => {
+    const panel = currentTarget.parentElement?.getBoundingClientRect()
+    if (panel === undefined || !currentTarget.hasPointerCapture(pointerId)) return
+    resize(place, isUpperEdge ? panel.bottom - clientY : panel.right - clientX)
   }
   const onKeyDown = (event: KeyboardEvent): void => {
-    const [grow, shrink] = place === 'column' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown']
+    const [grow, shrink] = isUpperEdge ? ['ArrowUp', 'ArrowDown'] : ['ArrowLeft', 'ArrowRight']
     const by = event.key === grow ? step : event.key === shrink ? -step : 0
-    if (by === 0) return
+    const panel = event.currentTarget.parentElement
+    if (by === 0 || panel === null) return
     event.preventDefault()
     event.stopPropagation()
-    resize(place, size + by)
+    // A small window may show less than the size that is set.
+    resize(place, (isUpperEdge ? panel.offsetHeight : panel.offsetWidth) + by)
   }
   return (
     <hr
-      className={`resizer resizer-${place}`}
+      className={`resizer resizer-${isUpperEdge ? 'dock' : 'column'}`}
       tabIndex={0}
       aria-label={name}
-      aria-orientation={place === 'drawer' ? 'horizontal' : 'vertical'}
+      aria-orientation={isUpperEdge ? 'horizontal' : 'vertical'}
       aria-valuemin={min}
       aria-valuemax={max}
       aria-valuenow={size}

@@ -1,4 +1,4 @@
-// The terminal below the stage: one line. Its output opens above it, over the picture.
+// The terminal's place: in the dock, or below the map of an exercise.
 
 import { useTexts } from '../i18n/use-texts.ts'
 import { panels } from '../panels/index.ts'

@@ -3,7 +3,9 @@
 import { useEffect } from 'react'
 import { openMenu } from '../stage/menu/stage-menu.ts'
 import { BACKSPACE, ENTER, openDialog, typeInTerminal, useMode } from '../store/mode.ts'
+import { endReplay, isReplay } from '../store/replay.ts'
 import { terminalField, terminalLine } from '../store/terminal-line.ts'
+import { useView } from '../store/view.ts'
 import { fulfil, setBlank } from './actions.ts'
 import type { Place } from './key-use.ts'
 import { keyUse } from './key-use.ts'
@@ -83,6 +85,8 @@ function onKeyDown(event: KeyboardEvent): void {
   if (event.defaultPrevented || !(target instanceof Element)) return
   const use = event.isComposing ? null : keyUse(event, placeOf(target))
   if (event.key === 'Tab' || event.key === 'Enter') isPointed = false
+  if (event.key === 'Enter' && use === null && focusOf(target) === 'page' && isReplay(useView.getState()))
+    endReplay()
   if (use === null) return
   if (use === 'type') return typeKey(event)
   event.preventDefault()

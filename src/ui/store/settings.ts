@@ -7,16 +7,16 @@ import type { Language } from '../../protocol/text.ts'
 import { keep, readKept } from './storage.ts'
 
 export type Theme = 'auto' | 'light' | 'dark'
-export type Place = 'column' | 'drawer'
+export type Place = 'column' | 'dock' | 'dockWithTool' | 'tool'
 
 export interface Settings {
   readonly language: Language
   readonly theme: Theme
   readonly stepSize: StepSize
   readonly showNoise: boolean
-  /** Width of the column and height of the drawer, in CSS pixels. */
+  /** The widths of the column and of a tool, and the heights of the dock, in CSS pixels. */
   readonly sizes: Readonly<Record<Place, number>>
-  /** True if the drawer with the tools for experts is open. */
+  /** True if a tool is open beside the terminal. */
   readonly tools: boolean
   /** True if exercises show the map of the cluster above the terminal. */
   readonly map: boolean
@@ -24,7 +24,9 @@ export interface Settings {
 
 export const sizeLimits: Readonly<Record<Place, readonly [min: number, max: number]>> = {
   column: [320, 720],
-  drawer: [96, 560],
+  dock: [96, 900],
+  dockWithTool: [96, 900],
+  tool: [280, 1200],
 }
 
 const storageKey = 'vitrine.settings'
@@ -34,7 +36,7 @@ const defaults: Settings = {
   theme: 'auto',
   stepSize: 'message',
   showNoise: false,
-  sizes: { column: 412, drawer: 208 },
+  sizes: { column: 412, dock: 198, dockWithTool: 312, tool: 440 },
   tools: false,
   map: true,
 }
@@ -59,7 +61,12 @@ export function parseSettings(text: string | null, preferred: readonly string[])
     theme: oneOf(['auto', 'light', 'dark'], stored.theme) ?? defaults.theme,
     stepSize: oneOf(['message', 'write', 'chapter', 'until-quiet'], stored.stepSize) ?? defaults.stepSize,
     showNoise: stored.showNoise === true,
-    sizes: { column: size('column'), drawer: size('drawer') },
+    sizes: {
+      column: size('column'),
+      dock: size('dock'),
+      dockWithTool: size('dockWithTool'),
+      tool: size('tool'),
+    },
     tools: stored.tools === true,
     map: stored.map !== false,
   }

@@ -138,7 +138,7 @@ export const isPausedByUser = (view: View): boolean => followed(view) === null &
 
 /** True if the user looks at an earlier moment than the newest that he has seen. Always false in a lesson, which has its own way back. */
 export const isInPast = (view: View): boolean =>
-  followed(view) === null && view.clock.now < view.timeline.head
+  followed(view) === null && (view.clock.now < view.timeline.head || view.clock.isReplay)
 
 export function showFrame(frame: Frame, receivedAt: number): void {
   useView.setState((view) => applyFrame(view, frame, receivedAt))

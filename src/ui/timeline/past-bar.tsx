@@ -6,6 +6,7 @@ import { useClock } from '../design/moment.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
+import { isReplay } from '../store/replay.ts'
 import { isInPast, useView } from '../store/view.ts'
 import { backTo } from './histories.tsx'
 import { leftToLook } from './looked-back.ts'
@@ -19,13 +20,14 @@ export function PastBar() {
   // In whole seconds, so that it is drawn once a second and not with every frame.
   const time = useView((view) => clock(view.clock.now))
   const isAttached = useMode(({ attached }) => attached)
+  const isReplaying = useView(isReplay)
   return (
     <section className="past" aria-label={texts.name}>
-      <strong>{texts.title(time)}</strong>
+      <strong>{isReplaying ? texts.replay(time) : texts.title(time)}</strong>
       <button type="button" aria-keyshortcuts={KEY} onClick={() => request('seek', { end: 'head' })}>
         {texts.back} <kbd>{KEY}</kbd>
       </button>
-      <p role="status">{isAttached ? texts.goesOn : texts.kept}</p>
+      {isReplaying ? null : <p role="status">{isAttached ? texts.goesOn : texts.kept}</p>}
     </section>
   )
 }

@@ -11,9 +11,7 @@ import { useView } from '../store/view.ts'
 import { Scrubber } from './scrubber.tsx'
 
 // Lessons don't have them.
-const LabControls = lazy(() =>
-  import('./lab-controls.tsx').then((module) => ({ default: module.LabControls })),
-)
+const ClockMenu = lazy(() => import('./clock-menu.tsx').then((module) => ({ default: module.ClockMenu })))
 
 export function Timeline() {
   const texts = useTexts().timeline
@@ -22,12 +20,14 @@ export function Timeline() {
   return (
     <section className="timeline" aria-label={texts.controls}>
       <Playback />
-      <Scrubber />
       {isLab && !isBare ? (
-        <Suspense fallback={<div className="lab-controls" />}>
-          <LabControls />
-        </Suspense>
+        <div className="clock-slot">
+          <Suspense fallback={null}>
+            <ClockMenu />
+          </Suspense>
+        </div>
       ) : null}
+      <Scrubber />
     </section>
   )
 }

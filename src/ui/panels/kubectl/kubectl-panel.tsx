@@ -1,13 +1,14 @@
-// The terminal: one input line with history and completion. The output opens above it.
+// The terminal: one input line with history and completion. The output stands above it.
 
 import type { ClipboardEvent, FormEvent, KeyboardEvent } from 'react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { KindEntry } from '../../../protocol/calls.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
-import { usePractice } from '../../store/exercise.ts'
+import { useDiagnosis } from '../../store/diagnosis.ts'
 import { filesForCommand } from '../../store/files.ts'
 import { call } from '../../store/host.ts'
 import { useMode } from '../../store/mode.ts'
+import { endReplay, isReplay } from '../../store/replay.ts'
 import { waitForLine } from '../../store/steady-presses.ts'
 import { MORE_SIGN, SIGN, useSign, useTerminal } from '../../store/terminal.ts'
 import { useView } from '../../store/view.ts'
@@ -15,7 +16,6 @@ import { complete, vocabularyOf } from './completion.ts'
 import { FileEditor } from './file-editor.tsx'
 import type { Search } from './history-search.ts'
 import { beginSearch, searchWith, signOf } from './history-search.ts'
-import { OutputSheet, useHasOutput } from './output-sheet.tsx'
 import {
   A_SHELL,
   clearTerminal,
@@ -25,11 +25,11 @@ import {
   recallLines,
   runLine,
   setDraft,
-  showOutput,
   TERMINAL_LINE,
   typeKeys,
   useTyping,
 } from './terminal.ts'
+import { TerminalOutput } from './terminal-output.tsx'
 import './kubectl.css'
 
 /** The character for ^D. It ends a shell in a container. */
@@ -42,8 +42,9 @@ export function KubectlPanel() {
     return <FileEditor key={newest.seq} file={newest.editor} />
   return (
     <div className="terminal">
-      <OutputSheet />
+      <TerminalOutput />
       <Prompt />
+      <label className="terminal-rest" htmlFor={TERMINAL_LINE} aria-hidden="true" />
     </div>
   )
 }
@@ -123,8 +124,13 @@ function Prompt() {
   const sign = useSign()
   const isRunning = useTerminal().some(({ exitCode }) => exitCode === null)
   const isBegun = draft === '' ? !A_SHELL.test(sign) : draft !== prepared
+  const isReplaying = useView(isReplay)
+  const reveal = useDiagnosis(({ hovered }) => hovered?.reveal ?? null)
+  // The lab's real time doesn't wait for a typist.
+  const isRealTime = useView(({ clock, practice }) => clock.mode === 'real' && practice === null)
   /** The grey placeholder. An empty line runs it. */
-  const offered = sign === SIGN ? texts.placeholder : 'ls'
+  const offered = sign !== SIGN ? 'ls' : isReplaying ? '' : (reveal ?? texts.placeholder)
+  const reveals = draft === '' && offered === reveal
   const [choices, setChoices] = useState<readonly string[]>([])
   /** Steps back in the history; 0 for the line being typed. */
   const [back, setBack] = useState(0)
@@ -136,7 +142,7 @@ function Prompt() {
     if (isOpened) recallLines()
   }, [isOpened])
   // Don't stop the clock for a new line while a command runs, because that command would wait, too.
-  const asked = isRunning || draft === prepared ? '' : draft
+  const asked = isRunning || isRealTime || draft === prepared ? '' : draft
   useEffect(() => waitForLine(asked), [asked])
   useEffect(() => () => waitForLine(''), [])
 
@@ -151,7 +157,8 @@ function Prompt() {
     setSearch(null)
     setChoices([])
     setBack(0)
-    runLine(draft.trim() === '' ? offered : draft, prepared).catch(() => undefined)
+    if (isReplaying && draft.trim() === '') endReplay()
+    else runLine(draft.trim() === '' ? offered : draft, prepared).catch(() => undefined)
   }
   const recall = (steps: number): void => {
     const next = Math.min(history.length, Math.max(0, back + steps))
@@ -221,6 +228,7 @@ function Prompt() {
         ref={field}
         data-autofocus
         data-line={isBegun ? 'begun' : draft === '' ? 'empty' : 'ready'}
+        data-reveals={reveals}
         className="terminal-input"
         id={TERMINAL_LINE}
         aria-label={texts.input}
@@ -244,7 +252,14 @@ function Prompt() {
         onKeyDown={onKeyDown}
         onPaste={onPaste}
       />
-      <FoldButton />
+      <span className="terminal-aside">
+        {reveals ? texts.reveals : null}
+        {isReplaying ? (
+          <button type="button" onClick={endReplay}>
+            {texts.endReplay} <kbd>Enter</kbd>
+          </button>
+        ) : null}
+      </span>
       <button type="submit" className="terminal-run">
         {texts.run} <span aria-hidden="true">⏎</span>
       </button>
@@ -266,26 +281,4 @@ function edit(key: string, field: HTMLInputElement): void {
   else if (key === 'u') setDraft(value.slice(at))
   const to = key === 'a' || key === 'u' ? 0 : key === 'k' ? at : value.length
   window.requestAnimationFrame(() => field.setSelectionRange(to, to))
-}
-
-function FoldButton() {
-  const texts = useTexts().kubectl
-  const isOpen = useTyping((typing) => typing.isOpen)
-  const isPractising = usePractice() !== null
-  if (!useHasOutput() || isPractising) return null
-  const name = isOpen ? texts.foldOutput : texts.showOutput
-  return (
-    <button
-      type="button"
-      className="terminal-fold"
-      aria-expanded={isOpen}
-      aria-label={name}
-      title={name}
-      onClick={() => showOutput(!isOpen)}
-    >
-      <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true">
-        <path d={isOpen ? 'M3 6 8 11 13 6' : 'M3 10 8 5 13 10'} />
-      </svg>
-    </button>
-  )
 }

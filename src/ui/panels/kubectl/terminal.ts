@@ -50,8 +50,6 @@ interface Typing {
   readonly asked: readonly Asked[]
   /** The terminal hides commands up to this moment, because the user has cleared it. */
   readonly clearedUntil: number
-  /** True if the output is open above the input line. */
-  readonly isOpen: boolean
 }
 
 const nothingTyped: Typing = {
@@ -60,7 +58,6 @@ const nothingTyped: Typing = {
   strays: [],
   asked: [],
   clearedUntil: -1,
-  isOpen: false,
 }
 
 export const useTyping = create<Typing>(() => nothingTyped)
@@ -68,7 +65,6 @@ export const useTyping = create<Typing>(() => nothingTyped)
 const now = (): number => useView.getState().clock.now
 
 export const setDraft = (draft: string): void => useTyping.setState({ draft })
-export const showOutput = (isOpen: boolean): void => useTyping.setState({ isOpen })
 export const clearTerminal = (): void => useTyping.setState({ strays: [], clearedUntil: now() })
 
 function addStray(line: string, refusal: string | null): void {
@@ -130,7 +126,6 @@ export function runLine(
     draft: '',
     history: line === SAVE || line === QUIT || history.at(-1) === line ? history : [...history, line],
     asked: [...asked, { id: (asked.at(-1)?.id ?? 0) + 1, line }],
-    isOpen: true,
   }))
   const run = answered.then(() => answer(line, ready, files()))
   answered = run.catch(() => undefined)

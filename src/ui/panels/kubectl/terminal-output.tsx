@@ -1,19 +1,19 @@
-// The output of the terminal: a sheet over the picture, above the input line. It opens for a line that was typed, and folds when the
-// user turns to the picture.
+// The output of the terminal: the commands up to the cursor, with what they have printed.
 
 import type { ReactNode } from 'react'
 import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import type { CommandView } from '../../../protocol/views.ts'
 import { useHowLong } from '../../design/moment.ts'
 import { isTable } from '../../design/printed.ts'
+import { ScrollBox } from '../../design/scroll-box.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { usePractice } from '../../store/exercise.ts'
-import { tellsOnly } from '../../store/run-command.ts'
 import { EDITOR_SIGN, fullLine, SIGN, useTerminal } from '../../store/terminal.ts'
 import { useView } from '../../store/view.ts'
+import { CommandAside } from './command-aside.tsx'
 import { firstLines } from './first-lines.ts'
 import type { Stray } from './terminal.ts'
-import { showOutput, useTyping } from './terminal.ts'
+import { useTyping } from './terminal.ts'
 
 const BesideCommand = lazy(() =>
   import('../../exercise/beside-command.tsx').then((module) => ({ default: module.BesideCommand })),
@@ -40,34 +40,21 @@ function useEntries(): readonly Entry[] {
   )
 }
 
-/** True if there is something to show or to fold. */
-export function useHasOutput(): boolean {
-  const isAsked = useTyping(({ asked }) => asked.length > 0)
-  return useEntries().length > 0 || isAsked
-}
-
-export function OutputSheet() {
+export function TerminalOutput() {
   const texts = useTexts().kubectl
   const entries = useEntries()
-  const { asked, isOpen } = useTyping()
-  // In an exercise the terminal has the room, and its output is always there.
-  const isPractising = usePractice() !== null
-  const isShown = (isOpen || isPractising) && entries.length + asked.length > 0
-  const sheet = useRef<HTMLDivElement>(null)
-  useFolding(sheet)
-  useFoldingAfterChange(sheet, entries.at(-1))
-  // The newest command is at the end, as in every terminal. The sheet has room for it, and covers no more of the picture.
+  const asked = useTyping((typing) => typing.asked)
+  // The dock has no line to spare once there is output.
+  const showsKeys = entries.length + asked.length === (usePractice() === null ? 0 : 1)
+  const box = useRef<HTMLDivElement>(null)
+  // The newest command is at the end, as in every terminal.
   useEffect(() => {
-    const box = sheet.current
-    const newest = box?.querySelector<HTMLElement>('.terminal-entry:last-child')
-    if (box === null || newest == null || !isShown) return
-    box.style.setProperty('--newest', `${newest.offsetHeight}px`)
-    box.scrollTo(0, box.scrollHeight)
-  }, [entries, asked, isShown])
+    box.current?.scrollTo(0, box.current.scrollHeight)
+  }, [entries, asked])
   return (
-    <div ref={sheet} className="terminal-sheet" hidden={!isShown}>
+    <ScrollBox as="div" ref={box} className="terminal-scroll">
       <div className="terminal-output mono" role="log" aria-label={texts.output}>
-        {entries.length + asked.length === 1 ? <p className="terminal-note">{texts.keys}</p> : null}
+        {showsKeys ? <p className="terminal-note">{texts.keys}</p> : null}
         {entries.map((entry) =>
           'seq' in entry ? (
             <Command key={entry.seq} command={entry} isNewest={entry === entries.at(-1)} />
@@ -79,70 +66,27 @@ export function OutputSheet() {
           <Line key={id} line={line} note={texts.running} />
         ))}
       </div>
-    </div>
+    </ScrollBox>
   )
-}
-
-/** The buttons that change the cluster or the time, or tell more about a thing in the picture. */
-const ACTS = '#stage, [role="menu"], [data-acts], .narrator-skip'
-
-type Sheet = { readonly current: HTMLElement | null }
-
-/** The sheet stays while the user types, or reads it. */
-function foldUnlessUsed({ current: box }: Sheet): void {
-  const selection = document.getSelection()
-  const isRead =
-    box?.matches(':hover') === true ||
-    (selection?.isCollapsed === false && box?.contains(selection.anchorNode) === true)
-  if (!isRead && useTyping.getState().draft === '') showOutput(false)
-}
-
-/** Folds the sheet with the next act on the stage, so that its effects are seen. A button whose command only prints something opens it. */
-function useFolding(sheet: Sheet): void {
-  useEffect(() => {
-    const onClick = ({ target }: MouseEvent): void => {
-      const act = target instanceof Element ? target.closest(ACTS) : null
-      if (act === null) return
-      if (act.matches('[data-tells]')) showOutput(true)
-      else foldUnlessUsed(sheet)
-    }
-    document.addEventListener('click', onClick, true)
-    return () => document.removeEventListener('click', onClick, true)
-  }, [sheet])
-}
-
-/** kubectl ends with such a line after a change: `deployment.apps/web scaled`. */
-const CONFIRMED = /^[\w.-]+(?:\/\S+| "[^"]+") (?:[a-z]+ )*[a-z]+ed\b.*\n?$/m
-const READ_MILLIS = 3_000
-
-/** The sheet covers the lost visitors of the floor. So a mere confirmation folds when it has been read. */
-function useFoldingAfterChange(sheet: Sheet, newest: Entry | undefined): void {
-  const isVisited = useView(({ views }) => Object.keys(views.visits?.services ?? {}).length > 0)
-  const isOver =
-    newest !== undefined && 'seq' in newest && newest.exitCode === 0 && !tellsOnly(fullLine(newest))
-  const isChange = isOver && newest.printed.length > 0 && !newest.printed.some(({ text }) => isTable(text))
-  const confirmed = isChange && CONFIRMED.test(newest.printed.at(-1)?.text ?? '') ? newest.seq : null
-  useEffect(() => {
-    if (!isVisited || confirmed === null) return
-    const timer = setTimeout(foldUnlessUsed, READ_MILLIS, sheet)
-    return () => clearTimeout(timer)
-  }, [sheet, isVisited, confirmed])
 }
 
 interface LineProps {
   readonly line: string
   readonly sign?: string
   readonly note: string | null
+  /** It stands at the right end of the line. */
+  readonly aside?: ReactNode
   readonly children?: ReactNode
   /** It stands below the note. */
   readonly hint?: ReactNode
 }
 
-function Line({ line, sign = SIGN, note, children, hint }: LineProps) {
+function Line({ line, sign = SIGN, note, aside, children, hint }: LineProps) {
   return (
     <div className="terminal-entry">
+      {aside}
       {sign === EDITOR_SIGN ? null : (
-        <p>
+        <p className="terminal-command">
           <span className="terminal-sign" aria-hidden="true">
             {sign}{' '}
           </span>
@@ -172,7 +116,13 @@ function Command({ command, isNewest }: { readonly command: CommandView; readonl
     </Suspense>
   )
   return (
-    <Line line={fullLine(command)} sign={command.sign} note={note} hint={hint}>
+    <Line
+      line={fullLine(command)}
+      sign={command.sign}
+      note={note}
+      hint={hint}
+      aside={isPractising ? null : <CommandAside command={command} />}
+    >
       {isPractising ? (
         <Suspense fallback={null}>
           <BesideCommand command={command} />

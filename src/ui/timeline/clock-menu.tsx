@@ -1,29 +1,16 @@
-// The lab's controls beside the time axis: a menu with the clock's settings, and a button that opens the expert tools.
+// The menu with the clock's settings, beside the time axis.
 
-import './lab-controls.css'
+import './clock-menu.css'
 import { Popover } from '@base-ui/react/popover'
 import type { StepSize } from '../../protocol/calls.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { setClockMode, setSpeed, speeds } from '../keyboard/actions.ts'
 import { useMode } from '../store/mode.ts'
-import { changeSettings, showTools, useSettings } from '../store/settings.ts'
+import { changeSettings, useSettings } from '../store/settings.ts'
 import { useView } from '../store/view.ts'
 import { Branches } from './branches.tsx'
 
 const allSizes: readonly StepSize[] = ['message', 'write', 'chapter', 'until-quiet']
-
-export function LabControls() {
-  const texts = useTexts().app
-  const hasTools = useSettings(({ tools }) => tools)
-  return (
-    <div className="lab-controls">
-      <ClockMenu />
-      <button type="button" className="quiet" aria-expanded={hasTools} onClick={() => showTools(!hasTools)}>
-        {texts.tools}
-      </button>
-    </div>
-  )
-}
 
 function useClockMode() {
   const shown = useView((view) => view.clock.mode)
@@ -36,14 +23,14 @@ function useSpeed(): number {
 }
 
 /** Its button says how time passes. */
-function ClockMenu() {
+export function ClockMenu() {
   const texts = useTexts().timeline
   const mode = useClockMode()
   const speed = useSpeed()
   const hasBranches = useView((view) => view.timeline.branches.length > 1)
   return (
     <Popover.Root>
-      <Popover.Trigger className="quiet">
+      <Popover.Trigger className="quiet clock-button">
         <span className="visually-hidden">{texts.settings}: </span>
         {mode === 'real' ? texts.real : texts.teaching}
         {speed === 1 ? null : ` ${texts.times(String(speed))}`}
@@ -55,7 +42,7 @@ function ClockMenu() {
         <Popover.Positioner
           className="clock-place"
           side="top"
-          align="end"
+          align="start"
           sideOffset={8}
           collisionPadding={8}
         >
