@@ -15,7 +15,6 @@ import { Sentence } from '../design/sentence.tsx'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { hasOwnFuture } from '../keyboard/detour.ts'
-import { noteBlame } from '../store/blame.ts'
 import { call, request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
 import { notify } from '../store/notices.ts'
@@ -51,10 +50,6 @@ function Narrator() {
   const hasActed = useView(({ timeline }) => timeline.marks.length > 0)
   const isLow = useIsLow()
   const translated = useTranslated()
-  const cards = narration?.cards
-  useEffect(() => {
-    if (cards !== undefined) noteBlame(scopeOf(useView.getState()), cards)
-  }, [cards])
   if (narration === null)
     return (
       <div className="narrator">

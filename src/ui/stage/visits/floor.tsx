@@ -5,8 +5,7 @@ import { useShallow } from 'zustand/react/shallow'
 import type { VisitedColumn, VisitedColumns } from '../../../protocol/views.ts'
 import { textWidth } from '../../design/text-width.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
-import { useBlame } from '../../store/blame.ts'
-import { isPausedByUser, scopeOf, useView } from '../../store/view.ts'
+import { isPausedByUser, useView } from '../../store/view.ts'
 import { useTaskStart } from '../../visits/task-start.ts'
 import type { Rect } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
@@ -117,7 +116,7 @@ interface MarksProps {
   readonly note: string
 }
 
-/** Acts that broke or mended something, at their second. */
+/** Faults, their ends, and commands that change what runs, each at its second. */
 function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
   const translated = useTranslated()
   const marks = useView(
@@ -126,14 +125,9 @@ function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
   const docker = useView(
     ({ stage }) => Object.values(stage.hosts).find(({ role }) => role === 'docker')?.name,
   )
-  // A lesson has no narrator to blame acts, so the floor names each command that changes the cluster.
-  const isLesson = useView(({ lesson }) => lesson !== null && !lesson.away)
-  const scope = useView(scopeOf)
-  const parts = useBlame((blame) => (blame.scope === scope ? blame.parts : undefined))
   const shown = marks.flatMap(({ id, kind, at, label, target = '' }) => {
-    const losses = parts?.get(at) ?? null
-    const brief = isLesson ? changeIn(label.en) : undefined
-    const isOfCommand = kind === 'command' && (losses !== null || brief !== undefined)
+    const brief = changeIn(label.en)
+    const isOfCommand = kind === 'command' && brief !== undefined
     if (kind !== 'fault' && kind !== 'heal' && !isOfCommand) return []
     if ((target.split('/')[0] === docker) !== (name === docker)) return []
     const x = rect.x + ((at / 1_000_000 - whole.from) / whole.length) * step
@@ -142,8 +136,7 @@ function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
     return [
       {
         key: `${id} ${at}`,
-        kind: losses?.part === 'ended' ? 'heal' : kind === 'command' && losses !== null ? 'fault' : kind,
-        losses,
+        kind,
         x,
         text,
         width: textWidth(text, letter),
