@@ -7,7 +7,7 @@ import { useTexts } from '../../i18n/use-texts.ts'
 import { useDiagnosis } from '../../store/diagnosis.ts'
 import { filesForCommand } from '../../store/files.ts'
 import { call } from '../../store/host.ts'
-import { useMode } from '../../store/mode.ts'
+import { openTerminal, useMode } from '../../store/mode.ts'
 import { endReplay, isReplay } from '../../store/replay.ts'
 import { waitForLine } from '../../store/steady-presses.ts'
 import { MORE_SIGN, SIGN, useSign, useTerminal } from '../../store/terminal.ts'
@@ -44,7 +44,7 @@ export function KubectlPanel() {
     <div className="terminal">
       <TerminalOutput />
       <Prompt />
-      <label className="terminal-rest" htmlFor={TERMINAL_LINE} aria-hidden="true" />
+      <button type="button" className="terminal-rest" tabIndex={-1} aria-hidden="true" onClick={openTerminal} />
     </div>
   )
 }
