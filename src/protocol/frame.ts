@@ -89,6 +89,8 @@ export interface TimelineMark {
   readonly seq: number
   /** The words for somebody's act. */
   readonly label: Text
+  /** A word or two for the time bar: "node-1 off". Absent: the label has to do. */
+  readonly short?: Text
   /** The thing that a fault hits, or that is restored. */
   readonly target?: string
   /** True if a program outside the cluster did it. */

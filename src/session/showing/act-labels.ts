@@ -46,6 +46,23 @@ export function actLabel(command: SessionCommand, { commands }: Pick<Branch, 'co
   }
 }
 
+/** A word or two for the time bar; undefined: the label has to do. */
+export function shortLabel(
+  command: SessionCommand,
+  { commands }: Pick<Branch, 'commands'>,
+): Text | undefined {
+  if (command.do === 'send-requests') return { en: 'visitors', 'zh-CN': '访客' }
+  if (command.do === 'stop-requests') return { en: 'no visitors', 'zh-CN': '停止访问' }
+  const ended = command.do === 'heal' ? faultWithId(command.id, commands) : undefined
+  const spec = command.do === 'fault' ? command.spec : ended
+  if (spec === undefined) return undefined
+  const { fault, target } = spec
+  if (fault !== 'host-down') return same(target)
+  return ended === undefined
+    ? { en: `${target} off`, 'zh-CN': `${target} 断电` }
+    : { en: `${target} on`, 'zh-CN': `${target} 通电` }
+}
+
 const DONE: Readonly<Record<string, Text>> = {
   POST: { en: 'created', 'zh-CN': '创建' },
   DELETE: { en: 'deleted', 'zh-CN': '删除' },

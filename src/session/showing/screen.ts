@@ -40,7 +40,7 @@ import { nextChapter } from '../playing/next-chapter.ts'
 import type { Player } from '../playing/player.ts'
 import { durationMicros } from '../scenario/scenario.ts'
 import type { Session } from '../session.ts'
-import { actLabel, branchLabel, targetOf } from './act-labels.ts'
+import { actLabel, branchLabel, shortLabel, targetOf } from './act-labels.ts'
 import type { checksAt as Checks } from './checks-at.ts'
 import { FleetScreen } from './fleet-screen.ts'
 import { milestonesBySeq } from './milestone-names.ts'
@@ -317,12 +317,14 @@ export class Screen {
       if (label === null) continue
       const kind = command.do === 'fault' || command.do === 'heal' ? command.do : 'command'
       const target = targetOf(command, branch)
+      const short = shortLabel(command, branch)
       marks.push({
         at,
         kind,
         id: `${kind} ${marks.length}`,
         seq: 0,
         label,
+        ...(short === undefined ? {} : { short }),
         ...(target === undefined ? {} : { target }),
         ...(command.do === 'request' ? { outside: true } : {}),
       })

@@ -15,7 +15,7 @@ export function MarkList({ crowd: { marks, lead, isNamed } }: { readonly crowd: 
   return (
     <Popover.Root>
       <Popover.Trigger
-        className="mark mark-crowd"
+        className={`mark mark-crowd${marks.some(({ mark }) => mark.kind === 'fault') ? ' has-fault' : ''}`}
         tabIndex={isNamed ? 0 : -1}
         aria-label={name}
         title={[name, ...marks.map(({ long }) => long)].join('\n')}
@@ -24,7 +24,7 @@ export function MarkList({ crowd: { marks, lead, isNamed } }: { readonly crowd: 
         {isNamed ? lead.short : null}
       </Popover.Trigger>
       <Popover.Portal>
-        <Popover.Positioner className="mark-place" side="top" sideOffset={30} collisionPadding={8}>
+        <Popover.Positioner className="mark-place" side="top" sideOffset={6} collisionPadding={8}>
           <Popover.Popup className="mark-list" aria-label={name}>
             <ol>
               {marks.map((one) => (

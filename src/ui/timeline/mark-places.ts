@@ -1,4 +1,4 @@
-// The places of the marks below the rail. Each stands at its own moment, crowded marks become one, and names need room. Pure.
+// The places of the marks above the rail. Each stands at its own moment, crowded marks become one, and names need room. Pure.
 
 export interface Placed {
   readonly share: number
@@ -20,12 +20,14 @@ export interface Crowd<Mark> {
 
 /** The size of a mark that can be hit, in pixels. */
 const MARK = 24
+/** The cursor's time stands in the same row, and reaches this far to the left and to the right. */
+const TIME = [-38, 80] as const
 
 /** About how wide a name is in pixels; CJK letters are twice as wide as Latin ones. */
 const widthOf = (name: string): number => {
   let units = 0
   for (const letter of name) units += letter.charCodeAt(0) > 0x2e80 ? 1.85 : 1
-  return units * 6.7 + 8
+  return units * 7.2 + 8
 }
 
 /**
@@ -33,15 +35,18 @@ const widthOf = (name: string): number => {
  * away from the cursor.
  * @param marks in the order of time
  * @param width of the rail, in pixels
+ * @param cursor its share of the rail
  */
 export function placeMarks<Mark extends Placed>(
   marks: readonly Mark[],
   width: number,
+  cursor: number,
 ): readonly Crowd<Mark>[] {
   const past = marks.filter(({ isAhead }) => !isAhead).toReversed()
   const ahead = marks.filter(({ isAhead }) => isAhead)
   const crowds = [...join(past, width), ...join(ahead, width)]
   const taken = crowds.map(([lead]) => extent(lead.share * width, -MARK / 2, MARK / 2))
+  taken.push(extent(cursor * width, ...TIME))
   return crowds
     .map((crowd) => {
       const [lead] = crowd

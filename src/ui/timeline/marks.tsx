@@ -1,8 +1,9 @@
-// The marks below the rail: milestones of a lesson, and what people did. Each leads to its moment.
+// The marks above the rail: milestones of a lesson, and what people did. Each leads to its moment.
 
 import { lazy, Suspense, useEffect, useMemo } from 'react'
 import type { TimelineMark } from '../../protocol/frame.ts'
 import { useLanguage, useTexts } from '../i18n/use-texts.ts'
+import { tellsOnly } from '../store/run-command.ts'
 import { hover } from '../store/selection.ts'
 import { useView } from '../store/view.ts'
 import type { Rail } from './axis.ts'
@@ -20,11 +21,13 @@ interface MarksProps {
   readonly rail: Rail
   /** In pixels. */
   readonly width: number
+  /** The cursor's share of the rail. */
+  readonly cursor: number
 }
 
-export function Marks({ rail, width }: MarksProps) {
+export function Marks({ rail, width, cursor }: MarksProps) {
   const named = useNamedMarks(rail)
-  const crowds = useMemo(() => placeMarks(named, width), [named, width])
+  const crowds = placeMarks(named, width, cursor)
   // Marks may get crowded when there is no network any more.
   useEffect(() => void loadList().catch(() => undefined), [])
   return (
@@ -71,15 +74,23 @@ function Mark({ crowd: { lead, isNamed } }: { readonly crowd: Crowd<NamedMark> }
   )
 }
 
+/** In the order of time. A command that only reads leaves no mark. */
+export function useShownMarks(): readonly TimelineMark[] {
+  const all = useView((view) => view.timeline.marks)
+  return useMemo(
+    () =>
+      all
+        .filter(({ kind, label }) => kind !== 'chapter' && !(kind === 'command' && tellsOnly(label.en)))
+        .sort((a, b) => a.at - b.at || a.seq - b.seq),
+    [all],
+  )
+}
+
 function useNamedMarks(rail: Rail): readonly NamedMark[] {
   const texts = useTexts().timeline
   const language = useLanguage()
   const scenario = useView((view) => view.scenario)
-  const all = useView((view) => view.timeline.marks)
-  const marks = useMemo(
-    () => all.filter(({ kind }) => kind !== 'chapter').sort((a, b) => a.at - b.at || a.seq - b.seq),
-    [all],
-  )
+  const marks = useShownMarks()
   // A number, so that nothing is drawn again until the cursor passes a mark.
   const reached = useView(({ clock }) => marks.filter(({ at }) => at <= clock.now).length)
   return useMemo(() => {
@@ -93,7 +104,7 @@ function useNamedMarks(rail: Rail): readonly NamedMark[] {
         return [text.short[language], `${mark.id} · ${text.title[language]}`]
       const label = mark.label[language]
       if (mark.outside === true) return [label, label]
-      return [mark.kind === 'command' ? commandName(label) : label, texts.youDid(label)]
+      return [mark.short?.[language] ?? verbOf(label) ?? label, texts.youDid(label)]
     }
     return marks.map((mark, index) => {
       const [short, long] = wordsFor(mark)
@@ -102,10 +113,11 @@ function useNamedMarks(rail: Rail): readonly NamedMark[] {
   }, [marks, reached, rail, scenario, language, texts])
 }
 
-/** "create deployment web": a command without its flags. */
-const commandName = (line: string): string => line.replace(/^kubectl\s+/, '').replace(/\s+--?\w.*$/s, '')
+/** "create" or "set image" for a line of kubectl, "helm install" for one of helm; undefined for other labels. */
+const verbOf = (label: string): string | undefined =>
+  /^(?:kubectl\s+(?=[a-z])|(?=helm |docker ))((?:(?:set|rollout|helm|docker)\s+)?[a-z-]+)/.exec(label)?.[1]
 
-const longestLabel = 30
+const longestLabel = 24
 
 /** A command line can be long; the whole of it is the mark's name and title. */
 const shorten = (label: string): string =>

@@ -1,9 +1,9 @@
-// The axis with the cursor, the marks and the other histories. The cursor follows the frame's clock on every frame of the screen; dragging
-// or the arrow keys ask the host for another moment.
+// The axis with the requests, the cursor, the marks and the other histories. The cursor follows the frame's clock on every frame of the
+// screen; dragging or the arrow keys ask the host for another moment.
 
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { exactlyAt } from '../design/format-time.ts'
+import { clockAt, exactlyAt } from '../design/format-time.ts'
 import { useClock, useDuration } from '../design/moment.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { step } from '../keyboard/actions.ts'
@@ -12,8 +12,10 @@ import { useHeld } from '../store/steady.ts'
 import { useView, virtualNow } from '../store/view.ts'
 import type { Rail } from './axis.ts'
 import { atShare, railOf, shareOf } from './axis.ts'
+import { Future } from './future.tsx'
 import { Histories } from './histories.tsx'
-import { Marks } from './marks.tsx'
+import { Marks, useShownMarks } from './marks.tsx'
+import { RequestChart } from './request-chart.tsx'
 import { throttleSeeks } from './seek-throttle.ts'
 
 /** The key that does the same. */
@@ -21,6 +23,7 @@ const END_KEY = 'End'
 
 /** Two times need so much room to stand beside each other, in pixels. */
 const TIMES_APART = 96
+const MARK_ROOM = 12
 
 export function Scrubber() {
   const texts = useTexts().timeline
@@ -32,6 +35,9 @@ export function Scrubber() {
   const seeks = useMemo(() => throttleSeeks((at) => call('seek', { at })), [])
   const milestone = useMilestoneTitle()
   const width = useWidth(track)
+  // The cursor's time steps aside for the newest mark.
+  const newest = useShownMarks().findLast(({ at }) => at <= now)
+  const clear = newest === undefined ? -MARK_ROOM : Math.round(shareOf(rail, newest.at) * width) + MARK_ROOM
   useLiveCursor(track)
   useLayoutEffect(() => track.current?.style.setProperty('--rail', `${width}px`), [width])
   const seekTo = (event: PointerEvent<HTMLDivElement>): void => {
@@ -79,12 +85,14 @@ export function Scrubber() {
         <span className="rail" />
         <span className="rail rail-known" style={{ width: `${shareOf(rail, timeline.head) * 100}%` }} />
         <span className="rail rail-gone" />
+        <RequestChart rail={rail} width={width} />
         <Chapters rail={rail} />
         <span className="cursor" />
-        <output className="cursor-time" />
+        <output className="cursor-time" style={{ ['--clear' as string]: `${clear}px` }} />
       </div>
+      <Future />
       <Histories rail={rail} />
-      <Marks rail={rail} width={width} />
+      <Marks rail={rail} width={width} cursor={shareOf(rail, now)} />
       <Newest rail={rail} width={width} />
       <StatusLine />
     </div>
@@ -116,20 +124,21 @@ function useMilestoneTitle(): string {
 function useLiveCursor(track: { readonly current: HTMLDivElement | null }): void {
   useEffect(() => {
     let request = 0
-    let shown = -1
+    let shown = ''
     const paint = (screenNow: number): void => {
       request = requestAnimationFrame(paint)
       const { clock, receivedAt, timeline } = useView.getState()
       const at = virtualNow(clock, receivedAt, screenNow)
       const share = shareOf(railOf(timeline), at)
-      const picture = share + at
+      // Nobody reads milliseconds that pass in real time.
+      const isRunning = clock.mode === 'real' && clock.playing
+      const picture = `${share} ${at} ${isRunning}`
       if (picture === shown || track.current === null) return
       shown = picture
       track.current.style.setProperty('--share', share.toFixed(5))
-      const half = share > 0.5 ? 'second' : 'first'
-      if (track.current.dataset.half !== half) track.current.dataset.half = half
       const time = track.current.querySelector('output')
-      if (time !== null) time.textContent = exactlyAt(at, timeline.start)
+      const text = (isRunning ? clockAt : exactlyAt)(at, timeline.start)
+      if (time !== null && time.textContent !== text) time.textContent = text
     }
     request = requestAnimationFrame(paint)
     return () => cancelAnimationFrame(request)

@@ -70,7 +70,7 @@ const marksAt = (shares: readonly number[], now: number) =>
 test('what has happened stands left of the cursor, and what will happen right of it, however crowded', () => {
   for (const now of [0.2, 0.5, 0.501, 0.9]) {
     const shares = Array.from({ length: 60 }, (_, index) => 0.2 + index / 100).filter((share) => share <= 0.9)
-    const crowds = placeMarks(marksAt([0, 0, 0.001, ...shares, 0.9, 0.9], now), 500)
+    const crowds = placeMarks(marksAt([0, 0, 0.001, ...shares, 0.9, 0.9], now), 500, now)
     for (const { lead, marks } of crowds) {
       expect(lead.share > now).toBe(lead.isAhead)
       expect(marks.every(({ isAhead }) => isAhead === lead.isAhead)).toBe(true)
@@ -80,7 +80,7 @@ test('what has happened stands left of the cursor, and what will happen right of
 })
 
 test('crowded marks are one that can be hit', () => {
-  const crowds = placeMarks(marksAt([0.1, 0.5, 0.51, 0.52, 0.8], 1), 1000)
+  const crowds = placeMarks(marksAt([0.1, 0.5, 0.51, 0.52, 0.8], 1), 1000, 1)
   expect(crowds.map(({ lead, marks }) => [lead.share, marks.length])).toEqual([
     [0.1, 1],
     [0.52, 3],
@@ -89,10 +89,15 @@ test('crowded marks are one that can be hit', () => {
 })
 
 test('a name reaches away from the cursor, and is left out where it has no room', () => {
-  const sides = placeMarks(marksAt([0, 0.4, 0.44, 0.6, 0.99], 0.5), 1000).map(
+  const sides = placeMarks(marksAt([0, 0.4, 0.44, 0.6, 0.99], 0.5), 1000, 0.5).map(
     ({ side, isNamed }) => `${side} ${isNamed}`,
   )
   expect(sides).toEqual(['after true', 'before true', 'before false', 'after true', 'before true'])
+})
+
+test('no name runs into the time of the cursor', () => {
+  const isNamed = (cursor: number) => placeMarks(marksAt([0], cursor), 1000, cursor)[0]?.isNamed
+  expect([isNamed(0.05), isNamed(0.2)]).toEqual([false, true])
 })
 
 test('scrubbing has one seek in flight, and then only the newest', async () => {

@@ -1,4 +1,4 @@
-// The timeline bar: playing and stepping on the left, the axis in the middle, and the lab's two buttons on the right.
+// The time bar: playing and stepping on the left, the chart of requests on the axis, and their totals on the right.
 
 import './timeline.css'
 import type { ReactNode } from 'react'
@@ -8,6 +8,7 @@ import { playPause, step } from '../keyboard/actions.ts'
 import { useMode } from '../store/mode.ts'
 import { useIsLab } from '../store/use-is-lab.ts'
 import { useView } from '../store/view.ts'
+import { RequestTotals } from './request-chart.tsx'
 import { Scrubber } from './scrubber.tsx'
 
 // Lessons don't have them.
@@ -28,6 +29,7 @@ export function Timeline() {
         </div>
       ) : null}
       <Scrubber />
+      <RequestTotals />
     </section>
   )
 }

@@ -8,6 +8,9 @@ export const timeline = {
   stepForward: 'Step forward',
   stepBack: 'Step back',
   toHead: 'To the newest moment',
+  future: 'What comes next',
+  served: 'served',
+  lost: 'lost',
   stepSize: 'Step size',
   sizes: {
     message: 'one message',

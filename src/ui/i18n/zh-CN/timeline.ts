@@ -11,6 +11,9 @@ export const timeline: Texts<typeof english> = {
   stepForward: '前进一步',
   stepBack: '后退一步',
   toHead: '到最新时刻',
+  future: '接下来',
+  served: '已接待',
+  lost: '流失',
   stepSize: '步长',
   sizes: {
     message: '一条消息',

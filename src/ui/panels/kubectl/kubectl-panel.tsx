@@ -44,7 +44,13 @@ export function KubectlPanel() {
     <div className="terminal">
       <TerminalOutput />
       <Prompt />
-      <button type="button" className="terminal-rest" tabIndex={-1} aria-hidden="true" onClick={openTerminal} />
+      <button
+        type="button"
+        className="terminal-rest"
+        tabIndex={-1}
+        aria-hidden="true"
+        onClick={openTerminal}
+      />
     </div>
   )
 }

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { requestBars } from './request-bars.ts'
+
+const service = (
+  from: number,
+  length: number,
+  ...counts: readonly (readonly [ok: number, lost: number])[]
+) => ({
+  from,
+  length,
+  columns: counts.map(([ok, lost]) => ({ ok, lost, pods: {} })),
+})
+
+const web = service(10, 1, [5, 0], [5, 0], [3, 2], [0, 5], [5, 0])
+
+test('bars are long enough to be seen, and lose no request', () => {
+  expect(requestBars([web], 0, 1.5)).toEqual([
+    { from: 10, to: 12, ok: 10, lost: 0 },
+    { from: 12, to: 14, ok: 3, lost: 7 },
+    { from: 14, to: 16, ok: 5, lost: 0 },
+  ])
+})
+
+test('several Services add up, in bars as long as their longest columns', () => {
+  expect(requestBars([web, service(10, 4, [20, 1]), service(0, 1)], 0, 0.2)).toEqual([
+    { from: 10, to: 14, ok: 33, lost: 8 },
+    { from: 14, to: 18, ok: 5, lost: 0 },
+  ])
+})
+
+test('a task counts from its own start', () => {
+  expect(requestBars([web], 14, 1)).toEqual([{ from: 14, to: 15, ok: 5, lost: 0 }])
+})
