@@ -1,5 +1,6 @@
 // A machine's power switch. It moves at once, also while the simulation still starts, and its presses are carried out in order.
 
+import './power-switch.css'
 import { create } from 'zustand'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts } from '../i18n/use-texts.ts'

@@ -9,6 +9,7 @@ import { hover, select, subjectKey, useEmphasis } from '../store/selection.ts'
 import { useView } from '../store/view.ts'
 import { faultsOn } from './menu/fault-targets.ts'
 import { openMenu, useCatalogue } from './menu/stage-menu.ts'
+import { Pin } from './pins/pin.tsx'
 import { useConcerned } from './related.ts'
 import { makeTabStop, useIsTabStop } from './tab-stop.ts'
 
@@ -22,6 +23,8 @@ export interface StageItemProps {
   /** For what stands for an API object: its key, by which events know it. */
   readonly object?: string
   readonly now?: boolean
+  /** False if the box around it has the pin. */
+  readonly hasPin?: boolean
   readonly style?: CSSProperties
   readonly title?: string
   /** For keys that mean more here than elsewhere on the stage. */
@@ -82,6 +85,7 @@ export function StageItem({
   className,
   object,
   now = false,
+  hasPin = true,
   style,
   title,
   onKeyDown,
@@ -148,6 +152,7 @@ export function StageItem({
       onKeyDown={onAnyKeyDown}
     >
       {children}
+      {hasPin ? <Pin subject={object ?? idOf(subject)} /> : null}
       {faults === '' ? null : (
         <span className={`fault-mark${isStopped ? '' : ' is-weakened'}`} title={faultTitle}>
           {isStopped ? '✕' : '!'}

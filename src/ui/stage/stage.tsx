@@ -23,7 +23,7 @@ import { PacketLayer } from './messages/packet-layer.tsx'
 import { TrialLayer } from './messages/trial-layer.tsx'
 import type { Rect } from './places/geometry.ts'
 import { PHONE } from './places/geometry.ts'
-import type { Layout } from './places/scene.ts'
+import type { Layout, Topology } from './places/scene.ts'
 import type { Plan } from './places/topology.ts'
 import { usePlan } from './places/topology.ts'
 import { PodLayer } from './pods/pods.tsx'
@@ -75,21 +75,23 @@ function Picture({ width, height }: Size) {
   const flow = useReactFlow()
   const beat = useView(({ lesson }) => lesson?.beat)
   const isPractising = useView(({ practice }) => practice !== null)
-  // The picture is laid out for its space, so it needs no zoom. The reader's own zoom lasts until something else is laid out.
+  const zoom = layout.lab?.zoom ?? 1
+  // The picture is laid out for its space. The reader's own zoom lasts until something else is laid out.
   useEffect(() => {
-    flow.setViewport({ x: 0, y: 0, zoom: 1 })
-  }, [flow, width, height, beat])
+    flow.setViewport({ x: 0, y: 0, zoom })
+  }, [flow, width, height, beat, zoom])
   const hasVisits = Object.keys(layout.bands).length > 0 || Object.keys(layout.streets).length > 0
   return (
     <ReactFlow
-      className={`${layout.large ? 'is-large' : ''}${layout.isMemory ? ' is-memory' : ''}${layout.judgement === null && Object.keys(layout.records).length === 0 ? '' : ' is-line-open'}${layout.balancer === null ? '' : ' has-masters'}${isPractising ? ' is-practice' : ''}`}
+      className={classesOf(layout, isPractising)}
       nodes={nodes}
       edges={edges}
       nodeTypes={nodeTypes}
       edgeTypes={edgeTypes}
       {...linkHandlers}
       {...STILL_FLOW}
-      minZoom={layout.fleet === null ? 1 : 0.2}
+      defaultViewport={{ x: 0, y: 0, zoom }}
+      minZoom={layout.fleet === null ? zoom : 0.2}
       maxZoom={layout.fleet === null ? 4 : 24}
       onPaneClick={() => select(null)}
     >
@@ -132,12 +134,15 @@ const lookOf = ({ guests, masters, isMemory }: Layout, kind: string): string => 
   return kind === 'etcd' && isMemory ? 'subject' : 'open'
 }
 
-/** `empty`: etcd is drawn open and shows the records, so none stand on the line. */
-function lineLookOf({ balancer, records, guests }: Layout): string {
+function lineLookOf({ balancer, records, lab }: Layout): string {
   if (balancer !== null) return 'piece'
-  if (Object.keys(records).length > 0) return 'records'
-  return guests === 'open' ? 'empty' : 'whole'
+  if (lab !== null) return 'lab'
+  return Object.keys(records).length > 0 ? 'records' : 'whole'
 }
+
+/** In the lab, only a high box has a second line. */
+const labLookOf = ({ height }: Rect, least: number): string => (height >= least ? 'lab' : 'low')
+const WITH_SUBTITLE = { box: 44, frame: 80 }
 
 const timingOf = ({ isMemory, opened }: Layout): string =>
   isMemory ? 'writes' : opened === null ? 'requests' : 'lives'
@@ -148,6 +153,7 @@ const still = (node: Node): Node => ({ ...node, className: '', style: { pointerE
 /** In the line there is one row of records. */
 const PAPER_HEIGHT = 29
 const LEAST_PAPER = 150
+const LEAST_CHIP = 190
 
 function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
   const isAside = (id: string): boolean => focus !== null && !focus.has(id)
@@ -164,8 +170,17 @@ function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
     style: { pointerEvents: zIndex === -2 ? 'none' : 'all' },
     data: { id, ...data },
   })
+  const { etcd, lab } = layout
+  const [master] = Object.keys(layout.masters)
   return [
-    ...(layout.etcd === null ? [] : [node('etcd', 'etcd', layout.etcd, -2)]),
+    ...(lab?.hull == null ? [] : [still(node('hull', 'hull', lab.hull, -2, { id: master }))]),
+    ...(etcd === null
+      ? []
+      : [
+          node('etcd', lab === null ? 'etcd' : 'lab-etcd', etcd, -2, {
+            look: labLookOf(etcd, WITH_SUBTITLE.frame),
+          }),
+        ]),
     ...(layout.balancer === null
       ? []
       : [{ ...node('balancer', 'balancer', layout.balancer, -2), className: '' }]),
@@ -186,40 +201,65 @@ function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
     ),
     // If machines have lists, the lists replace the Service's line.
     ...(layout.lists === null ? Object.entries(layout.bands) : []).map(([name, rect], index) => ({
-      ...node(`band ${name}`, 'band', rect, 0, { id: name, look: index === 0 ? 'open' : 'thin' }),
+      ...node(`band ${name}`, 'band', rect, 0, {
+        id: name,
+        look: index === 0 ? 'open' : 'thin',
+        isLab: lab !== null,
+      }),
       className: '',
     })),
-    ...topology.processes.flatMap(({ id, kind, host }) => {
-      const rect = layout.processes[id]
-      if (rect === undefined || rect.width === 0 || rect.height === 0) return []
-      if (kind === 'kube-apiserver')
-        return [
-          {
-            ...node(id, 'line', rect, 0, { look: lineLookOf(layout) }),
-            className: '',
-          },
-        ]
-      if (kind === 'kubectl' && layout.windows.length > 0)
-        return [{ ...node(id, 'windows', rect, 1), className: '' }]
-      const type = kind === 'etcd' ? 'member' : id.includes('/') ? 'program' : 'guest'
-      return [
-        node(id, type, rect, 1, {
-          look:
-            host in layout.stacks && rect.y > (layout.nodes[host]?.y ?? 0) ? 'stacked' : lookOf(layout, kind),
-        }),
-      ]
+    ...topology.processes.flatMap((process) => {
+      const rect = layout.processes[process.id]
+      const drawn = rect === undefined ? null : drawnAs(layout, process, rect)
+      if (rect === undefined || drawn === null) return []
+      const { type, look } = drawn
+      // React Flow draws no line to a node without size.
+      if (type === 'anchor') return [still(node(process.id, type, { ...rect, width: 1, height: 1 }, 0))]
+      const own = node(process.id, type, rect, type === 'line' ? 0 : 1, { look })
+      return [type === 'line' || type === 'windows' ? { ...own, className: '' } : own]
     }),
   ]
 }
 
-function shelfData({ shelf, guests, large, width }: Layout): object {
+/** The type and the look of a process's node. Null: it has none. */
+function drawnAs(
+  layout: Layout,
+  { id, kind, host }: Topology['processes'][number],
+  rect: Rect,
+): { readonly type: string; readonly look?: string } | null {
+  const isLab = layout.lab !== null
+  if (rect.width === 0 || rect.height === 0) return isLab && kind === 'kubelet' ? { type: 'anchor' } : null
+  if (kind === 'kube-apiserver') return { type: 'line', look: lineLookOf(layout) }
+  if (kind === 'kubectl' && layout.windows.length > 0) return { type: 'windows' }
+  const type = kind === 'etcd' ? (isLab ? 'lab-member' : 'member') : id.includes('/') ? 'program' : 'guest'
+  if (isLab) return { type, look: labLookOf(rect, WITH_SUBTITLE.box) }
+  const isStacked = host in layout.stacks && rect.y > (layout.nodes[host]?.y ?? 0)
+  return { type, look: isStacked ? 'stacked' : lookOf(layout, kind) }
+}
+
+const classesOf = (layout: Layout, isPractising: boolean): string =>
+  Object.entries({
+    'is-large': layout.large,
+    'is-memory': layout.isMemory,
+    'is-line-open': layout.judgement !== null || Object.keys(layout.records).length > 0,
+    'has-masters': layout.balancer !== null,
+    'is-practice': isPractising,
+    'is-lab': layout.lab !== null,
+    'is-low': layout.lab?.isLow === true,
+    'has-hull': layout.lab?.hull != null,
+  })
+    .flatMap(([name, isSo]) => (isSo ? [name] : []))
+    .join(' ')
+
+function shelfData({ shelf, guests, large, width, lab }: Layout): object {
   const rows = Math.max(1, Math.floor((shelf.height + 4) / PAPER_HEIGHT))
-  const columns = Math.max(1, Math.floor(shelf.width / LEAST_PAPER))
+  const columns = Math.max(1, Math.floor(shelf.width / (lab === null ? LEAST_PAPER : LEAST_CHIP)))
   return {
     rows,
     columns,
     width: shelf.width,
     isOnLine: guests !== 'open',
+    isLab: lab !== null,
     letter: large && width > PHONE ? 16 : 13,
   }
 }

@@ -4,6 +4,7 @@ import type { CSSProperties, ReactNode } from 'react'
 import { verbOf } from '../../../protocol/creation-steps.ts'
 import type { CreationObject, CreationView, ProposalView } from '../../../protocol/views.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { Pin } from '../../stage/pins/pin.tsx'
 import { isReaders, isSystem } from '../../stage/pods/system-pods.ts'
 import { StageItem } from '../../stage/stage-item.tsx'
 import type { View } from '../../store/view.ts'
@@ -20,7 +21,9 @@ import type { BoxProps } from './machines.tsx'
 import { useHasPower } from './machines.tsx'
 
 export const Etcd = () => (
-  <div className="figure-etcd" data-stopped={useView(({ stage }) => lacksMajority(stage))} />
+  <div className="figure-etcd" data-stopped={useView(({ stage }) => lacksMajority(stage))}>
+    <Pin subject="etcd" />
+  </div>
 )
 
 /** True while a step stores an object, if this member has it on its disk. */
@@ -61,10 +64,16 @@ export function Member({ box: { id, rect } }: BoxProps) {
       data-role={isLeaderless && role !== 'dead' ? 'follower' : role}
       data-dark={!hasPower}
     >
-      <StageItem subject={{ kind: 'member', id }} name={`${id}, ${state}`} className="figure-member-face">
+      <StageItem
+        subject={{ kind: 'member', id }}
+        name={`${id}, ${state}`}
+        className="figure-member-face"
+        hasPin={false}
+      >
         <b>{id}</b> {look === 'narrow' ? null : <em>{hasWrite ? `${state} ✓` : state}</em>}
         {look === 'tall' && role !== 'dead' ? <MemberLog id={id} /> : null}
       </StageItem>
+      <Pin subject={id} />
       {/* A stacked member shares the power of its master. */}
       {isAlone ? <PowerSwitch host={host} /> : null}
     </div>

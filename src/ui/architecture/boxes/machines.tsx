@@ -1,6 +1,7 @@
 // The frames, and the cards of the machines with their names and switches.
 
 import { useTexts } from '../../i18n/use-texts.ts'
+import { Pin } from '../../stage/pins/pin.tsx'
 import { StageItem } from '../../stage/stage-item.tsx'
 import { select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
@@ -31,7 +32,9 @@ export function Label({ box: { id, rect } }: BoxProps) {
 
 /** The card itself. Its name is the button that stands for it. */
 export const Machine = ({ box }: BoxProps) => (
-  <div className="figure-machine" data-dark={!useHasPower(box.host)} />
+  <div className="figure-machine" data-dark={!useHasPower(box.host)}>
+    {box.host === undefined ? null : <Pin subject={box.host} />}
+  </div>
 )
 
 /** The room that the switch takes beside a name. */
@@ -59,6 +62,7 @@ export function MachineName({ box: { host = '', rect } }: BoxProps) {
         subject={{ kind: 'host', name: host }}
         name={[host, ...states].join(', ')}
         className="figure-host"
+        hasPin={false}
       >
         <b>{host}</b> {state === '' ? null : <em>{state}</em>}
       </StageItem>

@@ -23,7 +23,7 @@ const PROGRAM_HEIGHT = 26
 /** A letter of a program's name is about so wide. */
 const MOST_LETTER = 7.6
 
-interface Column {
+export interface Column {
   readonly x: number
   readonly width: number
 }
@@ -101,6 +101,7 @@ export function layOut(scene: Scene): Layout {
   }
   const { berths, stacks, programs } = placeInMachines(scene, nodes, sizes, heights.list)
   return {
+    lab: null,
     width,
     height,
     large,
@@ -165,7 +166,7 @@ function placeInMachines(scene: Scene, nodes: Layout['nodes'], sizes: Sizes, lis
 }
 
 /** Docker's machine stands on the left, outside the cluster. */
-function columnsOf(
+export function columnsOf(
   { width, isDockerAlone }: Scene,
   whole: Column,
   docker: string | undefined,
@@ -215,7 +216,7 @@ const LEAST_POD = 130
 const SUBJECT_WIDTH = 1.7
 
 /** Machines are equally wide, so that their Pods can be compared. A single subject gets more room where there is little. */
-function machineGrid(scene: Scene, { x, width }: Column, row: Row): Record<string, Rect> {
+export function machineGrid(scene: Scene, { x, width }: Column, row: Row): Record<string, Rect> {
   const { seats, subject } = scene
   const names = machinesOf(scene)
   const rows = Math.ceil(names.length / MOST_COLUMNS)
@@ -268,7 +269,7 @@ const listOf = (card: Rect, height: number): Rect => ({
 })
 
 /** If the names of all programs don't fit, the stage hides these programs, in this order. */
-const FIRST_TO_GO = ['cni', 'containerd', 'kube-proxy']
+export const FIRST_TO_GO = ['cni', 'containerd', 'kube-proxy']
 
 function legible<Named extends { readonly kind: string }>(
   programs: readonly Named[],

@@ -35,9 +35,12 @@ function wayOf(layout: Layout, [idA, a]: Thing, [idB, b]: Thing, turn: number | 
   return beside(a, b)
 }
 
-/** A program inside its machine stands under the machine's name, so its line begins at its right end. */
-const besideName = ({ stacks }: Layout, id: string, rect: Rect): Rect =>
-  hostOf(id) in stacks ? { ...rect, x: rect.x + rect.width - 24, width: 24 } : rect
+/** A program inside its machine stands under the machine's name. So its line begins at its right end, or in the lab at the machine's edge. */
+function besideName({ stacks, lab, nodes }: Layout, id: string, rect: Rect): Rect {
+  const card = nodes[hostOf(id)]
+  if (lab !== null && card !== undefined) return { ...rect, y: card.y, height: 0 }
+  return hostOf(id) in stacks ? { ...rect, x: rect.x + rect.width - 24, width: 24 } : rect
+}
 
 /** From you straight to a program of a machine, as to Docker's. */
 function down(a: Rect, b: Rect): Path {

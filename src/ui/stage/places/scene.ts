@@ -74,7 +74,19 @@ export interface Street {
   readonly y: number
 }
 
+/** What only the lab's Map has. */
+export interface LabPlaces {
+  /** The places are in the picture's own pixels. The window shows them this much larger. */
+  readonly zoom: number
+  /** The picture has no room for subtitles. */
+  readonly isLow: boolean
+  /** The part of a single master that surrounds kube-apiserver's line; null: the master is a plain box. */
+  readonly hull: Rect | null
+}
+
 export interface Layout {
+  /** Null: the picture of a lesson or an exercise. */
+  readonly lab: LabPlaces | null
   readonly width: number
   readonly height: number
   readonly large: boolean

@@ -8,6 +8,7 @@ import { rememberLast } from '../../store/remember-last.ts'
 import { useSelection } from '../../store/selection.ts'
 import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
+import { layOutLab } from '../lab/lab-layout.ts'
 import { isReaders } from '../pods/system-pods.ts'
 import { layOut, PROGRAMS } from './layout.ts'
 import type { Guests, Introduced, Layout, Scene, Topology } from './scene.ts'
@@ -99,7 +100,6 @@ const ALL: Needs = {
   introduced: 'already',
   isMemory: false,
   programs: PROGRAMS,
-  // A machine of the lab has room for three Pods before any comes.
   seats: 3,
   subject: null,
   owners: [],
@@ -197,10 +197,7 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
 function needsIn(view: View, isLab: boolean, key: string): Needs {
   const lesson = followed(view)
   if (view.practice !== null) return PRACTICE
-  // On the reader's own way from a lesson, its Pods keep their size.
-  if (lesson === null) return view.lesson === null ? ALL : { ...ALL, seats: view.lesson.seats }
-  const needs = needsOf(lesson, key)
-  return isLab ? { ...ALL, seats: needs.seats } : needs
+  return lesson === null || isLab ? ALL : needsOf(lesson, key)
 }
 
 const textOf = (needs: Needs): string => JSON.stringify(needs)
@@ -260,6 +257,7 @@ export function usePlan(width: number, height: number): Plan {
   const isLab = useMode((mode) => mode.lab)
   const needs = useView((view) => textOf(needsIn(view, isLab, key)))
   const isPractising = useView((view) => view.practice !== null)
+  const isFreePlay = useView((view) => followed(view) === null || isLab) && !isPractising
   const chosen = useSelection(({ selected }) =>
     selected?.kind === 'object' && selected.key.startsWith('services/') ? selected.key.slice(9) : null,
   )
@@ -278,7 +276,7 @@ export function usePlan(width: number, height: number): Plan {
       ...(given.isDockerAlone ? dockerIn(everybody) : everybody),
       ...(fleet === undefined ? {} : { fleet }),
     }
-    const layout = layOut({
+    const scene: Scene = {
       topology,
       width,
       height,
@@ -291,8 +289,8 @@ export function usePlan(width: number, height: number): Plan {
       isToScale,
       isLow: isPractising,
       entrance,
-    })
-    return { topology, layout }
+    }
+    return { topology, layout: isFreePlay ? layOutLab(scene, present) : layOut(scene) }
   }, [
     key,
     hidesDocker,
@@ -307,5 +305,7 @@ export function usePlan(width: number, height: number): Plan {
     width,
     height,
     large,
+    isFreePlay,
+    present,
   ])
 }

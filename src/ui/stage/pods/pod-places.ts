@@ -7,8 +7,8 @@ import { PHONE } from '../places/geometry.ts'
 import type { Layout } from '../places/scene.ts'
 import { isSystem } from './system-pods.ts'
 
-/** `open`: its inside; `card`: its name, its state and its containers; `row`: a line of text; `square`: only its colour. */
-export type PodShape = 'open' | 'card' | 'row' | 'square'
+/** `open`: its inside; `card`: its name, its state and its containers; `chip`: two lines of text; `row`: one; `square`: only its colour. */
+export type PodShape = 'open' | 'card' | 'chip' | 'row' | 'square'
 
 export interface PodPlace {
   readonly rect: Rect
@@ -27,7 +27,7 @@ export interface PodPlaces {
 const GAP = 8
 const WIDEST = 190
 const NARROWEST = { usual: 70, large: 80 } as const
-const ROW = { usual: 26, large: 27 } as const
+const ROW = { usual: 26, large: 27, lab: 24 } as const
 const SQUARE = 16
 /** However little CPU a Pod asks for, its name has to be read. */
 export const LEAST_TO_SCALE = 64
@@ -50,6 +50,7 @@ export function placePods(
   }
   // All machines have equally many places, so that their Pods are equally wide.
   const seats = Math.max(layout.seats, seatsOf(Object.values(pods).filter(isSeen)))
+  const most = mostOnOne(Object.values(pods).filter(isSeen))
   for (const [host, berth] of Object.entries(layout.berths)) {
     const own = Object.values(pods)
       .filter((pod) => pod.node === host && isSeen(pod))
@@ -61,11 +62,37 @@ export function placePods(
         ? aroundOpened(berth, own, opened)
         : layout.isToScale && allocatable > 0
           ? toScale(berth, own, allocatable, LEAST_TO_SCALE)
-          : inSeats(berth, own, layout.closeUp.length > 0 ? seatsOf(own) : seats, layout)
+          : layout.lab !== null
+            ? inChips(berth, own, most)
+            : inSeats(berth, own, layout.closeUp.length > 0 ? seatsOf(own) : seats, layout)
     for (const [uid, place] of found) places.set(uid, place)
     if (own.length > found.length) more[host] = own.length - found.length
   }
   return { places, more }
+}
+
+function mostOnOne(pods: readonly PodView[]): number {
+  const counts = new Map<string | null, number>()
+  for (const { node } of pods) counts.set(node, (counts.get(node) ?? 0) + 1)
+  return Math.max(1, ...counts.values())
+}
+
+const CHIP = { width: 133, least: 104, height: 52, lowest: 40 }
+
+/**
+ * In the lab all Pods have one size, so the fullest machine decides their shape.
+ * @param most the number of its Pods
+ */
+function inChips(berth: Rect, pods: readonly PodView[], most: number): Found {
+  const columns = Math.floor((berth.width + GAP) / (CHIP.least + GAP))
+  if (most > columns || berth.height < CHIP.lowest) return inRows(berth, pods, ROW.lab, most)
+  const width = Math.min(CHIP.width, (berth.width + GAP) / columns - GAP)
+  const height = Math.min(CHIP.height, berth.height)
+  const keepsSeats = seatsOf(pods) <= columns
+  return pods.map(({ uid, seat }, index) => {
+    const x = berth.x + (keepsSeats ? (seat ?? index) : index) * (width + GAP)
+    return [uid, { ...card({ x, y: berth.y + berth.height - height, width, height }), shape: 'chip' }]
+  })
 }
 
 const seatsOf = (pods: readonly PodView[]): number =>
@@ -127,9 +154,10 @@ const LANE_ROOM = 18
 const LEAST_ROW = 44
 const LEAST_IN_COLUMNS = 72
 
-function inRows(berth: Rect, pods: readonly PodView[], height: number): Found {
+/** @param count the number of Pods to make room for */
+function inRows(berth: Rect, pods: readonly PodView[], height: number, count = pods.length): Found {
   const rows = Math.max(1, Math.floor((berth.height + 4) / (height + 4)))
-  const columns = Math.max(1, Math.ceil(pods.length / rows))
+  const columns = Math.max(1, Math.ceil(count / rows))
   const step = (berth.width + GAP) / columns
   const width = step - GAP - LANE_ROOM
   if (berth.height < height || width < (columns > 1 ? LEAST_IN_COLUMNS : LEAST_ROW))

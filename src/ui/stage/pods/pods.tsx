@@ -211,6 +211,12 @@ function PodCard({
             width={rect.width}
             version={version?.version ?? null}
           />
+        ) : shape === 'chip' ? (
+          <PodChip
+            names={names}
+            says={isPlain(state) ? null : (says[0] ?? null)}
+            image={pod.containers[0]?.image}
+          />
         ) : shape === 'row' ? (
           <>
             <strong>
@@ -225,7 +231,10 @@ function PodCard({
         ) : null}
       </StageItem>
       {hasPort &&
-      (shape === 'card' || shape === 'open' || (shape === 'row' && (isServing || state.isDocker))) ? (
+      (shape === 'card' ||
+        shape === 'chip' ||
+        shape === 'open' ||
+        (shape === 'row' && (isServing || state.isDocker))) ? (
         <i
           className={`port${pod.ready || (state.isDocker && state.reality === 'running') ? ' is-open' : ''}${hostUp ? '' : ' is-dark'}`}
           style={{ left: port.x - rect.x, top: port.y - rect.y }}
@@ -315,6 +324,22 @@ function PodFace({ pod, names: [name, own], state, says, width, version }: FaceP
     </>
   )
 }
+
+interface ChipProps {
+  readonly names: PodProps['names']
+  /** Null: the Pod runs, and shows its image instead. */
+  readonly says: string | null
+  readonly image: string | undefined
+}
+
+const PodChip = ({ names: [name, own], says, image = '' }: ChipProps) => (
+  <>
+    <span className="pod-names">
+      <strong>{name}</strong> {own === '' ? null : <code>{own}</code>}
+    </span>
+    <small className={says === null ? 'pod-image' : 'pod-says'}>{says ?? image.replace(/^.*\//, '')}</small>
+  </>
+)
 
 const imageName = (image: string): string => image.replace(/^.*\//, '').replace(/[:@].*$/, '')
 

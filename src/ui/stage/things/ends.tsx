@@ -8,9 +8,22 @@ export type ProcessNode = Node<{
   readonly id: string
   /**
    * The amount of detail: `open` or `tab` for the things on the line, `subject` for etcd's members when the beat is about them,
-   * `whole`, `empty`, `records` or `piece` for the line, `open` or `thin` for a Service, `stacked` for a program inside its machine.
+   * `whole`, `records` or `piece` for the line, `open` or `thin` for a Service, `stacked` for a program inside its machine.
+   * In the lab, `lab` has room for a subtitle and `low` hasn't.
    */
-  readonly look: 'open' | 'tab' | 'subject' | 'whole' | 'empty' | 'records' | 'piece' | 'thin' | 'stacked'
+  readonly look:
+    | 'open'
+    | 'tab'
+    | 'subject'
+    | 'whole'
+    | 'records'
+    | 'piece'
+    | 'thin'
+    | 'stacked'
+    | 'lab'
+    | 'low'
+  /** For a Service: true on the lab's Map. */
+  readonly isLab?: boolean
 }>
 
 export function Ends() {

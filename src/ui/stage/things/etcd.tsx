@@ -2,7 +2,6 @@
 
 import type { NodeProps } from '@xyflow/react'
 import { useTexts } from '../../i18n/use-texts.ts'
-import { useIsLab } from '../../store/use-is-lab.ts'
 import { useView } from '../../store/view.ts'
 import { useIsNow, useShowsCopies } from '../now.ts'
 import { StageItem } from '../stage-item.tsx'
@@ -17,7 +16,6 @@ export function EtcdFrame() {
   const members = useView(({ stage }) => stage.members)
   const newest = useNewestWrite()
   const isCopying = useShowsCopies()
-  const isLab = useIsLab()
   const all = Object.values(members)
   const leader = all.find(({ up, role }) => up && role === 'leader')
   const have = newest?.acknowledged.length ?? 0
@@ -31,7 +29,7 @@ export function EtcdFrame() {
         {leader === undefined ? null : <span className="is-gloss">{texts.etcd}</span>}
         {leader === undefined ? <b className="warns">{texts.noLeader}</b> : null}
       </span>
-      {newest === undefined || leader === undefined || !hasMajority || !(isCopying || isLab) ? null : (
+      {newest === undefined || leader === undefined || !hasMajority || !isCopying ? null : (
         <small>{texts.copies(have, all.length, have >= need)}</small>
       )}
     </div>
@@ -43,8 +41,7 @@ export function Member({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>
   const texts = useTexts().stage
   const member = useView(({ stage }) => stage.members[id])
   const now = useIsNow(id)
-  const isLab = useIsLab()
-  const showsCopies = useShowsCopies() || isLab
+  const showsCopies = useShowsCopies()
   const newest = useNewestWrite()
   const down = useDownWord(id)
   if (member === undefined) return null

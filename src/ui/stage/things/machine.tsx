@@ -3,7 +3,9 @@
 
 import './stacked-programs.css'
 import type { NodeProps } from '@xyflow/react'
+import { PowerSwitch } from '../../architecture/power-switch.tsx'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { useIsLab } from '../../store/use-is-lab.ts'
 import { useView } from '../../store/view.ts'
 import { useIsNow } from '../now.ts'
 import { isSystem } from '../pods/system-pods.ts'
@@ -11,7 +13,12 @@ import { StageItem } from '../stage-item.tsx'
 import type { ProcessNode } from './ends.tsx'
 import { Ends } from './ends.tsx'
 import { useDownWord, useNodeWords } from './node-words.ts'
-import { PowerButton } from './power-button.tsx'
+
+/** A lesson cuts the power itself, so its machines have no switch. */
+function Power({ host }: { readonly host: string }) {
+  const isAway = useView(({ lesson }) => lesson?.away === true)
+  return useIsLab() || isAway ? <PowerSwitch host={host} /> : null
+}
 
 export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
@@ -49,18 +56,19 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
           )}
         </span>
       </StageItem>
-      <PowerButton host={id} />
+      <Power host={id} />
     </>
   )
 }
 
-/** A machine of the control plane, where there are several. Its components stand in it as rows. */
+/** A machine of the control plane, in the lab or where there are several. Its components stand in it. */
 export function Master({ data: { id } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const words = useNodeWords(id)
   const now = useIsNow(id)
   if (words === null) return null
   const { host, said } = words
+  const cut = id.lastIndexOf('-') + 1
   return (
     <>
       <StageItem
@@ -70,11 +78,14 @@ export function Master({ data: { id } }: NodeProps<ProcessNode>) {
         now={now}
       >
         <span className="machine-head">
-          <strong>{id}</strong>
+          <strong>
+            <span className="master-kind">{id.slice(0, cut)}</span>
+            {id.slice(cut)}
+          </strong>
           {host.up ? null : <b>{texts.powerless}</b>}
         </span>
       </StageItem>
-      <PowerButton host={id} />
+      <Power host={id} />
     </>
   )
 }

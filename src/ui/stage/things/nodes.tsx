@@ -4,10 +4,12 @@
 import type { NodeProps, NodeTypes } from '@xyflow/react'
 import type { ComponentType } from 'react'
 import { lazy, Suspense } from 'react'
+import { lacksMajority } from '../../architecture/etcd-state.ts'
 import { WholeWords } from '../../design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useIsLab } from '../../store/use-is-lab.ts'
 import { useView } from '../../store/view.ts'
+import { Hull, LabEtcd, LabMember } from '../lab/lab-things.tsx'
 import { useIsNow, useWorkSaid } from '../now.ts'
 import { StageItem } from '../stage-item.tsx'
 import type { ProcessNode } from './ends.tsx'
@@ -51,7 +53,8 @@ function useComponentWords(id: string) {
   if (process === undefined) return null
   const { kind, up, frozen, leader, waitsFor } = process
   const text = isLab ? (isRecent ? process.says : null) : said
-  const waits = waitsFor === null ? null : texts.waitsFor[waitsFor]
+  const hasLostLease = isLab && isAlone && leader === false && waitsFor !== null && waitsFor !== 'lease'
+  const waits = hasLostLease ? texts.lostLease : waitsFor === null ? null : texts.waitsFor[waitsFor]
   const says = waits ?? (text === null ? null : translated(text))
   const gloss = isKnownKind(texts.kinds, kind) ? texts.kinds[kind] : texts.kinds.other
   const state = up ? (frozen ? texts.frozen : '') : down
@@ -68,28 +71,32 @@ function useComponentWords(id: string) {
   }
 }
 
+/** The least width for `kube-controller-manager`. */
+const FULL_NAME = 196
+
 /** You, the controllers or the scheduler. */
-function Guest({ data: { id, look } }: NodeProps<ProcessNode>) {
+function Guest({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const words = useComponentWords(id)
   const now = useIsNow(id)
   if (words === null) return null
   const { process, isAlone, says, gloss, state, role, down } = words
   const { kind, up, frozen, leader } = process
-  const title = isKnownKind(texts.short, kind) ? texts.short[kind] : kind
+  const hasFullName = look === 'lab' && width >= FULL_NAME
+  const title = isKnownKind(texts.short, kind) && !hasFullName ? texts.short[kind] : kind
   return (
     <>
       <Ends />
       <StageItem
         subject={{ kind: 'process', id }}
         name={[id, state, role ?? '', says ?? gloss].filter((part) => part !== '').join(', ')}
-        className={`guest guest-${COLOURS[kind] ?? 'other'} is-${look}${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}${isAlone || leader !== false ? '' : ' waits'}`}
+        className={`guest guest-${COLOURS[kind] ?? 'other'} is-${look}${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}${isAlone || leader !== false ? '' : ' waits'}${process.waitsFor === null ? '' : ' is-idle'}`}
         now={now}
         title={kind}
       >
         <strong>{title}</strong>
         {role === null ? null : <em className={leader ? 'leads' : ''}>{role}</em>}
-        {look === 'tab' ? null : (
+        {look === 'tab' || look === 'low' ? null : (
           <span
             className={`guest-says${up && says === null ? ' is-gloss' : ''}${up && words.isFinding ? ' is-finding' : ''}`}
           >
@@ -112,9 +119,7 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
         ({ server, client }) => server === id && (fleet === null || !client.includes('/')),
       ).length + (fleet?.watches ?? 0),
   )
-  // `kubectl get nodes` lists this machine, and the map has no card for it.
-  const isLab = useIsLab()
-  const node = useView(({ stage }) => stage.nodes[stage.processes[id]?.host ?? '']?.name)
+  const isCutOff = useView(({ stage }) => lacksMajority(stage)) && look === 'lab'
   if (words === null) return null
   const { process, isAlone, state, gloss, down } = words
   return (
@@ -132,9 +137,7 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
         {process.up && look === 'records' ? (
           <span className="api-line-says">{texts.records.title}</span>
         ) : null}
-        {process.up && look === 'empty' && isLab && node !== undefined ? (
-          <small className="api-line-host">{texts.runsOn(node)}</small>
-        ) : null}
+        {process.up && isCutOff ? <b className="warns">{texts.cannotStore}</b> : null}
       </StageItem>
     </>
   )
@@ -162,6 +165,9 @@ const seldom = (Part: ComponentType<NodeProps<ProcessNode>>) => (props: NodeProp
 
 const Calls = () => <i className="calls" />
 
+/** Lines to a program end here while the program isn't drawn. */
+const Anchor = () => <Ends />
+
 const Balancer = () => <i className="balancer" />
 
 export const nodeTypes: NodeTypes = {
@@ -170,6 +176,10 @@ export const nodeTypes: NodeTypes = {
   balancer: Balancer,
   etcd: EtcdFrame,
   member: Member,
+  'lab-etcd': LabEtcd,
+  'lab-member': LabMember,
+  hull: Hull,
+  anchor: Anchor,
   shelf: RecordShelf,
   writes: seldom(WritesFloor),
   judgement: seldom(Judgement),

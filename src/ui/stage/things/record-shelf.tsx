@@ -2,6 +2,7 @@
 // on kube-apiserver's line where etcd is folded.
 
 import type { PodView, StageView, WorkloadView } from '../../../protocol/views.ts'
+import { lacksMajority } from '../../architecture/etcd-state.ts'
 import { textWidth } from '../../design/text-width.ts'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
@@ -40,6 +41,8 @@ interface ShelfProps {
     readonly width: number
     /** etcd is folded: on the line, only what people asked for has room. */
     readonly isOnLine: boolean
+    /** In the lab each record is as wide as its words. */
+    readonly isLab: boolean
     /** The size of letters in pixels. */
     readonly letter: number
   }
@@ -59,16 +62,20 @@ const WITH_NODE = 150
 /** From this width on, records on the line say where they come from. Readers took kube-apiserver for their home. */
 const WITH_SOURCE = 400
 
-export function RecordShelf({ data: { rows, columns: most, width: whole, isOnLine, letter } }: ShelfProps) {
+export function RecordShelf({
+  data: { rows, columns: most, width: whole, isOnLine, isLab, letter },
+}: ShelfProps) {
   const texts = useTexts().stage
-  const hasSource = isOnLine && rows === 1 && whole >= WITH_SOURCE
+  const hasSource = isOnLine && !isLab && rows === 1 && whole >= WITH_SOURCE
   const width = hasSource ? whole - textWidth(texts.fromEtcd, letter) : whole
   const workloads = useView(({ stage }) => stage.workloads)
   const pods = useView(({ stage }) => stage.pods)
   const hasBands = useView(({ views }) => Object.keys(views.services ?? {}).length > 0)
   const versions = useVersions()
-  const isServed = useView(({ stage }) =>
-    Object.values(stage.processes).some(({ kind, up }) => kind === 'kube-apiserver' && up),
+  const isServed = useView(
+    ({ stage }) =>
+      Object.values(stage.processes).some(({ kind, up }) => kind === 'kube-apiserver' && up) &&
+      !(isLab && lacksMajority(stage)),
   )
   // A line that is down says so, and nothing else.
   if (isOnLine && (!isServed || width < LEAST_ON_LINE)) return null
@@ -89,7 +96,7 @@ export function RecordShelf({ data: { rows, columns: most, width: whole, isOnLin
     .map((one) => countingSquares(one, squares(one)))
   const count = waiting.length + written.length
   const columnsFor = (papers: number): number =>
-    isOnLine ? most : Math.max(1, Math.min(most, Math.ceil(papers / rows)))
+    isOnLine && !isLab ? most : Math.max(1, Math.min(most, Math.ceil(papers / rows)))
   const fits = (more: readonly PodView[], least: number): boolean => {
     const both = count + more.length
     return both <= rows * columnsFor(both) && width / columnsFor(both) >= least
@@ -113,7 +120,9 @@ export function RecordShelf({ data: { rows, columns: most, width: whole, isOnLin
   const shownState = (workload: WorkloadView): string => {
     const long = stateOf(workload, texts) ?? ''
     const { progress } = workload
-    return progress === null || hasRoomFor(workload, long) ? long : `${progress.ready}/${progress.wanted}`
+    return progress === null || (!isLab && hasRoomFor(workload, long))
+      ? long
+      : `${progress.ready}/${progress.wanted}`
   }
   const papers = [
     ...waiting.map((pod) => <WaitingPod key={pod.uid} pod={pod} width={width / columns} letter={letter} />),
@@ -142,7 +151,9 @@ export function RecordShelf({ data: { rows, columns: most, width: whole, isOnLin
   return (
     <div
       className="papers"
-      style={{ gridTemplateColumns: `${hasSource ? 'auto ' : ''}repeat(${columns}, minmax(0, 1fr))` }}
+      style={{
+        gridTemplateColumns: `${hasSource ? 'auto ' : ''}repeat(${columns}, minmax(0, ${isLab ? 'max-content' : '1fr'}))`,
+      }}
     >
       {hasSource && count > 0 ? <small className="more">{texts.fromEtcd}</small> : null}
       {papers.slice(0, shown)}

@@ -8,7 +8,7 @@ import { useIsLosing } from '../../visits/is-losing.ts'
 import { StageItem } from '../stage-item.tsx'
 import type { ProcessNode } from './ends.tsx'
 
-export function ServiceBand({ data: { id, look } }: NodeProps<ProcessNode>) {
+export function ServiceBand({ data: { id, look, isLab = false } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const service = useView(({ views }) => views.services?.[id])
   const isLosing = useIsLosing(id)
@@ -21,9 +21,11 @@ export function ServiceBand({ data: { id, look } }: NodeProps<ProcessNode>) {
   const says =
     service === undefined
       ? texts.owners.deleted
-      : isBehind
-        ? texts.oldLists
-        : texts.onList(service.listed.length)
+      : isLab
+        ? texts.endpoints(service.listed.length)
+        : isBehind
+          ? texts.oldLists
+          : texts.onList(service.listed.length)
   return (
     <StageItem
       subject={{ kind: 'object', key: `services/${id}` }}

@@ -1,6 +1,7 @@
 // The silence of a machine: its Lease, a record that it should renew, hangs from kube-apiserver's line and gets older. The line itself
 // judges nothing; a controller does.
 
+import { lacksMajority } from '../../architecture/etcd-state.ts'
 import { useHowLong } from '../../design/moment.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
@@ -11,7 +12,8 @@ const SILENT_MICROS = 11_000_000
 
 export function Silence({ layout }: { readonly layout: Layout }) {
   const silent = useView(({ stage, clock }) =>
-    Object.keys(layout.nodes)
+    // Without a quorum no Lease is renewed, and the lab's Map says why.
+    Object.keys(layout.lab !== null && lacksMajority(stage) ? {} : layout.nodes)
       .filter((name) => {
         const renewedAt = stage.nodes[name]?.renewedAt ?? null
         return (

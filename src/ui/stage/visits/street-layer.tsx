@@ -114,7 +114,7 @@ function usePainted(shape: 'visitor' | 'request', walkersNow: (clock: number) =>
 function Called({ name, layout }: Omit<VisitedProps, 'street'>) {
   const requestsNow = useMemo(() => {
     const errands = makeErrands(name, layout)
-    return (clock: number) => (isCalledFrom(name, 'inside') ? callersAt(clock, errands) : [])
+    return (clock: number) => (isCalledFrom(name, 'inside', layout) ? callersAt(clock, errands) : [])
   }, [name, layout])
   return <g ref={usePainted('request', requestsNow)} />
 }
@@ -122,7 +122,7 @@ function Called({ name, layout }: Omit<VisitedProps, 'street'>) {
 function Visited({ name, street, layout }: VisitedProps) {
   const peopleNow = useMemo(() => {
     const errands = makeErrands(name, layout)
-    return (clock: number) => (isCalledFrom(name, 'outside') ? walkersAt(street, clock, errands) : [])
+    return (clock: number) => (isCalledFrom(name, 'outside', layout) ? walkersAt(street, clock, errands) : [])
   }, [name, street, layout])
   const { from, to, door, y } = street
   const band = layout.bands[name]
@@ -138,11 +138,12 @@ function Visited({ name, street, layout }: VisitedProps) {
   )
 }
 
-function isCalledFrom(name: string, place: 'inside' | 'outside'): boolean {
+function isCalledFrom(name: string, place: 'inside' | 'outside', { lab, streets }: Layout): boolean {
   const view = useView.getState()
   const service = view.views.visits?.services[visitedName(view, name)]
   if (service === undefined || service.perSecond === 0 || isSilent(service, view.stage)) return false
-  return (service.machines === null) === (place === 'outside')
+  const isOnStreet = lab === null ? service.machines === null : name in streets
+  return isOnStreet === (place === 'outside')
 }
 
 type Ways = readonly [there: Path | null, back: Path | null]

@@ -1,0 +1,74 @@
+// The control plane as the lab's Map draws it: each thing with its name and its state, and each machine with its switch.
+
+import './lab.css'
+import type { NodeProps } from '@xyflow/react'
+import { lacksMajority, leaderOf, runningMembers } from '../../architecture/etcd-state.ts'
+import { PowerSwitch } from '../../architecture/power-switch.tsx'
+import { useTexts } from '../../i18n/use-texts.ts'
+import { useView } from '../../store/view.ts'
+import { useIsNow } from '../now.ts'
+import { Pin } from '../pins/pin.tsx'
+import { StageItem } from '../stage-item.tsx'
+import type { ProcessNode } from '../things/ends.tsx'
+import { Ends } from '../things/ends.tsx'
+import { useDownWord } from '../things/node-words.ts'
+
+export function LabEtcd({ data: { look } }: NodeProps<ProcessNode>) {
+  const texts = useTexts().stage
+  const all = useView(({ stage }) => Object.keys(stage.members).length)
+  const running = useView(({ stage }) => runningMembers(stage))
+  const hasQuorum = useView(({ stage }) => !lacksMajority(stage))
+  const hasLeader = useView(({ stage }) => leaderOf(stage) !== undefined)
+  const state = !hasQuorum
+    ? texts.noQuorum(running, all)
+    : hasLeader
+      ? texts.members(running, all)
+      : texts.noLeader
+  return (
+    <div className="lab-etcd" data-stopped={!hasQuorum}>
+      <p className={look === 'low' ? 'visually-hidden' : undefined}>
+        <strong>etcd</strong> <span>{state}</span>
+      </p>
+      <Pin subject="etcd" />
+    </div>
+  )
+}
+
+export function LabMember({ data: { id, look } }: NodeProps<ProcessNode>) {
+  const texts = useTexts().stage
+  const member = useView(({ stage }) => stage.members[id])
+  const host = useView(({ stage }) => stage.processes[id]?.host ?? id)
+  // A stacked member shares the power of its master.
+  const hasSwitch = useView(({ stage }) => stage.hosts[host]?.role === 'etcd')
+  const hasQuorum = useView(({ stage }) => !lacksMajority(stage))
+  const now = useIsNow(id)
+  const down = useDownWord(id)
+  if (member === undefined) return null
+  const role = member.up ? member.role : 'dead'
+  const state = !member.up ? down : hasQuorum ? texts.roles[role] : texts.noLeader
+  const cut = id.lastIndexOf('-') + 1
+  return (
+    <>
+      <Ends />
+      <StageItem
+        subject={{ kind: 'member', id }}
+        name={`${id}, ${state}, ${texts.term(member.term)}`}
+        className={`member member-${role}`}
+        now={now}
+        title={`${state} · ${texts.term(member.term)} · ${texts.committed(member.commit)}`}
+      >
+        <span className="member-name">
+          <span className="member-kind">{id.slice(0, cut)}</span>
+          {id.slice(cut)}
+        </span>
+        {look === 'low' ? null : <small>{state}</small>}
+      </StageItem>
+      {hasSwitch ? <PowerSwitch host={host} /> : null}
+    </>
+  )
+}
+
+/** The lower part of a single master, around kube-apiserver's line. */
+export const Hull = ({ data: { id } }: NodeProps<ProcessNode>) => (
+  <i className="lab-hull" data-dark={useView(({ stage }) => stage.hosts[id]?.up === false)} />
+)
