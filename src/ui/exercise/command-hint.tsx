@@ -1,4 +1,4 @@
-// Below a mistyped line in an exercise: what was wrong, and the line that was meant. An exam gives no such help.
+// Below a mistyped line: what was wrong, and the line that was meant. An exam gives no such help.
 
 import './command-hint.css'
 import { useEffect, useState } from 'react'

@@ -77,7 +77,7 @@ test('settings that are valid are kept, one by one', () => {
   const settings = parseSettings(text, ['en'])
   expect(settings).toMatchObject({ theme: 'dark', language: 'zh-CN' })
   expect(settings.sizes.column).toBe(400)
-  expect(settings.sizes.drawer).toBe(parseSettings(null, []).sizes.drawer)
+  expect(settings.sizes.dock).toBe(parseSettings(null, []).sizes.dock)
 })
 
 test.each([

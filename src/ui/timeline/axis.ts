@@ -19,7 +19,7 @@ export const toVirtual = (axis: Axis, screen: number): number => Math.round(inte
 const lengthOf = (axis: Axis): number => (axis.at(-1)?.[1] ?? 0) - (axis[0]?.[1] ?? 0)
 
 const leastSpan = 24_000
-const growth = 1.5
+const growth = 1.25
 
 /**
  * The simulated time grows while it plays. A rail that grew with it would keep the cursor at its end, so the rail has room ahead,

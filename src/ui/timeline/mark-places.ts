@@ -31,8 +31,8 @@ const widthOf = (name: string): number => {
 }
 
 /**
- * Past marks never stand right of the cursor, and future marks never left of it. Marks don't move aside, and their names reach
- * away from the cursor.
+ * Past marks never stand right of the cursor, and future marks never left of it. Marks don't move aside. Those near the cursor
+ * get the room for their names first.
  * @param marks in the order of time
  * @param width of the rail, in pixels
  * @param cursor its share of the rail
@@ -47,16 +47,18 @@ export function placeMarks<Mark extends Placed>(
   const crowds = [...join(past, width), ...join(ahead, width)]
   const taken = crowds.map(([lead]) => extent(lead.share * width, -MARK / 2, MARK / 2))
   taken.push(extent(cursor * width, ...TIME))
+  const isFree = ([left, right]: readonly [number, number]): boolean =>
+    left >= 0 && right <= width && taken.every(([from, to]) => right <= from || to <= left)
   return crowds
     .map((crowd) => {
       const [lead] = crowd
       const at = lead.share * width
       const wide = widthOf(lead.short) + MARK / 2
-      const isBefore = lead.isAhead ? at + wide > width : at >= wide
-      const name = isBefore ? extent(at, -wide, -MARK / 2) : extent(at, MARK / 2, wide)
-      const isNamed = taken.every(([from, to]) => name[1] <= from || to <= name[0])
+      const after = extent(at, MARK / 2, wide)
+      const name = [after, extent(at, -wide, -MARK / 2)].find(isFree)
+      const isNamed = name !== undefined
       if (isNamed) taken.push(name)
-      const side = isBefore ? ('before' as const) : ('after' as const)
+      const side = isNamed && name !== after ? ('before' as const) : ('after' as const)
       return { marks: lead.isAhead ? crowd : crowd.toReversed(), lead, side, isNamed }
     })
     .sort((a, b) => a.lead.share - b.lead.share)

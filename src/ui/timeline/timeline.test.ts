@@ -38,7 +38,7 @@ test('the rail has room ahead, and grows in steps', () => {
     [1e6, 25_000],
   ] as const
   const longer = railOf({ axis: long, branches: [] })
-  expect(longer.span).toBe(36_000)
+  expect(longer.span).toBe(30_000)
   expect(atShare(longer, 1)).toBe(1e6)
 })
 
@@ -53,7 +53,7 @@ test('the rail has room for a longer history that was left', () => {
     sharedUntil: 3000,
     ownMillis: 30_000,
   }
-  expect(railOf({ axis, branches: [left] }).span).toBe(36_000)
+  expect(railOf({ axis, branches: [left] }).span).toBe(37_500)
 })
 
 test('an axis without length has one place', () => {
@@ -88,11 +88,11 @@ test('crowded marks are one that can be hit', () => {
   ])
 })
 
-test('a name reaches away from the cursor, and is left out where it has no room', () => {
-  const sides = placeMarks(marksAt([0, 0.4, 0.44, 0.6, 0.99], 0.5), 1000, 0.5).map(
+test('a name follows its mark, or precedes it, and is left out where it has no room', () => {
+  const sides = placeMarks(marksAt([0, 0.4, 0.44, 0.65, 0.99], 0.5), 1000, 0.5).map(
     ({ side, isNamed }) => `${side} ${isNamed}`,
   )
-  expect(sides).toEqual(['after true', 'before true', 'before false', 'after true', 'before true'])
+  expect(sides).toEqual(['after true', 'before true', 'after false', 'after true', 'before true'])
 })
 
 test('no name runs into the time of the cursor', () => {
