@@ -88,8 +88,6 @@ test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed',
   }
   await vitrine.kubectl('kubectl get nodes')
   await expectAccessible(page, '.terminal-strip')
-  // The output lies over the nodes.
-  await vitrine.button(texts.kubectl.foldOutput).click()
   await vitrine.clickThing('node-1', 'right')
   await expect(page.getByRole('menu')).toBeVisible()
   await expectAccessible(page, '[role="menu"]')

@@ -273,10 +273,6 @@ for (const { name, size, minPixels, query } of ROOMS)
         const look = async (moment: string): Promise<void> => {
           faults.push(...(await figureFaults(page, minPixels)).map((fault) => `${moment}: ${fault}`))
         }
-        if ('scenario' in query)
-          await vitrine.figure.evaluate((figure) => {
-            figure.style.height = '440px'
-          })
         await isSettled(page)
         await look('at first')
         if ('scenario' in query) {

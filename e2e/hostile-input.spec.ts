@@ -180,8 +180,6 @@ test('no text from outside becomes HTML, a script or the address of one', async 
   expect(await vitrine.kubectl('kubectl get configmap evil -o yaml')).toContain(
     '<img src=x onerror=alert(1)>',
   )
-  // The output lies over the nodes.
-  await vitrine.button(texts.kubectl.foldOutput).click()
   await vitrine.clickThing('node-1')
   for (const tab of [texts.yaml.title, texts.faults.title]) await vitrine.openTab(tab)
   await vitrine.toLab()

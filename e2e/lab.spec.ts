@@ -5,11 +5,6 @@ import { lateZhCN } from '../src/ui/i18n/zh-CN/late.ts'
 import { expectAccessible } from './accessible.ts'
 import { expect, test } from './vitrine-page.ts'
 
-/** The name of the button on the node itself. */
-const cutPower = {
-  en: (node: string) => `Cut the power to ${node}`,
-  'zh-CN': (node: string) => `切断 ${node} 的电源`,
-}
 const late = { en: lateEn, 'zh-CN': lateZhCN }
 
 test('a node joins, loses its power and gets it back, in both languages', async ({ open, page }) => {
@@ -25,8 +20,7 @@ test('a node joins, loses its power and gets it back, in both languages', async 
   const { stage } = vitrine.texts
   await expect(page.getByRole('button', { name: scale.addNode, exact: true })).toBeVisible()
   const node = vitrine.thing('node-4')
-  await node.hover({ position: { x: 40, y: 34 } })
-  await page.getByRole('button', { name: cutPower[vitrine.language]('node-4'), exact: true }).click()
+  await vitrine.switchOf('node-4').click()
   await expect(node).toHaveAccessibleName(new RegExp(stage.powerless))
 
   await node.focus()
@@ -38,29 +32,6 @@ test('a node joins, loses its power and gets it back, in both languages', async 
   await page.keyboard.press('ArrowDown')
   await page.keyboard.press('Enter')
   await expect.poll(async () => (await vitrine.state()).faults).toEqual([])
-})
-
-test('a click in one go presses a power button that was in sight, and goes through one that was not', async ({
-  open,
-  page,
-}) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const clickPowerOf = async (node: string): Promise<void> => {
-    const power = vitrine.stage.getByRole('button', { name: cutPower[vitrine.language](node), exact: true })
-    const place = (await power.boundingBox())!
-    await page.mouse.click(place.x + place.width / 2, place.y + place.height / 2)
-  }
-  // The word "cordoned" needs the room, so this button appears only under the pointer.
-  await page.evaluate(() => window.vitrine!.kubectl('cordon node-2'))
-  await expect(vitrine.thing('node-2')).toContainText(vitrine.texts.stage.cordoned)
-  // The button fades out.
-  const hidden = page.locator('.react-flow__node-machine', { hasText: 'node-2' }).locator('.power')
-  await expect(hidden).toHaveCSS('pointer-events', 'none')
-  await clickPowerOf('node-2')
-  await expect(vitrine.column.getByRole('heading', { name: 'node-2', exact: true })).toBeVisible()
-  expect((await vitrine.state()).faults).toEqual([])
-  await clickPowerOf('node-3')
-  await expect.poll(async () => (await vitrine.state()).faults).toHaveLength(1)
 })
 
 test('the rest of the menu fits into the window, wherever it is opened', async ({ open, page }) => {
@@ -117,73 +88,7 @@ test('time passes as it was chosen, also when visitors come', async ({ open, pag
   await vitrine.narration.getByRole('button', { name: narrator.visits('web') }).click()
   await expect(vitrine.column.getByRole('button', { name: visits.unfold })).toBeVisible()
   await vitrine.openSettings()
-  await expect(page.getByRole('combobox', { name: timeline.clockMode })).toHaveValue('teaching')
-})
-
-test('the terminal is one line; its output folds with the next act on the stage, but not while somebody types', async ({
-  open,
-  page,
-}) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const { texts } = vitrine
-  const output = page.getByRole('log', { name: texts.kubectl.output })
-  const line = page.getByRole('textbox', { name: texts.kubectl.input })
-  const room = await vitrine.stage.boundingBox()
-  expect(room!.height).toBeGreaterThan(0.7 * page.viewportSize()!.height)
-  // After a press on a button, the reader looks at the picture.
-  await page.evaluate(() => window.vitrine!.kubectl('get nodes'))
-  await expect(vitrine.button(texts.kubectl.showOutput)).toBeVisible()
-  await expect(output).toBeHidden()
-  expect(await vitrine.kubectl('kubectl get nodes')).toContain('node-3')
-  expect(await vitrine.stage.boundingBox()).toEqual(room)
-
-  await line.fill('kubectl describe node')
-  await vitrine.clickThing('node-1')
-  await expect(output).toBeVisible()
-  await line.fill('')
-  await vitrine.clickThing('node-2')
-  await expect(output).toBeHidden()
-  await vitrine.button(texts.kubectl.showOutput).click()
-  await expect(output).toContainText('node-3')
-  await vitrine.button(texts.kubectl.foldOutput).click()
-  await expect(output).toBeHidden()
-})
-
-test('a confirmation folds off the graph of the visitors, and a table stays', { tag: '@rare' }, async ({
-  open,
-  page,
-}) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const { texts } = vitrine
-  const output = page.getByRole('log', { name: texts.kubectl.output })
-  await page.evaluate(async () => {
-    await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
-    await window.vitrine!.kubectl('expose deployment web --port=80')
-  })
-  // The Pods aren't ready yet. The visitors wait for them and for the rules.
-  await vitrine.narration.getByRole('button', { name: texts.narrator.visits('web') }).click()
-  await expect(vitrine.column.getByRole('button', { name: texts.visits.unfold })).toBeVisible()
-  await vitrine.pass(5)
-  await expect(page.locator('.floor-none')).toHaveText('0')
-  expect(await vitrine.kubectl('kubectl scale deployment web --replicas=4')).toContain('scaled')
-  await expect(output).toBeHidden()
-  await vitrine.kubectl('kubectl get pods')
-  await page.waitForTimeout(4_000)
-  await expect(output).toBeVisible()
-})
-
-test('one door leads to the tools for experts, and whoever opened it finds it open again', async ({
-  open,
-  page,
-}) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const tabs = page.getByRole('tablist')
-  await vitrine.toLab()
-  await expect(tabs).toHaveCount(0)
-  await vitrine.button(vitrine.texts.app.tools).click()
-  await expect(tabs.getByRole('tab')).toHaveCount(5)
-  await page.reload()
-  await expect(tabs).toBeVisible()
+  await expect(page.getByRole('combobox', { name: timeline.clockMode })).toHaveValue('real')
 })
 
 test('the newest event and what comes next are in sight, and no mark of the past stands right of the present', {
@@ -247,7 +152,7 @@ test('a deleted node is labelled, and the requests that its old rules lose are e
 
 test('the map names the fourth node, and a log explains its clock', { tag: '@rare' }, async ({ open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  await expect(vitrine.thing('kube-apiserver-1')).toContainText('control-plane-1')
+  await expect(vitrine.thing('control-plane-1')).toBeVisible()
   await vitrine.openShop()
   expect(await vitrine.kubectl('kubectl logs deployment/web')).toMatch(
     /The clock in logs started \d+\ss before/,

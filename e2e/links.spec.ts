@@ -53,7 +53,6 @@ test('a link made in a task opens the task, and shows what was done', { tag: '@r
   await page.evaluate(() => window.vitrine!.kubectl('cordon node-1'))
   const other = await openedElsewhere(vitrine, browser)
   await expect(other.getByRole('heading', { name: task })).toBeVisible()
-  await other.getByRole('button', { name: texts.kubectl.showOutput }).click()
   await expect(other.getByRole('log', { name: texts.kubectl.output })).toContainText('cordon node-1')
   await other.getByRole('button', { name: texts.app.backToLesson }).click()
   await expect(other.getByText(`✓ ${texts.lesson.done}`, { exact: true })).toBeVisible()

@@ -253,6 +253,54 @@ test('a thousand nodes run without a hitch of the page', async ({ open }) => {
   }
 })
 
+/** Milliseconds from Enter to the frame that shows the table of `kubectl get pods`. */
+const timeGetPods = async ({ page }: VitrinePage): Promise<number> => {
+  await page.locator('#terminal-line').fill('kubectl get pods')
+  return page.evaluate(async () => {
+    const newest = () => document.querySelector('.terminal-entry:last-child')
+    const started = performance.now()
+    document.querySelector<HTMLFormElement>('.terminal-prompt')?.requestSubmit()
+    const known = new Set(document.querySelectorAll('.terminal-entry'))
+    const isAnswered = (entry: Element | null): boolean =>
+      entry !== null && !known.has(entry) && entry.textContent.includes('RESTARTS')
+    while (!isAnswered(newest())) await new Promise(requestAnimationFrame)
+    return performance.now() - started
+  })
+}
+
+test('in the lab, kubectl get pods answers within 200 ms, whatever is playing', async ({ open, page }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const { kubectl, timeline } = vitrine.texts
+  await vitrine.openShop()
+  let replicas = 3
+  const scale = () =>
+    page.evaluate(
+      (count) => void window.vitrine!.shell(`kubectl scale deployment web --replicas=${count}`),
+      ++replicas,
+    )
+  const medianOf = async (begin: () => Promise<unknown>): Promise<number> => {
+    const times: number[] = []
+    for (let run = 0; run < 5; run++) {
+      await begin()
+      await page.waitForTimeout(1_000)
+      times.push(await timeGetPods(vitrine))
+    }
+    return quantile(times, 0.5)
+  }
+  const visitors = await medianOf(scale)
+  const replay = await medianOf(() => vitrine.button(kubectl.replaySlowly).last().click())
+  await vitrine.openSettings()
+  await page.getByRole('combobox', { name: timeline.clockMode }).selectOption('teaching')
+  await page.keyboard.press('Escape')
+  const slowMotion = await medianOf(scale)
+  report('median of 5', {
+    'real time with visitors, ms': visitors,
+    'a replay, ms': replay,
+    'slow motion, ms': slowMotion,
+  })
+  expect(Math.max(visitors, replay, slowMotion)).toBeLessThan(200)
+})
+
 // `EXERCISES=FOLDER npm run perf` measures somebody else's.
 test('an exercise from a folder can be read after a second, and its terminal answers after two', async ({
   page,

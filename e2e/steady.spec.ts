@@ -120,13 +120,16 @@ test('what mends stands in the order of the damage, and goes a moment after it h
   await expect(ways).toHaveText(order.slice(1))
 })
 
-test('while a command is typed time waits, and after a press on a suggestion it does not', async ({
+test('in slow motion time waits while a command is typed, and after a press on a suggestion it does not', async ({
   page,
   open,
 }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const { timeline } = vitrine.texts
   const status = page.getByRole('status')
+  await vitrine.openSettings()
+  await page.getByRole('combobox', { name: timeline.clockMode }).selectOption('teaching')
+  await page.keyboard.press('Escape')
   await vitrine.button(timeline.play).click()
   await expect(vitrine.button(timeline.pause)).toBeVisible()
   await page.keyboard.type('kubectl expose web')
@@ -243,28 +246,4 @@ test('time waits behind the link to this moment', { tag: '@rare' }, async ({ pag
   expect(await now()).toBe(shared)
   await page.keyboard.press('Escape')
   await expect.poll(now).toBeGreaterThan(shared)
-})
-
-test('a power button stays within reach while the pointer crosses a Pod', { tag: '@rare' }, async ({
-  page,
-  open,
-}) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  await page.evaluate(async () => {
-    // With a fourth machine the nodes are too narrow to show their buttons all the time.
-    await window.vitrine!.addNode()
-    await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=4')
-    await window.vitrine!.seek({ at: '80s' })
-  })
-  const machine = page.locator('.react-flow__node-machine', { hasText: 'node-2' })
-  const power = machine.locator('.power')
-  await expect(power).toHaveCSS('opacity', '0')
-  await machine.hover({ position: { x: 6, y: 60 } })
-  await expect(power).toHaveCSS('pointer-events', 'auto')
-  const { x, y } = (await power.boundingBox())!
-  const pod = (await page.locator('.pods .pod').first().boundingBox())!
-  await page.mouse.move(pod.x + 9, pod.y + 9)
-  await page.mouse.click(x + 9, y + 9)
-  await expect(vitrine.narration.getByRole('heading', { level: 2 })).toHaveText('You cut the power to node-2')
 })

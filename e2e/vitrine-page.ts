@@ -78,6 +78,11 @@ export class VitrinePage {
     return this.stage.getByRole('button', { name: new RegExp(`^${literally(name).source}(?=[,，]|$)`) })
   }
 
+  /** The power switch of a machine. */
+  switchOf(host: string): Locator {
+    return this.stage.getByRole('switch', { name: this.texts.architecture.power(host), exact: true })
+  }
+
   /** Clicks a thing on its name, because other things inside it react to clicks themselves. */
   async clickThing(name: string, button: 'left' | 'right' = 'left'): Promise<void> {
     await this.thing(name).locator('strong, b, .member-name').first().click({ button })
@@ -148,12 +153,9 @@ export class VitrinePage {
   /** Opens the lab with the header's button, unless it is already open. */
   async toLab(): Promise<void> {
     await expect(this.stage).toBeVisible()
-    const tools = this.button(this.texts.app.tools)
-    if (await tools.isVisible()) return
-    // The buttons beside the timeline are loaded later.
     const toLab = this.button(this.texts.app.lab)
     if (await toLab.isVisible()) await toLab.click()
-    await expect(tools).toBeVisible()
+    await expect(this.page.getByRole('button', { name: this.texts.timeline.settings })).toBeVisible()
   }
 
   get timeline(): Locator {
@@ -188,8 +190,6 @@ export class VitrinePage {
   /** Opens one of the tools for experts. */
   async openTab(name: string): Promise<void> {
     await this.toLab()
-    const tools = this.button(this.texts.app.tools)
-    if ((await tools.getAttribute('aria-expanded')) === 'false') await tools.click()
     await this.tab(name).click()
     await expect(this.tab(name)).toHaveAttribute('aria-selected', 'true')
   }

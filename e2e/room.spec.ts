@@ -1,0 +1,123 @@
+// The lab left of the column: the picture, the time bar, and the dock with the terminal and the tools.
+
+import type { Locator } from '@playwright/test'
+import { overlap } from '../src/ui/stage/places/geometry.ts'
+import type { VitrinePage } from './vitrine-page.ts'
+import { expect, hiddenNames, test, unreadable } from './vitrine-page.ts'
+
+const CREATE = 'kubectl create deployment web --image=nginx:1.29 --replicas=3'
+
+test.use({ viewport: { width: 1366, height: 768 } })
+
+const boxOf = async (part: Locator) => (await part.boundingBox())!
+
+const partsOf = ({ page, stage, texts }: VitrinePage) => ({
+  picture: stage,
+  timeBar: page.getByRole('region', { name: texts.timeline.controls }),
+  terminal: page.getByRole('region', { name: texts.kubectl.title }),
+  tool: page.getByRole('tabpanel'),
+})
+
+async function expectApart(...parts: readonly Locator[]): Promise<void> {
+  const boxes = await Promise.all(parts.map(boxOf))
+  const pairs = boxes.flatMap((one, index) => boxes.slice(index + 1).map((other) => [one, other] as const))
+  expect(pairs.filter(([one, other]) => overlap(one, other))).toEqual([])
+}
+
+test('picture, time bar, terminal and tool share the room, and none covers another', async ({
+  open,
+  page,
+}) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const { texts } = vitrine
+  const { picture, timeBar, terminal, tool } = partsOf(vitrine)
+  await vitrine.openShop()
+  await vitrine.kubectl('kubectl get pods -A')
+  expect(await boxOf(picture)).toMatchObject({ width: 954, height: 440 })
+  await expectApart(picture, timeBar, terminal)
+  expect(await hiddenNames(vitrine)).toEqual([])
+
+  await vitrine.openTab(texts.events.title)
+  const before = { picture: await boxOf(picture), tool: await boxOf(tool) }
+  await page.getByRole('separator', { name: texts.app.resizeDock }).press('ArrowDown')
+  const divider = await boxOf(page.getByRole('separator', { name: texts.app.resizeTool }))
+  await page.mouse.move(divider.x + 4, divider.y + 80)
+  await page.mouse.down()
+  await page.mouse.move(divider.x - 96, divider.y + 80)
+  await page.mouse.up()
+  expect((await boxOf(picture)).height).toBe(before.picture.height + 24)
+  expect((await boxOf(tool)).width).toBeGreaterThan(before.tool.width + 90)
+  await expectApart(picture, timeBar, terminal, tool)
+  await vitrine.settled()
+  expect([...(await hiddenNames(vitrine)), ...(await unreadable(vitrine))]).toEqual([])
+
+  await page.reload()
+  await expect(tool).toBeVisible()
+  await vitrine.button(texts.app.closeTool).click()
+  await expect(tool).toHaveCount(0)
+})
+
+test('a command runs in real time, and "Replay slowly" shows its steps without a branch', async ({
+  open,
+  page,
+}) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const { texts } = vitrine
+  const ready = async () =>
+    (await vitrine.state()).pods.filter((pod) => pod.namespace === 'default' && pod.ready)
+  await vitrine.kubectl(CREATE)
+  await expect.poll(ready, { timeout: 30_000 }).toHaveLength(3)
+
+  const replay = async (): Promise<void> => {
+    await vitrine.button(texts.kubectl.replaySlowly).click()
+    await expect(vitrine.figure.locator('.figure-ticket').first()).toBeVisible()
+    expect(await ready()).toEqual([])
+  }
+  await replay()
+  await page.keyboard.press('Enter')
+  await expect(vitrine.map).toBeVisible()
+  expect(await ready()).toHaveLength(3)
+
+  await replay()
+  expect(await vitrine.kubectl('kubectl get deployment web')).toContain('3/3')
+  await expect(vitrine.map).toBeVisible()
+  await vitrine.openSettings()
+  await expect(page.getByRole('combobox', { name: texts.timeline.clockMode })).toHaveValue('real')
+  await expect(vitrine.branches).toHaveCount(0)
+})
+
+test('the time bar counts the requests, and the Map has no chart', async ({ open, page }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const { timeBar } = partsOf(vitrine)
+  await vitrine.openShop()
+  await vitrine.pass(10)
+  await expect(timeBar).toContainText(/[1-9]\d served0 lost/)
+  await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
+  await vitrine.pass(30)
+  await expect(timeBar).toContainText(/[1-9]\d lost/)
+  await expect(timeBar).toContainText('node-1 off')
+  await expect(page.locator('.floor')).toHaveCount(0)
+})
+
+test('each machine has a switch, and a root cause has its pin in both views', async ({ open, page }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const { texts } = vitrine
+  await vitrine.openShop()
+  await expect(vitrine.map.getByRole('switch')).toHaveCount(7)
+  for (const host of ['node-1', 'etcd-1', 'etcd-2']) await vitrine.switchOf(host).click()
+  await expect(vitrine.map).toContainText(texts.stage.noQuorum(1, 3))
+  await vitrine.pass(30)
+  await expect(vitrine.thing('kube-scheduler-1')).toContainText(texts.stage.lostLease)
+  await expect(vitrine.thing('node-1').locator('.pin')).toHaveText(/^\d$/)
+  await expect(vitrine.map.locator('.lab-etcd .pin')).toHaveText(/^\d$/)
+  await vitrine.button(texts.app.views.architecture).click()
+  await expect(page.locator('.figure-machine[data-dark="true"] .pin')).toHaveCount(1)
+})
+
+test('a mistyped command gets its hint below the line', async ({ open, page }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  await vitrine.kubectl('kubectl get pdos')
+  const output = page.getByRole('log', { name: vitrine.texts.kubectl.output })
+  await output.getByRole('button', { name: /kubectl get pods/ }).click()
+  await expect(output).toContainText('No resources found')
+})
