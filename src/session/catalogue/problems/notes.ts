@@ -1,0 +1,45 @@
+// Timers and defaults that stand beside the causes of a problem. They are nothing to fix.
+import { text } from '../../../projections/phrases/phrase.ts'
+import type { ProblemNote } from '../../diagnosis/problem-view.ts'
+
+export const notes = {
+  stillReady: (node: string): ProblemNote => ({
+    kind: 'still-ready',
+    look: 'timer',
+    text: text(`${node} still counts as Ready`, `${node} 暂时还算 Ready`),
+    why: text(
+      'A node is marked NotReady after 50 seconds without a heartbeat. Until then its Pods stay in the endpoints.',
+      '50 秒没有心跳，节点才标为 NotReady。在那之前，上面的 Pod 还留在端点里。',
+    ),
+  }),
+  evictionPending: (): ProblemNote => ({
+    kind: 'eviction-pending',
+    look: 'timer',
+    text: text('eviction waits 5 minutes', '等 5 分钟才驱逐'),
+    why: text(
+      'By default a Pod tolerates a silent node for 300 seconds, in case the node comes back.',
+      'Pod 默认容忍节点失联 300 秒，万一节点还会回来。',
+    ),
+  }),
+  controlPlaneTaint: (node: string): ProblemNote => ({
+    kind: 'control-plane-taint',
+    look: 'default',
+    text: text(`${node} is tainted by default`, `${node} 默认带有污点`),
+    why: text(
+      'A taint keeps ordinary Pods away from the control plane.',
+      '控制平面节点带有污点，普通 Pod 不会调度上去。',
+    ),
+  }),
+  oldPodsServe: (count: number): ProblemNote => ({
+    kind: 'old-pods-serve',
+    look: 'good',
+    text: text(
+      `${count} old ${count === 1 ? 'Pod still serves' : 'Pods still serve'}`,
+      `${count} 个旧 Pod 照常服务`,
+    ),
+    why: text(
+      '`maxUnavailable` limits how many Pods may be missing during an update.',
+      '`maxUnavailable` 限制了更新期间最多能少几个 Pod。',
+    ),
+  }),
+}

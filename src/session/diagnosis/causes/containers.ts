@@ -1,0 +1,276 @@
+// Why the containers of a Pod don't start, keep ending, or don't get ready. It reads their statuses and the kubelet's events.
+import type { ConfigMap, Container, ContainerStatus, Event, Pod, PodSpec } from '../../../sim/api/objects.ts'
+import { askRegistry, imageProfile, missingVariable, nearestImage } from '../../../sim/workloads/index.ts'
+import { fixes } from '../../catalogue/problems/fixes.ts'
+import type { Cluster } from '../cluster.ts'
+import { briefly, isReady, SECOND } from '../cluster.ts'
+import type { Findings } from '../finding.ts'
+import { effect, firstOf, root } from '../finding.ts'
+import { objectSubject, subjectOf } from '../subject.ts'
+import { whyDependenciesFail } from './dependencies.ts'
+import { faultsOn } from './faults.ts'
+import { whyNoPodNetwork } from './nodes.ts'
+import { containerNamed, inTemplate, isEditable } from './revisions.ts'
+
+/** A container that has ended twice counts as cured when it has run for this long, or twice as long as its last run. */
+const CURED_MICROS = 30 * SECOND
+/** After a longer run, an end is no part of a loop. */
+const LONG_RUN_MICROS = 120 * SECOND
+/** A starting program may fail probes so often, and for so long. */
+const STARTING = { failures: 3, micros: 15 * SECOND }
+
+/** One end of a container is an accident. From the second one on it is a pattern. */
+function keepsEnding(cluster: Cluster, { state, lastState, restartCount }: ContainerStatus): boolean {
+  const end = state?.terminated ?? lastState?.terminated
+  if (end === undefined || end.reason === 'Unknown') return false
+  if (state?.running === undefined)
+    return restartCount > 0 && (state?.waiting?.reason === 'CrashLoopBackOff' || end.exitCode !== 0)
+  const lastRun = cluster.since(end.startedAt) - cluster.since(end.finishedAt)
+  return (
+    restartCount > 1 &&
+    lastRun < LONG_RUN_MICROS &&
+    cluster.since(state.running.startedAt) < Math.max(CURED_MICROS, 2 * lastRun)
+  )
+}
+
+export const isUnstable = (cluster: Cluster, { status }: Pod): boolean =>
+  status.containerStatuses?.some((one) => one.restartCount > 1 && keepsEnding(cluster, one)) === true
+
+/** All that decides what a container does. The mount of the token has a random name. */
+const behaviourOf =
+  (name: string) =>
+  (spec: PodSpec): unknown => {
+    const {
+      volumeMounts = [],
+      image,
+      command,
+      args,
+      env,
+      envFrom,
+      securityContext,
+    } = containerNamed(spec, name) ?? {}
+    const mounts = volumeMounts.filter((mount) => !mount.name.startsWith('kube-api-access'))
+    return [image, command, args, env, envFrom, securityContext, mounts, spec.securityContext]
+  }
+
+export const servingAspect = (pod: Pod) => (spec: PodSpec) =>
+  pod.spec.containers.map(({ name }) => behaviourOf(name)(spec))
+
+export function whyContainersFail(cluster: Cluster, pod: Pod): Findings {
+  const subject = subjectOf(pod)
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status
+  const each = [...initContainerStatuses, ...containerStatuses].flatMap((status): Findings => {
+    const container = containerNamed(pod.spec, status.name)
+    if (container === undefined) return []
+    const { reason = '', message = '' } = status.state?.waiting ?? {}
+    if (/Image/.test(reason))
+      return effect('pod-no-image', subject, {}, whyNoImage(cluster, pod, container, message))
+    if (/Error$/.test(reason))
+      return effect('pod-cannot-start', subject, {}, whyRefused(cluster, pod, container.name, message))
+    if (keepsEnding(cluster, status)) return whyEnds(cluster, pod, container, status)
+    return status.state?.running === undefined || status.ready
+      ? []
+      : whyUnready(cluster, pod, container, status)
+  })
+  return firstOf(
+    () => each,
+    () => effect('pod-cannot-start', subject, {}, whyNoSandbox(cluster, pod)),
+  )
+}
+
+/** True if the kubelet's complaint is newer than the last repair. After an older one it only waits for its next attempt. */
+const isCurrent = (cluster: Cluster, event: Event | undefined): boolean =>
+  event !== undefined && cluster.since(event.lastTimestamp) < cluster.quietFor()
+
+function whyNoImage(cluster: Cluster, pod: Pod, { name, image = '' }: Container, message: string): Findings {
+  const node = pod.spec.nodeName ?? ''
+  const failure = cluster.warning(
+    pod,
+    (event) => event.message?.startsWith(`Failed to pull image "${image}"`) === true,
+  )
+  const said = failure?.message ?? message
+  // After a Pod has got another image, its kubelet repeats the failure of the earlier one for a moment.
+  if (/image "/.test(said) && !said.includes(image.replace(/^.*\//, ''))) return []
+  const exists = askRegistry(image) === 'found' && !/\.invalid\b/.test(image)
+  const cut = faultsOn(cluster, ['image-pull-failing'], node)
+  if (exists && (/dial tcp|i\/o timeout/.test(said) || cut.length > 0))
+    return firstOf(
+      () => cut,
+      () =>
+        isCurrent(cluster, failure) ? [root('registry-unreachable', node, { message: briefly(said) })] : [],
+    )
+  const meant = exists ? null : nearestImage(image)
+  const aspect = (spec: PodSpec) => containerNamed(spec, name)?.image
+  const missing = inTemplate(cluster, pod, aspect, ['image-missing', { image, meant }], (workload, back) => {
+    const canChange = meant !== null && (isEditable(workload) || workload.kind === 'Pod')
+    return [back ?? (canChange ? fixes.setImage(subjectOf(workload), name, meant) : undefined)]
+  })
+  return [...missing, ...cut]
+}
+
+const KINDS: Readonly<Record<string, string>> = { configmap: 'ConfigMap', secret: 'Secret' }
+
+/** The kubelet has refused to create a container or a mount. */
+function whyRefused(cluster: Cluster, pod: Pod, container: string, message: string): Findings {
+  const { namespace } = pod.metadata
+  const pins = [subjectOf(pod)]
+  const [, resource = '', name = ''] = /(configmap|secret) "([^"]+)" not found/.exec(message) ?? []
+  const kind = KINDS[resource]
+  if (kind !== undefined)
+    return cluster.get(kind, namespace, name) === undefined
+      ? [root('object-missing', objectSubject(kind, namespace, name), {}, { pins })]
+      : []
+  const [, key, holder = '', holderName = ''] =
+    /couldn't find key (\S+) in (\w+) [^/]+\/(\S+)/.exec(message) ?? []
+  if (key === undefined)
+    return inTemplate(cluster, pod, behaviourOf(container), [
+      'cannot-start',
+      { message: briefly(message.replace(/ \(pod: .*/, '')) },
+    ])
+  const { data = {} } = cluster.get<ConfigMap>(holder, namespace, holderName) ?? {}
+  return Object.hasOwn(data, key)
+    ? []
+    : [root('key-missing', objectSubject(holder, namespace, holderName), { key }, { pins })]
+}
+
+function whyNoSandbox(cluster: Cluster, pod: Pod): Findings {
+  if (cluster.view.stage.pods.get(pod.metadata.uid)?.sandbox === 'networked') return []
+  const mount = cluster.warning(pod, ({ reason }) => reason === 'FailedMount')?.message ?? ''
+  const sandbox = cluster.warning(pod, ({ reason }) => reason === 'FailedCreatePodSandBox')
+  const isMissing = /not found|non-existent|check failed/.test(mount)
+  return [
+    ...(isMissing ? whyRefused(cluster, pod, pod.spec.containers[0]?.name ?? '', mount) : []),
+    ...(sandbox !== undefined && isCurrent(cluster, sandbox) ? whySandboxFails(cluster, pod, sandbox) : []),
+  ]
+}
+
+function whySandboxFails(cluster: Cluster, pod: Pod, { message = '' }: Event): Findings {
+  const { nodeName = '', runtimeClassName } = pod.spec
+  if (/network|cni/i.test(message))
+    return firstOf(
+      () => whyNoPodNetwork(cluster, nodeName),
+      () => [root('no-network-plugin', nodeName, {})],
+    )
+  return runtimeClassName === undefined
+    ? []
+    : inTemplate(cluster, pod, (spec) => spec.runtimeClassName, [
+        'cannot-start',
+        { message: briefly(message) },
+      ])
+}
+
+/** Events are rate-limited, so a probe that has failed more often than this may have no recent one. */
+const MANY_FAILURES = 10
+
+function whyEnds(
+  cluster: Cluster,
+  pod: Pod,
+  container: Container,
+  { state, lastState }: ContainerStatus,
+): Findings {
+  const { name, image = '', resources } = container
+  const { reason, exitCode = 0, message, startedAt } = state?.terminated ?? lastState?.terminated ?? {}
+  const crashes = (causes: Findings) => effect('pod-crashes', subjectOf(pod), {}, causes)
+  const aspect = behaviourOf(name)
+  if (reason === 'OOMKilled') {
+    const limit = resources?.limits?.memory === undefined ? null : String(resources.limits.memory)
+    return crashes(
+      inTemplate(cluster, pod, (spec) => [aspect(spec), containerNamed(spec, name)?.resources?.limits], [
+        'out-of-memory',
+        { limit },
+      ]),
+    )
+  }
+  if (reason === 'StartError')
+    return crashes(inTemplate(cluster, pod, aspect, ['cannot-start', { message: briefly(message) }]))
+  for (const probe of ['liveness', 'startup'] as const) {
+    const failure = probeFailure(cluster, pod, probe)
+    if (
+      failure !== undefined &&
+      ((failure.count ?? 1) > MANY_FAILURES ||
+        cluster.since(failure.lastTimestamp) <= cluster.since(startedAt))
+    )
+      return effect('pod-killed', subjectOf(pod), {}, whyProbeFails(cluster, pod, name, probe, failure))
+  }
+  const variable = missingVariable(container)
+  if (variable !== null)
+    return crashes(
+      inTemplate(cluster, pod, aspect, ['needs-variable', { variable }], (workload) => [
+        isEditable(workload) ? fixes.setVariable(subjectOf(workload), variable) : undefined,
+      ]),
+    )
+  if (exitCode !== 0)
+    return crashes(
+      firstOf(
+        () => whyDependenciesFail(cluster, pod),
+        () => inTemplate(cluster, pod, aspect, ['program-fails', { code: exitCode }]),
+      ),
+    )
+  const isShell =
+    container.command === undefined && container.args === undefined && imageProfile(image).role === 'shell'
+  return crashes(
+    inTemplate(cluster, pod, aspect, ['program-finishes', {}], (workload, back) => [
+      back ?? (isShell && isEditable(workload) ? fixes.keepRunning(subjectOf(workload), name) : undefined),
+    ]),
+  )
+}
+
+type ProbeKind = 'readiness' | 'liveness' | 'startup'
+
+const probeFailure = (cluster: Cluster, pod: Pod, probe: ProbeKind): Event | undefined =>
+  cluster.warning(
+    pod,
+    ({ reason, message = '' }) => reason === 'Unhealthy' && message.toLowerCase().startsWith(probe),
+  )
+
+const injectedInto = (cluster: Cluster, { metadata }: Pod): Findings =>
+  faultsOn(cluster, ['probe-failing'], `${metadata.namespace}/${metadata.name}`)
+
+function whyProbeFails(cluster: Cluster, pod: Pod, name: string, probe: ProbeKind, failure: Event): Findings {
+  // The Pod's address would keep equal roots apart.
+  const message = briefly(
+    (failure.message ?? '')
+      .replace(/^\w+ probe \w+: ?(?:Get "[^"]*": )?/, '')
+      .replace(/dial tcp [\d.]+:(\d+): connect/, 'port $1'),
+  )
+  const aspect = (spec: PodSpec) => [containerNamed(spec, name)?.[`${probe}Probe`], behaviourOf(name)(spec)]
+  const isOwn =
+    isCurrent(cluster, failure) || ((failure.count ?? 1) > MANY_FAILURES && cluster.quietFor() > CURED_MICROS)
+  return firstOf(
+    () => injectedInto(cluster, pod),
+    () => whyDependenciesFail(cluster, pod),
+    () => (isOwn ? inTemplate(cluster, pod, aspect, ['probe-fails', { probe, message }]) : []),
+  )
+}
+
+function whyUnready(
+  cluster: Cluster,
+  pod: Pod,
+  container: Container,
+  { state, started }: ContainerStatus,
+): Findings {
+  const subject = subjectOf(pod)
+  const { annotations = {} } = pod.metadata
+  const ran =
+    cluster.since(state?.running?.startedAt) -
+    (Number(annotations['vitrine.sim/start-seconds']) || 0) * SECOND
+  const unready = (causes: Findings) => effect('pod-not-ready', subject, {}, causes)
+  // An init container often waits for a Service.
+  if (pod.spec.initContainers?.includes(container) === true)
+    return ran < STARTING.micros
+      ? []
+      : effect('pod-cannot-start', subject, {}, whyDependenciesFail(cluster, pod))
+  // While a startup probe has attempts left, the program is only starting.
+  if (isReady(pod) || (started === false && container.startupProbe !== undefined))
+    return unready(injectedInto(cluster, pod))
+  if (annotations['vitrine.sim/ready'] === 'false')
+    return unready(inTemplate(cluster, pod, () => null, ['probe-fails', { probe: 'readiness', message: '' }]))
+  const failure = probeFailure(cluster, pod, 'readiness')
+  const isStarting =
+    failure === undefined || (failure.count ?? 1) < STARTING.failures || ran < STARTING.micros
+  return unready(
+    isStarting
+      ? injectedInto(cluster, pod)
+      : whyProbeFails(cluster, pod, container.name, 'readiness', failure),
+  )
+}

@@ -1,0 +1,50 @@
+// The NetworkPolicies that forbid a connection. The verdict is the simulation's own.
+import type { Pod, ServicePort } from '../../../sim/api/objects.ts'
+import type { NetworkPolicy } from '../../../sim/apiserver/kinds/index.ts'
+import type { Party } from '../../../sim/node/network/policy-rules.ts'
+import { isAllowed } from '../../../sim/node/network/policy-rules.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Findings } from '../finding.ts'
+import { root } from '../finding.ts'
+import { subjectOf } from '../subject.ts'
+
+/** The port of a Pod to which a Service's port leads. Undefined: the Pod has no port of that name. */
+export function targetPortOf({ port, targetPort = port }: ServicePort, { spec }: Pod): number | undefined {
+  if (typeof targetPort === 'number') return targetPort
+  return spec.containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === targetPort)
+    ?.containerPort
+}
+
+export function whyDenied(
+  cluster: Cluster,
+  client: Pick<Party, 'address' | 'pod'>,
+  server: Pod,
+  port: ServicePort,
+): Findings {
+  const policies = cluster.all<NetworkPolicy>('NetworkPolicy')
+  if (policies.length === 0) return []
+  const party = ({ address, pod }: Pick<Party, 'address' | 'pod'>): Party => ({
+    address,
+    pod: pod?.spec.hostNetwork === true ? null : pod,
+    namespaceLabels: cluster.get('Namespace', '', pod?.metadata.namespace ?? '')?.metadata.labels,
+  })
+  const to = party({ address: server.status.podIP ?? '', pod: server })
+  const connection = {
+    from: party(client),
+    to,
+    port: targetPortOf(port, server) ?? 0,
+    protocol: port.protocol ?? 'TCP',
+  }
+  return (['Egress', 'Ingress'] as const).flatMap((direction) => {
+    const oneWay = policies
+      .filter(({ spec }) => (spec.policyTypes ?? ['Ingress']).includes(direction))
+      .map((policy) => ({ ...policy, spec: { ...policy.spec, policyTypes: [direction] } }))
+    if (isAllowed(oneWay, connection)) return []
+    const pins = [subjectOf(direction === 'Egress' ? (client.pod ?? server) : server)]
+    return oneWay.flatMap((policy) =>
+      isAllowed([policy], connection)
+        ? []
+        : [root('policy-denies', subjectOf(policy), { direction }, { pins })],
+    )
+  })
+}

@@ -1,0 +1,172 @@
+// Why a Service can't serve, as far as the records show it: its selector, its ports, and its Pods.
+import { SERVICE_NAME_LABEL } from '../../../sim/api/labels.ts'
+import type {
+  Container,
+  Endpoint,
+  EndpointSlice,
+  Labels,
+  Pod,
+  PodSpec,
+  Service,
+  ServicePort,
+} from '../../../sim/api/objects.ts'
+import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
+import { fixes } from '../../catalogue/problems/fixes.ts'
+import type { Cluster } from '../cluster.ts'
+import { hasEnded, isLeaving, labelsText, SECOND } from '../cluster.ts'
+import type { Findings } from '../finding.ts'
+import { effect, firstOf, root } from '../finding.ts'
+import { subjectOf } from '../subject.ts'
+import { whyControllersCannot } from './control-plane.ts'
+import { mountedConfigMaps } from './dependencies.ts'
+import { whyPodFails, works } from './pods.ts'
+import { targetPortOf } from './policies.ts'
+import { rollBack } from './revisions.ts'
+import type { Workload } from './workloads.ts'
+import { allWorkloads, whyWorkloadFails } from './workloads.ts'
+
+const matches = ({ spec: { selector } }: Service, labels: Labels = {}): boolean =>
+  selector !== undefined && Object.entries(selector).every(([key, value]) => labels[key] === value)
+
+export const selects = (service: Service, { metadata }: Pod): boolean =>
+  metadata.namespace === service.metadata.namespace && matches(service, metadata.labels)
+
+/** The Pods with the Service's labels, ready or not. */
+export function selectedBy(cluster: Cluster, service: Service): readonly Pod[] {
+  const [label] = Object.entries(service.spec.selector ?? {})
+  return label === undefined
+    ? []
+    : cluster
+        .podsLabelled(...label)
+        .filter((pod) => selects(service, pod) && !hasEnded(pod) && !isLeaving(pod))
+}
+
+/** The ready endpoints of a Service. */
+export const endpointsOf = (cluster: Cluster, { metadata }: Service): readonly Endpoint[] =>
+  cluster
+    .inNamespace<EndpointSlice>('EndpointSlice', metadata.namespace)
+    .filter((slice) => slice.metadata.labels?.[SERVICE_NAME_LABEL] === metadata.name)
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .filter(({ conditions }) => conditions?.ready !== false)
+
+/** Empty: some Pod can serve, or soon will. */
+export function whyServiceFails(cluster: Cluster, service: Service): Findings {
+  const subject = subjectOf(service)
+  if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return []
+  return cluster.once(subject, () => {
+    const pods = selectedBy(cluster, service)
+    // Clients of a headless Service choose the port themselves.
+    const ports =
+      service.spec.clusterIP === 'None'
+        ? []
+        : (service.spec.ports ?? []).map((port) => whyWrongPort(cluster, service, port, pods))
+    const wrongPort = ports.some((causes) => causes.length === 0) ? [] : ports.flat()
+    const hasEndpoints = endpointsOf(cluster, service).length > 0
+    if (pods.some((pod) => works(cluster, pod)))
+      return firstOf(
+        () => wrongPort,
+        () =>
+          hasEndpoints ? [] : effect('no-endpoints', subject, {}, whyControllersCannot(cluster, 'endpoints')),
+      )
+    const causes = whyNoPodServes(cluster, service, pods)
+    return [...(hasEndpoints ? causes : effect('no-endpoints', subject, {}, causes)), ...wrongPort]
+  })
+}
+
+/** A Service is often created a moment before its Pods. */
+const NEW_MICROS = 2 * SECOND
+
+const labelsOf = ({ spec }: Workload): Labels => spec.template?.metadata?.labels ?? {}
+
+function whyNoPodServes(cluster: Cluster, service: Service, pods: readonly Pod[]): Findings {
+  const { namespace, name, creationTimestamp } = service.metadata
+  const neighbours = allWorkloads(cluster).filter(({ metadata }) => metadata.namespace === namespace)
+  const workloads = neighbours.filter((one) => matches(service, labelsOf(one)))
+  if (workloads.length > 0 || pods.length > 0)
+    return [
+      ...workloads.flatMap((workload) => whyNoPods(cluster, workload)),
+      ...pods.flatMap((pod) => whyPodFails(cluster, pod)),
+    ]
+  if (cluster.since(creationTimestamp) < NEW_MICROS) return []
+  const sharesLabel = (one: Workload) =>
+    Object.entries(labelsOf(one)).some(([key, value]) => service.spec.selector?.[key] === value)
+  const meant = neighbours.find(({ metadata }) => metadata.name === name) ?? neighbours.find(sharesLabel)
+  const near = meant === undefined ? null : labelsText(labelsOf(meant))
+  const fix = near === null ? undefined : fixes.setSelector(subjectOf(service), near)
+  return [
+    root(
+      'selector-matches-nothing',
+      subjectOf(service),
+      { selector: labelsText(service.spec.selector), near },
+      { fixes: [fix] },
+    ),
+  ]
+}
+
+function whyNoPods(cluster: Cluster, workload: Workload): Findings {
+  if (workload.spec.replicas !== 0) return whyWorkloadFails(cluster, workload)
+  const subject = subjectOf(workload)
+  return [root('scaled-to-zero', subject, {}, { fixes: [fixes.scale(subject, 1)] })]
+}
+
+/** The ports of a container, and the ConfigMap that sets them. Undefined: only the running program knows. */
+function listeningOf(cluster: Cluster, pod: Pod, container: Container) {
+  const { ports, isProgram } = containerBehaviour(container, pod.metadata.annotations)
+  if (isProgram || ports === undefined) return undefined
+  if (!(container.volumeMounts ?? []).some(({ mountPath }) => /^\/etc\/|\/conf/.test(mountPath)))
+    return { ports, setBy: undefined }
+  for (const setBy of mountedConfigMaps(cluster, pod)) {
+    const set = Object.values(setBy.data ?? {}).flatMap((file) =>
+      [...file.matchAll(/\blisten +(?:\[::\]:)?(\d+)[ ;\n]/gi)].map(([, port]) => Number(port)),
+    )
+    if (set.length > 0) return { ports: set, setBy }
+  }
+  return undefined
+}
+
+const usualPorts = ({ containers }: PodSpec) =>
+  containers.map(({ image = '' }) => containerBehaviour({ image }, undefined).ports)
+
+/**
+ * Why none of these Pods can answer on a port of the Service.
+ * @param isRefused true if a request was refused there. Only then do settings count, because a program may not have read them yet
+ */
+export function whyWrongPort(
+  cluster: Cluster,
+  service: Service,
+  port: ServicePort,
+  pods: readonly Pod[],
+  isRefused = false,
+): Findings {
+  const [pod] = pods
+  if (pod === undefined) return []
+  const subject = subjectOf(service)
+  const listening = pod.spec.containers.map((container) => listeningOf(cluster, pod, container))
+  const [open] = listening.flatMap((one) => one?.ports ?? [])
+  const sent = targetPortOf(port, pod)
+  const fix = open === undefined ? undefined : fixes.setTargetPort(subject, port.port, open)
+  if (sent === undefined)
+    return pods.some((one) => targetPortOf(port, one) !== undefined)
+      ? []
+      : [root('port-name-unknown', subject, { port: String(port.targetPort) }, { fixes: [fix] })]
+  const isAlike = pods.every(({ spec }) => spec.containers[0]?.image === pod.spec.containers[0]?.image)
+  if (
+    open === undefined ||
+    !isAlike ||
+    listening.some((one) => one === undefined || one.ports.includes(sent))
+  )
+    return []
+  const setBy = listening.find((one) => one?.setBy !== undefined)?.setBy
+  if (setBy !== undefined)
+    return isRefused
+      ? [root('port-moved', subjectOf(setBy), { sent, open }, { fixes: [fix], pins: [subject] })]
+      : []
+  return [
+    root(
+      'wrong-target-port',
+      subject,
+      { sent, open },
+      { fixes: [fix, rollBack(cluster, cluster.workloadOf(pod), usualPorts)] },
+    ),
+  ]
+}

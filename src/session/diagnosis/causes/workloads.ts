@@ -1,0 +1,187 @@
+// Why a workload has fewer working Pods than it asks for: Pods that fail, and Pods that are never created or never go.
+import type { KubeObject, Pod, PodTemplateSpec, Service } from '../../../sim/api/objects.ts'
+import { fixes } from '../../catalogue/problems/fixes.ts'
+import type { Cluster } from '../cluster.ts'
+import { briefly, conditionOf, controllerOf, isLeaving, SECOND } from '../cluster.ts'
+import type { Findings } from '../finding.ts'
+import { effect, firstOf, root } from '../finding.ts'
+import { namespaceFlag, objectSubject, subjectOf } from '../subject.ts'
+import { leaderOf, whyControllersCannot, whyLate } from './control-plane.ts'
+import { kubeletOf, whyNodeBlocked } from './nodes.ts'
+import { whyPodFails, works } from './pods.ts'
+import { whyServiceFails } from './services.ts'
+
+export interface Workload extends KubeObject {
+  readonly spec: {
+    readonly replicas?: number
+    readonly paused?: boolean
+    readonly suspend?: boolean
+    readonly template?: PodTemplateSpec
+  }
+  readonly status?: {
+    readonly observedGeneration?: number
+    readonly desiredNumberScheduled?: number
+    readonly updatedReplicas?: number
+    readonly replicas?: number
+  }
+}
+
+const KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController']
+
+/** The workloads that keep Pods running, without those that another one manages. */
+export const allWorkloads = (cluster: Cluster): readonly Workload[] =>
+  KINDS.flatMap((kind) => cluster.all<Workload>(kind)).filter(
+    (one) => controllerOf(one)?.kind !== 'Deployment' && !isLeaving(one),
+  )
+
+export const wantedBy = ({ kind, spec, status }: Workload): number =>
+  kind === 'DaemonSet' ? (status?.desiredNumberScheduled ?? 0) : (spec.replicas ?? 1)
+
+/** True if its controller hasn't seen the newest change. */
+export const isUnseen = ({ metadata, status }: Workload): boolean =>
+  (status?.observedGeneration ?? 0) < (metadata.generation ?? 0)
+
+export function whyWorkloadFails(cluster: Cluster, workload: Workload): Findings {
+  const subject = subjectOf(workload)
+  return cluster.once(subject, () => {
+    const pods = cluster.podsOf(workload)
+    const staying = pods.filter((pod) => !isLeaving(pod))
+    const failing = staying.flatMap((pod) => whyPodFails(cluster, pod))
+    const isShort = staying.length < wantedBy(workload)
+    if (!isShort && !isUnseen(workload) && conditionOf(workload, 'ReplicaFailure') === undefined)
+      return failing
+    const isPaused = isShort && workload.spec.paused === true && pods.length === 0
+    // A StatefulSet creates a Pod only when the one before it is ready. The strategy Recreate waits for all old Pods to go.
+    const isInTurn = pods.some((pod) => !works(cluster, pod)) && !isUnseen(workload)
+    return firstOf(
+      () => [
+        ...failing,
+        ...whyNotCreated(cluster, workload),
+        ...(isShort ? pods.flatMap((pod) => whyNotGone(cluster, pod)) : []),
+        ...(isPaused ? [root('paused', subject, {}, { fixes: [fixes.resume(subject)] })] : []),
+      ],
+      () =>
+        isInTurn
+          ? []
+          : whyLate(cluster, leaderOf(cluster, 'kube-controller-manager'), cluster.unchangedFor(workload)),
+    )
+  })
+}
+
+/** Why the controller of a workload or a Job doesn't create its Pods. */
+export function whyNotCreated(cluster: Cluster, workload: KubeObject): Findings {
+  const isShort = (set: Workload): boolean =>
+    cluster.podsOf(set).filter((pod) => !isLeaving(pod)).length < wantedBy(set)
+  const owners =
+    workload.kind === 'Deployment'
+      ? cluster.ownedBy<Workload>(workload, 'ReplicaSet').filter(isShort)
+      : [workload]
+  const refused = owners.flatMap((owner) => {
+    const event = cluster.warning(owner, ({ reason }) => reason === 'FailedCreate')
+    const isOutdated = cluster
+      .podsOf(owner)
+      .some(({ metadata }) => cluster.since(metadata.creationTimestamp) < cluster.since(event?.lastTimestamp))
+    const message = (isOutdated ? undefined : event?.message) ?? conditionOf(owner, 'ReplicaFailure')?.message
+    return message === undefined ? [] : whyAdmissionRefuses(cluster, workload, message)
+  })
+  return [
+    ...effect('pods-refused', subjectOf(workload), {}, refused),
+    ...whyControllersCannot(cluster, 'pods'),
+  ]
+}
+
+interface WebhookConfiguration extends KubeObject {
+  readonly webhooks?: readonly {
+    readonly name: string
+    readonly clientConfig: { readonly service?: { readonly namespace: string; readonly name: string } }
+  }[]
+}
+
+/** Finds the object behind a refusal. If that object is gone or has come since, the controller only has to try again. */
+function whyAdmissionRefuses(cluster: Cluster, workload: KubeObject, said: string): Findings {
+  const { namespace } = workload.metadata
+  const pins = [subjectOf(workload)]
+  // The Pod's generated name would keep equal roots apart.
+  const message = briefly(
+    said
+      .replace(/^.*? is (?:forbidden|invalid): /, '')
+      .replace(/^(?:exceeded|failed) quota: [^,:]+[,:] /, ''),
+  )
+  const refuses = (object: KubeObject | undefined): Findings =>
+    object === undefined ? [] : [root('admission-refuses', subjectOf(object), { message }, { pins })]
+  const named = (pattern: RegExp): string | undefined => pattern.exec(said)?.[1]
+  const account = named(/serviceaccount "([^"]+)" not found/)
+  if (account !== undefined) {
+    const subject = objectSubject('ServiceAccount', namespace, account)
+    const fix = fixes.create(subject, `kubectl create serviceaccount ${account}${namespaceFlag(namespace)}`)
+    return cluster.get('ServiceAccount', namespace, account) === undefined
+      ? [root('object-missing', subject, {}, { fixes: [fix], pins })]
+      : []
+  }
+  const [, kind, name = ''] =
+    /(PriorityClass|RuntimeClass) (?:with name )?"?([\w.-]+)"? (?:was |not )/.exec(said) ?? []
+  if (kind !== undefined)
+    return cluster.get(kind, '', name) === undefined
+      ? [root('object-missing', `${kind}/${name}`, {}, { pins })]
+      : []
+  const quota = named(/quota: ([\w.-]+)/)
+  if (quota !== undefined) return refuses(cluster.get('ResourceQuota', namespace, quota))
+  const webhook = named(/webhook "([^"]+)"/)
+  if (webhook !== undefined)
+    return configurationsOf(cluster, webhook).flatMap((one) =>
+      /failed calling/.test(said) ? whyWebhookSilent(cluster, one, webhook, pins) : refuses(one),
+    )
+  const policy = named(/ValidatingAdmissionPolicy '([^']+)'/)
+  if (policy !== undefined) return refuses(cluster.get('ValidatingAdmissionPolicy', '', policy))
+  if (/violates PodSecurity/.test(said)) return refuses(cluster.get('Namespace', '', namespace ?? ''))
+  if (/(?:maximum|minimum) \S+ usage per|limit to request ratio/.test(said))
+    return refuses(cluster.inNamespace('LimitRange', namespace)[0])
+  // Other errors come from the control plane's state, and pass with it.
+  return /is (?:forbidden|invalid): /.test(said)
+    ? [root('cannot-start', subjectOf(workload), { message })]
+    : []
+}
+
+const configurationsOf = (cluster: Cluster, webhook: string): readonly WebhookConfiguration[] =>
+  ['Validating', 'Mutating']
+    .flatMap((kind) => cluster.all<WebhookConfiguration>(`${kind}WebhookConfiguration`))
+    .filter(({ webhooks = [] }) => webhooks.some(({ name }) => name === webhook))
+
+function whyWebhookSilent(
+  cluster: Cluster,
+  configuration: WebhookConfiguration,
+  webhook: string,
+  pins: readonly string[],
+): Findings {
+  const { namespace, name = '' } =
+    configuration.webhooks?.find((one) => one.name === webhook)?.clientConfig.service ?? {}
+  const service = cluster.get<Service>('Service', namespace, name)
+  return [
+    root('webhook-required', subjectOf(configuration), {}, { pins }),
+    ...(service === undefined ? [] : whyServiceFails(cluster, service)),
+  ]
+}
+
+/** A deletion may take this long beyond its grace period. */
+const DELETION_MICROS = 10 * SECOND
+
+/** Why an object that was deleted is still there. */
+export function whyNotGone(cluster: Cluster, object: KubeObject): Findings {
+  const overdue = isLeaving(object) ? cluster.since(object.metadata.deletionTimestamp) : 0
+  if (overdue < DELETION_MICROS) return []
+  const subject = subjectOf(object)
+  const node = object.kind === 'Pod' ? (object as Pod).spec.nodeName : undefined
+  // Finalizers of Kubernetes itself have a controller, and wait for a reason.
+  const foreign = (object.metadata.finalizers ?? []).filter(
+    (name) => name.includes('/') && !/(?:kubernetes|k8s)\.io\//.test(name),
+  )
+  return firstOf(
+    () => [
+      ...foreign.map((finalizer) =>
+        root('finalizer', subject, { finalizer }, { fixes: [fixes.removeFinalizers(subject)] }),
+      ),
+      ...(node === undefined ? [] : whyNodeBlocked(cluster, node)),
+    ],
+    () => (node === undefined ? [] : whyLate(cluster, kubeletOf(cluster, node), overdue)),
+  )
+}

@@ -1,0 +1,216 @@
+// A `ClusterView` with indexes, so that a diagnosis reads each object once. It lives for one diagnosis.
+import type { FaultView, ProcessView } from '../../projections/stage-view.ts'
+import { parseTime } from '../../sim/api/formats/time.ts'
+import type { Event, KubeObject, Pod } from '../../sim/api/objects.ts'
+import type { ClusterView } from './cluster-view.ts'
+import type { Findings } from './finding.ts'
+import { objectSubject } from './subject.ts'
+
+export const SECOND = 1_000_000
+
+function groupBy<T>(
+  things: Iterable<T>,
+  keyOf: (thing: T) => string | undefined,
+): ReadonlyMap<string, readonly T[]> {
+  const groups = new Map<string, T[]>()
+  for (const thing of things) {
+    const key = keyOf(thing)
+    if (key === undefined) continue
+    const group = groups.get(key)
+    if (group === undefined) groups.set(key, [thing])
+    else group.push(thing)
+  }
+  return groups
+}
+
+export class Cluster {
+  readonly view: ClusterView
+  readonly faults: readonly FaultView[]
+  private readonly kinds = new Map<string, KubeObject[]>()
+  private readonly writtenAt = new Map<KubeObject, number>()
+  private readonly deleted: KubeObject[] = []
+  private readonly indexes = new Map<string, ReadonlyMap<string, readonly unknown[]>>()
+  private readonly known = new Map<string, Findings>()
+
+  constructor(view: ClusterView) {
+    this.view = view
+    this.faults = view.stage.faults.values()
+    for (const { key, op, object, previous, at } of view.objects.values()) {
+      const stored = (op === 'put' ? object : previous) as KubeObject | null
+      // A custom kind may have the name of a built-in one. Its key begins with its group.
+      if (stored?.metadata === undefined || /^\/registry\/[^/]*\./.test(key)) continue
+      if (stored.kind !== 'Pod' && stored.kind !== 'Event') this.writtenAt.set(stored, at)
+      const known = op === 'put' ? this.kinds.get(stored.kind) : this.deleted
+      if (known === undefined) this.kinds.set(stored.kind, [stored])
+      else known.push(stored)
+    }
+  }
+
+  all<T extends KubeObject>(kind: string): readonly T[] {
+    return (this.kinds.get(kind) ?? []) as T[]
+  }
+
+  inNamespace<T extends KubeObject>(kind: string, namespace = ''): readonly T[] {
+    return this.lookUp(
+      `${kind} by namespace`,
+      namespace,
+      () => this.all<T>(kind),
+      ({ metadata }) => metadata.namespace,
+    )
+  }
+
+  get<T extends KubeObject>(kind: string, namespace: string | undefined, name: string): T | undefined {
+    const keyOf = ({ metadata }: T): string => objectSubject(kind, metadata.namespace, metadata.name)
+    return this.lookUp(
+      `${kind} by name`,
+      objectSubject(kind, namespace, name),
+      () => this.all<T>(kind),
+      keyOf,
+    )[0]
+  }
+
+  /** An object as it was when it was deleted. */
+  lastSeen<T extends KubeObject>(kind: string, namespace: string, name: string): T | undefined {
+    return this.deleted.find(
+      (one) => one.kind === kind && one.metadata.namespace === namespace && one.metadata.name === name,
+    ) as T | undefined
+  }
+
+  /** The objects of a kind that this one controls. */
+  ownedBy<T extends KubeObject>(owner: KubeObject, kind: string): readonly T[] {
+    return this.lookUp(
+      `${kind} by owner`,
+      owner.metadata.uid,
+      () => this.all<T>(kind),
+      (one) => controllerOf(one)?.uid,
+    )
+  }
+
+  /** The object that a person wrote: a Pod's Deployment or CronJob, or the Pod itself. */
+  workloadOf(object: KubeObject): KubeObject {
+    let found = object
+    // Owners may form a cycle, and real chains have two links.
+    for (let depth = 0; depth < 2; depth++) {
+      const { kind = '', name = '' } = controllerOf(found) ?? {}
+      found = this.get(kind, found.metadata.namespace, name) ?? found
+    }
+    return found
+  }
+
+  /** The Pods of a workload that have not ended. */
+  podsOf(workload: KubeObject): readonly Pod[] {
+    const owners = workload.kind === 'Deployment' ? this.ownedBy(workload, 'ReplicaSet') : [workload]
+    return owners.flatMap((owner) => this.ownedBy<Pod>(owner, 'Pod')).filter((pod) => !hasEnded(pod))
+  }
+
+  podsOn(node: string): readonly Pod[] {
+    return this.lookUp(
+      'Pod by node',
+      node,
+      () => this.all<Pod>('Pod'),
+      ({ spec }) => spec.nodeName,
+    )
+  }
+
+  podsLabelled(key: string, value: string): readonly Pod[] {
+    return this.lookUp(
+      `Pod by label ${key}`,
+      value,
+      () => this.all<Pod>('Pod'),
+      ({ metadata }) => metadata.labels?.[key],
+    )
+  }
+
+  /** The newest warning about an object that passes the test. */
+  warning({ metadata }: KubeObject, isWanted: (event: Event) => boolean): Event | undefined {
+    const keyOf = ({ type, involvedObject }: Event) => (type === 'Warning' ? involvedObject.uid : undefined)
+    return this.lookUp('warnings', metadata.uid, () => this.all<Event>('Event'), keyOf)
+      .filter(isWanted)
+      .toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
+      .at(-1)
+  }
+
+  processes(kind: string): readonly ProcessView[] {
+    return this.lookUp(
+      'processes',
+      kind,
+      () => this.view.stage.processes.values(),
+      (one) => one.kind,
+    )
+  }
+
+  /** Microseconds since a time of an object. Infinite if it has none. */
+  since(time: string | null | undefined): number {
+    return this.view.now - (parseTime(time ?? '') ?? Number.NEGATIVE_INFINITY)
+  }
+
+  /** Microseconds since the last write to a workload. */
+  unchangedFor(object: KubeObject): number {
+    return this.view.now - (this.writtenAt.get(object) ?? 0)
+  }
+
+  /** The part of a wait that lies after the last repair. Components need time to recover, so only this part counts as late. */
+  quietFor(waitedMicros = Number.POSITIVE_INFINITY): number {
+    return Math.min(waitedMicros, this.view.now - this.view.errors.repairedAt)
+  }
+
+  /** Answers each question once. A question that leads back to itself, as between two Services that call each other, finds nothing there. */
+  once(question: string, explain: () => Findings): Findings {
+    const known = this.known.get(question)
+    if (known !== undefined) return known
+    this.known.set(question, [])
+    const found = explain()
+    this.known.set(question, found)
+    return found
+  }
+
+  private lookUp<T>(
+    index: string,
+    key: string,
+    things: () => readonly T[],
+    keyOf: (thing: T) => string | undefined,
+  ): readonly T[] {
+    const groups = this.indexes.get(index) ?? groupBy(things(), keyOf)
+    this.indexes.set(index, groups)
+    return (groups.get(key) ?? []) as readonly T[]
+  }
+}
+
+export const controllerOf = ({ metadata }: KubeObject) =>
+  metadata.ownerReferences?.find(({ controller }) => controller === true)
+
+export const hasEnded = ({ status }: Pod): boolean =>
+  status.phase === 'Succeeded' || status.phase === 'Failed'
+
+export const isLeaving = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined
+
+interface Condition {
+  readonly type: string
+  readonly status: string
+  readonly reason?: string
+  readonly message?: string
+  readonly lastTransitionTime?: string
+}
+
+export const conditionOf = (object: KubeObject, type: string): Condition | undefined =>
+  (object as { readonly status?: { readonly conditions?: readonly Condition[] } }).status?.conditions?.find(
+    (condition) => condition.type === type,
+  )
+
+export const isReady = (object: KubeObject): boolean => conditionOf(object, 'Ready')?.status === 'True'
+
+/** As kubectl takes them: `app=web,tier=front`. */
+export const labelsText = (labels: Readonly<Record<string, string>> = {}): string =>
+  Object.entries(labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(',')
+
+const MAX_MESSAGE_LENGTH = 110
+
+/** The end of a component's message, where Go's chains of errors have the reason. */
+export function briefly(message = ''): string {
+  const parts = (message.trim().split('\n')[0] ?? '').split(': ')
+  while (parts.length > 1 && parts.join(': ').length > MAX_MESSAGE_LENGTH) parts.shift()
+  const brief = parts.join(': ')
+  return brief.length > MAX_MESSAGE_LENGTH ? `${brief.slice(0, MAX_MESSAGE_LENGTH)}…` : brief
+}

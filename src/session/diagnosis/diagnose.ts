@@ -1,0 +1,150 @@
+// The diagnosis: a pure function from the present to trees of problems. The checks find symptoms and causes. This file merges what is
+// equal, leaves out what says nothing new, numbers the roots, and adds the words.
+import { allOf } from '../catalogue/problems/fixes.ts'
+import { wordsOf } from '../catalogue/problems/index.ts'
+import { whoOf } from '../catalogue/who.ts'
+import { FURTHER_CHECKS, otherFaults, USER_CHECKS } from './checks.ts'
+import { Cluster } from './cluster.ts'
+import type { ClusterView } from './cluster-view.ts'
+import type { Finding, Findings } from './finding.ts'
+import type { Fix, Problem } from './problem-view.ts'
+
+/** Equal roots with a fix of their own each stay apart up to this number. */
+const MAX_APART = 3
+/** A large cluster may have thousands of equal symptoms. The rest shows when these are fixed. */
+const MAX_SYMPTOMS = 20
+const MAX_PINS = 12
+
+/** Equal for findings whose sentences differ only by their subjects. */
+const sentenceKey = ({ kind, args }: Finding): string => `${kind} ${JSON.stringify(args)}`
+/** Equal for two ways to the same root. */
+const rootKey = (root: Finding): string =>
+  `${root.subject} ${root.kind === 'fault' ? sentenceKey(root) : root.kind}`
+
+function groupBy(findings: Iterable<Finding>, keyOf: (finding: Finding) => string): readonly Findings[] {
+  const groups = new Map<string, Finding[]>()
+  for (const finding of findings) {
+    const key = keyOf(finding)
+    groups.get(key)?.push(finding) ?? groups.set(key, [finding])
+  }
+  return [...groups.values()]
+}
+
+const unique = <T>(things: readonly T[]): readonly T[] => [...new Set(things)]
+
+/** All findings of these trees, each once. Many Pods share one list of causes. */
+function descendants(
+  findings: Findings,
+  seen = new Set<Finding>(),
+  lists = new Set<Findings>(),
+): ReadonlySet<Finding> {
+  if (lists.has(findings)) return seen
+  lists.add(findings)
+  for (const finding of findings) {
+    seen.add(finding)
+    descendants(finding.causes, seen, lists)
+  }
+  return seen
+}
+
+const isRoot = ({ causes }: Finding): boolean => causes.length === 0
+
+/** Empty when all is well. */
+export function diagnose(view: ClusterView): readonly Problem[] {
+  const symptoms = findSymptoms(new Cluster(view))
+  const roots = mergeRoots([...descendants(symptoms)].filter(isRoot))
+  // Symptoms of workloads keep a heading each. Those of nodes and of single Pods merge.
+  const headings = groupBy(symptoms, (one) =>
+    /^(?:node-unusable|rules-frozen|deletion-stuck)$/.test(one.kind) ? one.kind : rootKey(one),
+  )
+  return headings.slice(0, MAX_SYMPTOMS).flatMap((group) => problemOf(group, roots))
+}
+
+function findSymptoms(cluster: Cluster): Findings {
+  const symptoms: Finding[] = []
+  const roots = new Set<string>()
+  const subjects = new Set<string>()
+  const heals = new Set<string>()
+  const consider = (symptom: Finding, isNoticed: boolean): void => {
+    const all = [...descendants([symptom])]
+    const isNew = all.some((one) => isRoot(one) && !roots.has(rootKey(one)))
+    // A workload whose Pods an earlier tree has shown needs no tree of its own.
+    const isShown = all.some(
+      ({ kind, subject }) => subjects.has(subject) && (subject.startsWith('Pod/') || kind === symptom.kind),
+    )
+    if (!isNew && (!isNoticed || isShown)) return
+    symptoms.push(symptom)
+    for (const one of all) {
+      if (isRoot(one)) roots.add(rootKey(one))
+      subjects.add(one.subject)
+      for (const { does } of one.fixes) if ('heal' in does) for (const id of does.heal) heals.add(id)
+    }
+  }
+  for (const check of USER_CHECKS) for (const symptom of check(cluster)) consider(symptom, true)
+  for (const check of FURTHER_CHECKS) for (const symptom of check(cluster)) consider(symptom, false)
+  return [...symptoms, ...otherFaults(cluster, heals)]
+}
+
+/** Each root's problem, by `rootKey`. Roots are numbered in the order in which a reader meets them. */
+function mergeRoots(found: Findings): ReadonlyMap<string, Problem> {
+  const ways = new Map(groupBy(found, rootKey).map((same) => [same[0], same]))
+  const distinct = [...ways.keys()].filter((root) => root !== undefined)
+  const groups = groupBy(distinct, sentenceKey).flatMap((alike) => {
+    const isOneFix =
+      unique(alike.map(({ fixes }) => JSON.stringify(fixes[0]?.does))).length === 1 &&
+      alike[0]?.fixes.length !== 0
+    return alike.length > MAX_APART || isOneFix ? [alike] : alike.map((root) => [root])
+  })
+  const order = new Map(distinct.map((root, index) => [root, index]))
+  const place = ([first]: Findings): number => (first === undefined ? 0 : (order.get(first) ?? 0))
+  const problems = new Map<string, Problem>()
+  for (const [index, group] of groups.toSorted((a, b) => place(a) - place(b)).entries()) {
+    const pins = unique(group.flatMap((root) => (ways.get(root) ?? []).flatMap((way) => way.pins))).slice(
+      0,
+      MAX_PINS,
+    )
+    for (const line of lineOf(group)) {
+      const problem = { ...line, number: index + 1, pins, ...fixesOf(group) }
+      for (const root of group) problems.set(rootKey(root), problem)
+    }
+  }
+  return problems
+}
+
+function fixesOf(group: Findings): Pick<Problem, 'fix' | 'otherFixes'> {
+  const each: readonly Fix[] = group.flatMap(({ fixes }) => fixes.slice(0, 1))
+  const [fix, ...otherFixes] =
+    group.length === 1 ? (group[0]?.fixes ?? []) : each.length === group.length ? [allOf(each)] : []
+  if (fix === undefined) return {}
+  return otherFixes.length === 0
+    ? { fix }
+    : { fix, otherFixes: otherFixes.filter((one) => one !== undefined) }
+}
+
+/** The line for equal findings, without its causes. */
+function lineOf(group: Findings): readonly Problem[] {
+  const [first] = group
+  if (first === undefined) return []
+  const subjects = unique(group.map(({ subject }) => subject)).toSorted()
+  const notes = [...new Map(group.flatMap((one) => one.notes).map((note) => [note.kind, note])).values()]
+  const { kind, args } = first
+  return [
+    {
+      kind,
+      subject: subjects[0] ?? '',
+      subjects,
+      ...wordsOf(kind, whoOf(subjects), args),
+      causes: [],
+      notes,
+    },
+  ]
+}
+
+function problemOf(group: Findings, roots: ReadonlyMap<string, Problem>): readonly Problem[] {
+  const below = unique(unique(group.map(({ causes }) => causes)).flat())
+  const lines = groupBy(below, (one) => (isRoot(one) ? rootKey(one) : sentenceKey(one)))
+  const causes = lines.flatMap((line) =>
+    line[0] !== undefined && isRoot(line[0]) ? (roots.get(rootKey(line[0])) ?? []) : problemOf(line, roots),
+  )
+  return lineOf(group).map((line) => ({ ...line, causes: unique(causes) }))
+}

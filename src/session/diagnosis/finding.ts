@@ -1,0 +1,48 @@
+// A problem as checks find it: a kind and its facts, without words, numbers or merging.
+import type { ProblemArgs, ProblemKind, RootKind } from '../catalogue/problems/index.ts'
+import type { Fix, ProblemNote } from './problem-view.ts'
+
+export interface Finding {
+  readonly kind: ProblemKind
+  readonly subject: string
+  /** The facts that the kind's sentence needs. Findings with equal kinds and facts may be merged. */
+  readonly args: object
+  /** Empty: this is a root cause. */
+  readonly causes: Findings
+  readonly notes: readonly ProblemNote[]
+  /** Any one of them removes the root cause. */
+  readonly fixes: readonly Fix[]
+  /** The things on the picture that stand for the subject. */
+  readonly pins: readonly string[]
+}
+
+export type Findings = readonly Finding[]
+
+export function root<Kind extends RootKind>(
+  kind: Kind,
+  subject: string,
+  args: ProblemArgs<Kind>,
+  { fixes = [], pins = [subject] }: { fixes?: readonly (Fix | undefined)[]; pins?: readonly string[] } = {},
+): Finding {
+  return { kind, subject, args, causes: [], notes: [], fixes: fixes.filter((fix) => fix !== undefined), pins }
+}
+
+/** A symptom, or a line on the way to a root. Without causes the thing is only on its way, and there is no finding. */
+export function effect<Kind extends Exclude<ProblemKind, RootKind>>(
+  kind: Kind,
+  subject: string,
+  args: ProblemArgs<Kind>,
+  causes: Findings,
+  notes: readonly ProblemNote[] = [],
+): Findings {
+  return causes.length === 0 ? [] : [{ kind, subject, args, causes, notes, fixes: [], pins: [] }]
+}
+
+/** The first explanation that finds something. Later ones are weaker guesses. */
+export function firstOf(...explanations: readonly (() => Findings)[]): Findings {
+  for (const explain of explanations) {
+    const found = explain()
+    if (found.length > 0) return found
+  }
+  return []
+}
