@@ -8,6 +8,7 @@ import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
 import type { VisitSpec } from '../projections/visits.ts'
 import type { FollowOptions } from '../session/creation/creation-view.ts'
+import type { Problem } from '../session/diagnosis/problem-view.ts'
 import type { LineHint } from '../session/hints/hint-view.ts'
 import type { TrialView } from '../session/lesson/lesson-view.ts'
 import type { LogEntry, LogView } from '../session/log/log-view.ts'
@@ -241,6 +242,8 @@ export interface Calls {
   logView(): LogView
   /** Makes a branch that repeats the user's commands, except the action with this log entry. The cursor keeps its time. */
   replayWithout(seq: number): null
+  /** What is wrong at the cursor: each symptom with its causes. Empty when all is well. */
+  diagnose(): readonly Problem[]
   /** The current results of the lesson's trials. Each call continues them. */
   trials(): readonly TrialView[]
   /** The history up to the cursor, as messages between lanes. */

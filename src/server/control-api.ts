@@ -82,6 +82,8 @@ async function answerTo(
   switch (order) {
     case 'GET /state':
       return host.call('state', [])
+    case 'GET /diagnosis':
+      return host.call('diagnose', [])
     case 'GET /digest':
       return { now: clock.state.now, digest: host.call('digest', []) }
     case 'GET /clock':

@@ -131,6 +131,7 @@ export class SessionHost {
     logView: () => this.later.logView(this.opened.session),
     replayWithout: (seq) =>
       this.moved((session) => this.later.replayWithout(session, seq, this.opened.practice !== null)),
+    diagnose: () => this.later.diagnose(this.opened.session),
     trials: () => this.later.trialsOf(this.opened.session),
     sequence: () => this.later.sequenceOf(this.opened.session, this.opened.lesson),
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),

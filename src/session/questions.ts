@@ -14,6 +14,7 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'forecast',
   'logView',
   'trials',
+  'diagnose',
   'sequence',
   'digest',
   'share',

@@ -38,6 +38,17 @@ export interface NamedObject {
   metadata?: { name?: string; namespace?: string }
 }
 
+/** Something that is wrong now. One without `causes` is a root cause. */
+export interface Problem {
+  kind: string
+  /** A machine (`node-1`), a process (`node-1/kubelet`), `etcd`, or an object (`Deployment/default/web`). */
+  subject: string
+  text: { en: string; 'zh-CN': string }
+  causes: Problem[]
+  /** The ids of faults for `heal`, or a command line. */
+  fix?: { text: Problem['text']; does: { heal: string[] } | { line: string } }
+}
+
 export interface Cluster {
   /** The path of its kubeconfig file. */
   readonly kubeconfig: string
@@ -52,6 +63,8 @@ export interface Cluster {
   /** Begins a fault. Returns its id for `heal`. */
   fault(fault: Fault): Promise<string>
   heal(id: string): Promise<void>
+  /** What is wrong now: each symptom with its causes. Empty when all is well. */
+  diagnose(): Promise<Problem[]>
   /** All events so far. */
   trace(): Promise<Record<string, unknown>[]>
   /** Equal digests mean equal histories. */
@@ -106,6 +119,9 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     },
     async heal(id) {
       await ask('DELETE', `/faults/${encodeURIComponent(id)}`)
+    },
+    async diagnose() {
+      return JSON.parse(await ask('GET', '/diagnosis')) as Problem[]
     },
     async trace() {
       const lines = (await ask('GET', '/trace')).trim().split('\n')

@@ -10,7 +10,15 @@ import type {
   Position,
   StepSize,
 } from '../protocol/calls.ts'
-import type { CommandView, FaultSpec, LogEntry, RowPage, RowQuery, VisitSpec } from '../protocol/views.ts'
+import type {
+  CommandView,
+  FaultSpec,
+  LogEntry,
+  Problem,
+  RowPage,
+  RowQuery,
+  VisitSpec,
+} from '../protocol/views.ts'
 import { defaultScenario, parseMicros } from './app/page-address.ts'
 import { CallRefused } from './host-connection.ts'
 import { call } from './store/host.ts'
@@ -47,6 +55,8 @@ export interface VitrineApi {
   log(): Promise<readonly LogEntry[]>
   /** What will happen in the next ten minutes if nobody acts. */
   forecast(): Promise<readonly LogEntry[]>
+  /** What is wrong now: each symptom with its causes, down to the roots. Empty when all is well. */
+  diagnose(): Promise<readonly Problem[]>
   digest(): Promise<string>
 }
 
@@ -183,6 +193,7 @@ export function installAutomation(opened: Promise<void>): void {
       shown('events', isRecord(filter) ? { level: 'story', limit: 200, ...filter } : filter, ...more),
     log: (...more: unknown[]) => shown('log', ...more),
     forecast: (...more: unknown[]) => shown('forecast', ...more),
+    diagnose: (...more: unknown[]) => shown('diagnose', ...more),
     digest: (...more: unknown[]) => shown('digest', ...more),
   }
 }

@@ -131,6 +131,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   logView: nothing,
   replayWithout: z.tuple([z.int()]),
   trials: nothing,
+  diagnose: nothing,
   sequence: nothing,
   digest: nothing,
   switchBranch: z.tuple([upTo(64)]),
