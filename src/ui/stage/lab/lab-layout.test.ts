@@ -17,8 +17,8 @@ const SIZES = [{}, { etcd: 7, nodes: 5 }, { etcd: 1, nodes: 1 }, { docker: true 
 
 test.each([
   ...ROOMS.flatMap((room) => SIZES.map((size) => [size, room] as const)),
-  [{ controlPlanes: 3 }, { width: 954, height: 440 }],
-  [{ nodes: 12 }, { width: 954, height: 440 }],
+  [{ controlPlanes: 3 }, { width: 954, height: 440 }] as const,
+  [{ nodes: 12 }, { width: 954, height: 440 }] as const,
 ])('a cluster of %j fits into %j, and no thing covers another', (size, room) => {
   const layout = layOutLab(scene(size, room), false)
   const { width, height, processes, nodes, berths, bands } = layout

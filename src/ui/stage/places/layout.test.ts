@@ -4,7 +4,7 @@ import { makeTopology, scene } from '../../testing/scenes.ts'
 import { contains, overlap, pointAlong } from './geometry.ts'
 import { layOut } from './layout.ts'
 import { routeBetween } from './routes.ts'
-import type { Guests, Layout, Scene } from './scene.ts'
+import type { Guests, Layout, Scene, Topology } from './scene.ts'
 
 const spaces = [
   { width: 954, height: 660 },
