@@ -20,7 +20,7 @@ const BesideCommand = lazy(() =>
 )
 
 const CommandHint = lazy(() =>
-  import('../../exercise/command-hint.tsx').then((module) => ({ default: module.CommandHint })),
+  import('./command-hint.tsx').then((module) => ({ default: module.CommandHint })),
 )
 
 type Entry = CommandView | Stray
@@ -108,12 +108,11 @@ function Command({ command, isNewest }: { readonly command: CommandView; readonl
   // The editor was closed, and the command had nothing to say.
   if (command.sign === EDITOR_SIGN && printed.length === 0 && exitCode === 0) return null
   const note = exitCode === null ? texts.running : exitCode === 0 ? clockNote : texts.exit(exitCode)
-  const hint = !isNewest ? null : !isPractising ? (
-    <Meanwhile after={command.seq} />
-  ) : exitCode === null ? null : (
-    <Suspense fallback={null}>
-      <CommandHint command={command.seq} />
-    </Suspense>
+  const hint = !isNewest ? null : (
+    <>
+      {isPractising ? null : <Meanwhile after={command.seq} />}
+      <Suspense fallback={null}>{exitCode === null ? null : <CommandHint command={command.seq} />}</Suspense>
+    </>
   )
   return (
     <Line

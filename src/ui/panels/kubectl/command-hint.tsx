@@ -2,13 +2,13 @@
 
 import './command-hint.css'
 import { useEffect, useState } from 'react'
-import type { LineHint } from '../../protocol/views.ts'
-import { CommandLine } from '../design/command-line.tsx'
-import { Sentence } from '../design/sentence.tsx'
-import { useTranslated } from '../i18n/use-texts.ts'
-import { call } from '../store/host.ts'
-import { isQuiet } from './quiet.ts'
-import { runInTerminal } from './terminal-lines.ts'
+import type { LineHint } from '../../../protocol/views.ts'
+import { CommandLine } from '../../design/command-line.tsx'
+import { Sentence } from '../../design/sentence.tsx'
+import { isQuiet } from '../../exercise/quiet.ts'
+import { runInTerminal } from '../../exercise/terminal-lines.ts'
+import { useTranslated } from '../../i18n/use-texts.ts'
+import { call } from '../../store/host.ts'
 
 /** The hint arrives after the output has scrolled to its end. */
 const bringIntoSight = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })
