@@ -100,7 +100,8 @@ test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed',
   }
   await page.keyboard.press('Escape')
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
-  await expect(vitrine.narration).toContainText('node-1')
+  await expect(vitrine.now).toContainText('node-1')
+  await expect(vitrine.log).toContainText('node-1')
   await expectAccessible(page)
 })
 

@@ -54,9 +54,7 @@ test('what moves time or the lesson resolves when the page shows its result', { 
   expect(await vitrine.button(texts.timeline.play).count()).toBe(1)
 })
 
-test('a line is typed as if by hand: it stands in the terminal, and the narrator tells what follows', async ({
-  open,
-}) => {
+test('a line is typed as if by hand: it stands in the terminal, and in the log', async ({ open }) => {
   const vitrine = await open()
   const { page, texts } = vitrine
   const type = (line: string) => page.evaluate((typed) => window.vitrine!.shell(typed), line)
@@ -73,7 +71,7 @@ test('a line is typed as if by hand: it stands in the terminal, and the narrator
   const terminal = page.getByRole('log', { name: texts.kubectl.output })
   await expect(terminal).toContainText('$ kubectl create configmap greeting')
   await expect(terminal).toContainText('configmap/greeting created')
-  await expect(vitrine.narration).toContainText('greeting')
+  await expect(vitrine.log).toContainText('greeting')
   const log = await page.evaluate(() => window.vitrine!.log())
   expect(log.at(-1)).toMatchObject({ actor: 'you', subject: 'ConfigMap/default/greeting' })
 

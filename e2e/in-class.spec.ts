@@ -138,20 +138,21 @@ test('after a power cut the clicker goes where the button says, and the cause st
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
   const vitrine = await open({ query: { scenario: 'rolling-update', step: 'fourth-runs', present: '1' } })
-  const { narration } = vitrine
   await vitrine.settled()
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
-  const skip = narration.locator('.narrator-skip[aria-disabled="false"]')
-  for (const moment of ['requests are lost', 'rolled out']) {
-    await expect(skip).toContainText(moment)
+  const isNotReady = async (): Promise<boolean> =>
+    (await vitrine.state()).nodes.some(({ name, ready }) => name === 'node-1' && !ready)
+  for (let said = ''; !said.includes('NotReady'); ) {
+    expect(await isNotReady()).toBe(false)
+    await expect(vitrine.skip).toHaveAttribute('aria-disabled', 'false')
+    said = await vitrine.skip.innerText()
     await page.keyboard.press('PageDown')
+    await expect(vitrine.skip).toHaveAttribute('aria-disabled', 'true')
   }
-  // The update is an earlier act, and the card of the power cut stays open.
-  await expect(narration.getByRole('heading', { level: 2 })).toHaveText('You cut the power to node-1')
-  await expect(narration.getByText(/counts as complete/)).toBeInViewport({ ratio: 0.9 })
-  await expect(
-    narration.getByRole('button', { name: /following up on “You changed the image/ }),
-  ).toBeInViewport()
+  await expect.poll(isNotReady).toBe(true)
+  await expect(vitrine.now.getByRole('button', { name: 'Power on node-1' })).toBeInViewport({ ratio: 0.9 })
+  await expect(vitrine.skip).toBeInViewport({ ratio: 1 })
+  expect((await smallTexts(vitrine, { ...inClass, stage: 0 })).join('\n')).toBe('')
 })
 
 test('in front of a class, time waits at each moment with trouble', { tag: '@rare' }, async ({
@@ -167,11 +168,11 @@ test('in front of a class, time waits at each moment with trouble', { tag: '@rar
     await window.vitrine!.play()
   })
   await expect(page.getByRole('status').getByText(vitrine.texts.timeline.held)).toBeAttached()
-  await expect(vitrine.narration.getByText(/get no answer/).first()).toBeVisible()
+  await expect(vitrine.now.getByRole('heading', { level: 3 }).first()).toBeVisible()
   const { now } = await vitrine.state()
   expect(now - cut).toBeLessThan(5_000_000)
   // A look at the details is no wish to go on.
-  await vitrine.column.getByRole('button', { name: vitrine.texts.visits.unfold }).click()
+  await vitrine.now.getByRole('heading', { level: 3 }).first().click()
   await page.waitForTimeout(1_000)
   expect((await vitrine.state()).now).toBe(now)
 })

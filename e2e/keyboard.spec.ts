@@ -130,7 +130,7 @@ test('in the lab the arrows do what the buttons say on which they are printed', 
   const before = await at()
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-2' }))
   // The button says where the key leads.
-  await expect(skip).toContainText('Unknown')
+  await expect(skip).toContainText('NotReady')
   await expect(skip).toHaveAttribute('aria-disabled', 'false')
   await page.keyboard.press('ArrowRight')
   await expect.poll(at).toBeGreaterThan(before + 30_000_000)

@@ -9,9 +9,8 @@ const late = { en: lateEn, 'zh-CN': lateZhCN }
 
 test('a node joins, loses its power and gets it back, in both languages', async ({ open, page }) => {
   const english = await open({ query: { scenario: 'lab' } })
-  const card = page.getByRole('article').getByRole('heading')
   await page.getByRole('button', { name: late.en.scale.addNode, exact: true }).click()
-  await expect(card).toContainText('node-4')
+  await expect(english.log).toContainText('node-4')
   await page.evaluate(() => window.vitrine!.seek({ at: '60s' }))
   await expect.poll(async () => (await english.state()).nodes.filter(({ ready }) => ready)).toHaveLength(4)
 
@@ -61,7 +60,7 @@ test('another cluster is opened in the size that one chooses', { tag: '@rare' },
   expect((await vitrine.state()).etcd).toHaveLength(7)
 })
 
-test('the page stays where it is, however much the terminal and the narrator have to say', {
+test('the page stays where it is, however much the terminal and the column have to say', {
   tag: '@rare',
 }, async ({ open, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
@@ -79,14 +78,14 @@ test('the page stays where it is, however much the terminal and the narrator hav
 
 test('time passes as it was chosen, also when visitors come', async ({ open, page }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  const { narrator, timeline, visits } = vitrine.texts
+  const { timeline } = vitrine.texts
   await page.evaluate(async () => {
     await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
     await window.vitrine!.kubectl('expose deployment web --port=80')
     await window.vitrine!.seek({ at: (await window.vitrine!.state()).now + 20_000_000 })
   })
-  await vitrine.narration.getByRole('button', { name: narrator.visits('web') }).click()
-  await expect(vitrine.column.getByRole('button', { name: visits.unfold })).toBeVisible()
+  await vitrine.next.getByRole('button', { name: 'Send visitors to web' }).click()
+  await expect(vitrine.log).toContainText('You sent visitors')
   await vitrine.openSettings()
   await expect(page.getByRole('combobox', { name: timeline.clockMode })).toHaveValue('real')
 })
@@ -97,8 +96,8 @@ test('the newest event and what comes next are in sight, and no mark of the past
   const vitrine = await open({ query: { scenario: 'lab' } })
   await vitrine.openShop()
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-2' }))
-  const newest = vitrine.narration.locator('[data-newest]')
-  const next = vitrine.narration.locator('.narrator-next li').first()
+  const newest = vitrine.log.getByRole('listitem').last()
+  const next = vitrine.next.getByRole('listitem').first()
   for (const seconds of [3, 60, 280]) {
     await vitrine.pass(seconds)
     await page.evaluate(() => window.vitrine!.pause())
@@ -147,7 +146,7 @@ test('a deleted node is labelled, and the requests that its old rules lose are e
     await vitrine.pass(90)
   }
   await expect(vitrine.thing('node-3')).toContainText(vitrine.texts.stage.notInCluster)
-  await expect(vitrine.narration.getByRole('status')).toContainText('the machine whose Node you deleted')
+  await expect(vitrine.now).toContainText('node-3')
 })
 
 test('the map names the fourth node, and a log explains its clock', { tag: '@rare' }, async ({ open }) => {

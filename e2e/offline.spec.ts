@@ -82,8 +82,8 @@ test.describe('without stored files', () => {
     page,
     expectedErrors,
   }) => {
-    expectedErrors.push('narrator-column')
-    await page.route(/narrator-column-.*\.js$/, (route) => route.abort())
+    expectedErrors.push('lab-column')
+    await page.route(/lab-column-.*\.js$/, (route) => route.abort())
     await page.goto('./?lang=en&scenario=lab')
     const { app } = catalogues.en
     await expect(page.getByRole('alert')).toContainText(app.pageFailedTitle)

@@ -3,7 +3,7 @@
 import { isSettled } from './accessible.ts'
 import { expect, test } from './vitrine-page.ts'
 
-test('while the pointer or the focus is on a button of the narrator, it stays as it is and time waits', {
+test('while the pointer or the focus is on a button of the column, it stays as it is and time waits', {
   tag: '@rare',
 }, async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
@@ -12,7 +12,7 @@ test('while the pointer or the focus is on a button of the narrator, it stays as
     await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
     await window.vitrine!.play()
   })
-  const skip = vitrine.narration.locator('.narrator-skip')
+  const skip = vitrine.skip
   const waits = page.getByRole('status').getByText(texts.timeline.held)
   const now = async (): Promise<number> => (await vitrine.state()).now
   const passes = async (): Promise<void> => {
@@ -34,7 +34,7 @@ test('while the pointer or the focus is on a button of the narrator, it stays as
   await passes()
 
   // The focus also stops time, but only for a while. Otherwise keyboard users might wonder why the cluster stands still.
-  await page.locator('.narrator-why').first().focus()
+  await skip.focus()
   await page.keyboard.press('Shift+Tab')
   await page.keyboard.press('Tab')
   await expect(waits).toBeVisible()
@@ -51,9 +51,9 @@ test('Skip never leads to another moment than the one that somebody saw', async 
     await window.vitrine!.seek({ at: (await window.vitrine!.state()).now + 20_000_000 })
     await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
   })
-  const skip = vitrine.narration.locator('.narrator-skip')
-  // The narrator also knows the moment after the next one.
-  await expect(vitrine.narration.locator('.narrator-next')).toContainText('evicts')
+  const skip = vitrine.skip
+  // Next also has the moment after the next one.
+  await expect(vitrine.next).toContainText('evict')
   await expect(skip).toBeEnabled()
   const said = await skip.innerText()
   const { x, y, width } = (await skip.boundingBox())!
@@ -81,7 +81,7 @@ test('the second press of a double click skips nothing more', { tag: '@rare' }, 
     await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
   })
   const start = await now()
-  const skip = vitrine.narration.locator('.narrator-skip')
+  const skip = vitrine.skip
   await expect(skip).toHaveAttribute('aria-disabled', 'false')
   const { x, y, width } = (await skip.boundingBox())!
   for (const pause of [0, 100, 300]) {
@@ -95,32 +95,29 @@ test('the second press of a double click skips nothing more', { tag: '@rare' }, 
   expect((await now()) - start).toBeLessThan(70_000_000)
 })
 
-test('what mends stands in the order of the damage, and goes a moment after it has mended', async ({
+test('a double click on a fix repairs one thing, although the next fix moves into its place', async ({
   page,
   open,
 }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   await page.evaluate(async () => {
-    for (const target of ['etcd-1', 'etcd-2']) await window.vitrine!.fault({ fault: 'process-down', target })
     await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
+    await window.vitrine!.fault({ fault: 'process-down', target: 'kube-scheduler-1' })
     await window.vitrine!.seek({ at: (await window.vitrine!.state()).now + 70_000_000 })
   })
-  const ways = vitrine.narration.locator('.narrator-ways').getByRole('button')
-  const order = [/etcd-1/, /etcd-2/, /node-3/]
-  await expect(ways).toHaveText(order)
-  const places = (): Promise<(string | undefined)[]> =>
-    ways.evaluateAll((buttons) => buttons.map((button) => JSON.stringify(button.getBoundingClientRect())))
+  const fixes = vitrine.now.locator('[data-acts]')
+  await expect(fixes).toHaveCount(2)
   await isSettled(page)
-  const before = await places()
-  await ways.first().click()
-  await expect.poll(async () => (await vitrine.state()).faults.length).toBe(2)
-  await page.waitForTimeout(500)
-  expect(await places()).toEqual(before)
-  // The pointer rests on the place of the used button.
-  await expect(ways).toHaveText(order.slice(1))
+  const { x, y, width, height } = (await fixes.first().boundingBox())!
+  await fixes.first().click()
+  await expect(fixes).toHaveCount(1)
+  await page.mouse.move(x + width - 10, y + height / 2)
+  await page.mouse.down({ clickCount: 2 })
+  await page.mouse.up({ clickCount: 2 })
+  expect((await vitrine.state()).faults).toHaveLength(1)
 })
 
-test('in slow motion time waits while a command is typed, and after a press on a suggestion it does not', async ({
+test('in slow motion time waits while a command is typed, and after a press on an experiment it does not', async ({
   page,
   open,
 }) => {
@@ -140,11 +137,11 @@ test('in slow motion time waits while a command is typed, and after a press on a
   await page.keyboard.press('Control+c')
   await expect(status.getByText(timeline.heldTyping)).toHaveCount(0)
 
-  const suggestion = vitrine.narration.getByRole('button').first()
-  await suggestion.hover()
+  const experiment = vitrine.next.getByRole('button', { name: /nginx/ })
+  await experiment.hover()
   await expect(status.getByText(timeline.held)).toBeVisible()
-  const box = (await suggestion.boundingBox())!
-  await suggestion.click()
+  const box = (await experiment.boundingBox())!
+  await experiment.click()
   // The hand rests, and is never quite still.
   await page.mouse.move(box.x + box.width * 0.8, box.y + box.height / 2, { steps: 5 })
   await page.waitForTimeout(500)
@@ -170,7 +167,7 @@ test('time goes on when the pointer only passes a button', { tag: '@rare' }, asy
     await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
     await window.vitrine!.play()
   })
-  const skip = vitrine.narration.locator('.narrator-skip')
+  const skip = vitrine.skip
   await expect(skip).toBeVisible()
   // Send all events in one task, so that no frame can confirm in between that time waits.
   await skip.evaluate((button) => {
@@ -198,24 +195,17 @@ test('news does not scroll the history away from somebody who reads it', { tag: 
     for (let name = 0; name < 20; name++) await window.vitrine!.kubectl(`create configmap c${name}`)
     await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
   })
-  await vitrine.narration.getByRole('button', { name: /earlier/ }).click()
-  await vitrine.pass(60)
-  const box = page.locator('.narrator-scroll')
-  const scrolled = (): Promise<number> => box.evaluate(({ scrollTop }) => scrollTop)
-  await expect(vitrine.narration.locator('.narrator-next')).toContainText('evicts')
-  // He has opened the history, and his pointer is still there.
-  await page.waitForTimeout(500)
-  expect(await scrolled()).toBe(0)
-  await page.mouse.move(400, 20)
-  await page.setViewportSize({ width: 1366, height: 760 })
-  await expect.poll(scrolled).toBeGreaterThan(0)
-  await box.hover()
+  await vitrine.log.getByRole('button', { name: /earlier/ }).click()
+  const rows = vitrine.log.getByRole('listitem')
+  await expect(rows.last()).toBeInViewport()
+  await expect(rows.first()).not.toBeInViewport()
+  await rows.last().hover()
   await page.mouse.wheel(0, -2_000)
-  await expect.poll(scrolled).toBe(0)
-  await vitrine.pass(360)
-  await expect(vitrine.narration.locator('[data-newest]')).toContainText('ready')
-  await page.waitForTimeout(500)
-  expect(await scrolled()).toBe(0)
+  await expect(rows.first()).toBeInViewport()
+  await page.mouse.move(400, 20)
+  await vitrine.pass(400)
+  await expect(vitrine.log).toContainText('evicted')
+  await expect(rows.first()).toBeInViewport()
 })
 
 test('visitors stand still while the user has paused the lab', { tag: '@rare' }, async ({ page, open }) => {

@@ -143,9 +143,21 @@ export class VitrinePage {
     await this.page.emulateMedia({ reducedMotion: null })
   }
 
-  /** The narrator's text for the newest act. */
-  get narration(): Locator {
-    return this.column.locator('.narrator')
+  get now(): Locator {
+    return this.column.getByRole('region', { name: this.texts.column.panes.now, exact: true })
+  }
+
+  get log(): Locator {
+    return this.column.getByRole('region', { name: this.texts.column.panes.log, exact: true })
+  }
+
+  get next(): Locator {
+    return this.column.getByRole('region', { name: this.texts.column.next, exact: true })
+  }
+
+  /** The button that skips to the next moment. The right arrow key presses it. */
+  get skip(): Locator {
+    return this.next.locator('[aria-keyshortcuts="ArrowRight"]')
   }
 
   // ── the lab: the clock and the tools ──────────────────────────────────────────────────────────────────────────

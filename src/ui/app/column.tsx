@@ -1,5 +1,5 @@
-// The column beside the stage. It shows the inside of the selected thing, with a way back. Otherwise it has the lesson, or the
-// effects of the user's acts.
+// The column beside the stage. It shows the inside of the selected thing, with a way back. Otherwise it has the lesson, or
+// Now, Log and Next.
 
 import { lazy, Suspense } from 'react'
 import { ClickerButton, CreationPanel } from '../architecture/creation-panel.tsx'
@@ -18,8 +18,8 @@ import { ExerciseColumn } from './practice-parts.ts'
 import { Resizer } from './resizer.tsx'
 
 // Loaded when the user leaves the lesson.
-const NarratorColumn = lazy(() =>
-  import('../narrator/narrator-column.tsx').then((module) => ({ default: module.NarratorColumn })),
+const LabColumn = lazy(() =>
+  import('../column/lab-column.tsx').then((module) => ({ default: module.LabColumn })),
 )
 const Night = lazy(() => import('../night/index.tsx').then((module) => ({ default: module.Night })))
 const PastBar = lazy(() => import('../timeline/past-bar.tsx').then((module) => ({ default: module.PastBar })))
@@ -84,7 +84,7 @@ function Content() {
   return lesson === null ? <OwnWay /> : <LessonColumn lesson={lesson} />
 }
 
-/** The column in free play: the user's task, the effects of his acts, and the way back to the lesson. */
+/** The column in free play: the user's task, Now, Log and Next, and the way back to the lesson. */
 function OwnWay() {
   const { app } = useTexts()
   const lesson = useView((view) => view.lesson)
@@ -103,7 +103,7 @@ function OwnWay() {
         <ClickerButton />
       ) : (
         <Suspense fallback={null}>
-          <NarratorColumn />
+          <LabColumn />
         </Suspense>
       )}
     </>

@@ -2,9 +2,9 @@
 
 import { useEffect, useState } from 'react'
 import type { CommandView } from '../../protocol/views.ts'
+import { BEFORE_MICROS } from '../column/moments.ts'
 import { useClock } from '../design/moment.ts'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
-import { BEFORE_MICROS } from '../narrator/times.ts'
 import { useIsNight } from '../store/exercise.ts'
 import { request } from '../store/host.ts'
 import { isBusy } from '../store/terminal.ts'

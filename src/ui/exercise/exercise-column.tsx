@@ -4,6 +4,7 @@ import '../lesson/lesson.css'
 import './exercise.css'
 import { useEffect, useRef } from 'react'
 import type { CheckView, ExerciseView, PageView, PracticeView } from '../../protocol/views.ts'
+import { NowHint } from '../column/now-hint.tsx'
 import { useHowLong } from '../design/moment.ts'
 import { WholeWords } from '../design/whole-words.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
@@ -69,6 +70,9 @@ function Task({ page, check }: TaskProps) {
   const title = translated(page.title) || (whole === undefined ? '' : translated(whole))
   const scroller = useRef<HTMLDivElement>(null)
   const at = check?.at
+  const isFailed = check !== undefined && check.exitCode !== 0
+  // An exam gives no hints, and shows the diagnosis when it is over.
+  const now = isQuiet || !page.hasCheck ? null : <NowHint isOver={isTaskOfExam} />
   // The verdict stands above the task, so it is seen wherever the reader has scrolled to.
   useEffect(() => {
     if (at !== undefined) scroller.current?.scrollTo({ top: 0 })
@@ -76,6 +80,7 @@ function Task({ page, check }: TaskProps) {
   return (
     <div ref={scroller} className="lesson-scroll">
       {check === undefined ? null : <CheckResult check={check} />}
+      {isFailed ? now : null}
       <article className="exercise-text">
         {title === '' ? null : (
           <h2>
@@ -84,6 +89,7 @@ function Task({ page, check }: TaskProps) {
         )}
         <Blocks blocks={withoutTitle(page.blocks[language], title)} />
       </article>
+      {isFailed ? null : now}
       {page.solution === null || isQuiet ? null : <Solution lines={page.solution} />}
     </div>
   )

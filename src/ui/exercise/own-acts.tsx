@@ -1,23 +1,31 @@
-// The effects of the reader's own commands, beside the result of a check. After a "no" only the troubles are told, each with the
-// way back to before its command. After a "yes" one sees the whole way.
+// The log beside the result of a check. After a "no" it has the newest trouble, and the way back to before the reader's last
+// change. After a "yes" it lists all of the reader's changes.
 
 import { useEffect, useState } from 'react'
-import type { NarrationCard } from '../../protocol/views.ts'
+import type { LogLine } from '../../protocol/views.ts'
+import { BEFORE_MICROS } from '../column/moments.ts'
 import { useClock } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
 import { usePracticeTexts } from '../i18n/use-practice-texts.ts'
-import { useTranslated } from '../i18n/use-texts.ts'
-import { BEFORE_MICROS } from '../narrator/times.ts'
+import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { isOwnAction } from '../keyboard/detour.ts'
 import { call, request } from '../store/host.ts'
+import { isQuiet } from './quiet.ts'
+
+interface Past {
+  readonly lines: readonly LogLine[]
+  readonly hasProblems: boolean
+}
 
 /** @param at the moment of the check, or of the end of a night */
-function useOwnActs(at: number, since = 0): readonly NarrationCard[] {
-  const [cards, setCards] = useState<readonly NarrationCard[]>([])
+function usePast(at: number, since = 0): Past {
+  const [past, setPast] = useState<Past>({ lines: [], hasProblems: false })
   useEffect(() => {
     let isCurrent = true
-    call('narrate').then(
-      (told) => {
-        if (isCurrent) setCards(told.cards.filter((card) => card.own && card.at >= since && card.at <= at))
+    Promise.all([call('logView'), call('diagnose')]).then(
+      ([view, problems]) => {
+        const lines = view.lines.filter((line) => line.at >= since && line.at <= at)
+        if (isCurrent) setPast({ lines, hasProblems: problems.length > 0 })
       },
       // The check stands without them.
       () => undefined,
@@ -26,33 +34,39 @@ function useOwnActs(at: number, since = 0): readonly NarrationCard[] {
       isCurrent = false
     }
   }, [at, since])
-  return cards
+  return past
 }
+
+const isChange = (line: LogLine): boolean => isOwnAction(line) && line.action?.isRefused === false
 
 export function OwnTroubles({ at }: { readonly at: number }) {
   const texts = usePracticeTexts().exercise
+  const actors: Readonly<Record<string, string>> = useTexts().column.actors
   const translated = useTranslated()
   const clock = useClock()
-  const card = useOwnActs(at).findLast(({ lines }) => lines.some(({ tone }) => tone === 'trouble'))
-  const trouble = card?.lines.findLast(({ tone }) => tone === 'trouble')
-  if (card === undefined || trouble === undefined) return null
+  const { lines, hasProblems } = usePast(at)
+  const index = lines.findLastIndex(({ tone, action }) => tone === 'trouble' && action === null)
+  const trouble = lines[index]
+  // Trouble from before the reader's first change is the exercise itself.
+  const change = lines.slice(0, index + 1).findLast(isChange)
+  if (trouble === undefined || change === undefined || !hasProblems || isQuiet) return null
   return (
     <div className="own-trouble">
-      <p>
-        <Sentence text={translated(trouble.text)} />
-        {trouble.why === null ? null : (
-          <>
-            {' '}
-            <Sentence text={translated(trouble.why)} />
-          </>
-        )}
-      </p>
+      <ol className="own-way">
+        <LogItem line={change} />
+        <LogItem line={trouble} actor={actors[trouble.actor] ?? trouble.actor} />
+      </ol>
+      {trouble.why === null ? null : (
+        <p>
+          <Sentence text={translated(trouble.why)} />
+        </p>
+      )}
       <button
         type="button"
         className="framed"
-        onClick={() => request('seek', { at: card.at - BEFORE_MICROS })}
+        onClick={() => request('seek', { at: change.at - BEFORE_MICROS })}
       >
-        <span aria-hidden="true">↶</span> {texts.backTo(clock(card.at))}
+        <span aria-hidden="true">↶</span> {texts.backTo(clock(change.at))}
       </button>
     </div>
   )
@@ -60,24 +74,30 @@ export function OwnTroubles({ at }: { readonly at: number }) {
 
 export function OwnWay({ at, since = 0 }: { readonly at: number; readonly since?: number }) {
   const texts = usePracticeTexts().exercise
-  const translated = useTranslated()
-  const clock = useClock()
-  const cards = useOwnActs(at, since)
-  if (cards.length === 0) return null
+  const actions = usePast(at, since).lines.filter(isOwnAction)
+  if (actions.length === 0) return null
   return (
     <>
       <p>{texts.ownWay}</p>
       <ol className="own-way">
-        {cards.map((card) => (
-          <li key={card.id}>
-            <time>{clock(card.at)}</time>
-            <span>
-              <Sentence text={translated(card.act)} />
-            </span>
-            <small>{card.outcome === null ? '' : translated(card.outcome)}</small>
-          </li>
+        {actions.map((line) => (
+          <LogItem key={`${line.seq} ${line.subject}`} line={line} />
         ))}
       </ol>
     </>
+  )
+}
+
+function LogItem({ line, actor }: { readonly line: LogLine; readonly actor?: string }) {
+  const translated = useTranslated()
+  const clock = useClock()
+  return (
+    <li>
+      <time>{clock(line.at)}</time>
+      <span>
+        {actor === undefined ? null : <b>{actor} </b>}
+        <Sentence text={translated(line.text)} />
+      </span>
+    </li>
   )
 }

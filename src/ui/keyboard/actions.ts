@@ -3,7 +3,7 @@
 import type { Direction, StepSize } from '../../protocol/calls.ts'
 import type { ClockMode } from '../../protocol/frame.ts'
 import type { MilestoneText } from '../../protocol/scenario.ts'
-import { isAtOnce } from '../narrator/times.ts'
+import { isAtOnce } from '../column/moments.ts'
 import { openNotes } from '../notes/use-notes.ts'
 import { killOf, openMenu, useCatalogue } from '../stage/menu/stage-menu.ts'
 import { call, request } from '../store/host.ts'
@@ -17,7 +17,7 @@ import { nextView } from '../store/shown-view.ts'
 import { useHeld } from '../store/steady.ts'
 import { waitBehind } from '../store/steady-presses.ts'
 import { useView } from '../store/view.ts'
-import { momentInDetour } from './detour.ts'
+import { hasOwnFuture, isOwnAction, momentInDetour } from './detour.ts'
 import type { Wish } from './keys.ts'
 
 export const speeds: readonly number[] = [0.25, 0.5, 1, 2, 4, 8]
@@ -56,21 +56,21 @@ export function setClockMode(mode: ClockMode): void {
 async function alongActs(direction: Direction): Promise<void> {
   const wasAway = isAway()
   // In front of a class the key returns to the lesson when the column says so, and not before.
-  const busy = direction === 1 ? document.querySelector('.narrator-return')?.ariaBusy : undefined
+  const busy = direction === 1 ? document.querySelector('.next-return')?.ariaBusy : undefined
   if (busy === 'false') return comeBack()
   const isTooEarly = busy === 'true'
-  let told = await call('narrate')
-  const at = () => momentInDetour(told.cards, useView.getState().clock.now, direction)
+  let view = await call('logView')
+  const at = () => momentInDetour(view, useView.getState().clock.now, direction)
   const isWorthIt = (moment: number | null): boolean =>
     moment !== null && (direction === -1 || !isAtOnce(moment - useView.getState().clock.now))
   // Each call simulates more of the future. Only the reader's own acts have a future that he may see.
-  while (!isWorthIt(at()) && !told.complete && told.cards.some(({ own }) => own)) told = await call('narrate')
+  while (!isWorthIt(at()) && !view.isComplete && hasOwnFuture(view.lines)) view = await call('logView')
   const moment = at()
   // An earlier press may have returned to the lesson already.
   if (isAway() !== wasAway) return
   if (moment === null) return wasAway && !isTooEarly ? comeBack() : undefined
   expectJump('step')
-  request('seek', { at: moment, rest: moment >= (told.cards.at(-1)?.at ?? 0) })
+  request('seek', { at: moment, rest: moment >= (view.lines.findLast(isOwnAction)?.at ?? 0) })
 }
 
 /** For the page keys of a clicker: goes to the next or previous milestone of the story. */

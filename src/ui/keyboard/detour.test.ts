@@ -1,46 +1,45 @@
 import { expect, test } from 'vitest'
-import type { NarrationLine } from '../../protocol/views.ts'
-import { BEFORE_MICROS } from '../narrator/times.ts'
+import type { LogLine } from '../../protocol/views.ts'
+import { BEFORE_MICROS } from '../column/moments.ts'
+import { actionAt, lineAt, SECOND } from '../testing/log-lines.ts'
 import { momentInDetour } from './detour.ts'
 
-const SECOND = 1_000_000
+const linesAt = (...seconds: readonly number[]): readonly LogLine[] => seconds.map((second) => lineAt(second))
 
-const lineAt = (second: number) => ({ at: second * SECOND, short: null }) as NarrationLine
-
-const card = (own: boolean, at: number, next: readonly number[], past: readonly number[] = []) => ({
-  own,
-  at: at * SECOND,
-  lines: past.map(lineAt),
-  next: next.map(lineAt),
-})
+const lesson = actionAt(1, 'script')
 
 test('a lesson has more to come, and a detour does not give it away', () => {
-  expect(momentInDetour([card(false, 1, [5])], 2 * SECOND, 1)).toBeNull()
-  expect(momentInDetour([card(false, 1, [5])], 2 * SECOND, -1)).toBeNull()
+  const view = { lines: [lesson], next: linesAt(5) }
+  expect(momentInDetour(view, 2 * SECOND, 1)).toBeNull()
+  expect(momentInDetour(view, 2 * SECOND, -1)).toBeNull()
 })
 
-test('after a change of one’s own it goes to the next moment, whichever act causes it', () => {
-  const cards = [card(false, 1, [5]), card(true, 2, [50, 300])]
-  expect(momentInDetour(cards, 3 * SECOND, 1)).toBe(5 * SECOND)
-})
-
-test('a typo is no such change', () => {
-  const typo = { ...card(true, 2, []), lines: [{ ...lineAt(2), tone: 'hint' as const }] }
-  expect(momentInDetour([card(false, 1, [5]), typo], 3 * SECOND, 1)).toBeNull()
-})
-
-test('a command that changed nothing does not hide what was changed before it', () => {
-  expect(momentInDetour([card(true, 2, [50]), card(true, 4, [])], 5 * SECOND, 1)).toBe(50 * SECOND)
-})
-
-test('back is just before the last act', () => {
-  expect(momentInDetour([card(true, 2, [50]), card(true, 4, [])], 60 * SECOND, -1)).toBe(
-    4 * SECOND - BEFORE_MICROS,
+test('after a change of one’s own it goes to the next moment', () => {
+  expect(momentInDetour({ lines: [lesson, actionAt(2)], next: linesAt(5, 50) }, 3 * SECOND, 1)).toBe(
+    5 * SECOND,
   )
 })
 
+test('a typo is no such change', () => {
+  expect(
+    momentInDetour({ lines: [lesson, actionAt(2, 'you', true)], next: linesAt(5) }, 3 * SECOND, 1),
+  ).toBeNull()
+})
+
+test('a command that changed nothing does not hide what was changed before it', () => {
+  const view = { lines: [actionAt(2), actionAt(4, 'you', true)], next: linesAt(50) }
+  expect(momentInDetour(view, 5 * SECOND, 1)).toBe(50 * SECOND)
+})
+
+const back = (...lines: readonly LogLine[]): number | null =>
+  momentInDetour({ lines, next: [] }, 400 * SECOND, -1)
+
+test('back is just before the last action', () => {
+  expect(back(actionAt(2), lineAt(3), actionAt(4))).toBe(4 * SECOND - BEFORE_MICROS)
+})
+
 test('but first it visits the moments that were skipped to', () => {
-  expect(momentInDetour([card(true, 2, [], [2, 50, 50.5, 300, 301])], 301 * SECOND, -1)).toBe(50.5 * SECOND)
-  expect(momentInDetour([card(true, 2, [300], [2, 50, 50.5])], 51 * SECOND, -1)).toBe(2 * SECOND)
-  expect(momentInDetour([card(true, 2, [50], [2])], 3 * SECOND, -1)).toBe(2 * SECOND - BEFORE_MICROS)
+  expect(back(actionAt(2), ...linesAt(2, 50, 50.5, 300, 301))).toBe(50.5 * SECOND)
+  expect(back(actionAt(2), ...linesAt(2, 50, 50.5))).toBe(2 * SECOND)
+  expect(back(actionAt(2), lineAt(2))).toBe(2 * SECOND - BEFORE_MICROS)
 })

@@ -1,28 +1,29 @@
-// Actions of the arrow and page keys after the reader has left the lesson. Until he has changed something, they never move
-// along the lesson, since that would show its end too early.
+// Actions of the arrow and page keys outside a lesson. Until the reader has changed something, they never move along the lesson
+// that was left, since that would show its end too early.
 
 import type { Direction } from '../../protocol/calls.ts'
-import { isOnlyHint } from '../../protocol/only-hint.ts'
-import type { NarrationCard } from '../../protocol/views.ts'
-import { BEFORE_MICROS, momentsOf, nextMoment } from '../narrator/times.ts'
+import type { LogLine, LogView } from '../../protocol/views.ts'
+import { BEFORE_MICROS, momentsOf, nextMoment } from '../column/moments.ts'
 
-type Card = Pick<NarrationCard, 'own' | 'at' | 'lines' | 'next'>
+export const isOwnAction = ({ actor, action }: LogLine): boolean => action !== null && actor === 'you'
 
 /** True if the reader has done more than mistype, so the future is no longer the lesson's. */
-export const hasOwnFuture = (cards: readonly Card[]): boolean =>
-  cards.some((card) => card.own && !isOnlyHint(card))
+export const hasOwnFuture = (lines: readonly LogLine[]): boolean =>
+  lines.some((line) => isOwnAction(line) && line.action?.isRefused === false)
 
 /**
- * Forward, the moment that the Skip button names. Back, the previous effect of the reader's own acts, or just before his last act.
- * Null if there is none.
+ * Forward, the moment that the Skip button names. Back, the previous moment since the reader's last action, or just before that
+ * action. Null if there is none.
  */
-export function momentInDetour(cards: readonly Card[], now: number, direction: Direction): number | null {
-  const own = cards.filter((card) => card.own)
-  const last = own.at(-1)
+export function momentInDetour(
+  { lines, next }: Pick<LogView, 'lines' | 'next'>,
+  now: number,
+  direction: Direction,
+): number | null {
+  const last = lines.findLast(isOwnAction)
   if (last === undefined) return null
-  if (direction === 1) return hasOwnFuture(cards) ? (nextMoment(cards, last, now)?.at ?? null) : null
-  const lines = own.flatMap((card) => card.lines).filter(({ at }) => at >= last.at)
-  const marked = momentsOf(lines.toSorted((a, b) => a.at - b.at))
+  if (direction === 1) return hasOwnFuture(lines) ? (nextMoment(next, now)?.at ?? null) : null
+  const marked = momentsOf(lines.slice(lines.indexOf(last) + 1))
   // The reader sees the newest moment, so the one before it is wanted.
   const newest = marked.findLastIndex(({ isFirst }) => isFirst)
   return marked[newest - 1]?.line.at ?? last.at - BEFORE_MICROS

@@ -39,8 +39,8 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
     case 'visits':
       return (
         <Suspense fallback={null}>
-          <VisitsCard name={proof.service} acts={false} isCompared={proof.beside !== undefined} />
-          {proof.beside === undefined ? null : <VisitsCard name={proof.beside} acts={false} isCompared />}
+          <VisitsCard name={proof.service} isCompared={proof.beside !== undefined} />
+          {proof.beside === undefined ? null : <VisitsCard name={proof.beside} isCompared />}
         </Suspense>
       )
     case 'backends':

@@ -4,6 +4,7 @@ import '../lesson/lesson.css'
 import '../exercise/exercise.css'
 import './night.css'
 import { useState } from 'react'
+import { LabColumn } from '../column/lab-column.tsx'
 import { useHowLong } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
 import { WholeWords } from '../design/whole-words.tsx'
@@ -22,6 +23,7 @@ export function NightColumn() {
   const howLong = useHowLong()
   const now = useView((view) => view.clock.now)
   const place = nightPlace()
+  if (night?.over != null) return <Afterwards />
   return (
     <div className="lesson night">
       <p className="night-where">
@@ -47,18 +49,23 @@ export function NightColumn() {
         <>
           <Where />
           <Signs />
-          {night.over === null ? (
-            <Until />
-          ) : (
-            <footer className="go-on">
-              <button type="button" className="go-on-button" onClick={tellStory}>
-                {texts.was}
-              </button>
-            </footer>
-          )}
+          <Until />
         </>
       )}
     </div>
+  )
+}
+
+/** When the night is over, the reader may go on in its cluster, with the lab's column. */
+function Afterwards() {
+  const texts = usePracticeTexts().night
+  return (
+    <>
+      <button type="button" className="column-back framed" onClick={tellStory}>
+        {texts.was}
+      </button>
+      <LabColumn />
+    </>
   )
 }
 

@@ -4,6 +4,7 @@ import '../lesson/lesson.css'
 import './night.css'
 import { useEffect, useState } from 'react'
 import type { Text } from '../../protocol/text.ts'
+import { NowHint } from '../column/now-hint.tsx'
 import { inPlace } from '../design/in-place.ts'
 import { useHowLong } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
@@ -39,6 +40,7 @@ export function NightResult() {
         </h2>
         <p className="night-about">{texts.cost(lost)}</p>
         <Levels />
+        <NowHint isOver />
         {over === null ? null : (
           <section>
             <OwnWay at={over.at} since={alarmAt} />

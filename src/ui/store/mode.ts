@@ -2,6 +2,7 @@
 
 import { create } from 'zustand'
 import type { ClockMode } from '../../protocol/frame.ts'
+import { showPane } from './pane.ts'
 import { showTools, useSettings } from './settings.ts'
 import { teaches, useView } from './view.ts'
 
@@ -77,6 +78,7 @@ export function openDrawerTab(panel: string, options: { readonly focus: boolean 
 /** Moves the focus to the terminal below the stage. The lab always shows it. */
 export function openTerminal(): void {
   const isTaught = teaches(useView.getState())
+  showPane('terminal')
   useMode.setState(({ typing, present, lab, focusWish }) => ({
     typing: typing || present || (isTaught && !lab),
     focusWish: { panel: 'kubectl', count: (focusWish?.count ?? 0) + 1 },

@@ -17,7 +17,7 @@ async function callsAround(meanwhile: () => void): Promise<readonly string[]> {
 }
 
 test('time continues after an act', async () => {
-  expect(await callsAround(() => request('narrate'))).toEqual(['fault', 'narrate', 'play'])
+  expect(await callsAround(() => request('logView'))).toEqual(['fault', 'logView', 'play'])
 })
 
 test.each([

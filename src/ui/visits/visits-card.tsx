@@ -1,11 +1,8 @@
 // The results of the requests to a Service: a column for each second of the last minute, and the Pods that answered.
 
 import './visits-card.css'
-import { useState } from 'react'
 import type { VisitedService } from '../../protocol/views.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
-import { useMode } from '../store/mode.ts'
-import { sendRequests, stopRequests } from '../store/strike.ts'
 import { useView } from '../store/view.ts'
 import { isLosing } from './is-losing.ts'
 import { useIsSilent } from './is-silent.ts'
@@ -19,69 +16,36 @@ const HEIGHT = 44
 interface VisitsCardProps {
   /** `namespace/name`. */
   readonly name: string
-  /** True if the reader can start and stop the visits here. */
-  readonly acts?: boolean
   /** It stands beside another one: what runs it tells them apart, and who answered does not matter. */
   readonly isCompared?: boolean
-  /** There is little room: one line says how it goes, and opens to the rest. */
-  readonly isShort?: boolean
 }
 
-export function VisitsCard({ name, acts = true, isCompared = false, isShort = false }: VisitsCardProps) {
+export function VisitsCard({ name, isCompared = false }: VisitsCardProps) {
   const texts = useLateTexts().visits
   const service = useView(({ views }) => views.visits?.services[name])
   const second = useView(({ clock }) => Math.floor(clock.now / 1_000_000))
   const short = name.slice(name.indexOf('/') + 1)
   const isDocker = useView(({ stage }) => stage.hosts[name.split('/')[0] ?? '']?.role === 'docker')
   const title = isCompared ? (isDocker ? texts.docker : texts.kubernetes) : texts.title(short)
-  const isVisited = (service?.perSecond ?? 0) > 0
   const isSilent = useIsSilent(name)
   const share = isSilent ? null : (service?.share ?? null)
   const isInTrouble = useView(
     ({ stage }) => service !== undefined && isLosing(service, name.slice(0, name.indexOf('/')), stage.pods),
   )
-  const [isOpen, setOpen] = useState(false)
-  const isFolded = isShort && !isOpen
-  // On a projector, the whole title would need a second line.
-  const isClass = useMode(({ present }) => present)
   const chart = service === undefined ? null : <Chart service={service} second={second} />
   return (
-    <section className="visits" aria-label={title} data-folded={isFolded || undefined}>
+    <section className="visits" aria-label={title}>
       <header>
-        <h3>{isFolded && isClass && !isCompared ? short : title}</h3>
-        {isFolded ? chart : null}
+        <h3>{title}</h3>
         {share === null ? null : (
           <b className={isInTrouble ? 'is-losing' : share < 100 ? 'is-starting' : undefined}>
-            {isShort ? texts.share(share) : texts.answeredNow(share)}
+            {texts.answeredNow(share)}
           </b>
         )}
-        {isShort ? (
-          <button
-            type="button"
-            className="quiet"
-            aria-expanded={isOpen}
-            aria-label={texts.unfold}
-            title={texts.unfold}
-            onClick={() => setOpen(!isOpen)}
-          >
-            {isOpen ? '▴' : '▾'}
-          </button>
-        ) : null}
       </header>
-      {isFolded ? null : chart}
+      {chart}
       {isSilent ? <p className="visits-who">{texts.silent}</p> : null}
-      {service === undefined || isCompared || isFolded ? null : (
-        <Pods service={service} now={second * 1_000_000} />
-      )}
-      {acts && !isFolded ? (
-        <button
-          type="button"
-          className="framed"
-          onClick={() => void (isVisited ? stopRequests(name) : sendRequests({ service: name }))}
-        >
-          {isVisited ? texts.stop : texts.send}
-        </button>
-      ) : null}
+      {service === undefined || isCompared ? null : <Pods service={service} now={second * 1_000_000} />}
     </section>
   )
 }

@@ -4,7 +4,6 @@ export const visits = {
   docker: 'Docker',
   kubernetes: 'Kubernetes',
   title: (service: string) => `Requests to ${service}`,
-  share: (percent: number) => `now ${percent}% OK`,
   served: 'served',
   lost: 'lost',
   notCounting: 'Time waits. The visitors only replay this moment.',
@@ -32,9 +31,7 @@ export const visits = {
     writes: 'writes/s',
     seconds: (seconds: number) => `${seconds.toFixed(1)} s`,
   },
-  send: 'Send requests',
-  stop: 'Stop the requests',
+  sendTo: (service: string) => `Send requests to ${service}, and see which Pod answers`,
   stopTo: (service: string) => `Stop the requests to ${service}`,
   noService: 'Visitors’ requests go to Services. As soon as you have one, you can send them from here.',
-  unfold: 'Who answered, and how to stop the requests',
 }

@@ -2,13 +2,13 @@
 
 import { app } from './app.ts'
 import { architecture } from './architecture.ts'
+import { column } from './column.ts'
 import { course } from './course.ts'
 import { design } from './design.ts'
 import { events } from './events.ts'
 import { faults } from './faults-panel.ts'
 import { kubectl } from './kubectl.ts'
 import { lesson } from './lesson.ts'
-import { narrator } from './narrator.ts'
 import { notes } from './notes.ts'
 import { sequence } from './sequence.ts'
 import { share } from './share.ts'
@@ -27,7 +27,7 @@ export const zhCN = {
   kubectl,
   notes,
   sequence,
-  narrator,
+  column,
   share,
   stage,
   lesson,

@@ -7,7 +7,6 @@ export const visits: Texts<typeof english> = {
   docker: 'Docker',
   kubernetes: 'Kubernetes',
   title: (service) => `发往 ${service} 的请求`,
-  share: (percent) => `眼下成功 ${percent}%`,
   served: '已接待',
   lost: '流失',
   notCounting: '时间在等你，访客只是在重演这一刻。',
@@ -34,9 +33,7 @@ export const visits: Texts<typeof english> = {
     writes: '每秒写入',
     seconds: (seconds) => `${seconds.toFixed(1)} 秒`,
   },
-  send: '发送请求',
-  stop: '停止发送请求',
+  sendTo: (service) => `向 ${service} 发送请求，看哪个 Pod 响应`,
   stopTo: (service) => `停止向 ${service} 发送请求`,
   noService: '访客的请求发往 Service。有了 Service，就可以在这里发送请求。',
-  unfold: '看谁响应了，或停止发送请求',
 }

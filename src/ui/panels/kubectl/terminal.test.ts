@@ -11,15 +11,15 @@ import { clearTerminal, giveUp, runLine, setDraft, useTyping } from './terminal.
 const asked: string[] = []
 const waiting = (): readonly string[] => useTyping.getState().asked.map(({ line }) => line)
 let answer: OutputView | Error
-/** The time of the newest act in the narrator's answer. */
-let toldAt: number
+/** The time of the newest action in the log. */
+let loggedAt: number
 
 /** A host that answers every command with `answer`, and all other calls with nothing. */
 const host = {
   call: (name: string, ...args: readonly unknown[]) => {
     asked.push(name)
     if (name === 'kubectl') ran.push((args[0] as { readonly line: string }).line)
-    if (name === 'narrate') return Promise.resolve({ cards: [{ at: toldAt }] })
+    if (name === 'logView') return Promise.resolve({ lines: [{ at: loggedAt, action: {} }] })
     if (name !== 'kubectl') return Promise.resolve(null)
     return answer instanceof Error ? Promise.reject(answer) : Promise.resolve(answer)
   },
@@ -39,7 +39,7 @@ beforeEach(() => {
   answer = { stdout: 'done\n', stderr: '', exitCode: 0 }
   useTyping.setState(useTyping.getInitialState())
   standAt(100)
-  toldAt = 50
+  loggedAt = 50
   connect(host)
 })
 
@@ -67,7 +67,7 @@ test('what came of a line takes the place of what was open in the column; a line
   await runLine('kubectl get pods', null)
   await new Promise((resolve) => setTimeout(resolve))
   expect(useSelection.getState().selected).toBe(selected)
-  toldAt = 101
+  loggedAt = 101
   await runLine('kubectl delete pod web', null)
   await expect.poll(() => useSelection.getState().selected).toBeNull()
 })

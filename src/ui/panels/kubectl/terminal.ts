@@ -175,15 +175,15 @@ async function runByHand(line: string, files: Readonly<Record<string, string>>):
   const typedAt = now()
   const { selected } = useSelection.getState()
   const output = await runCommand(line, files, true)
-  if (selected !== null) turnToCard(typedAt, selected).catch(() => undefined)
+  if (selected !== null) turnToLog(typedAt, selected).catch(() => undefined)
   return output
 }
 
 /** Closes the inspector, so the column shows the consequences of the line. A line that only reads something leaves the inspector open. */
-async function turnToCard(typedAt: number, opened: Subject): Promise<void> {
-  const { cards } = await call('narrate')
-  const isTold = (cards.at(-1)?.at ?? Number.NEGATIVE_INFINITY) >= typedAt
-  if (isTold && useSelection.getState().selected === opened) select(null)
+async function turnToLog(typedAt: number, opened: Subject): Promise<void> {
+  const { lines } = await call('logView')
+  const isLogged = lines.some(({ at, action }) => action !== null && at >= typedAt)
+  if (isLogged && useSelection.getState().selected === opened) select(null)
 }
 
 /** Stops the running command with ^C. Doesn't wait for an answer, because there may be none. */

@@ -1,13 +1,12 @@
 // Buttons that start visits, one for each Service.
 
-import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
+import { useLateTexts } from '../../i18n/use-texts.ts'
 import { isReaders } from '../../stage/pods/system-pods.ts'
 import { sendRequests, stopRequests } from '../../store/strike.ts'
 import { useView } from '../../store/view.ts'
 
 export function Visitors() {
   const { visits: texts } = useLateTexts()
-  const { narrator } = useTexts()
   const workloads = useView(({ stage }) => stage.workloads)
   const visited = useView(({ views }) => views.visits?.services)
   const services = Object.values(workloads).filter((one) => one.kind === 'Service' && isReaders(one))
@@ -24,7 +23,7 @@ export function Visitors() {
             className="framed"
             onClick={() => void (isVisited ? stopRequests(service) : sendRequests({ service }))}
           >
-            {isVisited ? texts.stopTo(name) : narrator.visits(name)}
+            {isVisited ? texts.stopTo(name) : texts.sendTo(name)}
           </button>
         )
       })}

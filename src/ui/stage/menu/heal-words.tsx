@@ -1,4 +1,4 @@
-// "Turn node-2 back on", as the narrator says it.
+// The label of the button that heals a fault: "Turn node-2 back on".
 
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useFaultWords } from './fault-words.ts'

@@ -2,18 +2,21 @@
 // does nothing. The arrow key on its label presses it.
 
 import { useEffect, useRef, useState } from 'react'
-import type { NarrationCard } from '../../protocol/views.ts'
+import type { LogView } from '../../protocol/views.ts'
 import { useHowLong } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
+import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { call } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
+import { notify } from '../store/notices.ts'
 import { noteSkip } from '../store/recent-skip.ts'
 import { waitForClass } from '../store/steady-presses.ts'
 import { useView } from '../store/view.ts'
+import type { Moment } from './moments.ts'
+import { endsInTrouble, nextMoment, tenthsOf } from './moments.ts'
 import type { Offer } from './offer.ts'
 import { lastsMillis, offerNow } from './offer.ts'
-import type { Moment } from './times.ts'
-import { endsInTrouble, nextMoment, tenthsOf } from './times.ts'
 
 /** In front of a class, time waits this long before what comes next: the teacher talks, and the key must do what the button says. */
 const LONG_MICROS = 10_000_000
@@ -28,35 +31,45 @@ function useWaitForClass(isWorthIt: boolean): void {
   }, [isHeld])
 }
 
-interface SkipButtonProps {
-  readonly card: NarrationCard
-  readonly cards: readonly NarrationCard[]
-  /** Resolves when time is there. Minutes with visitors take seconds. */
-  readonly skip: (to: Moment<NarrationCard>) => Promise<unknown>
+/** In front of a class a skip goes this much further, so the still picture shows rules that have followed the endpoints. */
+const RULES_MICROS = 1_100_000
+
+/** Resolves when time is there. Minutes with visitors take seconds. */
+function skip({ at }: Moment, next: LogView['next']): Promise<unknown> {
+  // A stopped clock would look like a cluster that never gets further. A teacher needs the pause to talk.
+  const playsOn = !useMode.getState().present
+  const isAlone = !next.some((line) => line.at > at && line.at <= at + RULES_MICROS)
+  return call('seek', { at: playsOn || !isAlone ? at : at + RULES_MICROS, rest: true, playsOn }).catch(
+    (error: unknown) => notify(reasonOf(error)),
+  )
 }
 
-export function SkipButton({ card, cards, skip }: SkipButtonProps) {
-  const texts = useTexts().narrator
+export function SkipButton({ view: { lines, next: forecast } }: { readonly view: LogView }) {
+  const texts = useTexts().column
   const translated = useTranslated()
   const howLong = useHowLong()
   const now = useView(({ clock }) => tenthsOf(clock.now))
-  const next = nextMoment(cards, card, now)
-  // The cards may still tell of a moment at which time has just arrived.
+  const next = nextMoment(forecast, now)
+  // The forecast may still have a moment at which time has just arrived.
   const isAhead = next !== undefined && tenthsOf(next.comesAt) > now
-  const [offer, setOffer] = useOffer(isAhead ? next : undefined, now, cards.at(-1)?.id)
-  const pressed = useRef<Offer<Moment<NarrationCard>> | null>(null)
+  const [offer, setOffer] = useOffer(
+    isAhead ? next : undefined,
+    now,
+    lines.findLast(({ action }) => action !== null)?.seq,
+  )
+  const pressed = useRef<Offer<Moment> | null>(null)
   /** True if the key was pressed while the first offer appeared. The press counts as soon as it can. */
   const wanted = useRef(false)
   const [isBusy, setBusy] = useState(false)
   const { to } = offer
   const phase = isBusy ? 'sought' : offer.phase
   const isLong = to !== undefined && phase === 'open' && to.at - now > LONG_MICROS
-  useWaitForClass(isLong || (to !== undefined && phase !== 'sought' && endsInTrouble(cards, now)))
-  const go = (moment: Moment<NarrationCard>): void => {
+  useWaitForClass(isLong || (to !== undefined && phase !== 'sought' && endsInTrouble(lines, forecast, now)))
+  const go = (moment: Moment): void => {
     noteSkip()
     setOffer({ ...offer, phase: 'sought' })
     setBusy(true)
-    void skip(moment).finally(() => setBusy(false))
+    void skip(moment, forecast).finally(() => setBusy(false))
   }
   useEffect(() => {
     if (phase === 'appearing' || !wanted.current) return
@@ -76,7 +89,8 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
   return (
     <button
       type="button"
-      className="narrator-skip"
+      className="next-go next-skip"
+      data-steady
       aria-keyshortcuts="ArrowRight"
       // A `disabled` button would lose the focus.
       aria-disabled={phase !== 'open'}
@@ -86,17 +100,12 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
       onClick={({ detail }) => press(detail === 0)}
     >
       {closedMillis === null ? null : (
-        <i key={to.at} className="narrator-soon" style={{ animationDuration: `${closedMillis}ms` }} />
+        <i key={to.at} className="next-soon" style={{ animationDuration: `${closedMillis}ms` }} />
       )}
       <span>
-        {isBusy || isOver ? texts.skipping : says}
-        {to.card.id === card.id ? null : (
-          <small>
-            <Sentence text={texts.from(translated(to.card.act))} />
-          </small>
-        )}
+        <Sentence text={isBusy || isOver ? texts.skipping : says} />
       </span>
-      <span className="narrator-arrow" aria-hidden="true">
+      <span className="next-key" aria-hidden="true">
         →
       </span>
     </button>
@@ -104,8 +113,8 @@ export function SkipButton({ card, cards, skip }: SkipButtonProps) {
 }
 
 /** @param act the newest */
-function useOffer(next: Moment<NarrationCard> | undefined, now: number, act: number | undefined) {
-  const [kept, keep] = useState<Offer<Moment<NarrationCard>>>({
+function useOffer(next: Moment | undefined, now: number, act: number | undefined) {
+  const [kept, keep] = useState<Offer<Moment>>({
     to: next,
     phase: 'appearing',
     act,

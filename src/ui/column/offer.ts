@@ -1,7 +1,7 @@
 // Chooses the target of the Skip button. When its moment has come by itself, the button names the next one, and for a while
 // a press does nothing. Otherwise a reader who looked a second ago could skip minutes by mistake.
 
-import { tenthsOf } from './times.ts'
+import { tenthsOf } from './moments.ts'
 
 export interface Offer<Moment> {
   /** Undefined if there is nothing to skip to. */
@@ -33,9 +33,10 @@ interface Present<Moment> {
 }
 
 /** Returns the same offer unless a newer one must replace it. */
-export function offerNow<
-  Moment extends { readonly at: number; readonly comesAt: number; readonly card?: { readonly id: number } },
->(offer: Offer<Moment>, { next, now, act }: Present<Moment>): Offer<Moment> {
+export function offerNow<Moment extends { readonly at: number; readonly comesAt: number }>(
+  offer: Offer<Moment>,
+  { next, now, act }: Present<Moment>,
+): Offer<Moment> {
   const { to, phase } = offer
   const isReached = to !== undefined && now >= tenthsOf(to.comesAt)
   const another: Offer<Moment> = { to: next, phase: 'entering', act, since: now }
@@ -48,10 +49,9 @@ export function offerNow<
   if (isReached && phase === 'sought') return next === undefined ? offer : another
   if (isReached) return { ...another, phase: 'following' }
   if (next === undefined) return another
-  // The future has changed, or the cards were still those of the time before a step back.
+  // The future has changed, or the forecast was still that of the time before a step back.
   if (next.at < to.at || next.comesAt < to.comesAt)
     return phase === 'appearing' ? { ...another, phase } : another
-  // The moment is the same, but its end or its cause is better known now.
-  const isNewer = next.at > to.at || next.card?.id !== to.card?.id
-  return (next.comesAt === to.comesAt || next.at === to.at) && isNewer ? { ...offer, to: next } : offer
+  // The moment is the same, but its end is better known now.
+  return next.comesAt === to.comesAt && next.at > to.at ? { ...offer, to: next } : offer
 }

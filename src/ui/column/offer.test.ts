@@ -72,7 +72,7 @@ test('where nothing comes, nothing is offered, and nothing changes', () => {
   expect(lastsMillis(none)).toBeNull()
 })
 
-test('a step back makes a first offer, which follows the cards when they arrive', () => {
+test('a step back makes a first offer, which follows the forecast when it arrives', () => {
   const late = { at: far.at, comesAt: far.at }
   const whole = { at: far.at, comesAt: far.at - SECOND }
   const back = offerNow({ ...open, to: late, since: 20 * SECOND }, { next: late, now: 15 * SECOND, act: 1 })

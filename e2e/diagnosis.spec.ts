@@ -1,0 +1,176 @@
+// The lab's column: Now names the root causes and repairs them, Log leads back in time, and Next skips ahead.
+
+import { expectAccessible } from './accessible.ts'
+import type { VitrinePage } from './vitrine-page.ts'
+import { expect, test } from './vitrine-page.ts'
+
+const LAB = { query: { scenario: 'lab' } }
+
+/** The words that a reader sees in the column, without times and signs. */
+const visibleWords = ({ column }: VitrinePage): Promise<string[]> =>
+  column.evaluate((box) => {
+    const words: string[] = []
+    const texts = document.createTreeWalker(box, NodeFilter.SHOW_TEXT)
+    for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
+      const element = text.parentElement
+      if (element?.closest('time, .visually-hidden') !== null) continue
+      if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue
+      words.push(...(text.textContent ?? '').split(/\s+/).filter((word) => /\w/.test(word)))
+    }
+    return words
+  })
+
+async function cutPower({ page }: VitrinePage, ...machines: readonly string[]): Promise<void> {
+  for (const machine of machines)
+    await page.evaluate((target) => window.vitrine!.fault({ fault: 'host-down', target }), machine)
+}
+
+/** Waits until the column has all that it will say about this moment. */
+async function expectComplete(vitrine: VitrinePage): Promise<void> {
+  await expect(vitrine.next.getByRole('button').last()).toBeVisible()
+  await expect(vitrine.column.locator('[aria-busy="true"]')).toHaveCount(0)
+  await vitrine.settled()
+}
+
+test('a healthy column has at most 60 words, and one with three faults at most 100', async ({ open }) => {
+  const vitrine = await open(LAB)
+  await vitrine.openShop()
+  await vitrine.pass(20)
+  await expect(vitrine.now).toContainText(vitrine.texts.column.well)
+  await expect(vitrine.log).toContainText('You sent visitors')
+  await expectComplete(vitrine)
+  const healthy = await visibleWords(vitrine)
+  expect(healthy).toContain('scheduler')
+  expect(healthy.length, healthy.join(' ')).toBeLessThanOrEqual(60)
+
+  await cutPower(vitrine, 'node-1', 'etcd-1', 'etcd-2')
+  await vitrine.pass(70)
+  await expect(vitrine.next).toContainText(vitrine.texts.column.wontHeal)
+  await expectComplete(vitrine)
+  const broken = await visibleWords(vitrine)
+  expect(broken).toContain('etcd')
+  expect(broken.length, broken.join(' ')).toBeLessThanOrEqual(100)
+})
+
+test('three faults at once are named as three roots, and their buttons repair the cluster', async ({
+  open,
+  page,
+}) => {
+  const vitrine = await open(LAB)
+  const { now, texts } = vitrine
+  await vitrine.openShop()
+  await page.evaluate(() => window.vitrine!.kubectl('set image deployment/web nginx=ngnix:1.30'))
+  await vitrine.pass(20)
+  await cutPower(vitrine, 'node-3', 'etcd-1', 'etcd-2')
+  await vitrine.pass(70)
+  const roots = now.locator('[data-look="root"]')
+  await expect(roots).toHaveCount(3)
+  for (const name of ['node-3', 'etcd', 'ngnix']) await expect(roots.filter({ hasText: name })).toHaveCount(1)
+  await expectComplete(vitrine)
+  expect((await visibleWords(vitrine)).length).toBeLessThanOrEqual(100)
+  await expectAccessible(page, '.column')
+
+  // The image needs kubectl, and kubectl needs etcd.
+  for (const name of ['Power on etcd-1', 'Power on node-3', 'Roll', 'Power on etcd-2']) {
+    const fix = now.getByRole('button', { name: new RegExp(`^${name}`) })
+    await fix.focus()
+    await page.keyboard.press('Enter')
+    await expect(fix).toHaveCount(0)
+    await vitrine.pass(60)
+    await expect(now.locator('[aria-live]')).not.toContainText(name.replace('Power on ', ''))
+  }
+  await expect(page.getByRole('log', { name: texts.kubectl.output })).toContainText('kubectl rollout undo')
+  await expect(now).toContainText(texts.column.well)
+})
+
+test('a line of the diagnosis explains its rule, and runs the command that reveals it', async ({
+  open,
+  page,
+}) => {
+  const vitrine = await open(LAB)
+  await vitrine.next.getByRole('button', { name: vitrine.texts.column.starters.node }).click()
+  await expect(vitrine.now.getByRole('heading', { level: 3 }).first()).toContainText('web')
+  await page.evaluate(() => window.vitrine!.pause())
+  const root = vitrine.now.locator('[data-look="root"]')
+  await root.hover()
+  await root.getByRole('button', { name: /^Why\?/ }).click()
+  await expect(vitrine.now.locator('.column-why')).toBeVisible()
+  const reveal = root.getByRole('button', { name: /^Run kubectl/ })
+  const line = (await reveal.getAttribute('title')) ?? ''
+  await reveal.click()
+  await expect(page.getByRole('log', { name: vitrine.texts.kubectl.output })).toContainText(`$ ${line}`)
+})
+
+test('"Replay without this" shows the same moment without the action, and leads back', async ({ open }) => {
+  const vitrine = await open(LAB)
+  const { now, log } = vitrine
+  const texts = vitrine.texts.column
+  await vitrine.openShop()
+  await vitrine.pass(5)
+  await cutPower(vitrine, 'node-1')
+  await vitrine.pass(20)
+  await expect(now).toContainText('node-1')
+  const at = (await vitrine.state()).now
+  const action = log.getByRole('listitem').filter({ hasText: /You .* node-1/ })
+  await action.hover()
+  await action.getByRole('button', { name: texts.replayWithout }).click()
+  await expect(vitrine.button(texts.withoutIt)).toHaveAttribute('aria-pressed', 'true')
+  await expect(now).toContainText(texts.well)
+  await expect(action).toHaveCount(0)
+  expect(await vitrine.state()).toMatchObject({ now: at, faults: [] })
+
+  await vitrine.button(texts.withIt).click()
+  await expect(now).toContainText('node-1')
+  expect((await vitrine.state()).now).toBe(at)
+})
+
+test('a line of the log leads to its moment, and to the events behind it', async ({ open }) => {
+  const vitrine = await open(LAB)
+  const { log, column, texts } = vitrine
+  await vitrine.openShop()
+  const placed = log.getByRole('listitem').filter({ hasText: 'scheduler' })
+  await placed.getByRole('button').first().click()
+  await expect.poll(async () => (await vitrine.state()).pods.some(({ ready }) => ready)).toBe(false)
+  await expect(vitrine.now).toContainText(texts.column.changing.starting)
+  await placed.hover()
+  await placed.getByRole('button', { name: /^Why\?/ }).click()
+  await placed.getByRole('button', { name: texts.column.triggers }).click()
+  await expect(column.getByRole('list', { name: texts.inspector.why })).toBeVisible()
+})
+
+test('a refused command has its reason in the log, and a mistyped one its hint in the terminal', async ({
+  open,
+  page,
+}) => {
+  const vitrine = await open(LAB)
+  await vitrine.kubectl('kubectl create configmap twice')
+  await vitrine.kubectl('kubectl create configmap twice')
+  await expect(vitrine.log.locator('.column-why')).toContainText(/already|exists/)
+  await vitrine.kubectl('kubectl get pdos')
+  const output = page.getByRole('log', { name: vitrine.texts.kubectl.output })
+  await output.getByRole('button', { name: /kubectl get pods/ }).click()
+  await expect(output).toContainText('No resources found')
+})
+
+test('on a phone Now, Log and the terminal are tabs, and Next stays', { tag: '@rare' }, async ({
+  open,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const vitrine = await open(LAB)
+  const { panes } = vitrine.texts.column
+  await vitrine.openShop()
+  await cutPower(vitrine, 'node-1')
+  await vitrine.pass(10)
+  const input = page.getByRole('textbox', { name: vitrine.texts.kubectl.input })
+  const contents = [
+    [panes.log, vitrine.log],
+    [panes.terminal, input],
+    [panes.now, vitrine.now],
+  ] as const
+  for (const [name, shown] of contents) {
+    await vitrine.column.getByRole('button', { name: new RegExp(`^${name}`) }).click()
+    for (const [, content] of contents) await expect(content).toBeVisible({ visible: content === shown })
+    await expect(vitrine.skip).toBeInViewport({ ratio: 1 })
+  }
+})

@@ -1,0 +1,22 @@
+// The component at the start of a line, in its colour on the picture.
+
+import type { LogEntry } from '../../protocol/views.ts'
+import { useTexts } from '../i18n/use-texts.ts'
+
+const COLOURS: Readonly<Record<string, string>> = {
+  etcd: 'etcd',
+  apiserver: 'api',
+  controllers: 'ctrl',
+  scheduler: 'sched',
+}
+
+export function ActorChip({ line: { actor, subject } }: { readonly line: LogEntry }) {
+  const names: Readonly<Record<string, string>> = useTexts().column.actors
+  const isService = subject.startsWith('Service/') && subject.endsWith(`/${actor}`)
+  const colour = COLOURS[actor.replace(/-\d+$/, '')] ?? (isService ? 'ok' : 'node')
+  return (
+    <span className="actor-chip" data-colour={colour}>
+      {names[actor] ?? actor}
+    </span>
+  )
+}

@@ -1,0 +1,66 @@
+// The column's two questions to the host. The answers are shared with the picture and the time bar while the column shows them.
+
+import { useEffect, useMemo, useState } from 'react'
+import type { LogView, Problem } from '../../protocol/views.ts'
+import { useDiagnosis } from '../store/diagnosis.ts'
+import { call } from '../store/host.ts'
+import { useSteady } from '../store/steady.ts'
+import { useAnswer } from '../store/use-answer.ts'
+import { scopeOf, useView } from '../store/view.ts'
+
+/** The pauses between two questions leave the host free for commands. An answer about a large cluster takes longer. */
+const PAUSE_MILLIS = 200
+const FLEET_PAUSE_MILLIS = 800
+/** The host simulates a part of the future with each call, so the first calls after an action follow each other closely. */
+const CATCH_UP_FACTOR = 5
+
+const usePauseMillis = (): number =>
+  useView(({ fleet }) => (fleet === null ? PAUSE_MILLIS : FLEET_PAUSE_MILLIS))
+
+// The page reports a lost host elsewhere.
+const askProblems = (): Promise<readonly Problem[] | null> => call('diagnose').catch(() => null)
+const askLog = (): Promise<LogView | null> => call('logView').catch(() => null)
+const askNothing = (): Promise<null> => Promise.resolve(null)
+const isPartial = (view: LogView | null): boolean => view?.isComplete === false
+
+/** The diagnosis at the cursor. Null until the first answer, and while it isn't shown. */
+export function useProblems(isShown: boolean): readonly Problem[] | null {
+  const answer = useSteady(
+    useAnswer({ ask: isShown ? askProblems : askNothing, pauseMillis: usePauseMillis() }),
+  )
+  const problems = isShown ? answer : null
+  useEffect(() => useDiagnosis.setState({ problems: problems ?? [] }), [problems])
+  useEffect(() => () => useDiagnosis.setState({ problems: [], hovered: null }), [])
+  return problems
+}
+
+/** In the past, the user's later actions still lie ahead. This is the time of the next one. */
+export const useNextActionAt = (): number | undefined =>
+  useView(
+    ({ timeline, clock }) =>
+      timeline.marks.find(({ at, kind }) => at > clock.now && kind !== 'milestone' && kind !== 'chapter')?.at,
+  )
+
+/**
+ * The log and the forecast at the cursor; null until the first answer. The forecast doesn't contain the user's later actions, so
+ * it ends at the next one. It stays complete until the next action, although a running clock keeps moving its end.
+ */
+export function useLogView(): LogView | null {
+  const [completeFor, setCompleteFor] = useState<string | null>(null)
+  const [isCatchingUp, setCatchingUp] = useState(true)
+  const pause = usePauseMillis()
+  const pauseMillis = isCatchingUp ? pause / CATCH_UP_FACTOR : pause
+  const answer = useSteady(useAnswer({ ask: askLog, pauseMillis, isPartial }))
+  const history = `${useView(scopeOf)} ${answer?.lines.findLast(({ action }) => action !== null)?.seq}`
+  if (answer?.isComplete === true && completeFor !== history) setCompleteFor(history)
+  const isComplete = completeFor === history
+  if (isCatchingUp === isComplete) setCatchingUp(!isComplete)
+  const end = useNextActionAt() ?? Number.POSITIVE_INFINITY
+  const view = useMemo(
+    () => answer && { ...answer, isComplete, next: answer.next.filter(({ at }) => at < end) },
+    [answer, isComplete, end],
+  )
+  useEffect(() => useDiagnosis.setState({ lines: view?.lines ?? [], next: view?.next ?? [] }), [view])
+  useEffect(() => () => useDiagnosis.setState({ lines: [], next: [] }), [])
+  return view
+}

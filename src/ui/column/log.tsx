@@ -1,0 +1,172 @@
+// Log: what has happened up to the cursor, in time order. The user's actions are lines in it.
+
+import './log.css'
+import { AnimatePresence } from 'framer-motion'
+import * as m from 'framer-motion/m'
+import { useState } from 'react'
+import type { LogLine } from '../../protocol/views.ts'
+import { useClock } from '../design/moment.ts'
+import { Sentence, withoutMarks } from '../design/sentence.tsx'
+import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { request } from '../store/host.ts'
+import { useMode } from '../store/mode.ts'
+import { askWhy, select } from '../store/selection.ts'
+import { useView } from '../store/view.ts'
+import { ActorChip } from './actor-chip.tsx'
+import { replayWithout } from './comparison.tsx'
+import type { LogRow } from './log-rows.ts'
+import { foldLog, lineKey } from './log-rows.ts'
+import { FADING } from './motion.tsx'
+
+/** A folded row leaves at once, or the log would be too long for a moment. */
+const { exit: _, ...APPEARING } = FADING
+
+export function Log({ lines, maxRows }: { readonly lines: readonly LogLine[]; readonly maxRows: number }) {
+  const texts = useTexts().column
+  const [isWhole, setWhole] = useState(false)
+  const [unfolded, setUnfolded] = useState<ReadonlySet<number>>(new Set())
+  const { rows, earlier } = foldLog(lines, maxRows, unfolded)
+  const shown = isWhole ? lines.map((line) => ({ line, folded: 0 })) : rows
+  const actions = earlier.filter(({ action }) => action !== null).length
+  const isOpened = isWhole || rows.some(({ line }) => unfolded.has(line.seq))
+  // The start of the cluster, before the first action, needs no link.
+  const hasMore = actions > 0 || (earlier.length > 0 && rows[0]?.line.action === null)
+  // One "why?" is always in sight, so that the reader learns of the others.
+  const explained = lines.findLast(({ why, action }) => why !== null && action === null)
+  return (
+    <section className="column-part log" aria-label={texts.panes.log}>
+      <header>
+        <h2>{texts.panes.log}</h2>
+        {isOpened || hasMore ? (
+          <button
+            type="button"
+            className="column-link"
+            aria-expanded={isOpened}
+            onClick={() => {
+              setWhole(!isOpened)
+              setUnfolded(new Set())
+            }}
+          >
+            {isOpened ? texts.fewer : actions > 0 ? texts.earlierActions(actions) : texts.earlierLines}
+          </button>
+        ) : null}
+      </header>
+      <div className="log-scroll">
+        <ol>
+          <AnimatePresence initial={false}>
+            {shown.map((row) => (
+              <m.li key={lineKey(row.line)} {...APPEARING}>
+                <Row
+                  row={row}
+                  isExplained={row.line === explained}
+                  isNewest={row.line === lines.at(-1)}
+                  unfold={() => setUnfolded(new Set([...unfolded, row.line.seq]))}
+                />
+              </m.li>
+            ))}
+          </AnimatePresence>
+        </ol>
+      </div>
+    </section>
+  )
+}
+
+interface RowProps {
+  readonly row: LogRow
+  readonly isExplained: boolean
+  readonly isNewest: boolean
+  readonly unfold: () => void
+}
+
+function Row({ row: { line, folded }, isExplained, isNewest, unfold }: RowProps) {
+  const texts = useTexts().column
+  const sentence = useTranslated()(line.text)
+  const time = useClock()(line.at)
+  const { action, why } = line
+  const [isAsked, setAsked] = useState<boolean | null>(null)
+  // The reason for a refusal is what the user wants to know next.
+  const isOpen = isAsked ?? (isNewest && action?.isRefused === true && why !== null)
+  return (
+    <>
+      <div
+        className="log-row"
+        data-action={action !== null}
+        data-tone={line.tone}
+        data-open={isOpen}
+        data-explained={isExplained || (isOpen && action === null)}
+      >
+        <button
+          type="button"
+          className="log-go"
+          title={texts.goTo(time)}
+          onClick={() => request('seek', { at: line.until, rest: true })}
+        >
+          <time>{time}</time>
+          {action === null ? null : <i className="log-mark" data-fault={action.isFault} />}
+          <span>
+            {action === null ? <ActorChip line={line} /> : null} <Sentence text={sentence} />
+          </span>
+        </button>
+        <span className="log-rule">
+          <span className="log-tools">
+            {action === null ? null : <ReplayButton line={line} />}
+            {action !== null && why === null ? null : (
+              <button
+                type="button"
+                className="column-link log-why"
+                data-steady
+                aria-label={texts.whyOf(withoutMarks(sentence))}
+                aria-expanded={why === null ? undefined : isOpen}
+                onClick={() => (why === null ? showTriggers(line) : setAsked(!isOpen))}
+              >
+                {texts.why}
+              </button>
+            )}
+          </span>
+        </span>
+        {folded === 0 ? null : (
+          <button type="button" className="log-more" aria-label={texts.moreLines(folded)} onClick={unfold}>
+            +{folded}
+          </button>
+        )}
+      </div>
+      {isOpen ? <Reason line={line} /> : null}
+    </>
+  )
+}
+
+/** The inspector shows the chain of events that led to the line. */
+function showTriggers({ seq }: LogLine): void {
+  select({ kind: 'event', seq })
+  askWhy()
+}
+
+const bringIntoSight = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })
+
+function Reason({ line }: { readonly line: LogLine }) {
+  const texts = useTexts().column
+  const translated = useTranslated()
+  return line.why === null ? null : (
+    <p ref={bringIntoSight} className="column-why">
+      <Sentence text={translated(line.why)} />{' '}
+      {line.action === null ? (
+        <button type="button" className="column-link" onClick={() => showTriggers(line)}>
+          {texts.triggers}
+        </button>
+      ) : null}
+    </p>
+  )
+}
+
+function ReplayButton({ line }: { readonly line: LogLine }) {
+  const texts = useTexts().column
+  // A cluster that others use has one history, and a task is graded on its own branch.
+  const isAttached = useMode(({ attached }) => attached)
+  const hasTask = useView(({ lesson, practice }) => lesson?.challenge != null || practice !== null)
+  const canReplay = line.actor === 'you' && line.action?.isRefused === false && !isAttached && !hasTask
+  return canReplay ? (
+    <button type="button" className="column-button" data-steady onClick={() => replayWithout(line)}>
+      {texts.replayWithout}
+    </button>
+  ) : null
+}

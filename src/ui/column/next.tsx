@@ -1,0 +1,154 @@
+// Next: what will happen if nobody acts, and the button that skips to it. With nothing to come, it offers a fix or an experiment.
+
+import './next.css'
+import * as m from 'framer-motion/m'
+import type { Experiment, Fix, LogLine, LogView, Problem } from '../../protocol/views.ts'
+import { clockAt } from '../design/format-time.ts'
+import { useClock } from '../design/moment.ts'
+import { Sentence } from '../design/sentence.tsx'
+import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { hasOwnFuture } from '../keyboard/detour.ts'
+import { useMode } from '../store/mode.ts'
+import { useView } from '../store/view.ts'
+import { ActorChip } from './actor-chip.tsx'
+import { useFixIcon } from './fix-button.tsx'
+import { useNextActionAt } from './host-answers.ts'
+import type { IconName } from './icon.tsx'
+import { Icon } from './icon.tsx'
+import { lineKey } from './log-rows.ts'
+import { tenthsOf, upcoming } from './moments.ts'
+import { FADING } from './motion.tsx'
+import { perform } from './perform.ts'
+import { SkipButton } from './skip-button.tsx'
+import { Starters } from './starters.tsx'
+import { rootsOf } from './trees.ts'
+
+interface NextProps {
+  readonly view: LogView
+  /** Null: the diagnosis is hidden or not known yet, so nothing is offered. */
+  readonly problems: readonly Problem[] | null
+  /** True in a cluster that nobody has touched. */
+  readonly isUntouched: boolean
+}
+
+export function Next({ view, problems, isUntouched }: NextProps) {
+  const texts = useTexts().column
+  const now = useView(({ clock }) => tenthsOf(clock.now))
+  // Nobody can skip the time of a cluster that others use.
+  const isAttached = useMode(({ attached }) => attached)
+  const isClass = useMode(({ present }) => present)
+  const isDetour = useView(({ lesson }) => lesson !== null && lesson.challenge === null)
+  // After a mere typo the future is still the lesson's. The clicker then returns to the lesson, and gives nothing away.
+  const isSecret = isClass && isDetour && !hasOwnFuture(view.lines)
+  const lines = isSecret ? [] : upcoming(view.next, now)
+  // After a skip, the forecast still announces what has happened by now.
+  const isKnown = view.isComplete && !view.next.some(({ at }) => at <= now)
+  return (
+    <section className="column-part next" aria-label={texts.next}>
+      <h2>
+        {texts.next}
+        {lines.length === 0 ? null : <span>{texts.ifYouWait}</span>}
+      </h2>
+      {lines.length > 0 ? (
+        <ol>
+          {lines.map((line) => (
+            <Coming key={lineKey(line)} line={line} now={now} />
+          ))}
+        </ol>
+      ) : isClass && isDetour ? (
+        <p className="next-return" aria-busy={!isKnown}>
+          {isKnown ? texts.nextReturns : texts.lookingAhead}
+        </p>
+      ) : (
+        <Offer view={{ ...view, isComplete: isKnown }} problems={problems} isUntouched={isUntouched} />
+      )}
+      {isAttached || isSecret ? null : <SkipButton view={view} />}
+    </section>
+  )
+}
+
+function Coming({ line, now }: { readonly line: LogLine; readonly now: number }) {
+  const texts = useTexts().column
+  const translated = useTranslated()
+  const seconds = Math.max(1, Math.round((line.at - now) / 1_000_000))
+  return (
+    <m.li {...FADING}>
+      <time>{seconds < 60 ? texts.inSeconds(seconds) : texts.inTime(clockAt(seconds * 1_000_000, 0))}</time>
+      <span>
+        <ActorChip line={line} /> <Sentence text={translated(line.text)} />
+      </span>
+    </m.li>
+  )
+}
+
+function Offer({ view: { experiments, isComplete }, problems, isUntouched }: NextProps) {
+  const texts = useTexts().column
+  const clock = useClock()
+  const nextActionAt = useNextActionAt()
+  // A task says itself what to do next.
+  const hasTask = useView(({ lesson }) => lesson?.challenge?.outcome === 'open')
+  const isAttached = useMode(({ attached }) => attached)
+  const [experiment] = experiments
+  const hasExperiment =
+    problems?.length === 0 && !hasTask && experiment !== undefined && nextActionAt === undefined
+  // Ten minutes with visitors take seconds to simulate. An experiment needn't wait for that.
+  if (!isComplete && !hasExperiment) return <p aria-busy="true">{texts.lookingAhead}</p>
+  if (nextActionAt !== undefined) return <p>{texts.untilYourAction(clock(nextActionAt))}</p>
+  if (problems !== null && problems.length > 0) {
+    const [fix] = rootsOf(problems).flatMap((root) => root.fix ?? [])
+    return (
+      <>
+        <p>{texts.wontHeal}</p>
+        {fix === undefined ? null : <FixOffer fix={fix} />}
+      </>
+    )
+  }
+  if (!hasExperiment) return <p>{texts.nothing}</p>
+  const hasStarters = isUntouched && !isAttached
+  const invitation = hasStarters ? texts.startWith : texts.tryThis
+  return (
+    <>
+      <p aria-busy={!isComplete}>{isComplete ? invitation : texts.lookingAhead}</p>
+      {hasStarters ? <Starters /> : null}
+      <BlackButton text={experiment.text} does={experiment.does} icon={iconOf(experiment)} />
+    </>
+  )
+}
+
+function iconOf({ does }: Experiment): IconName | null {
+  if ('line' in does) return 'shell'
+  if ('fault' in does) return does.fault.fault === 'host-down' ? 'power' : null
+  return 'plus'
+}
+
+function FixOffer({ fix }: { readonly fix: Fix }) {
+  const icon = useFixIcon(fix)
+  return <BlackButton text={fix.title} does={fix.does} icon={'line' in fix.does ? 'shell' : icon} />
+}
+
+interface BlackButtonProps {
+  readonly text: Fix['title']
+  readonly does: Fix['does'] | Experiment['does']
+  readonly icon: IconName | null
+}
+
+function BlackButton({ text, does, icon }: BlackButtonProps) {
+  const translated = useTranslated()
+  return (
+    <button
+      // Another offer is another button, so that a press meant for the old one does nothing.
+      key={text.en}
+      type="button"
+      className="next-go"
+      data-acts
+      data-steady
+      title={'line' in does ? does.line : undefined}
+      onClick={() => perform(does)}
+    >
+      <Icon name={icon} />
+      <span>
+        <Sentence text={translated(text)} />
+      </span>
+    </button>
+  )
+}

@@ -1,0 +1,114 @@
+// Now: what is wrong at the cursor, as trees from each symptom down to its root causes.
+
+import './column.css'
+import './now.css'
+import { AnimatePresence } from 'framer-motion'
+import * as m from 'framer-motion/m'
+import { useState } from 'react'
+import type { Problem } from '../../protocol/views.ts'
+import { withoutMarks } from '../design/sentence.tsx'
+import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { isSystem } from '../stage/pods/system-pods.ts'
+import type { View } from '../store/view.ts'
+import { useView } from '../store/view.ts'
+import { Icon } from './icon.tsx'
+import { FADING, Motion } from './motion.tsx'
+import { ProblemTree } from './problem-tree.tsx'
+import { keyOf, layOutTrees, rootsOf } from './trees.ts'
+
+interface NowProps {
+  /** Null: the host hasn't answered yet. */
+  readonly problems: readonly Problem[] | null
+  /** True in a cluster that nobody has touched. */
+  readonly isUntouched?: boolean
+  /** Closes the section. Absent: it is always open. */
+  readonly hide?: (() => void) | undefined
+}
+
+export function Now({ problems, isUntouched = false, hide }: NowProps) {
+  const texts = useTexts().column
+  const translated = useTranslated()
+  const roots = rootsOf(problems ?? []).map(({ text }) => withoutMarks(translated(text)))
+  return (
+    <section className="column-part now" aria-label={texts.panes.now} aria-busy={problems === null}>
+      <header>
+        <h2>{texts.panes.now}</h2>
+        {hide === undefined ? null : (
+          <button type="button" className="column-link" onClick={hide}>
+            {texts.hideNow}
+          </button>
+        )}
+      </header>
+      {/* A screen reader announces the roots only, because the numbers in a symptom keep changing. */}
+      <div aria-live="polite">
+        {problems?.length === 0 ? <NoProblem isUntouched={isUntouched} /> : null}
+        {roots.length === 0 ? null : <p className="visually-hidden">{texts.rootCauses(roots)}</p>}
+      </div>
+      {problems === null || problems.length === 0 ? null : <Trees problems={problems} />}
+    </section>
+  )
+}
+
+/** Stands in the place of Now in a task or an exercise, until the reader asks for the hint. */
+export function AskNow({ show }: { readonly show: () => void }) {
+  const texts = useTexts().column
+  return (
+    <div className="column-part now-ask">
+      <button type="button" className="column-button" onClick={show}>
+        {texts.askNow}
+      </button>
+    </div>
+  )
+}
+
+function Trees({ problems }: { readonly problems: readonly Problem[] }) {
+  const [opened, setOpened] = useState<ReadonlySet<string>>(new Set())
+  const toggle = (key: string): void =>
+    setOpened(new Set(opened.has(key) ? [...opened].filter((other) => other !== key) : [...opened, key]))
+  return (
+    <Motion>
+      <ul className="now-trees">
+        <AnimatePresence>
+          {layOutTrees(problems, opened).map((tree) => (
+            <m.li key={keyOf(tree.problem)} {...FADING}>
+              <ProblemTree tree={tree} toggle={() => toggle(keyOf(tree.problem))} />
+            </m.li>
+          ))}
+        </AnimatePresence>
+      </ul>
+    </Motion>
+  )
+}
+
+const STARTING = /^(?:Pending|ContainerCreating|PodInitializing|Init:\d)/
+/** A request that was lost this long ago belongs to the present. */
+const RECENT_SECONDS = 2
+
+/** What is only on its way is no problem, but "All is well" would contradict the picture. */
+function changeIn({ stage, views, clock }: View): 'losing' | 'starting' | 'stopping' | null {
+  const since = clock.now / 1_000_000 - RECENT_SECONDS
+  const services = Object.values(views.visits?.services ?? {})
+  if (services.some(({ seconds }) => seconds.some(({ second, lost }) => second >= since && lost > 0)))
+    return 'losing'
+  const pods = Object.values(stage.pods).filter((pod) => pod.recorded && !isSystem(pod))
+  if (pods.some(({ status, ready }) => STARTING.test(status) || (status === 'Running' && !ready)))
+    return 'starting'
+  return pods.some(({ status }) => status === 'Terminating') ? 'stopping' : null
+}
+
+function NoProblem({ isUntouched }: { readonly isUntouched: boolean }) {
+  const texts = useTexts().column
+  const change = useView(changeIn)
+  const calm = isUntouched ? texts.ready : texts.well
+  return (
+    <>
+      <h3 className="now-calm" data-changing={change !== null}>
+        <i>
+          <Icon name={change === null ? 'tick' : 'clock'} />
+        </i>
+        {change === null ? calm : texts.changing[change]}
+      </h3>
+      {isUntouched ? <p className="now-invitation">{texts.invitation}</p> : null}
+    </>
+  )
+}

@@ -1,0 +1,27 @@
+// On a phone, Now, Log, the terminal and the tools share one place below these tabs. Wider windows hide the tabs.
+
+import { useEffect } from 'react'
+import { useTexts } from '../i18n/use-texts.ts'
+import { PANES, showPane, usePane } from '../store/pane.ts'
+
+export function PaneTabs({ hasTrouble }: { readonly hasTrouble: boolean }) {
+  const texts = useTexts().column
+  const { pane: open } = usePane()
+  useEffect(() => {
+    const { dataset } = document.documentElement
+    dataset.pane = open
+    return () => {
+      delete dataset.pane
+    }
+  }, [open])
+  return (
+    <div className="pane-tabs">
+      {PANES.map((pane) => (
+        <button key={pane} type="button" aria-pressed={pane === open} onClick={() => showPane(pane)}>
+          {texts.panes[pane]}
+          {pane === 'now' && hasTrouble ? <i role="img" aria-label={texts.hasTrouble} /> : null}
+        </button>
+      ))}
+    </div>
+  )
+}

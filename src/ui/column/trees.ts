@@ -1,0 +1,59 @@
+// Decides how much of the diagnosis is drawn. Each root cause is drawn once, and later lines cite its number.
+
+import type { Problem, ProblemNote } from '../../protocol/views.ts'
+
+/** A line of a tree. */
+export interface TreeNode {
+  readonly problem: Problem
+  readonly children: readonly TreeNode[]
+  readonly notes: readonly ProblemNote[]
+  /** The numbers of the roots below this line that are drawn further up. */
+  readonly cited: readonly number[]
+}
+
+export interface Tree extends TreeNode {
+  /** Null: the tree is always open. */
+  readonly fold: 'open' | 'closed' | null
+}
+
+/** Later symptoms fold to their headlines and roots. */
+const MAX_OPEN = 2
+
+export const keyOf = ({ kind, subject, number }: Problem): string => `${kind} ${subject} ${number ?? ''}`
+
+export const isRoot = ({ causes }: Problem): boolean => causes.length === 0
+
+/** The root causes below the problems, each once, in the order in which they are drawn. */
+export function rootsOf(problems: readonly Problem[]): readonly Problem[] {
+  const all = problems.flatMap((problem) => (isRoot(problem) ? [problem] : rootsOf(problem.causes)))
+  return [...new Map(all.map((root) => [root.number ?? keyOf(root), root])).values()]
+}
+
+/** @param opened the keys of the folded symptoms that the reader has opened */
+export function layOutTrees(problems: readonly Problem[], opened: ReadonlySet<string>): readonly Tree[] {
+  const drawn = new Set<number | undefined>()
+  const isDrawn = ({ number }: Problem): boolean => number !== undefined && drawn.has(number)
+  const isCited = (problem: Problem): boolean => rootsOf([problem]).every(isDrawn)
+  const numbersOf = (roots: readonly Problem[]): readonly number[] =>
+    roots.flatMap(({ number }) => number ?? [])
+
+  function nodeOf(problem: Problem, causes: readonly Problem[], isWhole: boolean): TreeNode {
+    const cited = numbersOf(causes.filter((cause) => isRoot(cause) && isDrawn(cause)))
+    if (isRoot(problem)) drawn.add(problem.number)
+    const children = causes.flatMap((cause) => {
+      if (isRoot(cause) && isDrawn(cause)) return []
+      if (isWhole || isRoot(cause) || !isCited(cause)) return [nodeOf(cause, cause.causes, isWhole)]
+      return [{ problem: cause, children: [], notes: [], cited: numbersOf(rootsOf([cause])) }]
+    })
+    return { problem, children, notes: problem.notes, cited }
+  }
+
+  let open = 0
+  return problems.flatMap((symptom): readonly Tree[] => {
+    if (isRoot(symptom)) return isDrawn(symptom) ? [] : [{ ...nodeOf(symptom, [], false), fold: null }]
+    if (!isCited(symptom) && open++ < MAX_OPEN)
+      return [{ ...nodeOf(symptom, symptom.causes, false), fold: null }]
+    if (opened.has(keyOf(symptom))) return [{ ...nodeOf(symptom, symptom.causes, true), fold: 'open' }]
+    return [{ ...nodeOf(symptom, rootsOf([symptom]), false), notes: [], fold: 'closed' }]
+  })
+}

@@ -1,0 +1,18 @@
+// Lines of the log for tests.
+import type { LogLine } from '../../protocol/views.ts'
+
+export const SECOND = 1_000_000
+
+export function lineAt(second: number, fields: Partial<LogLine> = {}): LogLine {
+  const at = second * SECOND
+  const text = { en: '', 'zh-CN': '' }
+  const entry = { seq: at, at, actor: 'kubelet', subject: 'node-1', kind: 'test', text }
+  return { ...entry, until: at, tone: 'plain', why: null, short: null, action: null, ...fields }
+}
+
+export const actionAt = (second: number, actor = 'you', isRefused = false): LogLine =>
+  lineAt(second, { actor, action: { isFault: false, isRefused } })
+
+/** A line that names its moment. */
+export const landmarkAt = (second: number, name: string): LogLine =>
+  lineAt(second, { short: { en: name, 'zh-CN': name } })
