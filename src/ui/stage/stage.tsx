@@ -22,7 +22,7 @@ import { edgeTypes, linkHandlers, useLinks } from './messages/links.tsx'
 import { PacketLayer } from './messages/packet-layer.tsx'
 import { TrialLayer } from './messages/trial-layer.tsx'
 import type { Rect } from './places/geometry.ts'
-import { PHONE } from './places/geometry.ts'
+import { contains, PHONE } from './places/geometry.ts'
 import type { Layout, Topology } from './places/scene.ts'
 import type { Plan } from './places/topology.ts'
 import { usePlan } from './places/topology.ts'
@@ -140,9 +140,14 @@ function lineLookOf({ balancer, records, lab }: Layout): string {
   return Object.keys(records).length > 0 ? 'records' : 'whole'
 }
 
-/** In the lab, only a high box has a second line. */
-const labLookOf = ({ height }: Rect, least: number): string => (height >= least ? 'lab' : 'low')
-const WITH_SUBTITLE = { box: 44, frame: 80 }
+/** In the lab, a box needs this height for a second line. */
+const WITH_SUBTITLE = 44
+
+/** The lab's frame has its name above its members, before them (`tab`), or nowhere. */
+function etcdLookOf({ processes }: Layout, frame: Rect): string {
+  const { x, y } = Object.values(processes).find((rect) => contains(frame, rect)) ?? frame
+  return y - frame.y > 20 ? 'lab' : x - frame.x > 20 ? 'tab' : 'low'
+}
 
 const timingOf = ({ isMemory, opened }: Layout): string =>
   isMemory ? 'writes' : opened === null ? 'requests' : 'lives'
@@ -178,7 +183,7 @@ function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
       ? []
       : [
           node('etcd', lab === null ? 'etcd' : 'lab-etcd', etcd, -2, {
-            look: labLookOf(etcd, WITH_SUBTITLE.frame),
+            look: etcdLookOf(layout, etcd),
           }),
         ]),
     ...(layout.balancer === null
@@ -232,7 +237,7 @@ function drawnAs(
   if (kind === 'kube-apiserver') return { type: 'line', look: lineLookOf(layout) }
   if (kind === 'kubectl' && layout.windows.length > 0) return { type: 'windows' }
   const type = kind === 'etcd' ? (isLab ? 'lab-member' : 'member') : id.includes('/') ? 'program' : 'guest'
-  if (isLab) return { type, look: labLookOf(rect, WITH_SUBTITLE.box) }
+  if (isLab) return { type, look: rect.height >= WITH_SUBTITLE ? 'lab' : 'low' }
   const isStacked = host in layout.stacks && rect.y > (layout.nodes[host]?.y ?? 0)
   return { type, look: isStacked ? 'stacked' : lookOf(layout, kind) }
 }

@@ -1,5 +1,7 @@
 // The places of the marks above the rail. Each stands at its own moment, crowded marks become one, and names need room. Pure.
 
+import { textWidth } from '../design/text-width.ts'
+
 export interface Placed {
   readonly share: number
   readonly short: string
@@ -23,12 +25,7 @@ const MARK = 24
 /** The cursor's time stands in the same row, and reaches this far to the left and to the right. */
 const TIME = [-38, 80] as const
 
-/** About how wide a name is in pixels; CJK letters are twice as wide as Latin ones. */
-const widthOf = (name: string): number => {
-  let units = 0
-  for (const letter of name) units += letter.charCodeAt(0) > 0x2e80 ? 1.85 : 1
-  return units * 7.2 + 8
-}
+const LETTER = 13
 
 /**
  * Past marks never stand right of the cursor, and future marks never left of it. Marks don't move aside. Those near the cursor
@@ -53,7 +50,7 @@ export function placeMarks<Mark extends Placed>(
     .map((crowd) => {
       const [lead] = crowd
       const at = lead.share * width
-      const wide = widthOf(lead.short) + MARK / 2
+      const wide = textWidth(lead.short, LETTER) + MARK / 2
       const after = extent(at, MARK / 2, wide)
       const name = [after, extent(at, -wide, -MARK / 2)].find(isFree)
       const isNamed = name !== undefined

@@ -6,6 +6,7 @@ import type { CommandView } from '../../../protocol/views.ts'
 import { useHowLong } from '../../design/moment.ts'
 import { isTable } from '../../design/printed.ts'
 import { ScrollBox } from '../../design/scroll-box.tsx'
+import { WholeWords } from '../../design/whole-words.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { usePractice } from '../../store/exercise.ts'
 import { EDITOR_SIGN, fullLine, SIGN, useTerminal } from '../../store/terminal.ts'
@@ -90,7 +91,7 @@ function Line({ line, sign = SIGN, note, aside, children, hint }: LineProps) {
           <span className="terminal-sign" aria-hidden="true">
             {sign}{' '}
           </span>
-          {line}
+          <WholeWords>{line}</WholeWords>
         </p>
       )}
       {children}

@@ -46,6 +46,18 @@ function split(ids: readonly string[], row: Rect, gap = INSET): Record<string, R
 const idsOf = ({ processes }: Topology, ...kinds: readonly string[]): readonly string[] =>
   kinds.flatMap((kind) => processes.filter((one) => one.kind === kind).map(({ id }) => id))
 
+/** A narrower member shows its number alone, as in the style sheet. */
+const NAMED_MEMBER = 97
+const ETCD_NAME = 40
+
+/** @param hasTitle true if the word "etcd" stands above the row. Otherwise numbers need it before them. */
+function placeMembers(topology: Topology, row: Rect, hasTitle: boolean): Record<string, Rect> {
+  const ids = idsOf(topology, 'etcd')
+  if ((row.width + INSET) / ids.length - INSET >= NAMED_MEMBER) return split(ids, row)
+  const kept = hasTitle ? 0 : ETCD_NAME
+  return split(ids, { ...row, x: row.x + kept, width: row.width - kept }, 2)
+}
+
 const ELECTED = ['kube-controller-manager', 'kube-scheduler']
 
 const shelfIn = ({ x, y, width, height }: Rect, name: number): Rect => ({
@@ -78,7 +90,7 @@ function placeSideBySide({ topology, x, width, top, isLow }: Space): ControlPlan
     masters: split(mastersOf(topology), master),
     processes: {
       ...split(idsOf(topology, 'kubectl'), you),
-      ...split(idsOf(topology, 'etcd'), rowIn(etcd, 0)),
+      ...placeMembers(topology, rowIn(etcd, 0), !isLow),
       ...split(idsOf(topology, ...ELECTED), rowIn(master, isLow ? MASTER_NAME : 0)),
       ...split(idsOf(topology, 'kube-apiserver'), line),
     },
@@ -100,7 +112,7 @@ function placeInRows({ topology, x, width, top }: Space): ControlPlane {
     shelf: shelfIn(line, LINE_NAME.narrow),
     masters: split(mastersOf(topology), master),
     processes: {
-      ...split(idsOf(topology, 'etcd'), { x: x + 4, y: top + 4, width: width - 8, height: ROW }, 4),
+      ...placeMembers(topology, { x: x + 4, y: top + 4, width: width - 8, height: ROW }, false),
       ...split(idsOf(topology, ...ELECTED), programs, 4),
       ...split(idsOf(topology, 'kube-apiserver'), line),
     },

@@ -25,9 +25,10 @@ export function LabEtcd({ data: { look } }: NodeProps<ProcessNode>) {
       ? texts.members(running, all)
       : texts.noLeader
   return (
-    <div className="lab-etcd" data-stopped={!hasQuorum}>
-      <p className={look === 'low' ? 'visually-hidden' : undefined}>
-        <strong>etcd</strong> <span>{state}</span>
+    <div className="lab-etcd" data-look={look} data-stopped={!hasQuorum}>
+      <p>
+        {look === 'low' ? null : <strong>etcd</strong>}{' '}
+        <span className={look === 'lab' ? undefined : 'visually-hidden'}>{state}</span>
       </p>
       <Pin subject="etcd" />
     </div>

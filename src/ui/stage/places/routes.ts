@@ -35,10 +35,10 @@ function wayOf(layout: Layout, [idA, a]: Thing, [idB, b]: Thing, turn: number | 
   return beside(a, b)
 }
 
-/** A program inside its machine stands under the machine's name. So its line begins at its right end, or in the lab at the machine's edge. */
+/** A program inside its machine stands under the machine's name. So its line begins at its right end, and in the lab all lines end at one point of the machine's edge. */
 function besideName({ stacks, lab, nodes }: Layout, id: string, rect: Rect): Rect {
   const card = nodes[hostOf(id)]
-  if (lab !== null && card !== undefined) return { ...rect, y: card.y, height: 0 }
+  if (lab !== null && card !== undefined) return { ...card, width: Math.min(card.width, 84), height: 0 }
   return hostOf(id) in stacks ? { ...rect, x: rect.x + rect.width - 24, width: 24 } : rect
 }
 
