@@ -2,26 +2,22 @@
 
 import './column.css'
 import { useState } from 'react'
-import type { Problem } from '../../protocol/views.ts'
 import { isSystem } from '../stage/pods/system-pods.ts'
 import { useMode } from '../store/mode.ts'
 import { useView } from '../store/view.ts'
 import { LookedBackBar } from '../timeline/past-bar.tsx'
+import { logRowsFor, nextLinesFor } from './budget.ts'
 import { ComparisonBar } from './comparison.tsx'
 import { useLogView, useProblems } from './host-answers.ts'
 import { Log } from './log.tsx'
+import { upcoming } from './moments.ts'
 import { Motion } from './motion.tsx'
 import { Next } from './next.tsx'
 import { AskNow, Now } from './now.tsx'
 import { PaneTabs } from './pane-tabs.tsx'
-import { rootsOf } from './trees.ts'
 
-/** The more Now has to say, the fewer rows the log gets. */
-function logRowsFor(problems: readonly Problem[] | null, isClass: boolean): number {
-  if (isClass) return 3
-  const roots = rootsOf(problems ?? []).length
-  return roots === 0 ? 8 : roots === 1 ? 7 : 4
-}
+/** A projector's letters leave room for little. */
+const CLASS_ROWS = 2
 
 export function LabColumn() {
   const isClass = useMode(({ present }) => present)
@@ -36,6 +32,8 @@ export function LabColumn() {
       lesson === null && practice === null && Object.values(stage.pods).every(isSystem),
   )
   const isUntouched = isEmpty && !view?.lines.some(({ action }) => action?.isRefused === false)
+  const maxLines = isClass ? 1 : nextLinesFor(problems ?? [])
+  const coming = upcoming(view?.next ?? [], 0).slice(0, maxLines)
   return (
     <>
       <LookedBackBar />
@@ -53,8 +51,11 @@ export function LabColumn() {
         )}
         {view === null ? null : (
           <Motion>
-            <Log lines={view.lines} maxRows={logRowsFor(problems, isClass)} />
-            <Next view={view} problems={problems} isUntouched={isUntouched} />
+            <Log
+              lines={view.lines}
+              maxRows={isClass ? CLASS_ROWS : logRowsFor(problems ?? [], view.lines, coming)}
+            />
+            <Next view={view} maxLines={maxLines} problems={problems} isUntouched={isUntouched} />
           </Motion>
         )}
       </div>

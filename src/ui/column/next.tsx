@@ -31,7 +31,7 @@ interface NextProps {
   readonly isUntouched: boolean
 }
 
-export function Next({ view, problems, isUntouched }: NextProps) {
+export function Next({ view, problems, isUntouched, maxLines }: NextProps & { readonly maxLines: number }) {
   const texts = useTexts().column
   const now = useView(({ clock }) => tenthsOf(clock.now))
   // Nobody can skip the time of a cluster that others use.
@@ -40,7 +40,7 @@ export function Next({ view, problems, isUntouched }: NextProps) {
   const isDetour = useView(({ lesson }) => lesson !== null && lesson.challenge === null)
   // After a mere typo the future is still the lesson's. The clicker then returns to the lesson, and gives nothing away.
   const isSecret = isClass && isDetour && !hasOwnFuture(view.lines)
-  const lines = isSecret ? [] : upcoming(view.next, now)
+  const lines = isSecret ? [] : upcoming(view.next, now).slice(0, maxLines)
   // After a skip, the forecast still announces what has happened by now.
   const isKnown = view.isComplete && !view.next.some(({ at }) => at <= now)
   return (
@@ -105,10 +105,10 @@ function Offer({ view: { experiments, isComplete }, problems, isUntouched }: Nex
   }
   if (!hasExperiment) return <p>{texts.nothing}</p>
   const hasStarters = isUntouched && !isAttached
-  const invitation = hasStarters ? texts.startWith : texts.tryThis
+  const invitation = isComplete ? texts.nothingTryThis : texts.tryThis
   return (
     <>
-      <p aria-busy={!isComplete}>{isComplete ? invitation : texts.lookingAhead}</p>
+      <p aria-busy={!isComplete}>{hasStarters ? texts.startWith : invitation}</p>
       {hasStarters ? <Starters /> : null}
       <BlackButton text={experiment.text} does={experiment.does} icon={iconOf(experiment)} />
     </>

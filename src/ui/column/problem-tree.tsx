@@ -14,6 +14,7 @@ import { isRoot, keyOf } from './trees.ts'
 
 export function ProblemTree({ tree, toggle }: { readonly tree: Tree; readonly toggle: () => void }) {
   const translated = useTranslated()
+  const texts = useTexts().column
   const { problem, fold, notes } = tree
   const headline = <Sentence text={translated(problem.text)} />
   return (
@@ -32,7 +33,7 @@ export function ProblemTree({ tree, toggle }: { readonly tree: Tree; readonly to
               </button>
             )}
           </h3>
-          <Citation node={tree} />
+          {tree.children.length === 0 ? <Citation words={texts.becauseOf} node={tree} /> : null}
           <Detail problem={problem} />
         </ProblemLine>
       )}
@@ -67,7 +68,7 @@ function Causes({
                   <span>
                     <Sentence text={isFirstLevel ? texts.because(sentence) : sentence} />
                   </span>
-                  <Citation node={child} />
+                  {child.children.length === 0 ? <Citation words={texts.see} node={child} /> : null}
                   <Detail problem={problem} />
                 </ProblemLine>
               )}
@@ -75,6 +76,11 @@ function Causes({
             </m.li>
           )
         })}
+        {node.children.length === 0 || node.cited.length === 0 ? null : (
+          <m.li key="cited" {...FADING}>
+            <Citation words={texts.alsoBecauseOf} node={node} />
+          </m.li>
+        )}
         {node.notes.map((note) => (
           <m.li key={`${note.kind} ${note.look}`} {...FADING}>
             <Note note={note} of={node.problem} />
@@ -122,11 +128,10 @@ function RootNumber({ number }: { readonly number: number }) {
   )
 }
 
-function Citation({ node: { cited, children } }: { readonly node: TreeNode }) {
-  const texts = useTexts().column
+function Citation({ words, node: { cited } }: { readonly words: string; readonly node: TreeNode }) {
   return cited.length === 0 ? null : (
     <span className="now-citation">
-      {children.length === 0 ? texts.becauseOf : texts.alsoBecauseOf}
+      {words}
       {cited.map((number) => (
         <RootNumber key={number} number={number} />
       ))}

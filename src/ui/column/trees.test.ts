@@ -27,19 +27,15 @@ test('a symptom whose roots are all drawn is one line, until the reader opens it
   expect(drawn([loses, silent], silent)[1]).toBe('silent(apiserver#2)')
 })
 
-test('a later tree draws its new roots, and cites the others', () => {
-  const stuck = line('stuck', line('pull', image, power), line('waits', line('apiserver', quorum)))
-  expect(drawn([loses, stuck])[1]).toBe('stuck(pull#1(image),waits#2)')
+test('a second tree draws its new roots, and cites the others', () => {
+  const stuck = line('stuck', line('pull', image, power), line('waits', line('node', power)))
+  expect(drawn([line('loses', power), stuck])[1]).toBe('stuck(pull#1(image),waits#1)')
 })
 
-test('a third tree folds, and still shows its root', () => {
-  const trees = [power, quorum, image].map((root) => line(`after-${root.kind}`, line('step', root)))
-  expect(drawn(trees)).toEqual([
-    'after-power(step(power))',
-    'after-quorum(step(quorum))',
-    'after-image(image)',
-  ])
-  expect(drawn(trees, ...trees)[2]).toBe('after-image(step(image))')
+test('with three roots the later trees fold, and still show their roots', () => {
+  const stuck = line('stuck', line('pull', image), line('waits', quorum))
+  expect(drawn([loses, stuck])[1]).toBe('stuck#2(image)')
+  expect(drawn([loses, stuck], stuck)[1]).toBe('stuck(pull(image),waits#2)')
 })
 
 test('a root without a symptom is drawn once', () => {

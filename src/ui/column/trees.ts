@@ -18,6 +18,8 @@ export interface Tree extends TreeNode {
 
 /** Later symptoms fold to their headlines and roots. */
 const MAX_OPEN = 2
+/** From this many roots on, only the first tree is open. */
+const MANY_ROOTS = 3
 
 export const keyOf = ({ kind, subject, number }: Problem): string => `${kind} ${subject} ${number ?? ''}`
 
@@ -28,6 +30,8 @@ export function rootsOf(problems: readonly Problem[]): readonly Problem[] {
   const all = problems.flatMap((problem) => (isRoot(problem) ? [problem] : rootsOf(problem.causes)))
   return [...new Map(all.map((root) => [root.number ?? keyOf(root), root])).values()]
 }
+
+export const isCrowded = (problems: readonly Problem[]): boolean => rootsOf(problems).length >= MANY_ROOTS
 
 /** @param opened the keys of the folded symptoms that the reader has opened */
 export function layOutTrees(problems: readonly Problem[], opened: ReadonlySet<string>): readonly Tree[] {
@@ -48,10 +52,11 @@ export function layOutTrees(problems: readonly Problem[], opened: ReadonlySet<st
     return { problem, children, notes: problem.notes, cited }
   }
 
+  const maxOpen = isCrowded(problems) ? 1 : MAX_OPEN
   let open = 0
   return problems.flatMap((symptom): readonly Tree[] => {
     if (isRoot(symptom)) return isDrawn(symptom) ? [] : [{ ...nodeOf(symptom, [], false), fold: null }]
-    if (!isCited(symptom) && open++ < MAX_OPEN)
+    if (!isCited(symptom) && open++ < maxOpen)
       return [{ ...nodeOf(symptom, symptom.causes, false), fold: null }]
     if (opened.has(keyOf(symptom))) return [{ ...nodeOf(symptom, symptom.causes, true), fold: 'open' }]
     return [{ ...nodeOf(symptom, rootsOf([symptom]), false), notes: [], fold: 'closed' }]

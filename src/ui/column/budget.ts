@@ -1,0 +1,60 @@
+// A column that says too much isn't read. The diagnosis says what it must, and the log and the forecast get the remaining words.
+// English words are counted, and the Chinese column shows the same lines.
+
+import type { Text } from '../../protocol/text.ts'
+import type { LogLine, Problem } from '../../protocol/views.ts'
+import { foldLog } from './log-rows.ts'
+import type { TreeNode } from './trees.ts'
+import { isCrowded, layOutTrees } from './trees.ts'
+
+const HEALTHY_WORDS = 60
+const TROUBLED_WORDS = 100
+/** The headings, "why?", and the sentence and the button of Next. */
+const FRAME_WORDS = 17
+const MAX_ROWS = 8
+const MIN_ROWS = 2
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0)
+
+const wordsIn = (...texts: readonly (Text | undefined)[]): number =>
+  sum(texts.map((text) => text?.en.split(' ').length ?? 0))
+
+const lineWords = ({ text, action }: LogLine): number => wordsIn(text) + (action === null ? 1 : 0)
+
+/** A line also has a number, or "because". */
+const treeWords = ({
+  problem: { text, detail, fix, otherFixes = [] },
+  children,
+  notes,
+  cited,
+}: TreeNode): number =>
+  1 +
+  wordsIn(text, detail, fix?.text, ...notes.map((note) => note.text)) +
+  3 * otherFixes.length +
+  (cited.length === 0 ? 0 : 2 + cited.length) +
+  sum(children.map(treeWords))
+
+function logWords(lines: readonly LogLine[], maxRows: number): number {
+  const { rows, earlier } = foldLog(lines, maxRows, new Set())
+  const link = earlier.some(({ action }) => action !== null) ? 3 : 0
+  return link + sum(rows.map(({ line, folded }) => lineWords(line) + Math.min(1, folded)))
+}
+
+/** The number of lines that Next may show. */
+export const nextLinesFor = (problems: readonly Problem[]): number => (isCrowded(problems) ? 1 : 3)
+
+/** @param coming the lines that Next shows */
+export function logRowsFor(
+  problems: readonly Problem[],
+  lines: readonly LogLine[],
+  coming: readonly LogLine[],
+): number {
+  // A healthy forecast lasts for seconds, and the log shouldn't fold and unfold for it.
+  const room =
+    problems.length === 0
+      ? HEALTHY_WORDS
+      : TROUBLED_WORDS - sum(layOutTrees(problems, new Set()).map(treeWords)) - sum(coming.map(lineWords))
+  let rows = MAX_ROWS
+  while (rows > MIN_ROWS && logWords(lines, rows) > room - FRAME_WORDS) rows--
+  return rows
+}
