@@ -90,9 +90,7 @@ function mergeRoots(found: Findings): ReadonlyMap<string, Problem> {
   const ways = new Map(groupBy(found, rootKey).map((same) => [same[0], same]))
   const distinct = [...ways.keys()].filter((root) => root !== undefined)
   const groups = groupBy(distinct, sentenceKey).flatMap((alike) => {
-    const isOneFix =
-      unique(alike.map(({ fixes }) => JSON.stringify(fixes[0]?.does))).length === 1 &&
-      alike[0]?.fixes.length !== 0
+    const isOneFix = unique(alike.map(({ fixes }) => JSON.stringify(fixes[0]?.does))).length === 1
     return alike.length > MAX_APART || isOneFix ? [alike] : alike.map((root) => [root])
   })
   const order = new Map(distinct.map((root, index) => [root, index]))

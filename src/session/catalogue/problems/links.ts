@@ -132,6 +132,14 @@ export const LINKS = {
     ),
     reveal: `kubectl get pods${who.flag} -o wide`,
   }),
+  'no-other-node': () => ({
+    text: text('no other node is open', '其他节点也不接收'),
+    why: text(
+      'A replacement needs a node, too. Otherwise it stays Pending.',
+      '替换的 Pod 也需要节点，否则只能一直 Pending。',
+    ),
+    reveal: 'kubectl get nodes',
+  }),
   'pod-cannot-start': (who) => ({
     text: text(`${who.en} can’t start`, `${who.zh} 无法启动`),
     why: text(

@@ -1,6 +1,14 @@
 // Why the containers of a Pod don't start, keep ending, or don't get ready. It reads their statuses and the kubelet's events.
 import type { ConfigMap, Container, ContainerStatus, Event, Pod, PodSpec } from '../../../sim/api/objects.ts'
-import { askRegistry, imageProfile, missingVariable, nearestImage } from '../../../sim/workloads/index.ts'
+import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
+import type { ProbeKind } from '../../../sim/workloads/index.ts'
+import {
+  answerProbe,
+  askRegistry,
+  imageProfile,
+  missingVariable,
+  nearestImage,
+} from '../../../sim/workloads/index.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, isReady, SECOND } from '../cluster.ts'
@@ -63,7 +71,7 @@ export function whyContainersFail(cluster: Cluster, pod: Pod): Findings {
     const container = containerNamed(pod.spec, status.name)
     if (container === undefined) return []
     const { reason = '', message = '' } = status.state?.waiting ?? {}
-    if (/Image/.test(reason))
+    if (/Image/.test(reason) || hasFailedToPull(cluster, pod, container, status))
       return effect('pod-no-image', subject, {}, whyNoImage(cluster, pod, container, message))
     if (/Error$/.test(reason))
       return effect('pod-cannot-start', subject, {}, whyRefused(cluster, pod, container.name, message))
@@ -82,12 +90,26 @@ export function whyContainersFail(cluster: Cluster, pod: Pod): Findings {
 const isCurrent = (cluster: Cluster, event: Event | undefined): boolean =>
   event !== undefined && cluster.since(event.lastTimestamp) < cluster.quietFor()
 
+const pullFailure = (cluster: Cluster, pod: Pod, image = ''): Event | undefined =>
+  cluster.warning(pod, ({ message = '' }) => message.startsWith(`Failed to pull image "${image}"`))
+
+/** A container that has run before waits in CrashLoopBackOff, even if its image is what it lacks now. */
+function hasFailedToPull(
+  cluster: Cluster,
+  pod: Pod,
+  { image }: Container,
+  { state, lastState }: ContainerStatus,
+): boolean {
+  if (state?.waiting?.reason !== 'CrashLoopBackOff') return false
+  return (
+    cluster.since(pullFailure(cluster, pod, image)?.lastTimestamp) <
+    cluster.since(lastState?.terminated?.finishedAt)
+  )
+}
+
 function whyNoImage(cluster: Cluster, pod: Pod, { name, image = '' }: Container, message: string): Findings {
   const node = pod.spec.nodeName ?? ''
-  const failure = cluster.warning(
-    pod,
-    (event) => event.message?.startsWith(`Failed to pull image "${image}"`) === true,
-  )
+  const failure = pullFailure(cluster, pod, image)
   const said = failure?.message ?? message
   // After a Pod has got another image, its kubelet repeats the failure of the earlier one for a moment.
   if (/image "/.test(said) && !said.includes(image.replace(/^.*\//, ''))) return []
@@ -159,8 +181,8 @@ function whySandboxFails(cluster: Cluster, pod: Pod, { message = '' }: Event): F
       ])
 }
 
-/** Events are rate-limited, so a probe that has failed more often than this may have no recent one. */
-const MANY_FAILURES = 10
+/** The exit codes of a program that was told to stop. Events are rate-limited, so its last probe may have left none. */
+const STOPPED_CODES = [0, 137, 143]
 
 function whyEnds(
   cluster: Cluster,
@@ -185,11 +207,8 @@ function whyEnds(
     return crashes(inTemplate(cluster, pod, aspect, ['cannot-start', { message: briefly(message) }]))
   for (const probe of ['liveness', 'startup'] as const) {
     const failure = probeFailure(cluster, pod, probe)
-    if (
-      failure !== undefined &&
-      ((failure.count ?? 1) > MANY_FAILURES ||
-        cluster.since(failure.lastTimestamp) <= cluster.since(startedAt))
-    )
+    const isOfLastRun = cluster.since(failure?.lastTimestamp) <= cluster.since(startedAt)
+    if (failure !== undefined && (isOfLastRun || STOPPED_CODES.includes(exitCode)))
       return effect('pod-killed', subjectOf(pod), {}, whyProbeFails(cluster, pod, name, probe, failure))
   }
   const variable = missingVariable(container)
@@ -215,8 +234,6 @@ function whyEnds(
   )
 }
 
-type ProbeKind = 'readiness' | 'liveness' | 'startup'
-
 const probeFailure = (cluster: Cluster, pod: Pod, probe: ProbeKind): Event | undefined =>
   cluster.warning(
     pod,
@@ -226,6 +243,15 @@ const probeFailure = (cluster: Cluster, pod: Pod, probe: ProbeKind): Event | und
 const injectedInto = (cluster: Cluster, { metadata }: Pod): Findings =>
   faultsOn(cluster, ['probe-failing'], `${metadata.namespace}/${metadata.name}`)
 
+/** True if the container's spec alone makes the probe fail, as with a wrong port or path. */
+function cannotPass({ metadata, spec }: Pod, name: string, kind: ProbeKind): boolean {
+  const container = containerNamed(spec, name)
+  const probe = container?.[`${kind}Probe`]
+  if (container === undefined || probe === undefined || probe.exec !== undefined) return false
+  const behaviour = containerBehaviour(container, metadata.annotations)
+  return !answerProbe(behaviour, container, kind, probe, '', Number.POSITIVE_INFINITY).ok
+}
+
 function whyProbeFails(cluster: Cluster, pod: Pod, name: string, probe: ProbeKind, failure: Event): Findings {
   // The Pod's address would keep equal roots apart.
   const message = briefly(
@@ -234,8 +260,13 @@ function whyProbeFails(cluster: Cluster, pod: Pod, name: string, probe: ProbeKin
       .replace(/dial tcp [\d.]+:(\d+): connect/, 'port $1'),
   )
   const aspect = (spec: PodSpec) => [containerNamed(spec, name)?.[`${probe}Probe`], behaviourOf(name)(spec)]
-  const isOwn =
-    isCurrent(cluster, failure) || ((failure.count ?? 1) > MANY_FAILURES && cluster.quietFor() > CURED_MICROS)
+  // Events are rate-limited, so an old one may still hold. It does if the container has had time for a probe since the last repair.
+  const { state, lastState } = pod.status.containerStatuses?.find((one) => one.name === name) ?? {}
+  const hasHadTime =
+    probe === 'readiness'
+      ? cluster.quietFor() > STARTING.micros
+      : cluster.since((state?.terminated ?? lastState?.terminated)?.startedAt) < cluster.quietFor()
+  const isOwn = isCurrent(cluster, failure) || hasHadTime || cannotPass(pod, name, probe)
   return firstOf(
     () => injectedInto(cluster, pod),
     () => whyDependenciesFail(cluster, pod),

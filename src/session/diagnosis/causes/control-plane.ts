@@ -179,12 +179,12 @@ export const whyControllersCannot = (cluster: Cluster, task: 'endpoints' | 'pods
     whyNoLeaderOf(cluster, 'kube-controller-manager'),
   )
 
-/** The last resort for work that is overdue although nothing blocks the component that has to do it. */
+/** The last resort for work that is overdue although nothing blocks the component that has to do it. A repair gets time to work. */
 export function whyLate(cluster: Cluster, process: ProcessView | undefined, waitedMicros: number): Findings {
   if (process === undefined || waitedMicros < PATIENCE_MICROS) return []
   return firstOf(
     () => handicapsOf(cluster, process),
-    () => [root('lagging', process.id, {})],
+    () => (cluster.quietFor() < RESTART_MICROS ? [] : [root('lagging', process.id, {})]),
   )
 }
 

@@ -8,7 +8,8 @@ import { objectSubject, subjectOf } from '../subject.ts'
 import { whyDenied } from './policies.ts'
 import { selectedBy, selects, whyServiceFails } from './services.ts'
 
-const HOST = /(?::\/\/|\bserver |\bnslookup |\bnc -z )([a-z][a-z0-9.-]*)/g
+const HOST =
+  /(?::\/\/|\bserver |\bnslookup |\bnc -z )([a-z][a-z0-9.-]*)|\b([a-z][a-z0-9-]{0,62}\.[a-z0-9-]{1,63}\.svc)\b/g
 const MAX_TEXT_LENGTH = 20_000
 
 export function mountedConfigMaps(cluster: Cluster, { metadata, spec }: Pod): readonly ConfigMap[] {
@@ -42,7 +43,9 @@ interface Dependency {
 
 function dependenciesOf(cluster: Cluster, pod: Pod): readonly Dependency[] {
   const settings = settingsOf(cluster, pod)
-  const hosts = new Set(settings.flatMap((text) => [...text.matchAll(HOST)].map(([, host = '']) => host)))
+  const hosts = new Set(
+    settings.flatMap((text) => [...text.matchAll(HOST)].map(([, asked, full = '']) => asked ?? full)),
+  )
   return [...hosts].flatMap((host) => {
     const [name = '', namespace = pod.metadata.namespace, ...rest] = host.split('.')
     const isInCluster =

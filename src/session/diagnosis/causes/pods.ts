@@ -9,7 +9,7 @@ import { subjectOf } from '../subject.ts'
 import { isUnstable, whyContainersFail } from './containers.ts'
 import { whyControllersCannot, whyLate, whyNoPower } from './control-plane.ts'
 import { kubeletOf, whyNodeBlocked, whyNoPodNetwork, whyNotReady } from './nodes.ts'
-import { whyUnscheduled } from './scheduling.ts'
+import { whyNoOtherNode, whyUnscheduled } from './scheduling.ts'
 
 /** True if the Pod's containers really run on a machine, whatever its record says. */
 export const reallyRuns = ({ view }: Cluster, { metadata }: Pod): boolean =>
@@ -53,7 +53,7 @@ function whyNodeFails(cluster: Cluster, pod: Pod, name: string): Findings {
     'pod-node-out',
     subject,
     {},
-    [...out, ...stopped],
+    [...out, ...stopped, ...(isReplaced ? whyNoOtherNode(cluster, pod) : [])],
     isReplaced && stopped.length === 0 ? [notes.evictionPending()] : [],
   )
 }

@@ -50,6 +50,18 @@ export function whyUnscheduled(cluster: Cluster, pod: Pod): Findings {
   )
 }
 
+/** Why no other node would take the replacement of a Pod. */
+export function whyNoOtherNode(cluster: Cluster, pod: Pod): Findings {
+  const causes = cluster.once(`elsewhere ${controllerOf(pod)?.uid}`, () => {
+    const others = cluster
+      .all<Node>('Node')
+      .filter((node) => node.metadata.name !== pod.spec.nodeName && !isReserved(node, pod))
+    if (others.some((node) => barriers(node, pod).length === 0)) return []
+    return others.flatMap((node) => whyClosed(cluster, node, pod))
+  })
+  return effect('no-other-node', subjectOf(pod), {}, causes)
+}
+
 function defaultTaints(cluster: Cluster, pod: Pod) {
   const masters = cluster
     .processes('kube-scheduler')
@@ -74,9 +86,7 @@ function whyUnfit(cluster: Cluster, pod: Pod): Findings {
   const required = [requiredAffinity(pod.spec), ...volumePlaces(cluster, pod)]
   const matching = cluster
     .all<Node>('Node')
-    .filter((node) =>
-      required.every((one) => one === null || affinityMatches(one, node)),
-    )
+    .filter((node) => required.every((one) => one === null || affinityMatches(one, node)))
   if (matching.length === 0) return [...volumes, ...whyNoMatch(cluster, pod)]
   // Nodes that the Pod doesn't want, and the control plane, are no obstacle while there are others.
   const workers = matching.filter((node) => !isReserved(node, pod))

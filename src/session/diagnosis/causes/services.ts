@@ -11,6 +11,7 @@ import type {
   ServicePort,
 } from '../../../sim/api/objects.ts'
 import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
+import { isUnprivileged } from '../../../sim/workloads/index.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { hasEnded, isLeaving, labelsText, SECOND } from '../cluster.ts'
@@ -109,9 +110,14 @@ function whyNoPods(cluster: Cluster, workload: Workload): Findings {
   return [root('scaled-to-zero', subject, {}, { fixes: [fixes.scale(subject, 1)] })]
 }
 
+/** The ports on which a container listens without settings of its own. Undefined: any. */
+const portsOf = (container: Container): readonly number[] | undefined =>
+  isUnprivileged(container.image ?? '') ? [8080] : containerBehaviour(container, undefined).ports
+
 /** The ports of a container, and the ConfigMap that sets them. Undefined: only the running program knows. */
 function listeningOf(cluster: Cluster, pod: Pod, container: Container) {
-  const { ports, isProgram } = containerBehaviour(container, pod.metadata.annotations)
+  const { isProgram } = containerBehaviour(container, pod.metadata.annotations)
+  const ports = portsOf(container)
   if (isProgram || ports === undefined) return undefined
   if (!(container.volumeMounts ?? []).some(({ mountPath }) => /^\/etc\/|\/conf/.test(mountPath)))
     return { ports, setBy: undefined }
@@ -124,8 +130,7 @@ function listeningOf(cluster: Cluster, pod: Pod, container: Container) {
   return undefined
 }
 
-const usualPorts = ({ containers }: PodSpec) =>
-  containers.map(({ image = '' }) => containerBehaviour({ image }, undefined).ports)
+const usualPorts = ({ containers }: PodSpec) => containers.map(portsOf)
 
 /**
  * Why none of these Pods can answer on a port of the Service.
