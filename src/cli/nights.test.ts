@@ -1,10 +1,12 @@
 // Each night of the page: visitors are lost before anybody acts, the named command shows the clue, each right way ends it without harm,
 // and no trap passes for a cure. So it is with what 1,000 numbers make of them. `npm test` tries a few of both.
 import { readdirSync, readFileSync } from 'node:fs'
+import { basename } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { readExercise } from '../practice/read-exercise.ts'
 import type { CallArguments, FolderFiles } from '../protocol/calls.ts'
-import type { NightView, PracticeView } from '../protocol/views.ts'
+import type { NightView, PracticeView, Problem } from '../protocol/views.ts'
+import { rootsOf } from '../session/diagnosis/testing/roots.ts'
 import { SessionHost } from '../session/host.ts'
 import { isSweep, sampled } from '../session/testing/sweep.ts'
 import { LEVELS } from '../ui/night/choose-night.ts'
@@ -51,6 +53,10 @@ class NightPage {
 
   goTo(micros: number): void {
     this.host.session.goTo(micros)
+  }
+
+  get roots(): readonly Problem[] {
+    return rootsOf(this.host.call('diagnose', []))
   }
 
   get hinted(): string | undefined {
@@ -145,6 +151,33 @@ describe.each(sampled(exercisesIn(NIGHTS), 50))('$name', ({ directory }) => {
     else expect([over !== null, page.objection]).toEqual([true, expect.stringContaining(answer)])
   })
 })
+
+const SUBJECTS: Readonly<Record<string, string>> = JSON.parse(
+  readFileSync('src/cli/night-subjects.json', 'utf8'),
+)
+
+test('each night has the subject that its diagnosis should name', () => {
+  expect(Object.keys(SUBJECTS)).toEqual(
+    exercisesIn(NIGHTS)
+      .map(({ directory }) => basename(directory))
+      .toSorted(),
+  )
+})
+
+test.each(sampled(Object.entries(SUBJECTS), 25))(
+  'the diagnosis of %s names %s, and its fix removes that root',
+  async (name, subject) => {
+    const page = await openNight(filesIn(`${NIGHTS}/${name}`))
+    const { roots } = page
+    expect(roots.length).toBeLessThanOrEqual(3)
+    const root = roots.find(({ subjects }) => subjects.includes(subject))
+    expect(root).toBeDefined()
+    if (root?.fix === undefined || !('line' in root.fix.does)) return
+    page.type(root.fix.does.line)
+    for (let times = 0; times < 4; times++) page.skipWait()
+    expect(page.roots.map(({ text }) => text.en)).not.toContain(root.text.en)
+  },
+)
 
 describe('from a number', () => {
   const order: Order = JSON.parse(readFileSync(`${NIGHTS}/structure.json`, 'utf8'))
