@@ -15,7 +15,7 @@ const AHEAD_MICROS = 620_000_000
 /** The clock runs between two calls. A copy that is further behind starts again from the recording. */
 const CATCH_UP_MICROS = 5_000_000
 /** This many deliveries take about 20 ms, so the worker can answer other calls in between. */
-const PIECE_DELIVERIES = 1_500
+const PIECE_DELIVERIES = 1_000
 const STEP_MICROS = 10_000
 
 export class Forecast {
