@@ -1,9 +1,11 @@
-// Finds contradictions between the text, the chart and the picture of a moment. It reads only the page's data and the state of
+// Finds contradictions between the column, the chart and the picture of a moment. It reads only the page's data and the state of
 // the machines, and shares no code with the components.
 import type { Picture } from '../../projections/picture.ts'
 import type { PodView } from '../../projections/stage-view.ts'
 import type { Visits } from '../../projections/visits.ts'
-import { narrate } from '../narrator/narrate.ts'
+import { diagnoseAtCursor } from '../diagnosis/index.ts'
+import type { Problem } from '../diagnosis/problem-view.ts'
+import { forecast, log } from '../log/index.ts'
 import type { Session } from '../session.ts'
 
 interface Contradiction {
@@ -19,19 +21,11 @@ export function contradictions(
   const { branch, length } = session
   const stage = branch.stage.at(length)
   const visits = branch.folds.visits.at(length)
-  let narration = narrate(session)
-  while (!narration.complete) narration = narrate(session)
-  const told = narration.cards
-  const texts = told.flatMap(({ lines, next, outcome }) => [
-    ...[...lines, ...next].map(({ text }) => text.en),
-    outcome?.en ?? '',
-  ])
   return [
     ...ofPods(stage),
     ...ofVisitors(stage, visits),
-    ...ofCounts(stage, told.at(-1)?.outcome?.en ?? ''),
-    // In a large cluster nobody explains.
-    ...(branch.world.scale.isLogged ? ofWaiting(stage, texts.join('\n')) : []),
+    ...ofLog(session, stage, visits),
+    ...ofWaiting(session, stage),
   ].filter(({ about }) => !known.some((one) => one.about === about))
 }
 
@@ -82,29 +76,48 @@ function ofVisitors(stage: Picture, { services, journeys }: Visits): readonly Co
   return found
 }
 
-/** The card's "2 of 3 ready" must fit a workload. */
-function ofCounts({ workloads }: Picture, outcome: string): readonly Contradiction[] {
-  const [, ready, wanted] = /(\d+) of (\d+) ready/.exec(outcome) ?? []
-  if (ready === undefined) return []
-  const isSo = workloads
-    .values()
-    .some(({ progress }) => progress?.ready === Number(ready) && progress.wanted === Number(wanted))
-  return isSo ? [] : [{ about: 'the card', says: `the card says "${outcome}", and no workload has so many` }]
+/** The log's last word about a node or a Service must fit the picture. */
+function ofLog(session: Session, { nodes }: Picture, { services }: Visits): readonly Contradiction[] {
+  if (!session.branch.world.scale.isLogged) return []
+  const entries = log(session)
+  const lastOf = (about: string, kinds: RegExp): string | undefined =>
+    entries.findLast(({ subject, kind }) => subject === about && kinds.test(kind))?.kind
+  const ofNodes = nodes.values().flatMap(({ name, ready }) => {
+    const last = lastOf(name, /^node-(joined|ready|silent|not-ready)$/)
+    const fits = last === undefined || (last === 'node-silent') === (ready === 'Unknown')
+    return fits ? [] : [{ about: name, says: `${name} is Ready=${ready}, and the log ends with ${last}` }]
+  })
+  const ofServices = Object.entries(services).flatMap(([name, { share }]) => {
+    const last = lastOf(`Service/${name}`, /^(losing|recovered)$/)
+    const fits = share === null || (last === 'losing') === share < 100
+    return fits
+      ? []
+      : [{ about: name, says: `${name}: ${share} % are answered, and the log ends with ${last}` }]
+  })
+  return [...ofNodes, ...ofServices]
 }
 
-/** Every waiting Pod must be mentioned, by its own name, its workload's or its node's. Several that fit nowhere are told by their number. */
-function ofWaiting(stage: Picture, told: string): readonly Contradiction[] {
-  const withoutNode = stage.pods
-    .values()
-    .filter(({ recorded, ended, node }) => recorded && !ended && node === null)
-  const areCounted = told.includes(`no node for ${withoutNode.length} Pods`)
-  return stage.pods
+const subjectsIn = (problems: readonly Problem[]): readonly string[] =>
+  problems.flatMap(({ subjects, pins = [], causes }) => [...subjects, ...pins, ...subjectsIn(causes)])
+
+/** The diagnosis must name every waiting Pod, or its workload or its node, unless the forecast starts or ends the Pod. */
+function ofWaiting(session: Session, { pods }: Picture): readonly Contradiction[] {
+  const named = new Set(
+    subjectsIn(diagnoseAtCursor(session)).map((subject) => subject.replace(/^[A-Z].*\//, '')),
+  )
+  const unexplained = pods
     .values()
     .filter((pod) => pod.recorded && pod.namespace !== 'kube-system' && !pod.ended && !pod.ready)
     .filter(({ name, owner, node }) => {
-      if (node === null && areCounted) return false
-      const names = [name, owner?.slice(owner.indexOf('/') + 1).replace(/-[a-z0-9]+$/, ''), node]
-      return !names.some((one) => one != null && one !== '' && told.includes(one))
+      const workload = owner?.slice(owner.indexOf('/') + 1) ?? ''
+      return ![name, workload, workload.replace(/-[a-z0-9]+$/, ''), node ?? ''].some((one) => named.has(one))
     })
-    .map(({ name, status }) => ({ about: name, says: `${name} is ${status}, and nobody says why` }))
+  // A large cluster has no forecast.
+  if (unexplained.length === 0 || !session.branch.world.scale.isLogged) return []
+  const settled = forecast(session).filter(({ kind }) =>
+    /^(started|ready|finished|stopped|removed)$/.test(kind),
+  )
+  return unexplained
+    .filter(({ namespace, name }) => !settled.some(({ subject }) => subject === `Pod/${namespace}/${name}`))
+    .map(({ name, status }) => ({ about: name, says: `${name} is ${status}, and nothing says why` }))
 }
