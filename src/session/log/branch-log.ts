@@ -5,9 +5,9 @@ import { isMessage } from '../../sim/kernel/trace.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import type { Branch } from '../history/branch.ts'
 import type { Session } from '../session.ts'
-import { actionIn } from './actions.ts'
 import type { Entry } from './entry.ts'
 import { fact } from './entry.ts'
+import { actionIn } from './find-actions.ts'
 import { LogWriter } from './log-writer.ts'
 
 class BranchLog {

@@ -2,11 +2,12 @@
 // events. It leaves no branch or recording behind. Its events have the same numbers as the later real ones.
 import { Kernel } from '../../sim/kernel/kernel.ts'
 import type { Micros } from '../../sim/kernel/micros.ts'
+import type { FactEntry } from '../catalogue/log/index.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import type { Branch } from '../history/branch.ts'
 import type { Session } from '../session.ts'
 import { entriesUpTo } from './branch-log.ts'
-import type { Entry, FactEntry } from './entry.ts'
+import type { Entry } from './entry.ts'
 import { isAction } from './entry.ts'
 import { LogWriter } from './log-writer.ts'
 

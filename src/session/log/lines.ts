@@ -1,8 +1,10 @@
 // Merges entries into the lines of the column: "started 3 Pods". A line can grow, but its entries never change.
 import { actionLine } from '../catalogue/log/actions.ts'
+import type { FactEntry } from '../catalogue/log/index.ts'
 import { factLine, mergeOf } from '../catalogue/log/index.ts'
 import type { Tense } from '../catalogue/log/wording.ts'
-import type { ActionEntry, Entry, FactEntry } from './entry.ts'
+import type { ActionEntry } from './action.ts'
+import type { Entry } from './entry.ts'
 import { isAction } from './entry.ts'
 import type { LogEntry, LogLine } from './log-view.ts'
 

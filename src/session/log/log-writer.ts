@@ -2,8 +2,8 @@
 import type { TraceEvent } from '../../sim/kernel/trace.ts'
 import type { ClusterSnapshot } from '../diagnosis/cluster-view.ts'
 import { reduceCluster } from '../diagnosis/cluster-view.ts'
-import { lateFailureIn } from './actions.ts'
 import type { Entry } from './entry.ts'
+import { lateFailureIn } from './find-actions.ts'
 import { factsIn } from './rules/index.ts'
 
 export class LogWriter {

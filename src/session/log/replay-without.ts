@@ -3,8 +3,8 @@ import { text } from '../../projections/phrases/phrase.ts'
 import { CommandError } from '../outside/command-error.ts'
 import type { SessionCommand, StampedCommand } from '../playing/commands.ts'
 import type { Session } from '../session.ts'
+import type { ActionEntry } from './action.ts'
 import { entriesUpTo } from './branch-log.ts'
-import type { ActionEntry } from './entry.ts'
 import { isAction } from './entry.ts'
 
 const ONE_HISTORY = text(

@@ -1,11 +1,10 @@
 // The log's sentences about components, their Leases, and etcd.
 import { text } from '../../../projections/phrases/phrase.ts'
 import type { Text } from '../../../protocol/text.ts'
-import type { Args } from '../../log/entry.ts'
 import { quoted } from './actions.ts'
 import { refusalText } from './refusals.ts'
 import { nodesOf } from './things.ts'
-import type { Merged, Wording } from './wording.ts'
+import type { Args, Merged, Wording } from './wording.ts'
 
 const QUORUM = text(
   'etcd counts a write as saved only when more than half of its members have it. So a read has to ask that many, too: a single member may have missed the newest write.',

@@ -2,19 +2,26 @@
 import { text } from '../../../projections/phrases/phrase.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
-import type { FactEntry } from '../../log/entry.ts'
 import type { LogLine } from '../../log/log-view.ts'
 import { whoOf } from '../who.ts'
 import { CONTROL_PLANE } from './control-plane.ts'
 import { MACHINES } from './machines.ts'
 import { PODS } from './pods.ts'
 import { SERVICES } from './services.ts'
-import type { Merged, Tense, Wording } from './wording.ts'
+import type { Args, Merged, Tense, Wording } from './wording.ts'
 import { WORKLOADS } from './workloads.ts'
 
 const WORDINGS = { ...PODS, ...WORKLOADS, ...SERVICES, ...MACHINES, ...CONTROL_PLANE }
 
 export type FactKind = keyof typeof WORDINGS
+
+export interface FactEntry {
+  readonly seq: number
+  readonly at: number
+  readonly kind: FactKind
+  readonly subject: string
+  readonly args: Args
+}
 
 const MERGE_SECONDS = 10
 /** A bit more than the kubelet's longest pause between two attempts. */

@@ -1,16 +1,27 @@
 // The form in which the catalogue describes one kind of fact.
 import type { Text } from '../../../protocol/text.ts'
-import type { Args, FactEntry } from '../../log/entry.ts'
 import type { LogLine } from '../../log/log-view.ts'
 import type { Who } from '../who.ts'
 
 /** The log is in the past tense, and the forecast in the present tense. */
 export type Tense = 'past' | 'present'
 
+/** The details of a fact. Facts that differ in `name` or `reason` never share a line. */
+export interface Args {
+  /** The other thing in the sentence: an image, an owner, a component. */
+  readonly name?: string
+  /** As Kubernetes spells it: `OOMKilled`. */
+  readonly reason?: string
+  /** The component's own words. */
+  readonly message?: string
+  readonly node?: string
+  readonly number?: number
+}
+
 /** The entries of one line, with the arguments of the newest. */
 export interface Merged extends Required<Args> {
   readonly who: Who
-  readonly entries: readonly Pick<FactEntry, 'subject' | 'args'>[]
+  readonly entries: readonly { readonly subject: string; readonly args: Args }[]
   /** Chooses the words for the tense. */
   readonly t: (past: string, present?: string) => string
 }

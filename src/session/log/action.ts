@@ -1,0 +1,25 @@
+// The user's actions as the log has them.
+
+/** A change that the apiserver has accepted from the user. */
+interface Write {
+  readonly method: string
+  readonly subresource: string
+  readonly body: unknown
+}
+
+/** Something that the user did. `line` is empty for a program outside the cluster. */
+export type Action = { readonly subject: string } & (
+  | { readonly kind: 'command'; readonly line: string }
+  | { readonly kind: 'write'; readonly line: string; readonly write: Write }
+  | { readonly kind: 'refusal'; readonly line: string; readonly stdout: string; readonly stderr: string }
+  | { readonly kind: 'fault' | 'heal'; readonly id: string; readonly fault: string; readonly target: string }
+  | { readonly kind: 'add-node' | 'send-requests' | 'stop-requests' }
+)
+
+export type ActionEntry = Action & {
+  readonly seq: number
+  readonly at: number
+  /** The `seq` of the action's first event. The entries of one command share it. */
+  readonly root: number
+  readonly actor: 'you' | 'script'
+}
