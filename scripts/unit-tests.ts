@@ -20,9 +20,6 @@ export const ONLY_SWEPT = [
   'src/server/slow-readers.test.ts',
   'src/session/clusters/{checked,stateful-sets,survival}.test.ts',
   'src/session/history/ring.test.ts',
-  'src/session/narrator/{credit,dark-machines,earlier-acts,ended-states,failed-commands,happenings,lines}.test.ts',
-  'src/session/narrator/{masters,one-fewer,outages,own-acts,powerless-node,reasons,restored,rollouts,true-words,visits,what-if-lines}.test.ts',
-  'src/session/narrator/suggestions/*.test.ts',
   'src/sim/apiserver/requests/any-field.test.ts',
   'src/sim/node/every-message.test.ts',
 ]

@@ -18,11 +18,11 @@ const found = (language: PageText['language'], rules: readonly Rule[]): readonly
     .filter((one) => one.language === language)
     .flatMap(({ text, where }) => breaches(text, rules).map((line) => `${where}: ${line}`))
 
-test('the page and the narrator speak Chinese with one word for each thing', () => {
+test('the page and the column speak Chinese with one word for each thing', () => {
   expect(found('zh-CN', [...CHINESE_TERMS, ...CHINESE_STYLE])).toEqual([])
 })
 
-test('the page and the narrator speak everyday English', () => {
+test('the page and the column speak everyday English', () => {
   expect(found('en', ENGLISH_STYLE)).toEqual([])
 })
 
@@ -31,7 +31,6 @@ test('texts are found in catalogues, calls and objects of both languages', () =>
     texts.filter((one) => one.where.startsWith(folder) && one.language === language).length
   for (const folder of [
     'src/ui/i18n/',
-    'src/session/narrator/',
     'src/session/catalogue/',
     'src/session/hints/',
     'src/session/lesson/',

@@ -1,5 +1,5 @@
 // All folds over the trace, by name. To add one: its file, and its line here; each branch then has a timeline of it. A fold that depends
-// on others keeps their states in its own and folds them first, as the narrator's story does with `stage` and `objects`.
+// on others keeps their states in its own and folds them first.
 import { apiErrors } from './api-errors.ts'
 import { conversationsView } from './conversations.ts'
 import type { CauseLookup } from './lookup.ts'

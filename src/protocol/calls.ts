@@ -12,7 +12,6 @@ import type { Problem } from '../session/diagnosis/problem-view.ts'
 import type { LineHint } from '../session/hints/hint-view.ts'
 import type { TrialView } from '../session/lesson/lesson-view.ts'
 import type { LogEntry, LogView } from '../session/log/log-view.ts'
-import type { Narration } from '../session/narrator/narration-view.ts'
 import type { FaultSpec } from '../session/playing/fault-spec.ts'
 import type { SequenceView } from '../session/sequence/view.ts'
 import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
@@ -232,8 +231,6 @@ export interface Calls {
   /** Ends the rest after a step of the followed Pod. */
   skipRest(): null
   inspect(subject: Subject): Inspection
-  /** The acts of people on this branch, with their consequences. Each call simulates a part of the future. */
-  narrate(): Narration
   /** What happened on this branch up to the cursor, oldest first. */
   log(): readonly LogEntry[]
   /** The entries of the next ten minutes if nobody acts. */

@@ -15,10 +15,10 @@ export const listOfTexts = (texts: readonly Text[]): Text =>
   text(listOf(texts.map(({ en }) => en)).en, listOf(texts.map((one) => one['zh-CN']))['zh-CN'])
 
 /** The part of `namespace/name` that a reader knows a thing by. */
-export const shortName = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
+const shortName = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 
 /** The programs on a node, by their kinds. */
-export const ON_NODES: ReadonlySet<string> = new Set(['kubelet', 'containerd', 'kube-proxy', 'cni'])
+const ON_NODES: ReadonlySet<string> = new Set(['kubelet', 'containerd', 'kube-proxy', 'cni'])
 
 /** `kube-scheduler-1`, `the kubelet on node-1`. */
 export function processName(id: string): Text {

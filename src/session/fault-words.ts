@@ -39,5 +39,3 @@ export function faultDeed({ fault, target }: Hit): Deed {
     ? { did }
     : { did, heal: { do: about(heal.do, target), did: about(heal.did, target) } }
 }
-
-export const byYou = (did: Text): Text => text(`You ${did.en}`, `你${did['zh-CN']}`)

@@ -125,7 +125,6 @@ export class SessionHost {
     follow: (options) => this.done(() => this.opened.player.follower.follow(options)),
     skipRest: () => this.done(() => this.opened.player.pacer.skipRest()),
     inspect: (subject) => this.later.inspect(this.opened.session, subject),
-    narrate: () => this.later.narrate(this.opened.session),
     log: () => this.later.log(this.opened.session),
     forecast: () => this.later.forecast(this.opened.session),
     logView: () => this.later.logView(this.opened.session),

@@ -1,4 +1,4 @@
-// Loads the parts of the session that a lesson can begin without: the narrator, the sequence, the inspector, exports, the checks, the
+// Loads the parts of the session that a lesson can begin without: the log, the sequence, the inspector, exports, the checks, the
 // readers of files and links, and some programs. They arrive after the first picture, or before the first call that needs them.
 
 import { loadTools } from '../computer/programs/load-tools.ts'
@@ -7,7 +7,6 @@ export type Later = Awaited<ReturnType<typeof loadLater>>
 
 export async function loadLater() {
   const [
-    narrator,
     log,
     hints,
     diagnosis,
@@ -22,7 +21,6 @@ export async function loadLater() {
     replay,
     calls,
   ] = await Promise.all([
-    import('./narrator/narrate.ts'),
     import('./log/index.ts'),
     import('./hints/line-hint.ts'),
     import('./diagnosis/index.ts'),
@@ -39,7 +37,6 @@ export async function loadLater() {
     loadTools(),
   ])
   return {
-    narrate: narrator.narrate,
     log: log.log,
     forecast: log.forecast,
     logView: log.logView,

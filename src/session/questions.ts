@@ -9,7 +9,6 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'state',
   'events',
   'inspect',
-  'narrate',
   'log',
   'forecast',
   'logView',

@@ -125,7 +125,6 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
       z.strictObject({ kind: z.literal('link'), from: upTo(256), to: upTo(256) }),
     ]),
   ]),
-  narrate: nothing,
   log: nothing,
   forecast: nothing,
   logView: nothing,

@@ -3,7 +3,7 @@
 import { text } from '../../../projections/phrases/phrase.ts'
 import type { Text } from '../../../protocol/text.ts'
 import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
-import { isChanging, verbOf } from '../../log/command-verbs.ts'
+import { verbOf } from '../../log/command-verbs.ts'
 
 /** The error that the apiserver passes on from etcd. A time-out of the command itself is different. */
 const ETCD_SILENT = /etcdserver|deadline exceeded|did not complete within|in the time allotted/i
@@ -166,16 +166,11 @@ const UNANSWERED =
 /** The output for each object that a command has changed. */
 const DONE = /^(?:[\w.-]+\/\S+|[\w.-]+ "[^"]+"(?: force)?) (?!already|unchanged)[a-z ]*ed\b.*$/gm
 const doneBy = (stdout: string): readonly string[] => stdout.match(DONE) ?? []
-export const isPartlyDone = (stdout: string): boolean => doneBy(stdout).length > 0
+const isPartlyDone = (stdout: string): boolean => doneBy(stdout).length > 0
 
 /** True for a deletion that was stored. kubectl then waited for the end of the object, and lost its connection. */
 export const hasOnlyWaited = (line: string, stdout: string, stderr: string): boolean =>
   verbOf(line) === 'delete' && isPartlyDone(stdout) && UNANSWERED.test(stderr)
-
-export const STOPPED_WAITING = text(
-  'kubectl stops waiting for the end, because it gets no answer. The deletion is on record, and goes on without it.',
-  'kubectl 得不到响应，不再等删除结束。删除已经存进记录，仍然有效。',
-)
 
 /** The line for a command that failed completely or in part. */
 export function refusedLine(quoted: string, stdout: string, stderr: string): Text {
@@ -183,17 +178,6 @@ export function refusedLine(quoted: string, stdout: string, stderr: string): Tex
   return UNANSWERED.test(stderr)
     ? text(`${quoted} got no answer`, `${quoted} 没有得到响应`)
     : text(`${quoted} was refused`, `${quoted} 被拒绝`)
-}
-
-/** The headline of a command that failed completely or in part. Null: it only asked, and the answer was no. */
-export function refusedHeadline(line: string, stdout: string, stderr: string): Text | null {
-  const isUnanswered = UNANSWERED.test(stderr)
-  if (!isUnanswered && !isChanging(line)) return null
-  const typed = `kubectl ${line.replace(/^\s*(kubectl|k)\s+/, '').trim()}`
-  if (isPartlyDone(stdout)) return text(`Only a part of “${typed}” worked`, `“${typed}”只成功了一部分`)
-  return isUnanswered
-    ? text(`“${typed}” got no answer`, `“${typed}”没有得到响应`)
-    : text(`“${typed}” was refused`, `“${typed}”被拒绝`)
 }
 
 /** The successful parts, and the reason for the rest. */
@@ -206,11 +190,6 @@ export function failureText(stdout: string, stderr: string): Text {
     `This worked: ${done}. The rest didn’t: ${why.en}`,
     `这部分成功了：${done}。其余没有成功：${why['zh-CN']}`,
   )
-}
-
-export function outcomeOf(stdout: string, stderr: string): Text {
-  if (isPartlyDone(stdout)) return text('in part', '部分成功')
-  return UNANSWERED.test(stderr) ? text('no answer', '没有响应') : text('refused', '被拒绝')
 }
 
 /** The component that refused the command, with its own words. */

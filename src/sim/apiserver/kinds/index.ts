@@ -43,10 +43,8 @@ import { statefulSetKind } from './stateful-set.ts'
 import { storageClassKind } from './storage-class.ts'
 import { mutatingWebhooksKind, validatingWebhooksKind } from './webhook-configurations.ts'
 
-export type { CertificateSigningRequest } from './certificate-signing-request.ts'
 export { signingState } from './certificate-signing-request.ts'
 export { CONTROLLER_REVISIONS } from './controller-revision.ts'
-export type { CronJob } from './cron-job.ts'
 export type { CustomResourceDefinition } from './custom-resource-definition.ts'
 export { CUSTOM_RESOURCE_DEFINITIONS } from './custom-resource-definition.ts'
 export { FURTHER_KINDS } from './further-kinds.ts'
@@ -58,10 +56,8 @@ export type { Job } from './job.ts'
 export { LIMIT_RANGES } from './limit-range.ts'
 export type { NetworkPolicy } from './network-policy.ts'
 export { NETWORK_POLICIES } from './network-policy.ts'
-export type { PodDisruptionBudget } from './pod-disruption-budget.ts'
 export type { Rollout } from './shared/kind-definition.ts'
 export { accessModesText } from './shared/storage.ts'
-export type { StatefulSet } from './stateful-set.ts'
 
 export const KINDS = createKindRegistry([
   configMapKind,

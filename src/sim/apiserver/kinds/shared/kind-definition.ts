@@ -129,7 +129,7 @@ export interface KindDefinition<T extends KubeObject = KubeObject> extends Resou
   warnings?(object: T): readonly string[]
   /** The cells of a table row; `nowMicros` is virtual time. */
   row(object: T, nowMicros: number): readonly Cell[]
-  /** For workloads: the number of ready Pods and of wanted ones, as the stage and the narrator show it. */
+  /** For workloads: the number of ready Pods and of wanted ones, as the stage shows it. */
   progress?(object: T): Progress
   /** For kinds without Pods: one or two words about the object's state. */
   note?(object: T): string
