@@ -80,6 +80,16 @@ const STORIES: readonly Story[] = [
     ],
     ['unschedulable', 'preempted', 'scheduled Pod/default/vital'],
   ],
+  ['an image that the page doesn’t know', ['run a --image=example/shop:1', 15], ['image-assumed', 'started']],
+  [
+    'a slow pull',
+    [
+      { fault: 'image-pull-slow', target: 'node-1' },
+      `run a --image=redis:7 --overrides='{"spec":{"nodeName":"node-1"}}'`,
+      90,
+    ],
+    ['pulled-slowly', 'started'],
+  ],
   ['a quota', ['create quota q --hard=pods=3', 'scale deployment web --replicas=4'], ['pods-refused']],
   [
     'a missing ConfigMap',

@@ -89,6 +89,24 @@ export const PODS = {
         message,
       ),
   },
+  'pulled-slowly': {
+    actor: 'kubelet',
+    say: ({ name, number, t }) =>
+      text(`${t('got', 'gets')} \`${name}\` after ${number} s`, `用 ${number} 秒拉取${t('了')} \`${name}\``),
+    why: text(
+      'A container can’t start until its image is on the node. Later Pods on that node don’t have to wait.',
+      '镜像到了节点上，容器才能启动。这个节点上之后的 Pod 就不用再等了。',
+    ),
+  },
+  'image-assumed': {
+    actor: 'kubelet',
+    say: ({ name, t }) =>
+      text(`${t('pulled', 'pulls')} a stand-in for \`${name}\``, `拉取${t('了')} \`${name}\` 的替身`),
+    why: text(
+      'This page can’t look up images on the internet, and knows only Docker Hub’s official ones. It pretends that all others exist. If there’s no such image, a real cluster says ErrImagePull.',
+      '本页面无法上网查找镜像，只认得 Docker Hub 的官方镜像，其他镜像一律假定存在。如果其实没有这个镜像，真实的集群会报 ErrImagePull。',
+    ),
+  },
   'cannot-start': {
     actor: 'kubelet',
     tone: 'trouble',

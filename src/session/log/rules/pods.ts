@@ -1,6 +1,7 @@
 // Rules for the life of a Pod: its node, its containers, and its end.
 import type { PodView } from '../../../projections/stage-view.ts'
 import type { Pod } from '../../../sim/api/objects.ts'
+import { isAssumed } from '../../../sim/workloads/index.ts'
 import type { FactKind } from '../../catalogue/log/index.ts'
 import type { ClusterView } from '../../diagnosis/cluster-view.ts'
 import { objectAt } from '../../diagnosis/cluster-view.ts'
@@ -84,6 +85,8 @@ export const containers: LogRule<Recorded<'runtime'>> = (event, before, after) =
   switch (event.step) {
     case 'pull-failed':
       return [fact('pull-failed', subject, { name: imageOf(event), message: event.text })]
+    case 'pull-finished':
+      return pullOf(event, subject)
     case 'container-started': {
       if (pod.containers.some(({ name, restarts }) => name === event.container && restarts > 0))
         return [fact('restarted', subject)]
@@ -100,6 +103,17 @@ export const containers: LogRule<Recorded<'runtime'>> = (event, before, after) =
 /** The name as people write it. */
 const imageOf = ({ image = '' }: Recorded<'runtime'>): string =>
   image.replace(/^docker\.io\/(library\/)?/, '')
+
+/** Most pulls are shorter, and need no line. */
+const SLOW_PULL_MICROS = 20_000_000
+
+function pullOf(event: Recorded<'runtime'>, subject: string): readonly Fact[] {
+  const { image = '', tookMicros = 0 } = event
+  const name = imageOf(event)
+  if (isAssumed(image)) return [fact('image-assumed', subject, { name })]
+  const number = Math.round(tookMicros / 1_000_000)
+  return tookMicros < SLOW_PULL_MICROS ? [] : [fact('pulled-slowly', subject, { name, number })]
+}
 
 function exitOf(
   event: Recorded<'runtime'>,
