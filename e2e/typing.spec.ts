@@ -21,7 +21,11 @@ const kindsOfThings = (page: Page): Promise<string[]> =>
       const name = thing.getAttribute('aria-label') ?? thing.textContent?.trim() ?? ''
       const isSimple = !thing.matches('[data-stage-item], .link-grip, .progress *')
       const kind = `${thing.tagName} ${thing.getAttribute('class') ?? ''} ${isSimple ? name : ''}`
-      if (isSeen && !thing.closest('[inert], .column-back, [data-tab="yaml"]') && !kinds.has(kind))
+      if (
+        isSeen &&
+        !thing.closest('[inert], .column-back, .terminal-replay, [data-tab="yaml"]') &&
+        !kinds.has(kind)
+      )
         kinds.set(kind, thing)
     }
     let number = 0

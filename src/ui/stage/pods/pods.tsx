@@ -214,7 +214,7 @@ function PodCard({
         ) : shape === 'chip' ? (
           <PodChip
             names={names}
-            says={isPlain(state) ? null : (says[0] ?? null)}
+            says={isPlain(state) ? null : fittingWords(says, rect.width)}
             image={pod.containers[0]?.image}
           />
         ) : shape === 'row' ? (
@@ -324,6 +324,10 @@ function PodFace({ pod, names: [name, own], state, says, width, version }: FaceP
     </>
   )
 }
+
+/** The first of a Pod's states that a chip has room for. */
+const fittingWords = (says: readonly string[], width: number): string | null =>
+  says.find((words) => textWidth(words, 12.5) + 14 <= width) ?? says[0] ?? null
 
 interface ChipProps {
   readonly names: PodProps['names']
