@@ -22,7 +22,7 @@ const SECOND = 1_000_000
 const STORY_MICROS = 620 * SECOND
 const LOOK_SECONDS = 10
 const LASTING_SECONDS = 120
-/** For this long after the end of a fault, what is missing may be on its way again. */
+/** For this long after the end of a fault or the start of a Pod, what is missing may be on its way again. */
 const RECOVERY_SECONDS = 20
 /** A rollback has to stop the broken Pods, which takes their grace period. */
 const FIX_SECONDS = 45
@@ -114,7 +114,11 @@ class History {
       (symptom) => view.now - (this.symptoms.get(symptom) ?? 0) >= LASTING_SECONDS * SECOND,
     )
     const problems = diagnose(view)
-    if (lasting.length > 0 && view.now - view.errors.repairedAt > RECOVERY_SECONDS * SECOND)
+    const newest = Math.max(
+      view.errors.repairedAt,
+      ...view.stage.pods.values().flatMap(({ sandboxLife }) => sandboxLife.slice(0, 1)),
+    )
+    if (lasting.length > 0 && view.now - newest > RECOVERY_SECONDS * SECOND)
       this.check(
         'lasting',
         problems.length > 0 && problems.every(({ causes }) => causes.length > 0),
@@ -149,8 +153,16 @@ class History {
         Object.keys(addresses).length > 0 ? [service] : [],
       ),
     )
+    const listed = new Set(Object.values(services.slices).flatMap(({ addresses }) => Object.keys(addresses)))
     const isHealthy =
       stage.faults.size === 0 &&
+      // The fuzzer's Services send to port 80, where a database doesn't listen.
+      !stage.pods
+        .values()
+        .some(
+          (pod) =>
+            listed.has(`${pod.namespace}/${pod.name}`) && !/nginx|httpd/.test(pod.containers[0]?.image ?? ''),
+        ) &&
       shortOfPods(stage).length === 0 &&
       stage.pods
         .values()

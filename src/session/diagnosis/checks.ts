@@ -13,6 +13,7 @@ import {
   whyNoReads,
   whyNoWrites,
 } from './causes/control-plane.ts'
+import { whyDependenciesFail } from './causes/dependencies.ts'
 import { cutsBetween, faultRoot } from './causes/faults.ts'
 import { whyNodeBlocked, whyNoPodNetwork, whyNotReady, whyPressure } from './causes/nodes.ts'
 import { whyPodFails, works } from './causes/pods.ts'
@@ -125,6 +126,9 @@ function jobSymptom(cluster: Cluster, job: Workload): Findings {
 
 const isSystem = ({ metadata }: KubeObject): boolean => metadata.namespace?.startsWith('kube-') === true
 
+const barePods = (cluster: Cluster): readonly Pod[] =>
+  cluster.all<Pod>('Pod').filter((pod) => controllerOf(pod) === undefined && pod.status.phase !== 'Succeeded')
+
 const workloads =
   (isWanted: (object: KubeObject) => boolean): Check =>
   (cluster) => [
@@ -135,9 +139,8 @@ const workloads =
       .all<Workload>('Job')
       .filter(isWanted)
       .flatMap((job) => jobSymptom(cluster, job)),
-    ...cluster
-      .all<Pod>('Pod')
-      .filter((pod) => controllerOf(pod) === undefined && pod.status.phase !== 'Succeeded' && isWanted(pod))
+    ...barePods(cluster)
+      .filter(isWanted)
       .flatMap((pod) => effect('pod-down', subjectOf(pod), {}, whyPodFails(cluster, pod))),
   ]
 
@@ -145,6 +148,19 @@ const services: Check = (cluster) =>
   cluster
     .all<Service>('Service')
     .flatMap((service) => effect('service-down', subjectOf(service), {}, whyServiceFails(cluster, service)))
+
+/** Pods that run, and can't reach a Service that exists. One Pod speaks for its workload. */
+const clients: Check = (cluster) =>
+  [...allWorkloads(cluster), ...barePods(cluster)].flatMap((workload) => {
+    const pods = workload.kind === 'Pod' ? [workload as Pod] : cluster.podsOf(workload)
+    const pod = isSystem(workload) ? undefined : pods.find((one) => works(cluster, one))
+    return (pod === undefined ? [] : whyDependenciesFail(cluster, pod)).flatMap((need): Findings => {
+      const causes = need.causes.filter(({ kind }) => kind !== 'object-missing')
+      return causes.length === 0
+        ? []
+        : [{ ...need, kind: 'client-cut-off', subject: subjectOf(workload), causes }]
+    })
+  })
 
 const ingresses: Check = (cluster) =>
   cluster
@@ -264,6 +280,7 @@ export const USER_CHECKS: readonly Check[] = [lostRequests, workloads((object) =
 /** What a user would notice next. Each is shown only if it leads to a root that hasn't been named. */
 export const FURTHER_CHECKS: readonly Check[] = [
   services,
+  clients,
   ingresses,
   components,
   nodes,

@@ -154,6 +154,11 @@ export class Cluster {
     return Math.min(waitedMicros, this.view.now - this.view.errors.repairedAt)
   }
 
+  /** True if an event is newer than the last repair. After an older one, its component may only be waiting for its next attempt. */
+  isCurrent(event: Event | undefined): boolean {
+    return this.since(event?.lastTimestamp) < this.quietFor()
+  }
+
   /** Answers each question once. A question that leads back to itself, as between two Services that call each other, finds nothing there. */
   once(question: string, explain: () => Findings): Findings {
     const known = this.known.get(question)

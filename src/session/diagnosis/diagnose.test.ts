@@ -21,6 +21,10 @@ const shapeOf = ({ kind, causes, number }: Problem): string =>
 const off = (target: string): Step => ({ fault: 'host-down', target })
 const stop = (target: string): Step => ({ fault: 'process-down', target })
 const visit: Step = ({ session }) => void session.act({ do: 'send-requests', service: 'default/web' })
+const POLICY =
+  '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {}}}'
+const deny: Step = ({ session }) =>
+  void session.kubectl('apply -f policy.yaml', { 'policy.yaml': `---\n${POLICY}` })
 const patchWeb = (spec: object): string =>
   `patch deployment web -p '${JSON.stringify({ spec: { template: { spec } } })}'`
 const inWeb = (container: object): string => patchWeb({ containers: [{ name: 'nginx', ...container }] })
@@ -132,6 +136,18 @@ const BROKEN: readonly (readonly [
     true,
   ],
   ['a deleted Service', [visit, 2, 'delete service web', 8], [`object-missing ${SERVICE}`], true],
+  [
+    'a mistyped image behind a missing scheduler',
+    [stop('kube-scheduler-1'), 'set image deployment/web nginx=ngnix:1.29'],
+    ['fault kube-scheduler-1', `image-missing ${WEB}`],
+    true,
+  ],
+  [
+    'a client that a policy keeps out',
+    ['run client --image=busybox -- sh -c "while true; do wget -qO- -T1 http://web; sleep 5; done"', deny, 8],
+    ['policy-denies NetworkPolicy/default/closed'],
+    false,
+  ],
   ['no replicas', ['scale deployment web --replicas=0', 3], [`scaled-to-zero ${WEB}`], true],
   [
     'three faults at once',

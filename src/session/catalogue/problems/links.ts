@@ -148,6 +148,14 @@ export const LINKS = {
     ),
     reveal: `kubectl describe ${who.ref}`,
   }),
+  'pod-stopped-next': (who) => ({
+    text: text(`${who.en} couldn’t start even then`, `就算有了节点，${who.zh} 也启动不了`),
+    why: text(
+      'Kubernetes reports one obstacle at a time. This one shows only when a kubelet tries to start the Pod.',
+      'Kubernetes 一次只报告一个阻碍。这一个要等 kubelet 动手启动 Pod 时才暴露。',
+    ),
+    reveal: `kubectl get ${who.ref} -o yaml`,
+  }),
   'pod-no-image': (who) => ({
     text: text(`${who.en} can’t pull ${who.verb('its', 'their')} image`, `${who.zh} 拉取不到镜像`),
     why: text(

@@ -42,6 +42,14 @@ export const SYMPTOMS = {
     ),
     reveal: `kubectl describe ${who.ref}`,
   }),
+  'client-cut-off': (who, { service }: { service: string }) => ({
+    text: text(`${who.en} can’t reach ${service}`, `${who.zh} 连不上 ${service}`),
+    why: text(
+      'Its Pods run, and their settings name this Service. Kubernetes doesn’t know that one needs the other.',
+      'Pod 在运行，配置里写着这个 Service。谁依赖谁，Kubernetes 并不知道。',
+    ),
+    reveal: `kubectl logs ${who.ref} --tail=5`,
+  }),
   'pods-missing': (who, { ready, wanted }: { ready: number; wanted: number }) => ({
     text: text(
       `${who.en} has ${ready} of ${wanted} ${wanted === 1 ? 'Pod' : 'Pods'} working`,

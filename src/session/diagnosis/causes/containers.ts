@@ -2,13 +2,7 @@
 import type { ConfigMap, Container, ContainerStatus, Event, Pod, PodSpec } from '../../../sim/api/objects.ts'
 import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
 import type { ProbeKind } from '../../../sim/workloads/index.ts'
-import {
-  answerProbe,
-  askRegistry,
-  imageProfile,
-  missingVariable,
-  nearestImage,
-} from '../../../sim/workloads/index.ts'
+import { answerProbe, imageProfile, missingVariable } from '../../../sim/workloads/index.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, isReady, SECOND } from '../cluster.ts'
@@ -17,6 +11,7 @@ import { effect, firstOf, root } from '../finding.ts'
 import { objectSubject, subjectOf } from '../subject.ts'
 import { whyDependenciesFail } from './dependencies.ts'
 import { faultsOn } from './faults.ts'
+import { lacksImage, whyNoImage } from './images.ts'
 import { whyNoPodNetwork } from './nodes.ts'
 import { containerNamed, inTemplate, isEditable } from './revisions.ts'
 
@@ -71,7 +66,7 @@ export function whyContainersFail(cluster: Cluster, pod: Pod): Findings {
     const container = containerNamed(pod.spec, status.name)
     if (container === undefined) return []
     const { reason = '', message = '' } = status.state?.waiting ?? {}
-    if (/Image/.test(reason) || hasFailedToPull(cluster, pod, container, status))
+    if (lacksImage(cluster, pod, container, status))
       return effect('pod-no-image', subject, {}, whyNoImage(cluster, pod, container, message))
     if (/Error$/.test(reason))
       return effect('pod-cannot-start', subject, {}, whyRefused(cluster, pod, container.name, message))
@@ -84,50 +79,6 @@ export function whyContainersFail(cluster: Cluster, pod: Pod): Findings {
     () => each,
     () => effect('pod-cannot-start', subject, {}, whyNoSandbox(cluster, pod)),
   )
-}
-
-/** True if the kubelet's complaint is newer than the last repair. After an older one it only waits for its next attempt. */
-const isCurrent = (cluster: Cluster, event: Event | undefined): boolean =>
-  event !== undefined && cluster.since(event.lastTimestamp) < cluster.quietFor()
-
-const pullFailure = (cluster: Cluster, pod: Pod, image = ''): Event | undefined =>
-  cluster.warning(pod, ({ message = '' }) => message.startsWith(`Failed to pull image "${image}"`))
-
-/** A container that has run before waits in CrashLoopBackOff, even if its image is what it lacks now. */
-function hasFailedToPull(
-  cluster: Cluster,
-  pod: Pod,
-  { image }: Container,
-  { state, lastState }: ContainerStatus,
-): boolean {
-  if (state?.waiting?.reason !== 'CrashLoopBackOff') return false
-  return (
-    cluster.since(pullFailure(cluster, pod, image)?.lastTimestamp) <
-    cluster.since(lastState?.terminated?.finishedAt)
-  )
-}
-
-function whyNoImage(cluster: Cluster, pod: Pod, { name, image = '' }: Container, message: string): Findings {
-  const node = pod.spec.nodeName ?? ''
-  const failure = pullFailure(cluster, pod, image)
-  const said = failure?.message ?? message
-  // After a Pod has got another image, its kubelet repeats the failure of the earlier one for a moment.
-  if (/image "/.test(said) && !said.includes(image.replace(/^.*\//, ''))) return []
-  const exists = askRegistry(image) === 'found' && !/\.invalid\b/.test(image)
-  const cut = faultsOn(cluster, ['image-pull-failing'], node)
-  if (exists && (/dial tcp|i\/o timeout/.test(said) || cut.length > 0))
-    return firstOf(
-      () => cut,
-      () =>
-        isCurrent(cluster, failure) ? [root('registry-unreachable', node, { message: briefly(said) })] : [],
-    )
-  const meant = exists ? null : nearestImage(image)
-  const aspect = (spec: PodSpec) => containerNamed(spec, name)?.image
-  const missing = inTemplate(cluster, pod, aspect, ['image-missing', { image, meant }], (workload, back) => {
-    const canChange = meant !== null && (isEditable(workload) || workload.kind === 'Pod')
-    return [back ?? (canChange ? fixes.setImage(subjectOf(workload), name, meant) : undefined)]
-  })
-  return [...missing, ...cut]
 }
 
 const KINDS: Readonly<Record<string, string>> = { configmap: 'ConfigMap', secret: 'Secret' }
@@ -162,7 +113,7 @@ function whyNoSandbox(cluster: Cluster, pod: Pod): Findings {
   const isMissing = /not found|non-existent|check failed/.test(mount)
   return [
     ...(isMissing ? whyRefused(cluster, pod, pod.spec.containers[0]?.name ?? '', mount) : []),
-    ...(sandbox !== undefined && isCurrent(cluster, sandbox) ? whySandboxFails(cluster, pod, sandbox) : []),
+    ...(sandbox !== undefined && cluster.isCurrent(sandbox) ? whySandboxFails(cluster, pod, sandbox) : []),
   ]
 }
 
@@ -259,14 +210,18 @@ function whyProbeFails(cluster: Cluster, pod: Pod, name: string, probe: ProbeKin
       .replace(/^\w+ probe \w+: ?(?:Get "[^"]*": )?/, '')
       .replace(/dial tcp [\d.]+:(\d+): connect/, 'port $1'),
   )
-  const aspect = (spec: PodSpec) => [containerNamed(spec, name)?.[`${probe}Probe`], behaviourOf(name)(spec)]
+  const isHopeless = cannotPass(pod, name, probe)
+  const aspect = (spec: PodSpec) =>
+    isHopeless
+      ? cannotPass({ ...pod, spec }, name, probe)
+      : [containerNamed(spec, name)?.[`${probe}Probe`], behaviourOf(name)(spec)]
   // Events are rate-limited, so an old one may still hold. It does if the container has had time for a probe since the last repair.
   const { state, lastState } = pod.status.containerStatuses?.find((one) => one.name === name) ?? {}
   const hasHadTime =
     probe === 'readiness'
       ? cluster.quietFor() > STARTING.micros
       : cluster.since((state?.terminated ?? lastState?.terminated)?.startedAt) < cluster.quietFor()
-  const isOwn = isCurrent(cluster, failure) || hasHadTime || cannotPass(pod, name, probe)
+  const isOwn = cluster.isCurrent(failure) || hasHadTime || isHopeless
   return firstOf(
     () => injectedInto(cluster, pod),
     () => whyDependenciesFail(cluster, pod),

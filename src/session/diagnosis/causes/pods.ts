@@ -8,6 +8,7 @@ import { effect, firstOf, root } from '../finding.ts'
 import { subjectOf } from '../subject.ts'
 import { isUnstable, whyContainersFail } from './containers.ts'
 import { whyControllersCannot, whyLate, whyNoPower } from './control-plane.ts'
+import { whyNextObstacles } from './next-obstacles.ts'
 import { kubeletOf, whyNodeBlocked, whyNoPodNetwork, whyNotReady } from './nodes.ts'
 import { whyNoOtherNode, whyUnscheduled } from './scheduling.ts'
 
@@ -22,18 +23,23 @@ export const works = (cluster: Cluster, pod: Pod): boolean =>
 export function whyPodFails(cluster: Cluster, pod: Pod): Findings {
   if (isLeaving(pod) || (works(cluster, pod) && !isUnstable(cluster, pod))) return []
   return cluster.once(`pod ${pod.metadata.uid}`, () => {
-    const subject = subjectOf(pod)
-    const { nodeName } = pod.spec
-    if (nodeName === undefined) return whyUnscheduled(cluster, pod)
-    if (pod.status.phase === 'Failed') {
-      const { message, reason = 'Error' } = pod.status
-      return [root('pod-failed', subject, { reason: briefly(message ?? reason) })]
-    }
-    return firstOf(
-      () => [...whyNodeFails(cluster, pod, nodeName), ...whyContainersFail(cluster, pod)],
-      () => effect('pod-cannot-start', subject, {}, whyNotStarted(cluster, pod, nodeName)),
-    )
+    const present = whyStopped(cluster, pod)
+    return present.length === 0 ? [] : [...present, ...whyNextObstacles(cluster, pod)]
   })
+}
+
+function whyStopped(cluster: Cluster, pod: Pod): Findings {
+  const subject = subjectOf(pod)
+  const { nodeName } = pod.spec
+  if (nodeName === undefined) return whyUnscheduled(cluster, pod)
+  if (pod.status.phase === 'Failed') {
+    const { message, reason = 'Error' } = pod.status
+    return [root('pod-failed', subject, { reason: briefly(message ?? reason) })]
+  }
+  return firstOf(
+    () => [...whyNodeFails(cluster, pod, nodeName), ...whyContainersFail(cluster, pod)],
+    () => effect('pod-cannot-start', subject, {}, whyNotStarted(cluster, pod, nodeName)),
+  )
 }
 
 function whyNodeFails(cluster: Cluster, pod: Pod, name: string): Findings {
