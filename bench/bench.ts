@@ -4,6 +4,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { emptyStage, foldStage } from '../src/projections/stage.ts'
+import { diagnoseAtCursor } from '../src/session/diagnosis/index.ts'
+import { apiQpsFor } from '../src/session/history/scale.ts'
 import { Lesson } from '../src/session/lesson/lesson.ts'
 import { Player } from '../src/session/playing/player.ts'
 import { parseScenario } from '../src/session/scenario/scenario-file.ts'
@@ -114,12 +116,38 @@ function measureCheckpoints(): Row[] {
   ]
 }
 
+/** Measures the diagnosis of 1,000 nodes with 10,000 Pods: healthy, and with ten dark nodes, a wrong image and no majority in etcd. */
+function measureDiagnosis(): Row[] {
+  const lab = parseScenario(readFileSync(new URL('../src/scenarios/lab.yaml', import.meta.url), 'utf8'))
+  const scenario = { ...lab, topology: { ...lab.topology, nodes: 1_000, ...apiQpsFor(1_000) } }
+  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1), own: lab.topology })
+  const pass = (seconds: number): void => session.goTo(session.cursor + seconds * 1_000_000)
+  for (let number = 0; number < 20; number++) {
+    session.kubectl(`create deployment web-${number} --image=nginx:1.29 --replicas=500`, {})
+    pass(1)
+  }
+  const pods = () => session.branch.stage.at(session.length).pods.values()
+  while (pods().filter(({ ready }) => ready).length < 10_000) pass(5)
+  const measure = (state: string): Row => {
+    const timing = summary(Array.from({ length: 15 }, () => cpuOf(() => void diagnoseAtCursor(session))))
+    return [`a diagnosis of 1,000 nodes and 10,000 Pods, ${state}`, `${inWords(timing)} CPU`]
+  }
+  const healthy = measure('healthy')
+  session.kubectl('set image deployment/web-0 nginx=ngnix:1.29', {})
+  pass(10)
+  const dark = ['etcd-1', 'etcd-2', ...Array.from({ length: 10 }, (_, index) => `node-${index + 1}`)]
+  for (const target of dark) session.fault({ fault: 'host-down', target })
+  pass(2)
+  return [healthy, measure(`with ${diagnoseAtCursor(session).length} symptoms`)]
+}
+
 const rows: Row[] = [
   ...measureRest(),
   ...measureMoves('pod-creation', '13.3'),
   ...measureMoves('node-down', 'elsewhere'),
   ...measureFold(),
   ...measureCheckpoints(),
+  ...measureDiagnosis(),
 ]
 const table = [
   '| what | figure |',
