@@ -25,6 +25,8 @@ import { faultCatalogue } from './fault-plans.ts'
 import type { Scale } from './history/scale.ts'
 import type { Later } from './later.ts'
 import { loadLater } from './later.ts'
+import { beginAt } from './lesson/begin-at.ts'
+import { checkAnswer } from './lesson/check-answer.ts'
 import { Lesson } from './lesson/lesson.ts'
 import type * as PackedLink from './outside/packed-link.ts'
 import { isPlain } from './outside/plain-calls.ts'
@@ -439,16 +441,7 @@ export class SessionHost {
 
   private answer(question: string, option: string): null {
     const { session, lesson } = this.opened
-    const asked = session.scenario.chapters
-      .flatMap((chapter) => chapter.questions)
-      .find(({ id }) => id === question)
-    if (asked === undefined) throw new CommandError('NoSuchQuestion', `no question "${question}"`)
-    if (!asked.options.some(({ id }) => id === option)) {
-      throw new CommandError(
-        'NoSuchOption',
-        `question "${question}" has the options ${asked.options.map(({ id }) => id).join(', ')}`,
-      )
-    }
+    checkAnswer(session.scenario, question, option)
     lesson.answer(question, option)
     return null
   }
@@ -500,10 +493,3 @@ export class SessionHost {
 
 const hasExercise = ([options]: readonly unknown[]): boolean =>
   typeof options === 'object' && options !== null && 'exercise' in options
-
-function beginAt(position: Position, session: Session, lesson: Lesson): void {
-  if ('step' in position && lesson.enter(position.step)) return
-  session.seek(position)
-  if ('step' in position) lesson.follow(position.step)
-  else lesson.leave()
-}
