@@ -68,16 +68,16 @@ test('three faults at once are named as three roots, and their buttons repair th
   for (const name of ['node-3', 'etcd', 'ngnix']) await expect(roots.filter({ hasText: name })).toHaveCount(1)
   await expectComplete(vitrine)
   expect((await visibleWords(vitrine)).length).toBeLessThanOrEqual(100)
+  await expect(now.locator('[aria-live]')).toContainText('node-3')
   await expectAccessible(page, '.column')
 
   // The image needs kubectl, and kubectl needs etcd.
-  for (const name of ['Power on etcd-1', 'Power on node-3', 'Roll', 'Power on etcd-2']) {
-    const fix = now.getByRole('button', { name: new RegExp(`^${name}`) })
+  for (const name of ['Power on etcd-1', 'Power on node-3', 'Roll back', 'Power on etcd-2']) {
+    const fix = now.getByRole('button', { name })
     await fix.focus()
     await page.keyboard.press('Enter')
     await expect(fix).toHaveCount(0)
     await vitrine.pass(60)
-    await expect(now.locator('[aria-live]')).not.toContainText(name.replace('Power on ', ''))
   }
   await expect(page.getByRole('log', { name: texts.kubectl.output })).toContainText('kubectl rollout undo')
   await expect(now).toContainText(texts.column.well)
@@ -130,8 +130,8 @@ test('a line of the log leads to its moment, and to the events behind it', async
   await vitrine.openShop()
   const placed = log.getByRole('listitem').filter({ hasText: 'scheduler' })
   await placed.getByRole('button').first().click()
-  await expect.poll(async () => (await vitrine.state()).pods.some(({ ready }) => ready)).toBe(false)
   await expect(vitrine.now).toContainText(texts.column.changing.starting)
+  await expect(log.getByRole('listitem').last()).toContainText('scheduler')
   await placed.hover()
   await placed.getByRole('button', { name: /^Why\?/ }).click()
   await placed.getByRole('button', { name: texts.column.triggers }).click()

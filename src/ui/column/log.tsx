@@ -16,6 +16,7 @@ import { ActorChip } from './actor-chip.tsx'
 import { replayWithout } from './comparison.tsx'
 import type { LogRow } from './log-rows.ts'
 import { foldLog, lineKey } from './log-rows.ts'
+import { endOf } from './moments.ts'
 import { FADING } from './motion.tsx'
 
 /** A folded row leaves at once, or the log would be too long for a moment. */
@@ -99,7 +100,7 @@ function Row({ row: { line, folded }, isExplained, isNewest, unfold }: RowProps)
           type="button"
           className="log-go"
           title={texts.goTo(time)}
-          onClick={() => request('seek', { at: line.until, rest: true })}
+          onClick={() => request('seek', { at: endOf(line), rest: true })}
         >
           <time>{time}</time>
           {action === null ? null : <i className="log-mark" data-fault={action.isFault} />}

@@ -25,6 +25,9 @@ export function momentsOf<Line extends { readonly at: number }>(
 /** Distance to a moment just before an act, where the user can do something else instead. */
 export const BEFORE_MICROS = 2
 
+/** The time at which a line has happened. One that repeats may go on for minutes, and then only its start counts. */
+export const endOf = ({ at, until }: LogLine): number => (until - at < MOMENT_MICROS ? until : at)
+
 const MAX_UPCOMING = 3
 
 /** The lines of the forecast that Next shows, soonest first. Lines that name their moment are preferred. */
@@ -52,9 +55,7 @@ export function nextMoment(next: readonly LogLine[], now: number): Moment | unde
   if (first === undefined) return undefined
   const lines = next.filter(({ at }) => at >= first.at && at - first.at < MOMENT_MICROS)
   const named = lines.find(({ short }) => short !== null) ?? first
-  // A line about several Pods may go on for minutes, and only its start belongs to this moment.
-  const ends = lines.map(({ at, until }) => (until - at < MOMENT_MICROS ? until : at))
-  return { at: Math.max(...ends), comesAt: named.at, short: named.short }
+  return { at: Math.max(...lines.map(endOf)), comesAt: named.at, short: named.short }
 }
 
 /** True if a moment with trouble has just ended. A class must read it before the next one replaces it. */
