@@ -3,6 +3,7 @@
 
 import { useEffect, useState } from 'react'
 import type { LogLine } from '../../protocol/views.ts'
+import { lineKey } from '../column/log-rows.ts'
 import { BEFORE_MICROS } from '../column/moments.ts'
 import { useClock } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
@@ -41,22 +42,26 @@ const isChange = (line: LogLine): boolean => isOwnAction(line) && line.action?.i
 
 export function OwnTroubles({ at }: { readonly at: number }) {
   const texts = usePracticeTexts().exercise
-  const actors: Readonly<Record<string, string>> = useTexts().column.actors
   const translated = useTranslated()
   const clock = useClock()
   const { lines, hasProblems } = usePast(at)
-  const index = lines.findLastIndex(({ tone, action }) => tone === 'trouble' && action === null)
-  const trouble = lines[index]
+  const change = lines.findLast(isChange)
+  if (change === undefined || isQuiet) return null
   // Trouble from before the reader's first change is the exercise itself.
-  const change = lines.slice(0, index + 1).findLast(isChange)
-  if (trouble === undefined || change === undefined || !hasProblems || isQuiet) return null
+  const since = lines.slice(lines.findIndex(isChange))
+  const trouble = hasProblems
+    ? since.findLast(({ tone, action }) => tone === 'trouble' && action === null)
+    : undefined
   return (
-    <div className="own-trouble">
+    <div className="own-trouble" data-trouble={trouble !== undefined}>
       <ol className="own-way">
-        <LogItem line={change} />
-        <LogItem line={trouble} actor={actors[trouble.actor] ?? trouble.actor} />
+        {since
+          .filter((line) => line === change || line === trouble)
+          .map((line) => (
+            <LogItem key={lineKey(line)} line={line} />
+          ))}
       </ol>
-      {trouble.why === null ? null : (
+      {trouble?.why == null ? null : (
         <p>
           <Sentence text={translated(trouble.why)} />
         </p>
@@ -81,21 +86,22 @@ export function OwnWay({ at, since = 0 }: { readonly at: number; readonly since?
       <p>{texts.ownWay}</p>
       <ol className="own-way">
         {actions.map((line) => (
-          <LogItem key={`${line.seq} ${line.subject}`} line={line} />
+          <LogItem key={lineKey(line)} line={line} />
         ))}
       </ol>
     </>
   )
 }
 
-function LogItem({ line, actor }: { readonly line: LogLine; readonly actor?: string }) {
+function LogItem({ line }: { readonly line: LogLine }) {
+  const actors: Readonly<Record<string, string>> = useTexts().column.actors
   const translated = useTranslated()
   const clock = useClock()
   return (
     <li>
       <time>{clock(line.at)}</time>
       <span>
-        {actor === undefined ? null : <b>{actor} </b>}
+        {line.action === null ? <b>{actors[line.actor] ?? line.actor} </b> : null}
         <Sentence text={translated(line.text)} />
       </span>
     </li>
