@@ -174,3 +174,19 @@ test('on a phone Now, Log and the terminal are tabs, and Next stays', { tag: '@r
     await expect(vitrine.skip).toBeInViewport({ ratio: 1 })
   }
 })
+
+test('in a task the diagnosis waits until the reader asks for it', { tag: '@rare' }, async ({
+  open,
+  page,
+}) => {
+  const vitrine = await open({ query: { step: '13.3' } })
+  const { column, now, texts } = vitrine
+  await vitrine.finishLesson()
+  const tasks = column.getByRole('region', { name: texts.lesson.tryYourself }).getByRole('article')
+  await tasks.first().getByRole('button').click()
+  await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-3' }))
+  await expect(vitrine.log).toContainText('node-3')
+  await expect(now).toHaveCount(0)
+  await column.getByRole('button', { name: texts.column.askNow }).click()
+  await expect(now.getByRole('button', { name: 'Power on node-3' })).toBeVisible()
+})

@@ -112,14 +112,14 @@ test('whoever goes his own way goes through time with keys', async ({ open }) =>
   await isAt('satisfied')
 })
 
-test('in the lab the arrows do what the buttons say on which they are printed', { tag: '@rare' }, async ({
+test('in the lab the right arrow does what its button says, and the left arrow retraces the way', { tag: '@rare' }, async ({
   open,
 }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const { page, column } = vitrine
   const at = async (): Promise<number> => (await vitrine.state()).now
   const skip = column.locator('[aria-keyshortcuts="ArrowRight"]')
-  await vitrine.kubectl('kubectl create deployment web --image=nginx:1.29 --replicas=3')
+  await page.evaluate(() => window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=3'))
   const created = await at()
   await page.keyboard.press('Shift+ArrowRight')
   await expect.poll(at).toBeGreaterThan(created)
@@ -138,9 +138,15 @@ test('in the lab the arrows do what the buttons say on which they are printed', 
   await expect(skip).toHaveAttribute('aria-disabled', 'false')
   await page.keyboard.press('ArrowRight')
   await expect.poll(at).toBeGreaterThan(unknown + 100_000_000)
-  // Go back to just before the power cut.
-  await page.keyboard.press('ArrowLeft')
-  await expect.poll(at).toBeLessThanOrEqual(before)
+  // Go back moment by moment, to just before the power cut.
+  const visited: number[] = []
+  for (let from = await at(); from > before; from = await at()) {
+    await page.keyboard.press('ArrowLeft')
+    await expect.poll(at).toBeLessThan(from)
+    visited.push(await at())
+  }
+  expect(visited.some((moment) => Math.abs(moment - unknown) < 20_000_000)).toBe(true)
+  expect((await vitrine.state()).faults).toEqual([])
 })
 
 test('an etcd member is stopped with Alt+K and restored from its menu', async ({ open }) => {

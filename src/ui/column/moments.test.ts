@@ -37,9 +37,9 @@ test('lines that come at once need no skip', () => {
   expect(nextMoment(forecast, 49.5 * SECOND)).toMatchObject({ at: 355 * SECOND, short: { en: 'eviction' } })
 })
 
-test('a moment with trouble has ended when no more lines come at once', () => {
+test('a moment with trouble has ended after its own lines, however soon others follow', () => {
   const lines = [lineAt(49, { tone: 'trouble' })]
   expect(endsInTrouble(lines, forecast, 49.5 * SECOND)).toBe(false)
-  expect(endsInTrouble(lines, forecast.slice(3), 51 * SECOND)).toBe(true)
+  expect(endsInTrouble(lines, [lineAt(51)], 50.5 * SECOND)).toBe(true)
   expect(endsInTrouble(lines, forecast.slice(3), 60 * SECOND)).toBe(false)
 })

@@ -59,9 +59,10 @@ export function nextMoment(next: readonly LogLine[], now: number): Moment | unde
 }
 
 /** True if a moment with trouble has just ended. A class must read it before the next one replaces it. */
-export const endsInTrouble = (lines: readonly LogLine[], next: readonly LogLine[], now: number): boolean =>
-  lines.some(({ at, tone }) => tone === 'trouble' && now - at < 2 * MOMENT_MICROS) &&
-  !next.some(({ at }) => isAtOnce(at - now))
+export function endsInTrouble(lines: readonly LogLine[], next: readonly LogLine[], now: number): boolean {
+  const trouble = lines.find(({ at, tone }) => tone === 'trouble' && now - at < 2 * MOMENT_MICROS)
+  return trouble !== undefined && !next.some(({ at }) => at > now && at - trouble.at < MOMENT_MICROS)
+}
 
 /** Rounds the clock to tenths of a second, so components aren't drawn again with every frame. */
 export const tenthsOf = (at: number): number => Math.floor(at / 100_000) * 100_000

@@ -41,7 +41,7 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
       </header>
       {/* A screen reader announces the roots only, because the numbers in a symptom keep changing. */}
       <div aria-live="polite">
-        {problems?.length === 0 ? <NoProblem isUntouched={isUntouched} /> : null}
+        {problems?.length === 0 ? <NoProblem isUntouched={isUntouched} isHint={hide !== undefined} /> : null}
         {roots.length === 0 ? null : <p className="visually-hidden">{texts.rootCauses(roots)}</p>}
       </div>
       {problems === null || problems.length === 0 ? null : <Trees problems={problems} />}
@@ -96,10 +96,11 @@ function changeIn({ stage, views, clock }: View): 'losing' | 'starting' | 'stopp
   return pods.some(({ status }) => status === 'Terminating') ? 'stopping' : null
 }
 
-function NoProblem({ isUntouched }: { readonly isUntouched: boolean }) {
+function NoProblem({ isUntouched, isHint }: { readonly isUntouched: boolean; readonly isHint: boolean }) {
   const texts = useTexts().column
   const change = useView(changeIn)
-  const calm = isUntouched ? texts.ready : texts.well
+  // "All is well" would sound as if the task was solved.
+  const calm = isHint ? texts.nothingBroken : isUntouched ? texts.ready : texts.well
   return (
     <>
       <h3 className="now-calm" data-changing={change !== null}>

@@ -5,6 +5,7 @@ export const column = {
   hasTrouble: 'something is wrong',
   ready: 'Your cluster is ready',
   invitation: 'Break anything. You can always go back.',
+  nothingBroken: 'Nothing is broken',
   well: 'All is well',
   changing: {
     losing: 'Some requests are lost',

@@ -12,6 +12,7 @@ export const column: Texts<typeof english> = {
   hasTrouble: '有问题',
   ready: '集群已就绪',
   invitation: '随便折腾，随时可以回到过去。',
+  nothingBroken: '没有发现故障',
   well: '一切正常',
   changing: { losing: '有请求丢失', starting: 'Pod 正在启动', stopping: 'Pod 正在停止' },
   because: (sentence) => after('因为', sentence),
