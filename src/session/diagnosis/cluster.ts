@@ -1,7 +1,7 @@
 // A `ClusterView` with indexes, so that a diagnosis reads each object once. It lives for one diagnosis.
 import type { FaultView, ProcessView } from '../../projections/stage-view.ts'
 import { parseTime } from '../../sim/api/formats/time.ts'
-import type { Event, KubeObject, Pod } from '../../sim/api/objects.ts'
+import type { Event, KubeObject, Pod, Service } from '../../sim/api/objects.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { Findings } from './finding.ts'
 import { objectSubject } from './subject.ts'
@@ -26,13 +26,16 @@ function groupBy<T>(
 export class Cluster {
   readonly view: ClusterView
   readonly faults: readonly FaultView[]
+  /** A Pod may need a Service, which needs Pods. This closes that circle, so that the files of `causes/` need none. */
+  readonly whyServiceFails: (service: Service) => Findings
   private readonly kinds = new Map<string, KubeObject[]>()
   private readonly writtenAt = new Map<KubeObject, number>()
   private readonly deleted: KubeObject[] = []
   private readonly indexes = new Map<string, ReadonlyMap<string, readonly unknown[]>>()
   private readonly known = new Map<string, Findings>()
 
-  constructor(view: ClusterView) {
+  constructor(view: ClusterView, explainService: (cluster: Cluster, service: Service) => Findings) {
+    this.whyServiceFails = (service) => explainService(this, service)
     this.view = view
     this.faults = view.stage.faults.values()
     for (const { key, op, object, previous, at } of view.objects.values()) {

@@ -3,6 +3,7 @@
 import { allOf } from '../catalogue/problems/fixes.ts'
 import { wordsOf } from '../catalogue/problems/index.ts'
 import { whoOf } from '../catalogue/who.ts'
+import { whyServiceFails } from './causes/services.ts'
 import { FURTHER_CHECKS, otherFaults, USER_CHECKS } from './checks.ts'
 import { Cluster } from './cluster.ts'
 import type { ClusterView } from './cluster-view.ts'
@@ -51,7 +52,7 @@ const isRoot = ({ causes }: Finding): boolean => causes.length === 0
 
 /** Empty when all is well. */
 export function diagnose(view: ClusterView): readonly Problem[] {
-  const symptoms = findSymptoms(new Cluster(view))
+  const symptoms = findSymptoms(new Cluster(view, whyServiceFails))
   const roots = mergeRoots([...descendants(symptoms)].filter(isRoot))
   // Symptoms of workloads keep a heading each. Those of nodes and of single Pods merge.
   const headings = groupBy(symptoms, (one) =>

@@ -5,8 +5,8 @@ import type { Cluster } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, root } from '../finding.ts'
 import { objectSubject, subjectOf } from '../subject.ts'
+import { selectedBy, selects } from './endpoints.ts'
 import { whyDenied } from './policies.ts'
-import { selectedBy, selects, whyServiceFails } from './services.ts'
 
 const HOST =
   /(?::\/\/|\bserver |\bnslookup |\bnc -z )([a-z][a-z0-9.-]*)|\b([a-z][a-z0-9-]{0,62}\.[a-z0-9-]{1,63}\.svc)\b/g
@@ -77,7 +77,7 @@ function whyNoWayTo(cluster: Cluster, client: Pod, service: Service): Findings {
     server === undefined || port === undefined
       ? []
       : whyDenied(cluster, { address: client.status.podIP ?? '', pod: client }, server, port)
-  return [...whyServiceFails(cluster, service), ...denied]
+  return [...cluster.whyServiceFails(service), ...denied]
 }
 
 /** Why a Pod can't resolve names. A cluster without CoreDNS answers on each node. */

@@ -11,11 +11,12 @@ import { kubectlName, subjectOf } from '../subject.ts'
 import { whyBadAnswer, whyForeign } from './answers.ts'
 import { whyControllersCannot, whyDown, whyNoPower, whyNoReads } from './control-plane.ts'
 import { whyNoNames } from './dependencies.ts'
+import { endpointsOf, selectedBy } from './endpoints.ts'
 import { cutsBetween, delaysBetween } from './faults.ts'
 import { whyNodeBlocked } from './nodes.ts'
 import { reallyRuns, whyPodFails } from './pods.ts'
 import { whyDenied } from './policies.ts'
-import { endpointsOf, selectedBy, whyServiceFails } from './services.ts'
+import { whyServiceFails } from './services.ts'
 import type { Workload } from './workloads.ts'
 
 /** @param key `namespace/name` */

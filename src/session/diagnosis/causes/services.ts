@@ -1,54 +1,20 @@
-// Why a Service can't serve, as far as the records show it: its selector, its ports, and its Pods.
-import { SERVICE_NAME_LABEL } from '../../../sim/api/labels.ts'
-import type {
-  Container,
-  Endpoint,
-  EndpointSlice,
-  Labels,
-  Pod,
-  PodSpec,
-  Service,
-  ServicePort,
-} from '../../../sim/api/objects.ts'
+import type { Container, Labels, Pod, PodSpec, Service, ServicePort } from '../../../sim/api/objects.ts'
 import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
 import { isUnprivileged } from '../../../sim/workloads/index.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { Cluster } from '../cluster.ts'
-import { hasEnded, isLeaving, labelsText, SECOND } from '../cluster.ts'
+import { labelsText, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, firstOf, root } from '../finding.ts'
 import { subjectOf } from '../subject.ts'
 import { whyControllersCannot } from './control-plane.ts'
 import { mountedConfigMaps } from './dependencies.ts'
+import { endpointsOf, matches, selectedBy } from './endpoints.ts'
 import { whyPodFails, works } from './pods.ts'
 import { targetPortOf } from './policies.ts'
 import { rollBack } from './revisions.ts'
 import type { Workload } from './workloads.ts'
 import { allWorkloads, whyWorkloadFails } from './workloads.ts'
-
-const matches = ({ spec: { selector } }: Service, labels: Labels = {}): boolean =>
-  selector !== undefined && Object.entries(selector).every(([key, value]) => labels[key] === value)
-
-export const selects = (service: Service, { metadata }: Pod): boolean =>
-  metadata.namespace === service.metadata.namespace && matches(service, metadata.labels)
-
-/** The Pods with the Service's labels, ready or not. */
-export function selectedBy(cluster: Cluster, service: Service): readonly Pod[] {
-  const [label] = Object.entries(service.spec.selector ?? {})
-  return label === undefined
-    ? []
-    : cluster
-        .podsLabelled(...label)
-        .filter((pod) => selects(service, pod) && !hasEnded(pod) && !isLeaving(pod))
-}
-
-/** The ready endpoints of a Service. */
-export const endpointsOf = (cluster: Cluster, { metadata }: Service): readonly Endpoint[] =>
-  cluster
-    .inNamespace<EndpointSlice>('EndpointSlice', metadata.namespace)
-    .filter((slice) => slice.metadata.labels?.[SERVICE_NAME_LABEL] === metadata.name)
-    .flatMap(({ endpoints }) => endpoints ?? [])
-    .filter(({ conditions }) => conditions?.ready !== false)
 
 /** Empty: some Pod can serve, or soon will. */
 export function whyServiceFails(cluster: Cluster, service: Service): Findings {

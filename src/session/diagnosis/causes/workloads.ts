@@ -9,7 +9,6 @@ import { namespaceFlag, objectSubject, subjectOf } from '../subject.ts'
 import { leaderOf, whyControllersCannot, whyLate } from './control-plane.ts'
 import { kubeletOf, whyNodeBlocked } from './nodes.ts'
 import { whyPodFails, works } from './pods.ts'
-import { whyServiceFails } from './services.ts'
 
 export interface Workload extends KubeObject {
   readonly spec: {
@@ -158,7 +157,7 @@ function whyWebhookSilent(
   const service = cluster.get<Service>('Service', namespace, name)
   return [
     root('webhook-required', subjectOf(configuration), {}, { pins }),
-    ...(service === undefined ? [] : whyServiceFails(cluster, service)),
+    ...(service === undefined ? [] : cluster.whyServiceFails(service)),
   ]
 }
 
