@@ -317,7 +317,9 @@ export class SessionHost {
 
   /** An action ends a replay first, so it happens in the present and makes no branch. */
   private get acting(): Opened {
-    this.opened.player.endReplay()
+    const { player } = this.opened
+    player.endReplay()
+    player.catchUp()
     return this.byHand
   }
 

@@ -44,6 +44,9 @@ const REST_MICROS = 10_000_000
 /** The simulation runs at most this far ahead of the cursor in free play. */
 const IDLE_LEAD_MICROS = 20_000_000
 
+/** A longer jump would be seen. */
+const MAX_CATCH_UP_MICROS = 1_000_000
+
 const isRest = ({ idle, from, to }: Stretch): boolean => idle && to.at - from.at >= REST_MICROS
 
 /** A slow replay of what followed a moment, and the state of the clock to return to. */
@@ -123,6 +126,19 @@ export class Player {
     this.session.seek({ end: 'head' })
     this.play(speed, mode)
     if (!playing) this.pause()
+  }
+
+  /**
+   * Call it before an action. In real time the simulation is a moment ahead of the cursor. Nobody misses that moment, and dropping it
+   * would take a replay from the last checkpoint.
+   */
+  catchUp(): void {
+    const { session } = this
+    const { head, seen } = session.branch
+    const isLive = this.playing && !this.held && this.mode === 'real' && session.cursor >= seen
+    if (!isLive || head - session.cursor > MAX_CATCH_UP_MICROS) return
+    session.goTo(head)
+    this.jumped()
   }
 
   /** The mode that the user has chosen. A replay leaves it as it is. */
@@ -335,7 +351,7 @@ export class Player {
   }
 
   private get pace(): number {
-    return this.isFree ? FREE_PACE : 1
+    return this.isFree && this.mode === 'teaching' ? FREE_PACE : 1
   }
 
   /**

@@ -26,6 +26,14 @@ test('from its first command on, the lab runs in real time', async () => {
   expect(type('kubectl get pods').stdout).toContain('Running')
 })
 
+test('in real time a command continues the simulation, and repeats no part of it', async () => {
+  const { host, type } = await openLab(5)
+  const { branch, cursor } = host.session
+  expect(branch.head).toBeGreaterThan(cursor)
+  type('kubectl get pods')
+  expect(host.session.branch === branch).toBe(true)
+})
+
 test('a replay plays all steps slowly, rests after the last, and returns to a running clock', async () => {
   const { host, watch, clock, commandAt } = await openLab(30)
   const present = host.session.cursor
