@@ -53,6 +53,8 @@ import { worldFor } from './world.ts'
 /** A kubectl line that takes more virtual time than this is a watch or a wait, so the call returns before its end. */
 const COMMAND_MICROS = 120_000_000
 
+const REAL_TIME_FRAME_MILLIS = 80
+
 interface Opened {
   readonly session: Session
   readonly player: Player
@@ -267,6 +269,13 @@ export class SessionHost {
   /** The least time between two frames while ticks take longer than the time that they pass, in milliseconds. */
   get pauseMillis(): number {
     return this.current?.session.branch.world.scale.pauseMillis ?? 0
+  }
+
+  /** The least time between two frames at any time, in milliseconds. In real time no message is seen, and the page moves the rest. */
+  get frameMillis(): number {
+    const { player, lesson, session } = this.current ?? {}
+    const isRealTime = player?.mode === 'real' && lesson?.moving === false
+    return isRealTime && session?.branch.world.scale.taught === true ? REAL_TIME_FRAME_MILLIS : 0
   }
 
   /** For a host whose programs ask for more than the protocol has. */

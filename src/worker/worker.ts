@@ -39,7 +39,8 @@ function tick(): void {
   if (host.tick(Math.min(now - lastTick, MAX_TICK_MILLIS))) isStale = true
   lastTick = now
   const isBehind = performance.now() - now > TICK_MILLIS
-  const isDue = !isBehind || !host.playing || now - lastFrame >= host.pauseMillis
+  const leastMillis = Math.max(host.frameMillis, isBehind ? host.pauseMillis : 0)
+  const isDue = !host.playing || now - lastFrame >= leastMillis
   if (isStale && isDue) postFrame()
   if (!host.playing) keepRehearsing()
   if (host.playing) timer = setTimeout(tick, Math.max(0, TICK_MILLIS - (performance.now() - now)))
