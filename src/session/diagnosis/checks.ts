@@ -126,9 +126,6 @@ function jobSymptom(cluster: Cluster, job: Workload): Findings {
 
 const isSystem = ({ metadata }: KubeObject): boolean => metadata.namespace?.startsWith('kube-') === true
 
-const barePods = (cluster: Cluster): readonly Pod[] =>
-  cluster.all<Pod>('Pod').filter((pod) => controllerOf(pod) === undefined && pod.status.phase !== 'Succeeded')
-
 const workloads =
   (isWanted: (object: KubeObject) => boolean): Check =>
   (cluster) => [
@@ -139,7 +136,7 @@ const workloads =
       .all<Workload>('Job')
       .filter(isWanted)
       .flatMap((job) => jobSymptom(cluster, job)),
-    ...barePods(cluster)
+    ...cluster.pods.bare
       .filter(isWanted)
       .flatMap((pod) => effect('pod-down', subjectOf(pod), {}, whyPodFails(cluster, pod))),
   ]
@@ -151,7 +148,7 @@ const services: Check = (cluster) =>
 
 /** Pods that run, and can't reach a Service that exists. One Pod speaks for its workload. */
 const clients: Check = (cluster) =>
-  [...allWorkloads(cluster), ...barePods(cluster)].flatMap((workload) => {
+  [...allWorkloads(cluster), ...cluster.pods.bare].flatMap((workload) => {
     const pods = workload.kind === 'Pod' ? [workload as Pod] : cluster.podsOf(workload)
     const pod = isSystem(workload) ? undefined : pods.find((one) => works(cluster, one))
     return (pod === undefined ? [] : whyDependenciesFail(cluster, pod)).flatMap((need): Findings => {
@@ -207,6 +204,7 @@ const deletions: Check = (cluster) =>
     'Deployment',
   ]
     .flatMap((kind) => cluster.all(kind))
+    .concat([...cluster.pods.doubtful])
     .filter(isLeaving)
     .flatMap((object) => effect('deletion-stuck', subjectOf(object), {}, whyNotGone(cluster, object)))
 

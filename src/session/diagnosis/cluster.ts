@@ -1,10 +1,16 @@
 // A `ClusterView` with indexes, so that a diagnosis reads each object once. It lives for one diagnosis.
+import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { FaultView, ProcessView } from '../../projections/stage-view.ts'
 import { parseTime } from '../../sim/api/formats/time.ts'
 import type { Event, KubeObject, Pod, Service } from '../../sim/api/objects.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { Findings } from './finding.ts'
+import type { SortedPods } from './sorted-pods.ts'
+import { sortPods } from './sorted-pods.ts'
 import { objectSubject } from './subject.ts'
+import { EVENTS, warningsIn } from './warnings.ts'
+
+const PODS = '/registry/pods/'
 
 export const SECOND = 1_000_000
 
@@ -28,6 +34,7 @@ export class Cluster {
   readonly faults: readonly FaultView[]
   /** A Pod may need a Service, which needs Pods. This closes that circle, so that the files of `causes/` need none. */
   readonly whyServiceFails: (service: Service) => Findings
+  readonly pods: SortedPods
   private readonly kinds = new Map<string, KubeObject[]>()
   private readonly writtenAt = new Map<KubeObject, number>()
   private readonly deleted: KubeObject[] = []
@@ -38,15 +45,21 @@ export class Cluster {
     this.whyServiceFails = (service) => explainService(this, service)
     this.view = view
     this.faults = view.stage.faults.values()
-    for (const { key, op, object, previous, at } of view.objects.values()) {
-      const stored = (op === 'put' ? object : previous) as KubeObject | null
-      // A custom kind may have the name of a built-in one. Its key begins with its group.
-      if (stored?.metadata === undefined || /^\/registry\/[^/]*\./.test(key)) continue
-      if (stored.kind !== 'Pod' && stored.kind !== 'Event') this.writtenAt.set(stored, at)
-      const known = op === 'put' ? this.kinds.get(stored.kind) : this.deleted
-      if (known === undefined) this.kinds.set(stored.kind, [stored])
-      else known.push(stored)
-    }
+    for (const write of view.objects.values()) if (!write.key.startsWith(EVENTS)) this.add(write)
+    this.pods = sortPods(this.all<Pod>('Pod'), view.stage.pods)
+  }
+
+  private add({ key, op, object, previous, at }: StorageEvent): void {
+    const stored = (op === 'put' ? object : previous) as KubeObject | null
+    const isPod = key.startsWith(PODS)
+    // A custom kind may have the name of a built-in one. Its key begins with its group.
+    if (stored === null || (!isPod && (stored?.metadata === undefined || /^\/registry\/[^/]*\./.test(key))))
+      return
+    if (!isPod) this.writtenAt.set(stored, at)
+    const kind = isPod ? 'Pod' : stored.kind
+    const known = op === 'put' ? this.kinds.get(kind) : this.deleted
+    if (known === undefined) this.kinds.set(kind, [stored])
+    else known.push(stored)
   }
 
   all<T extends KubeObject>(kind: string): readonly T[] {
@@ -103,7 +116,8 @@ export class Cluster {
   /** The Pods of a workload that have not ended. */
   podsOf(workload: KubeObject): readonly Pod[] {
     const owners = workload.kind === 'Deployment' ? this.ownedBy(workload, 'ReplicaSet') : [workload]
-    return owners.flatMap((owner) => this.ownedBy<Pod>(owner, 'Pod')).filter((pod) => !hasEnded(pod))
+    const [first = [], ...others] = owners.map(({ metadata }) => this.pods.byOwner.get(metadata.uid) ?? [])
+    return first.concat(...others)
   }
 
   podsOn(node: string): readonly Pod[] {
@@ -126,8 +140,8 @@ export class Cluster {
 
   /** The newest warning about an object that passes the test. */
   warning({ metadata }: KubeObject, isWanted: (event: Event) => boolean): Event | undefined {
-    const keyOf = ({ type, involvedObject }: Event) => (type === 'Warning' ? involvedObject.uid : undefined)
-    return this.lookUp('warnings', metadata.uid, () => this.all<Event>('Event'), keyOf)
+    const keyOf = ({ involvedObject }: Event) => involvedObject.uid
+    return this.lookUp('warnings', metadata.uid, () => warningsIn(this.view.objects), keyOf)
       .filter(isWanted)
       .toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
       .at(-1)

@@ -49,8 +49,17 @@ export function whyNoImage(cluster: Cluster, pod: Pod, container: Container, mes
   )
 }
 
+// cache: the last guess. Hundreds of Pods may have the same wrong image.
+let guess: { readonly image: string; readonly meant: string | null } = { image: '', meant: null }
+
+/** The public image that a mistyped name probably stands for. */
+export function meantFor(image: string): string | null {
+  if (guess.image !== image) guess = { image, meant: isPublished(image) ? null : nearestImage(image) }
+  return guess.meant
+}
+
 export function whyImageMissing(cluster: Cluster, pod: Pod, { name, image = '' }: Container): Findings {
-  const meant = isPublished(image) ? null : nearestImage(image)
+  const meant = meantFor(image)
   // A rollback to another image that doesn't exist would be no fix.
   const aspect = (spec: PodSpec): boolean => {
     const other = containerNamed(spec, name)?.image ?? ''

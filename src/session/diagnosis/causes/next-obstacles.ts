@@ -1,11 +1,10 @@
 // What will stop a Pod next, once its present obstacle is gone. No kubelet has reported it yet, so it is read from the Pod's spec.
 import type { Pod } from '../../../sim/api/objects.ts'
-import { nearestImage } from '../../../sim/workloads/index.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, root } from '../finding.ts'
 import { objectSubject, subjectOf } from '../subject.ts'
-import { isPublished, whyImageMissing } from './images.ts'
+import { meantFor, whyImageMissing } from './images.ts'
 
 interface Reference {
   readonly name?: string | undefined
@@ -17,8 +16,7 @@ export function whyNextObstacles(cluster: Cluster, pod: Pod): Findings {
   if (status.containerStatuses !== undefined) return []
   const subject = subjectOf(pod)
   // An unknown image may be the user's own. Only a near miss of a public one is surely wrong.
-  const isMistyped = (image = ''): boolean =>
-    !isPublished(image) && (nearestImage(image) !== null || image.includes('.invalid'))
+  const isMistyped = (image = ''): boolean => meantFor(image) !== null || image.includes('.invalid')
   const images =
     metadata.annotations?.['vitrine.sim/pull'] === 'ok'
       ? []

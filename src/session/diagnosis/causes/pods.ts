@@ -17,11 +17,12 @@ export const reallyRuns = ({ view }: Cluster, { metadata }: Pod): boolean =>
   view.stage.pods.get(metadata.uid)?.containers.some(({ state }) => state === 'running') === true
 
 export const works = (cluster: Cluster, pod: Pod): boolean =>
-  isReady(pod) && !isLeaving(pod) && reallyRuns(cluster, pod)
+  !cluster.pods.doubtful.has(pod) || (isReady(pod) && !isLeaving(pod) && reallyRuns(cluster, pod))
 
 /** Empty: the Pod works, or is on its way. */
 export function whyPodFails(cluster: Cluster, pod: Pod): Findings {
-  if (isLeaving(pod) || (works(cluster, pod) && !isUnstable(cluster, pod))) return []
+  if (!cluster.pods.doubtful.has(pod) || isLeaving(pod) || (works(cluster, pod) && !isUnstable(cluster, pod)))
+    return []
   return cluster.once(`pod ${pod.metadata.uid}`, () => {
     const present = whyStopped(cluster, pod)
     return present.length === 0 ? [] : [...present, ...whyNextObstacles(cluster, pod)]

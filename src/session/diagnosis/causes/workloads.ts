@@ -44,9 +44,9 @@ export function whyWorkloadFails(cluster: Cluster, workload: Workload): Findings
   const subject = subjectOf(workload)
   return cluster.once(subject, () => {
     const pods = cluster.podsOf(workload)
-    const staying = pods.filter((pod) => !isLeaving(pod))
-    const failing = staying.flatMap((pod) => whyPodFails(cluster, pod))
-    const isShort = staying.length < wantedBy(workload)
+    const doubtful = pods.filter((pod) => cluster.pods.doubtful.has(pod))
+    const failing = doubtful.flatMap((pod) => whyPodFails(cluster, pod))
+    const isShort = pods.length - doubtful.filter(isLeaving).length < wantedBy(workload)
     if (!isShort && !isUnseen(workload) && conditionOf(workload, 'ReplicaFailure') === undefined)
       return failing
     const isPaused = isShort && workload.spec.paused === true && pods.length === 0
