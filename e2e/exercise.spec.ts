@@ -32,7 +32,7 @@ test('a wrong answer is explained, any right one is accepted, and a teacher sees
   await expectAccessible(page)
 
   await terminal.getByRole('button').last().click()
-  await expect(terminal).toHaveCount(0)
+  await expect(terminal).not.toContainText('service/shop created')
   await expect(column.getByRole('heading', { name: exercise.notYet })).toHaveCount(0)
   await page.keyboard.type('k -n shop expose deploy web --name shop --port 80')
   await page.keyboard.press('Enter')

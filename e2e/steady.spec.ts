@@ -196,6 +196,8 @@ test('news does not scroll the history away from somebody who reads it', { tag: 
     await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
   })
   await vitrine.log.getByRole('button', { name: /earlier/ }).click()
+  // Next has its full height.
+  await expect(vitrine.next).toContainText('evict')
   const rows = vitrine.log.getByRole('listitem')
   await expect(rows.last()).toBeInViewport()
   await expect(rows.first()).not.toBeInViewport()
