@@ -18,8 +18,8 @@ export const figureFaults = (page: Page, minPixels: number): Promise<string[]> =
         range.selectNodeContents(node)
         const size = Number.parseFloat(getComputedStyle(owner).fontSize)
         if (size < min - 0.01) faults.push(`"${name}" has ${size} px`)
-        // The line below the figure is prose, and may wrap.
-        if (owner.closest('.step-line') !== null) continue
+        // The line below the figure is prose, and may wrap. A pin hangs over the corner of its box.
+        if (owner.closest('.step-line, .pin') !== null) continue
         const lines = new Set([...range.getClientRects()].map(({ top }) => Math.round(top)))
         if (lines.size > 1) faults.push(`"${name}" is broken over lines`)
         const { x, y, width, height } = range.getBoundingClientRect()
