@@ -114,6 +114,8 @@ async function typeLine(line: string): Promise<OutputView> {
   const view = useView.getState()
   const before = lastCommand()?.seq ?? 0
   const output = await runLine(line, readyLine(view))
+  // A lesson shows its terminal only to a reader who types.
+  if (output !== null && view.lesson !== null) useMode.setState({ typing: true })
   // `clear` runs no command, so there is nothing to wait for.
   if (line.trim() === 'clear') return output ?? lastOutput()
   await isShown(
