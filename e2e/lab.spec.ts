@@ -107,7 +107,7 @@ test('the newest event and what comes next are in sight, and no mark of the past
       await expect(next, `${seconds} s at ${width}`).toBeInViewport({ ratio: 0.3 })
     }
     const present = await page.locator('.cursor').boundingBox()
-    const marks = await page.locator('.mark i').all()
+    const marks = await page.locator('.mark i, .mark-crowd').all()
     expect(marks.length).toBeGreaterThan(1)
     for (const mark of marks) {
       const place = await mark.boundingBox()
