@@ -192,6 +192,14 @@ test('the fix for an etcd without any member brings back a majority, and the mis
   expect(roots()).toEqual(['no-power etcd-3'])
 })
 
+test('a fix by kubectl waits for the roots that keep kubectl from working', () => {
+  lab.try('set image deployment/web nginx=ngnix:1.29', 8, off('etcd-1'), off('etcd-2'))
+  const [image, etcd] = rootsOf(now())
+  expect([image?.kind, image?.fix, image?.fixedAfter]).toEqual(['image-missing', undefined, [etcd?.number]])
+  if (etcd?.fix !== undefined) apply(etcd.fix)
+  expect(rootsOf(now())[0]?.fix?.does).toEqual({ line: 'kubectl rollout undo deployment/web' })
+})
+
 test('each node says why a Pod doesn’t fit there, and equal reasons merge', () => {
   lab.try('taint node node-3 gpu=true:NoSchedule', 'create deployment report --image=nginx:1.27 --replicas=0')
   for (const step of [

@@ -54,6 +54,8 @@ const isRoot = ({ causes }: Finding): boolean => causes.length === 0
 export function diagnose(view: ClusterView): readonly Problem[] {
   const symptoms = findSymptoms(new Cluster(view, whyServiceFails))
   const roots = mergeRoots([...descendants(symptoms)].filter(isRoot))
+  const blockers = symptoms.flatMap(({ kind, causes }) => (kind === 'kubectl-fails' ? causes : []))
+  if (blockers.length > 0) postponeCommands(roots, blockers)
   // Symptoms of workloads keep a heading each. Those of nodes and of single Pods merge.
   const headings = groupBy(symptoms, (one) =>
     /^(?:node-unusable|rules-frozen|deletion-stuck)$/.test(one.kind) ? one.kind : rootKey(one),
@@ -87,7 +89,7 @@ function findSymptoms(cluster: Cluster): Findings {
 }
 
 /** Each root's problem, by `rootKey`. Roots are numbered in the order in which a reader meets them. */
-function mergeRoots(found: Findings): ReadonlyMap<string, Problem> {
+function mergeRoots(found: Findings): Map<string, Problem> {
   const ways = new Map(groupBy(found, rootKey).map((same) => [same[0], same]))
   const distinct = [...ways.keys()].filter((root) => root !== undefined)
   const groups = groupBy(distinct, sentenceKey).flatMap((alike) => {
@@ -108,6 +110,19 @@ function mergeRoots(found: Findings): ReadonlyMap<string, Problem> {
     }
   }
   return problems
+}
+
+/** While kubectl can't change anything, a fix by kubectl would only time out. */
+function postponeCommands(roots: Map<string, Problem>, blockers: Findings): void {
+  const fixedAfter = unique(blockers.flatMap((blocker) => roots.get(rootKey(blocker))?.number ?? []))
+  const postponed = new Map<Problem, Problem>()
+  for (const [key, root] of roots) {
+    const { fix, otherFixes: _, ...line } = root
+    if (fix === undefined || !('line' in fix.does) || !fix.does.line.startsWith('kubectl')) continue
+    const shared = postponed.get(root) ?? { ...line, fixedAfter }
+    postponed.set(root, shared)
+    roots.set(key, shared)
+  }
 }
 
 function fixesOf(group: Findings): Pick<Problem, 'fix' | 'otherFixes'> {

@@ -40,6 +40,8 @@ export interface Problem {
   /** The things that get the root's pin on the picture: as `subject`, but Pods in place of a workload. */
   readonly pins?: readonly string[]
   readonly fix?: Fix
+  /** The numbers of the roots that keep kubectl from working. This root's fix is a command, so it is offered only after theirs. */
+  readonly fixedAfter?: readonly number[]
   /** Other fixes that would do as well. */
   readonly otherFixes?: readonly Fix[]
 }

@@ -5,7 +5,7 @@ import './now.css'
 import { AnimatePresence } from 'framer-motion'
 import * as m from 'framer-motion/m'
 import { useState } from 'react'
-import type { Problem } from '../../protocol/views.ts'
+import type { Problem, ProcessView } from '../../protocol/views.ts'
 import { withoutMarks } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { isSystem } from '../stage/pods/system-pods.ts'
@@ -45,6 +45,7 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
         {roots.length === 0 ? null : <p className="visually-hidden">{texts.rootCauses(roots)}</p>}
       </div>
       {problems === null || problems.length === 0 ? null : <Trees problems={problems} />}
+      {problems?.length && !problems.some(({ kind }) => kind === 'requests-lost') ? <PassingLosses /> : null}
     </section>
   )
 }
@@ -80,20 +81,31 @@ function Trees({ problems }: { readonly problems: readonly Problem[] }) {
   )
 }
 
+const ELECTED = ['kube-controller-manager', 'kube-scheduler']
 const STARTING = /^(?:Pending|ContainerCreating|PodInitializing|Init:\d)/
-/** A request that was lost this long ago belongs to the present. */
-const RECENT_SECONDS = 2
+/** A request that began this long ago and was lost belongs to the present. A time-out is known only a second later. */
+const RECENT_SECONDS = 4
 
 /** What is only on its way is no problem, but "All is well" would contradict the picture. */
-function changeIn({ stage, views, clock }: View): 'losing' | 'starting' | 'stopping' | null {
+function changeIn({ stage, views, clock }: View): 'losing' | 'resuming' | 'starting' | 'stopping' | null {
   const since = clock.now / 1_000_000 - RECENT_SECONDS
   const services = Object.values(views.visits?.services ?? {})
   if (services.some(({ seconds }) => seconds.some(({ second, lost }) => second >= since && lost > 0)))
     return 'losing'
+  const isResuming = ({ up, waitsFor }: ProcessView): boolean => !up || waitsFor === 'lease'
+  if (Object.values(stage.processes).some((one) => ELECTED.includes(one.kind) && isResuming(one)))
+    return 'resuming'
   const pods = Object.values(stage.pods).filter((pod) => pod.recorded && !isSystem(pod))
   if (pods.some(({ status, ready }) => STARTING.test(status) || (status === 'Running' && !ready)))
     return 'starting'
   return pods.some(({ status }) => status === 'Terminating') ? 'stopping' : null
+}
+
+/** Requests are lost for a reason that passes by itself, while something else is wrong. */
+function PassingLosses() {
+  const texts = useTexts().column
+  const isLosing = useView((view) => changeIn(view) === 'losing')
+  return isLosing ? <p className="now-invitation">{texts.stillLosing}</p> : null
 }
 
 function NoProblem({ isUntouched, isHint }: { readonly isUntouched: boolean; readonly isHint: boolean }) {
@@ -109,6 +121,7 @@ function NoProblem({ isUntouched, isHint }: { readonly isUntouched: boolean; rea
         </i>
         {change === null ? calm : texts.changing[change]}
       </h3>
+      {change === 'losing' ? <p className="now-invitation">{texts.catchingUp}</p> : null}
       {isUntouched ? <p className="now-invitation">{texts.invitation}</p> : null}
     </>
   )

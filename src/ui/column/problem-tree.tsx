@@ -93,6 +93,7 @@ function Causes({
 
 function Root({ root, isSymptom = false }: { readonly root: Problem; readonly isSymptom?: boolean }) {
   const translated = useTranslated()
+  const texts = useTexts().column
   const Name = isSymptom ? 'h3' : 'b'
   return (
     <ProblemLine about={root} look="root">
@@ -106,6 +107,7 @@ function Root({ root, isSymptom = false }: { readonly root: Problem; readonly is
         </div>
       </div>
       <FixButtons root={root} />
+      <Citation words={texts.fixFirst} node={{ cited: root.fixedAfter ?? [] }} />
     </ProblemLine>
   )
 }
@@ -128,7 +130,13 @@ function RootNumber({ number }: { readonly number: number }) {
   )
 }
 
-function Citation({ words, node: { cited } }: { readonly words: string; readonly node: TreeNode }) {
+function Citation({
+  words,
+  node: { cited },
+}: {
+  readonly words: string
+  readonly node: Pick<TreeNode, 'cited'>
+}) {
   return cited.length === 0 ? null : (
     <span className="now-citation">
       {words}

@@ -10,8 +10,7 @@ import { subjectOf } from '../subject.ts'
 import { faultsOn } from './faults.ts'
 import { containerNamed, inTemplate, isEditable } from './revisions.ts'
 
-export const isPublished = (image: string): boolean =>
-  askRegistry(image) === 'found' && !/\.invalid\b/.test(image)
+const isPublished = (image: string): boolean => askRegistry(image) === 'found' && !/\.invalid\b/.test(image)
 
 const pullFailure = (cluster: Cluster, pod: Pod, image = ''): Event | undefined =>
   cluster.warning(pod, ({ message = '' }) => message.startsWith(`Failed to pull image "${image}"`))

@@ -9,9 +9,13 @@ export const column = {
   well: 'All is well',
   changing: {
     losing: 'Some requests are lost',
+    resuming: 'The control plane is resuming',
     starting: 'Pods are starting',
     stopping: 'Pods are stopping',
   },
+  catchingUp: 'Nothing blocks the cluster. It’s catching up.',
+  stillLosing: 'Some requests are still lost while the cluster catches up.',
+  fixFirst: 'first fix',
   because: (sentence: string) => `because ${sentence}`,
   becauseOf: 'because of',
   alsoBecauseOf: 'and because of',
