@@ -107,7 +107,7 @@ test('each machine has a switch, and a root cause has its pin in both views', as
   for (const host of ['node-1', 'etcd-1', 'etcd-2']) await vitrine.switchOf(host).click()
   await expect(vitrine.map).toContainText(texts.stage.noQuorum(1, 3))
   await vitrine.pass(30)
-  await expect(vitrine.thing('kube-scheduler-1')).toContainText(texts.stage.lostLease)
+  await expect(vitrine.thing('kube-scheduler-1')).toContainText(texts.stage.waitsFor.etcd)
   await expect(vitrine.thing('node-1').locator('.pin')).toHaveText(/^\d$/)
   await expect(vitrine.map.locator('.lab-etcd .pin')).toHaveText(/^\d$/)
   await vitrine.button(texts.app.views.architecture).click()

@@ -56,7 +56,8 @@ export function layOutTrees(problems: readonly Problem[], opened: ReadonlySet<st
   let open = 0
   return problems.flatMap((symptom): readonly Tree[] => {
     if (isRoot(symptom)) return isDrawn(symptom) ? [] : [{ ...nodeOf(symptom, [], false), fold: null }]
-    if (!isCited(symptom) && open++ < maxOpen)
+    // A symptom whose causes are all roots has nothing to unfold.
+    if ((!isCited(symptom) && open++ < maxOpen) || symptom.causes.every(isRoot))
       return [{ ...nodeOf(symptom, symptom.causes, false), fold: null }]
     if (opened.has(keyOf(symptom))) return [{ ...nodeOf(symptom, symptom.causes, true), fold: 'open' }]
     return [{ ...nodeOf(symptom, rootsOf([symptom]), false), notes: [], fold: 'closed' }]

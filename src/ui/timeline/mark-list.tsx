@@ -20,7 +20,7 @@ export function MarkList({ crowd: { marks, lead, isNamed } }: { readonly crowd: 
         aria-label={name}
         title={[name, ...marks.map(({ long }) => long)].join('\n')}
       >
-        <i>{marks.length}</i>
+        <i>×{marks.length}</i>
         {isNamed ? lead.short : null}
       </Popover.Trigger>
       <Popover.Portal>

@@ -3,14 +3,14 @@ import { text } from '../../../projections/phrases/phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 
 const TASKS = {
-  endpoints: text('update them', '更新端点'),
+  endpoints: text('update them', '更新端点列表'),
   pods: text('create Pods', '创建 Pod'),
   replace: text('replace Pods', '替换 Pod'),
 }
 
 export const LINKS = {
   'stale-endpoints': (who) => ({
-    text: text(`its endpoints still include ${who.en}`, `端点里还留着 ${who.zh}`),
+    text: text(`its endpoints still include ${who.en}`, `请求还在发给 ${who.zh}`),
     why: text(
       'Endpoints follow the records, not the real Pods. While a record says Ready, the Pod gets its share of requests.',
       '端点依据的是记录，不是 Pod 的真实情况。记录里还写着 Ready，请求就照样分给这个 Pod。',

@@ -15,7 +15,7 @@ export const notes = {
   evictionPending: (): ProblemNote => ({
     kind: 'eviction-pending',
     look: 'timer',
-    text: text('eviction waits 5 minutes', '等 5 分钟才驱逐'),
+    text: text('replacing waits 5 minutes', '5 分钟后才换新 Pod'),
     why: text(
       'By default a Pod tolerates a silent node for 300 seconds, in case the node comes back.',
       'Pod 默认容忍节点失联 300 秒，万一节点还会回来。',

@@ -8,7 +8,8 @@ function lostShare(percent: number): Text {
   if (percent >= 100) return text('every request', '的请求全部丢失')
   if (percent > 60) return text('most requests', '的请求大多丢失')
   if (percent < 10) return text('some requests', '丢失少量请求')
-  const every = Math.round(100 / percent)
+  const fewest = Math.floor(100 / percent)
+  const every = 100 / fewest - percent < percent - 100 / (fewest + 1) ? fewest : fewest + 1
   return text(`1 request in ${every}`, `每 ${every} 个请求丢 1 个`)
 }
 
@@ -53,7 +54,7 @@ export const SYMPTOMS = {
   'pods-missing': (who, { ready, wanted }: { ready: number; wanted: number }) => ({
     text: text(
       `${who.en} has ${ready} of ${wanted} ${wanted === 1 ? 'Pod' : 'Pods'} working`,
-      `${who.zh} 要 ${wanted} 个 Pod，可用 ${ready} 个`,
+      `${who.zh} 需要 ${wanted} 个 Pod，目前 ${ready} 个可用`,
     ),
     why: KEEPS_COUNT,
     reveal: `kubectl get pods${who.flag} -o wide`,
@@ -151,7 +152,7 @@ export const SYMPTOMS = {
   'etcd-reserve': (_who, { spare }: { spare: number }) => ({
     text:
       spare === 0
-        ? text('etcd has no reserve left', 'etcd 不能再少成员了')
+        ? text('etcd has no reserve left', 'etcd 再坏一个成员就不可用了')
         : text('etcd is short of a member', 'etcd 的成员不全'),
     why: text(
       'etcd works while more than half of its members do: 2 of 3, or 3 of 5.',

@@ -43,7 +43,7 @@ export const WORKLOAD_ROOTS = {
     reveal: warnings(who.flag),
   }),
   'needs-variable': (who, { variable }: { variable: string }) => ({
-    text: text(`${who.en} needs \`${variable}\``, `${who.zh} 缺少变量 \`${variable}\``),
+    text: text(`${who.en} needs \`${variable}\``, `${who.zh} 缺少环境变量 \`${variable}\``),
     why: text(
       'This image refuses to start without that variable, as it does under Docker.',
       '没有这个变量，这个镜像就不肯启动，用 Docker 运行也一样。',

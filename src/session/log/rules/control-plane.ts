@@ -15,7 +15,8 @@ export const processes: LogRule<Recorded<'process'>> = ({ step, target, reason }
   const args = { name: process.kind, node: process.host }
   switch (step) {
     case 'down':
-      if (reason === WITH_MACHINE) return []
+      // After a boot, a component of a cluster from kubeadm waits for its container.
+      if (reason === WITH_MACHINE || (reason === 'stopped' && isBooting(before, process.host))) return []
       return [fact(reason === 'leaderelection lost' ? 'lease-lost' : 'process-stopped', target, args)]
     case 'up':
       return (process.lastEnd?.reason ?? WITH_MACHINE) === WITH_MACHINE
@@ -27,6 +28,12 @@ export const processes: LogRule<Recorded<'process'>> = ({ step, target, reason }
       return [fact('process-thawed', target, args)]
   }
 }
+
+const BOOT_MICROS = 1_000_000
+
+const isBooting = ({ now, errors, stage }: ClusterView, host: string): boolean =>
+  now - errors.repairedAt < BOOT_MICROS &&
+  stage.processes.get(`${host}/kubelet`)?.lastEnd?.reason === WITH_MACHINE
 
 export const leadership: LogRule<Recorded<'leadership'>> = ({ leader, process: id }, before) => {
   const process = before.stage.processes.get(id)

@@ -64,7 +64,6 @@ export const stage = {
   members: (running: number, all: number) => `${running} of ${all} members`,
   noQuorum: (running: number, all: number) => `no quorum: ${running} of ${all}`,
   cannotStore: 'can’t read or write',
-  lostLease: 'waiting: lost its Lease',
   noLeader: 'no leader',
   committed: (index: number) => `committed ${index}`,
   watches: (count: number) => `${count} ${count === 1 ? 'watch' : 'watches'}`,

@@ -53,8 +53,7 @@ function useComponentWords(id: string) {
   if (process === undefined) return null
   const { kind, up, frozen, leader, waitsFor } = process
   const text = isLab ? (isRecent ? process.says : null) : said
-  const hasLostLease = isLab && isAlone && leader === false && waitsFor !== null && waitsFor !== 'lease'
-  const waits = hasLostLease ? texts.lostLease : waitsFor === null ? null : texts.waitsFor[waitsFor]
+  const waits = waitsFor === null ? null : texts.waitsFor[waitsFor]
   const says = waits ?? (text === null ? null : translated(text))
   const gloss = isKnownKind(texts.kinds, kind) ? texts.kinds[kind] : texts.kinds.other
   const state = up ? (frozen ? texts.frozen : '') : down
