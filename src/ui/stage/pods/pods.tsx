@@ -35,6 +35,10 @@ export function PodLayer({ layout }: { readonly layout: Layout }) {
   const serving = useMemo(() => new Set(Object.values(services ?? {}).flatMap(({ led }) => led)), [services])
   // Ports matter as soon as somebody may come.
   const hasPorts = Object.keys(layout.bands).length > 0 || Object.keys(layout.streets).length > 0
+  // The chips of a machine share one lane, which leads to the first Service. A port on it would look like an endpoint of that Service.
+  const [first = ''] = Object.keys(layout.bands)
+  const isOfLaterService = (pod: string): boolean =>
+    serving.has(pod) && services?.[first]?.led.includes(pod) === false
   return (
     <div className="pods">
       {Object.values(pods).map((pod) => {
@@ -44,7 +48,9 @@ export function PodLayer({ layout }: { readonly layout: Layout }) {
             key={pod.uid}
             pod={pod}
             place={place}
-            hasPort={hasPorts}
+            hasPort={
+              hasPorts && !(place.shape === 'chip' && isOfLaterService(`${pod.namespace}/${pod.name}`))
+            }
             isBesideOpened={layout.opened !== null}
             names={layout.owners?.pods[pod.uid]?.names ?? namesAmong(alike, pod)}
             hasCome={layout.owners?.pods[pod.uid]?.isNew === true}
