@@ -23,10 +23,8 @@ import { useShownView } from '../store/shown-view.ts'
 import { useIsLab } from '../store/use-is-lab.ts'
 import { useView } from '../store/view.ts'
 import { PassedBanner } from '../timeline/passed-banner.tsx'
-import { Timeline } from '../timeline/timeline.tsx'
 import { Column, PastNotice } from './column.tsx'
 import { DialogPanel } from './dialog-panel.tsx'
-import { Dock } from './dock.tsx'
 import { useDocumentAttributes } from './document-attributes.ts'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Guard } from './guard.tsx'
@@ -40,6 +38,11 @@ import { Transcript } from './transcript.tsx'
 const NightPicture = lazy(() =>
   import('../night/index.tsx').then((module) => ({ default: module.NightPicture })),
 )
+// A lesson begins without these two. They are fetched right after its first picture.
+const loadTimeline = () => import('../timeline/timeline.tsx')
+const loadDock = () => import('./dock.tsx')
+const Timeline = lazy(() => loadTimeline().then((module) => ({ default: module.Timeline })))
+const Dock = lazy(() => loadDock().then((module) => ({ default: module.Dock })))
 const SequenceView = lazy(() =>
   import('../sequence/sequence-view.tsx').then((module) => ({ default: module.SequenceView })),
 )
@@ -156,6 +159,7 @@ function Page() {
   useDocumentAttributes()
   useKeys()
   useAutoplayEnds()
+  useEffect(() => void Promise.all([loadTimeline(), loadDock()]).catch(() => undefined), [])
   useEffect(() => {
     import('../store/steady-presses.ts').then(({ watchPresses }) => watchPresses())
   }, [])
@@ -190,8 +194,10 @@ function Page() {
           {embed || isTold || hasDock ? null : isPractising ? <TerminalStrip /> : <LastCommand />}
         </div>
         {hasColumn ? <Column /> : null}
-        {isLab || isAway ? <Timeline /> : null}
-        {hasDock ? <Dock hasTools={(isLab || isAway) && !present} /> : null}
+        <Suspense fallback={null}>
+          {isLab || isAway ? <Timeline /> : null}
+          {hasDock ? <Dock hasTools={(isLab || isAway) && !present} /> : null}
+        </Suspense>
       </main>
       <Transcript />
       <DialogPanel />
