@@ -200,6 +200,15 @@ test('a fix by kubectl waits for the roots that keep kubectl from working', () =
   expect(rootsOf(now())[0]?.fix?.does).toEqual({ line: 'kubectl rollout undo deployment/web' })
 })
 
+test('no rollback is offered to a revision that has no server either', () => {
+  lab.try('create deployment box --image=busybox', 20)
+  for (const { fix } of rootsOf(now())) if (fix !== undefined) apply(fix)
+  for (const step of [10, 'expose deployment box --port=80', 3]) lab.do(step)
+  lab.session.act({ do: 'send-requests', service: 'default/box' })
+  lab.wait(5)
+  expect(rootsOf(now()).map(({ kind, fix }) => [kind, fix])).toEqual([['no-server', undefined]])
+})
+
 test('each node says why a Pod doesn’t fit there, and equal reasons merge', () => {
   lab.try('taint node node-3 gpu=true:NoSchedule', 'create deployment report --image=nginx:1.27 --replicas=0')
   for (const step of [

@@ -1,7 +1,9 @@
 // Things to try in the cluster as it is now. Fixes come from the diagnosis.
+
 import { leadingMember } from '../../projections/leaders.ts'
 import type { WorkloadView } from '../../projections/stage-view.ts'
 import { missingIn } from '../../projections/standstill.ts'
+import { imageProfile } from '../../sim/workloads/index.ts'
 import { EXPERIMENTS } from '../catalogue/log/experiments.ts'
 import type { ClusterSnapshot } from '../diagnosis/cluster-view.ts'
 import { namespaceFlag } from '../diagnosis/subject.ts'
@@ -49,7 +51,9 @@ function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonl
   const expose = `kubectl expose deployment ${name}${flag} --port=${usualPort(image ?? '')}`
   return [
     ...visits(now),
-    ...(`${namespace}/${name}` in now.services.types ? [] : [experiment('expose', { line: expose }, name)]),
+    ...(`${namespace}/${name}` in now.services.types || imageProfile(image ?? '').role !== 'server'
+      ? []
+      : [experiment('expose', { line: expose }, name)]),
     ...(pod?.node == null
       ? []
       : [

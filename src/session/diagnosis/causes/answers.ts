@@ -1,6 +1,7 @@
 // Why a request that has reached a running Pod got no page: the Pod refused it, answered with an error, or was too slow.
 import type { Hop, RequestPath } from '../../../projections/request-paths.ts'
 import type { KubeObject, Pod, PodSpec, Service } from '../../../sim/api/objects.ts'
+import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { conditionOf, labelsText, SECOND } from '../cluster.ts'
@@ -98,6 +99,15 @@ const hasAnsweredSince = ({ view }: Cluster, { seq }: RequestPath, { target }: H
 /** A program opens its port a moment after its container has started. */
 const OPENING_MICROS = 10 * SECOND
 
+/** A rollback helps only if the other revision has a server on the port. */
+const listensOn =
+  (port: number) =>
+  (spec: PodSpec): boolean =>
+    spec.containers.some((container) => {
+      const { isProgram, ports, runSeconds } = containerBehaviour(container, undefined)
+      return !isProgram && runSeconds === null && ports?.includes(port) !== false
+    })
+
 function whyRefuses(cluster: Cluster, service: Service, pod: Pod, port: number): Findings {
   const own = service.spec.ports?.find((one) => targetPortOf(one, pod) === port)
   if (own === undefined) return []
@@ -106,7 +116,7 @@ function whyRefuses(cluster: Cluster, service: Service, pod: Pod, port: number):
   )
   const causes = firstOf(
     () => whyWrongPort(cluster, service, own, [pod], true),
-    () => (isOpening === true ? [] : inTemplate(cluster, pod, servingAspect(pod), ['no-server', { port }])),
+    () => (isOpening === true ? [] : inTemplate(cluster, pod, listensOn(port), ['no-server', { port }])),
   )
   return effect(
     'pod-refuses',

@@ -180,7 +180,7 @@ function whyEnds(
     container.command === undefined && container.args === undefined && imageProfile(image).role === 'shell'
   return crashes(
     inTemplate(cluster, pod, aspect, ['program-finishes', {}], (workload, back) => [
-      back ?? (isShell && isEditable(workload) ? fixes.keepRunning(subjectOf(workload), name) : undefined),
+      isShell && isEditable(workload) ? fixes.keepRunning(subjectOf(workload), name) : back,
     ]),
   )
 }
