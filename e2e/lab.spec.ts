@@ -127,15 +127,6 @@ test('a command that waits a minute for its answer says that the minute has pass
   await expect(page.getByRole('status').getByText(/^1\smin later$/)).toBeVisible()
 })
 
-test('the scheduler shows its last decision only for a while', { tag: '@rare' }, async ({ open, page }) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  await page.evaluate(() => window.vitrine!.kubectl('run web --image=nginx:1.29'))
-  await vitrine.pass(2)
-  await expect(vitrine.thing('kube-scheduler-1')).toContainText('default/web → node-')
-  await vitrine.pass(30)
-  await expect(vitrine.thing('kube-scheduler-1')).toContainText(vitrine.texts.stage.kinds['kube-scheduler'])
-})
-
 test('a deleted node is labelled, and the requests that its old rules lose are explained', {
   tag: '@rare',
 }, async ({ open, page }) => {

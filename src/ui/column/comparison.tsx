@@ -59,7 +59,11 @@ export function ComparisonBar() {
         className="quiet"
         aria-label={texts.endComparison}
         title={texts.endComparison}
-        onClick={() => useComparison.setState({ comparison: null })}
+        onClick={() => {
+          // The other timeline was only a question, so its reader returns to what really happened.
+          if (branch !== comparison.withIt) switchTo(comparison.withIt)
+          useComparison.setState({ comparison: null })
+        }}
       >
         <Icon name="close" />
       </button>

@@ -95,9 +95,7 @@ function Offer({ view: { experiments, isComplete }, problems, isUntouched }: Nex
   if (!isComplete && !hasExperiment) return <p aria-busy="true">{texts.lookingAhead}</p>
   if (nextActionAt !== undefined) return <p>{texts.untilYourAction(clock(nextActionAt))}</p>
   if (problems !== null && problems.length > 0) {
-    const fixes = rootsOf(problems).flatMap((root) => root.fix ?? [])
-    // A command may have to wait for a control plane that a fault has stopped.
-    const fix = fixes.find(({ does }) => 'heal' in does) ?? fixes[0]
+    const [fix] = rootsOf(problems).flatMap((root) => root.fix ?? [])
     return (
       <>
         <p>{texts.wontHeal}</p>

@@ -83,15 +83,18 @@ function Trees({ problems }: { readonly problems: readonly Problem[] }) {
 
 const ELECTED = ['kube-controller-manager', 'kube-scheduler']
 const STARTING = /^(?:Pending|ContainerCreating|PodInitializing|Init:\d)/
-/** A request that began this long ago and was lost belongs to the present. A time-out is known only a second later. */
-const RECENT_SECONDS = 4
+/** A request that was lost this long ago belongs to the present. */
+const RECENT_MICROS = 2_000_000
 
 /** What is only on its way is no problem, but "All is well" would contradict the picture. */
 function changeIn({ stage, views, clock }: View): 'losing' | 'resuming' | 'starting' | 'stopping' | null {
-  const since = clock.now / 1_000_000 - RECENT_SECONDS
-  const services = Object.values(views.visits?.services ?? {})
-  if (services.some(({ seconds }) => seconds.some(({ second, lost }) => second >= since && lost > 0)))
-    return 'losing'
+  const isLosing = (views.visits?.journeys ?? []).some(
+    ({ service, end }) =>
+      end?.ok === false &&
+      clock.now - end.at < RECENT_MICROS &&
+      (views.visits?.services[service]?.share ?? 100) < 100,
+  )
+  if (isLosing) return 'losing'
   const isResuming = ({ up, waitsFor }: ProcessView): boolean => !up || waitsFor === 'lease'
   if (Object.values(stage.processes).some((one) => ELECTED.includes(one.kind) && isResuming(one)))
     return 'resuming'
@@ -111,6 +114,12 @@ function PassingLosses() {
 function NoProblem({ isUntouched, isHint }: { readonly isUntouched: boolean; readonly isHint: boolean }) {
   const texts = useTexts().column
   const change = useView(changeIn)
+  // A cordoned node is no problem until a Pod needs it, but a reader shouldn't forget it.
+  const cordoned = useView(({ stage }) =>
+    Object.values(stage.nodes)
+      .flatMap(({ name, unschedulable }) => (unschedulable ? [name] : []))
+      .join(' '),
+  )
   // "All is well" would sound as if the task was solved.
   const calm = isHint ? texts.nothingBroken : isUntouched ? texts.ready : texts.well
   return (
@@ -122,6 +131,9 @@ function NoProblem({ isUntouched, isHint }: { readonly isUntouched: boolean; rea
         {change === null ? calm : texts.changing[change]}
       </h3>
       {change === 'losing' ? <p className="now-invitation">{texts.catchingUp}</p> : null}
+      {cordoned === '' || isHint ? null : (
+        <p className="now-invitation">{texts.cordoned(cordoned.split(' '))}</p>
+      )}
       {isUntouched ? <p className="now-invitation">{texts.invitation}</p> : null}
     </>
   )

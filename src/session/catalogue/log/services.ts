@@ -74,6 +74,6 @@ export const SERVICES = {
     tone: 'good',
     mergeSeconds: 20,
     say: ({ t }) => text(`${t('stopped', 'stops')} losing requests`, '不再丢请求'),
-    short: text('recovery', '恢复'),
+    short: text('no losses', '不再丢失'),
   },
 } satisfies Record<string, Wording>

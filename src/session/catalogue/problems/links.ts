@@ -125,7 +125,7 @@ export const LINKS = {
     reveal: `kubectl describe ${who.ref}`,
   }),
   'pod-node-out': (who) => ({
-    text: text(`the node of ${who.en} is out`, `${who.zh} 所在的节点失联了`),
+    text: text(`${who.en} ${who.verb('is', 'are')} on a silent node`, `${who.zh} 所在的节点失联了`),
     why: text(
       'A silent node may only be cut off. So its Pods get five minutes before they’re replaced.',
       '节点没有消息，也可能只是断了网。所以集群等 5 分钟，才替换上面的 Pod。',

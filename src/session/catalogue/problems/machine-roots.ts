@@ -156,6 +156,7 @@ export const MACHINE_ROOTS = {
   }),
   cordoned: (who) => ({
     text: text(`${who.en} ${who.verb('is', 'are')} cordoned`, `${who.zh} 被禁止调度（cordon）`),
+    detail: text('Closed to new Pods', '不接收新 Pod'),
     why: text(
       '`kubectl cordon` and `drain` close a node for new Pods. It stays closed until `uncordon`.',
       '`kubectl cordon` 和 `drain` 让节点不再接收新 Pod，直到执行 `uncordon`。',

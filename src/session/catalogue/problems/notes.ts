@@ -34,8 +34,8 @@ export const notes = {
     kind: 'old-pods-serve',
     look: 'good',
     text: text(
-      `${count} old ${count === 1 ? 'Pod still serves' : 'Pods still serve'}`,
-      `${count} 个旧 Pod 照常服务`,
+      `${count} old ${count === 1 ? 'Pod is still ready' : 'Pods are still ready'}`,
+      `${count} 个旧 Pod 仍然就绪`,
     ),
     why: text(
       '`maxUnavailable` limits how many Pods may be missing during an update.',

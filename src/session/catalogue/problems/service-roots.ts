@@ -41,7 +41,7 @@ export const SERVICE_ROOTS = {
     reveal: `kubectl describe ${who.ref}`,
   }),
   'no-server': (who, { port }: { port: number }) => ({
-    text: text(`${who.en} runs no server on port ${port}`, `${who.zh} 没有程序监听 ${port} 端口`),
+    text: text(`${who.en} runs no server on port ${port}`, `${who.zh} 里没有程序在监听 ${port} 端口`),
     why: text(
       '`containerPort` opens nothing. The program that the container runs decides which ports are open.',
       '`containerPort` 不会打开端口。哪些端口开着，取决于容器里运行的程序。',

@@ -51,7 +51,7 @@ export const WORKLOAD_ROOTS = {
     reveal: `kubectl logs ${who.ref}`,
   }),
   'program-finishes': (who) => ({
-    text: text(`${who.en} has nothing to keep running`, `${who.zh} 的程序做完就结束了`),
+    text: text(`${who.en} has nothing to keep running`, `${who.zh} 本该一直运行，程序却做完就退出`),
     detail: text('It ends with exit code 0', '退出码是 0'),
     why: text(
       'A container lives as long as its main program. Work that has an end belongs in a Job.',

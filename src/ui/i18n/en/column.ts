@@ -14,7 +14,9 @@ export const column = {
     stopping: 'Pods are stopping',
   },
   catchingUp: 'Nothing blocks the cluster. It’s catching up.',
-  stillLosing: 'Some requests are still lost while the cluster catches up.',
+  stillLosing: 'Some requests are still lost.',
+  cordoned: (nodes: readonly string[]) =>
+    `Still cordoned: ${nodes.length > 3 ? `${nodes.length} nodes` : nodes.join(', ')}.`,
   fixFirst: 'first fix',
   because: (sentence: string) => `because ${sentence}`,
   becauseOf: 'because of',

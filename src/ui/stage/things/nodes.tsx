@@ -32,9 +32,6 @@ const isKnownKind = <Kinds extends object>(
   kind: string,
 ): kind is Extract<keyof Kinds, string> => Object.hasOwn(kinds, kind)
 
-/** In the lab, a component shows its last decision for this long. Then it shows its job again. */
-const SAID_MICROS = 10_000_000
-
 /** The present state of a component of the control plane, in words. Null: the stage has no such process. */
 function useComponentWords(id: string) {
   const texts = useTexts().stage
@@ -44,15 +41,12 @@ function useComponentWords(id: string) {
   )
   const isLab = useIsLab()
   const said = useWorkSaid(id)
-  // Words from before the start are about the cluster's own setup, and old ones may no longer be true.
-  const isRecent = useView(
-    ({ timeline, clock }) => (process?.saysAt ?? 0) > Math.max(timeline.start, clock.now - SAID_MICROS),
-  )
   const down = useDownWord(id)
   const translated = useTranslated()
   if (process === undefined) return null
   const { kind, up, frozen, leader, waitsFor } = process
-  const text = isLab ? (isRecent ? process.says : null) : said
+  // In the lab, the log says what a component has done.
+  const text = isLab ? null : said
   const waits = waitsFor === null ? null : texts.waitsFor[waitsFor]
   const says = waits ?? (text === null ? null : translated(text))
   const gloss = isKnownKind(texts.kinds, kind) ? texts.kinds[kind] : texts.kinds.other
@@ -66,7 +60,7 @@ function useComponentWords(id: string) {
     state,
     role,
     down,
-    isFinding: !isLab && waits === null && text !== null,
+    isFinding: waits === null && text !== null,
   }
 }
 
