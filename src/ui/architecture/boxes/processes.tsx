@@ -239,12 +239,15 @@ export function Client({ box }: BoxProps) {
   const decision =
     isDeciding(creation) && mark === '8' && rect.height >= 100 ? (creation?.decision ?? null) : null
   const isBare = mark !== null && rect.height < MIN_NUMBERED_HEIGHT
+  // A box with one line gives its name up for a moment, to say that its watch is back.
+  const isBack = watch.texts.includes(texts.listed) || watch.texts.includes(texts.resumed)
+  const news = lines.length === 0 && !isBare && isBack ? firstFitting(room, ...watch.texts) : ''
   return (
     <StageItem
       {...item}
       className={`${item.className}${rect.height < 38 ? ' is-chip' : rect.height >= 60 ? ' is-roomy' : ''}${isBare ? ' has-number' : ''}`}
     >
-      <b>{titleOf(kind, room - (isBare ? NUMBER - 8 : 0))}</b>
+      <b>{news === '' ? titleOf(kind, room - (isBare ? NUMBER - 8 : 0)) : news}</b>
       {isBesideName ? (
         <span className="figure-line is-beside" data-tone={notice.tone}>
           {notice.texts[0]}
