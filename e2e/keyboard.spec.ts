@@ -112,9 +112,9 @@ test('whoever goes his own way goes through time with keys', async ({ open }) =>
   await isAt('satisfied')
 })
 
-test('in the lab the right arrow does what its button says, and the left arrow retraces the way', { tag: '@rare' }, async ({
-  open,
-}) => {
+test('in the lab the right arrow does what its button says, and the left arrow retraces the way', {
+  tag: '@rare',
+}, async ({ open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const { page, column } = vitrine
   const at = async (): Promise<number> => (await vitrine.state()).now
