@@ -193,16 +193,7 @@ const autoscalers: Check = (cluster) =>
   })
 
 const deletions: Check = (cluster) =>
-  [
-    'Pod',
-    'Namespace',
-    'PersistentVolumeClaim',
-    'PersistentVolume',
-    'ConfigMap',
-    'Secret',
-    'Service',
-    'Deployment',
-  ]
+  ['Namespace', 'PersistentVolumeClaim', 'PersistentVolume', 'ConfigMap', 'Secret', 'Service', 'Deployment']
     .flatMap((kind) => cluster.all(kind))
     .concat([...cluster.pods.doubtful])
     .filter(isLeaving)

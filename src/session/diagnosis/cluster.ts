@@ -1,16 +1,13 @@
 // A `ClusterView` with indexes, so that a diagnosis reads each object once. It lives for one diagnosis.
-import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { FaultView, ProcessView } from '../../projections/stage-view.ts'
 import { parseTime } from '../../sim/api/formats/time.ts'
 import type { Event, KubeObject, Pod, Service } from '../../sim/api/objects.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { Findings } from './finding.ts'
+import { DELETED, objectsOf, WARNINGS, writtenAt } from './inventory.ts'
 import type { SortedPods } from './sorted-pods.ts'
 import { sortPods } from './sorted-pods.ts'
 import { objectSubject } from './subject.ts'
-import { EVENTS, warningsIn } from './warnings.ts'
-
-const PODS = '/registry/pods/'
 
 export const SECOND = 1_000_000
 
@@ -35,9 +32,6 @@ export class Cluster {
   /** A Pod may need a Service, which needs Pods. This closes that circle, so that the files of `causes/` need none. */
   readonly whyServiceFails: (service: Service) => Findings
   readonly pods: SortedPods
-  private readonly kinds = new Map<string, KubeObject[]>()
-  private readonly writtenAt = new Map<KubeObject, number>()
-  private readonly deleted: KubeObject[] = []
   private readonly indexes = new Map<string, ReadonlyMap<string, readonly unknown[]>>()
   private readonly known = new Map<string, Findings>()
 
@@ -45,25 +39,11 @@ export class Cluster {
     this.whyServiceFails = (service) => explainService(this, service)
     this.view = view
     this.faults = view.stage.faults.values()
-    for (const write of view.objects.values()) if (!write.key.startsWith(EVENTS)) this.add(write)
     this.pods = sortPods(this.all<Pod>('Pod'), view.stage.pods)
   }
 
-  private add({ key, op, object, previous, at }: StorageEvent): void {
-    const stored = (op === 'put' ? object : previous) as KubeObject | null
-    const isPod = key.startsWith(PODS)
-    // A custom kind may have the name of a built-in one. Its key begins with its group.
-    if (stored === null || (!isPod && (stored?.metadata === undefined || /^\/registry\/[^/]*\./.test(key))))
-      return
-    if (!isPod) this.writtenAt.set(stored, at)
-    const kind = isPod ? 'Pod' : stored.kind
-    const known = op === 'put' ? this.kinds.get(kind) : this.deleted
-    if (known === undefined) this.kinds.set(kind, [stored])
-    else known.push(stored)
-  }
-
   all<T extends KubeObject>(kind: string): readonly T[] {
-    return (this.kinds.get(kind) ?? []) as T[]
+    return objectsOf(this.view.objects, kind) as readonly T[]
   }
 
   inNamespace<T extends KubeObject>(kind: string, namespace = ''): readonly T[] {
@@ -87,7 +67,7 @@ export class Cluster {
 
   /** An object as it was when it was deleted. */
   lastSeen<T extends KubeObject>(kind: string, namespace: string, name: string): T | undefined {
-    return this.deleted.find(
+    return this.all(DELETED).find(
       (one) => one.kind === kind && one.metadata.namespace === namespace && one.metadata.name === name,
     ) as T | undefined
   }
@@ -141,7 +121,7 @@ export class Cluster {
   /** The newest warning about an object that passes the test. */
   warning({ metadata }: KubeObject, isWanted: (event: Event) => boolean): Event | undefined {
     const keyOf = ({ involvedObject }: Event) => involvedObject.uid
-    return this.lookUp('warnings', metadata.uid, () => warningsIn(this.view.objects), keyOf)
+    return this.lookUp('warnings', metadata.uid, () => this.all<Event>(WARNINGS), keyOf)
       .filter(isWanted)
       .toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
       .at(-1)
@@ -163,7 +143,7 @@ export class Cluster {
 
   /** Microseconds since the last write to a workload. */
   unchangedFor(object: KubeObject): number {
-    return this.view.now - (this.writtenAt.get(object) ?? 0)
+    return this.view.now - writtenAt(this.view.objects, object)
   }
 
   /** The part of a wait that lies after the last repair. Components need time to recover, so only this part counts as late. */

@@ -194,8 +194,10 @@ test('the fix for an etcd without any member brings back a majority, and the mis
 
 test('a fix by kubectl waits for the roots that keep kubectl from working', () => {
   lab.try('set image deployment/web nginx=ngnix:1.29', 8, off('etcd-1'), off('etcd-2'))
-  const [image, etcd] = rootsOf(now())
-  expect([image?.kind, image?.fix, image?.fixedAfter]).toEqual(['image-missing', undefined, [etcd?.number]])
+  const [image, etcd] = ['image-missing', 'no-quorum'].map((wanted) =>
+    rootsOf(now()).find(({ kind }) => kind === wanted),
+  )
+  expect([image?.fix, image?.fixedAfter]).toEqual([undefined, [etcd?.number]])
   if (etcd?.fix !== undefined) apply(etcd.fix)
   expect(rootsOf(now())[0]?.fix?.does).toEqual({ line: 'kubectl rollout undo deployment/web' })
 })

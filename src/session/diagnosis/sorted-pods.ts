@@ -42,7 +42,13 @@ function summaryOf(pod: Pod): Summary {
   return summary
 }
 
+// cache: the last answer. Most calls find no Pod changed.
+let last:
+  | { readonly pods: readonly Pod[]; readonly real: Picture['pods']; readonly sorted: SortedPods }
+  | undefined
+
 export function sortPods(pods: readonly Pod[], real: Picture['pods']): SortedPods {
+  if (last?.pods === pods && last.real === real) return last.sorted
   const running =
     runningIn.get(real) ??
     new Set(
@@ -60,5 +66,6 @@ export function sortPods(pods: readonly Pod[], real: Picture['pods']): SortedPod
     if (owner === undefined) sorted.bare.push(pod)
     else if (phase !== 'Failed') sorted.byOwner.get(owner)?.push(pod) ?? sorted.byOwner.set(owner, [pod])
   }
+  last = { pods, real, sorted }
   return sorted
 }

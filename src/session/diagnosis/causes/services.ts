@@ -1,3 +1,4 @@
+// Why a Service can't serve, as far as the records show it: its selector, its ports, and its Pods.
 import type { Container, Labels, Pod, PodSpec, Service, ServicePort } from '../../../sim/api/objects.ts'
 import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
 import { isUnprivileged } from '../../../sim/workloads/index.ts'
