@@ -7,7 +7,6 @@ import type {
   CallName,
   FolderFiles,
   OpenOptions,
-  OutputView,
   Position,
 } from '../protocol/calls.ts'
 import type { ClockMode, Frame } from '../protocol/frame.ts'
@@ -32,10 +31,9 @@ import type * as PackedLink from './outside/packed-link.ts'
 import { isPlain } from './outside/plain-calls.ts'
 import type { GivenTexts, SharedSession } from './outside/share.ts'
 import { hasPacked, isShort, share } from './outside/share.ts'
-import { CommandOutput } from './playing/command-output.ts'
 import { CommandError } from './playing/commands.ts'
-import { hasChanged } from './playing/has-changed.ts'
 import { Player } from './playing/player.ts'
+import { runLine } from './playing/run-line.ts'
 import {
   findScenario,
   isFromKubeadm,
@@ -49,9 +47,6 @@ import { Screen, scenarioView } from './showing/screen.ts'
 import { startIn } from './start-time.ts'
 import { wantedScenario } from './wanted-scenario.ts'
 import { worldFor } from './world.ts'
-
-/** A kubectl line that takes more virtual time than this is a watch or a wait, so the call returns before its end. */
-const COMMAND_MICROS = 120_000_000
 
 const REAL_TIME_FRAME_MILLIS = 80
 
@@ -108,7 +103,7 @@ export class SessionHost {
     seek: (position) => this.seek(position),
     runChapter: () => this.done(() => this.opened.session.runChapter()),
     answer: ({ question, option }) => this.answer(question, option),
-    kubectl: (options) => this.kubectl(options),
+    kubectl: (options) => runLine(this.acting, options),
     course: (files) => this.exercises.readCourse(new Map(Object.entries(files))),
     exercise: (files) =>
       this.exercises.showExercise(this.exercises.readExercise(new Map(Object.entries(files)))),
@@ -455,35 +450,6 @@ export class SessionHost {
     checkAnswer(session.scenario, question, option)
     lesson.answer(question, option)
     return null
-  }
-
-  private kubectl({
-    line,
-    files = {},
-    follow = false,
-    typed = false,
-  }: CallArguments<'kubectl'>[0]): OutputView {
-    const { session, player, practice } = this.acting
-    const seq = session.kubectl(line, files, typed)
-    const { recording, head } = session.branch
-    const output = new CommandOutput(recording, seq)
-    const limit = session.reachable(head + COMMAND_MICROS)
-    while (!output.update() && session.branch.head < limit) session.simulate(limit, () => output.update())
-    const changes = follow && hasChanged(recording, seq)
-    if (player.playing) {
-      // A command that changes nothing only prints an answer. The cursor goes there at once.
-      if (follow && output.isOver && !changes) {
-        session.goTo(session.branch.head)
-        player.jumped()
-      }
-    } else {
-      // A command that goes on, such as a watch, must not take the clock along to the end of the simulation.
-      const isPlayed = output.isOver ? changes && output.exitCode === 0 : follow
-      if (!isPlayed) session.goTo(session.branch.head)
-      player.moved()
-      if (isPlayed || practice !== null) player.play(undefined, undefined)
-    }
-    return { stdout: output.stdout, stderr: output.stderr, exitCode: output.exitCode }
   }
 
   /** A bug of the program stops the session where it is and is shown. */
