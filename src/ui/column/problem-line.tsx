@@ -41,9 +41,10 @@ export function ProblemLine({ about, look, children }: ProblemLineProps) {
   const { reveal } = about
   return (
     <>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: it only follows the pointer, and the focus of its buttons. */}
+      {/* The line itself is no control. It only follows the pointer, and the focus of its buttons. */}
       <div
         className="now-line"
+        role="none"
         data-look={look}
         data-on={hasPointer || hasFocus}
         // A tap sends these mouse events, too.

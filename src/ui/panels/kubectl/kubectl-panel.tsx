@@ -262,7 +262,7 @@ function Prompt() {
         {reveals ? texts.reveals : null}
         {isReplaying ? (
           <button type="button" onClick={endReplay}>
-            {texts.endReplay} <kbd>Enter</kbd>
+            {texts.endReplay} <kbd>⏎</kbd>
           </button>
         ) : null}
       </span>

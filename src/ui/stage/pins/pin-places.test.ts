@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import type { Problem, StageView } from '../../../protocol/views.ts'
+import type { Problem } from '../../../protocol/views.ts'
 import { findDrawn, placePins } from './pin-places.ts'
 
 const things = {
   pods: { a: { namespace: 'default', name: 'web', node: 'node-2' } },
   processes: { 'kube-scheduler-1': { host: 'control-plane-1' } },
   members: { 'etcd-1': {}, 'etcd-2': {} },
-} as unknown as StageView
+}
 
 test.each([
   ['Pod/default/web', ['node-2', 'pods/default/web'], 'pods/default/web'],

@@ -1,7 +1,7 @@
 // Finds the things of the picture that get the pins of the diagnosis. A thing goes by the name of its machine or process, by
 // `etcd`, or by its object's key (`pods/default/web`). Pure.
 
-import type { Problem, StageView } from '../../../protocol/views.ts'
+import type { PodView, Problem, ProcessView } from '../../../protocol/views.ts'
 
 /** `Ingress/default/web` is `ingresses/default/web`. */
 function keyOf(subject: string): string {
@@ -12,7 +12,11 @@ function keyOf(subject: string): string {
   return [plural, ...rest].join('/')
 }
 
-type Things = Pick<StageView, 'pods' | 'processes' | 'members'>
+interface Things {
+  readonly pods: Readonly<Record<string, Pick<PodView, 'namespace' | 'name' | 'node'>>>
+  readonly processes: Readonly<Record<string, Pick<ProcessView, 'host'>>>
+  readonly members: Readonly<Record<string, unknown>>
+}
 
 /** The drawn thing that stands for a subject of the diagnosis: the subject itself, or else its machine. */
 export function findDrawn(
