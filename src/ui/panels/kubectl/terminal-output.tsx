@@ -12,16 +12,13 @@ import { usePractice } from '../../store/exercise.ts'
 import { EDITOR_SIGN, fullLine, SIGN, useTerminal } from '../../store/terminal.ts'
 import { useView } from '../../store/view.ts'
 import { CommandAside } from './command-aside.tsx'
+import { CommandHint } from './command-hint.tsx'
 import { firstLines } from './first-lines.ts'
 import type { Stray } from './terminal.ts'
 import { useTyping } from './terminal.ts'
 
 const BesideCommand = lazy(() =>
   import('../../exercise/beside-command.tsx').then((module) => ({ default: module.BesideCommand })),
-)
-
-const CommandHint = lazy(() =>
-  import('./command-hint.tsx').then((module) => ({ default: module.CommandHint })),
 )
 
 type Entry = CommandView | Stray
@@ -112,7 +109,7 @@ function Command({ command, isNewest }: { readonly command: CommandView; readonl
   const hint = !isNewest ? null : (
     <>
       {isPractising ? null : <Meanwhile after={command.seq} />}
-      <Suspense fallback={null}>{exitCode === null ? null : <CommandHint command={command.seq} />}</Suspense>
+      {exitCode === null ? null : <CommandHint command={command.seq} />}
     </>
   )
   return (
