@@ -14,6 +14,7 @@ import { askWhy, select } from '../store/selection.ts'
 import { useView } from '../store/view.ts'
 import { ActorChip } from './actor-chip.tsx'
 import { replayWithout } from './comparison.tsx'
+import { keepPlace } from './keep-place.ts'
 import type { LogRow } from './log-rows.ts'
 import { foldLog, lineKey } from './log-rows.ts'
 import { endOf } from './moments.ts'
@@ -52,7 +53,7 @@ export function Log({ lines, maxRows }: { readonly lines: readonly LogLine[]; re
           </button>
         ) : null}
       </header>
-      <div className="log-scroll">
+      <div ref={keepPlace} className="log-scroll">
         <ol>
           <AnimatePresence initial={false}>
             {shown.map((row) => (
