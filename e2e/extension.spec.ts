@@ -164,7 +164,6 @@ test('the added kind, controller, plugin, fault, scenario and panel work on the 
     ]),
   })
   await page.getByRole('button', { name: 'Time and tools' }).click()
-  await page.getByRole('button', { name: 'Tools', exact: true }).click()
   await page.getByRole('tab', { name: 'Writes' }).click()
   await expect(page.getByRole('status', { name: 'writes' })).toHaveText(/^[1-9][0-9]+$/)
 })

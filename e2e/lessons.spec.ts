@@ -225,7 +225,7 @@ test('a task begins without the losses of its lesson, and keeps its hint and its
   await vitrine.finishLesson()
   await expect(page.locator('.floor-missed')).toBeVisible()
   await column.getByRole('article').first().getByRole('button').click()
-  await expect(page.locator('.floor-none')).toHaveText('0')
+  await expect(page.locator('.request-totals')).toContainText(/\D0 lost/)
   await vitrine.kubectl('scale deployment web --replicas=2')
   await vitrine.pass(10)
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
