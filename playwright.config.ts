@@ -1,9 +1,9 @@
 // How the end-to-end tests run: against the built page, on a port of their own, in the Chromium that
-// scripts/chromium.mjs finds. Chromium's own traffic is off: the page talks to nobody, and neither may the tests.
+// scripts/run/chromium.mjs finds. Chromium's own traffic is off: the page talks to nobody, and neither may the tests.
 
 import { createServer } from 'node:net'
 import { defineConfig } from '@playwright/test'
-import { findChromium } from './scripts/chromium.mjs'
+import { findChromium } from './scripts/run/chromium.mjs'
 import { isSweep } from './src/session/testing/sweep.ts'
 
 function freePort(): Promise<number> {
@@ -32,6 +32,7 @@ const measurements = '**/performance.spec.ts'
 
 export default defineConfig({
   testDir: 'e2e',
+  testMatch: '*.spec.ts',
   fullyParallel: true,
   // These tests guard parts of the page that rarely change.
   grepInvert: isSweep ? [] : /@rare/,

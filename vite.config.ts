@@ -4,16 +4,16 @@ import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
 import { defineConfig } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
-import { contentSecurityMeta, securityHeaders } from './scripts/content-security.mjs'
-import { earlyStage } from './scripts/early-stage.ts'
-import { scenarioModules } from './scripts/scenario-modules.ts'
-import { listExercises } from './scripts/serve-exercises.mjs'
-import { sourcePlugins } from './scripts/source-plugins.ts'
+import { contentSecurityMeta, securityHeaders } from './scripts/build/content-security.mjs'
+import { earlyStage } from './scripts/build/early-stage.ts'
+import { scenarioModules } from './scripts/build/scenario-modules.ts'
+import { listExercises } from './scripts/build/serve-exercises.mjs'
+import { sourcePlugins } from './scripts/build/source-plugins.ts'
 
 /** What comes with zooming and is of no use here. */
 const standIns = {
-  'd3-interpolate': fileURLToPath(new URL('src/ui/stage/no-interpolation.ts', import.meta.url)),
-  'd3-transition': fileURLToPath(new URL('src/ui/stage/no-transitions.ts', import.meta.url)),
+  'd3-interpolate': fileURLToPath(new URL('src/ui/map/no-interpolation.ts', import.meta.url)),
+  'd3-transition': fileURLToPath(new URL('src/ui/map/no-transitions.ts', import.meta.url)),
   // Its variant for browsers needs a document, and a worker has none.
   'decode-named-character-reference': fileURLToPath(import.meta.resolve('decode-named-character-reference')),
 }
@@ -42,10 +42,10 @@ const keptAssets: Plugin = {
   },
 }
 
-/** The page can be installed, and works without a network: src/offline/ says how. */
+/** The page can be installed, and works without a network: src/hosts/page/offline/ says how. */
 const offline = VitePWA({
   strategies: 'injectManifest',
-  srcDir: 'src/offline',
+  srcDir: 'src/hosts/page/offline',
   filename: 'service-worker.ts',
   injectRegister: false,
   injectManifest: {
@@ -87,14 +87,14 @@ export default defineConfig({
     target: 'es2023',
     // Fonts as data: URIs would be refused by the policy, and cannot be cached on their own.
     assetsInlineLimit: 0,
-    // The budget in scripts/bundle-size.ts measures what matters; a second, cruder limit only adds noise.
+    // The budget in scripts/lint/bundle-size.ts measures what matters; a second, cruder limit only adds noise.
     chunkSizeWarningLimit: 2000,
     reportCompressedSize: false,
     rolldownOptions: {
       // On a slow machine the bundler would tell a newcomer, at length, that plugins take time.
       checks: { pluginTimings: false },
       output: {
-        // So that scripts/bundle-size.ts can count them.
+        // So that scripts/lint/bundle-size.ts can count them.
         chunkFileNames: ({ facadeModuleId }) =>
           `assets/${facadeModuleId?.endsWith('?first-frame') ? 'first-frame-' : ''}[name]-[hash].js`,
       },

@@ -3,8 +3,8 @@
 // `npx vitest run FILE` runs the sources. `npm run unit` compiles them first, which pays only for many tests.
 
 import { defineConfig } from 'vitest/config'
-import { sourcePlugins } from './scripts/source-plugins.ts'
-import { compiled, ISOLATED, NEVER_COMPILED, ONLY_SWEPT, SETUP } from './scripts/unit-tests.ts'
+import { sourcePlugins } from './scripts/build/source-plugins.ts'
+import { compiled, ISOLATED, NEVER_COMPILED, ONLY_SWEPT, SETUP } from './scripts/build/unit-tests.ts'
 
 export default defineConfig(({ mode }) => {
   // This is asked again for each project, where the mode is another one: the first answer counts.

@@ -3,16 +3,16 @@
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { emptyStage, foldStage } from '../src/projections/stage.ts'
+import { Lesson } from '../src/features/lessons/model/lesson.ts'
+import { Kernel } from '../src/kernel/kernel.ts'
 import { diagnoseAtCursor } from '../src/session/diagnosis/index.ts'
 import { apiQpsFor } from '../src/session/history/scale.ts'
-import { Lesson } from '../src/session/lesson/lesson.ts'
 import { Player } from '../src/session/playing/player.ts'
+import { emptyStage, foldStage } from '../src/session/projections/stage.ts'
 import { parseScenario } from '../src/session/scenario/scenario-file.ts'
 import { Session } from '../src/session/session.ts'
 import { Screen } from '../src/session/showing/screen.ts'
 import { worldFor } from '../src/session/world.ts'
-import { Kernel } from '../src/sim/kernel/kernel.ts'
 import type { Timing } from './measure.ts'
 import { cpuOf, shares, summary, time } from './measure.ts'
 
@@ -20,7 +20,7 @@ const tenMinutes = 600_000_000
 const seeks = 300
 
 function open(name: string): Session {
-  const file = new URL(`../src/scenarios/${name}.yaml`, import.meta.url)
+  const file = new URL(`../src/features/lessons/scenarios/${name}.yaml`, import.meta.url)
   const scenario = parseScenario(readFileSync(file, 'utf8'))
   return new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
 }
@@ -118,7 +118,9 @@ function measureCheckpoints(): Row[] {
 
 /** Measures the diagnosis of 1,000 nodes with 10,000 Pods: healthy, and with ten dark nodes, a wrong image and no majority in etcd. */
 function measureDiagnosis(): Row[] {
-  const lab = parseScenario(readFileSync(new URL('../src/scenarios/lab.yaml', import.meta.url), 'utf8'))
+  const lab = parseScenario(
+    readFileSync(new URL('../src/features/lessons/scenarios/lab.yaml', import.meta.url), 'utf8'),
+  )
   const scenario = { ...lab, topology: { ...lab.topology, nodes: 1_000, ...apiQpsFor(1_000) } }
   const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1), own: lab.topology })
   const pass = (seconds: number): void => session.goTo(session.cursor + seconds * 1_000_000)

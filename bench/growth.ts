@@ -1,16 +1,16 @@
 // Finds work that grows quadratically with hostile input: `npm run bench:growth`. Each case runs with a small and a large input in
 // the same process, so the ratio of the times doesn't depend on the machine. These cases have no steps that a unit test could count.
 
-import { manifestsIn } from '../src/computer/programs/helm/chart/manifests.ts'
-import { renderFiles } from '../src/computer/programs/helm/testing/rendering.ts'
-import { goTemplate } from '../src/kubectl/print/go-template.ts'
-import { jsonPath } from '../src/kubectl/print/json-path.ts'
-import { toYamlText } from '../src/kubectl/print/yaml-text.ts'
-import { readMarkdown } from '../src/practice/markdown/read-markdown.ts'
+import { applyJsonPatch } from '../src/cluster/api/patches/json-patch.ts'
+import { Trial } from '../src/cluster/apiserver/testing/trial-apiserver.ts'
+import { readMarkdown } from '../src/features/practice/model/format/markdown/read-markdown.ts'
+import type { Json } from '../src/linux/encodings/json.ts'
 import { LIMITS } from '../src/session/limits.ts'
-import type { Json } from '../src/sim/api/json.ts'
-import { applyJsonPatch } from '../src/sim/api/patches/json-patch.ts'
-import { Trial } from '../src/sim/apiserver/testing/trial-apiserver.ts'
+import { manifestsIn } from '../src/tools/helm/chart/manifests.ts'
+import { renderFiles } from '../src/tools/helm/testing/rendering.ts'
+import { goTemplate } from '../src/tools/kubectl/print/go-template.ts'
+import { jsonPath } from '../src/tools/kubectl/print/json-path.ts'
+import { toYamlText } from '../src/tools/kubectl/print/yaml-text.ts'
 import { cpuOf } from './measure.ts'
 
 /** The large input is this many times the small one. */

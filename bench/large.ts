@@ -3,15 +3,15 @@
 
 import { parseArgs } from 'node:util'
 import { serialize } from 'node:v8'
-import { COMMANDS } from '../src/kubectl/commands/index.ts'
-import { commandsArrive } from '../src/kubectl/commands/later.ts'
-import { Lesson } from '../src/session/lesson/lesson.ts'
+import { Lesson } from '../src/features/lessons/model/lesson.ts'
 import { Player } from '../src/session/playing/player.ts'
 import { parseScenario } from '../src/session/scenario/scenario-file.ts'
 import { Session } from '../src/session/session.ts'
 import { clusterState } from '../src/session/showing/cluster-state.ts'
 import { Screen } from '../src/session/showing/screen.ts'
 import { worldFor } from '../src/session/world.ts'
+import { COMMANDS } from '../src/tools/kubectl/commands/index.ts'
+import { commandsArrive } from '../src/tools/kubectl/commands/later.ts'
 import type { Timing } from './measure.ts'
 import { cpuOf, summary, time } from './measure.ts'
 

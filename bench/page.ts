@@ -7,8 +7,8 @@ import { parseArgs } from 'node:util'
 import type { Page } from '@playwright/test'
 import { chromium } from '@playwright/test'
 import { preview } from 'vite'
-import { findChromium } from '../scripts/chromium.mjs'
-import type { VitrineApi } from '../src/ui/automation.ts'
+import { findChromium } from '../scripts/run/chromium.mjs'
+import type { VitrineApi } from '../src/hosts/page/automation.ts'
 import { summary } from './measure.ts'
 
 declare global {

@@ -13,8 +13,8 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import type { Page } from '@playwright/test'
 import { chromium } from '@playwright/test'
-import { administratorOf } from '../clients/kubeconfig.ts'
-import { findChromium } from '../scripts/chromium.mjs'
+import { administratorOf } from '../e2e/clients/kubeconfig.ts'
+import { findChromium } from '../scripts/run/chromium.mjs'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
 import { summary } from './measure.ts'
 
@@ -33,7 +33,7 @@ interface Served {
 
 async function serving<T>(flags: string, use: (served: Served) => Promise<T>): Promise<T> {
   const begun = performance.now()
-  const args = [inProject('scripts/vitrine.mjs'), 'serve', ...flags.split(' ')]
+  const args = [inProject('scripts/run/vitrine.mjs'), 'serve', ...flags.split(' ')]
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
   try {
     const [line] = (await once(createInterface({ input: child.stdout }), 'line')) as [string]

@@ -3,10 +3,10 @@
 // threads share no objects, so each message would have to be copied.
 import { parseArgs } from 'node:util'
 import { deserialize, serialize } from 'node:v8'
-import { createDeployments, watchedCluster } from '../src/cli/bench-cluster.ts'
+import { createDeployments, watchedCluster } from '../src/hosts/cli/bench-cluster.ts'
+import { micros } from '../src/kernel/micros.ts'
+import type { ProcessId } from '../src/kernel/process.ts'
 import { apiQpsFor } from '../src/session/history/scale.ts'
-import { micros } from '../src/sim/kernel/micros.ts'
-import type { ProcessId } from '../src/sim/kernel/process.ts'
 
 const { values } = parseArgs({
   options: { nodes: { type: 'string', default: '5000' }, pods: { type: 'string', default: '5000' } },

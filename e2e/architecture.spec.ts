@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
-import { ROUNDS } from '../src/protocol/creation-steps.ts'
+import { ROUNDS } from '../src/session/protocol/creation-steps.ts'
 import { expectAccessible, isSettled } from './accessible.ts'
 import { figureFaults } from './figure-faults.ts'
 import { expect, test, VitrinePage } from './vitrine-page.ts'

@@ -14,7 +14,7 @@ const addresses: readonly {
     says: [/moon-landing/, /pod-creation/, /rolling-update/],
   },
   { what: 'an unknown step', query: { step: '99' }, says: [/no step "99"/, /13\.3/] },
-  // `src/ui/app/page-address.test.ts` tests each wrong parameter alone. The page shows three notices at most.
+  // `src/hosts/page/page-address.test.ts` tests each wrong parameter alone. The page shows three notices at most.
   {
     what: 'much at once',
     query: { lang: 'tlh', nodes: '5001', connect: 'http://127.0.0.1:1' },
@@ -42,7 +42,7 @@ test('what is wrong with an address is said in Chinese as well', async ({ open }
 const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url')
 const session = { build: BUILD, scenario: 'pod-creation', seed: 11, cursor: 20_000_000, commands: [] }
 
-// Links are refused for many reasons, which `session/hostile-files.test.ts` has.
+// Links are refused for many reasons, which `hosts/session-host/hostile-files.test.ts` has.
 const links: readonly { readonly what: string; readonly hash: string; readonly says: RegExp }[] = [
   { what: 'a damaged link', hash: '%%%not-base64%%%', says: /damaged/ },
   {

@@ -1,7 +1,7 @@
 // The start page: it appears at once, offers the next lesson, and shows the finished ones.
 
 import type { Page } from '@playwright/test'
-import { minutesLeft } from '../src/ui/course/next-lesson.ts'
+import { minutesLeft } from '../src/features/lessons/ui/course/next-lesson.ts'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
 import { expectAccessible } from './accessible.ts'
 import { expect, languages, test } from './vitrine-page.ts'

@@ -41,15 +41,15 @@ function extend(root: string): void {
   add(
     root,
     'kind',
-    'src/sim/apiserver/kinds/volume-attributes-class.ts',
-    'src/sim/apiserver/kinds/index.ts',
+    'src/cluster/apiserver/kinds/volume-attributes-class.ts',
+    'src/cluster/apiserver/kinds/index.ts',
     {
       "import { podKind } from './pod.ts'":
         "\nimport { attributesClassKind } from './volume-attributes-class.ts'",
       'createKindRegistry([': '\n  attributesClassKind,',
     },
   )
-  add(root, 'controller', 'src/sim/controllers/class-note.ts', 'src/sim/controllers/index.ts', {
+  add(root, 'controller', 'src/cluster/controllers/class-note.ts', 'src/cluster/controllers/index.ts', {
     "import { registry } from './shared/controller.ts'":
       "\nimport { classNoteController } from './class-note.ts'",
     'registry([': '\n  classNoteController,',
@@ -57,22 +57,28 @@ function extend(root: string): void {
   add(
     root,
     'scheduler-plugin',
-    'src/sim/scheduler/plugins/not-the-first-node.ts',
-    'src/sim/scheduler/plugins/index.ts',
+    'src/cluster/scheduler/plugins/not-the-first-node.ts',
+    'src/cluster/scheduler/plugins/index.ts',
     {
       "import { nodeName } from './node-name.ts'":
         "\nimport { notTheFirstNode } from './not-the-first-node.ts'",
       'readonly PluginEntry[] = [': '\n  { plugin: notTheFirstNode, weight: 0 },',
     },
   )
-  add(root, 'fault', 'src/sim/faults/rack-down.ts', 'src/sim/faults/index.ts', {
+  add(root, 'fault', 'src/cluster/faults/rack-down.ts', 'src/cluster/faults/index.ts', {
     "import { processDown } from './process-down.ts'": "\nimport { rackDown } from './rack-down.ts'",
     'catalogueOf([': '\n  rackDown,',
   })
-  add(root, 'scenario', 'src/scenarios/rack.yaml', 'src/scenarios/index.ts', {
-    "'pod-creation': async () => podCreation,": "\n  rack: () => import('./rack.yaml'),",
-  })
-  add(root, 'view', 'src/projections/writes.ts', 'src/projections/index.ts', {
+  add(
+    root,
+    'scenario',
+    'src/features/lessons/scenarios/rack.yaml',
+    'src/features/lessons/scenarios/index.ts',
+    {
+      "'pod-creation': async () => podCreation,": "\n  rack: () => import('./rack.yaml'),",
+    },
+  )
+  add(root, 'view', 'src/session/projections/writes.ts', 'src/session/projections/index.ts', {
     "import { trafficView } from './traffic.ts'": "\nimport { writesView } from './writes.ts'",
     'traffic: trafficView,': '\n  writes: writesView,',
   })
@@ -106,7 +112,7 @@ test.beforeAll(async () => {
   for (const name of TOP_LEVEL) cpSync(join(PROJECT, name), join(root, name), { recursive: true })
   symlinkSync(join(PROJECT, 'node_modules'), join(root, 'node_modules'))
   extend(root)
-  run(root, 'typescript/bin/tsc', '-p', 'src/sim/tsconfig.json')
+  run(root, 'typescript/bin/tsc', '-p', 'tsconfig.simulation.json')
   run(root, 'vite/bin/vite.js', 'build')
   const preview = spawn(process.execPath, ['node_modules/vite/bin/vite.js', 'preview', '--port', '0'], {
     cwd: root,
@@ -130,7 +136,7 @@ test.afterAll(() => {
 })
 
 test('the import rules hold for the extended sources', { tag: '@rare' }, () => {
-  const printed = run(root, 'tsx/dist/cli.mjs', 'scripts/imports.ts')
+  const printed = run(root, 'tsx/dist/cli.mjs', 'scripts/lint/imports.ts')
   expect(printed).toContain(' 0 violations')
 })
 

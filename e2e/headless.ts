@@ -9,7 +9,7 @@ const run = promisify(execFile)
 /** Plays a scenario headless. Its own seed, when none is given. */
 export async function playHeadless(scenario: string, seed?: number): Promise<RunResult> {
   const options = seed === undefined ? [] : ['--seed', String(seed)]
-  const args = ['scripts/vitrine.mjs', 'run', scenario, '--json', ...options]
+  const args = ['scripts/run/vitrine.mjs', 'run', scenario, '--json', ...options]
   // Exit code 1 says that an expectation failed; the result says which.
   const { stdout } = await run(process.execPath, args, { maxBuffer: 64 * 1024 * 1024 }).catch(
     (error: { readonly code?: unknown; readonly stdout?: string }) => {

@@ -1,10 +1,10 @@
 // All lessons with their beats, from the scenario files.
 
 import { readdirSync, readFileSync } from 'node:fs'
-import { beatsOf } from '../src/session/lesson/beats.ts'
+import { beatsOf } from '../src/features/lessons/model/beats.ts'
 import { parseScenario } from '../src/session/scenario/scenario-file.ts'
 
-const folder = 'src/scenarios'
+const folder = 'src/features/lessons/scenarios'
 
 export const lessons = readdirSync(folder)
   .filter((file) => file.endsWith('.yaml'))

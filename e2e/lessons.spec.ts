@@ -2,8 +2,8 @@
 // the next press. The things that they describe are visible and not covered. `npm test` plays every third lesson and switches the
 // language once in each, `npm run sweep` plays all and switches it at each beat.
 
+import { wordsIn } from '../src/features/lessons/ui/lesson/reading-time.ts'
 import { isSweep } from '../src/session/testing/sweep.ts'
-import { wordsIn } from '../src/ui/lesson/reading-time.ts'
 import { lessons } from './lesson-list.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, hiddenNames, languages, literally, test, unreadable } from './vitrine-page.ts'
@@ -106,13 +106,13 @@ async function cutHints({ column, recap, texts }: VitrinePage): Promise<string[]
   return found
 }
 
-/** src/scenarios/lessons.test.ts plays each lesson in Node.js. A page plays every ninth one, and all of them in the sweep. */
+/** src/features/lessons/scenarios/lessons.test.ts plays each lesson in Node.js. A page plays every ninth one, and all of them in the sweep. */
 const played = [...lessons.entries()].filter(([index]) => isSweep || index % 9 === 1)
 
 for (const [index, { name, beats }] of played)
   test(`${name} is played by Continue alone, in both languages`, async ({ page, open }) => {
     test.setTimeout(300_000)
-    // src/scenarios/lessons.test.ts checks the length of each motion without a page. One lesson checks here that the page keeps to it.
+    // src/features/lessons/scenarios/lessons.test.ts checks the length of each motion without a page. One lesson checks here that the page keeps to it.
     const isCalm = name !== IN_FULL_MOTION
     if (isCalm) await page.emulateMedia({ reducedMotion: 'reduce' })
     let vitrine = await open({ language: languages[index % 2]!, query: { scenario: name } })

@@ -105,7 +105,7 @@ test('a scenario file of one’s own goes along with the link', { tag: '@rare' }
   const vitrine = await open()
   const { page, texts } = vitrine
   const title = 'Who keeps my own shop?'
-  const file = readFileSync('src/scenarios/who-keeps-it.yaml', 'utf8')
+  const file = readFileSync('src/features/lessons/scenarios/who-keeps-it.yaml', 'utf8')
     .replace(/^name: .*/m, 'name: my-own')
     .replace(/^title:.*(?:\n {2}.*)*/m, `title: { en: '${title}', zh-CN: 我的小店 }`)
   await vitrine.button(texts.app.share).click()

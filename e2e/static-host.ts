@@ -6,7 +6,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { extname, join } from 'node:path'
-import { securityHeaders } from '../scripts/content-security.mjs'
+import { securityHeaders } from '../scripts/build/content-security.mjs'
 
 const types: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',

@@ -1,6 +1,6 @@
 // Reversible time: steps, seeks, branches, and the same history everywhere.
 
-import type { ClusterState, StepSize } from '../src/protocol/calls.ts'
+import type { ClusterState, StepSize } from '../src/session/protocol/calls.ts'
 import { playHeadless } from './headless.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, test } from './vitrine-page.ts'

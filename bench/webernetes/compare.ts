@@ -76,7 +76,7 @@ for (const { nodes, pods } of SIZES) {
   const ours: Figures[] = []
   const others: Figures[] = []
   for (let round = 0; round < ROUNDS; round++) {
-    ours.push(run(['scripts/vitrine.mjs', 'bench', '--json', '--nodes', `${nodes}`, '--pods', `${pods}`]))
+    ours.push(run(['scripts/run/vitrine.mjs', 'bench', '--json', '--nodes', `${nodes}`, '--pods', `${pods}`]))
     others.push(run([theirs, `${nodes}`, `${pods}`]))
   }
   const [own, other] = [medianOf(ours, 'cpuMsPerPod'), medianOf(others, 'cpuMsPerPod')]

@@ -1,9 +1,9 @@
 // Checks deletion: finalizers hold an object, a deletion is never undone or put off, and a Pod disappears only after its
 // containers, unless a client asked for immediate deletion.
-import type { RequestMessage } from '../sim/api/messages.ts'
-import type { KubeObject, ObjectMeta, Pod } from '../sim/api/objects.ts'
-import type { TraceEvent } from '../sim/kernel/trace.ts'
-import { isMessage } from '../sim/kernel/trace.ts'
+import type { RequestMessage } from '../cluster/api/messages.ts'
+import type { KubeObject, ObjectMeta, Pod } from '../cluster/api/objects.ts'
+import type { TraceEvent } from '../kernel/trace.ts'
+import { isMessage } from '../kernel/trace.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import { isOver } from './pod-requests.ts'

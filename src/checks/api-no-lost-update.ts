@@ -1,10 +1,10 @@
 // Checks that no update is lost: each stored change follows the one before it, and an acknowledged write was stored on top of the
 // version that it named.
-import type { RequestMessage, ResponseMessage } from '../sim/api/messages.ts'
-import type { KubeObject } from '../sim/api/objects.ts'
-import type { Delivery } from '../sim/kernel/delivery.ts'
-import type { TraceEvent } from '../sim/kernel/trace.ts'
-import { isMessage } from '../sim/kernel/trace.ts'
+import type { RequestMessage, ResponseMessage } from '../cluster/api/messages.ts'
+import type { KubeObject } from '../cluster/api/objects.ts'
+import type { Delivery } from '../kernel/delivery.ts'
+import type { TraceEvent } from '../kernel/trace.ts'
+import { isMessage } from '../kernel/trace.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Change, Recorded } from './recorded.ts'

@@ -1,8 +1,8 @@
 // Promises of the API for a watch: resourceVersions only grow, an event tells only of objects that were stored, and a watch on everything
 // of a kind leaves nothing out. A bookmark says so truly.
-import type { CancelMessage, RequestMessage, WatchEndMessage, WatchMessage } from '../sim/api/messages.ts'
-import type { ObjectMeta } from '../sim/api/objects.ts'
-import type { Delivery } from '../sim/kernel/delivery.ts'
+import type { CancelMessage, RequestMessage, WatchEndMessage, WatchMessage } from '../cluster/api/messages.ts'
+import type { ObjectMeta } from '../cluster/api/objects.ts'
+import type { Delivery } from '../kernel/delivery.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Watch } from './watch-run.ts'

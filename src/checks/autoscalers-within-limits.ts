@@ -1,5 +1,5 @@
 // An autoscaler never asks for fewer replicas than its minimum or more than its maximum.
-import type { KubeObject } from '../sim/api/objects.ts'
+import type { KubeObject } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 

@@ -1,5 +1,5 @@
 // Once the cluster is quiet, the status of each PodDisruptionBudget has the right number of healthy Pods. Evictions depend on it.
-import type { KubeObject, Labels, Pod } from '../sim/api/objects.ts'
+import type { KubeObject, Labels, Pod } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { hasCondition } from './conditions.ts'
 import type { Recorded } from './recorded.ts'

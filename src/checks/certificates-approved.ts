@@ -1,5 +1,5 @@
 // The signer issues a certificate only for an approved request. An approved request gets its certificate, or a condition says why not.
-import type { KubeObject } from '../sim/api/objects.ts'
+import type { KubeObject } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import { hasCondition } from './conditions.ts'

@@ -1,5 +1,5 @@
 // The newest changes under watched prefixes. The checks compare them with the events that the clients received.
-import type { KubeObject } from '../sim/api/objects.ts'
+import type { KubeObject } from '../cluster/api/objects.ts'
 
 export interface LoggedChange {
   readonly revision: number

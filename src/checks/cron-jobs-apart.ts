@@ -1,5 +1,5 @@
 // A CronJob with the concurrency policy Forbid never runs two Jobs at the same time.
-import type { KubeObject } from '../sim/api/objects.ts'
+import type { KubeObject } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import { hasCondition } from './conditions.ts'

@@ -1,8 +1,8 @@
 // Checks that everything reaches its desired state after all faults are healed: nodes are Ready, Deployments are available, every
 // waiting object states a reason, and no deletion is stuck.
 
-import { parseTime } from '../sim/api/formats/time.ts'
-import type { ContainerStatus, Deployment, Node, Pod, ReplicaSet } from '../sim/api/objects.ts'
+import type { ContainerStatus, Deployment, Node, Pod, ReplicaSet } from '../cluster/api/objects.ts'
+import { parseTime } from '../linux/encodings/time.ts'
 import type { Check, Complaints, Processes } from './check.ts'
 import { hasCondition } from './conditions.ts'
 import { isOver } from './pod-requests.ts'

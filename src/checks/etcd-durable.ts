@@ -1,10 +1,11 @@
 // Checks that etcd loses no acknowledged write while a majority of disks survives. At least one member must have stored the
 // write, and in the end every member must have everything.
-import { deepEqual } from '../sim/api/json.ts'
-import type { EtcdResponse, KeyValue, OpResult } from '../sim/etcd/messages.ts'
-import type { CowMap } from '../sim/kernel/cow-map.ts'
-import type { TraceEvent } from '../sim/kernel/trace.ts'
-import { isMessage } from '../sim/kernel/trace.ts'
+
+import type { EtcdResponse, KeyValue, OpResult } from '../cluster/etcd/messages.ts'
+import type { CowMap } from '../kernel/cow-map.ts'
+import type { TraceEvent } from '../kernel/trace.ts'
+import { isMessage } from '../kernel/trace.ts'
+import { deepEqual } from '../linux/encodings/json.ts'
 import type { Check, Complaints, Processes } from './check.ts'
 import { fine } from './check.ts'
 import type { Recorded } from './recorded.ts'

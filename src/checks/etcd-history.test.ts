@@ -1,6 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import type { EtcdOp, EtcdRequest, EtcdResponse, KeyValue, OpResult, TxnOp } from '../sim/etcd/messages.ts'
-import { cowMap } from '../sim/kernel/cow-map.ts'
+import type {
+  EtcdOp,
+  EtcdRequest,
+  EtcdResponse,
+  KeyValue,
+  OpResult,
+  TxnOp,
+} from '../cluster/etcd/messages.ts'
+import { cowMap } from '../kernel/cow-map.ts'
 import { etcdDurable } from './etcd-durable.ts'
 import { etcdLinearizable } from './etcd-linearizable.ts'
 import { etcdWatch } from './etcd-watch.ts'

@@ -1,10 +1,17 @@
 // Checks that etcd is strictly serializable: every operation seems to happen at one instant between its request and its answer.
 // Revisions in the answers order the operations of all keys, and `Register` searches the contents of each key. The check skips
 // keys with a lease, keys that are written together with others, and reads that ask for less (serializable, or of the past).
-import type { EtcdOp, EtcdRequest, EtcdResponse, KeyValue, OpResult, TxnOp } from '../sim/etcd/messages.ts'
-import type { Delivery } from '../sim/kernel/delivery.ts'
-import type { TraceEvent } from '../sim/kernel/trace.ts'
-import { isMessage } from '../sim/kernel/trace.ts'
+import type {
+  EtcdOp,
+  EtcdRequest,
+  EtcdResponse,
+  KeyValue,
+  OpResult,
+  TxnOp,
+} from '../cluster/etcd/messages.ts'
+import type { Delivery } from '../kernel/delivery.ts'
+import type { TraceEvent } from '../kernel/trace.ts'
+import { isMessage } from '../kernel/trace.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import { hasWritten } from './etcd-durable.ts'

@@ -1,9 +1,9 @@
 // Promises of etcd for watches: ordered (by revision), unique (no event twice), reliable (none left out), atomic (a
 // revision is never split), resumable (from any revision that is not compacted), and honest about progress.
 
-import { deepEqual } from '../sim/api/json.ts'
-import type { EtcdEvent, EtcdWatchCreate, EtcdWatchResponse } from '../sim/etcd/messages.ts'
-import type { Delivery } from '../sim/kernel/delivery.ts'
+import type { EtcdEvent, EtcdWatchCreate, EtcdWatchResponse } from '../cluster/etcd/messages.ts'
+import type { Delivery } from '../kernel/delivery.ts'
+import { deepEqual } from '../linux/encodings/json.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Watch } from './watch-run.ts'

@@ -1,5 +1,5 @@
 // Checks that the scheduler never binds two Pods with the same host port to one node.
-import type { Pod } from '../sim/api/objects.ts'
+import type { Pod } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import { placementIn } from './placements.ts'

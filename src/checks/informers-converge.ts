@@ -1,11 +1,11 @@
 // Checks that all caches come to agree with etcd: the watch caches of the apiserver, and every informer that watches through it.
 // An informer that lost a watch event to the fault for that is skipped until it lists again.
-import type { RequestMessage } from '../sim/api/messages.ts'
-import type { KubeObject } from '../sim/api/objects.ts'
-import type { CowMap } from '../sim/kernel/cow-map.ts'
-import type { Delivery } from '../sim/kernel/delivery.ts'
-import type { TraceEvent } from '../sim/kernel/trace.ts'
-import { isMessage } from '../sim/kernel/trace.ts'
+import type { RequestMessage } from '../cluster/api/messages.ts'
+import type { KubeObject } from '../cluster/api/objects.ts'
+import type { CowMap } from '../kernel/cow-map.ts'
+import type { Delivery } from '../kernel/delivery.ts'
+import type { TraceEvent } from '../kernel/trace.ts'
+import { isMessage } from '../kernel/trace.ts'
 import type { Check, Complaints, Processes } from './check.ts'
 import { fine } from './check.ts'
 import type { Recorded } from './recorded.ts'

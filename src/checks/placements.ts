@@ -1,6 +1,6 @@
 // The effect of a change on the room on nodes: a bound Pod takes some, and a finished or deleted Pod gives it back. The scheduler
 // did not place a Pod that was created with a node.
-import type { Pod } from '../sim/api/objects.ts'
+import type { Pod } from '../cluster/api/objects.ts'
 import { isOver } from './pod-requests.ts'
 import type { Change } from './recorded.ts'
 

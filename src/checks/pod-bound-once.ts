@@ -1,5 +1,5 @@
 // Checks that a Pod is bound only once: its node never changes.
-import type { Pod } from '../sim/api/objects.ts'
+import type { Pod } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Change } from './recorded.ts'

@@ -1,8 +1,8 @@
 // The resources that a Pod requests from its node, computed from the documentation of Kubernetes. They are the sum of its
 // containers or its most demanding init step, whichever is larger, plus the overhead of its runtime class.
 
-import { milliValue, unitValue } from '../sim/api/formats/quantity.ts'
-import type { Container, Pod } from '../sim/api/objects.ts'
+import { milliValue, unitValue } from '../cluster/api/formats/quantity.ts'
+import type { Container, Pod } from '../cluster/api/objects.ts'
 
 type Quantities = Readonly<Record<string, string>> | undefined
 

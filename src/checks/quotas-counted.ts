@@ -1,8 +1,8 @@
 // Checks that the usage in each ResourceQuota's status equals the objects of its namespace. It waits until the cluster is quiet,
 // because the quota controller corrects its counts late. It compares the number of Pods, their CPU requests, and `count/…`.
 
-import { milliValue } from '../sim/api/formats/quantity.ts'
-import type { Pod } from '../sim/api/objects.ts'
+import { milliValue } from '../cluster/api/formats/quantity.ts'
+import type { Pod } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { isOver, podRequests } from './pod-requests.ts'
 import type { Recorded } from './recorded.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { RaftMessage } from '../sim/etcd/raft/messages.ts'
+import type { RaftMessage } from '../cluster/etcd/raft/messages.ts'
 import { raftElectionSafety } from './raft-election-safety.ts'
 import { History } from './testing/history.ts'
 

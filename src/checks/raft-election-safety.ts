@@ -1,9 +1,9 @@
 // Checks Raft's election safety: a term has at most one leader. It also checks the basis of this promise: a member votes once in
 // a term, even across restarts, and only for a candidate whose log is not older than the log on its own disk.
-import type { RaftTransport } from '../sim/etcd/messages.ts'
-import type { RaftMessage } from '../sim/etcd/raft/messages.ts'
-import type { TraceEvent } from '../sim/kernel/trace.ts'
-import { isMessage } from '../sim/kernel/trace.ts'
+import type { RaftTransport } from '../cluster/etcd/messages.ts'
+import type { RaftMessage } from '../cluster/etcd/raft/messages.ts'
+import type { TraceEvent } from '../kernel/trace.ts'
+import { isMessage } from '../kernel/trace.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Place } from './persisted-log.ts'

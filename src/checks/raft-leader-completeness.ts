@@ -1,9 +1,9 @@
 // Checks Raft's leader completeness: every entry committed in a term is in the logs of all later leaders. It also checks the
 // basis of this promise: a leader commits by counting only entries of its own term (figure 8 of the Raft paper).
-import type { RaftTransport } from '../sim/etcd/messages.ts'
-import type { MsgApp } from '../sim/etcd/raft/messages.ts'
-import type { RecordedEvent, TraceEvent } from '../sim/kernel/trace.ts'
-import { isMessage } from '../sim/kernel/trace.ts'
+import type { RaftTransport } from '../cluster/etcd/messages.ts'
+import type { MsgApp } from '../cluster/etcd/raft/messages.ts'
+import type { RecordedEvent, TraceEvent } from '../kernel/trace.ts'
+import { isMessage } from '../kernel/trace.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { RaftMessage } from '../sim/etcd/raft/messages.ts'
+import type { RaftMessage } from '../cluster/etcd/raft/messages.ts'
 import { raftElectionSafety } from './raft-election-safety.ts'
 import { raftLeaderAppendOnly } from './raft-leader-append-only.ts'
 import { raftLeaderCompleteness } from './raft-leader-completeness.ts'

@@ -1,5 +1,5 @@
 // Checks that in a quiet cluster every ReplicaSet has exactly the desired number of Pods, and reports it.
-import type { Pod, ReplicaSet } from '../sim/api/objects.ts'
+import type { Pod, ReplicaSet } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { hasCondition } from './conditions.ts'
 import { isOver } from './pod-requests.ts'

@@ -1,10 +1,10 @@
 // Checks that a ReplicaSet never creates more Pods than it wants. There are exceptions in real Kubernetes, too: after a restart
 // of the controller, or after a lost or unclear answer, the controller doesn't know its latest Pods. So the check applies only
 // while the control plane is healthy.
-import type { ResponseMessage } from '../sim/api/messages.ts'
-import type { Pod, ReplicaSet } from '../sim/api/objects.ts'
-import type { RecordedEvent, TraceEvent } from '../sim/kernel/trace.ts'
-import { isMessage } from '../sim/kernel/trace.ts'
+import type { ResponseMessage } from '../cluster/api/messages.ts'
+import type { Pod, ReplicaSet } from '../cluster/api/objects.ts'
+import type { RecordedEvent, TraceEvent } from '../kernel/trace.ts'
+import { isMessage } from '../kernel/trace.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import { isOver } from './pod-requests.ts'

@@ -1,9 +1,9 @@
 // Checks the limits of a rolling update: the Deployment controller never scales its ReplicaSets above the desired number plus
 // maxSurge, and never removes Pods that maxUnavailable protects. The controller can act on old knowledge, so limits and
 // availability of the last minute also count. This minute excludes the time in which the controller was frozen.
-import type { Deployment, ReplicaSet } from '../sim/api/objects.ts'
-import type { TraceEvent } from '../sim/kernel/trace.ts'
-import { isMessage } from '../sim/kernel/trace.ts'
+import type { Deployment, ReplicaSet } from '../cluster/api/objects.ts'
+import type { TraceEvent } from '../kernel/trace.ts'
+import { isMessage } from '../kernel/trace.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Change } from './recorded.ts'

@@ -1,5 +1,5 @@
 // A reader for selectors that shares no code with the API's own parser. It knows equality, inequality and existence.
-import type { KubeObject } from '../sim/api/objects.ts'
+import type { KubeObject } from '../cluster/api/objects.ts'
 
 type Read = (name: string) => string | undefined
 

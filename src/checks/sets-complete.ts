@@ -1,6 +1,6 @@
 // Once the cluster is quiet, each StatefulSet, DaemonSet and ReplicationController has all its Pods, and each complete Job has as many
 // successful Pods as it wants.
-import type { KubeObject, Node, Pod } from '../sim/api/objects.ts'
+import type { KubeObject, Node, Pod } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { hasCondition } from './conditions.ts'
 import { isOver } from './pod-requests.ts'

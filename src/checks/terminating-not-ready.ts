@@ -1,6 +1,6 @@
 // Checks that terminating Pods get no new connections: an EndpointSlice never marks a terminating endpoint as ready, unless its
 // Service publishes all addresses.
-import type { EndpointSlice, Service } from '../sim/api/objects.ts'
+import type { EndpointSlice, Service } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Change, Recorded } from './recorded.ts'

@@ -1,5 +1,5 @@
 // Preemption ends only Pods of lower priority than the Pod that needs the place.
-import type { Event, Pod } from '../sim/api/objects.ts'
+import type { Event, Pod } from '../cluster/api/objects.ts'
 import type { Check, CheckRun } from './check.ts'
 import { fine } from './check.ts'
 

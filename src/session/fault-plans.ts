@@ -1,15 +1,15 @@
 // Faults of the catalogue, checked and injected.
 
-import type { FaultEntry } from '../protocol/calls.ts'
-import type { FaultSpec } from '../protocol/views.ts'
-import { parseDuration } from '../sim/api/formats/duration.ts'
-import { faults } from '../sim/faults/index.ts'
-import type { Fault } from '../sim/faults/shared/fault.ts'
-import { checkParameters } from '../sim/faults/shared/fault.ts'
-import { machinesOf } from '../sim/faults/shared/machines-of.ts'
-import type { Kernel } from '../sim/kernel/kernel.ts'
+import { parseDuration } from '../cluster/api/formats/duration.ts'
+import { faults } from '../cluster/faults/index.ts'
+import type { Fault } from '../cluster/faults/shared/fault.ts'
+import { checkParameters } from '../cluster/faults/shared/fault.ts'
+import { machinesOf } from '../cluster/faults/shared/machines-of.ts'
+import type { Kernel } from '../kernel/kernel.ts'
 import { faultButton } from './fault-words.ts'
 import { CommandError } from './outside/command-error.ts'
+import type { FaultEntry } from './protocol/calls.ts'
+import type { FaultSpec } from './protocol/views.ts'
 
 export function injectFault(kernel: Kernel, spec: FaultSpec): string {
   const { fault, forMicros } = checkFault(spec)

@@ -1,8 +1,9 @@
 // Texts about a fault from the catalogue, with the name of its target.
-import { same, text } from '../projections/phrases/phrase.ts'
-import { about } from '../protocol/names.ts'
-import type { Text } from '../protocol/text.ts'
-import { faults } from '../sim/faults/index.ts'
+
+import { faults } from '../cluster/faults/index.ts'
+import { same, text } from './projections/phrases/phrase.ts'
+import { about } from './protocol/names.ts'
+import type { Text } from './protocol/text.ts'
 
 interface Hit {
   readonly fault: string

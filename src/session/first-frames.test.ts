@@ -1,7 +1,7 @@
 // The build stores the first picture of each scenario. To make them takes long, so only `npm run sweep` compares them.
 import { expect, test } from 'vitest'
-import firstFrames from '../scenarios/index.ts?first-frames'
-import { SessionHost } from './host.ts'
+import firstFrames from '../features/lessons/scenarios/index.ts?first-frames'
+import { SessionHost } from '../hosts/session-host/session-host.ts'
 
 test.each(Object.entries(firstFrames))(
   'the frame of %s that the page shows at once is the one that the simulation begins with',

@@ -1,9 +1,9 @@
 // A scenario played without anybody watching: every chapter that has operations, one after the other, each as soon as
 // the one before has its result. A page that seeks through the same story makes the same history and the same digest.
 
-import type { MilestoneReached } from '../protocol/frame.ts'
-import { SimulationFailure } from '../sim/kernel/simulation-failure.ts'
+import { SimulationFailure } from '../kernel/simulation-failure.ts'
 import { CommandError } from './playing/commands.ts'
+import type { MilestoneReached } from './protocol/frame.ts'
 import type { Scenario } from './scenario/scenario.ts'
 import { Session } from './session.ts'
 import { worldFor } from './world.ts'

@@ -1,10 +1,8 @@
 // A session: one scenario with its branches and a cursor. It decides how far to simulate, where the cursor goes, and
 // when acting makes a new branch. It knows no wall clock and no page; hosts drive it and ask `Screen` what to show.
-import type { Direction, Position, StepSize } from '../protocol/calls.ts'
-import type { MilestoneReached } from '../protocol/frame.ts'
-import type { FaultSpec } from '../protocol/views.ts'
-import type { Micros } from '../sim/kernel/micros.ts'
-import { micros } from '../sim/kernel/micros.ts'
+
+import type { Micros } from '../kernel/micros.ts'
+import { micros } from '../kernel/micros.ts'
 import type { AttachedHistory } from './attached/attached-history.ts'
 import { ActsElsewhere } from './attached/remote-cluster.ts'
 import type { BranchWorld } from './history/branch.ts'
@@ -18,6 +16,9 @@ import { CommandError } from './playing/commands.ts'
 import { hasBegun } from './playing/next-chapter.ts'
 import { Script } from './playing/script.ts'
 import { boundaryAfter, boundaryBefore, boundarySearch, QUIET_MICROS } from './playing/steps.ts'
+import type { Direction, Position, StepSize } from './protocol/calls.ts'
+import type { MilestoneReached } from './protocol/frame.ts'
+import type { FaultSpec } from './protocol/views.ts'
 import type { Scenario } from './scenario/scenario.ts'
 import { durationMicros, PREPARATION } from './scenario/scenario.ts'
 

@@ -1,5 +1,5 @@
 // The moment at which a cluster's clock begins, as a caller gives it.
-import { formatTime, parseTime } from '../sim/api/formats/time.ts'
+import { formatTime, parseTime } from '../linux/encodings/time.ts'
 import { CommandError } from './outside/command-error.ts'
 
 /** The cluster needs time to come up after the first moment that can be simulated. */

@@ -1,5 +1,5 @@
 // The scenario as the options of `open` want it: in another size, with other images, or as a cluster for other people's programs.
-import type { OpenOptions } from '../protocol/calls.ts'
+import type { OpenOptions } from './protocol/calls.ts'
 import type { Scenario } from './scenario/scenario-file.ts'
 
 type Size = Pick<OpenOptions, 'nodes' | 'etcd' | 'masters'>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { FromHost } from '../protocol/calls.ts'
-import type { Frame } from '../protocol/frame.ts'
+import type { FromHost } from '../session/protocol/calls.ts'
+import type { Frame } from '../session/protocol/frame.ts'
 import type { MessageEnd } from './host-connection.ts'
 import { CallRefused, connectWorker } from './host-connection.ts'
 

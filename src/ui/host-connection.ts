@@ -7,8 +7,8 @@ import type {
   CallMessage,
   CallName,
   FromHost,
-} from '../protocol/calls.ts'
-import type { Frame } from '../protocol/frame.ts'
+} from '../session/protocol/calls.ts'
+import type { Frame } from '../session/protocol/frame.ts'
 
 export interface HostConnection {
   call<Name extends CallName>(name: Name, ...args: CallArguments<Name>): Promise<CallAnswer<Name>>

@@ -1,8 +1,8 @@
 // Handmade histories for the tests of the checks.
-import type { Message } from '../../sim/kernel/delivery.ts'
-import { processId } from '../../sim/kernel/delivery.ts'
-import type { Micros } from '../../sim/kernel/micros.ts'
-import type { KernelEvent, LocalEvent, TraceEvent } from '../../sim/kernel/trace.ts'
+import type { Message } from '../../kernel/delivery.ts'
+import { processId } from '../../kernel/delivery.ts'
+import type { Micros } from '../../kernel/micros.ts'
+import type { KernelEvent, LocalEvent, TraceEvent } from '../../kernel/trace.ts'
 import type { Check, Processes } from '../check.ts'
 import { Suite } from '../suite.ts'
 

@@ -1,20 +1,20 @@
 // Adding a workload kind takes one file and one line, and so does its controller. This test adds a line to each registry, and
 // checks that everything else works without further changes.
 import { beforeAll, expect, test, vi } from 'vitest'
-import { loadTools } from '../../computer/programs/load-tools.ts'
-import { registry } from '../../sim/controllers/shared/controller.ts'
-import { controllerManagerOf } from '../../sim/controllers/shared/controller-manager.ts'
-import { SessionHost } from '../host.ts'
+import { registry } from '../../cluster/controllers/shared/controller.ts'
+import { controllerManagerOf } from '../../cluster/controllers/shared/controller-manager.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import { loadTools } from '../../tools/programs/load-tools.ts'
 import { openPage } from '../testing/page.ts'
 
-vi.mock('../../sim/apiserver/kinds/index.ts', async (original) => {
-  const kinds = await original<typeof import('../../sim/apiserver/kinds/index.ts')>()
+vi.mock('../../cluster/apiserver/kinds/index.ts', async (original) => {
+  const kinds = await original<typeof import('../../cluster/apiserver/kinds/index.ts')>()
   const { choirKind } = await import('../testing/choir/kind.ts')
-  const { createKindRegistry } = await import('../../sim/apiserver/kinds/shared/registry.ts')
+  const { createKindRegistry } = await import('../../cluster/apiserver/kinds/shared/registry.ts')
   return { ...kinds, KINDS: createKindRegistry([...kinds.KINDS.all, choirKind]) }
 })
-vi.mock('../../sim/controllers/index.ts', async (original) => {
-  const { controllersFor } = await original<typeof import('../../sim/controllers/index.ts')>()
+vi.mock('../../cluster/controllers/index.ts', async (original) => {
+  const { controllersFor } = await original<typeof import('../../cluster/controllers/index.ts')>()
   const { choirController } = await import('../testing/choir/controller.ts')
   const controllerManagerFor = (served: Parameters<typeof controllersFor>[0]) =>
     controllerManagerOf(registry([...controllersFor(served), choirController]))

@@ -1,8 +1,8 @@
 // Adds a node to a running cluster: it joins and takes Pods, disappears when the user goes back, and a link adds it again.
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import { playScenario } from '../headless.ts'
-import { SessionHost } from '../host.ts'
 import { parseScenario } from '../scenario/scenario-file.ts'
 import { findScenario, loadScenarios } from '../scenario/scenarios.ts'
 import { Session } from '../session.ts'

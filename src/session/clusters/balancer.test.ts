@@ -1,6 +1,6 @@
 // Visitors from outside come in by a balancer. It sends them to each machine in turn, and leaves out those that do not answer.
 import { expect, test } from 'vitest'
-import type { Topology } from '../../sim/world.ts'
+import type { Topology } from '../../cluster/world.ts'
 import { Programs } from '../testing/programs.ts'
 
 const SHOP = 'default/web'

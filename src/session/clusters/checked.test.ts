@@ -1,7 +1,7 @@
 // The flagship story with something killed at many of its moments, under all checks.
 import { describe, expect, test } from 'vitest'
-import type { FaultSpec } from '../../protocol/views.ts'
-import { isMessage } from '../../sim/kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import type { FaultSpec } from '../protocol/views.ts'
 import { loadScenarios } from '../scenario/scenarios.ts'
 import { judge, runFor } from '../testing/judged.ts'
 import { played } from '../testing/played.ts'

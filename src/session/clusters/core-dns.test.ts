@@ -1,7 +1,7 @@
 // Exercises can delete the Pods of CoreDNS, change its configuration and read its logs. Names resolve only while it
 // runs.
 import { beforeEach, expect, test } from 'vitest'
-import { Kernel } from '../../sim/kernel/kernel.ts'
+import { Kernel } from '../../kernel/kernel.ts'
 import { log } from '../log/index.ts'
 import { openPage } from '../testing/page.ts'
 import { worldFor } from '../world.ts'

@@ -1,6 +1,6 @@
 // Former mistakes of faults, where the simulation differed from a real cluster. Each was found by trying to break the catalogue.
 import { expect, test } from 'vitest'
-import { SessionHost } from '../host.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import type { TrialCluster } from '../testing/trial-cluster.ts'
 import { startCluster } from '../testing/trial-cluster.ts'
 

@@ -1,7 +1,7 @@
 // Injects every fault of the catalogue into a small cluster. The stated effect appears, a restore in the middle changes
 // nothing, and after healing the cluster recovers within a stated time.
 import { expect, test } from 'vitest'
-import { faults } from '../../sim/faults/index.ts'
+import { faults } from '../../cluster/faults/index.ts'
 import { sampled } from '../testing/sweep.ts'
 import type { Size, TrialCluster } from '../testing/trial-cluster.ts'
 import { nameOfRunningPod, startCluster } from '../testing/trial-cluster.ts'

@@ -1,7 +1,7 @@
 // Several control planes: their addresses, their leaders, and the effects of losing one or all of them.
 import { expect, test } from 'vitest'
-import type { TerminalConfig } from '../../computer/terminal-state.ts'
-import { hostName, processId } from '../../sim/kernel/process.ts'
+import { hostName, processId } from '../../kernel/process.ts'
+import type { TerminalConfig } from '../../tools/terminal/terminal-state.ts'
 import type { TrialCluster } from '../testing/trial-cluster.ts'
 import { startCluster } from '../testing/trial-cluster.ts'
 

@@ -1,8 +1,8 @@
 // Tests a node of Kubernetes 1.23, whose kubelet asks Docker for its containers by way of dockershim.
 import { expect, test } from 'vitest'
-import { Terminal } from '../../computer/testing/terminal.ts'
-import { processId } from '../../sim/kernel/process.ts'
-import { addNode } from '../../sim/world.ts'
+import { addNode } from '../../cluster/world.ts'
+import { processId } from '../../kernel/process.ts'
+import { Terminal } from '../../tools/terminal/testing/terminal.ts'
 
 test('the same calls take a detour, and a Pod cannot tell', () => {
   const terminal = new Terminal(1)

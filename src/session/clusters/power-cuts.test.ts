@@ -1,7 +1,7 @@
 // Cuts the power of each machine in each step of each lesson. One minute and eight minutes later, the page must not contradict
 // itself. `npm run sweep` tries all machines, `npm test` one in every fourth lesson.
 import { describe, expect, test } from 'vitest'
-import { Lesson } from '../lesson/lesson.ts'
+import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { findScenario, loadScenarios } from '../scenario/scenarios.ts'
 import { Session } from '../session.ts'
 import { contradictions } from '../testing/contradictions.ts'

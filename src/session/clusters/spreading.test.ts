@@ -1,6 +1,6 @@
 // Copies of a workload that says nothing about it are spread over machines and zones.
 import { expect, test } from 'vitest'
-import { Terminal } from '../../computer/testing/terminal.ts'
+import { Terminal } from '../../tools/terminal/testing/terminal.ts'
 
 function clusterOf(nodes: number) {
   const terminal = new Terminal(nodes)

@@ -1,10 +1,10 @@
 // The cluster survives single failures at any moment. `npm run sweep` tests one at every message of a Pod's creation, `npm
 // test` at some of them.
 import { expect, test } from 'vitest'
-import type { Picture } from '../../projections/picture.ts'
-import type { PodView } from '../../projections/stage-view.ts'
-import { isMessage } from '../../sim/kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
+import type { Picture } from '../projections/picture.ts'
+import type { PodView } from '../projections/stage-view.ts'
 import { findScenario, loadScenarios } from '../scenario/scenarios.ts'
 import { Session } from '../session.ts'
 import { sampled } from '../testing/sweep.ts'

@@ -1,9 +1,9 @@
 // The terminal belongs to the moment at the cursor: a command's line when it is given, its output when it is printed.
 import { expect, test } from 'vitest'
-import type { CommandView } from '../../projections/stage-view.ts'
-import type { CallName } from '../../protocol/calls.ts'
-import type { Frame } from '../../protocol/frame.ts'
-import { SessionHost } from '../host.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import type { CommandView } from '../projections/stage-view.ts'
+import type { CallName } from '../protocol/calls.ts'
+import type { Frame } from '../protocol/frame.ts'
 
 /** A page that reads only commands and Pods from its frames. */
 class Page {

@@ -1,6 +1,6 @@
 // Steady requests to a Service, while its Pods change.
 import { expect, test } from 'vitest'
-import type { FaultSpec } from '../../protocol/views.ts'
+import type { FaultSpec } from '../protocol/views.ts'
 import { Programs } from '../testing/programs.ts'
 
 const PROBE = 'readinessProbe: {httpGet: {path: /, port: 8080}, periodSeconds: 1}, '

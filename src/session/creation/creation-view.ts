@@ -1,7 +1,7 @@
 // The creation of the followed Pod at the cursor, as the page gets it. Times are microseconds of virtual time.
-import type { DecisionView } from '../../projections/inspection.ts'
-import type { StepId } from '../../protocol/creation-steps.ts'
-import type { Text } from '../../protocol/text.ts'
+import type { DecisionView } from '../projections/inspection.ts'
+import type { StepId } from '../protocol/creation-steps.ts'
+import type { Text } from '../protocol/text.ts'
 
 /** What a message says, in the words of the API. */
 export interface MessageLabel {

@@ -1,12 +1,13 @@
 // Finds the steps of one Pod's creation among the events up to a moment. It goes by names and owners, not by causes: after an
 // election or a restart, a step's causes lead to the repair.
-import { processKind } from '../../projections/facts.ts'
-import type { StorageEvent } from '../../projections/newest-writes.ts'
-import type { Round, StepId } from '../../protocol/creation-steps.ts'
-import { ROUNDS } from '../../protocol/creation-steps.ts'
-import type { RequestMessage } from '../../sim/api/messages.ts'
-import type { Delivery } from '../../sim/kernel/process.ts'
-import type { RecordedEvent, TraceEvent } from '../../sim/kernel/trace.ts'
+
+import type { RequestMessage } from '../../cluster/api/messages.ts'
+import type { Delivery } from '../../kernel/process.ts'
+import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
+import { processKind } from '../projections/facts.ts'
+import type { StorageEvent } from '../projections/newest-writes.ts'
+import type { Round, StepId } from '../protocol/creation-steps.ts'
+import { ROUNDS } from '../protocol/creation-steps.ts'
 import type { TrackedObject } from './creation-log.ts'
 import type { Followed } from './followed-object.ts'
 import { asObject, callOf, copiedPuts, putOf } from './messages.ts'

@@ -1,11 +1,12 @@
 // Says why the next step of a creation doesn't come: what it lacks, or what it waits for. It reads the present state of the cluster.
-import { leadingMember } from '../../projections/leaders.ts'
-import type { Picture } from '../../projections/picture.ts'
-import type { ProcessView } from '../../projections/stage-view.ts'
-import { membersOf, missingIn, works } from '../../projections/standstill.ts'
-import type { StepId } from '../../protocol/creation-steps.ts'
-import { roundOf, verbOf } from '../../protocol/creation-steps.ts'
+
 import type { StampedCommand } from '../playing/commands.ts'
+import { leadingMember } from '../projections/leaders.ts'
+import type { Picture } from '../projections/picture.ts'
+import type { ProcessView } from '../projections/stage-view.ts'
+import { membersOf, missingIn, works } from '../projections/standstill.ts'
+import type { StepId } from '../protocol/creation-steps.ts'
+import { roundOf, verbOf } from '../protocol/creation-steps.ts'
 import type { Blocker, Stop, Wait } from './creation-view.ts'
 import type { Creation } from './find-steps.ts'
 import { isRefusal, statusOf } from './followed-object.ts'

@@ -1,9 +1,9 @@
 // Reads the parts of messages that the steps of a Pod's creation are found by. Every field is optional, because a client can send
 // anything.
-import type { WatchEvent } from '../../sim/api/http.ts'
-import type { WatchMessage } from '../../sim/api/messages.ts'
-import type { EtcdWatchResponse } from '../../sim/etcd/messages.ts'
-import type { Delivery, Message } from '../../sim/kernel/process.ts'
+import type { WatchEvent } from '../../cluster/api/http.ts'
+import type { WatchMessage } from '../../cluster/api/messages.ts'
+import type { EtcdWatchResponse } from '../../cluster/etcd/messages.ts'
+import type { Delivery, Message } from '../../kernel/process.ts'
 import type { MessageLabel } from './creation-view.ts'
 
 export interface ApiObject {

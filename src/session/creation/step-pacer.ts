@@ -1,8 +1,9 @@
 // Paces a playing clock by the followed Pod: each of its messages travels for about a second, each step rests for the reader,
 // and a long wait passes faster and faster. Other traffic gets no time of its own.
-import { isNumbered } from '../../protocol/creation-steps.ts'
-import type { Delivery } from '../../sim/kernel/process.ts'
-import { isMessage } from '../../sim/kernel/trace.ts'
+
+import type { Delivery } from '../../kernel/process.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import { isNumbered } from '../protocol/creation-steps.ts'
 import type { Session } from '../session.ts'
 import type { CreationAt, Follower } from './follower.ts'
 import { raftBody } from './messages.ts'

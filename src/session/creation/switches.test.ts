@@ -1,6 +1,6 @@
 // Throws each power switch of the start page at each step of a Pod's creation.
 import { describe, expect, test } from 'vitest'
-import { ROUNDS } from '../../protocol/creation-steps.ts'
+import { ROUNDS } from '../protocol/creation-steps.ts'
 import type { CreationView } from './creation-view.ts'
 import { FollowedCluster } from './testing/followed-cluster.ts'
 

@@ -1,7 +1,8 @@
 // A `ClusterView` with indexes, so that a diagnosis reads each object once. It lives for one diagnosis.
-import type { FaultView, ProcessView } from '../../projections/stage-view.ts'
-import { parseTime } from '../../sim/api/formats/time.ts'
-import type { Event, KubeObject, Pod, Service } from '../../sim/api/objects.ts'
+
+import type { Event, KubeObject, Pod, Service } from '../../cluster/api/objects.ts'
+import { parseTime } from '../../linux/encodings/time.ts'
+import type { FaultView, ProcessView } from '../projections/stage-view.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { Findings } from './finding.ts'
 import { DELETED, objectsOf, WARNINGS, writtenAt } from './inventory.ts'

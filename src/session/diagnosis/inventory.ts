@@ -1,7 +1,8 @@
 // The stored objects by kind. A large cluster has tens of thousands, so this reads only what has changed since the last call. The answers
 // depend on the objects alone, and not on earlier calls.
-import type { StorageEvent } from '../../projections/newest-writes.ts'
-import type { Event, KubeObject } from '../../sim/api/objects.ts'
+
+import type { Event, KubeObject } from '../../cluster/api/objects.ts'
+import type { StorageEvent } from '../projections/newest-writes.ts'
 import type { ClusterView } from './cluster-view.ts'
 
 /** The group of the Events of type Warning. Other Events are in no group. */

@@ -1,5 +1,5 @@
 // The diagnosis as the page and scripts get it: trees from each symptom down to its root causes.
-import type { Text } from '../../protocol/text.ts'
+import type { Text } from '../protocol/text.ts'
 
 /** A way to remove a root cause. */
 export interface Fix {

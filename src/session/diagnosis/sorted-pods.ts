@@ -1,6 +1,7 @@
 // Sorts all Pods in one pass, so that the checks only look closely at those that may have a problem.
-import type { Picture } from '../../projections/picture.ts'
-import type { Pod } from '../../sim/api/objects.ts'
+
+import type { Pod } from '../../cluster/api/objects.ts'
+import type { Picture } from '../projections/picture.ts'
 
 export interface SortedPods {
   /** The Pods that have not ended, by the uid of their controller. */

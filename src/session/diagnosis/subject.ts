@@ -1,6 +1,6 @@
 // The subject of a problem or a log entry: a machine (`node-1`), a process (`node-1/kubelet`), `etcd`, or an object
 // (`Deployment/default/web`, `PersistentVolume/data`).
-import type { KubeObject } from '../../sim/api/objects.ts'
+import type { KubeObject } from '../../cluster/api/objects.ts'
 
 export const objectSubject = (kind: string, namespace: string | undefined, name: string): string =>
   namespace === undefined || namespace === '' ? `${kind}/${name}` : `${kind}/${namespace}/${name}`

@@ -1,6 +1,6 @@
 // A user goes back and acts. He stays at that moment, and his earlier acts after it belong to the old branch.
 import { expect, test } from 'vitest'
-import { Lesson } from '../lesson/lesson.ts'
+import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { openPage } from '../testing/page.ts'
 
 test('who goes back to just before a command and does something else does not do the first as well', async () => {

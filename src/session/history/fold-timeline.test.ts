@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { TraceEvent } from '../../sim/kernel/trace.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
 import { FoldTimeline } from './fold-timeline.ts'
 
 test('the state at any length is the fold of the events before it, in any order of asking', () => {

@@ -1,6 +1,6 @@
 // A fold over a recording, with its state at any length. States are immutable, so a keyframe is just a reference. A jump folds
 // at most the events between two keyframes.
-import type { TraceEvent } from '../../sim/kernel/trace.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
 
 /** Events between keyframes: a seek folds at most this many. */
 const KEYFRAME_EVENTS = 512

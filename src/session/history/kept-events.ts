@@ -1,8 +1,9 @@
 // Questions about the past of a recording: which events are kept, and the answer to a request.
-import type { TraceLookup } from '../../projections/lookup.ts'
-import type { RecordingView } from '../../protocol/frame.ts'
-import type { Delivery } from '../../sim/kernel/process.ts'
-import { isMessage } from '../../sim/kernel/trace.ts'
+
+import type { Delivery } from '../../kernel/process.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import type { TraceLookup } from '../projections/lookup.ts'
+import type { RecordingView } from '../protocol/frame.ts'
 import type { Branch } from './branch.ts'
 import type { Recording } from './recording.ts'
 import type { Segment } from './segment.ts'

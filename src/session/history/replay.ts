@@ -1,5 +1,5 @@
 // Opens a shared link by repeating the commands of the original session.
-import type { Lesson } from '../lesson/lesson.ts'
+import type { Lesson } from '../../features/lessons/model/lesson.ts'
 import { CommandError } from '../outside/command-error.ts'
 import type { SharedSession } from '../outside/share.ts'
 import { movedBy } from '../outside/share.ts'

@@ -1,11 +1,11 @@
 // Simulates the events of a dropped segment again. The simulation is deterministic, so an earlier checkpoint and the user's
 // commands are enough.
-import { assert } from '../../sim/kernel/assert.ts'
-import type { CowMap } from '../../sim/kernel/cow-map.ts'
-import { Kernel } from '../../sim/kernel/kernel.ts'
-import type { Micros } from '../../sim/kernel/micros.ts'
-import type { TraceEvent } from '../../sim/kernel/trace.ts'
-import { isMessage } from '../../sim/kernel/trace.ts'
+import { assert } from '../../kernel/assert.ts'
+import type { CowMap } from '../../kernel/cow-map.ts'
+import { Kernel } from '../../kernel/kernel.ts'
+import type { Micros } from '../../kernel/micros.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
 import { perform } from '../playing/commands.ts'
 import type { Branch } from './branch.ts'
 import { thinCheckpoints } from './checkpoints.ts'

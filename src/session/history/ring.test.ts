@@ -1,9 +1,9 @@
 // Dropped events come back unchanged: a session that keeps almost nothing shows the same as one that keeps everything.
 import { expect, test } from 'vitest'
-import { parseRegistryKey } from '../../projections/facts.ts'
-import { hashPlain } from '../../sim/kernel/plain-data.ts'
-import { Lesson } from '../lesson/lesson.ts'
+import { Lesson } from '../../features/lessons/model/lesson.ts'
+import { hashPlain } from '../../kernel/plain-data.ts'
 import { Player } from '../playing/player.ts'
+import { parseRegistryKey } from '../projections/facts.ts'
 import { findScenario, loadScenarios } from '../scenario/scenarios.ts'
 import { Session } from '../session.ts'
 import { inspect } from '../showing/inspect.ts'

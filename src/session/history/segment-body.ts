@@ -1,9 +1,9 @@
 // The events of a segment, and the pairs of requests and answers.
-import type { ApiMessage, RequestMessage } from '../../sim/api/messages.ts'
-import type { CowMap } from '../../sim/kernel/cow-map.ts'
-import type { Delivery } from '../../sim/kernel/process.ts'
-import type { TraceEvent } from '../../sim/kernel/trace.ts'
-import type { CriRequestMessage } from '../../sim/node/runtime/cri.ts'
+import type { ApiMessage, RequestMessage } from '../../cluster/api/messages.ts'
+import type { CriRequestMessage } from '../../cluster/node/runtime/cri.ts'
+import type { CowMap } from '../../kernel/cow-map.ts'
+import type { Delivery } from '../../kernel/process.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
 
 export interface Body {
   readonly events: TraceEvent[]

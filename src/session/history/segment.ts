@@ -1,12 +1,13 @@
 // A part of a recording, from one checkpoint to the next. Its body, the events themselves, may be dropped. The rest stays, so
 // the events can be simulated again.
-import type { Standing } from '../../projections/levels.ts'
-import { ROOT, standingCode, standingOfCode } from '../../projections/levels.ts'
-import { assert } from '../../sim/kernel/assert.ts'
-import type { Checkpoint } from '../../sim/kernel/checkpoint.ts'
-import type { CowMap } from '../../sim/kernel/cow-map.ts'
-import type { TraceEvent } from '../../sim/kernel/trace.ts'
+
+import { assert } from '../../kernel/assert.ts'
+import type { Checkpoint } from '../../kernel/checkpoint.ts'
+import type { CowMap } from '../../kernel/cow-map.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
 import type { TeachingMark } from '../playing/teaching-time.ts'
+import type { Standing } from '../projections/levels.ts'
+import { ROOT, standingCode, standingOfCode } from '../projections/levels.ts'
 import type { Body } from './segment-body.ts'
 import { emptyBody } from './segment-body.ts'
 

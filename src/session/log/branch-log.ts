@@ -1,9 +1,10 @@
 // The log of a branch. It reads each event once, and a new branch takes over the entries that it shares with the last one.
-import { registryKeyOf } from '../../projections/facts.ts'
-import { leadingMember } from '../../projections/leaders.ts'
-import { isMessage } from '../../sim/kernel/trace.ts'
+
+import { isMessage } from '../../kernel/trace.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import type { Branch } from '../history/branch.ts'
+import { registryKeyOf } from '../projections/facts.ts'
+import { leadingMember } from '../projections/leaders.ts'
 import type { Session } from '../session.ts'
 import type { Entry } from './entry.ts'
 import { fact } from './entry.ts'

@@ -1,5 +1,5 @@
 // The entries of the log as data. `catalogue/log/` turns them into sentences.
-import type { TraceEvent } from '../../sim/kernel/trace.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
 import type { FactEntry, FactKind } from '../catalogue/log/index.ts'
 import type { Args } from '../catalogue/log/wording.ts'
 import type { ClusterView } from '../diagnosis/cluster-view.ts'

@@ -1,7 +1,7 @@
 // The future without further actions. A copy of the kernel runs ahead of the branch, piece by piece, and the log's rules read its
 // events. It leaves no branch or recording behind. Its events have the same numbers as the later real ones.
-import { Kernel } from '../../sim/kernel/kernel.ts'
-import type { Micros } from '../../sim/kernel/micros.ts'
+import { Kernel } from '../../kernel/kernel.ts'
+import type { Micros } from '../../kernel/micros.ts'
 import type { FactEntry } from '../catalogue/log/index.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import type { Branch } from '../history/branch.ts'

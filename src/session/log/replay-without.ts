@@ -1,7 +1,8 @@
 // Makes a branch that repeats the user's commands at their times, except one. The reader compares the two branches.
-import { text } from '../../projections/phrases/phrase.ts'
+
 import { CommandError } from '../outside/command-error.ts'
 import type { SessionCommand, StampedCommand } from '../playing/commands.ts'
+import { text } from '../projections/phrases/phrase.ts'
 import type { Session } from '../session.ts'
 import type { ActionEntry } from './action.ts'
 import { entriesUpTo } from './branch-log.ts'

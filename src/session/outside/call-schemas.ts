@@ -1,8 +1,8 @@
 // The arguments of calls, validated once where they enter: a page, an embedding script or another host may send anything.
 import * as z from 'zod/mini'
-import type { CallName } from '../../protocol/calls.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../limits.ts'
 import { CommandError } from '../playing/commands.ts'
+import type { CallName } from '../protocol/calls.ts'
 import { files, hasProtoMember, upTo, within } from './outside.ts'
 import { visitSpec } from './visit-spec.ts'
 

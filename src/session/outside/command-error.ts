@@ -1,5 +1,5 @@
 // A refused input, with the reason and the way to fix it. A refused input has changed nothing.
-import type { Text } from '../../protocol/text.ts'
+import type { Text } from '../protocol/text.ts'
 
 export class CommandError extends Error {
   override readonly name = 'CommandError'

@@ -1,10 +1,10 @@
 // Sends every call with arbitrary arguments. A refused call explains the reason and changes nothing, and the host still answers.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { CallName } from '../../protocol/calls.ts'
-import { countDeliveries } from '../../sim/kernel/testing/delivery-count.ts'
-import { errorOf } from '../call-error.ts'
-import { SessionHost } from '../host.ts'
+import { errorOf } from '../../hosts/session-host/call-error.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import { countDeliveries } from '../../kernel/testing/delivery-count.ts'
+import type { CallName } from '../protocol/calls.ts'
 
 const NAMES = [
   'open',

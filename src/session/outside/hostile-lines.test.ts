@@ -2,8 +2,8 @@
 // of them, and no part of the cluster crashes.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { countDeliveries } from '../../sim/kernel/testing/delivery-count.ts'
-import { SessionHost } from '../host.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import { countDeliveries } from '../../kernel/testing/delivery-count.ts'
 
 const verbs = [
   'get',

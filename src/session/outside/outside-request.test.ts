@@ -1,8 +1,8 @@
 // Requests of programs outside the cluster are commands of the session: a link does them again, and going back undoes them.
 import { expect, test } from 'vitest'
-import type { HttpMethod, HttpResponse } from '../../sim/api/http.ts'
-import type { NetworkRequest } from '../../sim/net/requests.ts'
-import { SessionHost } from '../host.ts'
+import type { HttpMethod, HttpResponse } from '../../cluster/api/http.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { SessionCommand } from '../playing/commands.ts'
 import type { Session } from '../session.ts'
 import { openPage } from '../testing/page.ts'

@@ -1,7 +1,7 @@
 // A request of a program outside the cluster, as a session records it.
 import * as z from 'zod/mini'
-import type { HttpMethod } from '../../sim/api/http.ts'
-import { CLIENT_CERTIFICATE } from '../../sim/api/http.ts'
+import type { HttpMethod } from '../../cluster/api/http.ts'
+import { CLIENT_CERTIFICATE } from '../../cluster/api/http.ts'
 import { LIMITS } from '../limits.ts'
 import { upTo } from './outside.ts'
 

@@ -1,5 +1,5 @@
 // Finds the object that a program outside the cluster changes with a request. Ignores reads, and writes that programs repeat all the time.
-import { parseApiPath } from '../../projections/facts.ts'
+import { parseApiPath } from '../projections/facts.ts'
 
 /** Signs of life, reports and questions: no user has asked for them. */
 const CHORES: ReadonlySet<string> = new Set(['leases', 'events'])

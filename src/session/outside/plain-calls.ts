@@ -1,6 +1,6 @@
 // The first calls of the page, which open a lesson, continue it or throw a switch. They are simple enough to check without the schemas, which
 // are large and load later.
-import type { CallName } from '../../protocol/calls.ts'
+import type { CallName } from '../protocol/calls.ts'
 
 const WITHOUT_ARGUMENTS: ReadonlySet<string> = new Set<CallName>([
   'next',

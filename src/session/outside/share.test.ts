@@ -1,9 +1,9 @@
 // A link restores the user's position: a step of a lesson, a task with his commands, or his own scenario.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import type { OpenOptions } from '../../protocol/calls.ts'
-import { errorOf } from '../call-error.ts'
-import { SessionHost } from '../host.ts'
+import { errorOf } from '../../hosts/session-host/call-error.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import type { OpenOptions } from '../protocol/calls.ts'
 import { loadScenarios } from '../scenario/scenarios.ts'
 import { lessonNames } from '../testing/lessons.ts'
 import { sampled } from '../testing/sweep.ts'
@@ -91,7 +91,10 @@ test('a link made in a task opens the task, with what was done and what the clus
 })
 
 test('a scenario of one’s own goes along, with its texts', async () => {
-  const file = readFileSync('src/scenarios/who-keeps-it.yaml', 'utf8').replace(/^name: .*/m, 'name: my-own')
+  const file = readFileSync('src/features/lessons/scenarios/who-keeps-it.yaml', 'utf8').replace(
+    /^name: .*/m,
+    'name: my-own',
+  )
   const host = await open({ scenario: 'file', file })
   goOn(host)
   const other = await byLink(host)

@@ -1,7 +1,7 @@
 // A session as a link: its commands and the position of the cursor. A link holds no saved state, because a change of the code
 // would break it. Opening it replays the commands.
 
-import type { LessonPlace } from '../lesson/lesson.ts'
+import type { LessonPlace } from '../../features/lessons/model/lesson.ts'
 import type { EtcdSize, MASTERS } from '../limits.ts'
 import { LIMITS } from '../limits.ts'
 import type { StampedCommand } from '../playing/commands.ts'

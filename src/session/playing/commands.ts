@@ -1,18 +1,18 @@
 // The commands of the user and of a scenario, as data. A session records them; a restore and a shared link replay them.
 
-import type { GivenFile } from '../../computer/line.ts'
-import type { VisitSpec } from '../../projections/visits.ts'
-import type { FaultSpec } from '../../protocol/views.ts'
-import type { Kernel } from '../../sim/kernel/kernel.ts'
-import type { Message } from '../../sim/kernel/process.ts'
-import { processId } from '../../sim/kernel/process.ts'
-import { addNode } from '../../sim/world.ts'
+import { addNode } from '../../cluster/world.ts'
+import type { Kernel } from '../../kernel/kernel.ts'
+import type { Message } from '../../kernel/process.ts'
+import { processId } from '../../kernel/process.ts'
+import type { GivenFile } from '../../tools/terminal/line.ts'
 import { injectFault } from '../fault-plans.ts'
 import { MOST_CARDS } from '../history/scale.ts'
 import { CommandError } from '../outside/command-error.ts'
 import type { ForwardedRequest } from '../outside/forwarded-request.ts'
 import type { OutsideRequest } from '../outside/outside-request.ts'
 import type { ProgramAnswer } from '../outside/program-answer.ts'
+import type { VisitSpec } from '../projections/visits.ts'
+import type { FaultSpec } from '../protocol/views.ts'
 import { sendRequests, stopRequests } from './visitors.ts'
 
 export { CommandError }

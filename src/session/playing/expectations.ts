@@ -1,16 +1,16 @@
 // Checks a scenario's expectations at the head of a branch. They use only data that the views show, so a scenario can only
 // expect visible results.
 
-import { factsOf } from '../../projections/facts.ts'
-import { leadingMember } from '../../projections/leaders.ts'
-import { finds, matches } from '../../projections/milestones.ts'
-import type { Picture } from '../../projections/picture.ts'
-import type { PodView } from '../../projections/stage-view.ts'
-import { membersOf } from '../../projections/standstill.ts'
-import type { Table } from '../../projections/tables.ts'
-import type { RecordedEvent } from '../../sim/kernel/trace.ts'
+import type { RecordedEvent } from '../../kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
 import { isQuiet } from '../history/quiet.ts'
+import { factsOf } from '../projections/facts.ts'
+import { leadingMember } from '../projections/leaders.ts'
+import { finds, matches } from '../projections/milestones.ts'
+import type { Picture } from '../projections/picture.ts'
+import type { PodView } from '../projections/stage-view.ts'
+import { membersOf } from '../projections/standstill.ts'
+import type { Table } from '../projections/tables.ts'
 import type { Expectation } from '../scenario/scenario.ts'
 
 type OutputEvent = RecordedEvent & { readonly type: 'output' }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { processId } from '../../sim/kernel/delivery.ts'
-import type { Micros } from '../../sim/kernel/micros.ts'
-import type { TraceEvent } from '../../sim/kernel/trace.ts'
+import { processId } from '../../kernel/delivery.ts'
+import type { Micros } from '../../kernel/micros.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
 import type { EventSource } from '../history/fold-timeline.ts'
 import { checkEntries, Judge } from './judge.ts'
 

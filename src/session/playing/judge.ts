@@ -2,9 +2,9 @@
 // disappear again when the user goes back.
 import type { Violation } from '../../checks/index.ts'
 import { CheckSuite, checks } from '../../checks/index.ts'
-import type { CheckEntry } from '../../protocol/calls.ts'
-import type { BrokenCheck, ChecksView } from '../../protocol/frame.ts'
 import type { EventSource } from '../history/fold-timeline.ts'
+import type { CheckEntry } from '../protocol/calls.ts'
+import type { BrokenCheck, ChecksView } from '../protocol/frame.ts'
 
 export const checkEntries: readonly CheckEntry[] = checks.map(
   ({ name, title, explains, settles = false }) => ({

@@ -1,7 +1,7 @@
 // Playing stops at the same moments for any length of ticks, and never passes one.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { ClockMode } from '../../protocol/frame.ts'
+import type { ClockMode } from '../protocol/frame.ts'
 import { findScenario, loadScenarios } from '../scenario/scenarios.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'

@@ -1,12 +1,13 @@
 // Playing: how the cursor moves as screen time passes, in teaching time or real time, and where it stops by itself.
 // A host calls `tick` with the milliseconds that went by; nothing here reads a clock.
-import type { Position } from '../../protocol/calls.ts'
-import type { ClockMode, ClockView } from '../../protocol/frame.ts'
+
 import { Follower } from '../creation/follower.ts'
 import type { Pace } from '../creation/step-pacer.ts'
 import { StepPacer } from '../creation/step-pacer.ts'
 import type { Branch } from '../history/branch.ts'
 import { isQuiet } from '../history/quiet.ts'
+import type { Position } from '../protocol/calls.ts'
+import type { ClockMode, ClockView } from '../protocol/frame.ts'
 import type { Session } from '../session.ts'
 import type { Stretch } from './teaching-time.ts'
 import { SKIP_MICROS } from './teaching-time.ts'

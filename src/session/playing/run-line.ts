@@ -1,6 +1,7 @@
 // Runs a command line to its end, and decides whether the cursor jumps there or plays what the command caused.
-import type { CallArguments, OutputView } from '../../protocol/calls.ts'
-import type { Practice } from '../exercise/practice.ts'
+
+import type { Practice } from '../../features/practice/model/practice.ts'
+import type { CallArguments, OutputView } from '../protocol/calls.ts'
 import type { Session } from '../session.ts'
 import { CommandOutput } from './command-output.ts'
 import { hasChanged } from './has-changed.ts'

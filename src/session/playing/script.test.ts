@@ -1,7 +1,7 @@
 // Scripts whose operations the cluster refuses, and names that are used again.
 import { expect, test } from 'vitest'
-import type { CallName } from '../../protocol/calls.ts'
-import { SessionHost } from '../host.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import type { CallName } from '../protocol/calls.ts'
 import { parseScenario } from '../scenario/scenario-file.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'

@@ -1,8 +1,9 @@
 // Runs a scenario's operations on a branch and judges its chapters. The current position is derived from the branch's commands,
 // so the script goes back together with the cursor.
-import type { Picture } from '../../projections/picture.ts'
+
 import type { Branch } from '../history/branch.ts'
 import { isQuiet } from '../history/quiet.ts'
+import type { Picture } from '../projections/picture.ts'
 import type { Chapter, Expectation, Operation, Scenario } from '../scenario/scenario.ts'
 import { chapterNamed, durationMicros } from '../scenario/scenario.ts'
 import type { SessionCommand, StampedCommand } from './commands.ts'

@@ -1,9 +1,9 @@
 // Finds the boundaries of steps in the trace: the moments at which a message of the story arrives, a write is stored, or a
 // chapter starts. Steps forward and backward use the same boundaries.
 
-import type { StepSize } from '../../protocol/calls.ts'
-import { isMessage } from '../../sim/kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
+import type { StepSize } from '../protocol/calls.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 
 export interface Place {

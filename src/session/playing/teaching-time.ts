@@ -1,6 +1,6 @@
 // Teaching time: how virtual time is stretched and shortened on the screen. A pure function of the trace: every followed
 // message is on screen for about 0.9 s until its kind is familiar, and a wait in which nothing followed travels becomes a short skip.
-import type { Delivery } from '../../sim/kernel/process.ts'
+import type { Delivery } from '../../kernel/process.ts'
 
 /** Screen milliseconds of a followed message at speed 1. */
 const MESSAGE_MILLIS = 900

@@ -3,11 +3,11 @@
 // the schema are large, so a host loads them only when a user opens a scenario file.
 
 import * as z from 'zod/mini'
-import { readYaml, YamlRefusal } from '../../kubectl/bounded-yaml.ts'
-import { machineNamed } from '../../sim/api/machine-names.ts'
-import { faults } from '../../sim/faults/index.ts'
-import { checkParameters } from '../../sim/faults/shared/fault.ts'
-import { OPENING } from '../lesson/opening.ts'
+import { machineNamed } from '../../cluster/api/machine-names.ts'
+import { faults } from '../../cluster/faults/index.ts'
+import { checkParameters } from '../../cluster/faults/shared/fault.ts'
+import { OPENING } from '../../features/lessons/model/opening.ts'
+import { readYaml, YamlRefusal } from '../../tools/kubectl/bounded-yaml.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../limits.ts'
 import { files, hasProtoMember, upTo, within } from '../outside/outside.ts'
 import { visitSpec } from '../outside/visit-spec.ts'

@@ -1,6 +1,6 @@
 // The schemas of simple values in scenario files and in `images.yaml`, each with its limit.
 import * as z from 'zod/mini'
-import { parseDuration } from '../../sim/api/formats/duration.ts'
+import { parseDuration } from '../../cluster/api/formats/duration.ts'
 import { LIMITS } from '../limits.ts'
 import { upTo } from '../outside/outside.ts'
 

@@ -1,7 +1,7 @@
 // A scenario in memory, as `scenario-file.ts` parses it. This file holds only types and small functions.
-import { parseDuration } from '../../sim/api/formats/duration.ts'
-import type { Micros } from '../../sim/kernel/micros.ts'
-import { micros } from '../../sim/kernel/micros.ts'
+import { parseDuration } from '../../cluster/api/formats/duration.ts'
+import type { Micros } from '../../kernel/micros.ts'
+import { micros } from '../../kernel/micros.ts'
 import type { Scenario } from './scenario-file.ts'
 
 export type { Scenario }

@@ -1,9 +1,9 @@
 // The scenarios that come with Vitrine, by name. A host loads them before it asks for them. They were checked when the
-// program was built (scripts/scenario-modules.ts).
+// program was built (scripts/build/scenario-modules.ts).
 
-import type { ScenarioSummary } from '../../protocol/scenario.ts'
-import { scenarioSources } from '../../scenarios/index.ts'
+import { scenarioSources } from '../../features/lessons/scenarios/index.ts'
 import { CommandError } from '../playing/commands.ts'
+import type { ScenarioSummary } from '../protocol/scenario.ts'
 import type { Operation, Scenario } from './scenario.ts'
 
 // cache: loaded scenarios, by name.

@@ -1,10 +1,10 @@
 // Describes a write by comparing the object before and after it. Most writes only update counts. The sequence leaves them out
 // unless they are milestones.
 
-import type { Label } from '../../projections/phrases/phrase.ts'
-import { label, text } from '../../projections/phrases/phrase.ts'
-import type { KubeObject, Node, Pod } from '../../sim/api/objects.ts'
-import { KINDS } from '../../sim/apiserver/kinds/index.ts'
+import type { KubeObject, Node, Pod } from '../../cluster/api/objects.ts'
+import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import type { Label } from '../projections/phrases/phrase.ts'
+import { label, text } from '../projections/phrases/phrase.ts'
 import { ERASED, WRITTEN } from './words.ts'
 
 export interface Change {

@@ -1,13 +1,13 @@
 // Turns trace events into the rows of the sequence view. A request, its answer, the resulting write and the news of that write
 // belong together. Each event is read once, in order.
 
-import { parseApiPath, parseRegistryKey, processKind } from '../../projections/facts.ts'
-import { causesOf } from '../../projections/lookup.ts'
-import type { HttpRequest } from '../../sim/api/http.ts'
-import type { RequestMessage, ResponseMessage, WatchMessage } from '../../sim/api/messages.ts'
-import type { Delivery } from '../../sim/kernel/process.ts'
-import type { RecordedEvent, TraceEvent } from '../../sim/kernel/trace.ts'
+import type { HttpRequest } from '../../cluster/api/http.ts'
+import type { RequestMessage, ResponseMessage, WatchMessage } from '../../cluster/api/messages.ts'
+import type { Delivery } from '../../kernel/process.ts'
+import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import type { Recording } from '../history/recording.ts'
+import { parseApiPath, parseRegistryKey, processKind } from '../projections/facts.ts'
+import { causesOf } from '../projections/lookup.ts'
 import type { Change } from './change.ts'
 import { changeOf } from './change.ts'
 import { APISERVER, ETCD, placeOf } from './lanes.ts'

@@ -1,12 +1,12 @@
 // The groups of the sequence view: the chapters of a lesson, and the user's acts between them.
 
-import { same, text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
-import type { TraceEvent } from '../../sim/kernel/trace.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
 import { faultHeading } from '../fault-words.ts'
 import type { Branch } from '../history/branch.ts'
 import { asTyped } from '../outside/typed-line.ts'
 import type { SessionCommand } from '../playing/commands.ts'
+import { same, text } from '../projections/phrases/phrase.ts'
+import type { Text } from '../protocol/text.ts'
 import type { Session } from '../session.ts'
 import type { SequenceGroup } from './view.ts'
 

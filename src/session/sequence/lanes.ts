@@ -1,7 +1,7 @@
 // The lanes of the sequence view: their order, and the lane of each process. With more than two nodes, all nodes share their
 // lanes, because fifteen would be unreadable.
 
-import { processKind } from '../../projections/facts.ts'
+import { processKind } from '../projections/facts.ts'
 import type { LaneKind, SequenceLane } from './view.ts'
 
 /** A lane as a row names it: a component, and of a node's components whose. */

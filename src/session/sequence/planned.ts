@@ -1,11 +1,11 @@
 // The expected step of a milestone, derived from its pattern: lanes and label. Null if the pattern is too general.
 
-import type { MilestonePattern, Pattern } from '../../projections/milestones.ts'
-import type { Label } from '../../projections/phrases/phrase.ts'
-import { label, text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
-import { machineNamed } from '../../sim/api/machine-names.ts'
-import { KINDS } from '../../sim/apiserver/kinds/index.ts'
+import { machineNamed } from '../../cluster/api/machine-names.ts'
+import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import type { MilestonePattern, Pattern } from '../projections/milestones.ts'
+import type { Label } from '../projections/phrases/phrase.ts'
+import { label, text } from '../projections/phrases/phrase.ts'
+import type { Text } from '../protocol/text.ts'
 import type { Place } from './lanes.ts'
 import { ANY_NODE, APISERVER, CONTROLLERS, ETCD, placeOf, SCHEDULER } from './lanes.ts'
 import type { Step } from './row-book.ts'

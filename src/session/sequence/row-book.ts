@@ -1,7 +1,7 @@
 // Collects the rows of the sequence view. A repeated step joins the row of the previous one if that is recent. So a rolling
 // update of many Pods looks like an update of one, with counts.
 
-import type { Label } from '../../projections/phrases/phrase.ts'
+import type { Label } from '../projections/phrases/phrase.ts'
 import type { Place } from './lanes.ts'
 import type { RowShape, SequenceRow } from './view.ts'
 

@@ -1,7 +1,7 @@
 // The sequence view of whole stories: the visible steps with their senders and receivers, and the hidden steps.
 
 import { beforeAll, describe, expect, test } from 'vitest'
-import { SessionHost } from '../host.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import { loadScenarios } from '../scenario/scenarios.ts'
 import type { Session } from '../session.ts'
 import { played } from '../testing/played.ts'

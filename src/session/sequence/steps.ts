@@ -1,13 +1,13 @@
 // Events that form a step of their own: work of components, changes of machines and etcd members, and calls from a kubelet to
 // its runtime. Null for all other events.
 
-import { labelOf } from '../../projections/phrases/labels.ts'
-import type { Label } from '../../projections/phrases/phrase.ts'
-import { machineNamed } from '../../sim/api/machine-names.ts'
-import type { Message } from '../../sim/kernel/process.ts'
-import type { RecordedEvent, TraceEvent } from '../../sim/kernel/trace.ts'
-import { isMessage } from '../../sim/kernel/trace.ts'
-import type { TrafficAnswer } from '../../sim/net/traffic.ts'
+import { machineNamed } from '../../cluster/api/machine-names.ts'
+import type { TrafficAnswer } from '../../cluster/network/traffic.ts'
+import type { Message } from '../../kernel/process.ts'
+import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import { labelOf } from '../projections/phrases/labels.ts'
+import type { Label } from '../projections/phrases/phrase.ts'
 import type { Place } from './lanes.ts'
 import { APISERVER, CONTROLLERS, placeOf, SCHEDULER } from './lanes.ts'
 import type { Step } from './row-book.ts'

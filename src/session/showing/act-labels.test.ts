@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { SessionHost } from '../host.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import { loadScenarios } from '../scenario/scenarios.ts'
 
 await loadScenarios(['lab'])

@@ -1,11 +1,12 @@
 // Short labels for the user's acts on the timeline, which has no room for sentences.
-import type { Text } from '../../protocol/text.ts'
-import { KINDS } from '../../sim/apiserver/kinds/index.ts'
+
+import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import { faultDeed } from '../fault-words.ts'
 import type { Branch } from '../history/branch.ts'
 import { outsideWrite } from '../outside/outside-write.ts'
 import type { SessionCommand } from '../playing/commands.ts'
 import type { FaultSpec } from '../playing/fault-spec.ts'
+import type { Text } from '../protocol/text.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 
 const same = (text: string): Text => ({ en: text, 'zh-CN': text })

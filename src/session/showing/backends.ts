@@ -1,8 +1,8 @@
 // The possible targets of requests to a Service: the Pods on its list, and the Pods in each node's rules. They differ until
 // kube-proxy has updated the rules.
 
-import type { ServiceBackends } from '../../projections/inspection.ts'
-import { backendsIn } from '../../projections/services.ts'
+import type { ServiceBackends } from '../projections/inspection.ts'
+import { backendsIn } from '../projections/services.ts'
 import type { Session } from '../session.ts'
 
 /** @param key `namespace/name` */

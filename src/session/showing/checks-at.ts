@@ -1,7 +1,8 @@
 // The checks as they stand at a moment of a branch.
-import type { ChecksView } from '../../protocol/frame.ts'
+
 import type { Branch } from '../history/branch.ts'
 import { Judge } from '../playing/judge.ts'
+import type { ChecksView } from '../protocol/frame.ts'
 
 export { checkEntries } from '../playing/judge.ts'
 

@@ -1,7 +1,8 @@
 // The state of the cluster in the public shape of `window.vitrine.state()` and `GET /state`.
-import type { ClusterState } from '../../protocol/calls.ts'
-import type { LessonView } from '../../protocol/views.ts'
+
 import { checkEntries } from '../playing/judge.ts'
+import type { ClusterState } from '../protocol/calls.ts'
+import type { LessonView } from '../protocol/views.ts'
 import type { Session } from '../session.ts'
 import { checksAt } from './checks-at.ts'
 

@@ -1,9 +1,9 @@
 // Scheduling decisions as the inspector shows them: nodes × plugins, made from the columns that the scheduler records.
 
-import type { DecisionView, NodeDecisionView } from '../../protocol/views.ts'
-import type { RecordedEvent } from '../../sim/kernel/trace.ts'
-import type { Decision } from '../../sim/scheduler/decision.ts'
+import type { Decision } from '../../cluster/scheduler/decision.ts'
+import type { RecordedEvent } from '../../kernel/trace.ts'
 import { keptFrom } from '../history/kept-events.ts'
+import type { DecisionView, NodeDecisionView } from '../protocol/views.ts'
 import type { Session } from '../session.ts'
 
 type ScheduleEvent = RecordedEvent & { readonly type: 'schedule' }

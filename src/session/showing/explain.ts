@@ -1,12 +1,13 @@
 // Tells in sentences what happened to an object and why it is as it is: for the message of a failed test.
-import { parseRegistryKey } from '../../projections/facts.ts'
-import type { StorageEvent } from '../../projections/newest-writes.ts'
-import { sentenceOf } from '../../projections/phrases/index.ts'
-import { formatTime } from '../../sim/api/formats/time.ts'
-import type { Event, KubeObject, Pod } from '../../sim/api/objects.ts'
+
+import type { Event, KubeObject, Pod } from '../../cluster/api/objects.ts'
+import { formatTime } from '../../linux/encodings/time.ts'
 import { faultDeed } from '../fault-words.ts'
 import type { NearLookup } from '../history/kept-events.ts'
 import { lookNear } from '../history/kept-events.ts'
+import { parseRegistryKey } from '../projections/facts.ts'
+import type { StorageEvent } from '../projections/newest-writes.ts'
+import { sentenceOf } from '../projections/phrases/index.ts'
 import { changeOf } from '../sequence/change.ts'
 import type { Session } from '../session.ts'
 import { versionOf, writesTo } from './inspect.ts'

@@ -1,7 +1,7 @@
 // Exports a session: its trace in formats of other tools, and its commands as a scenario file.
 
 import { stringify } from 'yaml'
-import { isMessage } from '../../sim/kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
 import { keptFrom } from '../history/kept-events.ts'
 import { LIMITS } from '../limits.ts'
 import { CommandError } from '../outside/command-error.ts'

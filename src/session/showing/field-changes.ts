@@ -1,5 +1,5 @@
 // The differences between two versions of an object, field by field, as paths that a reader of YAML recognizes.
-import type { FieldChange } from '../../protocol/views.ts'
+import type { FieldChange } from '../protocol/views.ts'
 
 const MAX_CHANGES = 200
 

@@ -1,11 +1,11 @@
 // The frames of a large cluster: a few bytes for each node, and full tables only for the control plane and the nodes in focus.
 // The size of a frame depends on the number of changes, not on the size of the cluster.
-import type { FleetFocus, FleetPatch } from '../../projections/fleet-patch.ts'
-import type { Picture } from '../../projections/picture.ts'
-import { POD_LOOKS, podLook } from '../../projections/pod-look.ts'
-import type { PodView } from '../../projections/stage-view.ts'
-import type { Table } from '../../projections/tables.ts'
-import type { StagePatch, TablePatch } from '../../protocol/frame.ts'
+import type { FleetFocus, FleetPatch } from '../projections/fleet-patch.ts'
+import type { Picture } from '../projections/picture.ts'
+import { POD_LOOKS, podLook } from '../projections/pod-look.ts'
+import type { PodView } from '../projections/stage-view.ts'
+import type { Table } from '../projections/tables.ts'
+import type { StagePatch, TablePatch } from '../protocol/frame.ts'
 
 /** The most waiting Pods in a frame. The shelf has no room for more. */
 const WAITING_SHOWN = 60

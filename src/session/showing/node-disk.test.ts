@@ -1,6 +1,6 @@
 // The inspector shows the contents of a node's disk, and the images that would be removed first.
 import { expect, test } from 'vitest'
-import type { DiskView } from '../../projections/inspection.ts'
+import type { DiskView } from '../projections/inspection.ts'
 import { openPage } from '../testing/page.ts'
 import { inspect } from './inspect.ts'
 

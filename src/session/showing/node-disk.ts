@@ -1,10 +1,11 @@
 // The contents of a node's disk at the cursor, and the images that the node's Pods use.
-import type { DiskView } from '../../projections/inspection.ts'
-import type { Pod } from '../../sim/api/objects.ts'
-import { CROWDED_PERCENT, DISK_BYTES } from '../../sim/node/disk.ts'
-import { PAUSE_IMAGE } from '../../sim/node/runtime/cri.ts'
-import { fullImageName } from '../../sim/workloads/index.ts'
+
+import type { Pod } from '../../cluster/api/objects.ts'
+import { fullImageName } from '../../cluster/images/index.ts'
+import { CROWDED_PERCENT, DISK_BYTES } from '../../cluster/node/disk.ts'
+import { PAUSE_IMAGE } from '../../cluster/node/runtime/cri.ts'
 import { keptFrom } from '../history/kept-events.ts'
+import type { DiskView } from '../projections/inspection.ts'
 import type { Session } from '../session.ts'
 
 /** Null if the runtime has sent no recent report. */

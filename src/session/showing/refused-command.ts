@@ -1,10 +1,10 @@
 // The inspector's data about a failed command: its line, its output, and the reason.
 
-import type { RefusedCommand } from '../../protocol/views.ts'
-import type { RecordedEvent } from '../../sim/kernel/trace.ts'
+import { hintFor } from '../../features/lab/model/hints/line-hint.ts'
+import type { RecordedEvent } from '../../kernel/trace.ts'
 import { failureText, refusedBy } from '../catalogue/log/refusals.ts'
-import { hintFor } from '../hints/line-hint.ts'
 import { printedBy } from '../playing/printed-by.ts'
+import type { RefusedCommand } from '../protocol/views.ts'
 import type { Session } from '../session.ts'
 
 /** Returns null if the command did not fail or is still running. */

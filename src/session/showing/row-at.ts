@@ -1,8 +1,9 @@
 // Describes an event of a recording on one line.
-import { describe } from '../../projections/describe.ts'
-import type { TraceLookup } from '../../projections/lookup.ts'
-import type { Row } from '../../projections/rows.ts'
+
 import type { Recording } from '../history/recording.ts'
+import { describe } from '../projections/describe.ts'
+import type { TraceLookup } from '../projections/lookup.ts'
+import type { Row } from '../projections/rows.ts'
 
 /**
  * @param milestones the names of events that are milestones, by `seq`

@@ -1,10 +1,10 @@
 // Pages of event rows: filtered by level, process, type, text or causal chain, around the cursor.
 
-import type { Level, Row } from '../../projections/rows.ts'
-import type { RowPage, RowQuery } from '../../protocol/views.ts'
 import type { Branch } from '../history/branch.ts'
 import type { NearLookup } from '../history/kept-events.ts'
 import { keptFrom, keptUntil, lookNear } from '../history/kept-events.ts'
+import type { Level, Row } from '../projections/rows.ts'
+import type { RowPage, RowQuery } from '../protocol/views.ts'
 import type { Session } from '../session.ts'
 import { milestonesBySeq } from './milestone-names.ts'
 import { rowAt } from './row-at.ts'

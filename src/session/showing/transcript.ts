@@ -2,7 +2,7 @@
 // only if behaviour changes. So the text leaves out details that any new component would change: the order of simultaneous
 // events, exact times, generated names, reads, watches, and the number of status updates.
 
-import type { Row } from '../../projections/rows.ts'
+import type { Row } from '../projections/rows.ts'
 import type { Session } from '../session.ts'
 import { milestonesBySeq } from './milestone-names.ts'
 import { rowAt } from './row-at.ts'

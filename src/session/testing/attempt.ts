@@ -1,6 +1,6 @@
 // Tries to solve a task: starts it, runs some commands, and returns the cluster's verdict.
-import { Lesson } from '../lesson/lesson.ts'
-import type { ChallengeView } from '../lesson/lesson-view.ts'
+import { Lesson } from '../../features/lessons/model/lesson.ts'
+import type { ChallengeView } from '../protocol/lesson-view.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { durationMicros } from '../scenario/scenario.ts'
 import { Session } from '../session.ts'

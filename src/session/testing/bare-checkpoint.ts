@@ -1,6 +1,6 @@
 // A checkpoint of nothing, for tests about checkpoints themselves.
-import type { Checkpoint } from '../../sim/kernel/checkpoint.ts'
-import type { Micros } from '../../sim/kernel/micros.ts'
+import type { Checkpoint } from '../../kernel/checkpoint.ts'
+import type { Micros } from '../../kernel/micros.ts'
 
 type Moment = Pick<Checkpoint, 'seq' | 'delivered' | 'digest'> & { readonly now: number }
 

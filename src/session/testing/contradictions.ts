@@ -1,11 +1,12 @@
 // Finds contradictions between the column, the chart and the picture of a moment. It reads only the page's data and the state of
 // the machines, and shares no code with the components.
-import type { Picture } from '../../projections/picture.ts'
-import type { PodView } from '../../projections/stage-view.ts'
-import type { Visits } from '../../projections/visits.ts'
+
 import { diagnoseAtCursor } from '../diagnosis/index.ts'
 import type { Problem } from '../diagnosis/problem-view.ts'
 import { forecast, log } from '../log/index.ts'
+import type { Picture } from '../projections/picture.ts'
+import type { PodView } from '../projections/stage-view.ts'
+import type { Visits } from '../projections/visits.ts'
 import type { Session } from '../session.ts'
 
 interface Contradiction {

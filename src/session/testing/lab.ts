@@ -1,8 +1,8 @@
 // A small cluster for tests: a Deployment with three Pods behind a Service. Each trial starts at the same moment.
 
-import type { FaultSpec } from '../../protocol/views.ts'
-import { encodeBase64 } from '../../sim/api/encodings/base64.ts'
-import { publicKeyOf, requestText } from '../../sim/api/encodings/x509.ts'
+import { encodeBase64 } from '../../linux/encodings/base64.ts'
+import { publicKeyOf, requestText } from '../../linux/encodings/x509.ts'
+import type { FaultSpec } from '../protocol/views.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'

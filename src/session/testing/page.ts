@@ -1,5 +1,5 @@
 // A session with a terminal, for tests of the data at the cursor.
-import type { Picture } from '../../projections/picture.ts'
+import type { Picture } from '../projections/picture.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { findScenario, loadScenarios } from '../scenario/scenarios.ts'
 import { Session } from '../session.ts'

@@ -1,7 +1,7 @@
 // The top of the column beside the Architecture view, outside a lesson: which Pod is followed, where it is, and its rail.
 
 import { useTexts } from '../i18n/use-texts.ts'
-import { isSystem } from '../stage/pods/system-pods.ts'
+import { isSystem } from '../map/pods/system-pods.ts'
 import { request } from '../store/host.ts'
 import { comeBack } from '../store/lesson.ts'
 import { useView } from '../store/view.ts'

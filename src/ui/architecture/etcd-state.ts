@@ -1,6 +1,6 @@
 // Whether etcd can store anything, read from its members.
 
-import type { StageView } from '../../protocol/views.ts'
+import type { StageView } from '../../session/protocol/views.ts'
 
 export const runningMembers = ({ members }: StageView): number =>
   Object.values(members).filter(({ up }) => up).length

@@ -1,8 +1,8 @@
 // The Pod that the Architecture view follows, and the look back at step 0.
 
 import { create } from 'zustand'
-import type { StepId } from '../../protocol/creation-steps.ts'
-import type { CreationView } from '../../protocol/views.ts'
+import type { StepId } from '../../session/protocol/creation-steps.ts'
+import type { CreationView } from '../../session/protocol/views.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 

@@ -2,9 +2,9 @@
 // dashed, in its place.
 
 import { memo } from 'react'
-import type { StepId } from '../../protocol/creation-steps.ts'
-import { isNumbered, roundOf, verbOf } from '../../protocol/creation-steps.ts'
-import type { CreationStep, CreationView, StageView } from '../../protocol/views.ts'
+import type { StepId } from '../../session/protocol/creation-steps.ts'
+import { isNumbered, roundOf, verbOf } from '../../session/protocol/creation-steps.ts'
+import type { CreationStep, CreationView, StageView } from '../../session/protocol/views.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import type { View } from '../store/view.ts'

@@ -1,9 +1,9 @@
 // The rail: a row for each round of the loop and a column for each verb. It shows where the followed Pod is, and its numbers jump.
 
 import './rail.css'
-import type { Round, StepId } from '../../protocol/creation-steps.ts'
-import { isNumbered, ROUNDS, roundOf, VERBS, verbOf } from '../../protocol/creation-steps.ts'
-import type { CreationView } from '../../protocol/views.ts'
+import type { Round, StepId } from '../../session/protocol/creation-steps.ts'
+import { isNumbered, ROUNDS, roundOf, VERBS, verbOf } from '../../session/protocol/creation-steps.ts'
+import type { CreationView } from '../../session/protocol/views.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
 import { select } from '../store/selection.ts'

@@ -2,9 +2,9 @@
 
 import './rail.css'
 import { useShallow } from 'zustand/react/shallow'
-import type { StepId } from '../../protocol/creation-steps.ts'
-import { isNumbered, roundOf } from '../../protocol/creation-steps.ts'
-import type { Blocker, CreationView } from '../../protocol/views.ts'
+import type { StepId } from '../../session/protocol/creation-steps.ts'
+import { isNumbered, roundOf } from '../../session/protocol/creation-steps.ts'
+import type { Blocker, CreationView } from '../../session/protocol/views.ts'
 import { howLong } from '../design/format-time.ts'
 import { WholeWords } from '../design/whole-words.tsx'
 import type { Catalogue } from '../i18n/catalogue.ts'

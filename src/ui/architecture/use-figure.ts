@@ -1,7 +1,7 @@
 // Reads the scene from the view, and lays it out. A new figure is made only when the scene has changed.
 
 import { createContext, use, useEffect, useMemo } from 'react'
-import type { StageView } from '../../protocol/views.ts'
+import type { StageView } from '../../session/protocol/views.ts'
 import { call } from '../store/host.ts'
 import { rememberLast } from '../store/remember-last.ts'
 import type { View } from '../store/view.ts'

@@ -1,7 +1,7 @@
 // The state of a client's watches, for its wire and for the line below its name.
 
-import type { StageView, WatchView } from '../../protocol/views.ts'
-import { faultsOn } from '../stage/menu/fault-targets.ts'
+import type { StageView, WatchView } from '../../session/protocol/views.ts'
+import { faultsOn } from '../map/menu/fault-targets.ts'
 import { rememberLast } from '../store/remember-last.ts'
 import { leaderOf } from './etcd-state.ts'
 

@@ -1,8 +1,8 @@
 // The permanent edges of the figure: a solid request and a dotted watch for each client. A broken watch has a cross.
 
 import type { Edge, EdgeProps, EdgeTypes } from '@xyflow/react'
-import type { Subject } from '../../protocol/views.ts'
-import { useFaultNames } from '../stage/stage-item.tsx'
+import type { Subject } from '../../session/protocol/views.ts'
+import { useFaultNames } from '../map/stage-item.tsx'
 import { subjectKey, useEmphasis } from '../store/selection.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'

@@ -1,6 +1,6 @@
 // The component at the start of a line, in its colour on the picture.
 
-import type { LogEntry } from '../../protocol/views.ts'
+import type { LogEntry } from '../../session/protocol/views.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 
 const COLOURS: Readonly<Record<string, string>> = {

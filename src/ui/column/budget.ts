@@ -1,8 +1,8 @@
 // A column that says too much isn't read. The diagnosis says what it must, and the log and the forecast get the remaining words.
 // English words are counted, and the Chinese column shows the same lines.
 
-import type { Text } from '../../protocol/text.ts'
-import type { LogLine, Problem } from '../../protocol/views.ts'
+import type { Text } from '../../session/protocol/text.ts'
+import type { LogLine, Problem } from '../../session/protocol/views.ts'
 import { foldLog } from './log-rows.ts'
 import type { TreeNode } from './trees.ts'
 import { isCrowded, layOutTrees } from './trees.ts'

@@ -2,8 +2,8 @@
 // moment.
 
 import { create } from 'zustand'
-import type { Text } from '../../protocol/text.ts'
-import type { LogLine } from '../../protocol/views.ts'
+import type { Text } from '../../session/protocol/text.ts'
+import type { LogLine } from '../../session/protocol/views.ts'
 import { Sentence } from '../design/sentence.tsx'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'

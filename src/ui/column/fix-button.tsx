@@ -1,7 +1,7 @@
 // The buttons that remove a root cause.
 
 import { Fragment } from 'react'
-import type { Fix, Problem } from '../../protocol/views.ts'
+import type { Fix, Problem } from '../../session/protocol/views.ts'
 import { Sentence, withoutMarks } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'

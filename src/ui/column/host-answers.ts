@@ -1,7 +1,7 @@
 // The column's two questions to the host. The answers are shared with the picture and the time bar while the column shows them.
 
 import { useEffect, useMemo, useState } from 'react'
-import type { LogView, Problem } from '../../protocol/views.ts'
+import type { LogView, Problem } from '../../session/protocol/views.ts'
 import { useDiagnosis } from '../store/diagnosis.ts'
 import { call } from '../store/host.ts'
 import { useSteady } from '../store/steady.ts'

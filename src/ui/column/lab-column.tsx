@@ -2,7 +2,7 @@
 
 import './column.css'
 import { useState } from 'react'
-import { isSystem } from '../stage/pods/system-pods.ts'
+import { isSystem } from '../map/pods/system-pods.ts'
 import { useMode } from '../store/mode.ts'
 import { useView } from '../store/view.ts'
 import { LookedBackBar } from '../timeline/past-bar.tsx'

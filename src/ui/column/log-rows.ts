@@ -1,7 +1,7 @@
 // Folds the log to a few rows. The lines after an action fold into it as "+2", and older actions into "3 earlier actions". A fold
 // groups lines by time only: it doesn't say that the action caused them.
 
-import type { LogLine } from '../../protocol/views.ts'
+import type { LogLine } from '../../session/protocol/views.ts'
 
 export interface LogRow {
   readonly line: LogLine

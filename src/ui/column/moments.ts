@@ -1,6 +1,6 @@
 // Groups the lines of the log and the forecast into moments, and finds the next moment.
 
-import type { LogLine } from '../../protocol/views.ts'
+import type { LogLine } from '../../session/protocol/views.ts'
 
 /** A shorter wait is not worth a skip. */
 const AT_ONCE_MICROS = 1_000_000

@@ -2,7 +2,7 @@
 
 import './next.css'
 import * as m from 'framer-motion/m'
-import type { Experiment, Fix, LogLine, LogView, Problem } from '../../protocol/views.ts'
+import type { Experiment, Fix, LogLine, LogView, Problem } from '../../session/protocol/views.ts'
 import { clockAt } from '../design/format-time.ts'
 import { useClock } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'

@@ -1,7 +1,7 @@
 // Now beside an exercise or a night. While the reader still works on it, the diagnosis is a hint that a teacher gets to know of.
 
 import { useState } from 'react'
-import { noteHint } from '../exercise/help-opened.ts'
+import { noteHint } from '../../features/practice/ui/exercise/help-opened.ts'
 import { useProblems } from './host-answers.ts'
 import { AskNow, Now } from './now.tsx'
 

@@ -1,6 +1,6 @@
 // What the buttons of the column do to the cluster.
 
-import type { Experiment, Fix } from '../../protocol/views.ts'
+import type { Experiment, Fix } from '../../session/protocol/views.ts'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { runLine } from '../panels/kubectl/terminal.ts'
 import { call, request } from '../store/host.ts'

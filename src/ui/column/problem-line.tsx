@@ -3,7 +3,7 @@
 
 import type { ReactNode } from 'react'
 import { useEffect, useState } from 'react'
-import type { Problem } from '../../protocol/views.ts'
+import type { Problem } from '../../session/protocol/views.ts'
 import { Sentence, withoutMarks } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useDiagnosis } from '../store/diagnosis.ts'

@@ -2,7 +2,7 @@
 
 import { AnimatePresence } from 'framer-motion'
 import * as m from 'framer-motion/m'
-import type { Problem, ProblemNote } from '../../protocol/views.ts'
+import type { Problem, ProblemNote } from '../../session/protocol/views.ts'
 import { Sentence } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { FixButtons } from './fix-button.tsx'

@@ -2,7 +2,7 @@
 // does nothing. The arrow key on its label presses it.
 
 import { useEffect, useRef, useState } from 'react'
-import type { LogView } from '../../protocol/views.ts'
+import type { LogView } from '../../session/protocol/views.ts'
 import { useHowLong } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
 import { reasonOf } from '../i18n/reason-of.ts'

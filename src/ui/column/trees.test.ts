@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Problem } from '../../protocol/views.ts'
+import type { Problem } from '../../session/protocol/views.ts'
 import type { TreeNode } from './trees.ts'
 import { keyOf, layOutTrees, rootsOf } from './trees.ts'
 

@@ -1,6 +1,6 @@
 // Decides how much of the diagnosis is drawn. Each root cause is drawn once, and later lines cite its number.
 
-import type { Problem, ProblemNote } from '../../protocol/views.ts'
+import type { Problem, ProblemNote } from '../../session/protocol/views.ts'
 
 /** A line of a tree. */
 export interface TreeNode {

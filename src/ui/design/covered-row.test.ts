@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Row } from '../../protocol/views.ts'
+import type { Row } from '../../session/protocol/views.ts'
 import { coverRow } from './covered-row.ts'
 
 const row = (type: string, label: string, detail: string): Row => ({

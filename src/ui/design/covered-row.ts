@@ -1,7 +1,7 @@
 // A scheduling decision names its winner, which a question may just be asking for: until the answer is given, its row
 // says that there was a decision, and about which Pod.
 
-import type { Row } from '../../protocol/views.ts'
+import type { Row } from '../../session/protocol/views.ts'
 import { useView } from '../store/view.ts'
 
 export const coverRow = (row: Row): Row =>

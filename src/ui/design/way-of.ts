@@ -1,6 +1,6 @@
 // The participants of an event as text: sender and receiver for a message, a single process for any other event.
 
-import type { Row } from '../../protocol/views.ts'
+import type { Row } from '../../session/protocol/views.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 
 export function useWayOf(): (row: Row) => string {

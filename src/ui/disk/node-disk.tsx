@@ -1,6 +1,6 @@
 // Draws the disk of a node with its contents. Lessons and the inspector use it.
 
-import type { DiskPartView, DiskView } from '../../protocol/views.ts'
+import type { DiskPartView, DiskView } from '../../session/protocol/views.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { useInspection } from '../store/use-inspection.ts'
 import './node-disk.css'

@@ -1,11 +1,11 @@
 // Runs the action for each key. The buttons of the timeline use the same functions.
 
-import type { Direction, StepSize } from '../../protocol/calls.ts'
-import type { ClockMode } from '../../protocol/frame.ts'
-import type { MilestoneText } from '../../protocol/scenario.ts'
+import { openNotes } from '../../features/lessons/ui/notes/use-notes.ts'
+import type { Direction, StepSize } from '../../session/protocol/calls.ts'
+import type { ClockMode } from '../../session/protocol/frame.ts'
+import type { MilestoneText } from '../../session/protocol/scenario.ts'
 import { isAtOnce } from '../column/moments.ts'
-import { openNotes } from '../notes/use-notes.ts'
-import { killOf, openMenu, useCatalogue } from '../stage/menu/stage-menu.ts'
+import { killOf, openMenu, useCatalogue } from '../map/menu/stage-menu.ts'
 import { call, request } from '../store/host.ts'
 import { comeBack, goBack, goOn } from '../store/lesson.ts'
 import { closeTerminal, openDialog, openTerminal, setPresent, useMode } from '../store/mode.ts'

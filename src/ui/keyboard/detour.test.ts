@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { LogLine } from '../../protocol/views.ts'
+import type { LogLine } from '../../session/protocol/views.ts'
 import { BEFORE_MICROS } from '../column/moments.ts'
 import { actionAt, lineAt, SECOND } from '../testing/log-lines.ts'
 import { momentInDetour } from './detour.ts'

@@ -1,8 +1,8 @@
 // Actions of the arrow and page keys outside a lesson. Until the reader has changed something, they never move along the lesson
 // that was left, since that would show its end too early.
 
-import type { Direction } from '../../protocol/calls.ts'
-import type { LogLine, LogView } from '../../protocol/views.ts'
+import type { Direction } from '../../session/protocol/calls.ts'
+import type { LogLine, LogView } from '../../session/protocol/views.ts'
 import { BEFORE_MICROS, momentsOf, nextMoment } from '../column/moments.ts'
 
 export const isOwnAction = ({ actor, action }: LogLine): boolean => action !== null && actor === 'you'

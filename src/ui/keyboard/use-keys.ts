@@ -1,7 +1,7 @@
 // Handles the page's keys. `key-use.ts` decides about each key. This file finds the focused element and sends text to the terminal.
 
 import { useEffect } from 'react'
-import { openMenu } from '../stage/menu/stage-menu.ts'
+import { openMenu } from '../map/menu/stage-menu.ts'
 import { BACKSPACE, ENTER, openDialog, typeInTerminal, useMode } from '../store/mode.ts'
 import { endReplay, isReplay } from '../store/replay.ts'
 import { terminalField, terminalLine } from '../store/terminal-line.ts'

@@ -1,7 +1,7 @@
 // The names of the lanes, which stay in sight while the rows run past. Where there is little room a name breaks at its
 // hyphens, and neighbours stand on two levels. A click looks inside the component, as on the map.
 
-import type { SequenceLane } from '../../protocol/views.ts'
+import type { SequenceLane } from '../../session/protocol/views.ts'
 import { textWidth, wrapped } from '../design/text-width.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'
 import { select, subjectKey, useSelection } from '../store/selection.ts'

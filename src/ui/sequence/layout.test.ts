@@ -1,7 +1,7 @@
 // The layout of the sequence view in windows of three sizes.
 
 import { describe, expect, test } from 'vitest'
-import type { SequenceLane, SequenceRow, SequenceView } from '../../protocol/views.ts'
+import type { SequenceLane, SequenceRow, SequenceView } from '../../session/protocol/views.ts'
 import { balanced, textWidth } from '../design/text-width.ts'
 import { layoutOf } from './layout.ts'
 import { labelSize } from './place-row.ts'

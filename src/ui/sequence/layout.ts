@@ -1,8 +1,8 @@
 // The layout of the sequence view: a pure function of its data and the size of the window. All lengths grow with the font size,
 // so a projector shows larger text and not a scaled picture.
 
-import type { Language } from '../../protocol/text.ts'
-import type { SequenceGroup, SequenceLane, SequenceRow, SequenceView } from '../../protocol/views.ts'
+import type { Language } from '../../session/protocol/text.ts'
+import type { SequenceGroup, SequenceLane, SequenceRow, SequenceView } from '../../session/protocol/views.ts'
 import { balanced } from '../design/text-width.ts'
 import type { Columns, PlacedRow } from './place-row.ts'
 import { groupSize, placeBeside, placeRow } from './place-row.ts'

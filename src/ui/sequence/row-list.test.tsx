@@ -2,7 +2,7 @@
 
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import type { SequenceRow, SequenceView } from '../../protocol/views.ts'
+import type { SequenceRow, SequenceView } from '../../session/protocol/views.ts'
 import { sequence as texts } from '../i18n/en/sequence.ts'
 import { layoutOf } from './layout.ts'
 import { RowList, rowAfter } from './row-list.tsx'

@@ -2,7 +2,7 @@
 // fills its container.
 
 import { useEffect, useRef, useState } from 'react'
-import type { SequenceView as Sequence, SequenceRow } from '../../protocol/views.ts'
+import type { SequenceView as Sequence, SequenceRow } from '../../session/protocol/views.ts'
 import { useLanguage, useTexts } from '../i18n/use-texts.ts'
 import { useSelection } from '../store/selection.ts'
 import { LaneHeads } from './lane-heads.tsx'

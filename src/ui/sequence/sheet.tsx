@@ -1,7 +1,7 @@
 // The picture beneath the lanes' names: lanes, groups, pauses, and the rows.
 
-import type { Language } from '../../protocol/text.ts'
-import type { SequenceView } from '../../protocol/views.ts'
+import type { Language } from '../../session/protocol/text.ts'
+import type { SequenceView } from '../../session/protocol/views.ts'
 import { useDuration } from '../design/moment.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'
 import type { Layout, PlacedLane } from './layout.ts'

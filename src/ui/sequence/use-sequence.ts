@@ -1,5 +1,5 @@
 // The sequence at the cursor.
-import type { SequenceView } from '../../protocol/views.ts'
+import type { SequenceView } from '../../session/protocol/views.ts'
 import { call } from '../store/host.ts'
 import { useAnswer } from '../store/use-answer.ts'
 

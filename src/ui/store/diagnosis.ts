@@ -2,7 +2,7 @@
 // column fills the store while it is shown, so a hidden diagnosis gives nothing away.
 
 import { create } from 'zustand'
-import type { LogLine, Problem } from '../../protocol/views.ts'
+import type { LogLine, Problem } from '../../session/protocol/views.ts'
 
 /** The line of the diagnosis under the pointer, or with the focus. */
 export interface HoveredProblem {

@@ -1,7 +1,7 @@
 // The texts of the open exercise. They are there before its cluster.
 
 import { create } from 'zustand'
-import type { ExerciseView, PracticeView } from '../../protocol/views.ts'
+import type { ExerciseView, PracticeView } from '../../session/protocol/views.ts'
 import { useView } from './view.ts'
 
 export const useExerciseText = create<{ readonly text: ExerciseView | null }>(() => ({ text: null }))

@@ -1,6 +1,6 @@
 // The first picture of a scenario, stored by the build. The page shows it until the simulation is loaded and has made the same picture.
 
-import firstFrames from '../../scenarios/index.ts?first-frames'
+import firstFrames from '../../features/lessons/scenarios/index.ts?first-frames'
 import { showFrame, useView } from './view.ts'
 
 export function showFirstFrame(scenario: string): void {

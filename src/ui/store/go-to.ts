@@ -1,6 +1,6 @@
 // Going to a moment: the one thing that a click on an event, a milestone or a changed field does everywhere.
 
-import type { Subject } from '../../protocol/views.ts'
+import type { Subject } from '../../session/protocol/views.ts'
 import { request } from './host.ts'
 import { select } from './selection.ts'
 

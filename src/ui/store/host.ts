@@ -1,6 +1,6 @@
 // The page's connection to the host: frames go into the view store, calls go out. main.tsx hands the connection in.
 
-import type { CallAnswer, CallArguments, CallName } from '../../protocol/calls.ts'
+import type { CallAnswer, CallArguments, CallName } from '../../session/protocol/calls.ts'
 import type { HostConnection } from '../host-connection.ts'
 import { CallRefused } from '../host-connection.ts'
 import { reasonOf } from '../i18n/reason-of.ts'

@@ -1,8 +1,8 @@
 // Continues the lesson. The lesson's button, Space, a clicker and `window.vitrine.next` all use these functions.
 
 import { create } from 'zustand'
-import type { CallArguments } from '../../protocol/calls.ts'
-import type { LessonView } from '../../protocol/views.ts'
+import type { CallArguments } from '../../session/protocol/calls.ts'
+import type { LessonView } from '../../session/protocol/views.ts'
 import { call, request } from './host.ts'
 import { closeTerminal, setLab } from './mode.ts'
 import { select } from './selection.ts'

@@ -1,7 +1,7 @@
 // The current state of the page that isn't saved: presentation, embedding, and the open tab and dialog.
 
 import { create } from 'zustand'
-import type { ClockMode } from '../../protocol/frame.ts'
+import type { ClockMode } from '../../session/protocol/frame.ts'
 import { showPane } from './pane.ts'
 import { showTools, useSettings } from './settings.ts'
 import { teaches, useView } from './view.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ClockView } from '../../protocol/frame.ts'
+import type { ClockView } from '../../session/protocol/frame.ts'
 import { waitBetween } from './passed-time.ts'
 
 const clock = (now: number, change: Partial<ClockView> = {}): ClockView => ({

@@ -2,7 +2,7 @@
 // length of the wait for a while, because it is often the point of the lesson.
 
 import { create } from 'zustand'
-import type { ClockView } from '../../protocol/frame.ts'
+import type { ClockView } from '../../session/protocol/frame.ts'
 import { useView } from './view.ts'
 
 const readableMillis = 2600

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
-import type { ScenarioView } from '../../protocol/scenario.ts'
-import type { BeatText, LessonView } from '../../protocol/views.ts'
+import type { ScenarioView } from '../../session/protocol/scenario.ts'
+import type { BeatText, LessonView } from '../../session/protocol/views.ts'
 
 const storage = new Map<string, string>()
 vi.stubGlobal('localStorage', {

@@ -1,7 +1,7 @@
 // The selected thing and the thing under the pointer, shared by all views.
 
 import { create } from 'zustand'
-import type { Subject } from '../../protocol/views.ts'
+import type { Subject } from '../../session/protocol/views.ts'
 
 export interface Selection {
   readonly hovered: Subject | null

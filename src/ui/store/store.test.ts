@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Frame } from '../../protocol/frame.ts'
-import type { HostView } from '../../protocol/views.ts'
+import type { Frame } from '../../session/protocol/frame.ts'
+import type { HostView } from '../../session/protocol/views.ts'
 import { rememberLast } from './remember-last.ts'
 import { languageOf, parseSettings } from './settings.ts'
 import { applyFrame, patchStage, useView, virtualNow } from './view.ts'

@@ -1,8 +1,8 @@
 // The commands in the terminal at the cursor, of the user and of the lesson.
 
 import { useMemo } from 'react'
-import VERBS from '../../kubectl/commands/index.ts?names'
-import type { CommandView } from '../../protocol/views.ts'
+import type { CommandView } from '../../session/protocol/views.ts'
+import VERBS from '../../tools/kubectl/commands/index.ts?names'
 import { useExerciseText, usePractice } from './exercise.ts'
 import type { View } from './view.ts'
 import { useView } from './view.ts'

@@ -1,6 +1,6 @@
 // Asks the host about the inside of a subject at the cursor, such as the selected Pod.
 import { useMemo } from 'react'
-import type { Inspection, Subject } from '../../protocol/views.ts'
+import type { Inspection, Subject } from '../../session/protocol/views.ts'
 import { reasonOf } from '../i18n/reason-of.ts'
 import { call } from './host.ts'
 import { subjectKey } from './selection.ts'

@@ -13,8 +13,8 @@ import type {
   StoryView,
   TablePatch,
   TimelineView,
-} from '../../protocol/frame.ts'
-import type { ScenarioView } from '../../protocol/scenario.ts'
+} from '../../session/protocol/frame.ts'
+import type { ScenarioView } from '../../session/protocol/scenario.ts'
 import type {
   ArchitectureView,
   FleetPatch,
@@ -23,7 +23,7 @@ import type {
   Row,
   StageView,
   ViewStates,
-} from '../../protocol/views.ts'
+} from '../../session/protocol/views.ts'
 
 /** The nodes of a large cluster as small dots, sorted by their places. */
 export interface FleetView {

@@ -1,5 +1,5 @@
 // Lines of the log for tests.
-import type { LogLine } from '../../protocol/views.ts'
+import type { LogLine } from '../../session/protocol/views.ts'
 
 export const SECOND = 1_000_000
 

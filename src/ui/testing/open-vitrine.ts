@@ -1,9 +1,9 @@
 // `window.vitrine` with the page's own worker in Node.js, for tests that need no browser.
 import { vi } from 'vitest'
-import type { OpenOptions } from '../../protocol/calls.ts'
-import { startWorker } from '../../worker/testing/start-worker.ts'
-import type { VitrineApi } from '../automation.ts'
-import { installAutomation } from '../automation.ts'
+import type { VitrineApi } from '../../hosts/page/automation.ts'
+import { installAutomation } from '../../hosts/page/automation.ts'
+import { startWorker } from '../../hosts/worker/testing/start-worker.ts'
+import type { OpenOptions } from '../../session/protocol/calls.ts'
 import type { MessageEnd } from '../host-connection.ts'
 import { connectWorker } from '../host-connection.ts'
 import { call, connect } from '../store/host.ts'

@@ -1,6 +1,6 @@
 // Scenes for the tests of the Map's layouts.
-import { PROGRAMS } from '../stage/places/layout.ts'
-import type { Scene, Topology } from '../stage/places/scene.ts'
+import { PROGRAMS } from '../map/places/layout.ts'
+import type { Scene, Topology } from '../map/places/scene.ts'
 
 export interface Size {
   readonly etcd?: number

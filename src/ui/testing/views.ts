@@ -1,5 +1,5 @@
 // Builds nodes and Pods of the stage view for tests. A test passes only the fields that matter to it.
-import type { NodeView, PodView } from '../../projections/stage-view.ts'
+import type { NodeView, PodView } from '../../session/projections/stage-view.ts'
 
 export const nodeView = (name: string, fields: Partial<NodeView> = {}): NodeView => ({
   name,

@@ -1,7 +1,7 @@
 // The scrubber's axis is screen time: a short exchange and a wait of minutes are as long as they are to watch. The host
 // gives pairs [virtual microseconds, screen milliseconds]; between them the axis is linear.
 
-import type { TimelineView } from '../../protocol/frame.ts'
+import type { TimelineView } from '../../session/protocol/frame.ts'
 
 export type Axis = TimelineView['axis']
 

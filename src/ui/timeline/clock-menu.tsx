@@ -2,7 +2,7 @@
 
 import './clock-menu.css'
 import { Popover } from '@base-ui/react/popover'
-import type { StepSize } from '../../protocol/calls.ts'
+import type { StepSize } from '../../session/protocol/calls.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { setClockMode, setSpeed, speeds } from '../keyboard/actions.ts'
 import { useMode } from '../store/mode.ts'

@@ -1,5 +1,5 @@
 // A question to the cluster is an act, too, so `kubectl get` in the past begins a second history. A reader who only looks doesn't expect that.
-import type { TimelineView } from '../../protocol/frame.ts'
+import type { TimelineView } from '../../session/protocol/frame.ts'
 import { tellsOnly } from '../store/run-command.ts'
 
 /** The history that the user has left, if he has only looked at things since; otherwise null. */

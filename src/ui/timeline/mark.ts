@@ -1,6 +1,6 @@
 // A mark of the timeline with its words.
 
-import type { TimelineMark } from '../../protocol/frame.ts'
+import type { TimelineMark } from '../../session/protocol/frame.ts'
 import { request } from '../store/host.ts'
 
 export interface NamedMark {

@@ -1,7 +1,7 @@
 // The marks above the rail: milestones of a lesson, and what people did. Each leads to its moment.
 
 import { lazy, Suspense, useEffect, useMemo } from 'react'
-import type { TimelineMark } from '../../protocol/frame.ts'
+import type { TimelineMark } from '../../session/protocol/frame.ts'
 import { useLanguage, useTexts } from '../i18n/use-texts.ts'
 import { tellsOnly } from '../store/run-command.ts'
 import { hover } from '../store/selection.ts'

@@ -1,6 +1,6 @@
 // The bars of the time bar's chart: the requests to all Services, summed over equal spans of time. Pure.
 
-import type { VisitedColumns } from '../../protocol/views.ts'
+import type { VisitedColumns } from '../../session/protocol/views.ts'
 
 export interface RequestBar {
   /** In seconds of virtual time. */

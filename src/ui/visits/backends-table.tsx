@@ -2,7 +2,7 @@
 // are lost.
 
 import './backends-table.css'
-import type { ServiceBackends } from '../../protocol/views.ts'
+import type { ServiceBackends } from '../../session/protocol/views.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { shortened } from './short-names.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { StageView } from '../../protocol/views.ts'
+import type { StageView } from '../../session/protocol/views.ts'
 import { isSilent } from './is-silent.ts'
 
 function stage(...living: readonly string[]): Pick<StageView, 'hosts' | 'processes'> {

@@ -1,6 +1,6 @@
 // True if a Service has no visitors now because their machines have no power.
 
-import type { StageView, VisitedService } from '../../protocol/views.ts'
+import type { StageView, VisitedService } from '../../session/protocol/views.ts'
 import { useView } from '../store/view.ts'
 
 export function isSilent(

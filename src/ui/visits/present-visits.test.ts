@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { JourneyView } from '../../protocol/views.ts'
+import type { JourneyView } from '../../session/protocol/views.ts'
 import { presentVisits, visitOf } from './present-visits.ts'
 
 const SERVICE = 'default/web'

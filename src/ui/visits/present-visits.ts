@@ -1,6 +1,6 @@
 // The requests of the present seconds. The street shows them, and a Service's colour follows from them.
 
-import type { JourneyView } from '../../protocol/views.ts'
+import type { JourneyView } from '../../session/protocol/views.ts'
 
 /** The parts of the page's view that it reads. */
 interface Seen {

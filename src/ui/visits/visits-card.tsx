@@ -1,7 +1,7 @@
 // The results of the requests to a Service: a column for each second of the last minute, and the Pods that answered.
 
 import './visits-card.css'
-import type { VisitedService } from '../../protocol/views.ts'
+import type { VisitedService } from '../../session/protocol/views.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 import { isLosing } from './is-losing.ts'

@@ -1,6 +1,6 @@
 // Finds the Pods that answered a Service's visitors in the last seconds.
 
-import type { VisitedService } from '../../protocol/views.ts'
+import type { VisitedService } from '../../session/protocol/views.ts'
 
 /** Long enough to see who takes turns. */
 const SECONDS = 10

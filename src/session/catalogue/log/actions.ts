@@ -1,13 +1,14 @@
 // The lines for actions, such as "You scaled Deployment web to 5". A command's line comes from the objects that it has written.
-import { isCommand } from '../../../kubectl/command-line.ts'
-import { same, text } from '../../../projections/phrases/phrase.ts'
-import type { Text } from '../../../protocol/text.ts'
-import { faults } from '../../../sim/faults/index.ts'
+
+import { faults } from '../../../cluster/faults/index.ts'
+import { isCommand } from '../../../tools/kubectl/command-line.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
 import { faultDeed, faultTitle } from '../../fault-words.ts'
 import type { ActionEntry } from '../../log/action.ts'
 import { verbOf } from '../../log/command-verbs.ts'
 import type { LogLine } from '../../log/log-view.ts'
+import { same, text } from '../../projections/phrases/phrase.ts'
+import type { Text } from '../../protocol/text.ts'
 import { failureText, refusedLine } from './refusals.ts'
 import { thingsOf } from './things.ts'
 

@@ -1,6 +1,6 @@
 // The log's sentences about components, their Leases, and etcd.
-import { text } from '../../../projections/phrases/phrase.ts'
-import type { Text } from '../../../protocol/text.ts'
+import { text } from '../../projections/phrases/phrase.ts'
+import type { Text } from '../../protocol/text.ts'
 import { quoted } from './actions.ts'
 import { refusalText } from './refusals.ts'
 import { nodesOf } from './things.ts'

@@ -1,6 +1,6 @@
 // The labels of the buttons that offer an experiment.
-import { text } from '../../../projections/phrases/phrase.ts'
-import type { Text } from '../../../protocol/text.ts'
+import { text } from '../../projections/phrases/phrase.ts'
+import type { Text } from '../../protocol/text.ts'
 
 export const EXPERIMENTS = {
   run: () => text('Run 3 copies of nginx', '运行 3 个 nginx'),

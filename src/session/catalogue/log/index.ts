@@ -1,8 +1,9 @@
 // The sentences of the log in both languages, by the kind of fact. A new family gets a line here.
-import { text } from '../../../projections/phrases/phrase.ts'
-import type { Text } from '../../../protocol/text.ts'
+
 import { parseSubject } from '../../diagnosis/subject.ts'
 import type { LogLine } from '../../log/log-view.ts'
+import { text } from '../../projections/phrases/phrase.ts'
+import type { Text } from '../../protocol/text.ts'
 import { whoOf } from '../who.ts'
 import { CONTROL_PLANE } from './control-plane.ts'
 import { MACHINES } from './machines.ts'

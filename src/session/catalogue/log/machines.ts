@@ -1,6 +1,7 @@
 // The log's sentences about machines and their Nodes.
-import { same, text } from '../../../projections/phrases/phrase.ts'
+
 import { faultHeading } from '../../fault-words.ts'
+import { same, text } from '../../projections/phrases/phrase.ts'
 import { shortPodName } from '../who.ts'
 import { count, quoting } from './things.ts'
 import type { Wording } from './wording.ts'

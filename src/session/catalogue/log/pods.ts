@@ -1,6 +1,6 @@
 // The log's sentences about Pods and containers.
-import { same, text } from '../../../projections/phrases/phrase.ts'
-import type { Text } from '../../../protocol/text.ts'
+import { same, text } from '../../projections/phrases/phrase.ts'
+import type { Text } from '../../protocol/text.ts'
 import { nodesOf, quoting } from './things.ts'
 import type { Wording } from './wording.ts'
 

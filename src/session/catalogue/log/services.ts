@@ -1,6 +1,6 @@
 // The log's sentences about Services and their visitors.
-import { text } from '../../../projections/phrases/phrase.ts'
-import type { Text } from '../../../protocol/text.ts'
+import { text } from '../../projections/phrases/phrase.ts'
+import type { Text } from '../../protocol/text.ts'
 import { count } from './things.ts'
 import type { Merged, Wording } from './wording.ts'
 

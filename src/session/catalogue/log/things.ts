@@ -1,8 +1,9 @@
 // Names for several objects of different kinds in one sentence.
-import { same, text } from '../../../projections/phrases/phrase.ts'
-import { listOf, listOfTexts } from '../../../protocol/names.ts'
-import type { Text } from '../../../protocol/text.ts'
+
 import { parseSubject } from '../../diagnosis/subject.ts'
+import { same, text } from '../../projections/phrases/phrase.ts'
+import { listOf, listOfTexts } from '../../protocol/names.ts'
+import type { Text } from '../../protocol/text.ts'
 import { shortPodName } from '../who.ts'
 import type { Merged } from './wording.ts'
 

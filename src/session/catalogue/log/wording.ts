@@ -1,6 +1,7 @@
 // The form in which the catalogue describes one kind of fact.
-import type { Text } from '../../../protocol/text.ts'
+
 import type { LogLine } from '../../log/log-view.ts'
+import type { Text } from '../../protocol/text.ts'
 import type { Who } from '../who.ts'
 
 /** The log is in the past tense, and the forecast in the present tense. */

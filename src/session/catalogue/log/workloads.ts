@@ -1,6 +1,6 @@
 // The log's sentences about the work of controllers.
-import { same, text } from '../../../projections/phrases/phrase.ts'
-import type { Text } from '../../../protocol/text.ts'
+import { same, text } from '../../projections/phrases/phrase.ts'
+import type { Text } from '../../protocol/text.ts'
 import { refusalText } from './refusals.ts'
 import { quoting, thingsOf } from './things.ts'
 import type { Wording } from './wording.ts'

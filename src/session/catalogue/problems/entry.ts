@@ -1,5 +1,5 @@
 // The shape of a problem's entry in the catalogue.
-import type { Text } from '../../../protocol/text.ts'
+import type { Text } from '../../protocol/text.ts'
 import type { Who } from '../who.ts'
 
 export interface ProblemWords {

@@ -1,11 +1,12 @@
 // The fixes for root causes: the words of each button, and what it does.
-import { text } from '../../../projections/phrases/phrase.ts'
-import { listOf } from '../../../protocol/names.ts'
-import type { Text } from '../../../protocol/text.ts'
-import type { FaultView } from '../../../protocol/views.ts'
+
 import type { Fix } from '../../diagnosis/problem-view.ts'
 import { kubectlName, parseSubject } from '../../diagnosis/subject.ts'
 import { faultDeed } from '../../fault-words.ts'
+import { text } from '../../projections/phrases/phrase.ts'
+import { listOf } from '../../protocol/names.ts'
+import type { Text } from '../../protocol/text.ts'
+import type { FaultView } from '../../protocol/views.ts'
 
 /** @param label beside the problem. The label that stands alone adds the name of `subject` */
 function command(label: Text, subject: string, line: string): Fix {

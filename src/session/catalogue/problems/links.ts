@@ -1,5 +1,5 @@
 // The lines between a symptom and its root causes. Each follows the word "because".
-import { text } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../projections/phrases/phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 
 const TASKS = {

@@ -1,8 +1,9 @@
 // Root causes in machines, processes and etcd.
-import { same, text } from '../../../projections/phrases/phrase.ts'
-import { about } from '../../../protocol/names.ts'
-import type { Text } from '../../../protocol/text.ts'
-import { faults } from '../../../sim/faults/index.ts'
+
+import { faults } from '../../../cluster/faults/index.ts'
+import { same, text } from '../../projections/phrases/phrase.ts'
+import { about } from '../../protocol/names.ts'
+import type { Text } from '../../protocol/text.ts'
 import type { ProblemEntries } from './entry.ts'
 
 const NODES = 'kubectl get nodes'

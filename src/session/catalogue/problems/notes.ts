@@ -1,6 +1,7 @@
 // Timers and defaults that stand beside the causes of a problem. They are nothing to fix.
-import { text } from '../../../projections/phrases/phrase.ts'
+
 import type { ProblemNote } from '../../diagnosis/problem-view.ts'
+import { text } from '../../projections/phrases/phrase.ts'
 
 export const notes = {
   stillReady: (node: string): ProblemNote => ({

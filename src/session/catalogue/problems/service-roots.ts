@@ -1,5 +1,5 @@
 // Root causes on the way from a client to a Pod: Services, policies, certificates, and what the Pod answers.
-import { same, text } from '../../../projections/phrases/phrase.ts'
+import { same, text } from '../../projections/phrases/phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 
 const TWO_PORTS = text(

@@ -1,6 +1,6 @@
 // Symptoms: what a user or a visitor notices. Each is the heading of a tree.
-import { text } from '../../../projections/phrases/phrase.ts'
-import type { Text } from '../../../protocol/text.ts'
+import { text } from '../../projections/phrases/phrase.ts'
+import type { Text } from '../../protocol/text.ts'
 import type { ProblemEntries } from './entry.ts'
 
 /** @param percent the share of lost requests */

@@ -1,5 +1,5 @@
 // Root causes in workloads and in the objects that their Pods need.
-import { same, text } from '../../../projections/phrases/phrase.ts'
+import { same, text } from '../../projections/phrases/phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 import { resourceName } from './machine-roots.ts'
 

@@ -1,7 +1,8 @@
 // The start page's cluster behind its host, driven as the page drives it: by calls, and by ticks of the screen's clock.
-import type { OpenOptions } from '../../../protocol/calls.ts'
-import type { StepId } from '../../../protocol/creation-steps.ts'
-import { SessionHost } from '../../host.ts'
+
+import { SessionHost } from '../../../hosts/session-host/session-host.ts'
+import type { OpenOptions } from '../../protocol/calls.ts'
+import type { StepId } from '../../protocol/creation-steps.ts'
 import { findScenario } from '../../scenario/scenarios.ts'
 import type { ArchitectureView, CreationView } from '../creation-view.ts'
 

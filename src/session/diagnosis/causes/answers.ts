@@ -1,8 +1,9 @@
 // Why a request that has reached a running Pod got no page: the Pod refused it, answered with an error, or was too slow.
-import type { Hop, RequestPath } from '../../../projections/request-paths.ts'
-import type { KubeObject, Pod, PodSpec, Service } from '../../../sim/api/objects.ts'
-import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
+
+import type { KubeObject, Pod, PodSpec, Service } from '../../../cluster/api/objects.ts'
+import { containerBehaviour } from '../../../cluster/images/behaviour.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
+import type { Hop, RequestPath } from '../../projections/request-paths.ts'
 import type { Cluster } from '../cluster.ts'
 import { conditionOf, labelsText, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -1,8 +1,15 @@
 // Why the containers of a Pod don't start, keep ending, or don't get ready. It reads their statuses and the kubelet's events.
-import type { ConfigMap, Container, ContainerStatus, Event, Pod, PodSpec } from '../../../sim/api/objects.ts'
-import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
-import type { ProbeKind } from '../../../sim/workloads/index.ts'
-import { answerProbe, imageProfile, missingVariable } from '../../../sim/workloads/index.ts'
+import type {
+  ConfigMap,
+  Container,
+  ContainerStatus,
+  Event,
+  Pod,
+  PodSpec,
+} from '../../../cluster/api/objects.ts'
+import { containerBehaviour } from '../../../cluster/images/behaviour.ts'
+import type { ProbeKind } from '../../../cluster/images/index.ts'
+import { answerProbe, imageProfile, missingVariable } from '../../../cluster/images/index.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, isReady, SECOND } from '../cluster.ts'

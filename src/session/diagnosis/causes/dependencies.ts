@@ -1,6 +1,6 @@
 // The Services that a Pod needs, and why it can't reach them. Nothing records such a need, so this looks where a person would: in the
 // Pod's probes, commands, variables and mounted settings.
-import type { ConfigMap, Pod, Service } from '../../../sim/api/objects.ts'
+import type { ConfigMap, Pod, Service } from '../../../cluster/api/objects.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, root } from '../finding.ts'

@@ -1,6 +1,6 @@
 // The Pods that a Service selects, and those that it has as endpoints.
-import { SERVICE_NAME_LABEL } from '../../../sim/api/labels.ts'
-import type { Endpoint, EndpointSlice, Labels, Pod, Service } from '../../../sim/api/objects.ts'
+import { SERVICE_NAME_LABEL } from '../../../cluster/api/labels.ts'
+import type { Endpoint, EndpointSlice, Labels, Pod, Service } from '../../../cluster/api/objects.ts'
 import type { Cluster } from '../cluster.ts'
 import { hasEnded, isLeaving } from '../cluster.ts'
 

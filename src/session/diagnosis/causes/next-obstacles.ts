@@ -1,5 +1,5 @@
 // What will stop a Pod next, once its present obstacle is gone. No kubelet has reported it yet, so it is read from the Pod's spec.
-import type { Pod } from '../../../sim/api/objects.ts'
+import type { Pod } from '../../../cluster/api/objects.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, root } from '../finding.ts'

@@ -1,5 +1,5 @@
 // Why a node can't start or report its Pods.
-import type { Node } from '../../../sim/api/objects.ts'
+import type { Node } from '../../../cluster/api/objects.ts'
 import type { Cluster } from '../cluster.ts'
 import { conditionOf, isReady, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -1,5 +1,5 @@
 // Why a Pod doesn't work: it has no node, its node is out, or its containers don't start, stay up or get ready.
-import type { Node, Pod } from '../../../sim/api/objects.ts'
+import type { Node, Pod } from '../../../cluster/api/objects.ts'
 import { notes } from '../../catalogue/problems/notes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, conditionOf, controllerOf, isLeaving, isReady, SECOND } from '../cluster.ts'

@@ -1,8 +1,8 @@
 // The NetworkPolicies that forbid a connection. The verdict is the simulation's own.
-import type { Pod, ServicePort } from '../../../sim/api/objects.ts'
-import type { NetworkPolicy } from '../../../sim/apiserver/kinds/index.ts'
-import type { Party } from '../../../sim/node/network/policy-rules.ts'
-import { isAllowed } from '../../../sim/node/network/policy-rules.ts'
+import type { Pod, ServicePort } from '../../../cluster/api/objects.ts'
+import type { NetworkPolicy } from '../../../cluster/apiserver/kinds/index.ts'
+import type { Party } from '../../../cluster/node/network/policy-rules.ts'
+import { isAllowed } from '../../../cluster/node/network/policy-rules.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { root } from '../finding.ts'

@@ -1,5 +1,5 @@
 // Root causes that lie in a Pod's template, and the way back to a template without them.
-import type { Container, KubeObject, Pod, PodSpec, ReplicaSet } from '../../../sim/api/objects.ts'
+import type { Container, KubeObject, Pod, PodSpec, ReplicaSet } from '../../../cluster/api/objects.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { ProblemArgs, RootKind } from '../../catalogue/problems/index.ts'
 import type { Cluster } from '../cluster.ts'

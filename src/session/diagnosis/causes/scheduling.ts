@@ -1,7 +1,7 @@
 // Why a Pod has no node. The scheduler's message counts nodes; this names each node and what would open it.
-import type { Node, Pod, PodSpec, Taint } from '../../../sim/api/objects.ts'
-import { affinityMatches, requiredAffinity } from '../../../sim/api/selectors/node-affinity.ts'
-import { taintText, tolerationFor } from '../../../sim/api/selectors/tolerations.ts'
+import type { Node, Pod, PodSpec, Taint } from '../../../cluster/api/objects.ts'
+import { affinityMatches, requiredAffinity } from '../../../cluster/api/selectors/node-affinity.ts'
+import { taintText, tolerationFor } from '../../../cluster/api/selectors/tolerations.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
 import { notes } from '../../catalogue/problems/notes.ts'
 import type { Cluster } from '../cluster.ts'

@@ -1,7 +1,7 @@
 // Why a Service can't serve, as far as the records show it: its selector, its ports, and its Pods.
-import type { Container, Labels, Pod, PodSpec, Service, ServicePort } from '../../../sim/api/objects.ts'
-import { containerBehaviour } from '../../../sim/workloads/behaviour.ts'
-import { isUnprivileged } from '../../../sim/workloads/index.ts'
+import type { Container, Labels, Pod, PodSpec, Service, ServicePort } from '../../../cluster/api/objects.ts'
+import { containerBehaviour } from '../../../cluster/images/behaviour.ts'
+import { isUnprivileged } from '../../../cluster/images/index.ts'
 import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { labelsText, SECOND } from '../cluster.ts'

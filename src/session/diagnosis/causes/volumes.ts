@@ -1,7 +1,7 @@
 // Why a Pod doesn't get its persistent volumes, and which nodes its volumes allow.
-import type { KubeObject, NodeSelectorTerm, Pod } from '../../../sim/api/objects.ts'
-import type { RequiredAffinity } from '../../../sim/api/selectors/node-affinity.ts'
-import { requiredAffinity } from '../../../sim/api/selectors/node-affinity.ts'
+import type { KubeObject, NodeSelectorTerm, Pod } from '../../../cluster/api/objects.ts'
+import type { RequiredAffinity } from '../../../cluster/api/selectors/node-affinity.ts'
+import { requiredAffinity } from '../../../cluster/api/selectors/node-affinity.ts'
 import type { Cluster } from '../cluster.ts'
 import { SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

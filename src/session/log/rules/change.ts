@@ -1,6 +1,6 @@
 // A write to an object, in the form for rules.
-import type { KubeObject } from '../../../sim/api/objects.ts'
-import type { RecordedEvent } from '../../../sim/kernel/trace.ts'
+import type { KubeObject } from '../../../cluster/api/objects.ts'
+import type { RecordedEvent } from '../../../kernel/trace.ts'
 
 export type Recorded<Type extends RecordedEvent['type']> = RecordedEvent & { readonly type: Type }
 

@@ -1,5 +1,5 @@
 // Rules for machines: their power, the status of their Node, and faults that end by themselves.
-import type { Node } from '../../../sim/api/objects.ts'
+import type { Node } from '../../../cluster/api/objects.ts'
 import type { LogRule } from '../entry.ts'
 import { fact } from '../entry.ts'
 import type { Change, Recorded } from './change.ts'

@@ -1,6 +1,6 @@
 // Rules for the way of a request: a Service's endpoints, each machine's forwarding rules, the balancer, and lost requests.
-import { SERVICE_NAME_LABEL } from '../../../sim/api/labels.ts'
-import type { EndpointSlice } from '../../../sim/api/objects.ts'
+import { SERVICE_NAME_LABEL } from '../../../cluster/api/labels.ts'
+import type { EndpointSlice } from '../../../cluster/api/objects.ts'
 import type { LogRule } from '../entry.ts'
 import { fact } from '../entry.ts'
 import type { Change, Recorded } from './change.ts'

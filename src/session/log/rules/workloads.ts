@@ -1,8 +1,8 @@
 // Rules for the work of controllers: owned objects, rollouts, Jobs, autoscalers, claims, and the Events that report trouble.
-import type { Deployment, Event, KubeObject } from '../../../sim/api/objects.ts'
-import type { PersistentVolumeClaim } from '../../../sim/api/volumes/objects.ts'
-import type { HorizontalPodAutoscaler, Job } from '../../../sim/apiserver/kinds/index.ts'
-import { KINDS } from '../../../sim/apiserver/kinds/index.ts'
+import type { Deployment, Event, KubeObject } from '../../../cluster/api/objects.ts'
+import type { PersistentVolumeClaim } from '../../../cluster/api/volumes/objects.ts'
+import type { HorizontalPodAutoscaler, Job } from '../../../cluster/apiserver/kinds/index.ts'
+import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import { withoutHash } from '../../catalogue/log/things.ts'
 import { objectAt } from '../../diagnosis/cluster-view.ts'
 import { objectSubject } from '../../diagnosis/subject.ts'

@@ -1,19 +1,19 @@
 // The controller of that kind, as it would be a file of sim/controllers/.
-import { PODS } from '../../../sim/api/resources.ts'
-import type { Controller, SyncResult } from '../../../sim/controllers/shared/controller.ts'
-import { cache, expectations, explain } from '../../../sim/controllers/shared/effects.ts'
-import { podInformer } from '../../../sim/controllers/shared/informers.ts'
-import { isActive, isReady } from '../../../sim/controllers/shared/pod-state.ts'
-import { claimPods } from '../../../sim/controllers/workload/claim.ts'
+import { PODS } from '../../../cluster/api/resources.ts'
+import type { Controller, SyncResult } from '../../../cluster/controllers/shared/controller.ts'
+import { cache, expectations, explain } from '../../../cluster/controllers/shared/effects.ts'
+import { podInformer } from '../../../cluster/controllers/shared/informers.ts'
+import { isActive, isReady } from '../../../cluster/controllers/shared/pod-state.ts'
+import { claimPods } from '../../../cluster/controllers/workload/claim.ts'
 import {
   changesOfPods,
   podChanged,
   workloadChanged,
   workloadInformer,
-} from '../../../sim/controllers/workload/owners.ts'
-import { createPods, deletePods, podFromTemplate } from '../../../sim/controllers/workload/pods.ts'
-import { writeStatus } from '../../../sim/controllers/workload/status.ts'
-import type { Task } from '../../../sim/kernel/task.ts'
+} from '../../../cluster/controllers/workload/owners.ts'
+import { createPods, deletePods, podFromTemplate } from '../../../cluster/controllers/workload/pods.ts'
+import { writeStatus } from '../../../cluster/controllers/workload/status.ts'
+import type { Task } from '../../../kernel/task.ts'
 import { CHOIRS } from './kind.ts'
 
 export const choirController: Controller = {

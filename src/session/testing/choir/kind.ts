@@ -1,9 +1,18 @@
 // A workload kind for a test, as it would be a file of sim/apiserver/kinds/.
-import type { KubeObject, LabelSelector, NamespacedMeta, PodTemplateSpec } from '../../../sim/api/objects.ts'
-import { resourceRef } from '../../../sim/api/resources.ts'
-import { AGE_COLUMN, ageOf, integer, NAME_COLUMN } from '../../../sim/apiserver/kinds/shared/columns.ts'
-import { defineKind, readyOfReplicas, withMeta } from '../../../sim/apiserver/kinds/shared/kind-definition.ts'
-import { defaultPodTemplate } from '../../../sim/apiserver/pod-spec/index.ts'
+import type {
+  KubeObject,
+  LabelSelector,
+  NamespacedMeta,
+  PodTemplateSpec,
+} from '../../../cluster/api/objects.ts'
+import { resourceRef } from '../../../cluster/api/resources.ts'
+import { AGE_COLUMN, ageOf, integer, NAME_COLUMN } from '../../../cluster/apiserver/kinds/shared/columns.ts'
+import {
+  defineKind,
+  readyOfReplicas,
+  withMeta,
+} from '../../../cluster/apiserver/kinds/shared/kind-definition.ts'
+import { defaultPodTemplate } from '../../../cluster/apiserver/pod-spec/index.ts'
 
 interface Choir extends KubeObject {
   readonly metadata: NamespacedMeta

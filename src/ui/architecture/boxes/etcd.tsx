@@ -1,12 +1,12 @@
 // etcd: its members with their switches, and the records that they hold together.
 
 import type { CSSProperties, ReactNode } from 'react'
-import { verbOf } from '../../../protocol/creation-steps.ts'
-import type { CreationObject, CreationView, ProposalView } from '../../../protocol/views.ts'
+import { verbOf } from '../../../session/protocol/creation-steps.ts'
+import type { CreationObject, CreationView, ProposalView } from '../../../session/protocol/views.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
-import { Pin } from '../../stage/pins/pin.tsx'
-import { isReaders, isSystem } from '../../stage/pods/system-pods.ts'
-import { StageItem } from '../../stage/stage-item.tsx'
+import { Pin } from '../../map/pins/pin.tsx'
+import { isReaders, isSystem } from '../../map/pods/system-pods.ts'
+import { StageItem } from '../../map/stage-item.tsx'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
 import { isElecting, lacksMajority, runningMembers } from '../etcd-state.ts'

@@ -1,8 +1,8 @@
 // The frames, and the cards of the machines with their names and switches.
 
 import { useTexts } from '../../i18n/use-texts.ts'
-import { Pin } from '../../stage/pins/pin.tsx'
-import { StageItem } from '../../stage/stage-item.tsx'
+import { Pin } from '../../map/pins/pin.tsx'
+import { StageItem } from '../../map/stage-item.tsx'
 import { select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import { firstFitting, widthOf } from '../fit-text.ts'

@@ -1,6 +1,6 @@
 // The words and the place of a ticket: as much of its message as fits the room on its wire.
-import { isNumbered } from '../../../protocol/creation-steps.ts'
-import type { Language } from '../../../protocol/text.ts'
+import { isNumbered } from '../../../session/protocol/creation-steps.ts'
+import type { Language } from '../../../session/protocol/text.ts'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { firstFitting, objectText, widthOf } from '../fit-text.ts'
 import type { Rect } from '../layout/geometry.ts'

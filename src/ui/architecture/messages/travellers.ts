@@ -2,10 +2,10 @@
 // lesson's motion, the other messages in flight, and the look back at step 0.
 
 import { useCallback } from 'react'
-import type { StepId } from '../../../protocol/creation-steps.ts'
-import type { Text } from '../../../protocol/text.ts'
-import type { CreationView, Leg, MessageLabel, Ticket } from '../../../protocol/views.ts'
-import { motionMillis, useMotion } from '../../lesson/motion-clock.ts'
+import { motionMillis, useMotion } from '../../../features/lessons/ui/lesson/motion-clock.ts'
+import type { StepId } from '../../../session/protocol/creation-steps.ts'
+import type { Text } from '../../../session/protocol/text.ts'
+import type { CreationView, Leg, MessageLabel, Ticket } from '../../../session/protocol/views.ts'
 import type { View } from '../../store/view.ts'
 import { followed, virtualNow } from '../../store/view.ts'
 import { lacksMajority } from '../etcd-state.ts'

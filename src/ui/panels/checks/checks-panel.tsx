@@ -1,8 +1,8 @@
 // The checks as a row of lights: the description of each, its state at the cursor, and its first violation.
 
 import { useEffect, useState } from 'react'
-import type { CheckEntry } from '../../../protocol/calls.ts'
-import type { BrokenCheck } from '../../../protocol/frame.ts'
+import type { CheckEntry } from '../../../session/protocol/calls.ts'
+import type { BrokenCheck } from '../../../session/protocol/frame.ts'
 import { useMoment } from '../../design/moment.ts'
 import { ScrollBox } from '../../design/scroll-box.tsx'
 import { reasonOf } from '../../i18n/reason-of.ts'

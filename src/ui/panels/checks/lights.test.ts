@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { CheckEntry } from '../../../protocol/calls.ts'
+import type { CheckEntry } from '../../../session/protocol/calls.ts'
 import { lightsOf } from './lights.ts'
 
 const text = { en: 'x', 'zh-CN': 'x' }

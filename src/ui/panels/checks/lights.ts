@@ -1,6 +1,6 @@
 // Sorts the lights: violated checks first, the earliest violation at the top.
-import type { CheckEntry } from '../../../protocol/calls.ts'
-import type { BrokenCheck } from '../../../protocol/frame.ts'
+import type { CheckEntry } from '../../../session/protocol/calls.ts'
+import type { BrokenCheck } from '../../../session/protocol/frame.ts'
 
 export interface Light {
   readonly entry: CheckEntry

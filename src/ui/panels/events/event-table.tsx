@@ -3,7 +3,7 @@
 
 import type { KeyboardEvent } from 'react'
 import { useEffect, useRef, useState } from 'react'
-import type { Row } from '../../../protocol/views.ts'
+import type { Row } from '../../../session/protocol/views.ts'
 import { useCovered } from '../../design/covered-row.ts'
 import { useMoment } from '../../design/moment.ts'
 import { useWayOf } from '../../design/way-of.ts'

@@ -1,7 +1,7 @@
 // The events panel: filters above, the table below, and a message if the list is empty.
 
 import { Suspense, useEffect, useState } from 'react'
-import type { Level } from '../../../protocol/views.ts'
+import type { Level } from '../../../session/protocol/views.ts'
 import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
 import { useSelection } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'

@@ -1,7 +1,7 @@
 // The filters of the events panel. They stay while another tab is open.
 
 import { create } from 'zustand'
-import type { Level } from '../../../protocol/views.ts'
+import type { Level } from '../../../session/protocol/views.ts'
 import type { RowFilter } from './row-source.ts'
 
 export interface Filters {

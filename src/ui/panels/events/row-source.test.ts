@@ -1,7 +1,7 @@
 // Loads rows in pages: the requests, and the data after each answer.
 
 import { expect, test } from 'vitest'
-import type { Row, RowPage, RowQuery } from '../../../protocol/views.ts'
+import type { Row, RowPage, RowQuery } from '../../../session/protocol/views.ts'
 import { createRowSource } from './row-source.ts'
 
 const makeRow = (seq: number): Row => ({

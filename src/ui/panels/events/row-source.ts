@@ -1,7 +1,7 @@
 // Loads rows in pages when they become visible: one request at a time, the visible page first. Pages stay valid until the
 // filter changes, because the past of a branch never changes. Only the nearest pages are kept.
 
-import type { Row, RowPage, RowQuery } from '../../../protocol/views.ts'
+import type { Row, RowPage, RowQuery } from '../../../session/protocol/views.ts'
 import { reasonOf } from '../../i18n/reason-of.ts'
 import type { Range } from './windowing.ts'
 

@@ -3,7 +3,7 @@
 import type { FormEvent } from 'react'
 import { useId, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import type { FaultEntry } from '../../../protocol/calls.ts'
+import type { FaultEntry } from '../../../session/protocol/calls.ts'
 import { reasonOf } from '../../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import type { FaultDraft } from '../../store/fault-draft.ts'

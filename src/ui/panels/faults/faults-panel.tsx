@@ -1,8 +1,8 @@
 // The active faults with buttons to heal them, and the catalogue of all faults.
 
 import { useEffect, useState } from 'react'
-import type { FaultEntry } from '../../../protocol/calls.ts'
-import type { FaultView } from '../../../protocol/views.ts'
+import type { FaultEntry } from '../../../session/protocol/calls.ts'
+import type { FaultView } from '../../../session/protocol/views.ts'
 import { useClock, useHowLong } from '../../design/moment.ts'
 import { reasonOf } from '../../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'

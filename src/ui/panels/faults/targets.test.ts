@@ -1,9 +1,9 @@
 // Possible targets of faults, and the form for their parameters.
 
 import { expect, test } from 'vitest'
-import type { FaultEntry } from '../../../protocol/calls.ts'
-import type { Flight } from '../../../protocol/frame.ts'
-import type { StageView } from '../../../protocol/views.ts'
+import type { FaultEntry } from '../../../session/protocol/calls.ts'
+import type { Flight } from '../../../session/protocol/frame.ts'
+import type { StageView } from '../../../session/protocol/views.ts'
 import { emptyStage } from '../../store/view.ts'
 import { linkBetween, parameterFields, parametersFrom, targetsFor } from './targets.ts'
 

@@ -1,9 +1,9 @@
 // The possible targets of a fault at the moment, and its parameters as fields of a form.
 
-import type { FaultEntry } from '../../../protocol/calls.ts'
-import type { Flight } from '../../../protocol/frame.ts'
-import type { Text } from '../../../protocol/text.ts'
-import type { StageView } from '../../../protocol/views.ts'
+import type { FaultEntry } from '../../../session/protocol/calls.ts'
+import type { Flight } from '../../../session/protocol/frame.ts'
+import type { Text } from '../../../session/protocol/text.ts'
+import type { StageView } from '../../../session/protocol/views.ts'
 
 type TargetKind = FaultEntry['targets'][number]
 

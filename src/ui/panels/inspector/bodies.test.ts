@@ -1,7 +1,7 @@
 // The pure parts of the inspector: phases, the scheduler's table, amounts.
 
 import { expect, test } from 'vitest'
-import type { DecisionView, NodeDecisionView, PhaseView } from '../../../protocol/views.ts'
+import type { DecisionView, NodeDecisionView, PhaseView } from '../../../session/protocol/views.ts'
 import { formatCpu, formatMemory } from './amounts.ts'
 import { decisionTable, sortedByNode } from './decision-table.ts'
 import { phaseLines } from './phases.ts'

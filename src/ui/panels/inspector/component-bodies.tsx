@@ -1,6 +1,6 @@
 // Components from the inside: an etcd member, a process, a host or node, a connection.
 
-import type { Inspection, ProcessView } from '../../../protocol/views.ts'
+import type { Inspection, ProcessView } from '../../../session/protocol/views.ts'
 import { DiskUse } from '../../disk/node-disk.tsx'
 import type { LateCatalogue } from '../../i18n/catalogue.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'

@@ -1,7 +1,7 @@
 // Nodes × plugins: filters first, then scores with weights, totals and the winner. Covered while a question is due.
 
 import type { ReactNode } from 'react'
-import type { DecisionView } from '../../../protocol/views.ts'
+import type { DecisionView } from '../../../session/protocol/views.ts'
 import { breakable } from '../../design/breakable.tsx'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { hover } from '../../store/selection.ts'

@@ -1,6 +1,6 @@
 // A scheduling decision as a table: a row a plugin, a column a node.
 
-import type { DecisionView, NodeDecisionView } from '../../../protocol/views.ts'
+import type { DecisionView, NodeDecisionView } from '../../../session/protocol/views.ts'
 
 export interface FilterCell {
   readonly state: 'passed' | 'refused' | 'not-run'

@@ -1,7 +1,7 @@
 // The details of an event: its input, the phases of its processing, its output, its causes and its consequences.
 
 import { useEffect, useRef } from 'react'
-import type { Inspection, PhaseView, RefusedCommand } from '../../../protocol/views.ts'
+import type { Inspection, PhaseView, RefusedCommand } from '../../../session/protocol/views.ts'
 import { Sentence } from '../../design/sentence.tsx'
 import { ValueTree } from '../../design/value-tree.tsx'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'

@@ -1,7 +1,7 @@
 // The inspector: a heading with the name of the selected thing, and the view for its kind.
 
 import { useEffect, useRef } from 'react'
-import type { Inspection, PodView, Row, StageView, Subject } from '../../../protocol/views.ts'
+import type { Inspection, PodView, Row, StageView, Subject } from '../../../session/protocol/views.ts'
 import { useCovered } from '../../design/covered-row.ts'
 import { useMoment } from '../../design/moment.ts'
 import { useWayOf } from '../../design/way-of.ts'

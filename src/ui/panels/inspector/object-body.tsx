@@ -1,6 +1,6 @@
 // An object: its YAML with the last changes and their author, its versions as links to their moments, and its scheduling decisions.
 
-import type { FieldChange, Inspection, VersionView } from '../../../protocol/views.ts'
+import type { FieldChange, Inspection, VersionView } from '../../../session/protocol/views.ts'
 import { useMoment } from '../../design/moment.ts'
 import { dottedPath, inlineValue } from '../../design/value-lines.ts'
 import { ValueTree } from '../../design/value-tree.tsx'

@@ -1,7 +1,7 @@
 // Parts for the inspector's views: sections that fold, facts in two columns, and rows that lead to their moment.
 
 import type { ReactNode } from 'react'
-import type { Row } from '../../../protocol/views.ts'
+import type { Row } from '../../../session/protocol/views.ts'
 import { useCovered } from '../../design/covered-row.ts'
 import { useMoment } from '../../design/moment.ts'
 import { useWayOf } from '../../design/way-of.ts'

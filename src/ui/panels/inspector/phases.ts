@@ -1,6 +1,6 @@
 // All phases of a request in order, including those that a refused request never reached.
 
-import type { PhaseView } from '../../../protocol/views.ts'
+import type { PhaseView } from '../../../session/protocol/views.ts'
 
 export const phaseOrder = [
   'authentication',

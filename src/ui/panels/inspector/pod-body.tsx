@@ -1,6 +1,6 @@
 // A Pod twice: as it is recorded, and as it really is on its node. Most of Kubernetes is about closing the gap.
 
-import type { ContainerView, PodView } from '../../../protocol/views.ts'
+import type { ContainerView, PodView } from '../../../session/protocol/views.ts'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { formatCpu, formatMemory } from './amounts.ts'

@@ -1,6 +1,6 @@
 // The right end of a command in the dock: its time, and a button that replays what it has changed.
 
-import type { CommandView } from '../../../protocol/views.ts'
+import type { CommandView } from '../../../session/protocol/views.ts'
 import { useClock } from '../../design/moment.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { replaySlowly } from '../../store/replay.ts'

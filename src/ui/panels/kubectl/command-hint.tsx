@@ -2,11 +2,11 @@
 
 import './command-hint.css'
 import { useEffect, useState } from 'react'
-import type { LineHint } from '../../../protocol/views.ts'
+import { isQuiet } from '../../../features/practice/ui/exercise/quiet.ts'
+import { runInTerminal } from '../../../features/practice/ui/exercise/terminal-lines.ts'
+import type { LineHint } from '../../../session/protocol/views.ts'
 import { CommandLine } from '../../design/command-line.tsx'
 import { Sentence } from '../../design/sentence.tsx'
-import { isQuiet } from '../../exercise/quiet.ts'
-import { runInTerminal } from '../../exercise/terminal-lines.ts'
 import { useTranslated } from '../../i18n/use-texts.ts'
 import { call } from '../../store/host.ts'
 

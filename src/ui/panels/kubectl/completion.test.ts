@@ -1,8 +1,8 @@
 // Completion with Tab.
 
 import { expect, test } from 'vitest'
-import { COMMANDS } from '../../../kubectl/commands/index.ts'
-import { SessionHost } from '../../../session/host.ts'
+import { SessionHost } from '../../../hosts/session-host/session-host.ts'
+import { COMMANDS } from '../../../tools/kubectl/commands/index.ts'
 import type { Vocabulary } from './completion.ts'
 import { complete } from './completion.ts'
 

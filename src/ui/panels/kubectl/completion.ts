@@ -1,8 +1,8 @@
 // Completion with Tab in the terminal: commands, resource types, names of things on the stage, and files.
 
-import VERBS from '../../../kubectl/commands/index.ts?names'
-import type { KindEntry } from '../../../protocol/calls.ts'
-import type { StageView } from '../../../protocol/views.ts'
+import type { KindEntry } from '../../../session/protocol/calls.ts'
+import type { StageView } from '../../../session/protocol/views.ts'
+import VERBS from '../../../tools/kubectl/commands/index.ts?names'
 
 export interface Vocabulary {
   /** Names of objects by resource type. The type is in the plural. */

@@ -1,6 +1,6 @@
 // Reads from a command's output whether it has changed the cluster.
 
-import type { CommandView } from '../../../protocol/views.ts'
+import type { CommandView } from '../../../session/protocol/views.ts'
 import { tellsOnly } from '../../store/run-command.ts'
 
 /** kubectl prints such a line after a change (`deployment.apps/web scaled`), and helm the status of its release. */

@@ -1,7 +1,7 @@
 // Replaces the terminal while a command waits for the user to edit a file, such as `vi pod.yaml` or `kubectl edit deploy web`.
 
 import { lazy, Suspense, useEffect, useState } from 'react'
-import type { CommandView } from '../../../protocol/views.ts'
+import type { CommandView } from '../../../session/protocol/views.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { keepDraft, keptDraft } from '../../store/kept-draft.ts'
 import { useMode } from '../../store/mode.ts'

@@ -2,7 +2,7 @@
 
 import type { ClipboardEvent, FormEvent, KeyboardEvent } from 'react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { KindEntry } from '../../../protocol/calls.ts'
+import type { KindEntry } from '../../../session/protocol/calls.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useDiagnosis } from '../../store/diagnosis.ts'
 import { filesForCommand } from '../../store/files.ts'

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react'
-import type { CommandView } from '../../../protocol/views.ts'
+import type { CommandView } from '../../../session/protocol/views.ts'
 import { useHowLong } from '../../design/moment.ts'
 import { isTable } from '../../design/printed.ts'
 import { ScrollBox } from '../../design/scroll-box.tsx'
@@ -18,7 +18,9 @@ import type { Stray } from './terminal.ts'
 import { useTyping } from './terminal.ts'
 
 const BesideCommand = lazy(() =>
-  import('../../exercise/beside-command.tsx').then((module) => ({ default: module.BesideCommand })),
+  import('../../../features/practice/ui/exercise/beside-command.tsx').then((module) => ({
+    default: module.BesideCommand,
+  })),
 )
 
 type Entry = CommandView | Stray

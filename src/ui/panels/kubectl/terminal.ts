@@ -2,8 +2,8 @@
 // commands belongs to the moment at the cursor; see `store/terminal.ts`.
 
 import { create } from 'zustand'
-import type { OutputView } from '../../../protocol/calls.ts'
-import type { Subject } from '../../../protocol/views.ts'
+import type { OutputView } from '../../../session/protocol/calls.ts'
+import type { Subject } from '../../../session/protocol/views.ts'
 import { reasonOf } from '../../i18n/reason-of.ts'
 import { filesForCommand, putFile, useFiles } from '../../store/files.ts'
 import { call } from '../../store/host.ts'

@@ -1,7 +1,7 @@
 // Names of exported files.
 
 import { expect, test } from 'vitest'
-import type { ScenarioView } from '../../../protocol/scenario.ts'
+import type { ScenarioView } from '../../../session/protocol/scenario.ts'
 import { exportFormats, fileNameFor } from './export-files.ts'
 
 const scenario: ScenarioView = {

@@ -1,7 +1,7 @@
 // Saves exports as files on the reader's disk.
 
-import type { CallArguments } from '../../../protocol/calls.ts'
-import type { ScenarioView } from '../../../protocol/scenario.ts'
+import type { CallArguments } from '../../../session/protocol/calls.ts'
+import type { ScenarioView } from '../../../session/protocol/scenario.ts'
 import { call } from '../../store/host.ts'
 import type { PictureFormat } from './stage-picture.ts'
 

@@ -2,8 +2,8 @@
 
 import type { ChangeEvent } from 'react'
 import { useEffect, useRef, useState } from 'react'
-import { MAX_FILE_BYTES, MAX_FILE_MIB } from '../../../protocol/calls.ts'
-import { lessonNamed } from '../../course/lessons.ts'
+import { lessonNamed } from '../../../features/lessons/ui/course/lessons.ts'
+import { MAX_FILE_BYTES, MAX_FILE_MIB } from '../../../session/protocol/calls.ts'
 import { FrameLine } from '../../design/frame-line.tsx'
 import { reasonOf } from '../../i18n/reason-of.ts'
 import { useTexts } from '../../i18n/use-texts.ts'

@@ -1,6 +1,6 @@
 // The rows of the traffic table. The client with the most requests and events comes first.
 
-import type { ViewStates } from '../../../protocol/views.ts'
+import type { ViewStates } from '../../../session/protocol/views.ts'
 
 type Traffic = ViewStates['traffic']
 

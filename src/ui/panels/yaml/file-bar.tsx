@@ -2,7 +2,7 @@
 
 import type { ChangeEvent } from 'react'
 import { useRef } from 'react'
-import { MAX_FILE_BYTES, MAX_FILE_MIB } from '../../../protocol/calls.ts'
+import { MAX_FILE_BYTES, MAX_FILE_MIB } from '../../../session/protocol/calls.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { putFile } from '../../store/files.ts'
 import { notify } from '../../store/notices.ts'

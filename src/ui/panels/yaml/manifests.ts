@@ -1,6 +1,6 @@
 // The manifests that the editor lists, and their texts.
 
-import type { ScenarioView } from '../../../protocol/scenario.ts'
+import type { ScenarioView } from '../../../session/protocol/scenario.ts'
 import { examples } from './examples.ts'
 
 type FileTexts = Readonly<Record<string, string>>

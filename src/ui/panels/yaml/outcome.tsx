@@ -1,6 +1,6 @@
 // The result of applying a manifest: the output, or the error with the line that caused it.
 
-import type { OutputView } from '../../../protocol/calls.ts'
+import type { OutputView } from '../../../session/protocol/calls.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useTerminal } from '../../store/terminal.ts'
 import type { PlacedError } from './error-places.ts'

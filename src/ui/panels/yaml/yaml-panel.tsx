@@ -2,7 +2,7 @@
 
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import type { OutputView } from '../../../protocol/calls.ts'
+import type { OutputView } from '../../../session/protocol/calls.ts'
 import { CodeEditor } from '../../design/code-editor.tsx'
 import { reasonOf } from '../../i18n/reason-of.ts'
 import { useTexts } from '../../i18n/use-texts.ts'

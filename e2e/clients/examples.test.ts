@@ -1,0 +1,20 @@
+// The scripts of `examples/operator-test` in other languages, each where its language is installed.
+import { spawnSync } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { expect, onTestFinished, test } from 'vitest'
+import { startCluster } from '../../src/hosts/test-cluster/index.ts'
+import { runWell } from './programs.ts'
+
+const folder = fileURLToPath(new URL('../../examples/operator-test', import.meta.url))
+
+const SCRIPTS = [
+  ['python3', 'shop.py'],
+  ['go', 'run shop.go'],
+].filter(([program]) => spawnSync('bash', ['-c', `command -v ${program}`]).status === 0)
+
+test.each(SCRIPTS)('%s %s tests an operator with nothing but the kubeconfig', async (program, script) => {
+  const cluster = await startCluster({ nodes: 3, speed: 10 })
+  onTestFinished(() => cluster.stop())
+  const text = await runWell(cluster, `cd "${folder}" && ${program} ${script}`)
+  expect(text.match(/^ok: /gm)).toHaveLength(2)
+})

@@ -1,0 +1,54 @@
+// The life of a release with an unmodified helm.
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Cluster } from '../../src/hosts/test-cluster/index.ts'
+import { startCluster } from '../../src/hosts/test-cluster/index.ts'
+import { noRestarts, run, runWell } from './programs.ts'
+
+let cluster: Cluster
+beforeAll(async () => {
+  cluster = await startCluster({ nodes: 3, speed: 10 })
+})
+afterAll(() => cluster.stop())
+
+test('a new chart is installed, upgraded, rolled back and removed', async () => {
+  await runWell(cluster, 'helm create shop')
+  await runWell(cluster, 'helm install shop ./shop -n trial --create-namespace --wait --timeout 2m')
+  await runWell(cluster, 'helm test shop -n trial')
+  await runWell(cluster, 'helm upgrade shop ./shop -n trial --set replicaCount=3 --wait --timeout 2m')
+  expect(await runWell(cluster, 'kubectl get deploy shop -n trial')).toMatch(/3\/3/)
+  await runWell(cluster, 'helm rollback shop 1 -n trial --wait --timeout 2m')
+  expect(await runWell(cluster, 'helm history shop -n trial')).toMatch(/Rollback to 1/)
+  await noRestarts(cluster)
+  await runWell(cluster, 'helm uninstall shop -n trial --wait')
+  expect(await runWell(cluster, 'kubectl get deploy,svc -n trial')).toMatch(/^No resources found/)
+})
+
+test('helm applies on the server: it meets other writers, takes a failed upgrade back, and waits for hooks', async () => {
+  const upgrade = 'helm upgrade --install cafe ./cafe -n cafe --create-namespace --wait'
+  const replicas = (): Promise<string> =>
+    runWell(cluster, 'kubectl get deploy cafe -n cafe -o jsonpath={.spec.replicas}')
+  const hook = `kubectl create job migrate --image=ghcr.io/acme/migrate --dry-run=client -o yaml |
+    kubectl annotate --local -f - helm.sh/hook=pre-install,pre-upgrade -o yaml > cafe/templates/hook.yaml`
+  await runWell(cluster, `helm create cafe && ${hook}`)
+  await runWell(cluster, `${upgrade} --timeout 2m`)
+  expect(await runWell(cluster, 'kubectl get job migrate -n cafe')).toMatch(/Complete/)
+  await runWell(cluster, `${upgrade} --dry-run=server --set replicaCount=2`)
+  expect(await replicas()).toBe('1')
+
+  await runWell(cluster, 'kubectl scale deploy cafe -n cafe --replicas=4')
+  expect((await run(cluster, `${upgrade} --timeout 2m`)).text).toContain(
+    'conflict with "kubectl" with subresource "scale"',
+  )
+  await runWell(cluster, `${upgrade} --timeout 2m --force-conflicts`)
+  expect(await replicas()).toBe('1')
+
+  const failed = await run(
+    cluster,
+    `${upgrade} --timeout 20s --rollback-on-failure --set image.tag=no-such-tag`,
+  )
+  expect(failed.text).toContain('has been rolled back')
+  await runWell(cluster, `${upgrade} --timeout 2m --server-side=false --set replicaCount=2`)
+  expect(await replicas()).toBe('2')
+  await runWell(cluster, 'helm uninstall cafe -n cafe --wait --cascade=foreground')
+  expect(await runWell(cluster, 'kubectl get deploy,rs -n cafe')).toMatch(/^No resources found/)
+})

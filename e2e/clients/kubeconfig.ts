@@ -1,0 +1,11 @@
+// Reads the kubeconfig of a served cluster, for clients that are written here.
+import { readFileSync } from 'node:fs'
+import type { Administrator } from '../../src/hosts/server/testing/story-cluster.ts'
+
+export function administratorOf({ kubeconfig }: { readonly kubeconfig: string }): Administrator {
+  const config = readFileSync(kubeconfig, 'utf8')
+  const [ca = '', cert = '', key = ''] = ['certificate-authority', 'client-certificate', 'client-key'].map(
+    (name) => Buffer.from(new RegExp(`${name}-data: (\\S+)`).exec(config)?.[1] ?? '', 'base64').toString(),
+  )
+  return { ca, cert, key }
+}

@@ -1,0 +1,75 @@
+// The package in the test runners of other projects: packed, and installed beside them in a copy of `examples/operator-test`.
+import { exec } from 'node:child_process'
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import manifest from '../../package.json' with { type: 'json' }
+import { findChromium } from '../../scripts/run/chromium.mjs'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const folder = mkdtempSync(join(tmpdir(), 'vitrine-package-'))
+
+/** Returns all that the line prints, and fails with it unless the line succeeds. */
+async function runWell(line: string, cwd = folder): Promise<string> {
+  const env = { ...process.env, NO_COLOR: '1', NODE_ENV: undefined }
+  const { stdout } = await promisify(exec)(`${line} 2>&1`, { cwd, env }).catch((error: { stdout: string }) =>
+    expect.fail(`${line}\n${error.stdout}`),
+  )
+  return stdout
+}
+
+beforeAll(async () => {
+  cpSync(join(root, 'examples', 'operator-test'), folder, { recursive: true })
+  await runWell(`npm pack --silent --pack-destination "${folder}"`, root)
+  const runners = `jest@^30 "@playwright/test@${manifest.devDependencies['@playwright/test']}"`
+  await runWell(
+    `npm install --ignore-scripts --no-audit --no-fund ./vitrine-${manifest.version}.tgz ${runners}`,
+  )
+}, 900_000)
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+test('the example tests its operator in Vitest', async ({ annotate }) => {
+  const begun = performance.now()
+  expect(await runWell('npm test -- shop-operator')).toMatch(/Tests +2 passed/)
+  await annotate(`${((performance.now() - begun) / 1_000).toFixed(1)} s; the goal is 10 s on an idle machine`)
+})
+
+const DEAD_NODE = `async () => {
+  const cluster = await startCluster({ nodes: 1, speed: 0 })
+  await cluster.fault({ fault: 'host-down', target: 'node-1' })
+  await cluster.advance('1m')
+  require('node:assert').match(await cluster.explain({ kind: 'Node', metadata: { name: 'node-1' } }), /Ready is Unknown/)
+  await cluster.stop()
+}`
+
+test('Jest and node:test start a cluster, as CommonJS and without a configuration', async () => {
+  const start = "const { startCluster } = require('vitrine/testing')\n"
+  writeFileSync(join(folder, 'in-jest.test.cjs'), `${start}test('a node dies', ${DEAD_NODE}, 120000)`)
+  expect(await runWell('npx jest in-jest')).toMatch(/Tests: +1 passed/)
+  writeFileSync(join(folder, 'in-node.cjs'), `${start}require('node:test')('a node dies', ${DEAD_NODE})`)
+  expect(await runWell('node --test in-node.cjs')).toMatch(/pass 1/)
+})
+
+test('Playwright gets a cluster and its page as fixtures', async () => {
+  const found = findChromium()
+  const launchOptions = {
+    ...(found === undefined || found === 'playwright' ? {} : { executablePath: found }),
+    args: ['--disable-background-networking', '--no-sandbox'],
+  }
+  writeFileSync(
+    join(folder, 'page.spec.ts'),
+    `import { expect, test } from 'vitrine/playwright'
+test.use({ clusterOptions: { nodes: 2, speed: 0 }, locale: 'en-US', launchOptions: ${JSON.stringify(launchOptions)} })
+test('the page shows the cluster of the test', async ({ cluster, clusterPage }) => {
+  await cluster.fault({ fault: 'host-down', target: 'node-2' })
+  await cluster.advance('1m')
+  const patience = { timeout: 120_000 }
+  await expect(clusterPage.getByRole('button', { name: /^node-2, Unknown, no power/ })).toBeVisible(patience)
+  await expect.poll(() => clusterPage.evaluate('vitrine.digest()'), patience).toBe(await cluster.digest())
+})`,
+  )
+  expect(await runWell('npx playwright test page.spec --timeout 300000')).toMatch(/1 passed/)
+})

@@ -1,0 +1,105 @@
+// These tests need a clock that runs, a key of their own, or many objects.
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { startStoryWebhooks } from '../../src/hosts/server/testing/story-cluster.ts'
+import type { Cluster } from '../../src/hosts/test-cluster/index.ts'
+import { startCluster } from '../../src/hosts/test-cluster/index.ts'
+import { administratorOf } from './kubeconfig.ts'
+import { run, runWell } from './programs.ts'
+
+let cluster: Cluster
+beforeEach(async () => {
+  cluster = await startCluster({ nodes: 3, speed: 10 })
+})
+afterEach(() => cluster.stop())
+
+test('the server passes the strict checks of Python 3.13, and a certificate that the cluster has just issued logs in', async () => {
+  const data = 'kubectl config view --raw -o jsonpath={..certificate-authority-data} | base64 -d'
+  const strictly = `-connect ${new URL(cluster.server).host} -CAfile ca.crt -x509_strict -verify_return_error`
+  await runWell(cluster, `${data} > ca.crt && openssl s_client ${strictly}`)
+
+  await runWell(
+    cluster,
+    'openssl req -new -newkey rsa:2048 -nodes -keyout ada.key -subj /CN=ada -out ada.csr',
+  )
+  const spec =
+    'signerName: kubernetes.io/kube-apiserver-client, usages: [client auth], request: $(base64 -w0 ada.csr)'
+  const request = `apiVersion: certificates.k8s.io/v1\nkind: CertificateSigningRequest\nmetadata: {name: ada}\nspec: {${spec}}`
+  await runWell(cluster, `echo "${request}" | kubectl create -f - && kubectl certificate approve ada`)
+  await cluster.advance('2s')
+  await runWell(cluster, 'kubectl get csr ada -o jsonpath={.status.certificate} | base64 -d > ada.crt')
+  await runWell(cluster, 'openssl x509 -in ada.crt -checkend 86400')
+  await runWell(
+    cluster,
+    'kubectl config set-credentials ada --client-certificate=ada.crt --client-key=ada.key',
+  )
+  expect((await run(cluster, 'kubectl --user=ada get pods')).text).toContain(
+    'User "ada" cannot list resource "pods"',
+  )
+})
+
+test('a watch gets its events in the version that it asked for, in order', async ({ onTestFinished }) => {
+  const webhooks = await startStoryWebhooks(cluster.server, administratorOf(cluster))
+  onTestFinished(() => webhooks.close())
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  const clientConfig = { url: `${webhooks.url}/convert`, caBundle: webhooks.caBundle }
+  const definition = {
+    ...{ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' },
+    metadata: { name: 'doors.example.com' },
+    spec: {
+      ...{ group: 'example.com', scope: 'Namespaced', names: { plural: 'doors', kind: 'Door' } },
+      conversion: { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } },
+      versions: ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema })),
+    },
+  }
+  const door = {
+    apiVersion: 'example.com/v1',
+    kind: 'Door',
+    metadata: { name: 'front' },
+    spec: { address: 'shop:1' },
+  }
+  for (const object of [definition, door]) {
+    await runWell(cluster, `echo '${JSON.stringify(object)}' | kubectl create -f -`)
+    await cluster.advance('2s')
+  }
+  const version = await runWell(cluster, 'kubectl get door front -o jsonpath={.metadata.resourceVersion}')
+  for (const port of [2, 3, 4])
+    await runWell(
+      cluster,
+      `kubectl patch doors.v1.example.com front --type=merge -p '{"spec":{"address":"shop:${port}"}}'`,
+    )
+  await runWell(cluster, 'kubectl delete door front')
+  const query = `watch=true&timeoutSeconds=50&resourceVersion=${version}`
+  const lines = await runWell(cluster, `kubectl get --raw '/apis/example.com/v2/doors?${query}'`)
+  const events = lines
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as unknown)
+  const seen = (type: string, port: number) => ({
+    type,
+    object: { apiVersion: 'example.com/v2', spec: { port } },
+  })
+  expect(events).toMatchObject([
+    seen('MODIFIED', 2),
+    seen('MODIFIED', 3),
+    seen('MODIFIED', 4),
+    seen('DELETED', 4),
+  ])
+})
+
+/** What kube-controller-manager 1.34 took for Pods without a node. Its limit of requests a second decides this, not the machine. */
+const UPSTREAM_SECONDS = 75
+
+test('a thousand Pods are deleted in the foreground as fast as by upstream', async ({ annotate }) => {
+  // The nodes have room for a third of them, and the others wait.
+  await runWell(cluster, 'kubectl create deployment many --image=nginx --replicas=1000')
+  await cluster.advance('2m')
+  expect(await runWell(cluster, 'kubectl get deploy many -o jsonpath={.status.replicas}')).toBe('1000')
+  await fetch(`${cluster.control}/clock`, { method: 'POST', body: '{"pause":true}' })
+  await runWell(cluster, 'kubectl delete deploy many --cascade=foreground --wait=false')
+  let seconds = 0
+  for (; seconds < 600 && (await run(cluster, 'kubectl get deploy many')).code === 0; seconds += 5)
+    await cluster.advance('5s')
+  await annotate(`${seconds} s of the cluster's time`)
+  expect(await runWell(cluster, 'kubectl get pods')).toMatch(/^No resources found/)
+  expect(seconds).toBeLessThan(UPSTREAM_SECONDS * 1.2)
+})

@@ -1,0 +1,49 @@
+// Vite plugin: `import frames from '…/scenarios/index.ts?first-frames'` yields, for each scenario, how to load the frame that
+// it begins with. A page shows that frame at once, while the simulation is loaded and boots the same cluster. `?free-frame` is the
+// same without the lesson, for the start page.
+
+import { readFile } from 'node:fs/promises'
+import type { Plugin } from 'vite'
+import { namesIn } from './lesson-summaries.ts'
+import { camera, scenarioReader } from './page-sources.ts'
+
+/** JSON has no typed arrays, which the picture of a large cluster is made of. */
+const asText = (frame: unknown): string =>
+  JSON.stringify(frame, (_key, value: unknown) =>
+    value instanceof Uint8Array || value instanceof Uint16Array
+      ? { typedArray: value.constructor.name, numbers: [...value] }
+      : value,
+  )
+const REVIVER =
+  '(key, value) => value?.typedArray === undefined ? value : new globalThis[value.typedArray](value.numbers)'
+
+export const firstFrames = (): Plugin => ({
+  name: 'vitrine:first-frames',
+  load: {
+    filter: {
+      id: /\/src\/features\/lessons\/scenarios\/(index\.ts\?first-frames|[^/]+\.yaml\?(first|free)-frame)$/,
+    },
+    async handler(id) {
+      const file = id.replace(/\?.*$/, '')
+      const source = await readFile(file, 'utf8')
+      if (id.endsWith('?first-frames')) {
+        const names = namesIn(source)
+        const entries = names.map(
+          (name) => `${JSON.stringify(name)}: () => import('./${name}.yaml?first-frame')`,
+        )
+        return {
+          code: `export default { ${entries.join(', ')} }\n`,
+          map: null,
+          moduleType: 'js',
+        }
+      }
+      this.addWatchFile(file)
+      const { parseScenario } = await scenarioReader()
+      const { firstFrame } = await camera()
+      const scenario = parseScenario(source)
+      const shown = id.endsWith('?free-frame') ? { ...scenario, chapters: [], challenges: [] } : scenario
+      const text = JSON.stringify(asText(firstFrame(shown)))
+      return { code: `export default JSON.parse(${text}, ${REVIVER})\n`, map: null, moduleType: 'js' }
+    },
+  },
+})

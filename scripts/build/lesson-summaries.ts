@@ -1,0 +1,64 @@
+// A Vite plugin. `import lessons from '…/scenarios/index.ts?summaries'` returns the data for lists of lessons, in their
+// order: a few kilobytes instead of all scenarios.
+
+import { readFile } from 'node:fs/promises'
+import type { Plugin } from 'vite'
+import type { LessonSummary } from '../../src/features/lessons/ui/course/lesson-summary.ts'
+import type { Scenario } from '../../src/session/scenario/scenario.ts'
+import { lessonBeats, readingTime, scenarioReader } from './page-sources.ts'
+
+/** The average motion of a beat before its words. */
+const MOTION_MILLIS = 5_000
+
+async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
+  const { beatsOf, beatText } = await lessonBeats()
+  const { readingMillis } = await readingTime()
+  const { name, title, about } = scenario
+  const beats = beatsOf(scenario)
+  const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
+  const minutes = (language: 'en' | 'zh-CN'): number => {
+    const words = beats.map((beat) => {
+      const hasProof = beat.milestones.at(-1)?.proof?.kind !== 'none'
+      return MOTION_MILLIS + readingMillis(beatText(scenario, beat).words[language], language, hasProof)
+    })
+    const guesses = questions.map(({ ask, options }) => {
+      const because = options.find(({ right }) => right)?.because[language] ?? ''
+      const all = [ask[language], ...options.map(({ text }) => text[language]), because].join(' ')
+      return readingMillis(all, language, false)
+    })
+    return Math.max(1, Math.round([...words, ...guesses].reduce((sum, millis) => sum + millis, 0) / 60_000))
+  }
+  return {
+    name,
+    title,
+    about,
+    beats: beats.map((beat) => beatText(scenario, beat).id),
+    ends: beats.map((beat) => beat.milestones.at(-1)?.id ?? beatText(scenario, beat).id),
+    minutes: { en: minutes('en'), 'zh-CN': minutes('zh-CN') },
+  }
+}
+
+/** The scenario names in the index, in its order. Each entry has the form `'name': …`. */
+export const namesIn = (source: string): readonly string[] =>
+  [...source.matchAll(/^ {2}'?([a-z][a-z0-9-]*)'?: (?:async )?\(\) =>/gm)].map(([, name = '']) => name)
+
+export const lessonSummaries = (): Plugin => ({
+  name: 'vitrine:lesson-summaries',
+  load: {
+    filter: { id: /\/src\/features\/lessons\/scenarios\/index\.ts\?summaries$/ },
+    async handler(id) {
+      const index = id.replace(/\?.*$/, '')
+      const names = namesIn(await readFile(index, 'utf8'))
+      if (names.length === 0) this.error(`${index} lists no scenario.`)
+      const { parseScenario } = await scenarioReader()
+      const summaries = await Promise.all(
+        names.map(async (name) => {
+          const file = index.replace(/index\.ts$/, `${name}.yaml`)
+          this.addWatchFile(file)
+          return summaryOf(parseScenario(await readFile(file, 'utf8')))
+        }),
+      )
+      return { code: `export default ${JSON.stringify(summaries)}\n`, map: null, moduleType: 'js' }
+    },
+  },
+})

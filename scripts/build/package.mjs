@@ -1,0 +1,54 @@
+// `npm pack`: builds what the package has, the command line, the exports for tests and the page, and writes a package.json for it. All
+// libraries are in the bundles, so the package needs none. Afterwards `package.mjs restore` brings back the own package.json.
+
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { ensureInstalled, root } from '../run/install.mjs'
+
+const manifest = join(root, 'package.json')
+const own = join(root, '.cache', 'package.json')
+const built = join(root, 'lib')
+
+/**
+ * @param {string} script
+ * @param {readonly string[]} args
+ */
+function run(script, ...args) {
+  const path = join(root, 'node_modules', ...script.split('/'))
+  // npm shows only what goes to stderr.
+  const { status } = spawnSync(process.execPath, [path, ...args], { cwd: root, stdio: ['ignore', 2, 2] })
+  if (status !== 0) throw new Error(`${script} ${args.join(' ')} has failed`)
+}
+
+/** A package.json is only replaced while the package is packed. */
+function restore() {
+  if (existsSync(own)) renameSync(own, manifest)
+  rmSync(built, { recursive: true, force: true })
+}
+
+function prepare() {
+  restore()
+  ensureInstalled()
+  const vite = 'vite/bin/vite.js'
+  run(vite, 'build', '--outDir', 'lib/page', '--logLevel', 'error')
+  run(vite, 'build', '--config', 'scripts/build/command-line.config.ts', '--outDir', 'lib/cli')
+  run(vite, 'build', '--config', 'scripts/build/test-cluster.config.ts', '--outDir', 'lib/test-cluster')
+  run(
+    'typescript/bin/tsc',
+    ...['src/hosts/test-cluster/playwright.ts', '--ignoreConfig', '--declaration', '--emitDeclarationOnly'],
+    '--allowImportingTsExtensions',
+    ...['--outDir', 'lib/test-cluster', '--target', 'es2023', '--module', 'esnext'],
+    ...['--moduleResolution', 'bundler', '--types', 'node', '--skipLibCheck'],
+  )
+  const text = readFileSync(manifest, 'utf8')
+  const { scripts: _scripts, dependencies: _own, devDependencies: _others, ...kept } = JSON.parse(text)
+  mkdirSync(join(root, '.cache'), { recursive: true })
+  writeFileSync(own, text)
+  // npm looks for this script when it has packed.
+  const scripts = { postpack: _scripts.postpack }
+  writeFileSync(manifest, `${JSON.stringify({ ...kept, scripts }, null, 2)}\n`)
+}
+
+if (process.argv[2] === 'restore') restore()
+else prepare()

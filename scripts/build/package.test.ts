@@ -1,0 +1,43 @@
+// The package as others use it: packed, installed in an empty folder without a network, and run.
+import { execFile } from 'node:child_process'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+
+const run = promisify(execFile)
+const root = fileURLToPath(new URL('../..', import.meta.url))
+let folder: string
+
+beforeAll(async () => {
+  const manifest = await readFile(join(root, 'package.json'), 'utf8')
+  folder = await mkdtemp(join(tmpdir(), 'package-'))
+  await run('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: root })
+  expect(await readFile(join(root, 'package.json'), 'utf8')).toBe(manifest)
+  await writeFile(join(folder, 'package.json'), '{"type":"module"}')
+  const { version } = JSON.parse(manifest) as { version: string }
+  await run('npm', ['install', '--offline', `./vitrine-${version}.tgz`], { cwd: folder })
+}, 600_000)
+afterAll(() => rm(folder, { recursive: true, force: true }))
+
+test('npx vitrine runs without a build', async () => {
+  const { stdout } = await run('npx', ['vitrine', 'run', 'pod-creation', '--json'], { cwd: folder })
+  expect(JSON.parse(stdout)).toMatchObject({ ok: true })
+})
+
+test('a test can start a cluster, break it, and learn why an object is as it is', async () => {
+  await writeFile(
+    join(folder, 'try.js'),
+    `import { startCluster } from 'vitrine/testing'
+const cluster = await startCluster({ nodes: 1, speed: 0 })
+await cluster.fault({ fault: 'host-down', target: 'node-1' })
+await cluster.advance('1m')
+console.log(await cluster.explain({ kind: 'Node', metadata: { name: 'node-1' } }))
+await cluster.stop()`,
+  )
+  const { stdout } = await run('node', ['try.js'], { cwd: folder })
+  expect(stdout).toContain('Ready is Unknown: NodeStatusUnknown: Kubelet stopped posting node status.')
+  expect(stdout).toContain('Faults that last: cut the power to node-1')
+})

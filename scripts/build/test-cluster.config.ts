@@ -1,0 +1,21 @@
+// The Vite configuration for `vitrine/testing` and `vitrine/playwright`. They lie as deep in the package as in the sources. Jest
+// needs CommonJS.
+import { fileURLToPath } from 'node:url'
+import { defineConfig } from 'vite'
+
+export default defineConfig({
+  root: fileURLToPath(new URL('../..', import.meta.url)),
+  logLevel: 'error',
+  publicDir: false,
+  build: {
+    ssr: true,
+    target: 'node20',
+    rollupOptions: {
+      input: ['src/hosts/test-cluster/index.ts', 'src/hosts/test-cluster/playwright.ts'],
+      output: [
+        { format: 'es', entryFileNames: '[name].js', chunkFileNames: '[name].js' },
+        { format: 'cjs', entryFileNames: '[name].cjs', chunkFileNames: '[name].cjs' },
+      ],
+    },
+  },
+})

@@ -1,0 +1,50 @@
+// Compiles the unit tests to plain modules that Node.js runs by itself. Vitest's module runner transforms each file on demand, and
+// puts a getter before every imported name, which slows the simulation by a third.
+
+import { readdirSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import type { Plugin } from 'vite'
+import { defineConfig, normalizePath } from 'vite'
+import { sourcePlugins } from './source-plugins.ts'
+import { COMPILED, NEVER_COMPILED, SETUP } from './unit-tests.ts'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+
+const tests = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+  .map((file) => normalizePath(join('src', file)))
+  .filter((file) => /\.test\.tsx?$/.test(file) && !NEVER_COMPILED.includes(file))
+
+/** Tests find their data beside their sources. */
+const sourcePaths: Plugin = {
+  name: 'vitrine:source-paths',
+  transform: {
+    filter: { code: /import\.meta\.(url|dirname)/ },
+    handler: (code, id) => ({
+      code: code
+        .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id).href))
+        .replaceAll('import.meta.dirname', JSON.stringify(dirname(id))),
+      map: null,
+    }),
+  },
+}
+
+export default defineConfig({
+  root,
+  logLevel: 'error',
+  publicDir: false,
+  plugins: [sourcePaths, sourcePlugins()],
+  build: {
+    ssr: true,
+    target: 'node20',
+    sourcemap: true,
+    outDir: COMPILED,
+    rollupOptions: {
+      input: Object.fromEntries([...tests, SETUP].map((file) => [file.replace(/\.tsx?$/, ''), file])),
+      // No compiled test shows a lesson's first frame, and drawing all of them takes 20 s.
+      external: /\?(first|free)-frame$/,
+      treeshake: false,
+      output: { entryFileNames: '[name].js' },
+    },
+  },
+})

@@ -1,0 +1,207 @@
+// Generates src/cluster/api/schema/schema.generated.ts: which fields each API type has, and of which Go type. The types that only few
+// clusters need are in further-schema.generated.ts, which a page loads later.
+// Source: the model classes of @kubernetes/client-node, which are generated from the Kubernetes OpenAPI
+// document. The package is installed into a temporary folder, as nothing else here needs it.
+// Run: node scripts/generate/api-schema.mjs
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+
+const PACKAGE = '@kubernetes/client-node@2.0.0'
+/** @param {string} name */
+const target = (name) =>
+  fileURLToPath(new URL(`../../src/cluster/api/schema/${name}.generated.ts`, import.meta.url))
+
+// The kinds that the apiserver serves now or later, and the other types of request bodies.
+const ROOTS = [
+  'V1Namespace',
+  'V1Node',
+  'V1Pod',
+  'V1ReplicaSet',
+  'V1ReplicationController',
+  'V1Deployment',
+  'V1Service',
+  'V1EndpointSlice',
+  'V1ConfigMap',
+  'V1Secret',
+  'V1ServiceAccount',
+  'V1Lease',
+  'CoreV1Event',
+  'V1Binding',
+  'V1Scale',
+  'V1Eviction',
+  'V1DeleteOptions',
+  'V1DaemonSet',
+  'V1StatefulSet',
+  'V1Job',
+  'V1CronJob',
+  'V1PodDisruptionBudget',
+  'V1ResourceQuota',
+  'V1LimitRange',
+  'V1PriorityClass',
+  'V1PersistentVolume',
+  'V1PersistentVolumeClaim',
+  'V1StorageClass',
+  'V2HorizontalPodAutoscaler',
+  'V1Ingress',
+  'V1IngressClass',
+  'V1NetworkPolicy',
+  'V1MutatingWebhookConfiguration',
+  'V1ValidatingWebhookConfiguration',
+  'V1ValidatingAdmissionPolicy',
+  'V1ValidatingAdmissionPolicyBinding',
+  'V1ControllerRevision',
+  'V1Role',
+  'V1RoleBinding',
+  'V1ClusterRole',
+  'V1ClusterRoleBinding',
+  'V1CertificateSigningRequest',
+]
+const FURTHER_ROOTS = [
+  'V1Endpoints',
+  'V1PodTemplate',
+  'V1RuntimeClass',
+  'V1CSIDriver',
+  'V1CSINode',
+  'V1CSIStorageCapacity',
+  'V1VolumeAttachment',
+  'V1VolumeAttributesClass',
+  'V1FlowSchema',
+  'V1PriorityLevelConfiguration',
+  'V1IPAddress',
+  'V1ServiceCIDR',
+]
+
+// The generator of the models writes a Quantity as a string, so these fields are named here.
+const QUANTITY = new Set([
+  'ResourceRequirements.limits',
+  'ResourceRequirements.requests',
+  'VolumeResourceRequirements.limits',
+  'VolumeResourceRequirements.requests',
+  'NodeStatus.capacity',
+  'NodeStatus.allocatable',
+  'ContainerStatus.allocatedResources',
+  'PodStatus.allocatedResources',
+  'PodSpec.overhead',
+  'ResourceFieldSelector.divisor',
+  'EmptyDirVolumeSource.sizeLimit',
+  'PersistentVolumeSpec.capacity',
+  'PersistentVolumeClaimStatus.capacity',
+  'PersistentVolumeClaimStatus.allocatedResources',
+  'ResourceQuotaSpec.hard',
+  'ResourceQuotaStatus.hard',
+  'ResourceQuotaStatus.used',
+  'LimitRangeItem.max',
+  'LimitRangeItem.min',
+  'LimitRangeItem.default',
+  'LimitRangeItem.defaultRequest',
+  'LimitRangeItem.maxLimitRequestRatio',
+  'MetricTarget.averageValue',
+  'MetricTarget.value',
+  'MetricValueStatus.averageValue',
+  'MetricValueStatus.value',
+  'HPAScalingRules.tolerance',
+  'Overhead.podFixed',
+  'CSIStorageCapacity.capacity',
+  'CSIStorageCapacity.maximumVolumeSize',
+])
+const BYTES = new Set(['Secret.data', 'ConfigMap.binaryData'])
+/** @type {Readonly<Record<string, string>>} */
+const SCALARS = {
+  string: 's',
+  boolean: 'b',
+  Date: 't',
+  V1MicroTime: 'T',
+  IntOrString: 'I',
+  any: 'a',
+  object: 'a',
+}
+
+/** Two packages have a type of this name.
+ * @type {Readonly<Record<string, string>>} */
+const OWN_NAMES = { FlowcontrolV1Subject: 'FlowSubject' }
+
+/** @param {string} model */
+const goName = (model) =>
+  OWN_NAMES[model] ??
+  model.replace(
+    /^(Core|Discovery|Events|Autoscaling|Storage|Rbac|Flowcontrol|Admissionregistration|Apiextensions|Apiregistration|Authentication)?V\d((alpha|beta)\d)?/,
+    '',
+  )
+
+/**
+ * @param {string} owner
+ * @param {string} field
+ * @param {string} type as the model class gives it
+ * @param {string} format
+ * @param {string[]} queue of the models that are still to do
+ * @returns {string}
+ */
+function code(owner, field, type, format, queue) {
+  const path = `${owner}.${field}`
+  if (type.startsWith('Array<')) return `[${code(owner, field, type.slice(6, -1), format, queue)}]`
+  const map = /^\{ \[key: string\]: (.*); \}$/.exec(type)
+  if (map) return `{${code(owner, field, map[1] ?? '', format, queue)}}`
+  if (type === 'number') return format === 'int32' ? 'i' : format === 'int64' ? 'l' : 'f'
+  if (type === 'string' && QUANTITY.has(path)) return 'q'
+  if (type === 'string' && (BYTES.has(path) || format === 'byte')) return 'y'
+  const scalar = SCALARS[type]
+  if (scalar !== undefined) return scalar
+  queue.push(type)
+  return goName(type)
+}
+
+/** @typedef {{ baseName: string, type: string, format: string }} Attribute */
+/** @typedef {{ model: string, fields: string }} Written */
+/**
+ * @param {Readonly<Record<string, { getAttributeTypeMap(): Attribute[] }>>} models
+ * @param {readonly string[]} roots
+ * @param {Map<string, Written>} types the types so far; gets the new ones
+ */
+function generate(models, roots, types) {
+  const before = new Set(types.keys())
+  const queue = [...roots]
+  for (let model = queue.shift(); model !== undefined; model = queue.shift()) {
+    const owner = goName(model)
+    const source = models[model]
+    if (source === undefined) throw new Error(`no model ${model}`)
+    const known = types.get(owner)
+    if (known?.model === model) continue
+    const fields = source
+      .getAttributeTypeMap()
+      .map((a) => `${a.baseName}:${code(owner, a.baseName, a.type, a.format, queue)}`)
+      .sort()
+      .join(' ')
+    if (known === undefined) types.set(owner, { model, fields })
+    else if (known.fields !== fields) throw new Error(`${owner} is both ${known.model} and ${model}`)
+  }
+  return [...types]
+    .filter(([name]) => !before.has(name))
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, { fields }]) => `${name} ${fields}`)
+}
+
+const folder = mkdtempSync(join(tmpdir(), 'schema-'))
+try {
+  const flags = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--prefix', folder, PACKAGE]
+  execFileSync('npm', flags, { stdio: ['ignore', 'ignore', 'inherit'] })
+  const entry = join(folder, 'node_modules/@kubernetes/client-node/dist/gen/models/all.js')
+  const models = await import(pathToFileURL(entry).href)
+  const header = `// Generated by scripts/generate/api-schema.mjs from ${PACKAGE}; do not edit.
+// One line a type: its Go name, then field:type. s string, b bool, i int32, l int64, f float64, t Time,
+// T MicroTime, I IntOrString, q Quantity, y bytes, a anything, [x] list, {x} map, else a type of this table.
+`
+  const types = new Map()
+  const lines = generate(models, ROOTS, types)
+  writeFileSync(target('schema'), `${header}export const SCHEMA_TEXT = \`\n${lines.join('\n')}\n\`\n`)
+  const further = generate(models, FURTHER_ROOTS, types)
+  writeFileSync(
+    target('further-schema'),
+    `${header}export const FURTHER_SCHEMA_TEXT = \`\n${further.join('\n')}\n\`\n`,
+  )
+  console.log(`${types.size} types written`)
+} finally {
+  rmSync(folder, { recursive: true })
+}

@@ -1,0 +1,307 @@
+// The import rules of docs/ARCHITECTURE.md as data, each with its reason. Paths end in `/` when they name a folder.
+
+export interface Layer {
+  readonly path: string
+  /** Paths that the layer may import, besides its own. */
+  readonly imports: readonly string[]
+  /** Paths that it may import only with `import type`. */
+  readonly types?: readonly string[]
+  /** Packages and `node:` modules that it may import. `*` allows all. */
+  readonly packages?: readonly string[]
+  readonly why: string
+}
+
+/** The folders of `src`. Each imports only from those before it. */
+export const topFolders = [
+  'kernel',
+  'linux',
+  'cluster',
+  'tools',
+  'checks',
+  'session',
+  'ui',
+  'features',
+  'hosts',
+]
+
+/** The direct subfolders of each of these import each other in no cycle. A loose file there counts as a subfolder. */
+export const acyclicFolders = ['src/linux/', 'src/cluster/', 'src/tools/', 'src/ui/', 'src/hosts/']
+
+const FEATURES = ['lessons', 'lab', 'practice']
+const operatingSystem = ['src/kernel/', 'src/linux/']
+const apiTypes = [...operatingSystem, 'src/cluster/api/']
+/** The index of all kinds. Other parts may use it, because a client would get the same facts from discovery. */
+const KINDS = 'src/cluster/apiserver/kinds/index.ts'
+const clusterParts = [
+  ...apiTypes,
+  ...['network', 'etcd', 'apiserver', 'client'].map((part) => `src/cluster/${part}/`),
+]
+const belowSession = [...operatingSystem, 'src/cluster/', 'src/tools/', 'src/checks/']
+const simulation = [...belowSession, 'src/session/']
+const models = FEATURES.map((feature) => `src/features/${feature}/model/`)
+const SCENARIOS = 'src/features/lessons/scenarios/'
+const PROTOCOL = 'src/session/protocol/'
+const sessionHost = [...simulation, ...models, SCENARIOS, 'src/hosts/session-host/']
+const featureViews = FEATURES.map((feature) => `src/features/${feature}/ui/`)
+const viewTypes = ['src/session/projections/', 'src/cluster/api/', 'src/linux/encodings/json.ts']
+const pagePackages = [
+  'react',
+  'react-dom',
+  '@base-ui/react',
+  '@codemirror/commands',
+  '@codemirror/language',
+  '@codemirror/state',
+  '@codemirror/view',
+  '@replit/codemirror-vim',
+  '@xyflow/react',
+  'd3-selection',
+  'fflate',
+  'framer-motion',
+  'idb-keyval',
+  'modern-screenshot',
+  'zustand',
+  'yaml',
+]
+
+/** A file belongs to the first layer with a matching path. Every file of `src` must belong to one. */
+export const layers: readonly Layer[] = [
+  {
+    path: 'src/kernel/',
+    imports: [],
+    packages: ['sorted-btree'],
+    why: 'The kernel would run any simulation. If it knew Kubernetes, replay and checkpoints would depend on it too.',
+  },
+  {
+    path: 'src/linux/',
+    imports: ['src/kernel/'],
+    packages: ['unbash', '@noble/hashes', 'fflate'],
+    why: 'A shell and its programs are the same in a container and on a machine, so they know neither.',
+  },
+  {
+    path: 'src/cluster/api/',
+    imports: operatingSystem,
+    packages: ['kubernetes-types', 're2js'],
+    why: 'The API types are shared by every component, so they depend on none of them.',
+  },
+  {
+    path: 'src/cluster/network/',
+    imports: apiTypes,
+    why: 'A link carries messages without knowing the components at its ends.',
+  },
+  {
+    path: 'src/cluster/etcd/',
+    imports: apiTypes,
+    why: 'etcd is a key-value store that knows nothing of Kubernetes; only the apiserver talks to it.',
+  },
+  {
+    path: 'src/cluster/client/',
+    imports: [...apiTypes, 'src/cluster/network/'],
+    why: 'A client reaches the apiserver over the network, never by a function call into it.',
+  },
+  {
+    path: 'src/cluster/apiserver/',
+    imports: [...apiTypes, 'src/cluster/network/'],
+    types: ['src/cluster/etcd/'],
+    packages: ['kubernetes-types', 're2js'],
+    why: 'The apiserver sends messages to etcd, so it needs their shape, but no code of the store. Webhooks are servers like any.',
+  },
+  {
+    path: 'src/cluster/controllers/',
+    imports: clusterParts,
+    why: 'A controller sees the cluster through the API only, so that it can be killed, frozen or partitioned alone.',
+  },
+  {
+    path: 'src/cluster/scheduler/',
+    imports: clusterParts,
+    why: 'The scheduler is a client of the API like a controller; it meets nodes only as objects.',
+  },
+  {
+    path: 'src/cluster/images/',
+    imports: clusterParts,
+    why: 'What an image does depends on the image, not on the kubelet that runs it.',
+  },
+  {
+    path: 'src/cluster/node/',
+    imports: [...clusterParts, 'src/cluster/images/'],
+    why: 'A node runs workloads; to the control plane it is a client of the API.',
+  },
+  {
+    path: 'src/cluster/faults/',
+    imports: [
+      ...clusterParts,
+      ...['controllers', 'scheduler', 'node', 'images'].map((part) => `src/cluster/${part}/`),
+    ],
+    why: 'A fault acts on components from outside; no component knows that faults exist.',
+  },
+  {
+    path: 'src/cluster/',
+    imports: [...operatingSystem, 'src/cluster/'],
+    why: 'Only the world, which builds a cluster from a topology, sees every part of it.',
+  },
+  {
+    path: 'src/tools/',
+    imports: [...apiTypes, 'src/cluster/client/', 'src/cluster/network/', KINDS],
+    types: ['src/cluster/node/', 'src/cluster/etcd/'],
+    packages: ['unbash', 'jq-wasm', '@noble/hashes', 'yaml'],
+    why: 'A tool is a client of the API, or sends messages to what runs on a machine, as the real one does.',
+  },
+  {
+    path: 'src/checks/',
+    imports: apiTypes,
+    types: ['src/cluster/etcd/'],
+    why: 'A check looks from outside. If it shared code with what it checks, both would be wrong together.',
+  },
+  {
+    path: 'src/session/projections/',
+    imports: [...apiTypes, KINDS],
+    types: [
+      'src/cluster/network/',
+      'src/cluster/controllers/shared/controller-facts.ts',
+      'src/session/protocol/text.ts',
+    ],
+    why: 'A projection reduces the trace. If it could reach into a component, it would show what nobody could observe.',
+  },
+  {
+    path: 'src/session/protocol/',
+    imports: [],
+    types: simulation,
+    why: 'The page and its host share these types. With a run-time import the page would load the simulation.',
+  },
+  {
+    path: 'src/session/',
+    imports: simulation,
+    packages: ['fflate', 'yaml', 'zod'],
+    why: 'The session runs in a page and in Node.js, so it knows neither.',
+  },
+  {
+    path: 'src/ui/',
+    imports: [PROTOCOL],
+    types: viewTypes,
+    packages: pagePackages,
+    why: 'The page holds view state only. Facts of the simulation come through the protocol, or replay would not hold.',
+  },
+  {
+    path: 'src/features/lessons/scenarios/',
+    imports: [],
+    types: simulation,
+    why: 'A scenario is data: a lesson, a headless test and an end-to-end test at once.',
+  },
+  ...models.map((path) => ({
+    path,
+    imports: simulation,
+    packages: [
+      'fflate',
+      'zod',
+      'mdast',
+      'mdast-util-from-markdown',
+      'mdast-util-gfm',
+      'micromark-extension-gfm',
+    ],
+    why: 'The model of a feature runs in the worker and in Node.js, so it knows neither.',
+  })),
+  ...featureViews.map((path) => ({
+    path,
+    imports: ['src/ui/', PROTOCOL],
+    types: viewTypes,
+    packages: pagePackages,
+    why: 'The views of a feature reach its model through the protocol, because the model runs in the worker.',
+  })),
+  {
+    path: 'src/hosts/session-host/',
+    imports: sessionHost,
+    packages: ['zod'],
+    why: 'The session host composes the session and the models of the features. Its own hosts add a clock and a wire.',
+  },
+  {
+    path: 'src/hosts/worker/',
+    imports: sessionHost,
+    packages: ['yaml'],
+    why: 'The worker is the host of the session in the page.',
+  },
+  {
+    path: 'src/hosts/fuzzer/',
+    imports: sessionHost,
+    packages: ['yaml'],
+    why: 'The fuzzer tests whole sessions: what it finds is a scenario that a session plays.',
+  },
+  {
+    path: 'src/hosts/server/',
+    imports: sessionHost,
+    packages: [
+      ...[
+        'node:crypto',
+        'node:fs',
+        'node:http',
+        'node:https',
+        'node:net',
+        'node:os',
+        'node:path',
+        'node:stream',
+        'node:stream/promises',
+      ],
+      ...['node:tls', 'node:util', 'node:zlib'],
+      ...['ws', 'yaml', 'zod'],
+    ],
+    why: 'The server owns the wall clock and the wire, and decides nothing about the cluster.',
+  },
+  {
+    path: 'src/hosts/cli/',
+    imports: [...sessionHost, 'src/hosts/fuzzer/', 'src/hosts/server/'],
+    packages: ['*'],
+    why: 'The command line is the composition root of Node.js: it starts sessions.',
+  },
+  {
+    path: 'src/hosts/test-cluster/',
+    imports: [],
+    packages: ['node:child_process', 'node:events', 'node:readline', 'node:url', '@playwright/test'],
+    why: 'Tests of other programs load this. The cluster runs in a process of its own.',
+  },
+  {
+    path: 'src/hosts/page/offline/',
+    imports: [],
+    why: 'The service worker outlives the page and its versions, so it depends on nothing of them.',
+  },
+  {
+    path: 'src/hosts/page/',
+    imports: ['src/ui/', ...featureViews, PROTOCOL],
+    types: viewTypes,
+    packages: [...pagePackages, '@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'],
+    why: 'The page composes the views and the features, and starts the worker.',
+  },
+]
+
+/**
+ * Folders whose parts can be added and removed one by one. A part is a file, or a folder of the same name, and imports no other
+ * part. `index.ts` lists the parts. They share the code in `shared/` and in the folders that the field `shared` names.
+ */
+export const foldersOfParts: readonly {
+  readonly path: string
+  readonly shared?: readonly string[]
+  readonly why: string
+}[] = [
+  { path: 'src/features/', why: 'A feature can be removed without breaking another. Hosts compose them.' },
+  {
+    path: 'src/cluster/controllers/',
+    shared: ['workload'],
+    why: 'Controllers meet in the API only, as the real ones do.',
+  },
+  { path: 'src/cluster/scheduler/plugins/', why: 'The framework runs any set of plugins, in any profile.' },
+  { path: 'src/cluster/faults/', why: 'A fault is one entry, told apart from the others.' },
+  { path: 'src/cluster/apiserver/kinds/', why: 'A kind is one file and one line in the index.' },
+  {
+    path: 'src/cluster/apiserver/admission/',
+    why: 'An admission plugin can be switched off without breaking another.',
+  },
+  {
+    path: 'src/ui/panels/',
+    why: 'A panel is one folder; what panels share lies in design/, store/ and i18n/.',
+  },
+]
+
+/** Files that a page must never load, not even indirectly. The simulation runs in the worker. */
+export const keptApart = {
+  from: ['src/ui/', ...featureViews, 'src/hosts/page/'],
+  to: [...simulation, ...models, 'src/hosts/session-host/', 'src/hosts/worker/'],
+  except: [PROTOCOL],
+  why: 'The simulation in the page would block it, and count against the size of its first load.',
+} as const

@@ -1,0 +1,160 @@
+// House rules that no other tool checks: sizes, names, headers, and forbidden leftovers.
+
+import type { ESTree } from 'vite'
+import { Visitor } from 'vite'
+import { findImpurities } from './purity.ts'
+import type { SourceFile } from './source-tree.ts'
+import { isCode, isTest, lineAt, parse } from './source-tree.ts'
+
+const maxLines = 500
+const maxHeaderLines = 5
+/** A folder of texts is named after its language, as BCP 47 spells it. */
+const languageTag = /^[a-z]{2}-[A-Z]{2}$/
+const kebabCase = /^[a-z0-9]+(?:-[a-z0-9]+)*(?:\.[a-z0-9]+(?:-[a-z0-9]+)*)*$/
+/** Names that say nothing. In a compound, `manager` and `data` can mean something (`kube-controller-manager`). */
+const emptyNames = ['util', 'utils', 'helper', 'helpers', 'common', 'manager', 'data', 'misc']
+const emptyInCompounds = ['util', 'utils', 'helper', 'helpers', 'misc']
+const pureLayers = ['src/kernel/', 'src/linux/', 'src/cluster/', 'src/session/projections/']
+const testFunctions = ['test', 'it', 'describe', 'suite', 'bench']
+const silencers = ['skip', 'only', 'todo', 'fixme', 'skipIf', 'runIf', 'fails', 'fail']
+/** What tells the elapsed time or the processor's time, as a member of `process` or imported from its module. */
+const processClocks = ['cpuUsage', 'threadCpuUsage', 'resourceUsage', 'hrtime', 'uptime']
+const clocks = [
+  'Date.now',
+  'performance.now',
+  'performance.mark',
+  'performance.measure',
+  'vi.getRealSystemTime',
+]
+/** Tests in other folders drive real browsers and programs, and may report how long those took. */
+const unitTestFolders = ['src/', 'scripts/']
+
+/** Pages of the web keep the names that they have there. */
+const namedByOthers = 'src/tools/downloads/documentation/'
+
+function checkName(path: string): readonly string[] {
+  if (path.startsWith(namedByOthers)) return []
+  return path.split('/').flatMap((segment) => {
+    const stem = segment.split('.')[0] ?? ''
+    if (segment === 'README.md') return []
+    if (!kebabCase.test(segment) && !languageTag.test(segment))
+      return [`${path}: ${segment} is not in kebab-case.`]
+    if (emptyNames.includes(stem) || stem.split('-').some((word) => emptyInCompounds.includes(word)))
+      return [`${path}: ${segment} says nothing; name it after what is in it.`]
+    return []
+  })
+}
+
+function checkSize({ path, text }: SourceFile): readonly string[] {
+  const lines = text.replace(/\n$/, '').split('\n').length
+  return lines > maxLines ? [`${path}: ${lines} lines; a file holds one idea in at most ${maxLines}.`] : []
+}
+
+/** The comment that a file begins with, without its delimiters. */
+function headerLines(text: string): readonly string[] {
+  const code = text.replace(/^#!.*\n/, '')
+  const block = /^\/\*([\s\S]*?)\*\//.exec(code)
+  if (block?.[1] !== undefined) return block[1].split('\n').filter((line) => /[^\s*]/.test(line))
+  const lines = code.split('\n')
+  const end = lines.findIndex((line) => !line.startsWith('//'))
+  return lines.slice(0, end < 0 ? lines.length : end)
+}
+
+function checkHeader({ path, text }: SourceFile): readonly string[] {
+  const lines = headerLines(text).length
+  if (lines === 0) return [`${path}: begins without a comment that says what the file is for.`]
+  if (lines > maxHeaderLines) return [`${path}: a header of ${lines} lines; at most ${maxHeaderLines}.`]
+  return []
+}
+
+function checkLeftovers(file: SourceFile): readonly string[] {
+  const { program, comments } = parse(file)
+  const found: { readonly start: number; readonly message: string }[] = []
+  for (const { value, start } of comments) {
+    const mark = /\b(TODO|FIXME|XXX|HACK)\b|@ts-(ignore|nocheck|expect-error)/.exec(value)
+    if (mark) found.push({ start, message: `${mark[0]}: finish it, or write down why it is so.` })
+    if (value.includes('biome-ignore'))
+      found.push({ start, message: 'biome-ignore: write it so that the rule holds.' })
+  }
+  const isUnknown = (node: ESTree.Expression): boolean =>
+    node.type === 'TSAsExpression' && node.typeAnnotation.type === 'TSUnknownKeyword'
+  new Visitor({
+    TSAsExpression: ({ start, expression }) => {
+      if (isUnknown(expression))
+        found.push({ start, message: 'as unknown as: the type is not checked at all; parse it, or type it.' })
+    },
+  }).visit(program)
+  return found.map(({ start, message }) => `${file.path}:${lineAt(file.text, start)}: ${message}`)
+}
+
+function checkSilencedTests(file: SourceFile): readonly string[] {
+  const found: string[] = []
+  const report = (start: number, name: string): void => {
+    found.push(`${file.path}:${lineAt(file.text, start)}: ${name}: every test runs, or is removed.`)
+  }
+  const rootOf = (node: ESTree.Expression): string | undefined => {
+    if (node.type === 'Identifier') return node.name
+    return node.type === 'MemberExpression' ? rootOf(node.object) : undefined
+  }
+  new Visitor({
+    MemberExpression: (node) => {
+      const name = node.property.type === 'Identifier' && !node.computed ? node.property.name : ''
+      const root = rootOf(node.object) ?? ''
+      if (silencers.includes(name) && testFunctions.includes(root)) report(node.start, `${root}.${name}`)
+    },
+    CallExpression: ({ callee, start }) => {
+      if (callee.type === 'Identifier' && /^(xit|xtest|xdescribe|fit|fdescribe)$/.test(callee.name))
+        report(start, callee.name)
+    },
+  }).visit(parse(file).program)
+  return found
+}
+
+function checkClocks(file: SourceFile): readonly string[] {
+  const found: string[] = []
+  const report = (start: number, name: string): void => {
+    const advice = 'a unit test reads no clock; count steps or bytes, or measure in bench/.'
+    found.push(`${file.path}:${lineAt(file.text, start)}: ${name}: ${advice}`)
+  }
+  const nameOf = (node: ESTree.Node): string => {
+    if (node.type === 'MemberExpression') return nameOf(node.property)
+    return node.type === 'Identifier' ? node.name : ''
+  }
+  new Visitor({
+    MemberExpression: ({ object, property, start }) => {
+      const [owner, member] = [nameOf(object), nameOf(property)]
+      const name = `${owner}.${member}`
+      if (clocks.includes(name) || (owner === 'process' && processClocks.includes(member)))
+        report(start, name)
+    },
+    NewExpression: (node) => {
+      if (nameOf(node.callee) === 'Date' && node.arguments.length === 0) report(node.start, 'new Date()')
+    },
+    ImportDeclaration: ({ source, specifiers, start }) => {
+      if (source.value !== 'node:process') return
+      for (const one of specifiers)
+        if (one.type === 'ImportSpecifier' && processClocks.includes(nameOf(one.imported)))
+          report(start, nameOf(one.imported))
+    },
+  }).visit(parse(file).program)
+  return found
+}
+
+/** @returns one line for each finding in the files of `src`, `e2e`, `bench` and `scripts` */
+export function findUntidy(files: readonly SourceFile[]): readonly string[] {
+  return files.flatMap((file) => {
+    const name = checkName(file.path)
+    if (!isCode(file.path)) return name
+    const test = isTest(file.path) || /\.(spec|bench)\.ts$/.test(file.path)
+    const unitTest = isTest(file.path) && unitTestFolders.some((folder) => file.path.startsWith(folder))
+    const pure = pureLayers.some((layer) => file.path.startsWith(layer))
+    return [
+      ...name,
+      ...checkSize(file),
+      ...checkLeftovers(file),
+      ...(test ? checkSilencedTests(file) : checkHeader(file)),
+      ...(unitTest ? checkClocks(file) : []),
+      ...(pure && !test ? findImpurities(file) : []),
+    ]
+  })
+}

@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest'
+import { findScenario, loadScenarios, scenarioNames } from '../../src/session/scenario/scenarios.ts'
+import { root } from '../run/install.mjs'
+import type { PageText } from './page-texts.ts'
+import { readPageTexts } from './page-texts.ts'
+import { readSources } from './source-tree.ts'
+import type { Rule } from './wording.ts'
+import { breaches, CHINESE_STYLE, CHINESE_TERMS, ENGLISH_STYLE, JOINED } from './wording.ts'
+
+await loadScenarios()
+
+/** Programs print these, or scripts read them: they keep the words of the real ones. */
+const OTHERS_WORDS = /^src\/(tools\/(kubectl|go-template)|hosts\/(fuzzer|cli|server)|checks)\//
+const texts = readPageTexts(readSources(root, 'src')).filter(({ where }) => !OTHERS_WORDS.test(where))
+
+const found = (language: PageText['language'], rules: readonly Rule[]): readonly string[] =>
+  texts
+    .filter((one) => one.language === language)
+    .flatMap(({ text, where }) => breaches(text, rules).map((line) => `${where}: ${line}`))
+
+test('the page and the column speak Chinese with one word for each thing', () => {
+  expect(found('zh-CN', [...CHINESE_TERMS, ...CHINESE_STYLE])).toEqual([])
+})
+
+test('the page and the column speak everyday English', () => {
+  expect(found('en', ENGLISH_STYLE)).toEqual([])
+})
+
+test('texts are found in catalogues, calls and objects of both languages', () => {
+  const count = (folder: string, language: string): number =>
+    texts.filter((one) => one.where.startsWith(folder) && one.language === language).length
+  for (const folder of [
+    'src/ui/i18n/',
+    'src/session/catalogue/',
+    'src/features/lab/model/hints/',
+    'src/features/lessons/model/',
+    'src/cluster/faults/',
+  ])
+    for (const language of ['en', 'zh-CN']) expect(count(folder, language), folder).toBeGreaterThan(30)
+})
+
+type Text = Readonly<Record<PageText['language'], string>>
+
+const isText = (value: object): value is Text => 'zh-CN' in value
+
+function* chineseIn(value: unknown): Generator<string> {
+  if (typeof value !== 'object' || value === null) return
+  if (isText(value)) yield value['zh-CN']
+  else for (const inner of Object.values(value)) yield* chineseIn(inner)
+}
+
+test.each(scenarioNames())('the lesson %s uses the Chinese terms that its readers know', (name) => {
+  const prose = [...chineseIn(findScenario(name))]
+  expect(prose.flatMap((text) => breaches(text, CHINESE_TERMS))).toEqual([])
+  expect(prose.filter((text) => JOINED.test(text))).toEqual([])
+})
+
+test.each([
+  ['The kubelet does not run.', 1],
+  ["The kubelet doesn't run.", 1],
+  ['The kubelet isn’t running.', 0],
+  ['Nobody replaces lost Pods.', 1],
+  ['It runs `is not` literally.', 0],
+  ['80 % answered', 1],
+])('%s breaks %i rules of English', (text, count) => {
+  expect(breaches(text, ENGLISH_STYLE)).toHaveLength(count)
+})
+
+test.each([
+  ['scheduler 和 controller-manager 先 list，再 watch，这叫 list-watch。', 0],
+  ['先预选，再优选。', 0],
+  ['过滤事件', 0],
+  ['先过滤，再打分。', 1],
+  ['领导者监视名字空间。', 3],
+  ['etcd 是账本。', 1],
+])('%s breaks %i rules of Chinese', (text, count) => {
+  expect(breaches(text, CHINESE_TERMS)).toHaveLength(count)
+})

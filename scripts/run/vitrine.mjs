@@ -1,0 +1,110 @@
+#!/usr/bin/env node
+// `npm run vitrine -- …` and `npx vitrine …`: bundles the command line when a source has changed since the last time,
+// and runs it. A bundle is kept in .cache under a key made from the sources' names, sizes and times. The package has no sources, but
+// a bundle and the page (see package.mjs).
+
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { setFlagsFromString } from 'node:v8'
+import { ensureInstalled, root } from './install.mjs'
+
+/** The sources of the command line. */
+const sources = ['kernel', 'linux', 'cluster', 'tools', 'checks', 'session', 'features', 'hosts']
+const configuration = [
+  'package-lock.json',
+  'scripts/build/command-line.config.ts',
+  'scripts/build/page-sources.ts',
+  'scripts/build/planted-bug.ts',
+  'scripts/build/scenario-modules.ts',
+]
+const kept = join(root, '.cache', 'cli')
+
+/** The name in `fuzz --planted NAME`. This bug is built into the bundle. The command line itself reports an unknown name. */
+function plantedBug() {
+  const [command, ...args] = process.argv.slice(2)
+  const at = args.findIndex((arg) => arg === '--planted' || arg.startsWith('--planted='))
+  if (command !== 'fuzz' || at < 0) return undefined
+  const name = args[at]?.slice('--planted='.length) || args[at + 1]
+  return name !== undefined && name !== 'all' && isPlanted(name) ? name : undefined
+}
+
+/** @param {string} name */
+function isPlanted(name) {
+  const directory = join(root, 'src', 'hosts', 'fuzzer', 'planted')
+  const texts = readdirSync(directory).map((file) => readFileSync(join(directory, file), 'utf8'))
+  return /^[a-z-]+$/.test(name) && texts.some((text) => text.includes(`name: '${name}',`))
+}
+
+/** @param {string | undefined} planted */
+function keyOfSources(planted) {
+  const hash = createHash('sha256').update(`${planted ?? ''}\n`)
+  /** @param {string} path */
+  const add = (path) => {
+    const { mtimeMs, size } = statSync(path)
+    hash.update(`${path}\n${size}\n${mtimeMs}\n`)
+  }
+  for (const name of configuration) add(join(root, name))
+  for (const source of sources) {
+    const directory = join(root, 'src', source)
+    const entries = readdirSync(directory, { recursive: true, withFileTypes: true })
+    const files = entries.filter((entry) => entry.isFile() && /(?<!\.test)\.(ts|yaml)$/.test(entry.name))
+    for (const path of files.map(({ parentPath, name }) => join(parentPath, name)).sort()) add(path)
+  }
+  return hash.digest('hex').slice(0, 16)
+}
+
+/**
+ * @param {string} directory
+ * @param {string | undefined} planted
+ */
+async function bundle(directory, planted) {
+  const { build } = await import('vite')
+  const unfinished = `${directory}.${process.pid}`
+  mkdirSync(kept, { recursive: true })
+  if (planted === undefined) delete process.env.VITRINE_PLANTED
+  else process.env.VITRINE_PLANTED = planted
+  await build({
+    configFile: join(root, 'scripts', 'build', 'command-line.config.ts'),
+    build: { outDir: unfinished },
+  })
+  removeOldBundles()
+  try {
+    renameSync(unfinished, directory)
+  } catch (error) {
+    // Another run has built the same sources at the same time.
+    rmSync(unfinished, { recursive: true, force: true })
+    if (!existsSync(directory)) throw error
+  }
+}
+
+/** Removes bundles that are older than an hour. Another run may still use the newer ones. */
+function removeOldBundles() {
+  const old = Date.now() - 3_600_000
+  for (const path of readdirSync(kept).map((name) => join(kept, name)))
+    if (statSync(path).mtimeMs < old) rmSync(path, { recursive: true, force: true })
+}
+
+const isPackage = !existsSync(join(root, 'src'))
+if (isPackage) process.env.VITRINE_PAGE = join(root, 'lib', 'page')
+else ensureInstalled()
+const planted = isPackage ? undefined : plantedBug()
+const directory = isPackage ? join(root, 'lib', 'cli') : join(kept, keyOfSources(planted))
+if (!existsSync(directory)) {
+  if (process.stderr.isTTY) process.stderr.write('Building the command line…\n')
+  try {
+    await bundle(directory, planted)
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error)
+    console.error('vitrine: the command line could not be built from the sources.')
+    process.exit(1)
+  }
+}
+if (!isPackage && process.argv[2] === 'serve')
+  process.env.VITRINE_PAGE = (await import('./built-page.mjs')).builtPage()
+// V8 learns for each allocation site if its objects live long, and then allocates them in the old generation. The start of a
+// large cluster, with thousands of waiting requests, teaches it wrongly, and it never learns again. Collecting short-lived
+// objects there would take a third of the time.
+setFlagsFromString('--no-allocation-site-pretenuring')
+await import(pathToFileURL(join(directory, 'main.js')).href)

@@ -1,9 +1,0 @@
-// The command line's entry: the arguments and streams of this process, and its exit code.
-import { loadTools } from '../computer/programs/load-tools.ts'
-import { loadScenarios } from '../session/scenario/scenarios.ts'
-import { runCommandLine } from './command-line.ts'
-import { endWhenUnread, terminalOf } from './terminal.ts'
-
-endWhenUnread(process)
-await Promise.all([loadScenarios(), loadTools()])
-process.exitCode = await runCommandLine(process.argv.slice(2), terminalOf(process))

@@ -1,0 +1,169 @@
+// Computes when a CronJob is due, from five fields of cron, `@hourly` and the like, or `@every 5m`. Models ParseStandard and
+// SpecSchedule of github.com/robfig/cron/v3, and uses its error messages.
+
+import { own } from '../../../linux/encodings/json.ts'
+import { civilFromDays, daysFromCivil, VIRTUAL_EPOCH_SECONDS } from '../../../linux/encodings/time.ts'
+import { parseDuration } from '../formats/duration.ts'
+import type { TimeZone } from './time-zone.ts'
+import { offsetAt, weekdayOf } from './time-zone.ts'
+
+interface Field {
+  readonly values: ReadonlySet<number>
+  /** `*`: says nothing. */
+  readonly any: boolean
+}
+
+export type Schedule =
+  | { readonly everySeconds: number }
+  | {
+      readonly minute: Field
+      readonly hour: Field
+      readonly day: Field
+      readonly month: Field
+      readonly weekday: Field
+    }
+
+interface Bounds {
+  readonly min: number
+  readonly max: number
+  readonly names?: readonly string[]
+}
+
+const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec']
+const WEEKDAYS = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat']
+const BOUNDS = {
+  minute: { min: 0, max: 59 },
+  hour: { min: 0, max: 23 },
+  day: { min: 1, max: 31 },
+  month: { min: 1, max: 12, names: MONTHS },
+  weekday: { min: 0, max: 6, names: WEEKDAYS },
+} satisfies Readonly<Record<string, Bounds>>
+
+const DESCRIPTORS: Readonly<Record<string, string>> = {
+  '@yearly': '0 0 1 1 *',
+  '@annually': '0 0 1 1 *',
+  '@monthly': '0 0 1 * *',
+  '@weekly': '0 0 * * 0',
+  '@daily': '0 0 * * *',
+  '@midnight': '0 0 * * *',
+  '@hourly': '0 * * * *',
+}
+
+class Malformed extends Error {}
+
+/** Parses a schedule. Returns an error for an invalid text. */
+export function parseSchedule(text: string): Schedule | { readonly error: string } {
+  try {
+    return text.startsWith('@') ? descriptor(text) : fields(text)
+  } catch (error) {
+    if (error instanceof Malformed) return { error: error.message }
+    throw error
+  }
+}
+
+function descriptor(text: string): Schedule {
+  const known = own(DESCRIPTORS, text)
+  if (known !== undefined) return fields(known)
+  if (!text.startsWith('@every ')) throw new Malformed(`unrecognized descriptor: ${text}`)
+  const duration = text.slice('@every '.length)
+  const micros = parseDuration(duration)
+  if (micros === undefined)
+    throw new Malformed(
+      `failed to parse duration ${text}: time: invalid duration ${JSON.stringify(duration)}`,
+    )
+  return { everySeconds: Math.max(1, Math.floor(micros / 1_000_000)) }
+}
+
+function fields(text: string): Schedule {
+  const parts = text.split(/\s+/).filter((part) => part !== '')
+  const [minute, hour, day, month, weekday, more] = parts
+  if (weekday === undefined || more !== undefined)
+    throw new Malformed(`expected exactly 5 fields, found ${parts.length}: [${parts.join(' ')}]`)
+  return {
+    minute: field(minute ?? '', BOUNDS.minute),
+    hour: field(hour ?? '', BOUNDS.hour),
+    day: field(day ?? '', BOUNDS.day),
+    month: field(month ?? '', BOUNDS.month),
+    weekday: field(weekday, BOUNDS.weekday),
+  }
+}
+
+function field(text: string, bounds: Bounds): Field {
+  const values = new Set<number>()
+  let any = false
+  for (const part of text.split(',').filter((one) => one !== '')) any = addRange(part, bounds, values) || any
+  return { values, any }
+}
+
+/** Adds the values of `5`, `1-5` or `*`, each also with `/2`. Returns true if the field doesn't limit anything. */
+function addRange(text: string, { min, max, names }: Bounds, values: Set<number>): boolean {
+  const [range = '', every, ...more] = text.split('/')
+  const [low = '', high, ...others] = range.split('-')
+  const isAll = low === '*' || low === '?'
+  if (!isAll && others.length > 0) throw new Malformed(`too many hyphens: ${text}`)
+  const start = isAll ? min : numberOf(low, min, names)
+  let end = isAll ? max : high === undefined ? start : numberOf(high, min, names)
+  if (more.length > 0) throw new Malformed(`too many slashes: ${text}`)
+  const step = every === undefined ? 1 : numberOf(every, min)
+  if (every !== undefined && high === undefined) end = max
+  if (start < min) throw new Malformed(`beginning of range (${start}) below minimum (${min}): ${text}`)
+  if (end > max) throw new Malformed(`end of range (${end}) above maximum (${max}): ${text}`)
+  if (start > end) throw new Malformed(`beginning of range (${start}) beyond end of range (${end}): ${text}`)
+  if (step === 0) throw new Malformed(`step of range should be a positive number: ${text}`)
+  for (let value = start; value <= end; value += step) values.add(value)
+  return isAll && step === 1
+}
+
+function numberOf(text: string, min: number, names: readonly string[] = []): number {
+  const named = names.indexOf(text.toLowerCase())
+  if (named >= 0) return named + min
+  if (!/^[+-]?[0-9]{1,15}$/.test(text))
+    throw new Malformed(
+      `failed to parse int from ${text}: strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`,
+    )
+  const number = Number(text)
+  if (number < 0) throw new Malformed(`negative number (${number}) not allowed: ${text}`)
+  return number
+}
+
+const [MINUTE, HOUR, DAY] = [60, 3_600, 86_400]
+const MOST_YEARS = 5
+
+/**
+ * The first moment after `micros` (virtual time) at which it is due; null where there is none in five years, as on the
+ * 31st of February. An hour that a zone leaves out in spring has none, and one that comes twice in autumn has them twice.
+ */
+export function nextDue(schedule: Schedule, zone: TimeZone, micros: number): number | null {
+  const after = Math.floor(micros / 1_000_000) + VIRTUAL_EPOCH_SECONDS
+  const virtual = (seconds: number): number => (seconds - VIRTUAL_EPOCH_SECONDS) * 1_000_000
+  if ('everySeconds' in schedule) return virtual(after + schedule.everySeconds)
+  const { minute, hour, day, month, weekday } = schedule
+  let at = (Math.floor(after / MINUTE) + 1) * MINUTE
+  const limit = after + MOST_YEARS * 366 * DAY
+  while (at <= limit) {
+    const local = at + offsetAt(zone, at)
+    const today = Math.floor(local / DAY)
+    const date = civilFromDays(today)
+    if (!month.values.has(date.month)) {
+      at = midnight(zone, daysFromCivil(date.year + (date.month === 12 ? 1 : 0), (date.month % 12) + 1, 1))
+      continue
+    }
+    const [inMonth, inWeek] = [day.values.has(date.day), weekday.values.has(weekdayOf(today))]
+    // Two restrictions on days are alternatives.
+    if (day.any || weekday.any ? !inMonth || !inWeek : !inMonth && !inWeek) {
+      at = midnight(zone, today + 1)
+      continue
+    }
+    const time = local - today * DAY
+    if (!hour.values.has(Math.floor(time / HOUR))) at += HOUR - (time % HOUR)
+    else if (!minute.values.has(Math.floor((time % HOUR) / MINUTE))) at += MINUTE
+    else return virtual(at)
+  }
+  return null
+}
+
+/** The first moment of a day, in seconds since 1970. */
+function midnight(zone: TimeZone, day: number): number {
+  const early = day * DAY - Math.max(zone.standard, zone.summer?.offset ?? zone.standard)
+  for (let at = early; ; at += HOUR / 2) if (at + offsetAt(zone, at) >= day * DAY) return at
+}

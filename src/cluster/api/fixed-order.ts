@@ -1,0 +1,93 @@
+// Lists whose order a strategic merge patch fixes, where that is simple: nearly every report of a kubelet has some.
+import type { Json, JsonObject } from '../../linux/encodings/json.ts'
+import { isJsonObject } from '../../linux/encodings/json.ts'
+import { isDirective, isWhole } from './patches/strategic-lists.ts'
+
+/** Merges an element with the patch for it. */
+type Merge = (present: JsonObject, change: JsonObject, typeName: string | undefined) => JsonObject
+
+/** More elements than this are told apart in another way. */
+const FEW = 31
+
+/**
+ * The merged list where that is simple, as it nearly always is: the order names each element once, and each is there, or
+ * comes with the change, which deletes nothing. Undefined: it is not simple.
+ */
+export function inFixedOrder(
+  before: readonly Json[] | undefined,
+  change: readonly Json[] | undefined,
+  order: readonly Json[],
+  key: string,
+  typeName: string | undefined,
+  merge: Merge,
+): readonly Json[] | undefined {
+  const old = before ?? NOTHING
+  const news = change ?? NOTHING
+  if (order.length === 0 || old.length > FEW) return undefined
+  // The list starts at its final length: a growing list would reserve room for many more.
+  const list = order.slice()
+  let next = 0
+  let kept = 0
+  let seen = 0
+  for (let at = 0; at < order.length; at++) {
+    const name = keyIn(order[at], key)
+    const place = keyIn(old[at], key) === name ? at : placeOf(name, old, key)
+    if (name === undefined || (place >= 0 && (seen & (1 << place)) !== 0)) return undefined
+    if (place >= 0) {
+      seen |= 1 << place
+      kept++
+    }
+    const changed = news[next]
+    const isChanged = changed !== undefined && keyIn(changed, key) === name
+    if (isChanged) next++
+    else if (place < 0) return undefined
+    if (isChanged && (isDirective(changed) || (before === undefined && !isWhole(changed)))) return undefined
+    if (placeOf(name, order, key) < at) return undefined
+    list[at] = (isChanged ? changed : old[place]) ?? null
+  }
+  if (kept !== old.length || next !== news.length) return undefined
+  if (next === 0 && isSameList(list, old)) return old
+  mergeChanges(list, old, news, key, typeName, merge)
+  return list
+}
+
+/** Merges each element of the change into the present list. */
+function mergeChanges(
+  list: Json[],
+  old: readonly Json[],
+  news: readonly Json[],
+  key: string,
+  typeName: string | undefined,
+  merge: Merge,
+): void {
+  let next = 0
+  for (let at = 0; at < list.length && next < news.length; at++) {
+    const item = list[at]
+    if (item !== news[next] || !isJsonObject(item)) continue
+    next++
+    const present = old[placeOf(keyIn(item, key), old, key)]
+    if (isJsonObject(present)) list[at] = merge(present, item, typeName)
+  }
+}
+
+const NOTHING: readonly Json[] = []
+
+/**
+ * The text that identifies an element; undefined if its key isn't a text. The merge key is always the object's own member.
+ */
+function keyIn(item: Json | undefined, key: string): string | undefined {
+  if (!isJsonObject(item)) return undefined
+  const name = item[key]
+  return typeof name === 'string' ? name : undefined
+}
+
+function placeOf(name: string | undefined, list: readonly Json[], key: string): number {
+  for (let place = 0; name !== undefined && place < list.length; place++)
+    if (keyIn(list[place], key) === name) return place
+  return -1
+}
+
+function isSameList(list: readonly Json[], other: readonly Json[]): boolean {
+  for (let place = 0; place < list.length; place++) if (list[place] !== other[place]) return false
+  return true
+}

@@ -1,0 +1,8 @@
+// Real tools print hashes of files and names. The simulation prints a number that depends on the text only.
+
+import { hashString } from '../../../kernel/random.ts'
+import { hex32 } from '../../../linux/encodings/hex.ts'
+
+/** @param parts of eight digits each */
+export const hashText = (text: string, parts = 1): string =>
+  Array.from({ length: parts }, (_, part) => hex32(hashString(part + text))).join('')

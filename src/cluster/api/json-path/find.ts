@@ -1,0 +1,132 @@
+// Follows the steps of a JSONPath through JSON. Models client-go/util/jsonpath.
+
+import type { Json } from '../../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import { goText } from '../formats/go-value.ts'
+import type { Step } from './parser.ts'
+import { TemplateError } from './template-error.ts'
+
+/** The cost of visiting one value, in characters. */
+const STEP = 16
+
+/** Called before each piece of work with its cost in characters. Throws when the total is too high. */
+export type Spend = (characters: number) => void
+
+/** The values to which the steps lead. Throws `TemplateError` where a step does not fit them. */
+export function findIn(steps: readonly Step[], from: readonly Json[], spend: Spend): readonly Json[] {
+  let values = from
+  for (const step of steps) {
+    const found: Json[] = []
+    if (step.step === 'fail') throw new TemplateError(step.why)
+    if (step.step === 'value') found.push(step.value)
+    else if (step.step === 'union') for (const part of step.parts) append(found, findIn(part, values, spend))
+    else for (const value of values) take(step, value, found, spend)
+    // `..a..a..a` finds the same things over and over: the number grows with the power of the steps.
+    spend(1 + STEP * found.length)
+    values = found
+  }
+  return values
+}
+
+/** Lists may be too long to be the arguments of one call. */
+function append(found: Json[], more: readonly Json[]): void {
+  for (const value of more) found.push(value)
+}
+
+function take(
+  step: Exclude<Step, { step: 'value' | 'union' | 'fail' }>,
+  value: Json,
+  found: Json[],
+  spend: Spend,
+): void {
+  if (value === null) return
+  switch (step.step) {
+    case 'field': {
+      const member = isJsonObject(value) && Object.hasOwn(value, step.name) ? value[step.name] : undefined
+      if (member !== undefined) found.push(member)
+      return
+    }
+    case 'members':
+      if (typeof value === 'object') append(found, Object.values(value))
+      return
+    case 'descend':
+      descend(value, found, spend)
+      return
+    case 'slice':
+      if (!isJsonArray(value)) throw new TemplateError(`${goType(value)} is not array or slice`)
+      append(found, slice(step, value))
+      return
+    case 'filter':
+      if (!isJsonArray(value))
+        throw new TemplateError(`${goText(value)} is not array or slice and cannot be filtered`)
+      for (const item of value) if (passes(step, item, spend)) found.push(item)
+  }
+}
+
+const goType = (value: Json): string =>
+  typeof value === 'object'
+    ? 'map[string]interface {}'
+    : typeof value === 'number'
+      ? 'int64'
+      : typeof value === 'boolean'
+        ? 'bool'
+        : 'string'
+
+function slice(step: Extract<Step, { step: 'slice' }>, list: readonly Json[]): readonly Json[] {
+  const { length } = list
+  const out = (index: number): TemplateError =>
+    new TemplateError(`array index out of bounds: index ${index}, length ${length}`)
+  let from = step.from ?? 0
+  let to = step.single ? from + 1 : (step.to ?? length)
+  if (from < 0) from += length
+  if (to < 0 || (to === 0 && step.single)) to += length
+  if (from === to) return []
+  if (from >= length || from < 0) throw out(from)
+  if (to > length || to < 0) throw out(to - 1)
+  if (from > to) throw new TemplateError(`starting index ${from} is greater than ending index ${to}`)
+  const by = step.by ?? 1
+  if (by <= 0) throw new TemplateError('step must be > 0')
+  return list.slice(from, to).filter((_item, i) => i % by === 0)
+}
+
+/** The value and all within it that holds something. */
+function descend(value: Json, found: Json[], spend: Spend): void {
+  spend(STEP)
+  if (value === null || typeof value !== 'object') return
+  const members = Object.values(value)
+  if (members.length === 0) return
+  found.push(value)
+  for (const member of members) descend(member, found, spend)
+}
+
+function passes(
+  { left, operator, right }: Extract<Step, { step: 'filter' }>,
+  item: Json,
+  spend: Spend,
+): boolean {
+  const lefts = findIn(left, [item], spend)
+  if (operator === 'exists') return lefts.length > 0
+  const rights = findIn(right, [item], spend)
+  if (lefts.length > 1 || rights.length > 1) throw new TemplateError('can only compare one element at a time')
+  const [a, b] = [lefts[0], rights[0]]
+  if (a === undefined || b === undefined) return false
+  if (a === null || b === null || typeof a === 'object' || typeof b === 'object')
+    throw new TemplateError('invalid type for comparison')
+  if (typeof a !== typeof b) throw new TemplateError('incompatible types for comparison')
+  switch (operator) {
+    case '==':
+      return a === b
+    case '!=':
+      return a !== b
+    case '<':
+      return a < b
+    case '<=':
+      return a <= b
+    case '>':
+      return a > b
+    case '>=':
+      return a >= b
+    default:
+      throw new TemplateError(`unrecognized filter operator ${operator}`)
+  }
+}

@@ -1,0 +1,117 @@
+// Sets of fields in the form of metav1.FieldsV1. `f:name` is a member, `k:{…}` an item of a list by its keys, `v:…` an item by
+// its value, and `.` the member or item itself beside some of its parts. Models structured-merge-diff/fieldpath.
+import { remembering } from '../../../kernel/remembering.ts'
+import { deepFreeze, has, own, setMember } from '../../../linux/encodings/json.ts'
+
+export interface FieldSet {
+  readonly [key: string]: FieldSet
+}
+
+/** As a whole set: no field. Inside of one: the member or item itself. */
+export const NO_FIELDS: FieldSet = Object.freeze({})
+
+export function isEmpty(set: FieldSet): boolean {
+  for (const _key in set) return false
+  return true
+}
+
+// cache: equal parts of sets are one, since thousands of objects have them.
+const known = remembering(4096, (text: string): FieldSet => deepFreeze(JSON.parse(text) as FieldSet))
+
+/** The levels of a set that each object has for itself: an address of a Pod in one part leaves the others alike. */
+const OWN_LEVELS = 2
+
+/** Freezes a set that was just made, and lets it share parts with others. */
+export function shared(set: FieldSet, levels = OWN_LEVELS): FieldSet {
+  if (Object.isFrozen(set)) return set
+  if (levels === 0) return known(JSON.stringify(set))
+  for (const key in set)
+    setMember(set as Record<string, FieldSet>, key, shared(own(set, key) ?? NO_FIELDS, levels - 1))
+  return Object.freeze(set)
+}
+
+const isMember = (set: FieldSet): boolean => isEmpty(set) || has(set, '.')
+
+/** The fields of both. The first set itself if the second adds nothing. */
+export function union(set: FieldSet, other: FieldSet): FieldSet {
+  if (isEmpty(set)) return other
+  return isEmpty(other) ? set : joined(set, other)
+}
+
+function joined(set: FieldSet, other: FieldSet): FieldSet {
+  if (set === other) return set
+  if (isEmpty(other)) return isMember(set) ? set : { '.': NO_FIELDS, ...set }
+  if (isEmpty(set)) return isMember(other) ? other : { '.': NO_FIELDS, ...other }
+  let grown: Record<string, FieldSet> | null = null
+  for (const key in other) {
+    const [mine, theirs] = [own(set, key), own(other, key) ?? NO_FIELDS]
+    const both = mine === undefined ? theirs : joined(mine, theirs)
+    if (both === mine) continue
+    grown ??= { ...set }
+    setMember(grown, key, both)
+  }
+  return grown ?? set
+}
+
+/** The fields of the first set that aren't in the second. The first set itself if they share none. */
+export const difference = (set: FieldSet, other: FieldSet): FieldSet =>
+  isEmpty(set) || isEmpty(other) ? set : (remaining(set, other) ?? NO_FIELDS)
+
+/** Undefined: nothing is left. */
+function remaining(set: FieldSet, other: FieldSet): FieldSet | undefined {
+  let changed: Map<string, FieldSet | undefined> | null = null
+  for (const key in other) {
+    const mine = key === '.' ? undefined : own(set, key)
+    if (mine === undefined) continue
+    const rest = remaining(mine, own(other, key) ?? NO_FIELDS)
+    if (rest !== mine) changed = (changed ?? new Map()).set(key, rest)
+  }
+  const leaves = isMember(set) && isMember(other)
+  if (changed === null && !leaves) return set
+  const left: Record<string, FieldSet> = {}
+  for (const key in set) {
+    const part = changed?.has(key) === true ? changed.get(key) : own(set, key)
+    if (part !== undefined && (key !== '.' || !leaves)) setMember(left, key, part)
+  }
+  // Without its last part a member is a set of its own again.
+  if (own(left, '.') !== undefined && Object.keys(left).length === 1) return NO_FIELDS
+  return isEmpty(left) ? undefined : left
+}
+
+/** The fields that are in both. */
+export const intersection = (set: FieldSet, other: FieldSet): FieldSet =>
+  isEmpty(set) || isEmpty(other) ? NO_FIELDS : (common(set, other) ?? NO_FIELDS)
+
+/** Undefined: they share nothing. */
+function common(set: FieldSet, other: FieldSet): FieldSet | undefined {
+  const both: Record<string, FieldSet> = {}
+  for (const key in other) {
+    const mine = key === '.' ? undefined : own(set, key)
+    const part = mine === undefined ? undefined : common(mine, own(other, key) ?? NO_FIELDS)
+    if (part !== undefined) setMember(both, key, part)
+  }
+  if (!isMember(set) || !isMember(other)) return isEmpty(both) ? undefined : both
+  return isEmpty(both) ? NO_FIELDS : { '.': NO_FIELDS, ...both }
+}
+
+/** The paths of the fields in a readable form, as errors name them: `.spec.containers[name="web"].image`. */
+export function pathsOf(set: FieldSet, path = ''): readonly string[] {
+  return Object.keys(set)
+    .sort()
+    .flatMap((key) => {
+      if (key === '.') return path
+      const inner = own(set, key) ?? NO_FIELDS
+      const place = path + stepOf(key)
+      return isEmpty(inner) ? place : pathsOf(inner, place)
+    })
+}
+
+function stepOf(key: string): string {
+  const written = key.slice(2)
+  if (key.startsWith('f:')) return `.${written}`
+  if (!key.startsWith('k:')) return `[=${written}]`
+  const keys = JSON.parse(written) as Readonly<Record<string, unknown>>
+  return `[${Object.entries(keys)
+    .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
+    .join(',')}]`
+}

@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest'
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import type { FieldSet } from './field-set.ts'
+import { difference, intersection, pathsOf, union } from './field-set.ts'
+import { changesBetween, fieldsOf } from './fields.ts'
+import { merged, withoutFields } from './merging.ts'
+import { shapeOfType } from './shape.ts'
+
+const POD = shapeOfType('PodSpec')
+const container = (name: string, more: JsonObject = {}): JsonObject => ({ name, ...more })
+const NGINX = 'k:{"name":"nginx"}'
+
+test.each<[string, FieldSet, FieldSet, FieldSet, FieldSet, FieldSet]>([
+  ['nothing shared', { 'f:a': {} }, { 'f:b': {} }, { 'f:a': {}, 'f:b': {} }, { 'f:a': {} }, {}],
+  ['the same', { 'f:a': {} }, { 'f:a': {} }, { 'f:a': {} }, {}, { 'f:a': {} }],
+  [
+    'an item and its part',
+    { 'k:1': { '.': {}, 'f:a': {} } },
+    { 'k:1': { 'f:a': {} } },
+    { 'k:1': { '.': {}, 'f:a': {} } },
+    { 'k:1': {} },
+    { 'k:1': { 'f:a': {} } },
+  ],
+  [
+    'a member and a part of it',
+    { 'f:a': {} },
+    { 'f:a': { 'f:b': {} } },
+    { 'f:a': { '.': {}, 'f:b': {} } },
+    { 'f:a': {} },
+    {},
+  ],
+])('sets of fields: %s', (_what, a, b, both, onlyA, shared) => {
+  expect(union(a, b)).toEqual(both)
+  expect(difference(a, b)).toEqual(onlyA)
+  expect(intersection(a, b)).toEqual(shared)
+})
+
+test('lists have owners by their keys, as the schema names them, and selectors are one value', () => {
+  const ports = [{ containerPort: 80 }, { containerPort: 53, protocol: 'UDP' }]
+  const spec = {
+    containers: [container('nginx', { ports, command: ['a', 'b'] })],
+    nodeSelector: { disk: 'ssd' },
+  }
+  expect(fieldsOf(spec, POD)).toEqual({
+    'f:containers': {
+      [NGINX]: {
+        ...{ '.': {}, 'f:name': {}, 'f:command': {} },
+        'f:ports': {
+          'k:{"containerPort":80,"protocol":"TCP"}': { '.': {}, 'f:containerPort': {} },
+          'k:{"containerPort":53,"protocol":"UDP"}': { '.': {}, 'f:containerPort': {}, 'f:protocol': {} },
+        },
+      },
+    },
+    'f:nodeSelector': {},
+  })
+  const set = { 'f:ports': { 'k:{"containerPort":80,"protocol":"TCP"}': {} } }
+  expect(pathsOf(set)).toEqual(['.ports[containerPort=80,protocol="TCP"]'])
+})
+
+test('changes are told by field, and an item that comes or goes with all that it has', () => {
+  const before = {
+    containers: [container('nginx', { image: 'a' }), container('old')],
+    nodeSelector: { a: '1' },
+  }
+  const after = {
+    containers: [container('new'), container('nginx', { image: 'b' })],
+    nodeSelector: { a: '2' },
+  }
+  expect(changesBetween(before, after, POD)).toEqual({
+    changed: {
+      'f:containers': { [NGINX]: { 'f:image': {} }, 'k:{"name":"new"}': { '.': {}, 'f:name': {} } },
+      'f:nodeSelector': {},
+    },
+    removed: { 'f:containers': { 'k:{"name":"old"}': { '.': {}, 'f:name': {} } } },
+  })
+})
+
+const names = (value: Json): unknown =>
+  (value as { containers: { name: string }[] }).containers.map(({ name }) => name)
+
+test('an applied list keeps its order, and the items of others stay where they were', () => {
+  const live = { containers: ['a', 'x', 'b'].map((name) => container(name)) }
+  const config = { containers: ['b', 'a', 'c'].map((name) => container(name)) }
+  expect(names(merged(live, config, POD))).toEqual(['b', 'a', 'x', 'c'])
+  expect(names(merged(live, { containers: [] }, POD))).toEqual(['a', 'x', 'b'])
+})
+
+test('what one takes out of an item that others manage, too, leaves the item and its name', () => {
+  const value = {
+    containers: [container('nginx', { image: 'a', tty: true }), container('old', { tty: true })],
+  }
+  const mine = fieldsOf(value, POD)
+  const theirs = { 'f:containers': { [NGINX]: { 'f:image': {} } } }
+  expect(withoutFields(value, mine, theirs, POD)).toEqual({ containers: [{ name: 'nginx', image: 'a' }] })
+})

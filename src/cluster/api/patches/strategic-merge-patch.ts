@@ -1,0 +1,355 @@
+// Strategic merge patch: a merge patch that knows which lists are keyed, from the schema and its tags.
+// Models apimachinery/pkg/util/strategicpatch with its directives: $patch (replace, delete), $retainKeys,
+// $deleteFromPrimitiveList and $setElementOrder. Leaves out merging two patches.
+
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import {
+  copied,
+  has,
+  isJsonArray,
+  isJsonObject,
+  setMember,
+  withoutMember,
+} from '../../../linux/encodings/json.ts'
+import { inFixedOrder } from '../fixed-order.ts'
+import type { FieldType } from '../schema/schema.ts'
+import { structFields } from '../schema/schema.ts'
+import type { PatchResult } from './json-patch.ts'
+import type { PatchStrategy } from './patch-strategies.ts'
+import { orderedListOf, patchStrategyOf } from './patch-strategies.ts'
+import {
+  DIRECTIVE,
+  elementKind,
+  goText,
+  interleave,
+  isDirective,
+  isDirectiveKey,
+  isWhole,
+  noMergeKey,
+  PatchFormatError,
+  sameElement,
+  withoutDirectives,
+  withoutNulls,
+} from './strategic-lists.ts'
+
+const RETAIN_KEYS = '$retainKeys'
+const DELETE_FROM = '$deleteFromPrimitiveList/'
+
+/** `typeName` is the Go name of the kind; sub-trees that the patch does not name are shared. */
+export function applyStrategicMergePatch(typeName: string, target: JsonObject, patch: Json): PatchResult {
+  if (!isJsonObject(patch)) return { error: 'invalid JSON document', code: 400 }
+  try {
+    return { value: mergeStruct(target, patch, typeName) }
+  } catch (error) {
+    if (error instanceof PatchFormatError) return { error: error.message, code: error.code }
+    throw error
+  }
+}
+
+/** The original itself where the patch says nothing new. */
+function mergeStruct(original: JsonObject, patch: JsonObject, typeName: string | undefined): JsonObject {
+  if (!hasDirective(patch)) return mergeMembers(original, patch, typeName)
+  if (has(patch, DIRECTIVE)) return applyMapDirective(patch)
+  const draft = new Draft(retainKeys(original, patch))
+  const ordered = mergeOrderedLists(draft, patch, typeName)
+  for (const key of Object.keys(patch)) {
+    const isDirective = isDirectiveKey(key)
+    if (isDirective && (key === RETAIN_KEYS || orderedListOf(key) !== undefined)) continue
+    if (ordered.includes(key)) continue
+    const value = patch[key] ?? null
+    const isDeletion = isDirective && key.startsWith(DELETE_FROM)
+    const name = isDeletion ? key.slice(DELETE_FROM.length) : key
+    const member = isDeletion
+      ? withoutScalars(draft.get(name), value)
+      : mergeMember(draft.get(name), value, name, typeName)
+    if (member === undefined) draft.remove(name)
+    else draft.set(name, member)
+  }
+  return draft.value
+}
+
+function hasDirective(patch: JsonObject): boolean {
+  for (const key in patch) if (isDirectiveKey(key)) return true
+  return false
+}
+
+/** Merges a patch without directives, in one pass: the result is only made once something differs. */
+function mergeMembers(original: JsonObject, patch: JsonObject, typeName: string | undefined): JsonObject {
+  let result: Record<string, Json> | undefined
+  for (const key in original) {
+    const before = original[key] ?? null
+    const value = patch[key]
+    const isNamed = value !== undefined && has(patch, key)
+    const member = isNamed ? mergeMember(before, value, key, typeName) : before
+    if (result === undefined) {
+      if (member === before) continue
+      result = membersBefore(original, key)
+    }
+    if (member !== undefined) setMember(result, key, member)
+  }
+  for (const key in patch) {
+    if (original[key] !== undefined && has(original, key)) continue
+    const member = mergeMember(undefined, patch[key] ?? null, key, typeName)
+    if (member === undefined) continue
+    result ??= copied(original) as Record<string, Json>
+    setMember(result, key, member)
+  }
+  return result ?? original
+}
+
+function membersBefore(object: JsonObject, end: string): Record<string, Json> {
+  const members: Record<string, Json> = {}
+  for (const key in object) {
+    if (key === end) break
+    setMember(members, key, object[key] ?? null)
+  }
+  return members
+}
+
+/** An object on its way to another one: it is copied with its first change. */
+class Draft {
+  value: JsonObject
+  private copy: Record<string, Json> | undefined
+
+  constructor(base: JsonObject) {
+    this.value = base
+  }
+
+  get(name: string): Json | undefined {
+    const member = this.value[name]
+    return member === undefined || has(this.value, name) ? member : undefined
+  }
+
+  set(name: string, member: Json): void {
+    if (this.get(name) === member) return
+    this.copy ??= copied(this.value) as Record<string, Json>
+    setMember(this.copy, name, member)
+    this.value = this.copy
+  }
+
+  remove(name: string): void {
+    if (!has(this.value, name)) return
+    this.copy = withoutMember(this.value, name)
+    this.value = this.copy
+  }
+}
+
+function applyMapDirective(patch: JsonObject): JsonObject {
+  const directive = patch[DIRECTIVE] ?? null
+  if (directive === 'replace') {
+    const { [DIRECTIVE]: _directive, ...rest } = patch
+    return rest
+  }
+  if (directive === 'delete') return {}
+  throw new PatchFormatError(`unknown patch type: ${goText(directive)} in map: ${goText(patch)}`)
+}
+
+function retainKeys(original: JsonObject, patch: JsonObject): JsonObject {
+  if (!has(patch, RETAIN_KEYS)) return original
+  const keys = patch[RETAIN_KEYS] ?? null
+  if (!isJsonArray(keys)) throw new PatchFormatError('invalid patch format of retainKeys', 400)
+  for (const key of Object.keys(patch)) {
+    if (key === RETAIN_KEYS || key.startsWith(DELETE_FROM) || orderedListOf(key) !== undefined) continue
+    if (patch[key] === null || keys.includes(key)) continue
+    throw new PatchFormatError('invalid patch format of retainKeys', 400)
+  }
+  const kept: Record<string, Json> = {}
+  for (const key of Object.keys(original)) if (keys.includes(key)) setMember(kept, key, original[key] ?? null)
+  return kept
+}
+
+/** Merges the lists whose order the patch fixes, and names them, so that they are not merged again. */
+function mergeOrderedLists(draft: Draft, patch: JsonObject, typeName: string | undefined): readonly string[] {
+  const done: string[] = []
+  for (const directive in patch) {
+    const key = isDirectiveKey(directive) ? orderedListOf(directive) : undefined
+    if (key === undefined) continue
+    const order = asList(patch[directive] ?? null)
+    const present = draft.get(key)
+    const before = present === undefined ? undefined : asList(present)
+    const change = has(patch, key) ? asList(patch[key] ?? null) : undefined
+    const strategy = strategyOf(typeName, key)
+    const mergeKey = strategy.merge?.key
+    const simple =
+      mergeKey === undefined
+        ? undefined
+        : inFixedOrder(before, change, order, mergeKey, itemType(typeName, key), mergeStruct)
+    if (simple !== undefined) {
+      draft.set(key, simple)
+      done.push(key)
+      continue
+    }
+    checkOrder(change ?? [], order, mergeKey)
+    if (before === undefined && change === undefined) continue
+    const list = orderedContents(before, change, strategy, itemType(typeName, key))
+    if (elementKind(before ?? [], change ?? []) === undefined)
+      throw new PatchFormatError('no elements in any of the given slices')
+    draft.set(key, interleave(list, order, serverOrder(before ?? [], change ?? [], mergeKey), mergeKey))
+    done.push(key)
+  }
+  return done
+}
+
+/**
+ * The order that the other elements keep. Upstream edits the list in place, so added elements take the places of deleted
+ * ones, as far as these reach, and then count as old elements.
+ */
+function serverOrder(
+  before: readonly Json[],
+  change: readonly Json[],
+  key: string | undefined,
+): readonly Json[] {
+  if (key === undefined || before.length === 0) return before
+  const { base, changes } = applyListDirectives(before, change, key)
+  const added = changes.filter((item) => !base.some((other) => sameElement(other, item, key)))
+  return [...base, ...added].slice(0, before.length)
+}
+
+function orderedContents(
+  before: readonly Json[] | undefined,
+  change: readonly Json[] | undefined,
+  strategy: PatchStrategy,
+  typeName: string | undefined,
+): readonly Json[] {
+  if (change === undefined) return before ?? []
+  if (before !== undefined) return mergeList(before, change, strategy, typeName)
+  // The patch's own list may have room to grow; a copy has none.
+  if (isWhole(change)) return [...change]
+  return change.flatMap((item) => withoutDirectives(item) ?? [])
+}
+
+/** Throws unless the changed elements are in the fixed order, too, and in the same sequence. Deletions are exempt. */
+function checkOrder(change: readonly Json[], order: readonly Json[], key: string | undefined): void {
+  if (change.length === 0 || order.length === 0) return
+  const kept = change.filter((item) => key === undefined || !isDeletion(item))
+  let next = 0
+  for (const item of order) {
+    while (next < kept.length && isDirective(kept[next] ?? null)) next++
+    const candidate = kept[next]
+    if (candidate === undefined) return
+    if (sameElement(candidate, item, key)) next++
+  }
+  if (next >= kept.length) return
+  throw new PatchFormatError(
+    `The order in patch list:\n${goText(change)}\n doesn't match $setElementOrder list:\n${goText(order)}\n`,
+  )
+}
+
+function isDeletion(item: Json): boolean {
+  return isJsonObject(item) && item[DIRECTIVE] === 'delete'
+}
+
+function asList(value: Json): readonly Json[] {
+  if (isJsonArray(value)) return value
+  const type = isJsonObject(value) ? 'map[string]interface {}' : typeof value
+  throw new PatchFormatError(`expected a []interface {}, but received a ${type}`)
+}
+
+/** The new value of a member; undefined: the member is deleted. */
+function mergeMember(
+  before: Json | undefined,
+  value: Json,
+  key: string,
+  typeName: string | undefined,
+): Json | undefined {
+  if (typeof value !== 'object') return value
+  if (value === null) return undefined
+  if (isJsonObject(before) && isJsonObject(value))
+    return mergeStruct(before, value, memberType(typeName, key))
+  if (isJsonArray(before) && isJsonArray(value))
+    return mergeList(before, value, strategyOf(typeName, key), itemType(typeName, key))
+  return isWhole(value) ? value : withoutDirectives(withoutNulls(value))
+}
+
+/** A list without some of its scalars. Undefined: there is none, or it has to go. */
+function withoutScalars(before: Json | undefined, value: Json): Json | undefined {
+  if (value === null) return undefined
+  if (!isJsonArray(before) || !isJsonArray(value)) return before
+  return before.filter((item) => !value.includes(item))
+}
+
+function mergeList(
+  original: readonly Json[],
+  patch: readonly Json[],
+  strategy: PatchStrategy,
+  typeName: string | undefined,
+): readonly Json[] {
+  if (strategy.merge === undefined) return patch
+  const { key } = strategy.merge
+  const kind = elementKind(original, patch)
+  if (kind === undefined) return original
+  if (kind === 'scalar') return interleave([...new Set([...original, ...patch])], patch, original, undefined)
+  if (key === undefined) throw new PatchFormatError('cannot merge lists without merge key for struct')
+
+  const { base, changes } = applyListDirectives(original, patch, key)
+  return interleave(mergeByKey(base, changes, key, typeName), changes, base, key)
+}
+
+/** Deletions and a replacement act first; the rest of the patch then merges into the rest of the list. */
+function applyListDirectives(
+  original: readonly Json[],
+  patch: readonly Json[],
+  key: string,
+): { readonly base: readonly Json[]; readonly changes: readonly JsonObject[] } {
+  let base: readonly Json[] = original
+  let replaces = false
+  const changes: JsonObject[] = []
+  for (const item of patch) {
+    if (!isJsonObject(item)) continue
+    const directive = has(item, DIRECTIVE) ? (item[DIRECTIVE] ?? null) : undefined
+    if (directive === undefined) changes.push(item)
+    else if (directive === 'delete') {
+      if (!has(item, key)) throw noMergeKey(item, key)
+      base = base.filter((candidate) => !isJsonObject(candidate) || candidate[key] !== item[key])
+    } else if (directive === 'replace') replaces = true
+    else if (directive === 'merge')
+      throw new PatchFormatError('merging lists cannot yet be specified in the patch')
+    else throw new PatchFormatError(`unknown patch type: ${goText(directive)} in map: ${goText(item)}`)
+  }
+  return replaces ? { base: changes, changes: [] } : { base, changes }
+}
+
+function mergeByKey(
+  base: readonly Json[],
+  changes: readonly JsonObject[],
+  key: string,
+  typeName: string | undefined,
+): Json[] {
+  const merged = [...base]
+  for (const change of changes) {
+    if (!has(change, key)) throw noMergeKey(change, key)
+    const index = merged.findIndex(
+      (candidate) => isJsonObject(candidate) && has(candidate, key) && candidate[key] === change[key],
+    )
+    const before = merged[index]
+    if (isJsonObject(before)) merged[index] = mergeStruct(before, change, typeName)
+    else merged.push(change)
+  }
+  // A list that has grown keeps room for more; a copy has none.
+  return merged.length > base.length ? [...merged] : merged
+}
+
+function strategyOf(typeName: string | undefined, field: string): PatchStrategy {
+  if (typeName !== undefined && structFields(typeName)?.has(field) === false)
+    throw new PatchFormatError(
+      `unable to find api field in struct ${typeName} for the json field ${JSON.stringify(field)}`,
+    )
+  return patchStrategyOf(typeName, field)
+}
+
+function memberType(typeName: string | undefined, field: string): string | undefined {
+  return structName(fieldType(typeName, field))
+}
+
+function itemType(typeName: string | undefined, field: string): string | undefined {
+  const type = fieldType(typeName, field)
+  return type?.form === 'list' ? structName(type.item) : undefined
+}
+
+function fieldType(typeName: string | undefined, field: string): FieldType | undefined {
+  return typeName === undefined ? undefined : structFields(typeName)?.get(field)
+}
+
+function structName(type: FieldType | undefined): string | undefined {
+  return type?.form === 'struct' ? type.name : undefined
+}

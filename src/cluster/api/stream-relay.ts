@@ -1,0 +1,90 @@
+// Connections that belong to a program and go through several processes: kubectl, an apiserver, a kubelet, a runtime. Each
+// process in the middle passes messages from one side to the other, under the number that the other side knows.
+import type { Context, Delivery, Message, ProcessId } from '../../kernel/process.ts'
+import type { StreamMessage } from './messages.ts'
+
+export interface StreamEnd {
+  readonly peer: ProcessId
+  /** The number of the request that opened the stream, as this side knows it. */
+  readonly id: number
+}
+
+export interface RelayedStream {
+  readonly client: StreamEnd
+  readonly server: StreamEnd
+  /** The `seq` of the request to the server, to find streams on a lost connection. */
+  readonly seq: number
+  /** True once a message has come from the server. */
+  readonly isOpen: boolean
+}
+
+export interface RelayState {
+  /** Frozen entries. */
+  streams: readonly RelayedStream[]
+}
+
+const is = (end: StreamEnd, peer: ProcessId, id: number): boolean => end.peer === peer && end.id === id
+
+const send = (to: StreamEnd, message: StreamMessage, context: Context): number =>
+  context.send(to.peer, { ...message, id: to.id } as Message)
+
+export function openRelay(state: RelayState, stream: Omit<RelayedStream, 'isOpen'>): void {
+  state.streams = [...state.streams, Object.freeze({ ...stream, isOpen: false })]
+}
+
+/** Passes a part on. False: it belongs to no stream that is known. */
+export function relay(
+  state: RelayState,
+  { from, message }: Delivery<StreamMessage>,
+  context: Context,
+): boolean {
+  const up = state.streams.find(({ server }) => is(server, from, message.id))
+  if (up === undefined) {
+    const down = state.streams.find(({ client }) => is(client, from, message.id))
+    if (down !== undefined) send(down.server, message, context)
+    return down !== undefined
+  }
+  const isOver = message.exitCode !== undefined || message.error !== undefined
+  state.streams = isOver
+    ? state.streams.filter((stream) => stream !== up)
+    : up.isOpen
+      ? state.streams
+      : state.streams.map((stream) => (stream === up ? Object.freeze({ ...up, isOpen: true }) : stream))
+  send(up.client, message, context)
+  return true
+}
+
+/** Removes a stream whose server has sent another answer, or none. */
+export function takeStream(state: RelayState, server: StreamEnd): RelayedStream | undefined {
+  const found = state.streams.find((stream) => is(stream.server, server.peer, server.id))
+  state.streams = state.streams.filter((stream) => stream !== found)
+  return found
+}
+
+/** The client does not want the stream any more. */
+export function cancelStream(state: RelayState, client: StreamEnd, context: Context): void {
+  for (const { client: own, server } of state.streams)
+    if (is(own, client.peer, client.id))
+      context.send(server.peer, { type: 'cancel', id: server.id } as Message)
+  state.streams = state.streams.filter(({ client: own }) => !is(own, client.peer, client.id))
+}
+
+/** A connection is gone: the other side of each of its streams is told. Returns those that had not been opened yet. */
+export function loseStreams(
+  state: RelayState,
+  peer: ProcessId,
+  upTo: number,
+  context: Context,
+): readonly RelayedStream[] {
+  if (state.streams.length === 0) return state.streams
+  const isLost = ({ client, server, seq }: RelayedStream): boolean =>
+    client.peer === peer || (server.peer === peer && seq <= upTo)
+  const lost = state.streams.filter(isLost)
+  state.streams = state.streams.filter((stream) => !isLost(stream))
+  for (const { client, server, isOpen } of lost) {
+    if (client.peer === peer) context.send(server.peer, { type: 'cancel', id: server.id } as Message)
+    else if (isOpen)
+      send(client, { type: 'stream', id: client.id, error: 'error reading from error stream: EOF' }, context)
+  }
+  return lost.filter(({ client, isOpen }) => client.peer !== peer && !isOpen)
+}

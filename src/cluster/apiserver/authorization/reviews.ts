@@ -1,0 +1,124 @@
+// Reviews of rights: may I, may another user, a list of my rights here, who am I. They are answered and never stored. Models
+// kubernetes/pkg/registry/authorization and authentication.
+
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject, own } from '../../../linux/encodings/json.ts'
+import { AUDIENCE, ownerIn } from '../../api/account-token.ts'
+import type { HttpResponse } from '../../api/http.ts'
+import type { RequestMessage } from '../../api/messages.ts'
+import { respond, respondStatus } from '../requests/request.ts'
+import type { ServerState } from '../server-state.ts'
+import { identify, isThere, refusalOf } from './authorize.ts'
+import { grantsOf, objectionTo } from './rbac.ts'
+import { REVIEW_KINDS } from './review-kinds.ts'
+import type { Action, User } from './users.ts'
+import { userOfToken } from './users.ts'
+
+/** @param namespace of a local question */
+type Answer = (asked: {
+  readonly state: ServerState
+  readonly user: User
+  readonly spec: JsonObject
+  readonly namespace: string
+  readonly now: number
+}) => object
+
+const ofSubject = (spec: JsonObject): User => ({
+  name: textIn(spec, 'user'),
+  groups: textsIn(spec, 'groups'),
+})
+
+const ANSWERS: Readonly<Record<string, Answer>> = {
+  SelfSubjectAccessReview: ({ state, user, spec }) => mayDo(state, user, actionIn(spec)),
+  SubjectAccessReview: ({ state, spec }) => mayDo(state, ofSubject(spec), actionIn(spec)),
+  LocalSubjectAccessReview: ({ state, spec, namespace }) =>
+    mayDo(state, ofSubject(spec), { ...actionIn(spec), namespace }),
+  SelfSubjectRulesReview: ({ state, user, spec }) => rulesOf(state, user, spec),
+  SelfSubjectReview: ({ user }) => ({ userInfo: infoOf(user) }),
+  TokenReview: ({ state, spec, now }) => judge(state, spec, now),
+}
+
+const PATH = /^\/apis\/([^/]+)\/v1(?:\/namespaces\/([^/]+))?\/([^/]+)$/
+
+/** Undefined where it is no such question. */
+export function answerReview(
+  state: ServerState,
+  message: RequestMessage,
+  now: number,
+): HttpResponse | undefined {
+  const { method, path, body } = message.request
+  const [, group = '', namespace = '', resource = ''] = (method === 'POST' ? PATH.exec(path) : null) ?? []
+  const review = REVIEW_KINDS.find((one) => one.group === group && one.resource === resource)
+  if (review === undefined || review.namespaced !== (namespace !== '')) return undefined
+  const known = identify(state, message)
+  if ('refusal' in known) return respondStatus(known.refusal)
+  const { user } = known
+  const refusal = refusalOf(state, user, { verb: 'create', group, resource, namespace, name: '' })
+  if (refusal !== null) return respondStatus(refusal)
+  const spec = memberOf(isJsonObject(body) ? body : {}, 'spec')
+  const status = own(ANSWERS, review.kind)?.({ state, user, spec, namespace, now })
+  return respond({ kind: review.kind, apiVersion: `${group}/v1`, metadata: {}, spec, status }, 201)
+}
+
+const memberOf = (object: JsonObject, name: string): JsonObject => {
+  const member = Object.hasOwn(object, name) ? object[name] : undefined
+  return isJsonObject(member) ? member : {}
+}
+const textIn = (object: JsonObject, name: string): string => {
+  const member = Object.hasOwn(object, name) ? object[name] : undefined
+  return typeof member === 'string' ? member : ''
+}
+const textsIn = (object: JsonObject, name: string): readonly string[] => {
+  const member = Object.hasOwn(object, name) ? object[name] : undefined
+  return isJsonArray(member) ? member.filter((item) => typeof item === 'string') : []
+}
+
+const infoOf = ({ name, uid, groups, extra }: User): object => ({
+  username: name,
+  ...(uid === undefined ? {} : { uid }),
+  groups,
+  ...(extra === undefined ? {} : { extra }),
+})
+
+/** Names the owner of a token, or says why it is not valid. */
+function judge(state: ServerState, spec: JsonObject, now: number): object {
+  const owner = ownerIn(textIn(spec, 'token'))
+  const unknown = (error: string): object => ({ user: {}, error: `[invalid bearer token, ${error}]` })
+  if (owner === undefined) return { user: {}, error: 'invalid bearer token' }
+  if (owner.expiresAt !== undefined && owner.expiresAt < now)
+    return unknown('service account token has expired')
+  const user = userOfToken(owner)
+  if (!isThere(state, user)) return unknown('service account token has been invalidated')
+  const asked = textsIn(spec, 'audiences')
+  const audiences = (asked.length === 0 ? [AUDIENCE] : asked).filter((one) => owner.audiences.includes(one))
+  if (audiences.length === 0)
+    return unknown(
+      `token audiences ${JSON.stringify(owner.audiences)} is invalid for the target audiences ${JSON.stringify(asked)}`,
+    )
+  return { authenticated: true, user: infoOf(user), audiences }
+}
+
+function mayDo(state: ServerState, user: User, action: Action): object {
+  const objection = objectionTo(state, user, action)
+  if (objection === null) return { allowed: true }
+  return objection === '' ? { allowed: false } : { allowed: false, reason: objection }
+}
+
+function actionIn(spec: JsonObject): Action {
+  const [asked, plain] = [memberOf(spec, 'resourceAttributes'), memberOf(spec, 'nonResourceAttributes')]
+  const [group, resource, below] = ['group', 'resource', 'subresource'].map((name) => textIn(asked, name))
+  const place = { namespace: textIn(asked, 'namespace'), name: textIn(asked, 'name') }
+  const path = textIn(plain, 'path')
+  if (path !== '') return { verb: textIn(plain, 'verb'), group: '', resource: '', ...place, path }
+  const whole = below === '' ? (resource ?? '') : `${resource}/${below}`
+  return { verb: textIn(asked, 'verb'), group: group ?? '', resource: whole, ...place }
+}
+
+function rulesOf(state: ServerState, user: User, spec: JsonObject): object {
+  const { rules } = grantsOf(state, user, textIn(spec, 'namespace'))
+  return {
+    resourceRules: rules.filter(({ resources = [] }) => resources.length > 0),
+    nonResourceRules: rules.filter(({ nonResourceURLs: urls = [] }) => urls.length > 0),
+    incomplete: false,
+  }
+}

@@ -1,0 +1,47 @@
+// Expressions with what a real API server (1.34) answered them. It was asked through a policy for ConfigMaps.
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { CompilationError, EvaluationError } from './errors.ts'
+import { textOf } from './functions/formatting.ts'
+import { fromJson } from './json-values.ts'
+import { compile } from './program.ts'
+import { plain } from './types.ts'
+
+interface Case {
+  readonly expression: string
+  /** The text that `%s` prints. */
+  readonly text?: string
+  readonly error?: string
+  readonly refused?: string
+}
+
+const cases = JSON.parse(
+  readFileSync(new URL('./testdata/recorded.json', import.meta.url), 'utf8'),
+) as readonly Case[]
+
+const CONFIG_MAP: JsonObject = {
+  ...{ apiVersion: 'v1', kind: 'ConfigMap', data: { a: '1', b: '2' } },
+  metadata: { name: 'cm', labels: { 'app.kubernetes.io/name': 'shop' } },
+}
+
+function answerTo(expression: string): Omit<Case, 'expression'> {
+  try {
+    const program = compile(expression, new Map([['object', plain('dyn')]]))
+    return { text: textOf(program.run((name) => (name === 'object' ? fromJson(CONFIG_MAP) : undefined))) }
+  } catch (error) {
+    if (error instanceof CompilationError) return { refused: error.message }
+    if (error instanceof EvaluationError) return { error: error.message }
+    throw error
+  }
+}
+
+/** These have variables that only policies have. */
+const ofPolicies = /request|oldObject|namespaceObject|params|variables/
+
+describe('an expression yields what a real API server says', () => {
+  it.each(cases.filter(({ expression }) => !ofPolicies.test(expression)))('$expression', (one) => {
+    const { expression, ...answer } = one
+    expect(answerTo(expression)).toEqual(answer)
+  })
+})

@@ -1,0 +1,69 @@
+// Generates a Job's selector: Pods with the Job's uid in a label, unless the author chose a selector. Models
+// generateSelector of kubernetes/pkg/registry/batch/job/strategy.go and validateGeneratedSelector.
+
+import { own } from '../../../linux/encodings/json.ts'
+import type { LabelSelector, Labels } from '../../api/objects.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { invalid, required } from '../../api/schema/field-errors.ts'
+import {
+  selectorFromObject,
+  selectorMatches,
+  validateLabelSelector,
+} from '../../api/selectors/label-selector.ts'
+import { SPEC } from '../kinds/shared/kind-definition.ts'
+import type { Job } from './types.ts'
+
+const CONTROLLER_UID = 'batch.kubernetes.io/controller-uid'
+
+/** In both spellings: those without a prefix are older. */
+const labelsOf = ({ metadata: { name, uid } }: Job): Labels => ({
+  [CONTROLLER_UID]: uid,
+  'batch.kubernetes.io/job-name': name,
+  'controller-uid': uid,
+  'job-name': name,
+})
+
+export function generateSelector(job: Job): Job {
+  const { metadata, spec } = job
+  const { template, selector } = spec
+  const labels =
+    spec.manualSelector === true
+      ? template.metadata?.labels
+      : { ...labelsOf(job), ...template.metadata?.labels }
+  const isLabelled = Object.keys(metadata.labels ?? {}).length > 0
+  const matchLabels = { [CONTROLLER_UID]: metadata.uid, ...selector?.matchLabels }
+  return {
+    ...job,
+    // A Job without labels has those of its Pods.
+    metadata: isLabelled || labels === undefined ? metadata : { ...metadata, labels },
+    spec:
+      spec.manualSelector === true
+        ? spec
+        : {
+            ...spec,
+            selector: { ...selector, matchLabels },
+            template: { ...template, metadata: { ...template.metadata, labels: labels ?? {} } },
+          },
+  }
+}
+
+/** Its author may have written labels or a selector that contradict the generated ones. */
+export function validateGeneratedSelector(job: Job): FieldError[] {
+  const { manualSelector, selector, template } = job.spec
+  if (manualSelector === true || selector === undefined) return []
+  const expected = labelsOf(job)
+  const labels = template.metadata?.labels ?? {}
+  const path = SPEC.child('template', 'metadata', 'labels')
+  const errors = Object.entries(expected).flatMap(([key, value]) => {
+    const actual = own(labels, key)
+    if (actual === undefined) return [required(path.key(key), `must be '${value}'`)]
+    return actual === value ? [] : [invalid(path.key(key), labels, `must be '${value}'`)]
+  })
+  if (misses(selector, expected))
+    errors.push(invalid(SPEC.child('selector'), selector, '`selector` not auto-generated'))
+  return errors
+}
+
+/** A selector that is wrong in itself misses nothing: it is told of elsewhere. */
+export const misses = (selector: LabelSelector, labels: Labels): boolean =>
+  validateLabelSelector(selector, SPEC).length === 0 && !selectorMatches(selectorFromObject(selector), labels)

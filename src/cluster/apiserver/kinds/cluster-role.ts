@@ -1,0 +1,62 @@
+// ClusterRole: rights in the whole cluster, or in the namespace of a RoleBinding that names the role. Models
+// kubernetes/pkg/registry/rbac/clusterrole.
+import type * as rbacV1 from 'kubernetes-types/rbac/v1'
+import { semanticEqual } from '../../../linux/encodings/json.ts'
+import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
+import { resourceRef } from '../../api/resources.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { addErrors, FieldPath, required } from '../../api/schema/field-errors.ts'
+import {
+  selectorFromObject,
+  selectorMatches,
+  validateLabelSelector,
+} from '../../api/selectors/label-selector.ts'
+import type { PolicyRule } from './shared/access.ts'
+import { accessName, RBAC, validateRules } from './shared/access.ts'
+import { CREATED_COLUMN, NAME_COLUMN } from './shared/columns.ts'
+import { defineKind } from './shared/kind-definition.ts'
+
+export interface ClusterRole extends Stored<'rbac.authorization.k8s.io/v1', 'ClusterRole', ObjectMeta> {
+  readonly rules?: readonly PolicyRule[]
+  readonly aggregationRule?: Immutable<rbacV1.AggregationRule>
+}
+
+export const CLUSTER_ROLES = resourceRef<ClusterRole>(RBAC, 'clusterroles', 'ClusterRole', false)
+
+export const clusterRoleKind = defineKind(CLUSTER_ROLES, {
+  nameRule: accessName,
+  columns: [NAME_COLUMN, CREATED_COLUMN],
+  validate: validateClusterRole,
+  validateUpdate: validateClusterRole,
+  row: ({ metadata }) => [metadata.name, metadata.creationTimestamp],
+})
+
+function validateClusterRole(role: ClusterRole): FieldError[] {
+  const errors = validateRules(role, false)
+  if (role.aggregationRule === undefined) return errors
+  const path = FieldPath.root('aggregationRule').child('clusterRoleSelectors')
+  const { clusterRoleSelectors: selectors = [] } = role.aggregationRule
+  if (selectors.length === 0)
+    errors.push(required(path, 'at least one clusterRoleSelector required if aggregationRule is non-nil'))
+  for (const [index, selector] of selectors.entries())
+    addErrors(errors, validateLabelSelector(selector, path.index(index)))
+  return errors
+}
+
+/** The rules of all roles that an aggregated one asks for by their labels. */
+export function aggregatedRules(
+  { metadata, aggregationRule }: Pick<ClusterRole, 'metadata' | 'aggregationRule'>,
+  roles: readonly ClusterRole[],
+): readonly PolicyRule[] {
+  const others = roles
+    .filter((role) => role.metadata.name !== metadata.name)
+    .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))
+  const rules: PolicyRule[] = []
+  for (const wanted of aggregationRule?.clusterRoleSelectors ?? []) {
+    const selector = selectorFromObject(wanted)
+    const chosen = others.filter((role) => selectorMatches(selector, role.metadata.labels))
+    for (const rule of chosen.flatMap((role) => role.rules ?? []))
+      if (!rules.some((known) => semanticEqual(known, rule))) rules.push(rule)
+  }
+  return rules
+}

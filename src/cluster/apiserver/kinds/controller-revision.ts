@@ -1,0 +1,53 @@
+// ControllerRevision: an earlier template of a DaemonSet or StatefulSet. Models kubernetes/pkg/registry/apps/controllerrevision.
+
+import type { Json } from '../../../linux/encodings/json.ts'
+import type { Stored } from '../../api/objects.ts'
+import { parseGroupVersion } from '../../api/objects.ts'
+import { controllerOf } from '../../api/owner-references.ts'
+import { resourceRef } from '../../api/resources.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { FieldPath, isNonNegative, required } from '../../api/schema/field-errors.ts'
+import { AGE_COLUMN, ageOf, integer, NAME_COLUMN, text } from './shared/columns.ts'
+import { defineKind } from './shared/kind-definition.ts'
+import { immutableField } from './shared/object-meta.ts'
+
+export interface ControllerRevision extends Stored<'apps/v1', 'ControllerRevision'> {
+  /** The patch that brings the owner's template back. */
+  readonly data: Json
+  readonly revision: number
+}
+
+export const CONTROLLER_REVISIONS = resourceRef<ControllerRevision>(
+  'apps',
+  'controllerrevisions',
+  'ControllerRevision',
+)
+
+export const controllerRevisionKind = defineKind(CONTROLLER_REVISIONS, {
+  columns: [NAME_COLUMN, text('Controller'), integer('Revision'), AGE_COLUMN],
+  applyDefaults: (revision) => (revision.revision === undefined ? { ...revision, revision: 0 } : revision),
+  validate,
+  validateUpdate: (revision, old) => [
+    ...validate(revision),
+    ...immutableField(revision.data, old.data, FieldPath.root('data')),
+  ],
+  row: (revision, now) => [
+    revision.metadata.name,
+    controllerText(revision),
+    revision.revision,
+    ageOf(revision, now),
+  ],
+})
+
+function validate({ data, revision }: ControllerRevision): FieldError[] {
+  const errors = isNonNegative(revision, FieldPath.root('revision'))
+  return data === undefined ? [required(FieldPath.root('data'), 'data is mandatory'), ...errors] : errors
+}
+
+/** `daemonset.apps/agent` */
+function controllerText(revision: ControllerRevision): string {
+  const owner = controllerOf(revision)
+  if (owner === undefined) return '<none>'
+  const { group } = parseGroupVersion(owner.apiVersion)
+  return `${owner.kind.toLowerCase()}${group === '' ? '' : `.${group}`}/${owner.name}`
+}

@@ -1,0 +1,75 @@
+// CustomResourceDefinition: adds a kind to the API. Models apiextensions-apiserver's strategy, validation and printer.
+// Leaves out the search for conflicting names: a stored definition is established at once.
+import type * as apiextensionsV1 from 'kubernetes-types/apiextensions/v1'
+import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
+import { resourceRef } from '../../api/resources.ts'
+import { change } from '../pod-spec/fill.ts'
+import { ruleParts } from '../rule-parts.ts'
+import { CREATED_COLUMN, NAME_COLUMN } from './shared/columns.ts'
+import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
+
+type Spec = Immutable<apiextensionsV1.CustomResourceDefinitionSpec>
+
+export interface CustomResourceDefinition
+  extends Stored<'apiextensions.k8s.io/v1', 'CustomResourceDefinition', ObjectMeta> {
+  readonly spec: Spec
+  readonly status: Immutable<apiextensionsV1.CustomResourceDefinitionStatus>
+}
+
+export const CUSTOM_RESOURCE_DEFINITIONS = resourceRef<CustomResourceDefinition>(
+  'apiextensions.k8s.io',
+  'customresourcedefinitions',
+  'CustomResourceDefinition',
+  false,
+)
+
+export const customResourceDefinitionKind = defineKind(CUSTOM_RESOURCE_DEFINITIONS, {
+  shortNames: ['crd', 'crds'],
+  subresources: ['status'],
+  columns: [NAME_COLUMN, CREATED_COLUMN],
+  applyDefaults: (given) => change(given, 'spec', withNames(given.spec ?? {})),
+  prepareForCreate: (given) => withStatus(withMeta(given, { generation: 1 }), []),
+  prepareForUpdate: (given, old) =>
+    withStatus(
+      bumpGeneration(given, old, !semanticEqual(given.spec, old.spec)),
+      old.status.storedVersions ?? [],
+    ),
+  prepareForStatusUpdate: (given, old) => extended(given, { spec: old.spec }),
+  validate: (given) => ruleParts().definitionErrors(given),
+  validateUpdate: (given, old) => ruleParts().definitionErrors(given, old),
+  row: ({ metadata }) => [metadata.name, metadata.creationTimestamp],
+})
+
+function withNames(spec: Partial<Spec>): Spec {
+  const { group = '', scope = '', versions = [], names } = spec
+  const { kind = '', plural = '' } = names ?? {}
+  const usual = { singular: kind.toLowerCase(), listKind: `${kind}List` }
+  return {
+    ...spec,
+    group,
+    scope,
+    versions: versions.map((one) => change(one, 'name', one.name ?? '')),
+    names: { ...usual, ...names, kind, plural },
+  }
+}
+
+/** @param stored versions in which objects may still stand in etcd */
+function withStatus(given: CustomResourceDefinition, stored: readonly string[]): CustomResourceDefinition {
+  const { spec, metadata } = given
+  const since = metadata.creationTimestamp
+  const condition = (type: string, reason: string, message: string) =>
+    ({ type, status: 'True', reason, message, lastTransitionTime: since }) as const
+  return extended(given, {
+    status: {
+      acceptedNames: spec.names,
+      conditions: [
+        condition('NamesAccepted', 'NoConflicts', 'no conflicts found'),
+        condition('Established', 'InitialNamesAccepted', 'the initial names have been accepted'),
+      ],
+      storedVersions: [
+        ...new Set([...stored, ...spec.versions.flatMap(({ name, storage }) => (storage ? [name] : []))]),
+      ],
+    },
+  })
+}

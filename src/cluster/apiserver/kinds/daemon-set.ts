@@ -1,0 +1,190 @@
+// DaemonSet. Models kubernetes/pkg/registry/apps/daemonset and apps validation.
+import type * as appsV1 from 'kubernetes-types/apps/v1'
+import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import type { Immutable, PodTemplateSpec, Stored } from '../../api/objects.ts'
+import { resourceRef } from '../../api/resources.ts'
+import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
+import { addErrors, invalid, isNonNegative, notSupported, required } from '../../api/schema/field-errors.ts'
+import { NOTHING } from '../../api/selectors/label-selector.ts'
+import { change, fill } from '../pod-spec/fill.ts'
+import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
+import { atMostAll, isZero, validateAmount } from './shared/amounts.ts'
+import {
+  AGE_COLUMN,
+  ageOf,
+  containerImages,
+  containerNames,
+  integer,
+  labelsText,
+  NAME_COLUMN,
+  selectorText,
+  text,
+  wide,
+} from './shared/columns.ts'
+import type { RolloutStatus } from './shared/kind-definition.ts'
+import { bumpGeneration, defineKind, SPEC, STATUS, withMeta } from './shared/kind-definition.ts'
+import { immutableField } from './shared/object-meta.ts'
+import { checkSelector } from './shared/pod-selector.ts'
+
+export interface DaemonSetSpec extends Omit<Immutable<appsV1.DaemonSetSpec>, 'template'> {
+  readonly template: PodTemplateSpec
+}
+export type DaemonSetStatus = Immutable<appsV1.DaemonSetStatus>
+export interface DaemonSet extends Stored<'apps/v1', 'DaemonSet'> {
+  readonly spec: DaemonSetSpec
+  readonly status: DaemonSetStatus
+}
+
+export const DAEMON_SETS = resourceRef<DaemonSet>('apps', 'daemonsets', 'DaemonSet')
+
+/** Counts templates. Pods have it as a label, for clients from before there were ControllerRevisions. */
+export const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation'
+
+const NOWHERE: DaemonSetStatus = Object.freeze({
+  currentNumberScheduled: 0,
+  numberMisscheduled: 0,
+  desiredNumberScheduled: 0,
+  numberReady: 0,
+})
+
+export const daemonSetKind = defineKind(DAEMON_SETS, {
+  shortNames: ['ds'],
+  categories: ['all'],
+  subresources: ['status'],
+  columns: [
+    NAME_COLUMN,
+    integer('Desired'),
+    integer('Current'),
+    integer('Ready'),
+    integer('Up-to-date'),
+    integer('Available'),
+    text('Node Selector'),
+    AGE_COLUMN,
+    wide('Containers'),
+    wide('Images'),
+    wide('Selector'),
+  ],
+  progress: ({ status }) => ({ ready: status.numberReady, wanted: status.desiredNumberScheduled }),
+  rollout: { status: rolloutStatus, revisions: 'ControllerRevision', pausable: false },
+  details: ({ spec, status }) => ({
+    selectors: [`Node-Selector:\t${labelsText(spec.template.spec?.nodeSelector)}`],
+    counts: [
+      `Desired Number of Nodes Scheduled: ${status.desiredNumberScheduled}`,
+      `Current Number of Nodes Scheduled: ${status.currentNumberScheduled}`,
+      `Number of Nodes Scheduled with Up-to-date Pods: ${status.updatedNumberScheduled ?? 0}`,
+      `Number of Nodes Scheduled with Available Pods: ${status.numberAvailable ?? 0}`,
+      `Number of Nodes Misscheduled: ${status.numberMisscheduled}`,
+    ],
+  }),
+  applyDefaults: (daemonSet) => change(daemonSet, 'spec', defaultSpec(daemonSet.spec ?? {})),
+  prepareForCreate: (daemonSet) => ({ ...withGeneration(daemonSet, 1, 1), status: NOWHERE }),
+  prepareForUpdate: (daemonSet, old) => {
+    const before = Number(old.metadata.annotations?.[TEMPLATE_GENERATION] ?? 0)
+    const after = semanticEqual(daemonSet.spec.template, old.spec.template) ? before : before + 1
+    const changed = !semanticEqual(daemonSet.spec, old.spec)
+    const { generation = 0 } = bumpGeneration(daemonSet, old, changed).metadata
+    return { ...withGeneration(daemonSet, generation, after), status: old.status }
+  },
+  prepareForStatusUpdate: (daemonSet, old) =>
+    extended(daemonSet, { spec: old.spec, status: daemonSet.status ?? NOWHERE }),
+  validate: validateDaemonSet,
+  validateUpdate: (daemonSet, old) => [
+    ...validateDaemonSet(daemonSet),
+    ...immutableField(daemonSet.spec.selector, old.spec.selector, SPEC.child('selector')),
+  ],
+  validateStatusUpdate: ({ status }) =>
+    COUNTS.flatMap((field) => isNonNegative(status[field], STATUS.child(field))),
+  row: (daemonSet, now) => [
+    daemonSet.metadata.name,
+    daemonSet.status.desiredNumberScheduled,
+    daemonSet.status.currentNumberScheduled,
+    daemonSet.status.numberReady,
+    daemonSet.status.updatedNumberScheduled ?? 0,
+    daemonSet.status.numberAvailable ?? 0,
+    labelsText(daemonSet.spec.template.spec?.nodeSelector),
+    ageOf(daemonSet, now),
+    containerNames(daemonSet.spec.template),
+    containerImages(daemonSet.spec.template),
+    selectorText(daemonSet.spec.selector),
+  ],
+})
+
+const COUNTS = [
+  'currentNumberScheduled',
+  'numberMisscheduled',
+  'desiredNumberScheduled',
+  'numberReady',
+  'observedGeneration',
+  'updatedNumberScheduled',
+  'numberAvailable',
+  'numberUnavailable',
+  'collisionCount',
+] as const
+
+function withGeneration(daemonSet: DaemonSet, generation: number, ofTemplate: number): DaemonSet {
+  const annotations = { ...daemonSet.metadata.annotations, [TEMPLATE_GENERATION]: String(ofTemplate) }
+  return withMeta(daemonSet, { generation, annotations })
+}
+
+function defaultSpec(given: DaemonSetSpec): DaemonSetSpec {
+  const spec = fill(given, { updateStrategy: {}, revisionHistoryLimit: 10 })
+  let strategy = fill(spec.updateStrategy ?? {}, { type: 'RollingUpdate' })
+  if (strategy.type === 'RollingUpdate') {
+    const rollingUpdate = fill(strategy.rollingUpdate ?? {}, { maxUnavailable: 1, maxSurge: 0 })
+    strategy = change(strategy, 'rollingUpdate', rollingUpdate)
+  }
+  return change(change(spec, 'updateStrategy', strategy), 'template', defaultPodTemplate(spec.template))
+}
+
+function validateDaemonSet({ spec }: DaemonSet): FieldError[] {
+  const template = SPEC.child('template')
+  const { selector, errors } =
+    spec.selector === undefined
+      ? { selector: NOTHING, errors: [] }
+      : checkSelector(spec.selector, SPEC.child('selector'), 'daemonset')
+  const found = [...errors]
+  if (selector !== undefined)
+    addErrors(found, validateTemplateForReplicas(spec.template, selector, template, 'DaemonSet'))
+  addErrors(found, isNonNegative(spec.minReadySeconds, SPEC.child('minReadySeconds')))
+  addErrors(found, validateStrategy(spec, SPEC.child('updateStrategy')))
+  addErrors(found, isNonNegative(spec.revisionHistoryLimit, SPEC.child('revisionHistoryLimit')))
+  return found
+}
+
+function validateStrategy({ updateStrategy = {} }: DaemonSetSpec, path: FieldPath): FieldError[] {
+  const { type, rollingUpdate } = updateStrategy
+  if (type === 'OnDelete') return []
+  if (type !== 'RollingUpdate') return [notSupported(path, updateStrategy, ['RollingUpdate', 'OnDelete'])]
+  const at = path.child('rollingUpdate')
+  const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {}
+  const errors = [
+    ...validateAmount(maxUnavailable, at.child('maxUnavailable')),
+    ...validateAmount(maxSurge, at.child('maxSurge')),
+    ...atMostAll(maxUnavailable, at.child('maxUnavailable')),
+    ...atMostAll(maxSurge, at.child('maxSurge')),
+  ]
+  const [mayMiss, maySurge] = [!isZero(maxUnavailable), !isZero(maxSurge)]
+  if (mayMiss && maySurge)
+    errors.push(invalid(at.child('maxSurge'), maxSurge, 'may not be set when maxUnavailable is non-zero'))
+  if (!mayMiss && !maySurge)
+    errors.push(required(at.child('maxUnavailable'), 'cannot be 0 when maxSurge is 0'))
+  return errors
+}
+
+/** Models the DaemonSetStatusViewer of kubectl/pkg/polymorphichelpers. */
+function rolloutStatus({ metadata, spec, status }: DaemonSet): RolloutStatus {
+  if (spec.updateStrategy?.type !== 'RollingUpdate') {
+    const failed = 'rollout status is only available for RollingUpdate strategy type'
+    return { line: '', done: true, failed }
+  }
+  if ((metadata.generation ?? 0) > (status.observedGeneration ?? 0))
+    return { line: 'Waiting for daemon set spec update to be observed...\n', done: false }
+  const { desiredNumberScheduled: wanted, updatedNumberScheduled: updated = 0, numberAvailable = 0 } = status
+  const waiting = (what: string): RolloutStatus => ({
+    line: `Waiting for daemon set "${metadata.name}" rollout to finish: ${what}...\n`,
+    done: false,
+  })
+  if (updated < wanted) return waiting(`${updated} out of ${wanted} new pods have been updated`)
+  if (numberAvailable < wanted) return waiting(`${numberAvailable} of ${wanted} updated pods are available`)
+  return { line: `daemon set "${metadata.name}" successfully rolled out\n`, done: true }
+}

@@ -1,0 +1,183 @@
+// Deployment. Models kubernetes/pkg/registry/apps/deployment and apps validation.
+
+import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { findCondition } from '../../api/conditions.ts'
+import type { Deployment, DeploymentSpec } from '../../api/objects.ts'
+import { DEPLOYMENTS } from '../../api/resources.ts'
+import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
+import { addErrors, forbidden, invalid, isNonNegative, notSupported } from '../../api/schema/field-errors.ts'
+import { change, fill } from '../pod-spec/fill.ts'
+import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
+import { atMostAll, isZero, validateAmount } from './shared/amounts.ts'
+import {
+  AGE_COLUMN,
+  ageOf,
+  containerImages,
+  containerNames,
+  NAME_COLUMN,
+  selectorText,
+  text,
+  wide,
+} from './shared/columns.ts'
+import type { RolloutStatus } from './shared/kind-definition.ts'
+import {
+  bumpGeneration,
+  defineKind,
+  readyOfReplicas,
+  SPEC,
+  STATUS,
+  withMeta,
+} from './shared/kind-definition.ts'
+import { immutableField } from './shared/object-meta.ts'
+import { checkSelector } from './shared/pod-selector.ts'
+import { replicaCountErrors } from './shared/replica-counts.ts'
+
+export const deploymentKind = defineKind(DEPLOYMENTS, {
+  shortNames: ['deploy'],
+  categories: ['all'],
+  subresources: ['status', 'scale'],
+  scale: {
+    specReplicasPath: '.spec.replicas',
+    statusReplicasPath: '.status.replicas',
+    labelSelectorPath: '.status.selector',
+  },
+  columns: [
+    NAME_COLUMN,
+    text('Ready'),
+    text('Up-to-date'),
+    text('Available'),
+    AGE_COLUMN,
+    wide('Containers'),
+    wide('Images'),
+    wide('Selector'),
+  ],
+  rollout: { status: rolloutStatus, revisions: 'ReplicaSet', pausable: true },
+  progress: readyOfReplicas,
+  applyDefaults: (deployment) => change(deployment, 'spec', defaultSpec(deployment.spec ?? {})),
+  prepareForCreate: (deployment) => ({ ...withMeta(deployment, { generation: 1 }), status: {} }),
+  // An annotation may be an instruction to the controller, such as a rollout's cause, so it counts too.
+  prepareForUpdate: (deployment, old) => {
+    const changed =
+      !semanticEqual(deployment.spec, old.spec) ||
+      !semanticEqual(deployment.metadata.annotations, old.metadata.annotations)
+    return extended(bumpGeneration(deployment, old, changed), { status: old.status })
+  },
+  prepareForStatusUpdate: (deployment, old) => {
+    const { labels: _labels, ...metadata } = deployment.metadata
+    const labels = old.metadata.labels
+    const kept = labels === undefined ? metadata : extended(metadata, { labels })
+    return extended(deployment, { metadata: kept, spec: old.spec, status: deployment.status ?? {} })
+  },
+  validate: validateDeployment,
+  validateUpdate: (deployment, old) => [
+    ...validateDeployment(deployment),
+    ...immutableField(deployment.spec.selector, old.spec.selector, SPEC.child('selector')),
+  ],
+  validateStatusUpdate: validateStatus,
+  row: (deployment, now) => [
+    deployment.metadata.name,
+    `${deployment.status.readyReplicas ?? 0}/${deployment.spec.replicas ?? 0}`,
+    deployment.status.updatedReplicas ?? 0,
+    deployment.status.availableReplicas ?? 0,
+    ageOf(deployment, now),
+    containerNames(deployment.spec.template),
+    containerImages(deployment.spec.template),
+    selectorText(deployment.spec.selector),
+  ],
+})
+
+/** Models the DeploymentStatusViewer of kubectl/pkg/polymorphichelpers. */
+function rolloutStatus({ metadata, spec, status }: Deployment): RolloutStatus {
+  const { name, generation = 0 } = metadata
+  if (generation > (status.observedGeneration ?? 0))
+    return { line: 'Waiting for deployment spec update to be observed...\n', done: false }
+  const progressing = findCondition(status.conditions, 'Progressing')
+  if (progressing?.reason === 'ProgressDeadlineExceeded')
+    return { line: '', done: true, failed: `deployment "${name}" exceeded its progress deadline` }
+  const { replicas = 0, updatedReplicas: updated = 0, availableReplicas: available = 0 } = status
+  const wanted = spec.replicas ?? 0
+  const waiting = (what: string): RolloutStatus => ({
+    line: `Waiting for deployment "${name}" rollout to finish: ${what}...\n`,
+    done: false,
+  })
+  if (updated < wanted) return waiting(`${updated} out of ${wanted} new replicas have been updated`)
+  if (replicas > updated) return waiting(`${replicas - updated} old replicas are pending termination`)
+  if (available < updated) return waiting(`${available} of ${updated} updated replicas are available`)
+  return { line: `deployment "${name}" successfully rolled out\n`, done: true }
+}
+
+function defaultSpec(given: DeploymentSpec): DeploymentSpec {
+  const spec = fill(given, {
+    replicas: 1,
+    strategy: {},
+    revisionHistoryLimit: 10,
+    progressDeadlineSeconds: 600,
+  })
+  let strategy = fill(spec.strategy ?? {}, { type: 'RollingUpdate' })
+  if (strategy.type === 'RollingUpdate') {
+    const rollingUpdate = fill(strategy.rollingUpdate ?? {}, { maxUnavailable: '25%', maxSurge: '25%' })
+    strategy = change(strategy, 'rollingUpdate', rollingUpdate)
+  }
+  return change(change(spec, 'strategy', strategy), 'template', defaultPodTemplate(spec.template))
+}
+
+function validateDeployment({ spec }: Deployment): FieldError[] {
+  const errors = isNonNegative(spec.replicas, SPEC.child('replicas'))
+  const { selector, errors: selectorErrors } = checkSelector(spec.selector, SPEC.child('selector'))
+  addErrors(errors, selectorErrors)
+  if (selector !== undefined) {
+    addErrors(errors, validateTemplateForReplicas(spec.template, selector, SPEC.child('template')))
+  }
+  addErrors(errors, validateStrategy(spec, SPEC.child('strategy')))
+  addErrors(errors, isNonNegative(spec.minReadySeconds, SPEC.child('minReadySeconds')))
+  addErrors(errors, isNonNegative(spec.revisionHistoryLimit, SPEC.child('revisionHistoryLimit')))
+  const deadline = spec.progressDeadlineSeconds
+  if (deadline !== undefined) {
+    const path = SPEC.child('progressDeadlineSeconds')
+    addErrors(errors, isNonNegative(deadline, path))
+    if (deadline <= (spec.minReadySeconds ?? 0)) {
+      errors.push(invalid(path, deadline, 'must be greater than minReadySeconds'))
+    }
+  }
+  return errors
+}
+
+function validateStrategy(spec: DeploymentSpec, path: FieldPath): FieldError[] {
+  const { type, rollingUpdate } = spec.strategy ?? {}
+  if (type === 'Recreate') {
+    if (rollingUpdate === undefined) return []
+    return [forbidden(path.child('rollingUpdate'), "may not be specified when strategy `type` is 'Recreate'")]
+  }
+  if (type !== 'RollingUpdate') {
+    // Upstream prints its internal type here, whose fields have Go's names.
+    const RollingUpdate =
+      rollingUpdate === undefined
+        ? null
+        : { MaxUnavailable: rollingUpdate.maxUnavailable, MaxSurge: rollingUpdate.maxSurge }
+    return [notSupported(path, { Type: type ?? '', RollingUpdate }, ['Recreate', 'RollingUpdate'])]
+  }
+  const at = path.child('rollingUpdate')
+  const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {}
+  const errors = [
+    ...validateAmount(maxUnavailable, at.child('maxUnavailable')),
+    ...validateAmount(maxSurge, at.child('maxSurge')),
+  ]
+  if (isZero(maxUnavailable) && isZero(maxSurge)) {
+    errors.push(invalid(at.child('maxUnavailable'), maxUnavailable, 'may not be 0 when `maxSurge` is 0'))
+  }
+  return [...errors, ...atMostAll(maxUnavailable, at.child('maxUnavailable'))]
+}
+
+const COUNTS = [
+  'replicas',
+  'updatedReplicas',
+  'readyReplicas',
+  'availableReplicas',
+  'unavailableReplicas',
+] as const
+
+function validateStatus({ status }: Deployment): FieldError[] {
+  const errors = isNonNegative(status.observedGeneration, STATUS.child('observedGeneration'))
+  for (const field of COUNTS) addErrors(errors, isNonNegative(status[field], STATUS.child(field)))
+  return [...errors, ...replicaCountErrors(status, 'updatedReplicas')]
+}

@@ -1,0 +1,65 @@
+// HorizontalPodAutoscaler: keeps as many Pods as the load needs. Models kubernetes/pkg/registry/autoscaling/horizontalpodautoscaler
+// and its printer.
+import { extended } from '../../../linux/encodings/json.ts'
+import type { Stored } from '../../api/objects.ts'
+import { resourceRef } from '../../api/resources.ts'
+import type { AutoscalerSpec, AutoscalerStatus } from '../autoscaler-spec/index.ts'
+import { defaultAutoscaler, IN_V1, targetsText, validateAutoscaler } from '../autoscaler-spec/index.ts'
+import { change } from '../pod-spec/fill.ts'
+import { AGE_COLUMN, ageOf, integer, NAME_COLUMN, text } from './shared/columns.ts'
+import type { FormerKind } from './shared/former-kind.ts'
+import { defineKind } from './shared/kind-definition.ts'
+
+export interface HorizontalPodAutoscaler extends Stored<'autoscaling/v2', 'HorizontalPodAutoscaler'> {
+  readonly spec: AutoscalerSpec
+  readonly status: AutoscalerStatus
+}
+
+export const AUTOSCALERS = resourceRef<HorizontalPodAutoscaler>(
+  'autoscaling',
+  'horizontalpodautoscalers',
+  'HorizontalPodAutoscaler',
+  true,
+  'v2',
+)
+
+export const horizontalPodAutoscalerKind = defineKind(AUTOSCALERS, {
+  shortNames: ['hpa'],
+  categories: ['all'],
+  subresources: ['status'],
+  columns: [
+    NAME_COLUMN,
+    text('Reference'),
+    text('Targets'),
+    text('MinPods'),
+    text('MaxPods'),
+    integer('Replicas'),
+    AGE_COLUMN,
+  ],
+  note: ({ spec, status }) => targetsText(spec, status),
+  applyDefaults: (autoscaler) =>
+    change(autoscaler, 'spec', defaultAutoscaler(autoscaler.spec ?? ({} as AutoscalerSpec))),
+  prepareForCreate: (autoscaler) => extended(autoscaler, { status: { desiredReplicas: 0 } }),
+  prepareForUpdate: (autoscaler, old) => extended(autoscaler, { status: old.status }),
+  prepareForStatusUpdate: (autoscaler, old) => extended(autoscaler, { spec: old.spec }),
+  validate: ({ spec }) => validateAutoscaler(spec),
+  validateUpdate: ({ spec }) => validateAutoscaler(spec),
+  row: (autoscaler, now) => {
+    const { metadata, spec, status } = autoscaler
+    const { kind = '', name = '' } = spec.scaleTargetRef ?? {}
+    return [
+      metadata.name,
+      `${kind}/${name}`,
+      targetsText(spec, status),
+      String(spec.minReplicas ?? '<unset>'),
+      String(spec.maxReplicas),
+      status.currentReplicas ?? 0,
+      ageOf(autoscaler, now),
+    ]
+  },
+})
+
+export const horizontalPodAutoscalerV1: FormerKind = {
+  definition: { ...horizontalPodAutoscalerKind, version: 'v1' },
+  ...IN_V1,
+}

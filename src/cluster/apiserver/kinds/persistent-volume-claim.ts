@@ -1,0 +1,81 @@
+// PersistentVolumeClaim: storage that somebody asks for. Models kubernetes/pkg/registry/core/persistentvolumeclaim, its
+// validation and its printer. Leaves out data sources and the classes of attributes.
+
+import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { compareQuantities, quantity } from '../../api/formats/quantity.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { addErrors, forbidden } from '../../api/schema/field-errors.ts'
+import { validateLabelSelector } from '../../api/selectors/label-selector.ts'
+import type { ClaimSpec, PersistentVolumeClaim } from '../../api/volumes/objects.ts'
+import { PERSISTENT_VOLUME_CLAIMS } from '../../api/volumes/objects.ts'
+import { change, fill } from '../pod-spec/fill.ts'
+import { AGE_COLUMN, ageOf, NAME_COLUMN, text, wide } from './shared/columns.ts'
+import { defineKind, SPEC } from './shared/kind-definition.ts'
+import { accessModesText, validateSize, validateUse } from './shared/storage.ts'
+
+const FIXED =
+  'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims'
+
+export const persistentVolumeClaimKind = defineKind(PERSISTENT_VOLUME_CLAIMS, {
+  shortNames: ['pvc'],
+  subresources: ['status'],
+  columns: [
+    NAME_COLUMN,
+    text('Status'),
+    text('Volume'),
+    text('Capacity'),
+    text('Access Modes'),
+    text('StorageClass'),
+    text('VolumeAttributesClass'),
+    AGE_COLUMN,
+    wide('VolumeMode'),
+  ],
+  applyDefaults: (claim) => change(claim, 'spec', fill(claim.spec ?? {}, { volumeMode: 'Filesystem' })),
+  prepareForCreate: (claim) => ({ ...claim, status: { phase: 'Pending' } }),
+  prepareForUpdate: (claim, old) => extended(claim, { status: old.status }),
+  prepareForStatusUpdate: (claim, old) => extended(claim, { spec: old.spec, status: claim.status ?? {} }),
+  validate: validateClaim,
+  validateUpdate: (claim, old) => [...validateClaim(claim), ...validateChange(claim, old)],
+  note: ({ status }) => status.phase ?? '',
+  row: ({ metadata, spec, status, ...claim }, now) => {
+    const isBound = (spec.volumeName ?? '') !== ''
+    return [
+      metadata.name,
+      metadata.deletionTimestamp === undefined ? (status.phase ?? '') : 'Terminating',
+      spec.volumeName ?? '',
+      isBound ? (status.capacity?.storage ?? '0') : '',
+      isBound ? accessModesText(status.accessModes) : '',
+      spec.storageClassName ?? '',
+      '<unset>',
+      ageOf({ ...claim, metadata }, now),
+      spec.volumeMode ?? '<unset>',
+    ]
+  },
+})
+
+const sizeOf = ({ resources }: ClaimSpec): string | undefined => resources?.requests?.storage
+
+function validateClaim({ spec }: PersistentVolumeClaim): FieldError[] {
+  const errors = validateUse(spec, SPEC)
+  if (spec.selector !== undefined)
+    addErrors(errors, validateLabelSelector(spec.selector, SPEC.child('selector')))
+  return [...errors, ...validateSize(sizeOf(spec), SPEC.child('resources').key('storage'))]
+}
+
+/** A claim is given its volume and its class once; bound, it may ask for more. */
+function validateChange({ spec }: PersistentVolumeClaim, old: PersistentVolumeClaim): FieldError[] {
+  const free: ClaimSpec = {
+    ...((old.spec.volumeName ?? '') === '' ? { volumeName: '' } : {}),
+    ...(old.spec.storageClassName === undefined ? { storageClassName: '' } : {}),
+    ...(old.status.phase === 'Bound' ? { resources: {} } : {}),
+  }
+  const errors = semanticEqual({ ...spec, ...free }, { ...old.spec, ...free }) ? [] : [forbidden(SPEC, FIXED)]
+  const isAtMost = (limit: string | undefined): boolean =>
+    compareQuantities(quantity(sizeOf(spec) ?? '0'), quantity(limit ?? '0')) <= 0
+  if (!isAtMost(sizeOf(old.spec)) || sizeOf(spec) === sizeOf(old.spec)) return errors
+  if (isAtMost(old.status.capacity?.storage)) {
+    const at = SPEC.child('resources').child('requests').child('storage')
+    errors.push(forbidden(at, 'field can not be less than status.capacity'))
+  }
+  return errors
+}

@@ -1,0 +1,96 @@
+// PodDisruptionBudget: limits the Pods that may be evicted at a time. Models
+// kubernetes/pkg/registry/policy/poddisruptionbudget, its validation and its printer.
+import type * as policyV1 from 'kubernetes-types/policy/v1'
+import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { setCondition } from '../../api/conditions.ts'
+import type { Immutable, Stored } from '../../api/objects.ts'
+import { resourceRef } from '../../api/resources.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { addErrors, invalid, notSupported } from '../../api/schema/field-errors.ts'
+import { validateLabelSelector } from '../../api/selectors/label-selector.ts'
+import { atMostAll, validateAmount } from './shared/amounts.ts'
+import { AGE_COLUMN, ageOf, integer, NAME_COLUMN, text } from './shared/columns.ts'
+import { bumpGeneration, defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
+
+export type BudgetStatus = Immutable<policyV1.PodDisruptionBudgetStatus>
+export interface PodDisruptionBudget extends Stored<'policy/v1', 'PodDisruptionBudget'> {
+  readonly spec: Immutable<policyV1.PodDisruptionBudgetSpec>
+  readonly status: BudgetStatus
+}
+
+export const DISRUPTION_BUDGETS = resourceRef<PodDisruptionBudget>(
+  'policy',
+  'poddisruptionbudgets',
+  'PodDisruptionBudget',
+)
+
+const NOTHING_YET: BudgetStatus = Object.freeze({
+  disruptionsAllowed: 0,
+  currentHealthy: 0,
+  desiredHealthy: 0,
+  expectedPods: 0,
+})
+
+export const podDisruptionBudgetKind = defineKind(DISRUPTION_BUDGETS, {
+  shortNames: ['pdb'],
+  subresources: ['status'],
+  allowUnconditionalUpdate: false,
+  columns: [
+    NAME_COLUMN,
+    text('Min Available'),
+    text('Max Unavailable'),
+    integer('Allowed Disruptions'),
+    AGE_COLUMN,
+  ],
+  applyDefaults: (budget) => (budget.spec === undefined ? extended(budget, { spec: {} }) : budget),
+  prepareForCreate: (budget) => extended(withMeta(budget, { generation: 1 }), { status: NOTHING_YET }),
+  prepareForUpdate: (budget, old) =>
+    extended(bumpGeneration(budget, old, !semanticEqual(budget.spec, old.spec)), { status: old.status }),
+  prepareForStatusUpdate: (budget, old) => extended(budget, { spec: old.spec }),
+  validate: validateBudget,
+  validateUpdate: validateBudget,
+  row: (budget, now) => [
+    budget.metadata.name,
+    String(budget.spec.minAvailable ?? 'N/A'),
+    String(budget.spec.maxUnavailable ?? 'N/A'),
+    budget.status.disruptionsAllowed,
+    ageOf(budget, now),
+  ],
+})
+
+/** The status with this number of allowed disruptions, and the matching condition. */
+export function withAllowed(
+  status: BudgetStatus,
+  disruptionsAllowed: number,
+  observedGeneration: number,
+  time: string,
+): BudgetStatus {
+  const isAllowed = disruptionsAllowed > 0
+  const condition = {
+    type: 'DisruptionAllowed',
+    status: isAllowed ? 'True' : 'False',
+    reason: isAllowed ? 'SufficientPods' : 'InsufficientPods',
+    message: '',
+    observedGeneration,
+    lastTransitionTime: time,
+  }
+  return { ...status, disruptionsAllowed, conditions: setCondition(status.conditions, condition) }
+}
+
+const EVICTION_POLICIES = ['AlwaysAllow', 'IfHealthyBudget']
+
+function validateBudget({ spec }: PodDisruptionBudget): FieldError[] {
+  const { minAvailable, maxUnavailable, selector, unhealthyPodEvictionPolicy: policy } = spec
+  const errors: FieldError[] = []
+  if (minAvailable !== undefined && maxUnavailable !== undefined)
+    errors.push(invalid(SPEC, spec, 'minAvailable and maxUnavailable cannot be both set'))
+  for (const field of ['minAvailable', 'maxUnavailable'] as const) {
+    const amount = spec[field]
+    const path = SPEC.child(field)
+    if (amount !== undefined) addErrors(errors, validateAmount(amount, path), atMostAll(amount, path))
+  }
+  if (selector !== undefined) addErrors(errors, validateLabelSelector(selector, SPEC.child('selector')))
+  if (policy !== undefined && !EVICTION_POLICIES.includes(policy))
+    errors.push(notSupported(SPEC.child('unhealthyPodEvictionPolicy'), policy, EVICTION_POLICIES))
+  return errors
+}

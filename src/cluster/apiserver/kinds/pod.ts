@@ -1,0 +1,152 @@
+// Pod. Models kubernetes/pkg/registry/core/pod/strategy.go and its printer.
+
+import { completed, copiedWithout, extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import type { ObjectMeta, Pod, PodCondition, PodSpec } from '../../api/objects.ts'
+import { podStatusCells } from '../../api/pod-cells.ts'
+import { PODS } from '../../api/resources.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { forbidden } from '../../api/schema/field-errors.ts'
+import {
+  defaultPod,
+  qosClassOf,
+  validatePodAnnotations,
+  validatePodSpecUpdate,
+  validatePodStatusUpdate,
+  validateSpecOfPod,
+  withOwnLabels,
+} from '../pod-spec/index.ts'
+import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, text, wide } from './shared/columns.ts'
+import { bumpGeneration, defineKind, METADATA, SPEC } from './shared/kind-definition.ts'
+
+export const podKind = defineKind(PODS, {
+  shortNames: ['po'],
+  categories: ['all'],
+  subresources: [
+    'status',
+    'binding',
+    'eviction',
+    'log',
+    'exec',
+    'attach',
+    'ephemeralcontainers',
+    'proxy',
+    'resize',
+  ],
+  selectableFields: {
+    'spec.nodeName': (pod) => pod.spec.nodeName ?? '',
+    'spec.restartPolicy': (pod) => pod.spec.restartPolicy ?? '',
+    'spec.schedulerName': (pod) => pod.spec.schedulerName ?? '',
+    'spec.serviceAccountName': (pod) => pod.spec.serviceAccountName ?? '',
+    'spec.hostNetwork': (pod) => String(pod.spec.hostNetwork ?? false),
+    'status.phase': (pod) => pod.status.phase ?? '',
+    'status.podIP': (pod) => pod.status.podIP ?? '',
+    'status.podIPs': (pod) => (pod.status.podIPs ?? []).map((address) => address.ip ?? '').join(','),
+    'status.nominatedNodeName': (pod) => pod.status.nominatedNodeName ?? '',
+  },
+  columns: [
+    NAME_COLUMN,
+    text('Ready'),
+    text('Status'),
+    text('Restarts'),
+    AGE_COLUMN,
+    wide('IP'),
+    wide('Node'),
+    wide('Nominated Node'),
+    wide('Readiness Gates'),
+  ],
+  applyDefaults: (pod, trusted) => defaultPod(pod, trusted),
+  prepareForCreate: (pod) => {
+    const conditions = gatedConditions(pod)
+    const status = {
+      phase: 'Pending',
+      qosClass: qosClassOf(pod.spec),
+      ...(conditions === undefined ? {} : { conditions }),
+    }
+    const metadata = completed(pod.metadata, { generation: 1 })
+    const spec = withOwnLabels(pod.spec, metadata.labels)
+    return completed(pod, { metadata, spec, status })
+  },
+  prepareForUpdate: (pod, old) => {
+    const changed = !semanticEqual(pod.spec, old.spec)
+    return extended(bumpGeneration(pod, old, changed), { status: old.status })
+  },
+  // The kubelet reports the state of a Pod; it may not change the spec or the owner.
+  prepareForStatusUpdate: (pod, old) => {
+    const qosClass = old.status.qosClass ?? qosClassOf(old.spec)
+    const status = pod.status?.qosClass === qosClass ? pod.status : extended(pod.status, { qosClass })
+    return extended(pod, { metadata: metaOfReport(pod, old), spec: old.spec, status })
+  },
+  validate: validatePodCreate,
+  validateUpdate: (pod, old) => [...validateAnnotations(pod, old), ...validatePodSpecUpdate(pod, old)],
+  validateStatusUpdate: (pod, old) => validatePodStatusUpdate(pod, old),
+  row: (pod, now) => {
+    const { ready, status, restarts } = podStatusCells(pod, now)
+    const gates = pod.spec.readinessGates ?? []
+    const passed = gates.filter((gate) =>
+      pod.status.conditions?.some(
+        (condition) => condition.type === gate.conditionType && condition.status === 'True',
+      ),
+    )
+    return [
+      pod.metadata.name,
+      ready,
+      status,
+      restarts,
+      ageOf(pod, now),
+      orNone(pod.status.podIP ?? pod.status.podIPs?.[0]?.ip),
+      orNone(pod.spec.nodeName),
+      orNone(pod.status.nominatedNodeName),
+      gates.length === 0 ? '<none>' : `${passed.length}/${gates.length}`,
+    ]
+  },
+})
+
+function metaOfReport(pod: Pod, old: Pod): ObjectMeta {
+  const kept = copiedWithout(pod.metadata, 'ownerReferences', 'deletionTimestamp')
+  const { ownerReferences, deletionTimestamp, generation } = old.metadata
+  if (ownerReferences !== undefined) kept.ownerReferences = ownerReferences
+  if (deletionTimestamp !== undefined) kept.deletionTimestamp = deletionTimestamp
+  if (generation !== undefined) kept.generation = generation
+  return kept
+}
+
+// cache: specs of valid Pods, as they were sent. What admission adds is valid by itself. An estimated 3 % of a large start.
+const validSpecs = new WeakSet<PodSpec>()
+
+function validatePodCreate(pod: Pod, sent?: Pod): readonly FieldError[] {
+  const ofAnnotations = validateAnnotations(pod)
+  // LimitRanger notes in the annotations that it gave containers other resources, which may not fit together.
+  const isAsSent = sent !== undefined && pod.metadata.annotations === sent.metadata.annotations
+  if (isAsSent && validSpecs.has(sent.spec)) return ofAnnotations
+  const errors = validateNewSpec(pod)
+  if (isAsSent && errors.length === 0 && Object.isFrozen(sent.spec)) validSpecs.add(sent.spec)
+  return ofAnnotations.length === 0 ? errors : [...ofAnnotations, ...errors]
+}
+
+const NO_ERRORS: readonly FieldError[] = Object.freeze([])
+
+function validateAnnotations({ metadata, spec }: Pod, old?: Pod): readonly FieldError[] {
+  const { annotations } = metadata
+  if (annotations === undefined || annotations === old?.metadata.annotations) return NO_ERRORS
+  return validatePodAnnotations(annotations, spec, METADATA.child('annotations'))
+}
+
+function validateNewSpec(pod: Pod): readonly FieldError[] {
+  const errors = validateSpecOfPod(pod.spec, SPEC)
+  if ((pod.spec.ephemeralContainers ?? []).length > 0) {
+    errors.push(forbidden(SPEC.child('ephemeralContainers'), 'cannot be set on create'))
+  }
+  if ((pod.spec.nodeName ?? '') !== '' && (pod.spec.schedulingGates ?? []).length > 0) {
+    errors.push(
+      forbidden(SPEC.child('nodeName'), 'cannot be set until all schedulingGates have been cleared'),
+    )
+  }
+  return errors
+}
+
+function gatedConditions(pod: Pod): readonly PodCondition[] | undefined {
+  if ((pod.spec.schedulingGates ?? []).length === 0) return undefined
+  const message = 'Scheduling is blocked due to non-empty scheduling gates'
+  const { creationTimestamp: lastTransitionTime } = pod.metadata
+  return [{ type: 'PodScheduled', status: 'False', lastTransitionTime, reason: 'SchedulingGated', message }]
+}

@@ -1,0 +1,94 @@
+// Secret. Models kubernetes/pkg/registry/core/secret and ValidateSecret.
+
+import { encodeBase64 } from '../../../linux/encodings/base64.ts'
+import { own, semanticEqual } from '../../../linux/encodings/json.ts'
+import { isConfigMapKey } from '../../api/formats/name-formats.ts'
+import type { Secret } from '../../api/objects.ts'
+import { SECRETS } from '../../api/resources.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { FieldPath, forbidden, invalid, required, tooLong } from '../../api/schema/field-errors.ts'
+import { fill } from '../pod-spec/fill.ts'
+import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
+import { defineKind, METADATA } from './shared/kind-definition.ts'
+import { immutableField, isBlank } from './shared/object-meta.ts'
+import { decodedLength, MAX_PAYLOAD_BYTES } from './shared/payload.ts'
+
+const DATA = FieldPath.root('data')
+const IMMUTABLE = FieldPath.root('immutable')
+const TYPE = FieldPath.root('type')
+
+/** Keys that a type demands. */
+const REQUIRED_KEYS: Readonly<Record<string, readonly string[]>> = {
+  'kubernetes.io/basic-auth': ['username', 'password'],
+  'kubernetes.io/dockercfg': ['.dockercfg'],
+  'kubernetes.io/dockerconfigjson': ['.dockerconfigjson'],
+  'kubernetes.io/tls': ['tls.crt', 'tls.key'],
+}
+
+export const secretKind = defineKind(SECRETS, {
+  selectableFields: { type: (secret) => secret.type ?? '' },
+  columns: [NAME_COLUMN, text('Type'), text('Data'), AGE_COLUMN],
+  applyDefaults: (secret) => withStringData(fill(secret, { type: 'Opaque' })),
+  validate: validateSecret,
+  validateUpdate: (secret, old) => [
+    ...immutableField(secret.type, old.type, TYPE),
+    ...validateImmutable(secret, old),
+    ...validateSecret(secret),
+  ],
+  row: (secret, now) => [
+    secret.metadata.name,
+    secret.type ?? '',
+    Object.keys(secret.data ?? {}).length,
+    ageOf(secret, now),
+  ],
+})
+
+/** `stringData` is for writing only: it becomes data before anything else sees the Secret. */
+function withStringData(secret: Secret): Secret {
+  if (secret.stringData === undefined) return secret
+  const { stringData, ...rest } = secret
+  const encoded = Object.fromEntries(
+    Object.entries(stringData).map(([key, value]) => [key, encodeBase64(value)]),
+  )
+  return { ...rest, data: { ...secret.data, ...encoded } }
+}
+
+function validateSecret(secret: Secret): FieldError[] {
+  const errors: FieldError[] = []
+  const { data = {} } = secret
+  let bytes = 0
+  for (const key of Object.keys(data)) {
+    for (const message of isConfigMapKey(key)) errors.push(invalid(DATA.key(key), key, message))
+    bytes += decodedLength(data[key] ?? '')
+  }
+  if (bytes > MAX_PAYLOAD_BYTES) errors.push(tooLong(DATA, MAX_PAYLOAD_BYTES))
+  return [...errors, ...validateType(secret, data)]
+}
+
+function validateType({ type = '', metadata }: Secret, data: NonNullable<Secret['data']>): FieldError[] {
+  const missing = (own(REQUIRED_KEYS, type) ?? []).filter((key) => !Object.hasOwn(data, key))
+  switch (type) {
+    case 'kubernetes.io/service-account-token': {
+      const account = 'kubernetes.io/service-account.name'
+      return isBlank(metadata.annotations?.[account])
+        ? [required(METADATA.child('annotations').key(account))]
+        : []
+    }
+    case 'kubernetes.io/basic-auth':
+      // One of the two keys is enough.
+      return missing.length === 2 ? missing.map((key) => required(DATA.key(key))) : []
+    case 'kubernetes.io/ssh-auth':
+      return isBlank(data['ssh-privatekey']) ? [required(DATA.key('ssh-privatekey'))] : []
+    default:
+      return missing.map((key) => required(DATA.key(key)))
+  }
+}
+
+function validateImmutable(secret: Secret, old: Secret): FieldError[] {
+  if (old.immutable !== true) return []
+  const detail = 'field is immutable when `immutable` is set'
+  const errors: FieldError[] = []
+  if (secret.immutable !== true) errors.push(forbidden(IMMUTABLE, detail))
+  if (!semanticEqual(secret.data, old.data)) errors.push(forbidden(DATA, detail))
+  return errors
+}

@@ -1,0 +1,110 @@
+// The shared parts of the four kinds of access control: rules and subjects, with upstream's validation of both
+// (pkg/apis/rbac/validation).
+import type * as rbacV1 from 'kubernetes-types/rbac/v1'
+import { extended, semanticEqual } from '../../../../linux/encodings/json.ts'
+import type { Immutable, KubeObject } from '../../../api/objects.ts'
+import type { FieldError } from '../../../api/schema/field-errors.ts'
+import { addErrors, FieldPath, invalid, notSupported, required } from '../../../api/schema/field-errors.ts'
+import { fill, mapShared } from '../../pod-spec/fill.ts'
+import { AGE_COLUMN, ageOf, NAME_COLUMN, text, wide } from './columns.ts'
+import type { NameRule } from './kind-definition.ts'
+
+export const RBAC = 'rbac.authorization.k8s.io'
+
+export type PolicyRule = Immutable<rbacV1.PolicyRule>
+export type Subject = Immutable<rbacV1.Subject>
+
+export interface Ruled extends KubeObject {
+  readonly rules?: readonly PolicyRule[]
+}
+export interface Bound extends KubeObject {
+  readonly roleRef: Immutable<rbacV1.RoleRef>
+  readonly subjects?: readonly Subject[]
+}
+
+/** Such names may have colons: they only have to fit between two slashes. */
+export const accessName: NameRule = (name) => {
+  if (name === '.' || name === '..') return [`may not be '${name}'`]
+  return ['/', '%'].filter((sign) => name.includes(sign)).map((sign) => `may not contain '${sign}'`)
+}
+
+export function validateRules({ rules = [] }: Ruled, isNamespaced: boolean): FieldError[] {
+  const errors: FieldError[] = []
+  for (const [index, rule] of rules.entries())
+    addErrors(errors, validateRule(rule, isNamespaced, FieldPath.root('rules').index(index)))
+  return errors
+}
+
+function validateRule(rule: PolicyRule, isNamespaced: boolean, path: FieldPath): FieldError[] {
+  const { verbs, nonResourceURLs: urls = [], apiGroups = [], resources = [], resourceNames = [] } = rule
+  const errors: FieldError[] = []
+  if ((verbs ?? []).length === 0)
+    errors.push(required(path.child('verbs'), 'verbs must contain at least one value'))
+  if (urls.length > 0) {
+    const at = path.child('nonResourceURLs')
+    if (isNamespaced) errors.push(invalid(at, urls, 'namespaced rules cannot apply to non-resource URLs'))
+    if (apiGroups.length + resources.length + resourceNames.length > 0)
+      errors.push(invalid(at, urls, 'rules cannot apply to both regular resources and non-resource URLs'))
+    return errors
+  }
+  if (apiGroups.length === 0)
+    errors.push(required(path.child('apiGroups'), 'resource rules must supply at least one api group'))
+  if (resources.length === 0)
+    errors.push(required(path.child('resources'), 'resource rules must supply at least one resource'))
+  return errors
+}
+
+export function withBindingDefaults<T extends Bound>(binding: T): T {
+  const subjects = mapShared(binding.subjects ?? [], (subject) =>
+    subject.kind === 'ServiceAccount' ? subject : fill(subject, { apiGroup: RBAC }),
+  )
+  const roleRef = fill(binding.roleRef ?? { apiGroup: '', kind: '', name: '' }, { apiGroup: RBAC })
+  return extended(binding, subjects.length === 0 ? { roleRef } : { roleRef, subjects })
+}
+
+const ROLE = FieldPath.root('roleRef')
+
+export function validateBinding({ roleRef, subjects = [] }: Bound, isNamespaced: boolean): FieldError[] {
+  const errors: FieldError[] = []
+  if (roleRef.apiGroup !== RBAC) errors.push(notSupported(ROLE.child('apiGroup'), roleRef.apiGroup, [RBAC]))
+  const kinds = isNamespaced ? ['Role', 'ClusterRole'] : ['ClusterRole']
+  if (!kinds.includes(roleRef.kind)) errors.push(notSupported(ROLE.child('kind'), roleRef.kind, kinds))
+  if ((roleRef.name ?? '') === '') errors.push(required(ROLE.child('name')))
+  for (const [index, subject] of subjects.entries()) {
+    const path = FieldPath.root('subjects').index(index)
+    if ((subject.name ?? '') === '') errors.push(required(path.child('name')))
+    const supported = ['Group', 'ServiceAccount', 'User']
+    if (!supported.includes(subject.kind))
+      errors.push(notSupported(path.child('kind'), subject.kind, supported))
+    if (subject.kind === 'ServiceAccount' && !isNamespaced && (subject.namespace ?? '') === '')
+      errors.push(required(path.child('namespace')))
+  }
+  return errors
+}
+
+export function validateBindingUpdate(binding: Bound, old: Bound, isNamespaced: boolean): FieldError[] {
+  const errors = validateBinding(binding, isNamespaced)
+  if (!semanticEqual(binding.roleRef, old.roleRef))
+    errors.push(invalid(ROLE, binding.roleRef, 'cannot change roleRef'))
+  return errors
+}
+
+export const BINDING_COLUMNS = [
+  NAME_COLUMN,
+  text('Role'),
+  AGE_COLUMN,
+  wide('Users'),
+  wide('Groups'),
+  wide('ServiceAccounts'),
+]
+
+export function bindingRow(binding: Bound, now: number): readonly string[] {
+  const { metadata, roleRef, subjects = [] } = binding
+  const names = (kind: string): string =>
+    subjects
+      .filter((subject) => subject.kind === kind)
+      .map(({ name, namespace = '' }) => (kind === 'ServiceAccount' ? `${namespace}/${name}` : name))
+      .join(', ')
+  const role = `${roleRef.kind}/${roleRef.name}`
+  return [metadata.name, role, ageOf(binding, now), names('User'), names('Group'), names('ServiceAccount')]
+}

@@ -1,0 +1,51 @@
+// Parts of table rows that several kinds print. Models kubernetes/pkg/printers.
+
+import { parseTime } from '../../../../linux/encodings/time.ts'
+import { formatAge } from '../../../api/formats/duration.ts'
+import type { KubeObject, LabelSelector, Labels, PodTemplateSpec } from '../../../api/objects.ts'
+import { formatSelector, selectorFromMap, selectorFromObject } from '../../../api/selectors/label-selector.ts'
+import type { Column } from './kind-definition.ts'
+
+export const NAME_COLUMN: Column = { name: 'Name', type: 'string', format: 'name', priority: 0 }
+export const AGE_COLUMN = text('Age')
+
+export function text(name: string): Column {
+  return { name, type: 'string', priority: 0 }
+}
+
+export function integer(name: string): Column {
+  return { name, type: 'integer', priority: 0 }
+}
+
+export function wide(name: string): Column {
+  return { name, type: 'string', priority: 1 }
+}
+
+/** For kinds without columns of their own. */
+export const CREATED_COLUMN = text('Created At')
+
+export function ageOf(object: KubeObject, nowMicros: number): string {
+  return sinceTime(object.metadata.creationTimestamp, nowMicros)
+}
+
+export function sinceTime(time: string | undefined, nowMicros: number): string {
+  const then = time === undefined ? undefined : parseTime(time)
+  return then === undefined ? '<unknown>' : formatAge(nowMicros - then)
+}
+
+export const orNone = (cell: string | undefined): string =>
+  cell === undefined || cell === '' ? '<none>' : cell
+
+export const labelsText = (labels: Labels | undefined): string =>
+  orNone(formatSelector(selectorFromMap(labels ?? {})))
+
+export const selectorText = (selector: LabelSelector | undefined): string =>
+  orNone(formatSelector(selectorFromObject(selector)))
+
+export function containerNames(template: PodTemplateSpec): string {
+  return (template.spec?.containers ?? []).map((container) => container.name).join(',')
+}
+
+export function containerImages(template: PodTemplateSpec): string {
+  return (template.spec?.containers ?? []).map((container) => container.image ?? '').join(',')
+}

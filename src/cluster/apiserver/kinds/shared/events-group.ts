@@ -1,0 +1,38 @@
+// events.k8s.io/v1: the API under which newer controllers write Events. They are stored as Events of the core group. Models
+// kubernetes/pkg/apis/events/v1/conversion.go.
+import type { JsonObject } from '../../../../linux/encodings/json.ts'
+import { setMember } from '../../../../linux/encodings/json.ts'
+import { EVENTS } from '../../../api/resources.ts'
+import type { FormerKind } from './former-kind.ts'
+
+export const EVENTS_GROUP = 'events.k8s.io'
+
+/** The names of fields here and in the core group. All others have the same in both. */
+const NAMES = [
+  ['note', 'message'],
+  ['regarding', 'involvedObject'],
+  ['reportingController', 'reportingComponent'],
+  ['deprecatedSource', 'source'],
+  ['deprecatedFirstTimestamp', 'firstTimestamp'],
+  ['deprecatedLastTimestamp', 'lastTimestamp'],
+  ['deprecatedCount', 'count'],
+] as const
+
+const TO_CORE: ReadonlyMap<string, string> = new Map(NAMES)
+const FROM_CORE: ReadonlyMap<string, string> = new Map(NAMES.map(([here, core]) => [core, here]))
+
+function renamed(object: JsonObject, names: ReadonlyMap<string, string>, apiVersion: string): JsonObject {
+  const result: Record<string, JsonObject[string]> = {}
+  for (const [name, value] of Object.entries(object))
+    setMember(result, names.get(name) ?? name, name === 'apiVersion' ? apiVersion : value)
+  return result
+}
+
+export const IN_OWN_GROUP: Omit<FormerKind, 'definition'> = {
+  stored: EVENTS,
+  toPresent: (object) => renamed(object, TO_CORE, 'v1'),
+  toFormer: (object) => ({
+    ...renamed(object, FROM_CORE, `${EVENTS_GROUP}/v1`),
+    apiVersion: `${EVENTS_GROUP}/v1`,
+  }),
+}

@@ -1,0 +1,243 @@
+// StatefulSet. Models kubernetes/pkg/registry/apps/statefulset and apps validation. `maxUnavailable` is dropped, since its
+// feature is off by default.
+import type * as appsV1 from 'kubernetes-types/apps/v1'
+import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { isDNS1123Label } from '../../api/formats/name-formats.ts'
+import type { Immutable, PodTemplateSpec, Stored } from '../../api/objects.ts'
+import { resourceRef } from '../../api/resources.ts'
+import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
+import { addErrors, forbidden, invalid, isNonNegative, notSupported } from '../../api/schema/field-errors.ts'
+import { change, fill, mapShared } from '../pod-spec/fill.ts'
+import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
+import {
+  AGE_COLUMN,
+  ageOf,
+  containerImages,
+  containerNames,
+  NAME_COLUMN,
+  text,
+  wide,
+} from './shared/columns.ts'
+import type { RolloutStatus } from './shared/kind-definition.ts'
+import {
+  bumpGeneration,
+  defineKind,
+  maskTrailingHyphen,
+  readyOfReplicas,
+  SPEC,
+  STATUS,
+  withMeta,
+} from './shared/kind-definition.ts'
+import { checkSelector } from './shared/pod-selector.ts'
+
+export interface StatefulSetSpec extends Omit<Immutable<appsV1.StatefulSetSpec>, 'template'> {
+  readonly template: PodTemplateSpec
+}
+export type StatefulSetStatus = Immutable<appsV1.StatefulSetStatus>
+export interface StatefulSet extends Stored<'apps/v1', 'StatefulSet'> {
+  readonly spec: StatefulSetSpec
+  readonly status: StatefulSetStatus
+}
+type Claim = NonNullable<StatefulSetSpec['volumeClaimTemplates']>[number]
+
+export const STATEFUL_SETS = resourceRef<StatefulSet>('apps', 'statefulsets', 'StatefulSet')
+
+const NOTHING_YET: StatefulSetStatus = Object.freeze({ replicas: 0, availableReplicas: 0 })
+
+export const statefulSetKind = defineKind(STATEFUL_SETS, {
+  shortNames: ['sts'],
+  categories: ['all'],
+  subresources: ['status', 'scale'],
+  scale: {
+    specReplicasPath: '.spec.replicas',
+    statusReplicasPath: '.status.replicas',
+    labelSelectorPath: '.status.selector',
+  },
+  columns: [NAME_COLUMN, text('Ready'), AGE_COLUMN, wide('Containers'), wide('Images')],
+  // Its Pods are named after it, and a host name has no dots.
+  nameRule: (name, isPrefix) => isDNS1123Label(maskTrailingHyphen(name, isPrefix)),
+  progress: readyOfReplicas,
+  rollout: { status: rolloutStatus, revisions: 'ControllerRevision', pausable: false },
+  applyDefaults: (set) => change(set, 'spec', defaultSpec(set.spec ?? {})),
+  prepareForCreate: (set) => ({
+    ...withMeta(set, { generation: 1 }),
+    spec: withoutDisabled(set.spec),
+    status: NOTHING_YET,
+  }),
+  prepareForUpdate: (set, old) => {
+    const next = { ...set, spec: withoutDisabled(set.spec), status: old.status }
+    return bumpGeneration(next, old, !semanticEqual(next.spec, old.spec))
+  },
+  prepareForStatusUpdate: (set, old) => extended(set, { spec: old.spec, status: set.status ?? NOTHING_YET }),
+  validate: validateStatefulSet,
+  validateUpdate: (set, old) => [...validateStatefulSet(set), ...validateFixed(set.spec, old.spec)],
+  validateStatusUpdate: validateStatus,
+  row: (set, now) => [
+    set.metadata.name,
+    `${set.status.readyReplicas ?? 0}/${set.spec.replicas ?? 0}`,
+    ageOf(set, now),
+    containerNames(set.spec.template),
+    containerImages(set.spec.template),
+  ],
+})
+
+function defaultSpec(given: StatefulSetSpec): StatefulSetSpec {
+  const spec = fill(given, {
+    podManagementPolicy: 'OrderedReady',
+    updateStrategy: {},
+    persistentVolumeClaimRetentionPolicy: {},
+    replicas: 1,
+    revisionHistoryLimit: 10,
+  })
+  const { updateStrategy: sent = {}, persistentVolumeClaimRetentionPolicy: kept = {} } = spec
+  let strategy = (sent.type ?? '') === '' ? { rollingUpdate: {}, ...sent, type: 'RollingUpdate' } : sent
+  if (strategy.type === 'RollingUpdate' && strategy.rollingUpdate !== undefined)
+    strategy = change(strategy, 'rollingUpdate', fill(strategy.rollingUpdate, { partition: 0 }))
+  const policy = fill(kept, { whenDeleted: 'Retain', whenScaled: 'Retain' })
+  const claims = spec.volumeClaimTemplates
+  let next = change(spec, 'updateStrategy', strategy)
+  next = change(next, 'persistentVolumeClaimRetentionPolicy', policy)
+  if (claims !== undefined) next = change(next, 'volumeClaimTemplates', mapShared(claims, defaultClaim))
+  return change(next, 'template', defaultPodTemplate(spec.template))
+}
+
+function defaultClaim(sent: Claim): Claim {
+  const claim = fill(sent, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', status: {} })
+  const spec = fill(claim.spec ?? {}, { volumeMode: 'Filesystem' })
+  return change(change(claim, 'spec', spec), 'status', fill(claim.status ?? {}, { phase: 'Pending' }))
+}
+
+function withoutDisabled(spec: StatefulSetSpec): StatefulSetSpec {
+  const { rollingUpdate } = spec.updateStrategy ?? {}
+  if (rollingUpdate === undefined || !('maxUnavailable' in rollingUpdate)) return spec
+  const { maxUnavailable: _disabled, ...kept } = rollingUpdate
+  return { ...spec, updateStrategy: { ...spec.updateStrategy, rollingUpdate: kept } }
+}
+
+function validateStatefulSet({ spec }: StatefulSet): FieldError[] {
+  const { podManagementPolicy: policy, ordinals } = spec
+  const errors: FieldError[] = []
+  if (policy !== 'OrderedReady' && policy !== 'Parallel')
+    errors.push(invalid(SPEC.child('podManagementPolicy'), policy, "must be 'OrderedReady' or 'Parallel'"))
+  addErrors(errors, validateStrategy(spec, SPEC.child('updateStrategy')))
+  addErrors(errors, validateRetention(spec, SPEC.child('persistentVolumeClaimRetentionPolicy')))
+  addErrors(errors, isNonNegative(spec.replicas, SPEC.child('replicas')))
+  addErrors(errors, isNonNegative(spec.minReadySeconds, SPEC.child('minReadySeconds')))
+  addErrors(errors, isNonNegative(ordinals?.start, SPEC.child('ordinals.start')))
+  const { selector, errors: ofSelector } = checkSelector(spec.selector, SPEC.child('selector'), 'statefulset')
+  addErrors(errors, ofSelector)
+  if (selector !== undefined) {
+    const template = SPEC.child('template')
+    addErrors(errors, validateTemplateForReplicas(withClaims(spec), selector, template, 'StatefulSet'))
+  }
+  return errors
+}
+
+/**
+ * Adds the volumes of future claims to the template, so that containers may mount them. The real server doesn't check names of volumes here:
+ * the Pods of such a set are refused instead.
+ */
+function withClaims({ template }: StatefulSetSpec): PodTemplateSpec {
+  const { spec } = template
+  if (spec === undefined) return template
+  const known = (spec.volumes ?? []).map(({ name }) => name)
+  const mounted = [...(spec.initContainers ?? []), ...spec.containers].flatMap((container) =>
+    (container.volumeMounts ?? []).map(({ name }) => name),
+  )
+  const missing = [...new Set(mounted)].filter((name) => !known.includes(name))
+  if (missing.length === 0) return template
+  const claimed = missing.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
+  return { ...template, spec: { ...spec, volumes: [...(spec.volumes ?? []), ...claimed] } }
+}
+
+function validateStrategy({ updateStrategy = {} }: StatefulSetSpec, path: FieldPath): FieldError[] {
+  const { type, rollingUpdate } = updateStrategy
+  const at = path.child('rollingUpdate')
+  if (type === 'RollingUpdate') return isNonNegative(rollingUpdate?.partition, at.child('partition'))
+  if (type !== 'OnDelete') return [invalid(path, updateStrategy, "must be 'RollingUpdate' or 'OnDelete'")]
+  return rollingUpdate === undefined
+    ? []
+    : [invalid(at, rollingUpdate, "only allowed for updateStrategy 'RollingUpdate'")]
+}
+
+function validateRetention(spec: StatefulSetSpec, path: FieldPath): FieldError[] {
+  const { whenDeleted = '', whenScaled = '' } = spec.persistentVolumeClaimRetentionPolicy ?? {}
+  return Object.entries({ whenDeleted, whenScaled }).flatMap(([field, policy]) =>
+    KEEPING.includes(policy) ? [] : [notSupported(path.child(field), policy, KEEPING)],
+  )
+}
+
+const KEEPING = ['Retain', 'Delete']
+
+const CHANGEABLE = [
+  'replicas',
+  'ordinals',
+  'template',
+  'updateStrategy',
+  'revisionHistoryLimit',
+  'persistentVolumeClaimRetentionPolicy',
+  'minReadySeconds',
+] as const
+
+function validateFixed(spec: StatefulSetSpec, old: StatefulSetSpec): FieldError[] {
+  const fixed = (of: StatefulSetSpec): object =>
+    Object.fromEntries(Object.entries(of).filter(([field]) => !CHANGEABLE.some((one) => one === field)))
+  if (semanticEqual(fixed(spec), fixed(old))) return []
+  const names = CHANGEABLE.map((field) => `'${field}'`)
+  const fields = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+  return [forbidden(SPEC, `updates to statefulset spec for fields other than ${fields} are forbidden`)]
+}
+
+const COUNTS = [
+  'replicas',
+  'readyReplicas',
+  'currentReplicas',
+  'updatedReplicas',
+  'availableReplicas',
+  'observedGeneration',
+  'collisionCount',
+] as const
+
+function validateStatus({ status }: StatefulSet): FieldError[] {
+  const errors = COUNTS.flatMap((field) => isNonNegative(status[field], STATUS.child(field)))
+  for (const field of ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'] as const)
+    if ((status[field] ?? 0) > status.replicas)
+      errors.push(invalid(STATUS.child(field), status[field], 'cannot be greater than status.replicas'))
+  const { availableReplicas = 0, readyReplicas = 0 } = status
+  if (availableReplicas > readyReplicas) {
+    const why = 'cannot be greater than status.readyReplicas'
+    errors.push(invalid(STATUS.child('availableReplicas'), availableReplicas, why))
+  }
+  return errors
+}
+
+/** Models the StatefulSetStatusViewer of kubectl/pkg/polymorphichelpers. */
+function rolloutStatus({ metadata, spec, status }: StatefulSet): RolloutStatus {
+  const { type, rollingUpdate } = spec.updateStrategy ?? {}
+  if (type !== 'RollingUpdate') {
+    const failed = 'rollout status is only available for RollingUpdate strategy type'
+    return { line: '', done: true, failed }
+  }
+  const { observedGeneration = 0, readyReplicas = 0, updatedReplicas = 0, updateRevision = '' } = status
+  const { replicas = 1 } = spec
+  const waiting = (line: string): RolloutStatus => ({ line: `${line}...\n`, done: false })
+  const finished = (line: string): RolloutStatus => ({ line: `${line}...\n`, done: true })
+  if (observedGeneration === 0 || (metadata.generation ?? 0) > observedGeneration)
+    return waiting('Waiting for statefulset spec update to be observed')
+  if (readyReplicas < replicas) return waiting(`Waiting for ${replicas - readyReplicas} pods to be ready`)
+  if (rollingUpdate !== undefined) {
+    const wanted = replicas - (rollingUpdate.partition ?? 0)
+    if (updatedReplicas >= wanted)
+      return finished(`partitioned roll out complete: ${updatedReplicas} new pods have been updated`)
+    const share = `${updatedReplicas} out of ${wanted}`
+    return waiting(`Waiting for partitioned roll out to finish: ${share} new pods have been updated`)
+  }
+  if (updateRevision !== status.currentRevision)
+    return waiting(
+      `waiting for statefulset rolling update to complete ${updatedReplicas} pods at revision ${updateRevision}`,
+    )
+  const { currentReplicas = 0, currentRevision = '' } = status
+  return finished(
+    `statefulset rolling update complete ${currentReplicas} pods at revision ${currentRevision}`,
+  )
+}

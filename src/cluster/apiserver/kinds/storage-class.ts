@@ -1,0 +1,60 @@
+// StorageClass: names the provisioner of volumes for claims, and its settings. Models
+// kubernetes/pkg/registry/storage/storageclass, its validation and its printer.
+
+import { semanticEqual } from '../../../linux/encodings/json.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { FieldPath, forbidden, notSupported, required } from '../../api/schema/field-errors.ts'
+import type { StorageClass } from '../../api/volumes/objects.ts'
+import { isDefaultClass, STORAGE_CLASSES } from '../../api/volumes/objects.ts'
+import { fill } from '../pod-spec/fill.ts'
+import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
+import { defineKind } from './shared/kind-definition.ts'
+import { immutableField, isBlank } from './shared/object-meta.ts'
+
+const POLICIES = ['Delete', 'Retain']
+const MODES = ['Immediate', 'WaitForFirstConsumer']
+
+export const storageClassKind = defineKind(STORAGE_CLASSES, {
+  shortNames: ['sc'],
+  columns: [
+    NAME_COLUMN,
+    text('Provisioner'),
+    text('ReclaimPolicy'),
+    text('VolumeBindingMode'),
+    text('AllowVolumeExpansion'),
+    AGE_COLUMN,
+  ],
+  applyDefaults: (given) => fill(given, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
+  validate,
+  validateUpdate: (given, old) => [
+    ...validate(given),
+    ...(semanticEqual(given.parameters ?? {}, old.parameters ?? {})
+      ? []
+      : [forbidden(FieldPath.root('parameters'), 'updates to parameters are forbidden.')]),
+    ...(given.provisioner === old.provisioner
+      ? []
+      : [forbidden(FieldPath.root('provisioner'), 'updates to provisioner are forbidden.')]),
+    ...(given.reclaimPolicy === old.reclaimPolicy
+      ? []
+      : [forbidden(FieldPath.root('reclaimPolicy'), 'updates to reclaimPolicy are forbidden.')]),
+    ...immutableField(given.volumeBindingMode, old.volumeBindingMode, FieldPath.root('volumeBindingMode')),
+  ],
+  row: (given, now) => [
+    `${given.metadata.name}${isDefaultClass(given) ? ' (default)' : ''}`,
+    given.provisioner,
+    given.reclaimPolicy ?? '',
+    given.volumeBindingMode ?? '',
+    String(given.allowVolumeExpansion ?? false),
+    ageOf(given, now),
+  ],
+})
+
+function validate({ provisioner, reclaimPolicy = '', volumeBindingMode = '' }: StorageClass): FieldError[] {
+  const errors: FieldError[] = []
+  if (isBlank(provisioner)) errors.push(required(FieldPath.root('provisioner'), provisioner))
+  if (!POLICIES.includes(reclaimPolicy))
+    errors.push(notSupported(FieldPath.root('reclaimPolicy'), reclaimPolicy, POLICIES))
+  if (!MODES.includes(volumeBindingMode))
+    errors.push(notSupported(FieldPath.root('volumeBindingMode'), volumeBindingMode, MODES))
+  return errors
+}

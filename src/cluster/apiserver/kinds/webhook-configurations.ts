@@ -1,0 +1,61 @@
+// Webhook configurations name servers that an apiserver asks before it stores an object. Models
+// kubernetes/pkg/registry/admissionregistration, its defaults and its printers. `rules/` asks the servers.
+import type * as admissionV1 from 'kubernetes-types/admissionregistration/v1'
+import { semanticEqual } from '../../../linux/encodings/json.ts'
+import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
+import { resourceRef } from '../../api/resources.ts'
+import { change, fill, mapShared } from '../pod-spec/fill.ts'
+import { ruleParts } from '../rule-parts.ts'
+import { AGE_COLUMN, ageOf, integer, NAME_COLUMN } from './shared/columns.ts'
+import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
+import { scoped } from './shared/rule-scope.ts'
+
+/** Only webhooks that change objects have a reinvocationPolicy. */
+export type Webhook = Immutable<
+  admissionV1.ValidatingWebhook & Pick<admissionV1.MutatingWebhook, 'reinvocationPolicy'>
+>
+
+export interface WebhookConfiguration<Kind extends string = string>
+  extends Stored<'admissionregistration.k8s.io/v1', Kind, ObjectMeta> {
+  readonly webhooks?: readonly Webhook[]
+}
+
+function complete(given: Webhook, isMutating: boolean): Webhook {
+  const rules = given.rules && scoped(given.rules)
+  const { clientConfig = {} } = given
+  const service = clientConfig.service && fill(clientConfig.service, { port: 443 })
+  return fill(
+    change(change(given, 'rules', rules), 'clientConfig', change(clientConfig, 'service', service)),
+    {
+      ...{ failurePolicy: 'Fail', matchPolicy: 'Equivalent', timeoutSeconds: 10 },
+      ...{ namespaceSelector: {}, objectSelector: {} },
+      ...(isMutating ? { reinvocationPolicy: 'Never' } : {}),
+    },
+  )
+}
+
+const configurationKind = <Kind extends string>(resource: string, kind: Kind) =>
+  defineKind(resourceRef<WebhookConfiguration<Kind>>('admissionregistration.k8s.io', resource, kind, false), {
+    columns: [NAME_COLUMN, integer('Webhooks'), AGE_COLUMN],
+    applyDefaults: (given) =>
+      change(
+        given,
+        'webhooks',
+        given.webhooks && mapShared(given.webhooks, (one) => complete(one, kind.startsWith('Mutating'))),
+      ),
+    prepareForCreate: (given) => withMeta(given, { generation: 1 }),
+    prepareForUpdate: (given, old) =>
+      bumpGeneration(given, old, !semanticEqual(given.webhooks, old.webhooks)),
+    validate: (given) => ruleParts().webhookErrors(given),
+    validateUpdate: (given) => ruleParts().webhookErrors(given),
+    row: (given, now) => [given.metadata.name, given.webhooks?.length ?? 0, ageOf(given, now)],
+  })
+
+export const mutatingWebhooksKind = configurationKind(
+  'mutatingwebhookconfigurations',
+  'MutatingWebhookConfiguration',
+)
+export const validatingWebhooksKind = configurationKind(
+  'validatingwebhookconfigurations',
+  'ValidatingWebhookConfiguration',
+)

@@ -1,0 +1,78 @@
+// Streams between clients and programs on nodes, which pass through the apiserver: it opens them at the kubelet, and tells the client
+// where that fails. Models the upgrade-aware proxy of apimachinery/pkg/util/proxy.
+
+import type { Context, ProcessId } from '../../../kernel/process.ts'
+import { processId } from '../../../kernel/process.ts'
+import type { HttpRequest } from '../../api/http.ts'
+import type { RequestMessage, ResponseMessage } from '../../api/messages.ts'
+import { badRequest, internalServerError } from '../../api/status.ts'
+import type { StreamEnd } from '../../api/stream-relay.ts'
+import { loseStreams, openRelay, takeStream } from '../../api/stream-relay.ts'
+import { answer } from '../requests/answer.ts'
+import { plainFailure } from '../requests/failures.ts'
+import { respondStatus } from '../requests/request.ts'
+import type { ServerState } from '../server-state.ts'
+import type { KubeletSilenceTimer } from './kubelet-client.ts'
+import { KUBELET_PORT, nextKubeletRequest, SILENCE_MICROS, USER } from './kubelet-client.ts'
+
+export function openAtKubelet(
+  state: ServerState,
+  node: string,
+  request: HttpRequest,
+  client: StreamEnd,
+  context: Context,
+): void {
+  const id = nextKubeletRequest(state.kubelets, context)
+  const peer = processId(`${node}/kubelet`)
+  const message: RequestMessage = { type: 'request', id, user: USER, request }
+  openRelay(state, { client, server: { peer, id }, seq: context.send(peer, message) })
+  const timer: KubeletSilenceTimer = { type: 'kubelet-silence', id }
+  context.timer(SILENCE_MICROS, timer, { continues: true })
+}
+
+/** The kubelet has refused. False: the answer was for no stream. */
+export function streamRefused(
+  state: ServerState,
+  from: ProcessId,
+  { id, response }: ResponseMessage,
+  context: Context,
+): boolean {
+  const stream = takeStream(state, { peer: from, id })
+  if (stream === undefined) return false
+  const text = typeof response.body === 'string' ? response.body : ''
+  const status =
+    response.status === 400
+      ? badRequest(text)
+      : response.status === 404
+        ? plainFailure(text, 404)
+        : internalServerError(text)
+  answer(stream.client.peer, stream.client.id, respondStatus(status), context)
+  return true
+}
+
+export function streamIsSilent(state: ServerState, id: number, context: Context): void {
+  const stream = state.streams.find(({ server, isOpen }) => server.id === id && !isOpen)
+  if (stream === undefined) return
+  takeStream(state, stream.server)
+  cannotDial(stream, 'i/o timeout', context)
+}
+
+export function connectionOfStreamsLost(
+  state: ServerState,
+  peer: ProcessId,
+  upTo: number,
+  context: Context,
+): void {
+  for (const stream of loseStreams(state, peer, upTo, context))
+    cannotDial(stream, 'connect: connection refused', context)
+}
+
+function cannotDial(
+  { client, server }: { readonly client: StreamEnd; readonly server: StreamEnd },
+  why: string,
+  context: Context,
+): void {
+  const node = server.peer.slice(0, server.peer.indexOf('/'))
+  const text = `error dialing backend: dial tcp ${node}:${KUBELET_PORT}: ${why}`
+  answer(client.peer, client.id, respondStatus(plainFailure(text)), context)
+}

@@ -1,0 +1,126 @@
+// Performs the effects of the apiserver's tasks on its state.
+
+import type { Context } from '../../kernel/process.ts'
+import type { Effect, Outcome, Token } from '../../kernel/task.ts'
+import type { KubeObject } from '../api/objects.ts'
+import type { ListedObjects, ServerEffect, Step, StepOutcome } from './effects.ts'
+import { callKubelet } from './kubelets/kubelet-client.ts'
+import { openAtKubelet } from './kubelets/kubelet-streams.ts'
+import { Rejection } from './requests/rejection.ts'
+import type { Selection } from './requests/selection.ts'
+import { servedKind } from './served-kinds.ts'
+import type { ServerState } from './server-state.ts'
+import { cacheOf } from './server-state.ts'
+import { release } from './services/service-addresses.ts'
+import { callEtcd } from './storage/etcd-client.ts'
+import { installList, waitForRevision } from './watches/cache-sync.ts'
+import { open, selectedObjects } from './watches/open-watches.ts'
+import type { WatchCache } from './watches/watch-cache.ts'
+import { cachedObject } from './watches/watch-cache.ts'
+import { callWebhook, visit } from './webhooks/webhook-client.ts'
+
+export interface WakeMessage {
+  readonly type: 'wake'
+  readonly token: Token
+}
+
+const DONE: Outcome = Object.freeze({ value: null })
+
+export function performEffect(
+  state: ServerState,
+  given: Effect,
+  token: Token,
+  context: Context,
+  wake: (token: Token, value: unknown) => void,
+): Outcome {
+  const effect = given as ServerEffect
+  switch (effect.effect) {
+    case 'step':
+      return { value: take(effect.run, state, context) }
+    case 'etcd':
+      return callEtcd(state.etcd, effect.op, token, context, effect.within)
+    case 'kubelet':
+      return callKubelet(state.kubelets, effect.node, effect.request, token, context)
+    case 'kubelet-stream':
+      openAtKubelet(state, effect.node, effect.request, effect.client, context)
+      return DONE
+    case 'webhook':
+      return callWebhook(state, effect.call, effect.body, token, context)
+    case 'visit': {
+      const { host, port } = effect.request
+      visit(state, effect.endpoint, effect.request, { token, host, port, isProxied: true }, context)
+      return 'pending'
+    }
+    case 'sleep': {
+      const message: WakeMessage = { type: 'wake', token }
+      context.timer(effect.micros, message, { continues: true })
+      return 'pending'
+    }
+    case 'ready':
+      return whenReady(state, effect.kind, token)
+    case 'fresh': {
+      const cache = cacheOf(state, effect.kind)
+      return waitForRevision(cache, effect.revision, token, context) ? 'pending' : { value: cache.revision }
+    }
+    case 'lookup':
+      return { value: cachedObject(cacheOf(state, effect.kind), effect.key) }
+    case 'cached-list':
+      return { value: listOf(cacheOf(state, effect.kind), effect.selection, effect.limit) }
+    case 'watch':
+      open(state, effect.order, context)
+      return DONE
+    case 'now':
+      return { value: context.clock }
+    case 'release-addresses':
+      release(state.addresses, effect.service, effect.keep)
+      return DONE
+    case 'install-list':
+      installList(state, effect.kind, effect.kvs, effect.revision, context, wake)
+      return DONE
+  }
+}
+
+function take(run: Step<unknown>, state: ServerState, context: Context): StepOutcome {
+  try {
+    return { value: run(state, context) }
+  } catch (error) {
+    if (error instanceof Rejection) return { refused: error.status }
+    throw error
+  }
+}
+
+/** Waits until all caches have their first list, and the requested one still has its own. */
+function whenReady(state: ServerState, kind: string, token: Token): Outcome {
+  const own = cacheOf(state, kind)
+  const missing = own.ready || !servedKind(kind).cached ? firstUnready(state) : own
+  if (missing === undefined) return DONE
+  missing.unready = [...missing.unready, token]
+  return 'pending'
+}
+
+/** Admission looks into other kinds, so at the start a request waits for all of them, one after the other. */
+export function firstUnready(state: ServerState): WatchCache | undefined {
+  if (state.cachesToFill === 0) return undefined
+  for (const id in state.caches) {
+    const cache = state.caches[id]
+    if (cache !== undefined && !cache.ready && servedKind(id).cached) return cache
+  }
+  return undefined
+}
+
+function listOf(cache: WatchCache, selection: Selection, limit: number): ListedObjects {
+  const items: KubeObject[] = []
+  const served = servedKind(cache.kind)
+  let lastKey = ''
+  let remaining = 0
+  selectedObjects(cache, served, selection, (object, key) => {
+    if (limit > 0 && items.length === limit) {
+      remaining++
+      return
+    }
+    items.push(object)
+    lastKey = key
+  })
+  const more = remaining === 0 ? null : { lastKey: lastKey.slice(served.prefix.length), remaining }
+  return Object.freeze({ items: Object.freeze(items), revision: cache.revision, more })
+}

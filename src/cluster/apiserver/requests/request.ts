@@ -1,0 +1,168 @@
+// One request as the steps of its handling see it: the call, its resource, and the ways to refuse it.
+
+import type { Micros } from '../../../kernel/micros.ts'
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Context, ProcessId } from '../../../kernel/process.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { LocalEvent } from '../../../kernel/trace.ts'
+import { formatTime } from '../../../linux/encodings/time.ts'
+import type { HttpRequest, HttpResponse } from '../../api/http.ts'
+import { CONTENT_APPLY_PATCH } from '../../api/http.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import { FieldPath, notSupported } from '../../api/schema/field-errors.ts'
+import type { Status } from '../../api/status.ts'
+import { invalidObject } from '../../api/status.ts'
+import { step } from '../effects.ts'
+import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
+import type { ServedKind } from '../served-kinds.ts'
+import type { ObjectPlace } from '../storage/storage.ts'
+import type { PriorityLevel } from './priority-levels.ts'
+import { reject } from './rejection.ts'
+import type { ResourceRoute, Verb } from './router.ts'
+
+export { reject }
+
+/** A request as it arrived: the argument of its task, so plain and frozen. */
+export interface Call {
+  /** The request's `seq` in the trace. */
+  readonly seq: number
+  readonly client: ProcessId
+  /** The client's own number for it. */
+  readonly id: number
+  readonly user: string
+  readonly request: HttpRequest
+  /** The time at which the work on the request began. It may have waited for a seat before. */
+  readonly begunAt: Micros
+  /** The same moment on the server's clock. */
+  readonly clock: Micros
+  /** The priority level whose seat the request has taken; null: none. */
+  readonly level: PriorityLevel | null
+}
+
+/** A call on a resource. */
+export interface ResourceCall extends Call {
+  readonly route: ResourceRoute
+  readonly served: ServedKind
+  readonly definition: KindDefinition
+  readonly dryRun: boolean
+  /** The subresource that the client named. A write to `scale` goes on as one of the whole object. */
+  readonly asked: string
+  /** Warnings for the client, which admission collects. */
+  readonly warnings: string[]
+}
+
+export function resourceCall(call: Call, route: ResourceRoute, served: ServedKind): ResourceCall {
+  const { dryRun = '' } = call.request.query
+  if (dryRun !== '' && dryRun !== 'All' && !READS.includes(route.verb))
+    refuseOption(route, 'dryRun', [dryRun], ['All'])
+  const { seq, client, id, user, request, begunAt, clock, level } = call
+  return {
+    seq,
+    client,
+    id,
+    user,
+    request,
+    begunAt,
+    clock,
+    level,
+    route,
+    served,
+    definition: served.definition,
+    dryRun: dryRun === 'All',
+    asked: route.subresource,
+    warnings: [],
+  }
+}
+
+/** These verbs ignore the options of writes. */
+const READS: readonly Verb[] = ['get', 'list', 'watch']
+
+/** Refuses a write for an option that has no such value. */
+export function refuseOption(
+  { verb }: ResourceRoute,
+  option: string,
+  value: unknown,
+  supported: readonly string[],
+): never {
+  const action = verb === 'deletecollection' ? 'delete' : verb
+  const kind = `${action.charAt(0).toUpperCase()}${action.slice(1)}Options`
+  const error = notSupported(FieldPath.root(option), value, supported)
+  return reject(invalidObject({ group: 'meta.k8s.io', kind }, '', [error]))
+}
+
+/** True for a server-side apply. The client then owns the fields that it applies. */
+export const isApply = ({ request }: Call): boolean =>
+  request.headers['content-type']?.startsWith(CONTENT_APPLY_PATCH) === true
+
+/** The place of the object that the route names. */
+export function placeOf(call: ResourceCall): ObjectPlace {
+  const { route, served } = call
+  return { served, etcdKey: route.etcdKey }
+}
+
+/** The time of the request as metadata has it. */
+export const timestamp = (call: Call): string => formatTime(call.clock)
+
+type PhaseEvent = Extract<LocalEvent, { readonly type: 'phase' }>
+type PhaseName = PhaseEvent['phase']
+
+const NO_NOTES: readonly string[] = Object.freeze([])
+const withoutNotes = (): readonly string[] => NO_NOTES
+
+/** Records a phase. `notes` are only made when somebody reads them. */
+export function recordPhase(
+  context: Context,
+  call: Call,
+  name: PhaseName,
+  notes: () => readonly string[] = withoutNotes,
+  object?: KubeObject,
+): void {
+  if (!context.reads('phase')) {
+    context.traceUnread(1)
+    return
+  }
+  const event: PhaseEvent = { type: 'phase', request: call.seq, phase: name, ok: true, notes: notes() }
+  // The object is frozen now, so that the digest of parts that later objects share is computed only once.
+  context.trace(object === undefined ? event : { ...event, object: deepFreeze(object) })
+}
+
+/** Records that a phase ended the request, and refuses it. */
+export function refuse(context: Context, call: Call, name: PhaseName, status: Status): never {
+  const notes = [status.message ?? '']
+  context.trace({ type: 'phase', request: call.seq, phase: name, ok: false, notes })
+  return reject(status)
+}
+
+/** Records a phase, as a step of its own. */
+export const phase = (call: Call, name: PhaseName, notes: () => readonly string[]): Task<void> =>
+  step((_state, context) => recordPhase(context, call, name, notes))
+
+/** Refuses a request, as a step of its own. */
+export const rejectIn = (call: Call, name: PhaseName, status: Status): Task<never> =>
+  step((_state, context) => refuse(context, call, name, status))
+
+const JSON_HEADERS: Readonly<Record<string, string>> = Object.freeze({ 'content-type': 'application/json' })
+
+export function respond(body: unknown, status = 200, headers = JSON_HEADERS): HttpResponse {
+  return { status, headers, body }
+}
+
+/** The header that brings warnings to a client. */
+export const warningText = (warnings: readonly string[]): string =>
+  warnings.map((warning) => `299 - ${JSON.stringify(warning)}`).join(', ')
+
+/** The response with one more warning before all others. */
+export function withWarning(response: HttpResponse, text: string): HttpResponse {
+  const { warning } = response.headers
+  const own = warningText([text])
+  const headers = { ...response.headers, warning: warning === undefined ? own : `${own}, ${warning}` }
+  return { ...response, headers }
+}
+
+export function respondStatus(status: Status, warnings: readonly string[] = []): HttpResponse {
+  const seconds = status.details?.retryAfterSeconds
+  const retry = seconds === undefined || seconds === 0 ? undefined : { 'retry-after': String(seconds) }
+  const warning = warnings.length === 0 ? undefined : { warning: warningText(warnings) }
+  const headers = (retry ?? warning) ? { ...JSON_HEADERS, ...retry, ...warning } : JSON_HEADERS
+  return { status: status.code ?? 200, headers, body: status }
+}

@@ -1,0 +1,56 @@
+// Reads the HTTP answer of a webhook. Models what client-go's REST client makes of answers that no API server would give.
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject, parseJson } from '../../../linux/encodings/json.ts'
+import type { Called, HookPlace } from './ruled-request.ts'
+
+type Answered = Exclude<Called, { readonly error: string }>
+
+/** The object in the answer. A text says why there is none. */
+export function objectIn({ status, body, contentType }: Answered): JsonObject | string {
+  if (status < 200 || status > 206) return failureOf(status, isText(contentType) ? body.trim() : 'unknown')
+  if (body === '') return `0-length response with status code: ${status} and content type: ${contentType}`
+  const read = parseJson(body)
+  if (isJsonObject(read ?? null)) return read as JsonObject
+  const why =
+    read === undefined && body.trimStart().startsWith('{')
+      ? 'unexpected end of JSON input'
+      : `json: cannot unmarshal ${typeIn(read ?? '')} into Go value of type ${TYPE_META}`
+  return `couldn't get version/kind; json parse error: ${why}`
+}
+
+/** True if a program in the cluster answers well, but with something else than a review of this kind. */
+export function isOfUnknownProgram({ service }: HookPlace, answer: Called, kind: string): boolean {
+  if (service === null || 'error' in answer || answer.status >= 400) return false
+  const review = objectIn(answer)
+  return typeof review === 'string' || review.kind !== kind
+}
+
+const TYPE_META = `struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`
+
+const isText = (contentType: string): boolean => contentType === '' || contentType.startsWith('text/')
+
+function typeIn(value: Json): string {
+  if (isJsonArray(value)) return 'array'
+  return typeof value === 'boolean' ? 'bool' : typeof value
+}
+
+const FAILURES: Readonly<Record<number, string>> = {
+  400: 'the server rejected our request for an unknown reason',
+  401: 'the server has asked for the client to provide credentials',
+  404: 'the server could not find the requested resource',
+  405: 'the server does not allow this method on the requested resource',
+  409: 'the server reported a conflict',
+  422: 'the server rejected our request due to an error in our request',
+  429: 'the server has received too many requests and has asked us to try again later',
+  503: 'the server is currently unable to handle the request',
+  504: 'the server was unable to return a response in the time allotted, but may still be processing the request',
+}
+
+function failureOf(status: number, said: string): string {
+  if (status === 403 || status === 415) return said
+  const known = FAILURES[status]
+  if (known !== undefined) return known
+  return status >= 500
+    ? `an error on the server (${JSON.stringify(said)}) has prevented the request from succeeding`
+    : `the server responded with the status code ${status} but did not return more information`
+}

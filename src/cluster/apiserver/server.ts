@@ -1,0 +1,485 @@
+// The kube-apiserver's process: it takes requests, runs each as a task, keeps the watch caches, and is the only one to
+// talk to etcd. State is in `server-state.ts`; a request's way is in `serve.ts`. Leaves out TLS, auditing and aggregation.
+
+import type { Micros } from '../../kernel/micros.ts'
+import { minutes, seconds } from '../../kernel/micros.ts'
+import type { Context, Delivery, KernelMessage, ProcessDefinition, ProcessId } from '../../kernel/process.ts'
+import { processId } from '../../kernel/process.ts'
+import type { TaskState, Token } from '../../kernel/task.ts'
+import { TaskRunner } from '../../kernel/task.ts'
+import type { NetworkAnswer } from '../../linux/sockets/requests.ts'
+import type { HttpResponse } from '../api/http.ts'
+import { addressOfMachine, machineNamed } from '../api/machine-names.ts'
+import type { CancelMessage, RequestMessage, ResponseMessage, StreamMessage } from '../api/messages.ts'
+import { RELEASE } from '../api/release.ts'
+import { cancelStream, relay } from '../api/stream-relay.ts'
+import type { EtcdEvent, EtcdResponse, EtcdWatchResponse } from '../etcd/messages.ts'
+import { heard, isAnswer } from '../network/asking.ts'
+import type { AgendaTimer } from './agenda.ts'
+import { runAgenda } from './agenda.ts'
+import { identify, refusalOfPath } from './authorization/authorize.ts'
+import { answerReview } from './authorization/reviews.ts'
+import { isAdministrator } from './authorization/users.ts'
+import { customKinds, routeIn } from './custom/custom-routes.ts'
+import { furtherParts } from './further-parts.ts'
+import type { KubeletSilenceTimer } from './kubelets/kubelet-client.ts'
+import { kubeletAnswered, kubeletLost, kubeletSilent } from './kubelets/kubelet-client.ts'
+import { connectionOfStreamsLost, streamIsSilent, streamRefused } from './kubelets/kubelet-streams.ts'
+import type { WakeMessage } from './perform.ts'
+import { firstUnready, performEffect } from './perform.ts'
+import { answer, respondTo } from './requests/answer.ts'
+import { servePlainPath } from './requests/discovery.ts'
+import { requestTimedOut } from './requests/failures.ts'
+import { overloaded, turnedAway } from './requests/gate.ts'
+import { levelOf } from './requests/priority-levels.ts'
+import { Rejection } from './requests/rejection.ts'
+import type { Call, ResourceCall } from './requests/request.ts'
+import { respondStatus } from './requests/request.ts'
+import type { ResourceRoute, Route } from './requests/router.ts'
+import type { Arrival, SeatTimer } from './requests/seats.ts'
+import { joinLine, leaveLines, leaveSeat, nextInLine, takeSeat, timedOut } from './requests/seats.ts'
+import { admitCall, serve } from './requests/serve.ts'
+import { SERVED_KINDS } from './served-kinds.ts'
+import type { ServerConfig, ServerState } from './server-state.ts'
+import { answeredKey, cacheOf, serverState, watchPlaceKey } from './server-state.ts'
+import { RECONCILE_MICROS, reconcileApiservers } from './services/living-apiservers.ts'
+import type { EtcdAnswer, EtcdSilenceTimer, LostMember } from './storage/etcd-client.ts'
+import {
+  etcdAnswered,
+  etcdMemberLost,
+  isEtcdSilent,
+  isSameCluster,
+  silentMember,
+} from './storage/etcd-client.ts'
+import type { CompactionResult } from './storage/upkeep.ts'
+import { bootstrap, compact, restoreKubernetesService, syncKind } from './storage/upkeep.ts'
+import type { SyncTimer } from './watches/cache-sync.ts'
+import { checkFreshness, moveWatches, rewatch, watchAnswered } from './watches/cache-sync.ts'
+import type { DirectHost, DirectTimer } from './watches/direct-watches.ts'
+import {
+  directAnswered,
+  directConverted,
+  moveDirectWatches,
+  watchDirectlyAgain,
+} from './watches/direct-watches.ts'
+import { endWatch, forgetWatch, forgetWatchesOf } from './watches/open-watches.ts'
+import { calledBy } from './webhooks/webhook-client.ts'
+
+const REQUEST_MICROS = seconds(60)
+const COMPACTION_MICROS = minutes(5)
+const RESTART_MICROS = seconds(1)
+
+type ServerMessage =
+  | KernelMessage
+  | RequestMessage
+  | CancelMessage
+  | EtcdResponse
+  | EtcdWatchResponse
+  | WakeMessage
+  | AgendaTimer
+  | SyncTimer
+  | DirectTimer
+  | EtcdSilenceTimer
+  | ResponseMessage
+  | StreamMessage
+  | KubeletSilenceTimer
+  | SeatTimer
+  | { readonly type: 'sweep' }
+  | { readonly type: 'compact' }
+  | { readonly type: 'reconcile-apiservers' }
+
+const runner = new TaskRunner<ServerState>({
+  functions: {
+    serve,
+    syncKind,
+    bootstrap,
+    compact,
+    reconcileApiservers,
+    restoreKubernetesService,
+    keepOwnObjects: (kind: string) => furtherParts().keepOwnObjects(kind),
+    convertEvents: (kind: string, { events }: EtcdWatchResponse) =>
+      furtherParts().convertEvents(kind, events),
+  },
+  table: (state) => state.tasks,
+  perform: (state, effect, token, context) =>
+    performEffect(state, effect, token, context, (waiting, value) => resume(state, waiting, value, context)),
+  finished,
+})
+
+export const apiserver: ProcessDefinition<ServerState, ServerConfig, ServerMessage> = {
+  kind: 'kube-apiserver',
+  pings: ['etcd'],
+  echoes: ['watch'],
+  init: (_id, config) => serverState(config),
+  handle(state, delivery, context) {
+    handle(state, delivery, context)
+    serveWaiting(state, context)
+  },
+}
+
+function handle(state: ServerState, delivery: Delivery<ServerMessage>, context: Context): void {
+  const { message } = delivery
+  if (isAnswer(delivery)) return webhookAnswers(state, delivery, context)
+  switch (message.type) {
+    case 'request':
+      return accept(state, delivery.seq, delivery.from, message, context)
+    case 'etcd-response':
+      if (!isSameCluster(state.etcd, message)) return beginAnew(context)
+      return etcdAnswered(state, delivery.from, message, context, goOn)
+    case 'etcd-watch':
+      return etcdTold(state, message, context)
+    case 'cancel':
+      return cancel(state, delivery.from, message.id, context)
+    case 'wake':
+      return runner.resolve(state, message.token, null, context)
+    case 'agenda':
+      return followAgenda(state, context)
+    case 'rewatch':
+      return rewatch(state, message.kind, context)
+    case 'direct-watches':
+      return watchDirectlyAgain(state, context)
+    case 'freshness':
+      return lookForNews(state, message.kind, context)
+    case 'etcd-silence':
+      return leaveSilent(state, context)
+    case 'response':
+      return kubeletAnswers(state, delivery.from, message, context)
+    case 'stream':
+      relay(state, delivery as Delivery<StreamMessage>, context)
+      return
+    case 'kubelet-silence':
+      return kubeletIsSilent(state, message.id, context)
+    case 'seat-timeout':
+      return turnAwayLate(state, context)
+    case 'sweep':
+      return sweep(state, context)
+    case 'compact':
+      return startCompaction(state, context)
+    case 'reconcile-apiservers':
+      return startReconciling(state, context)
+    case 'start':
+      return start(state, context)
+    case 'reset':
+      return peerLost(state, message.peer, message.upTo, context)
+  }
+}
+
+// These are separate functions because a function with closures reserves room for their variables at each call.
+
+function followAgenda(state: ServerState, context: Context): void {
+  runAgenda(
+    state.agenda,
+    (kind) => cacheOf(state, kind),
+    (watcher) => endWatch(state, watcher, context),
+    context,
+  )
+}
+
+function lookForNews(state: ServerState, kind: string, context: Context): void {
+  checkFreshness(state, kind, context, (token, value) => resume(state, token, value, context))
+}
+
+function kubeletAnswers(
+  state: ServerState,
+  from: ProcessId,
+  message: ResponseMessage,
+  context: Context,
+): void {
+  if (streamRefused(state, from, message, context)) return
+  kubeletAnswered(state.kubelets, message, (token, value) => runner.resolve(state, token, value, context))
+}
+
+function webhookAnswers(state: ServerState, delivery: Delivery, context: Context): void {
+  const one = heard(state.webhooks, delivery, context)
+  if (one === null) return
+  const { waiter } = one
+  const answer = one.answer as NetworkAnswer
+  runner.resolve(state, waiter.token, waiter.isProxied === true ? answer : calledBy(waiter, answer), context)
+}
+
+function kubeletIsSilent(state: ServerState, id: number, context: Context): void {
+  streamIsSilent(state, id, context)
+  kubeletSilent(state.kubelets, id, (token, value) => runner.resolve(state, token, value, context))
+}
+
+const directHost = (state: ServerState, context: Context): DirectHost => ({
+  end: (watcher) => endWatch(state, watcher, context),
+  convert: (kind, message) => void runner.start(state, 'convertEvents', [kind, message], context),
+})
+
+function etcdTold(state: ServerState, message: EtcdWatchResponse, context: Context): void {
+  if (directAnswered(state, message, directHost(state, context), context)) return
+  watchAnswered(
+    state,
+    message,
+    context,
+    (token, value) => resume(state, token, value, context),
+    (kind) => void runner.start(state, 'syncKind', [kind], context),
+  )
+  if (state.watchKinds[message.id] === SLICES && message.events.length > 0 && isWatched(state, ENDPOINTS))
+    runner.start(state, 'keepOwnObjects', [ENDPOINTS], context)
+}
+
+/** Endpoints follow the slices while somebody watches them. */
+const ENDPOINTS = 'endpoints'
+const SLICES = 'endpointslices.discovery.k8s.io'
+
+function isWatched({ caches }: ServerState, kind: string): boolean {
+  const watchers = caches[kind]?.watchers
+  return watchers !== undefined && watchers.others.size + watchers.byObject.size > 0
+}
+
+/** Goes on with a task that has its answer from etcd. */
+function goOn(state: ServerState, token: Token, answer: EtcdAnswer, context: Context): void {
+  runner.resolve(state, token, answer, context)
+}
+
+/** Goes on with a task that waited for something which others may have brought about: its own request is its cause. */
+function resume(state: ServerState, token: Token, value: unknown, context: Context): void {
+  const { cause } = context
+  context.cause = state.tasks.running.get(token.task)?.cause ?? cause
+  runner.resolve(state, token, value, context)
+  context.cause = cause
+}
+
+/** The runtime that starts the apiserver's container. */
+interface Host {
+  readonly apiserverRelease?: string
+}
+
+function start(state: ServerState, context: Context): void {
+  const host = context.diskOf(processId(`${context.host}/containerd`)) as Host | undefined
+  state.release = host?.apiserverRelease ?? RELEASE
+  state.startedAt = context.clock
+  for (const { id, cached } of SERVED_KINDS) if (cached) runner.start(state, 'syncKind', [id], context)
+  // kind calls its class `standard`; practice platforms keep the provisioner's own name.
+  const usualClass = machineNamed(context.host)?.naming === 'practice' ? 'local-path' : 'standard'
+  runner.start(state, 'bootstrap', [addressOfMachine(context.host), usualClass], context)
+  startCompaction(state, context)
+  if (state.hasPeers) startReconciling(state, context)
+}
+
+/**
+ * The caches hold the objects of another cluster. The real server goes on with them until somebody restarts it, as the documentation
+ * asks for.
+ */
+function beginAnew(context: Context): void {
+  context.exit('etcd has other data', RESTART_MICROS)
+}
+
+function startReconciling(state: ServerState, context: Context): void {
+  runner.start(state, 'reconcileApiservers', [addressOfMachine(context.host), state.ownLease], context)
+}
+
+function startCompaction(state: ServerState, context: Context): void {
+  const { count, revision } = state.compaction
+  runner.start(state, 'compact', [count, revision], context)
+  context.timer(COMPACTION_MICROS, { type: 'compact' })
+}
+
+// ── requests ────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+function accept(
+  state: ServerState,
+  seq: number,
+  client: ProcessId,
+  message: RequestMessage,
+  context: Context,
+): void {
+  const { id, request } = message
+  const routed = routeIn(state, request)
+  if (routed.type === 'plain') return answer(client, id, plainAnswer(state, message, context), context)
+  const refusal = turnedAway(message, seq, context)
+  if (refusal !== null) return answer(client, id, respondStatus(refusal), context)
+  const review = routed.type === 'not-found' ? answerReview(state, message, context.clock) : undefined
+  if (review !== undefined) return answer(client, id, review, context)
+  const level = levelOf(message)
+  if (level === null || takeSeat(state.seats, level)) {
+    begin(state, callOn(seq, client, message, level, context), routed, context)
+    return
+  }
+  const arrival: Arrival = { seq, client, message, receivedAt: context.now, level }
+  if (!joinLine(state.seats, arrival, context)) turnAway(arrival, context)
+}
+
+function plainAnswer(state: ServerState, message: RequestMessage, context: Context): HttpResponse {
+  const { request } = message
+  const known = isAdministrator(message) ? null : identify(state, message)
+  if (known !== null) {
+    const refusal =
+      'refusal' in known ? known.refusal : refusalOfPath(state, known.user, request.method, request.path)
+    if (refusal !== null) return respondStatus(refusal)
+  }
+  if (request.path === '/metrics') return furtherParts().metrics(state)
+  const problems = problemsOf(state, context)
+  const health = { release: state.release, problems }
+  return servePlainPath(request, health, () => customKinds(state))
+}
+
+/** Goes on with requests that waited, as far as others have made room. */
+function serveWaiting(state: ServerState, context: Context): void {
+  for (;;) {
+    const next = nextInLine(state.seats)
+    if (next === undefined) return
+    const { seq, client, message, level } = next
+    context.cause = seq
+    begin(state, callOn(seq, client, message, level, context), routeIn(state, message.request), context)
+  }
+}
+
+function turnAwayLate(state: ServerState, context: Context): void {
+  for (const late of timedOut(state.seats, context)) {
+    context.cause = late.seq
+    turnAway(late, context)
+  }
+}
+
+function turnAway({ client, message }: Arrival, context: Context): void {
+  answer(client, message.id, respondStatus(overloaded(message)), context)
+}
+
+/** A request as the work on it begins. */
+function callOn(
+  seq: number,
+  client: ProcessId,
+  { id, user, request }: RequestMessage,
+  level: Call['level'],
+  { now: begunAt, clock }: Context,
+): Call {
+  return { seq, client, id, user, request, begunAt, clock, level }
+}
+
+function begin(state: ServerState, call: Call, routed: Route, context: Context): void {
+  const resource = admitted(state, call, routed, context)
+  if (resource !== null) startServing(state, call, resource, context)
+  armSweep(state, call.begunAt + REQUEST_MICROS, context)
+}
+
+function startServing(state: ServerState, call: Call, resource: ResourceCall, context: Context): void {
+  runner.start(state, 'serve', [call, resource.route, isReady(state)], context)
+}
+
+/** Null: it has been refused. */
+function admitted(state: ServerState, call: Call, routed: Route, context: Context): ResourceCall | null {
+  try {
+    return admitCall(state, call, routed, context)
+  } catch (error) {
+    if (!(error instanceof Rejection)) throw error
+    conclude(state, call, respondStatus(error.status), context)
+    return null
+  }
+}
+
+/** The names of the health checks that fail. */
+function problemsOf(state: ServerState, context: Context): readonly string[] {
+  return [
+    ...(isEtcdSilent(state.etcd, context.now) ? ['etcd'] : []),
+    ...(isReady(state) ? [] : ['informer-sync']),
+  ]
+}
+
+function isReady(state: ServerState): boolean {
+  return firstUnready(state) === undefined
+}
+
+function finished(state: ServerState, task: TaskState, result: unknown, context: Context): void {
+  const call = callOf(task)
+  if (call !== undefined) {
+    const response = result as HttpResponse | null
+    count(state, task.args[1] as ResourceRoute, response?.status ?? 200)
+    conclude(state, call, response, context)
+  } else if (task.name === 'compact' && result !== null) state.compaction = result as CompactionResult
+  else if (task.name === 'reconcileApiservers') {
+    state.ownLease = result as number
+    context.timer(RECONCILE_MICROS, { type: 'reconcile-apiservers' })
+  } else if (task.name === 'convertEvents') {
+    const { id } = task.args[1] as EtcdWatchResponse
+    directConverted(state, id, result as readonly EtcdEvent[] | string, directHost(state, context), context)
+  }
+}
+
+function count({ answered }: ServerState, { verb, kind, subresource }: ResourceRoute, code: number): void {
+  const key = answeredKey(verb, kind, subresource, code)
+  answered.set(key, (answered.get(key) ?? 0) + 1)
+}
+
+/** Null: the answer went out already. */
+function conclude(state: ServerState, call: Call, response: HttpResponse | null, context: Context): void {
+  if (call.level !== null) leaveSeat(state.seats, call.level)
+  if (response !== null) respondTo(call, response, context)
+  if (call.request.method === 'DELETE' && call.request.path === KUBERNETES_PATH && response?.status === 200)
+    runner.start(state, 'restoreKubernetesService', [], context)
+}
+
+const KUBERNETES_PATH = '/api/v1/namespaces/default/services/kubernetes'
+
+function callOf(task: TaskState): Call | undefined {
+  return task.name === 'serve' ? (task.args[0] as Call) : undefined
+}
+
+/** Ends a request without an answer. */
+function drop(state: ServerState, task: TaskState, call: Call): void {
+  runner.cancel(state, task.id)
+  if (call.level !== null) leaveSeat(state.seats, call.level)
+}
+
+function cancel(state: ServerState, client: ProcessId, id: number, context: Context): void {
+  cancelStream(state, { peer: client, id }, context)
+  forgetWatch(state, watchPlaceKey(client, id), context)
+  leaveLines(state.seats, (waiting) => waiting.client === client && waiting.message.id === id)
+  for (const task of state.tasks.running.values()) {
+    const call = callOf(task)
+    if (call?.client === client && call.id === id) drop(state, task, call)
+  }
+}
+
+function armSweep(state: ServerState, at: number, context: Context): void {
+  if (state.sweepAt !== 0) return
+  state.sweepAt = at
+  context.timer((at - context.now) as Micros, { type: 'sweep' })
+}
+
+/** Answers the requests that have taken too long. Tasks are in the order in which they began. */
+function sweep(state: ServerState, context: Context): void {
+  state.sweepAt = 0
+  for (const task of state.tasks.running.values()) {
+    const call = callOf(task)
+    if (call === undefined) continue
+    const deadline = call.begunAt + REQUEST_MICROS
+    if (deadline > context.now) return armSweep(state, deadline, context)
+    drop(state, task, call)
+    context.cause = task.cause
+    const { kind } = task.args[1] as ResourceRoute
+    const { method } = call.request
+    respondTo(call, respondStatus(requestTimedOut(method.toLowerCase(), kind)), context)
+  }
+}
+
+// ── connections ─────────────────────────────────────────────────────────────────────────────────────────────────────
+
+function peerLost(state: ServerState, peer: ProcessId, upTo: number, context: Context): void {
+  if (state.etcd.members.includes(peer)) {
+    loseMember(state, { member: peer, upTo, silent: false }, context)
+    return
+  }
+  connectionOfStreamsLost(state, peer, upTo, context)
+  kubeletLost(state.kubelets, peer, upTo, (token, value) => runner.resolve(state, token, value, context))
+  forgetWatchesOf(state, peer, upTo, context)
+  leaveLines(state.seats, ({ client, seq }) => client === peer && seq <= upTo)
+  for (const task of state.tasks.running.values()) {
+    const call = callOf(task)
+    if (call?.client === peer && call.seq <= upTo) drop(state, task, call)
+  }
+}
+
+function leaveSilent(state: ServerState, context: Context): void {
+  const member = silentMember(state.etcd, context)
+  if (member !== undefined)
+    loseMember(state, { member, upTo: Number.MAX_SAFE_INTEGER, silent: true }, context)
+}
+
+function loseMember(state: ServerState, lost: LostMember, context: Context): void {
+  etcdMemberLost(state, lost, context, goOn)
+  moveWatches(state, lost, context)
+  moveDirectWatches(state, lost, context)
+}

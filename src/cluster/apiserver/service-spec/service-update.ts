@@ -1,0 +1,77 @@
+// Completes an update of a Service: keeps allocated values that the client didn't repeat, and drops fields that don't fit
+// the new type, unless the client changes them, too. Models the strategy and the storage of
+// kubernetes/pkg/registry/core/service.
+import type { Open } from '../../../linux/encodings/json.ts'
+import { semanticEqual } from '../../../linux/encodings/json.ts'
+import type { Service, ServicePort, ServiceSpec } from '../../api/objects.ts'
+import { isBlank } from '../kinds/shared/object-meta.ts'
+import { mapShared } from '../pod-spec/fill.ts'
+import { hasClusterIP, hasNodePorts, isExternal, needsHealthCheck } from './service-types.ts'
+
+export function updatedService(service: Service, old: Service): Service {
+  const spec: Open<ServiceSpec> = { ...service.spec }
+  keepAllocated(spec, old.spec)
+  followClusterIP(spec, old.spec)
+  dropUnfitting(spec, old.spec)
+  const status = spec.type === 'LoadBalancer' ? old.status : { ...old.status, loadBalancer: {} }
+  return { ...service, spec, status }
+}
+
+function keepAllocated(spec: Open<ServiceSpec>, old: ServiceSpec): void {
+  if (hasClusterIP(spec) && hasClusterIP(old) && !isBlank(old.clusterIP)) {
+    if (isBlank(spec.clusterIP)) spec.clusterIP = old.clusterIP
+    if ((spec.clusterIPs ?? []).length === 0) spec.clusterIPs = old.clusterIPs ?? [old.clusterIP]
+  }
+  if (hasNodePorts(spec) && hasNodePorts(old) && spec.ports !== undefined)
+    spec.ports = withNodePorts(spec.ports, old.ports ?? [])
+  if (needsHealthCheck(spec) && needsHealthCheck(old) && (spec.healthCheckNodePort ?? 0) === 0)
+    keep(spec, 'healthCheckNodePort', old.healthCheckNodePort)
+}
+
+/** Keeps node ports in an update. Ports are matched by their names, even if everything else has changed. */
+function withNodePorts(ports: readonly ServicePort[], old: readonly ServicePort[]): readonly ServicePort[] {
+  const taken = ports.map(({ nodePort }) => nodePort)
+  return mapShared(ports, (port) => {
+    if ((port.nodePort ?? 0) !== 0) return port
+    const nodePort = old.findLast(({ name = '' }) => name === (port.name ?? ''))?.nodePort ?? 0
+    return nodePort === 0 || taken.includes(nodePort) ? port : { ...port, nodePort }
+  })
+}
+
+/** A client that knows only the one address, and changes it, means the list, too. */
+function followClusterIP(spec: Open<ServiceSpec>, old: ServiceSpec): void {
+  const { clusterIP } = spec
+  if (clusterIP === old.clusterIP || !semanticEqual(spec.clusterIPs, old.clusterIPs)) return
+  if (isBlank(clusterIP)) delete spec.clusterIPs
+  else spec.clusterIPs = [clusterIP]
+}
+
+function dropUnfitting(spec: Open<ServiceSpec>, old: ServiceSpec): void {
+  const drop = (...fields: readonly (keyof ServiceSpec)[]): void => {
+    if (fields.every((field) => semanticEqual(spec[field], old[field])))
+      for (const field of fields) delete spec[field]
+  }
+  if (!hasClusterIP(spec) && hasClusterIP(old)) {
+    drop('clusterIP', 'clusterIPs')
+    drop('ipFamilies')
+    drop('ipFamilyPolicy')
+  }
+  const nodePorts = (old.ports ?? []).map(({ nodePort = 0 }) => nodePort)
+  const isNew = ({ nodePort = 0 }: ServicePort): boolean => nodePort !== 0 && !nodePorts.includes(nodePort)
+  if (!hasNodePorts(spec) && hasNodePorts(old) && spec.ports?.some(isNew) === false)
+    spec.ports = mapShared(spec.ports, ({ nodePort: _nodePort, ...port }) => port)
+  if (!needsHealthCheck(spec) && needsHealthCheck(old)) drop('healthCheckNodePort')
+  if (spec.type !== 'LoadBalancer' && old.type === 'LoadBalancer') {
+    drop('allocateLoadBalancerNodePorts')
+    drop('loadBalancerClass')
+  }
+  if (!isExternal(spec) && isExternal(old)) drop('externalTrafficPolicy')
+}
+
+function keep<K extends keyof ServiceSpec>(
+  spec: Open<ServiceSpec>,
+  field: K,
+  value: ServiceSpec[K] | undefined,
+): void {
+  if (value !== undefined) spec[field] = value
+}

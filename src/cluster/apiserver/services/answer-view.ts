@@ -1,0 +1,19 @@
+// Answers `get` and `list` for kinds that the apiserver does not store, but makes of something else.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { HttpResponse } from '../../api/http.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import { notFound } from '../../api/status.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import { reject } from '../requests/request.ts'
+import { listResponse, respondObject } from '../verbs/list.ts'
+
+/** @param items all objects of the kind that the request selects */
+export function* answerView(call: ResourceCall, items: readonly KubeObject[]): Task<HttpResponse> {
+  const { route, definition } = call
+  const one = items.find(({ metadata }) => metadata.name === route.name)
+  if (route.verb === 'get' && one === undefined) return reject(notFound(definition, route.name))
+  return route.verb === 'get' && one !== undefined
+    ? yield* respondObject(call, one)
+    : yield* listResponse(call, { items, revision: 0, more: null })
+}

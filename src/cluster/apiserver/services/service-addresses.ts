@@ -1,0 +1,221 @@
+// Cluster addresses and node ports of Services. The Services in the watch cache show which are taken; claims of open
+// requests are added. Models kubernetes/pkg/registry/core/service (alloc.go, ipallocator, portallocator) for IPv4 without
+// IPAddress objects; `allocations.ts` keeps several apiservers from giving out one address twice.
+
+import type { CowMap } from '../../../kernel/cow-map.ts'
+import { cowMap } from '../../../kernel/cow-map.ts'
+import type { KubeObject, Service, ServicePort } from '../../api/objects.ts'
+import { FieldPath, invalid } from '../../api/schema/field-errors.ts'
+import type { Status } from '../../api/status.ts'
+import { internalServerError, invalidObject } from '../../api/status.ts'
+import { hasNodePorts, needsHealthCheck } from '../service-spec/service-types.ts'
+
+/** 10.96.0.0/12: the first address belongs to `kubernetes`. */
+const NETWORK = 10 * 16_777_216 + 96 * 65_536
+const RANGE_SIZE = 1_048_576
+/** The first addresses of the range are reserved for Services that name their address. */
+const RESERVED = 256
+export const KUBERNETES_ADDRESS = addressText(1)
+
+const FIRST_PORT = 30_000
+const PORTS = 2_768
+const RESERVED_PORTS = 86
+
+export interface ServiceAddresses {
+  /** The Service that has an address, keyed by the address. */
+  readonly addresses: CowMap<string>
+  /** The Service that has each port number. The protocol doesn't matter. */
+  readonly ports: CowMap<string>
+}
+
+export type AddressResult =
+  | { readonly ok: true; readonly service: Service }
+  | { readonly ok: false; readonly status: Status }
+
+export const serviceAddresses = (): ServiceAddresses => ({
+  addresses: cowMap<string>(),
+  ports: cowMap<string>(),
+})
+
+const SPEC = FieldPath.root('spec')
+
+const ownerOf = (service: KubeObject): string =>
+  `${service.metadata.namespace ?? ''}/${service.metadata.name}`
+
+/**
+ * Gives a Service its missing addresses and ports, and claims those that it names. `old` is the Service before an update.
+ */
+export function allocate(
+  state: ServiceAddresses,
+  object: KubeObject,
+  old: KubeObject | null,
+  random: () => number,
+): AddressResult {
+  const claimer: Claimer = { state, owner: ownerOf(object), isNew: old === null, random }
+  let result: AddressResult = { ok: true, service: object as Service }
+  for (const step of [allocateAddress, allocatePorts, allocateHealthCheck]) {
+    const { service } = result
+    result = step(claimer, service)
+    if (result.ok) continue
+    release(state, service, old)
+    return result
+  }
+  return result
+}
+
+interface Claimer {
+  readonly state: ServiceAddresses
+  readonly owner: string
+  readonly isNew: boolean
+  readonly random: () => number
+}
+
+const allocated = (service: Service): AddressResult => ({ ok: true, service })
+
+const failed = (status: Status): AddressResult => ({ ok: false, status })
+
+const refused = ({ metadata }: Service, path: FieldPath, value: unknown, detail: string): AddressResult =>
+  failed(invalidObject({ group: '', kind: 'Service' }, metadata.name, [invalid(path, value, detail)]))
+
+function allocateAddress({ state, owner, random }: Claimer, service: Service): AddressResult {
+  const { spec } = service
+  const { clusterIP = '' } = spec
+  if (spec.type === 'ExternalName' || clusterIP === 'None') return allocated(service)
+  if (clusterIP !== '') {
+    const problem = claimAddress(state, clusterIP, owner)
+    if (problem === undefined) return allocated(service)
+    const detail = `failed to allocate IP ${clusterIP}: ${problem}`
+    return refused(service, SPEC.child('clusterIPs'), [clusterIP], detail)
+  }
+  const first = RESERVED + Math.floor(random() * (RANGE_SIZE - 1 - RESERVED))
+  for (let i = 0; i < RANGE_SIZE; i++) {
+    const offset = RESERVED + ((first - RESERVED + i) % (RANGE_SIZE - 1 - RESERVED))
+    const address = addressText(offset)
+    if (state.addresses.has(address)) continue
+    state.addresses.set(address, owner)
+    return allocated({ ...service, spec: { ...spec, clusterIP: address, clusterIPs: [address] } })
+  }
+  return failed(internalServerError('failed to allocate a serviceIP: range is full'))
+}
+
+/** Claims an address for a Service. Returns the error if that fails. */
+function claimAddress(state: ServiceAddresses, address: string, owner: string): string | undefined {
+  const holder = state.addresses.get(address)
+  if (holder === owner) return undefined
+  if (holder !== undefined) return 'provided IP is already allocated'
+  if (!isInRange(address)) return 'the provided network does not match the current range'
+  state.addresses.set(address, owner)
+  return undefined
+}
+
+function allocatePorts(claimer: Claimer, service: Service): AddressResult {
+  const { spec } = service
+  if (!hasNodePorts(spec) || spec.ports === undefined) return allocated(service)
+  // In a new Service, entries for the same port but another protocol share one node port.
+  const shared = new Map<number, number>()
+  const share = ({ port, nodePort = 0 }: ServicePort): void => {
+    if (claimer.isNew && nodePort !== 0 && !shared.has(port)) shared.set(port, nodePort)
+  }
+  spec.ports.forEach(share)
+  const ports: ServicePort[] = []
+  for (const [index, port] of spec.ports.entries()) {
+    let nodePort = port.nodePort || (shared.get(port.port) ?? 0)
+    if (nodePort !== 0) {
+      const problem = claimPort(claimer, nodePort)
+      const path = SPEC.child('ports').index(index).child('nodePort')
+      if (problem !== undefined) return refused(service, path, nodePort, problem)
+    } else if (spec.allocateLoadBalancerNodePorts !== false) {
+      nodePort = freePort(claimer)
+      if (nodePort === 0) return failed(internalServerError('failed to allocate a nodePort: range is full'))
+    }
+    const complete = nodePort === (port.nodePort ?? 0) ? port : { ...port, nodePort }
+    share(complete)
+    ports.push(complete)
+  }
+  return allocated({ ...service, spec: { ...spec, ports } })
+}
+
+function allocateHealthCheck(claimer: Claimer, service: Service): AddressResult {
+  const { spec } = service
+  if (!needsHealthCheck(spec)) return allocated(service)
+  const { healthCheckNodePort: wanted = 0 } = spec
+  const problem = wanted === 0 ? undefined : claimPort(claimer, wanted)
+  if (problem !== undefined)
+    return failed(
+      internalServerError(`failed to allocate requested HealthCheck NodePort ${wanted}: ${problem}`),
+    )
+  const healthCheckNodePort = wanted === 0 ? freePort(claimer) : wanted
+  return allocated({ ...service, spec: { ...spec, healthCheckNodePort } })
+}
+
+/** Claims a node port for a Service. Returns the error if that fails. */
+function claimPort({ state, owner }: Claimer, port: number): string | undefined {
+  const holder = state.ports.get(String(port))
+  if (holder !== undefined && holder !== owner) return 'provided port is already allocated'
+  if (port < FIRST_PORT || port >= FIRST_PORT + PORTS)
+    return 'provided port is not in the valid range. The range of valid ports is 30000-32767'
+  state.ports.set(String(port), owner)
+  return undefined
+}
+
+/** Claims a free port, at random from the upper part of the range until that is full; 0: there is none. */
+function freePort({ state, owner, random }: Claimer): number {
+  const span = PORTS - RESERVED_PORTS
+  const first = Math.floor(random() * span)
+  for (let i = 0; i < PORTS; i++) {
+    const offset = i < span ? RESERVED_PORTS + ((first + i) % span) : i - span
+    const port = FIRST_PORT + offset
+    if (state.ports.has(String(port))) continue
+    state.ports.set(String(port), owner)
+    return port
+  }
+  return 0
+}
+
+/** Releases a Service's addresses and ports, except those of `keep`. */
+export function release(state: ServiceAddresses, object: KubeObject, keep: KubeObject | null): void {
+  const kept = keep === null ? NOTHING_HELD : holdings(keep as Service)
+  const held = holdings(object as Service)
+  const owner = ownerOf(object)
+  for (const address of held.addresses)
+    if (!kept.addresses.includes(address) && state.addresses.get(address) === owner)
+      state.addresses.delete(address)
+  for (const port of held.ports)
+    if (!kept.ports.includes(port) && state.ports.get(port) === owner) state.ports.delete(port)
+}
+
+/** Takes note of a stored Service. */
+export function claim(state: ServiceAddresses, object: KubeObject): void {
+  const { addresses, ports } = holdings(object as Service)
+  const owner = ownerOf(object)
+  for (const address of addresses) state.addresses.set(address, owner)
+  for (const port of ports) state.ports.set(port, owner)
+}
+
+interface Holdings {
+  readonly addresses: readonly string[]
+  readonly ports: readonly string[]
+}
+
+const NOTHING_HELD: Holdings = Object.freeze({ addresses: Object.freeze([]), ports: Object.freeze([]) })
+
+function holdings({ spec }: Service): Holdings {
+  const address = spec.clusterIP ?? ''
+  const ports = [...(spec.ports ?? []).map(({ nodePort = 0 }) => nodePort), spec.healthCheckNodePort ?? 0]
+  return {
+    addresses: address === '' || address === 'None' ? [] : [address],
+    ports: ports.filter((port) => port !== 0).map(String),
+  }
+}
+
+function addressText(offset: number): string {
+  const value = NETWORK + offset
+  return `${Math.floor(value / 16_777_216)}.${Math.floor(value / 65_536) % 256}.${Math.floor(value / 256) % 256}.${value % 256}`
+}
+
+function isInRange(address: string): boolean {
+  const parts = address.split('.').map(Number)
+  const [a = 0, b = 0, c = 0, d = 0] = parts
+  const offset = a * 16_777_216 + b * 65_536 + c * 256 + d - NETWORK
+  return parts.length === 4 && offset > 0 && offset < RANGE_SIZE - 1
+}

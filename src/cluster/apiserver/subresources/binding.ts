@@ -1,0 +1,128 @@
+// POST pods/<name>/binding: writes the scheduler's decision into `spec.nodeName`. Models
+// kubernetes/pkg/registry/core/pod/storage (BindingREST).
+
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Context } from '../../../kernel/process.ts'
+import type { Task } from '../../../kernel/task.ts'
+import { copiedWithout, extended, isJsonObject } from '../../../linux/encodings/json.ts'
+import { setCondition } from '../../api/conditions.ts'
+import type { HttpResponse } from '../../api/http.ts'
+import type { Binding, Pod, PodCondition } from '../../api/objects.ts'
+import { cannotBeHandled, decode } from '../../api/schema/decode.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { FieldPath, notSupported, required } from '../../api/schema/field-errors.ts'
+import type { Status } from '../../api/status.ts'
+import { badRequest, conflict, invalidObject, notFound } from '../../api/status.ts'
+import { step } from '../effects.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import {
+  phase,
+  placeOf,
+  recordPhase,
+  refuse,
+  reject,
+  rejectIn,
+  respond,
+  timestamp,
+} from '../requests/request.ts'
+import type { Attempt } from '../storage/storage.ts'
+import { guaranteedUpdate, otherUid } from '../storage/storage.ts'
+
+const RESOURCE = { group: '', resource: 'pods/binding' } as const
+const TARGET = FieldPath.root('target')
+
+export function* bind(call: ResourceCall): Task<HttpResponse> {
+  const binding = bindingOf(call)
+  const errors = validateBinding(binding)
+  yield* step((_state, context) => {
+    if (errors.length > 0) {
+      const status = invalidObject({ group: '', kind: 'Binding' }, call.route.name, errors)
+      refuse(context, call, 'validation', status)
+    }
+    recordAdmission(context, call)
+  })
+  const result = yield* guaranteedUpdate(placeOf(call), null, (_state, _context, current) =>
+    assign(call, binding, current as Pod | null),
+  )
+  if (!result.ok) return yield* rejectIn(call, 'storage', result.status)
+  const { object } = result.value
+  yield* phase(call, 'storage', () => [boundNote(call.route.etcdKey, object as Pod)])
+  return bound()
+}
+
+const BOUND = deepFreeze(
+  respond({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }, 201),
+)
+export const bound = (): HttpResponse => BOUND
+
+const boundNote = (key: string, { spec, metadata }: Pod): string =>
+  `bound ${key} to ${spec.nodeName ?? ''} at revision ${metadata.resourceVersion}`
+
+/** No plugin looks at a Binding. */
+function recordAdmission(context: Context, call: ResourceCall): void {
+  recordPhase(context, call, 'mutating-admission')
+  recordPhase(context, call, 'validation')
+  recordPhase(context, call, 'validating-admission')
+}
+
+function bindingOf(call: ResourceCall): Binding {
+  const { body } = call.request
+  if (!isJsonObject(body) || !isJsonObject(body.target ?? null))
+    return reject(badRequest('the body of the request is no Binding'))
+  const decoded = decode('Binding', body)
+  if ('error' in decoded) return reject(badRequest(cannotBeHandled('Binding', 'v1', decoded.error)))
+  const { target, metadata } = decoded.object as object as Binding
+  // Upstream wants the name, too; here it may be left out.
+  if ((metadata?.name ?? call.route.name) !== call.route.name)
+    return reject(badRequest('name in URL does not match name in Binding object'))
+  return { apiVersion: 'v1', kind: 'Binding', metadata: metadata ?? {}, target }
+}
+
+function validateBinding({ target }: Binding): FieldError[] {
+  const errors: FieldError[] = []
+  const { kind = '', name = '' } = target
+  if (kind !== '' && kind !== 'Node')
+    errors.push(notSupported(TARGET.child('kind'), kind, ['Node', '<empty>']))
+  if (name === '') errors.push(required(TARGET.child('name')))
+  return errors
+}
+
+function assign(call: ResourceCall, binding: Binding, pod: Pod | null): Attempt {
+  const { name } = call.route
+  if (pod === null) return { next: 'fail', status: notFound(call.definition, name) }
+  const refusal = refusalOf(call, binding, pod)
+  if (refusal !== null) return { next: 'fail', status: refusal }
+  const { generation } = pod.metadata
+  const lastTransitionTime = timestamp(call)
+  const scheduled: PodCondition = {
+    type: 'PodScheduled',
+    status: 'True',
+    ...(generation === undefined ? {} : { observedGeneration: generation }),
+    lastTransitionTime,
+  }
+  const nodeName = binding.target.name ?? ''
+  const annotations = binding.metadata.annotations
+  const metadata =
+    annotations === undefined
+      ? pod.metadata
+      : { ...pod.metadata, annotations: { ...pod.metadata.annotations, ...annotations } }
+  const status = copiedWithout(pod.status, 'nominatedNodeName')
+  status.conditions = setCondition(pod.status.conditions, scheduled)
+  const object: Pod = extended(pod, { metadata, spec: extended(pod.spec, { nodeName }), status })
+  return { next: 'put', object }
+}
+
+function refusalOf({ definition, route }: ResourceCall, binding: Binding, pod: Pod): Status | null {
+  const { name, uid, deletionTimestamp } = pod.metadata
+  const wanted = binding.metadata.uid
+  if (wanted !== undefined && wanted !== uid)
+    return conflict(definition, name, otherUid(route.etcdKey, wanted, pod))
+  if (deletionTimestamp !== undefined)
+    return conflict(RESOURCE, name, `pod ${name} is being deleted, cannot be assigned to a host`)
+  const { nodeName = '', schedulingGates = [] } = pod.spec
+  if (nodeName !== '')
+    return conflict(RESOURCE, name, `pod ${name} is already assigned to node "${nodeName}"`)
+  if (schedulingGates.length > 0)
+    return conflict(RESOURCE, name, `pod ${name} has non-empty .spec.schedulingGates`)
+  return null
+}

@@ -1,0 +1,87 @@
+// The subresources of single objects except `status`, which is an ordinary update of a part of the object.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { HttpResponse } from '../../api/http.ts'
+import type { Namespace } from '../../api/objects.ts'
+import { isCoreKind } from '../../api/objects.ts'
+import { methodNotAllowed, pathNotFound } from '../../api/status.ts'
+import { furtherParts } from '../further-parts.ts'
+import { decodeObject } from '../requests/body.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import { reject, respond } from '../requests/request.ts'
+import { get } from '../verbs/list.ts'
+import { patch } from '../verbs/patch.ts'
+import { changeObject, update } from '../verbs/update.ts'
+import { approve } from './approval.ts'
+import { bind } from './binding.ts'
+import { withEphemeralContainers } from './ephemeral-containers.ts'
+import { evict } from './eviction.ts'
+import { openStream, readLog } from './log.ts'
+import { askNode } from './node-proxy.ts'
+import { partOfPod } from './part-of-pod.ts'
+import { scale } from './scale.ts'
+import { createToken } from './token.ts'
+
+/** Null: the answer goes out another way. */
+export function* serveSubresource(call: ResourceCall): Task<HttpResponse | null> {
+  const { definition, route } = call
+  const { subresource, verb } = route
+  if (!isServed(call)) return reject(pathNotFound())
+  switch (subresource) {
+    case 'status':
+      if (verb === 'get') return yield* get(call)
+      if (verb === 'update') return yield* update(call)
+      return verb === 'patch' ? yield* patch(call) : reject(methodNotAllowed())
+    case 'scale':
+      return yield* scale(call)
+    case 'approval':
+      return yield* approve(call)
+    case 'ephemeralcontainers':
+      return yield* partOfPod(call, withEphemeralContainers)
+    case 'resize':
+      return yield* partOfPod(call, furtherParts().withNewResources)
+    case 'binding':
+      return verb === 'create' ? yield* bind(call) : reject(methodNotAllowed())
+    case 'log':
+      return yield* readLog(call)
+    case 'exec':
+    case 'attach':
+      return yield* openStream(call)
+    case 'eviction':
+      return verb === 'create' ? yield* evict(call) : reject(methodNotAllowed())
+    case 'proxy':
+      return yield* isCoreKind(definition, 'Node') ? askNode(call) : furtherParts().passOnByProxy(call)
+    case 'finalize':
+      return verb === 'update' ? yield* finalize(call) : reject(methodNotAllowed())
+    case 'token':
+      return verb === 'create' ? yield* createToken(call) : reject(methodNotAllowed())
+    default:
+      return reject({
+        ...pathNotFound(),
+        message: `${definition.resource}/${subresource} is served by the node, not here`,
+      })
+  }
+}
+
+function isServed({ definition, route }: ResourceCall): boolean {
+  const { subresource } = route
+  if (subresource === 'token') return isCoreKind(definition, 'ServiceAccount')
+  const declared: readonly string[] = definition.subresources
+  return declared.includes(subresource)
+}
+
+/** PUT namespaces/<name>/finalize: the only way to change the finalizers of a Namespace's spec. */
+function* finalize(call: ResourceCall): Task<HttpResponse> {
+  const { object } = decodeObject(call, call.definition, call.request.body)
+  const finalizers = (object as Namespace).spec.finalizers ?? []
+  const changed = yield* changeObject(call, (current) => {
+    const namespace = current as Namespace
+    const { resourceVersion } = object.metadata
+    return {
+      ...namespace,
+      metadata: { ...namespace.metadata, resourceVersion },
+      spec: { ...namespace.spec, finalizers },
+    } as Namespace
+  })
+  return respond(changed)
+}

@@ -1,0 +1,32 @@
+// Requests with the answers of a real API server (1.34), from a `testdata/recorded.json`. Tests send them again and compare.
+import { readFileSync } from 'node:fs'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import type { HttpMethod, HttpResponse } from '../../api/http.ts'
+import type { Trial } from './trial-apiserver.ts'
+
+export interface RecordedRequest {
+  readonly method: HttpMethod
+  /** With its query. */
+  readonly path: string
+  readonly body?: JsonObject
+  /** The content type. Default: JSON. */
+  readonly type?: string
+}
+
+interface Cause {
+  readonly field?: string
+  readonly message: string
+}
+
+export const readRecorded = <Step extends RecordedRequest>(file: URL): readonly Step[] =>
+  JSON.parse(readFileSync(file, 'utf8')) as readonly Step[]
+
+export function sendAgain(trial: Trial, { method, path, body, type }: RecordedRequest): HttpResponse {
+  const [place = '', query = ''] = path.split('?')
+  const headers = { 'content-type': type ?? 'application/json' }
+  return trial.call(method, place, { query: Object.fromEntries(new URLSearchParams(query)), headers, body })
+}
+
+/** Upstream tells errors of maps in any order. */
+export const sortedCauses = (causes: readonly Cause[] = []): readonly string[] =>
+  causes.map(({ field, message }) => `${field}: ${message}`).sort()

@@ -1,0 +1,190 @@
+// Admission as a request passes it: the chain of plugins, recorded as phases.
+
+import type { Context } from '../../../kernel/process.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import type { Status } from '../../api/status.ts'
+import { notFound } from '../../api/status.ts'
+import { ADMISSION } from '../admission/index.ts'
+import type { Claim } from '../admission/shared/chain.ts'
+import {
+  isMutated,
+  judgedRequest,
+  runClaim,
+  runMutating,
+  runValidating,
+  warningPlugins,
+} from '../admission/shared/chain.ts'
+import type {
+  AdmissionRequest,
+  Found,
+  ObjectName,
+  Operation,
+  Surroundings,
+} from '../admission/shared/plugin.ts'
+import { escalation } from '../authorization/escalation.ts'
+import { step } from '../effects.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import { phase, recordPhase, refuse } from '../requests/request.ts'
+import { keyInEtcd, servedKind } from '../served-kinds.ts'
+import type { ServerState } from '../server-state.ts'
+import { cacheOf } from '../server-state.ts'
+import type { Answers } from '../storage/storage.ts'
+import { guaranteedUpdate, NO_ANSWERS, readObject, withAnswer } from '../storage/storage.ts'
+import { cachedObject, objectsUnder } from '../watches/watch-cache.ts'
+import { isRuled } from './ruled.ts'
+
+export function admissionRequest(
+  call: ResourceCall,
+  operation: Operation,
+  object: KubeObject | null,
+  old: KubeObject | null,
+): AdmissionRequest {
+  const { route, definition, served, user, clock } = call
+  const namespace = route.namespace
+  const name = route.name === '' ? nameOf(object) : route.name
+  return {
+    operation,
+    resource: served.id,
+    definition,
+    subresource: route.subresource,
+    namespace,
+    name,
+    user,
+    object,
+    old,
+    receivedAt: clock,
+  }
+}
+
+/** The object's name or, if it has none yet, the prefix of the name that it will get. */
+function nameOf(object: KubeObject | null): string {
+  const { name = '', generateName = '' } = object?.metadata ?? {}
+  return name === '' ? generateName : name
+}
+
+/** An object that the mutating plugins need first, by its key in etcd. */
+export interface Asking {
+  readonly asks: string
+}
+
+/** The object after the mutating plugins, if they have all objects that they need. */
+export function mutateNow(
+  state: ServerState,
+  context: Context,
+  call: ResourceCall,
+  request: AdmissionRequest,
+  answers: Answers,
+): { readonly object: KubeObject | null } | Asking {
+  if (isMutated(ADMISSION, request)) return mutatedNow(state, context, call, request, answers)
+  recordPhase(context, call, 'mutating-admission')
+  return request
+}
+
+function mutatedNow(
+  state: ServerState,
+  context: Context,
+  call: ResourceCall,
+  request: AdmissionRequest,
+  answers: Answers,
+): { readonly object: KubeObject | null } | Asking {
+  const find = (name: ObjectName): Found | undefined => {
+    const key = etcdKeyOf(name)
+    const cached = cachedObject(cacheOf(state, name.kind), key)
+    return cached === null ? answers.get(key) : { ok: true, value: cached }
+  }
+  const result = runMutating(ADMISSION, request, find, surroundings(state, context))
+  if (result.outcome === 'unknown') return { asks: etcdKeyOf(result.name) }
+  if (result.outcome === 'denied') return refuse(context, call, 'mutating-admission', result.status)
+  const { object, notes } = result
+  // An object is completed in place while it is being built. The notes show if a plugin changed it.
+  const shown = notes.length === 0 || object === null ? undefined : object
+  recordPhase(context, call, 'mutating-admission', () => notes, shown)
+  return { object }
+}
+
+const etcdKeyOf = ({ kind, key }: ObjectName): string => keyInEtcd(servedKind(kind), key)
+
+/** The same as a task, which reads the objects that the plugins need. */
+export function* mutate(call: ResourceCall, request: AdmissionRequest): Task<KubeObject | null> {
+  let answers = NO_ANSWERS
+  for (;;) {
+    const known = answers
+    const result = yield* step((state, context) => mutateNow(state, context, call, request, known))
+    if ('object' in result) return result.object
+    answers = withAnswer(answers, result.asks, yield* readObject(result.asks))
+  }
+}
+
+const NONE: readonly KubeObject[] = Object.freeze([])
+
+const surroundings = (state: ServerState, context: Context): Surroundings => ({
+  random: () => context.random(),
+  list(kind, namespace) {
+    const cache = cacheOf(state, kind)
+    if (cache.objects.size === 0) return NONE
+    const found: KubeObject[] = []
+    objectsUnder(cache, namespace === '' ? '' : `${namespace}/`, (_key, object) => void found.push(object))
+    return found
+  },
+})
+
+/**
+ * @param object the request's object after the mutating phase
+ * @returns the objects that must change before it is stored: `settle` changes them and ends the phase
+ */
+export function judgeNow(
+  state: ServerState,
+  context: Context,
+  call: ResourceCall,
+  request: AdmissionRequest,
+  object: KubeObject | null,
+): readonly Claim[] {
+  const refusal = escalation(state, call, object, request.old)
+  if (refusal !== null) return refuse(context, call, 'validating-admission', refusal)
+  const judgement = runValidating(ADMISSION, request, object, surroundings(state, context))
+  if (!judgement.allowed) return refuse(context, call, 'validating-admission', judgement.status)
+  if (judgement.claims.length === 0 && !isRuled(state)) recordPhase(context, call, 'validating-admission')
+  return judgement.claims
+}
+
+export const judge = (call: ResourceCall, request: AdmissionRequest): Task<readonly Claim[]> =>
+  step((state, context) => judgeNow(state, context, call, request, request.object))
+
+/** Collects the plugins' warnings about an object that they have accepted. A write to `scale` gets none. */
+export function* warn(call: ResourceCall, object: KubeObject, old: KubeObject | null): Task<void> {
+  const request = admissionRequest(call, old === null ? 'CREATE' : 'UPDATE', object, old)
+  const plugins = call.asked === '' ? warningPlugins(ADMISSION, request) : []
+  if (plugins.length === 0) return
+  const warnings = yield* step((state, context) =>
+    plugins.flatMap((plugin) => plugin.warnings?.(request, surroundings(state, context)) ?? []),
+  )
+  call.warnings.push(...warnings)
+}
+
+/**
+ * Changes the claimed objects in their latest versions. A deleted one is skipped. Returns the error if the request is
+ * refused.
+ */
+export function* settle(
+  call: ResourceCall,
+  object: KubeObject,
+  claims: readonly Claim[],
+): Task<Status | null> {
+  const request = judgedRequest(admissionRequest(call, 'CREATE', object, null), object)
+  const notes: string[] = []
+  for (const claim of claims) {
+    const { kind } = claim.name
+    const place = { served: servedKind(kind), etcdKey: etcdKeyOf(claim.name) }
+    const result = yield* guaranteedUpdate(place, null, (_state, _context, current) => {
+      if (current === null) return { next: 'fail', status: notFound(place.served.definition, claim.name.key) }
+      const verdict = runClaim(ADMISSION, request, claim, current)
+      if (!verdict.allowed) return { next: 'fail', status: verdict.status }
+      return { next: 'put', object: verdict.object ?? current }
+    })
+    if (result.ok) notes.push(`${claim.plugin} changed ${kind} ${claim.name.key}`)
+    else if (result.status.reason !== 'NotFound') return result.status
+  }
+  yield* phase(call, 'validating-admission', () => notes)
+  return null
+}

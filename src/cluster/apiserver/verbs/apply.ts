@@ -1,0 +1,160 @@
+// Server-side apply: a client sends the fields that it cares about, and the server remembers who manages which. Models the
+// managers for apply of apimachinery/pkg/util/managedfields.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { asJson, extended, isJsonObject, parseJson, withoutMember } from '../../../linux/encodings/json.ts'
+import type { HttpResponse } from '../../api/http.ts'
+import type { FieldSet } from '../../api/managed-fields/field-set.ts'
+import {
+  difference,
+  intersection,
+  isEmpty,
+  NO_FIELDS,
+  pathsOf,
+  union,
+} from '../../api/managed-fields/field-set.ts'
+import { changesBetween, fieldsOf, withoutNobodys } from '../../api/managed-fields/fields.ts'
+import type { ManagedFieldsEntry, Managers } from '../../api/managed-fields/managers.ts'
+import { managedBy, managersOf } from '../../api/managed-fields/managers.ts'
+import { merged, withoutFields } from '../../api/managed-fields/merging.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import type { Status } from '../../api/status.ts'
+import { badRequest, conflict } from '../../api/status.ts'
+import { changesBy, isSameManager, newEntry, shapeOf, withoutFieldsOf } from '../managed-fields/recording.ts'
+import { decodeObject, respondWritten } from '../requests/body.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import { reject } from '../requests/request.ts'
+import { isTrue } from '../requests/router.ts'
+import { createNew } from './create.ts'
+import { changeObject, checkIdentity, present } from './update.ts'
+
+export function* apply(call: ResourceCall): Task<HttpResponse> {
+  const { definition, route, request } = call
+  const { body, query } = request
+  if (!isJsonObject(body)) return reject(badRequest('the body of the request was not a JSON object'))
+  if ((query.fieldManager ?? '') === '')
+    return reject(
+      badRequest(
+        'PatchOptions.meta.k8s.io "" is invalid: fieldManager: Required value: is required for apply patch',
+      ),
+    )
+  const config = ownPart(call, body)
+  // Checks the fields, too.
+  const { object: sent, warnings } = decodeObject(call, definition, body)
+  checkIdentity(call, sent)
+  if ((sent.metadata.managedFields ?? null) !== null)
+    return reject(badRequest('metadata.managedFields must be nil'))
+  if (route.subresource === '' && (yield* present(call)) === null) {
+    const created = managedBy(sent, Object.freeze([newEntry(call, 'Apply', fieldsApplied(call, config))]))
+    return respondWritten(call, yield* createNew(call, created), warnings, 201)
+  }
+  return respondWritten(
+    call,
+    yield* changeObject(call, (current) => applied(call, config, current)),
+    warnings,
+  )
+}
+
+/** A status that has a subresource is applied there, and a spec is not. */
+function ownPart({ definition, route }: ResourceCall, body: JsonObject): JsonObject {
+  if (!definition.subresources.includes('status')) return body
+  return withoutMember(body, route.subresource === 'status' ? 'spec' : 'status')
+}
+
+const fieldsApplied = ({ definition }: ResourceCall, config: JsonObject): FieldSet =>
+  withoutNobodys(fieldsOf(config, shapeOf(definition)))
+
+const BEFORE_FIRST_APPLY = 'before-first-apply'
+
+function applied(call: ResourceCall, body: JsonObject, current: KubeObject): KubeObject {
+  const { definition, request } = call
+  const shape = shapeOf(definition)
+  const mine = newEntry(call, 'Apply', fieldsApplied(call, body))
+  const before = knownManagers(call, current)
+  const previous = before.find((entry) => isSameManager(entry, mine))
+  const others = before.filter((entry) => entry !== previous)
+  // Fields that this client applied before but doesn't apply now go, unless somebody else manages them.
+  const kept = others.reduce((all, { fieldsV1 }) => union(all, fieldsV1), fieldsOf(body, shape))
+  const whole = merged(asJson(current), body, shape)
+  const result = withoutFields(whole, previous?.fieldsV1 ?? NO_FIELDS, kept, shape) as JsonObject
+  const { changed, removed } = changesBy(call, current, result as object as KubeObject)
+  const found = conflictsWith(others, changed)
+  if (found.length > 0 && !isTrue(request.query.force)) {
+    const allowed = mine.manager === KUBECTL ? appliedByClient(call, current) : NO_FIELDS
+    const left = conflictsWith(others, difference(changed, allowed))
+    if (left.length > 0) return reject(conflicting(call, left))
+  }
+  const managers = Object.freeze([...withoutFieldsOf(others, union(changed, removed)), mine])
+  const { object } = decodeObject(call, definition, withLastApplied(mine, result, body), undefined, current)
+  return managedBy(object, managers)
+}
+
+/** An object that nobody managed until now is managed by a client that stands for all earlier ones. */
+function knownManagers(call: ResourceCall, current: KubeObject): Managers {
+  const managers = managersOf(current)
+  if (managers.length > 0) return managers
+  const { changed } = changesBy(call, null, current)
+  return [{ ...newEntry(call, 'Update', changed), manager: BEFORE_FIRST_APPLY }]
+}
+
+const KUBECTL = 'kubectl'
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
+
+const lastAppliedIn = (object: KubeObject): string => object.metadata.annotations?.[LAST_APPLIED] ?? ''
+
+/** The fields that `kubectl apply` set without `--server-side`, and that are still as it left them: kubectl may take them. */
+function appliedByClient({ definition }: ResourceCall, current: KubeObject): FieldSet {
+  const last = parseJson(lastAppliedIn(current)) ?? null
+  if (!isJsonObject(last) || last.apiVersion !== current.apiVersion) return NO_FIELDS
+  const shape = shapeOf(definition)
+  const { changed, removed } = changesBetween(last, asJson(current), shape)
+  return difference(difference(fieldsOf(last, shape), changed), removed)
+}
+
+/** kubectl's annotation follows what kubectl applies, so that one can go back to its own way of applying. */
+function withLastApplied({ manager }: ManagedFieldsEntry, result: JsonObject, body: JsonObject): JsonObject {
+  const { metadata } = result as object as KubeObject
+  if (manager !== KUBECTL || lastAppliedIn(result as object as KubeObject) === '') return result
+  const { metadata: sent } = body as object as KubeObject
+  const { [LAST_APPLIED]: _last, ...annotations } = sent.annotations ?? {}
+  const text = `${JSON.stringify({ ...body, metadata: { ...sent, ...(sent.annotations === undefined ? {} : { annotations }) } })}\n`
+  return extended(result, {
+    metadata: { ...metadata, annotations: { ...metadata.annotations, [LAST_APPLIED]: text } },
+  }) as object as JsonObject
+}
+
+interface Conflict {
+  /** The manager as errors name it. */
+  readonly whose: string
+  readonly field: string
+}
+
+const conflictsWith = (others: Managers, changed: FieldSet): readonly Conflict[] =>
+  others.flatMap((entry) => {
+    const shared = intersection(entry.fieldsV1, changed)
+    return isEmpty(shared) ? [] : pathsOf(shared).map((field) => ({ whose: nameOf(entry), field }))
+  })
+
+function nameOf({ manager, operation, apiVersion, subresource }: ManagedFieldsEntry): string {
+  const through = subresource === undefined ? '' : ` with subresource ${JSON.stringify(subresource)}`
+  const using = operation === 'Update' ? ` using ${apiVersion}` : ''
+  return JSON.stringify(manager) + through + using
+}
+
+function conflicting({ definition, route }: ResourceCall, found: readonly Conflict[]): Status {
+  const [first] = found
+  const managers = [...new Set(found.map(({ whose }) => whose))].sort()
+  const linesOf = (manager: string): readonly string[] => [
+    `conflicts with ${manager}:`,
+    ...found.filter(({ whose }) => whose === manager).map(({ field }) => `- ${field}`),
+  ]
+  const text =
+    found.length === 1 && first !== undefined
+      ? `1 conflict: conflict with ${first.whose}: ${first.field}`
+      : `${found.length} conflicts: ${managers.flatMap(linesOf).join('\n')}`
+  const causes = found.map(({ whose, field }) => ({
+    ...{ reason: 'FieldManagerConflict', message: `conflict with ${whose}`, field },
+  }))
+  return { ...conflict(definition, route.name), message: `Apply failed with ${text}`, details: { causes } }
+}

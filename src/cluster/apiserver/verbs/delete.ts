@@ -1,0 +1,194 @@
+// DELETE of one object and of a collection: with grace, finalizers and preconditions. A Pod that runs somewhere only
+// gets a deadline; its kubelet deletes it when it has stopped. Models registry/generic/registry (Delete) and
+// rest/delete.go, and the Namespace's own deletion.
+
+import type { Context } from '../../../kernel/process.ts'
+import type { Task } from '../../../kernel/task.ts'
+import { formatTime } from '../../../linux/encodings/time.ts'
+import type { HttpResponse } from '../../api/http.ts'
+import type { KubeObject, Namespace } from '../../api/objects.ts'
+import { isCore, isCoreKind } from '../../api/objects.ts'
+import type { Status } from '../../api/status.ts'
+import { conflict, notFound, success } from '../../api/status.ts'
+import { kindOfDefinition } from '../custom/custom-routes.ts'
+import { lookup } from '../effects.ts'
+import type { CustomResourceDefinition } from '../kinds/index.ts'
+import { checkListOptions } from '../requests/list-options.ts'
+import { Rejection } from '../requests/rejection.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import { phase, placeOf, recordPhase, reject, rejectIn, respond } from '../requests/request.ts'
+import { routeOf } from '../requests/router.ts'
+import { parseSelection } from '../requests/selection.ts'
+import { servedKind } from '../served-kinds.ts'
+import type { DeleteOptions } from '../storage/deletion.ts'
+import { deletionOf, marked, withGarbageFinalizers } from '../storage/deletion.ts'
+import type { Attempt } from '../storage/storage.ts'
+import { guaranteedUpdate } from '../storage/storage.ts'
+import { admissionRequest, judge, mutate } from './admit.ts'
+import { deleteOptions } from './delete-options.ts'
+import { listNewest, listResponse } from './list.ts'
+import { judgeDeletion } from './ruled.ts'
+
+/** Kinds whose deletion answers with the object that was deleted; the others answer with a Status. */
+const RETURNS_OBJECT: readonly string[] = ['Pod', 'Service', 'ServiceAccount']
+
+export function* deleteOne(asked: ResourceCall): Task<HttpResponse> {
+  const { options, dryRun } = deleteOptions(asked)
+  const call = { ...asked, dryRun }
+  const request = admissionRequest(call, 'DELETE', null, null)
+  yield* mutate(call, request)
+  yield* judge(call, request)
+  yield* judgeDeletion(call)
+  if (call.definition.kind === 'CustomResourceDefinition' && !dryRun) yield* deleteInstances(call)
+  const outcome = yield* remove(call, options)
+  const { definition } = call
+  if (!outcome.gone || (definition.group === '' && RETURNS_OBJECT.includes(definition.kind)))
+    return respond(outcome.object)
+  const { name, uid } = outcome.object.metadata
+  const group = definition.group === '' ? {} : { group: definition.group }
+  return respond(success({ name, ...group, kind: definition.resource, uid }))
+}
+
+/** Deletes all objects of a custom kind together with its definition. */
+function* deleteInstances(call: ResourceCall): Task<void> {
+  const definition = yield* lookup(call.served.id, call.route.etcdKey)
+  const id = definition === null ? undefined : kindOfDefinition(definition as CustomResourceDefinition)?.id
+  if (id === undefined) return
+  const served = servedKind(id)
+  const route = routeOf('deletecollection', { served, namespace: '', name: '', subresource: '' })
+  const request = { ...call.request, query: {} }
+  yield* deleteCollection({ ...call, served, definition: served.definition, route, request })
+}
+
+interface Removal {
+  readonly object: KubeObject
+  /** True if the object is no longer in the store. */
+  readonly gone: boolean
+}
+
+function* remove(call: ResourceCall, options: DeleteOptions): Task<Removal> {
+  const first = yield* markOrDelete(call, null, options)
+  if (first.gone || call.dryRun || !isForced(first.object)) return first
+  // The mark itself has made a new resourceVersion, so that a precondition on the old one is met already.
+  const { uid } = first.object.metadata
+  return yield* markOrDelete(call, first.object, { ...options, preconditions: { uid } })
+}
+
+const isForced = (object: KubeObject): boolean => isCore(object, 'Pod') && isAtItsEnd(object)
+
+const isAtItsEnd = ({ metadata }: KubeObject): boolean =>
+  metadata.deletionTimestamp !== undefined &&
+  metadata.deletionGracePeriodSeconds === 0 &&
+  (metadata.finalizers ?? []).length === 0
+
+function* markOrDelete(call: ResourceCall, known: KubeObject | null, options: DeleteOptions): Task<Removal> {
+  const result = yield* guaranteedUpdate(placeOf(call), known, (_state, context, current) =>
+    tryToDelete(context, call, current, options),
+  )
+  if (!result.ok) return yield* rejectIn(call, 'storage', result.status)
+  const { change, object } = result.value
+  yield* phase(call, 'storage', () => [note(change, call.route.etcdKey, object)])
+  return { object, gone: change === 'deleted' || (call.dryRun && isFree(object)) }
+}
+
+/** True if nothing would be left of the object after a dry run of its deletion. */
+function isFree(object: KubeObject): boolean {
+  const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata
+  if (finalizers.length > 0 || isCore(object, 'Namespace')) return false
+  return deletionTimestamp === undefined || deletionGracePeriodSeconds === 0
+}
+
+function tryToDelete(
+  context: Context,
+  call: ResourceCall,
+  current: KubeObject | null,
+  options: DeleteOptions,
+): Attempt {
+  if (current === null) return { next: 'fail', status: notFound(call.definition, call.route.name) }
+  const refusal = preconditionFailure(call, options, current)
+  if (refusal !== null) return { next: 'fail', status: refusal }
+  const attempt = attemptDeletion(call, current, options)
+  const isFree = attempt.next === 'delete'
+  recordPhase(context, call, 'validation', () => [
+    isFree ? 'nothing holds the object' : 'the object stays for now',
+  ])
+  if (!call.dryRun || attempt.next === 'fail') return attempt
+  return { next: 'rehearse', object: attempt.next === 'put' ? attempt.object : current }
+}
+
+function note(change: string, key: string, { metadata }: KubeObject): string {
+  if (change === 'deleted') return `deleted ${key} at revision ${metadata.resourceVersion}`
+  return change === 'none'
+    ? `${key} is being deleted already`
+    : `marked ${key} for deletion at revision ${metadata.resourceVersion}`
+}
+
+function attemptDeletion(call: ResourceCall, current: KubeObject, options: DeleteOptions): Attempt {
+  if (isCore(current, 'Namespace')) return namespaceDeletion(call, current as Namespace, options)
+  return deletionOf(current, options, call.clock)
+}
+
+/** A Namespace stays, Terminating, until its controller has emptied it and removed its finalizer. */
+function namespaceDeletion(call: ResourceCall, namespace: Namespace, options: DeleteOptions): Attempt {
+  const { metadata, spec, status } = namespace
+  if (metadata.deletionTimestamp === undefined) {
+    const marks = { deletionTimestamp: formatTime(call.clock) }
+    const object = marked(namespace, withGarbageFinalizers(metadata.finalizers, options), marks)
+    const terminating: Namespace = { ...object, status: { ...status, phase: 'Terminating' } }
+    return { next: 'put', object: terminating }
+  }
+  if ((spec.finalizers ?? []).length > 0) return { next: 'put', object: namespace }
+  return deletionOf(namespace, options, call.clock)
+}
+
+/**
+ * The error for a precondition that isn't met. Namespaces have the storage's message, all other kinds that of
+ * rest.BeforeDelete.
+ */
+export function preconditionFailure(
+  { definition, route }: ResourceCall,
+  { preconditions = {} }: DeleteOptions,
+  { metadata }: KubeObject,
+): Status | null {
+  const wanted = preconditions.uid ?? metadata.uid
+  const isOther = wanted !== metadata.uid
+  const name = isOther ? 'UID' : 'ResourceVersion'
+  const asked = isOther ? wanted : (preconditions.resourceVersion ?? metadata.resourceVersion)
+  const actual = isOther ? metadata.uid : metadata.resourceVersion
+  if (asked === actual) return null
+  if (isCoreKind(definition, 'Namespace')) {
+    const cause = `Precondition failed: ${name} in precondition: ${asked}, ${name} in object meta: ${actual}`
+    return conflict(definition, route.name, cause)
+  }
+  const guess = isOther ? 'deleted and then recreated' : 'modified'
+  const cause = `the ${name} in the precondition (${asked}) does not match the ${name} in record (${actual}). The object might have been ${guess}`
+  return conflict({ group: definition.group, resource: definition.kind }, route.name, cause)
+}
+
+/** Deletes each object of a list by itself, and returns that list. */
+export function* deleteCollection(asked: ResourceCall): Task<HttpResponse> {
+  const { options, dryRun } = deleteOptions(asked)
+  const call = { ...asked, dryRun }
+  checkListOptions(call.request.query, false)
+  const parsed = parseSelection(call.served, call.route.namespace, call.request.query)
+  if ('failure' in parsed) return reject(parsed.failure)
+  const listed = yield* listNewest(call, parsed.selection)
+  const removed: KubeObject[] = []
+  for (const { metadata } of listed.items) {
+    const { namespace = '', name } = metadata
+    const place = { served: call.served, namespace, name, subresource: '' }
+    const route = routeOf(call.route.verb, place)
+    const one: ResourceCall = { ...call, route }
+    const request = admissionRequest(one, 'DELETE', null, null)
+    yield* mutate(one, request)
+    yield* judge(one, request)
+    yield* judgeDeletion(one)
+    try {
+      removed.push((yield* remove(one, options)).object)
+    } catch (error) {
+      // Another client has deleted the object first.
+      if (!(error instanceof Rejection) || error.status.reason !== 'NotFound') throw error
+    }
+  }
+  return yield* listResponse(call, { items: removed, revision: listed.revision, more: null })
+}

@@ -1,0 +1,125 @@
+// PATCH: JSON patch, JSON merge patch and strategic merge patch, applied to the present object, and again when another write
+// came first. Models apiserver/pkg/endpoints/handlers/patch.go. Server-side apply has a file of its own.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { asJson, isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { HttpResponse } from '../../api/http.ts'
+import {
+  CONTENT_APPLY_PATCH,
+  CONTENT_JSON_PATCH,
+  CONTENT_MERGE_PATCH,
+  CONTENT_STRATEGIC_MERGE_PATCH,
+} from '../../api/http.ts'
+import { withManagedFields } from '../../api/managed-fields/managers.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import type { PatchResult } from '../../api/patches/json-patch.ts'
+import { applyJsonPatch, MAX_JSON_PATCH_OPERATIONS } from '../../api/patches/json-patch.ts'
+import { applyMergePatch } from '../../api/patches/merge-patch.ts'
+import { goText } from '../../api/patches/strategic-lists.ts'
+import { applyStrategicMergePatch } from '../../api/patches/strategic-merge-patch.ts'
+import { describe } from '../../api/schema/decode.ts'
+import { FieldPath, invalid } from '../../api/schema/field-errors.ts'
+import type { Status } from '../../api/status.ts'
+import { badRequest, invalidObject, requestEntityTooLarge, unsupportedMediaType } from '../../api/status.ts'
+import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
+import { decodeObject, respondWritten } from '../requests/body.ts'
+import { plainFailure } from '../requests/failures.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import { isApply, reject } from '../requests/request.ts'
+import { apply } from './apply.ts'
+import type { Change } from './update.ts'
+import { changeObject, checkIdentity } from './update.ts'
+
+const CONTENT_TYPES: readonly string[] = [
+  CONTENT_JSON_PATCH,
+  CONTENT_MERGE_PATCH,
+  CONTENT_STRATEGIC_MERGE_PATCH,
+]
+const OF_CUSTOM_KINDS: readonly string[] = [CONTENT_JSON_PATCH, CONTENT_MERGE_PATCH, CONTENT_APPLY_PATCH]
+
+export function* patch(call: ResourceCall): Task<HttpResponse> {
+  if (isApply(call)) return yield* apply(call)
+  return respondWritten(call, yield* changeObject(call, patching(call)))
+}
+
+/** The change that the patch makes to an object. */
+export function patching(call: ResourceCall): Change {
+  contentType(call)
+  return (current) => patched(call, call.definition, current)
+}
+
+/** The object as the patch makes it. */
+function patched(call: ResourceCall, definition: KindDefinition, current: KubeObject): KubeObject {
+  const target = namesManagers(call.request.body) ? withManagedFields(current) : current
+  const result = applyPatch(call, definition, asJson(target as KubeObject))
+  if (!isJsonObject(result)) return reject(badRequest('the patch does not result in an object'))
+  const refusal = (cause: string): Status => undecodable(call, result, cause)
+  const { object } = decodeObject(call, definition, result, refusal, current)
+  checkIdentity(call, object)
+  return object
+}
+
+/** True if the patch is about `metadata.managedFields`, which objects have out of sight. */
+function namesManagers(body: unknown): boolean {
+  if (Array.isArray(body))
+    return body.some(
+      (operation: Json) => isJsonObject(operation) && String(operation.path).startsWith(MANAGERS),
+    )
+  const metadata = isJsonObject(body) ? (body.metadata ?? null) : null
+  return isJsonObject(metadata) && metadata.managedFields !== undefined
+}
+
+const MANAGERS = '/metadata/managedFields'
+
+/** Upstream shows the whole result of a JSON patch, and of a strategic one the patch itself as Go prints it. */
+function undecodable(call: ResourceCall, result: JsonObject, cause: string): Status {
+  const strategic = contentType(call) === CONTENT_STRATEGIC_MERGE_PATCH
+  const shown = strategic ? goText(call.request.body as Json) : JSON.stringify(result)
+  return invalidObject({ group: '', kind: '' }, '', [invalid(FieldPath.root('patch'), shown, cause)])
+}
+
+const DECODING = 'error decoding patch: '
+const MAP = 'map[string]interface {}'
+
+const unfit = (body: Json, type: string): string =>
+  `json: cannot unmarshal ${describe(body)} into Go value of type ${type}`
+
+function applyPatch(call: ResourceCall, definition: KindDefinition, target: JsonObject): Json {
+  const body = call.request.body as Json
+  switch (contentType(call)) {
+    case CONTENT_JSON_PATCH:
+      if (!isJsonArray(body)) return reject(badRequest(DECODING + unfit(body, '[]handlers.jsonPatchOp')))
+      if (body.length > MAX_JSON_PATCH_OPERATIONS) {
+        const allowed = `The allowed maximum operations in a JSON patch is ${MAX_JSON_PATCH_OPERATIONS}`
+        return reject(requestEntityTooLarge(`${allowed}, got ${body.length}`))
+      }
+      return patchResult(applyJsonPatch(target, body))
+    case CONTENT_MERGE_PATCH:
+      return isJsonObject(body)
+        ? applyMergePatch(target, body)
+        : reject(badRequest(DECODING + unfit(body, MAP)))
+    default:
+      if (!isJsonObject(body)) return reject(badRequest(unfit(body, MAP)))
+      return patchResult(applyStrategicMergePatch(definition.kind, target, body))
+  }
+}
+
+/** Upstream keeps the reason why a well-formed patch does not apply to itself. */
+export function patchResult(result: PatchResult): Json {
+  if (!('error' in result)) return result.value
+  if (result.code === 400) return reject(badRequest(result.error))
+  if (result.code === 413) return reject(requestEntityTooLarge(result.error))
+  if (result.code === 500) return reject(plainFailure(result.error))
+  const message = 'the server rejected our request due to an error in our request'
+  return reject({ ...plainFailure(message, 422), reason: 'Invalid', details: {} })
+}
+
+function contentType(call: ResourceCall): string {
+  const header = call.request.headers['content-type'] ?? ''
+  // The schema of a custom kind says nothing about strategic merging.
+  const known = call.definition.schema === undefined ? CONTENT_TYPES : OF_CUSTOM_KINDS
+  if (known.includes(header)) return header
+  const type = header.split(';')[0]?.trim() ?? ''
+  return known.includes(type) ? type : reject(unsupportedMediaType(known))
+}

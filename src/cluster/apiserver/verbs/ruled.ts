@@ -1,0 +1,238 @@
+// Rules that users have set for requests. Webhooks change what the apiserver itself has completed; ValidatingAdmissionPolicies
+// and other webhooks judge what it has accepted.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { asJson, isJsonObject, own } from '../../../linux/encodings/json.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import { isCoreKind } from '../../api/objects.ts'
+import type { Status } from '../../api/status.ts'
+import { resourceText } from '../../api/status.ts'
+import type { Operation } from '../admission/shared/plugin.ts'
+import { identify } from '../authorization/authorize.ts'
+import { objectionTo } from '../authorization/rbac.ts'
+import { customIdOf } from '../custom/custom-routes.ts'
+import { askWebhooks, step } from '../effects.ts'
+import { KINDS } from '../kinds/index.ts'
+import { decodeObject } from '../requests/body.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import { recordPhase, reject, rejectIn } from '../requests/request.ts'
+import { ruleParts } from '../rule-parts.ts'
+import type { HookCall, RuledRequest, RuleWorld } from '../rules/ruled-request.ts'
+import { keyInEtcd, servedKind } from '../served-kinds.ts'
+import type { ServerState } from '../server-state.ts'
+import { cacheOf } from '../server-state.ts'
+import { newUid } from '../storage/object-identity.ts'
+import type { Stored } from '../storage/storage.ts'
+import { readObject, readPage } from '../storage/storage.ts'
+import { objectOf } from '../storage/versioned.ts'
+import { scaleOf } from '../subresources/scale-view.ts'
+import { cachedObject, objectsUnder } from '../watches/watch-cache.ts'
+
+const GROUP = 'admissionregistration.k8s.io'
+
+const has = (state: ServerState, resource: string): boolean =>
+  cacheOf(state, `${resource}.${GROUP}`).objects.size > 0
+
+/** True if policies or webhooks may have to judge. Nearly always there are none, and then nothing here runs. */
+export const isRuled = (state: ServerState): boolean =>
+  has(state, 'validatingadmissionpolicybindings') || has(state, 'validatingwebhookconfigurations')
+
+/** True if webhooks may change objects. */
+export const isChanged = (state: ServerState): boolean => has(state, 'mutatingwebhookconfigurations')
+
+/** A request's objects. Null: there is none before a creation, and none after a deletion. */
+interface Subject {
+  readonly operation: Operation
+  readonly object: KubeObject | null
+  readonly old: KubeObject | null
+}
+
+/** Objects of custom kinds that policies take parameters from, by the ids of the kinds. */
+type Read = ReadonlyMap<string, readonly KubeObject[]>
+
+/** The most objects of one kind that can be parameters. */
+const MOST_PARAMETERS = 500
+
+/** Lets policies and webhooks judge a request, whose phase of admission ends here. Returns the error if it is refused. */
+export function* judgeByRules(call: ResourceCall, subject: Subject): Task<Status | null> {
+  const refusal = (yield* judgeByPolicies(call, subject)) ?? (yield* judgeByWebhooks(call, subject))
+  if (refusal === null) yield* step((_state, context) => recordPhase(context, call, 'validating-admission'))
+  return refusal
+}
+
+function* judgeByPolicies(call: ResourceCall, subject: Subject): Task<Status | null> {
+  let read: Read = new Map()
+  for (;;) {
+    const known = read
+    const { refusal, warnings, wants } = yield* step((state) =>
+      ruleParts().judgeByPolicies(ruledRequest(state, call, subject), worldOf(state, known)),
+    )
+    if (wants === undefined) {
+      call.warnings.push(...warnings)
+      return refusal
+    }
+    const page = yield* readPage(servedKind(wants).prefix, '', '', MOST_PARAMETERS, 0)
+    if (!page.ok) return page.status
+    read = new Map([...read, [wants, page.value.kvs.map(objectOf)]])
+  }
+}
+
+interface Question {
+  readonly call: HookCall
+  readonly body: string
+  readonly uid: string
+}
+
+/** The questions to the webhooks that a request is for. */
+const questions = (
+  call: ResourceCall,
+  kind: 'mutating' | 'validating',
+  subject: Subject,
+): Task<readonly Question[] | { readonly refusal: Status }> =>
+  step((state, context) => {
+    const request = ruledRequest(state, call, subject)
+    const calls = ruleParts().hookCalls(kind, request, worldOf(state, new Map()))
+    if ('refusal' in calls) return calls
+    return calls.map((one) => {
+      const uid = newUid(() => context.random())
+      return { call: one, uid, body: ruleParts().reviewText(request, uid) }
+    })
+  })
+
+/** All are asked at once, and the first refusal counts. */
+function* judgeByWebhooks(call: ResourceCall, subject: Subject): Task<Status | null> {
+  const asked = yield* questions(call, 'validating', subject)
+  if ('refusal' in asked) return asked.refusal
+  const answers = yield* askWebhooks(asked)
+  const verdicts = answers.flatMap((answer, i) => {
+    const one = asked[i]
+    return one === undefined ? [] : [ruleParts().verdictOf(one.call, answer, one.uid, null)]
+  })
+  for (const { warnings } of verdicts) call.warnings.push(...warnings)
+  return verdicts.find(({ refusal }) => refusal !== null)?.refusal ?? null
+}
+
+/** Lets webhooks change an object, one after the other. */
+export function* changeByWebhooks<T extends KubeObject | null>(
+  call: ResourceCall,
+  subject: Subject & { readonly object: T },
+): Task<Stored<T | KubeObject>> {
+  let object: T | KubeObject = subject.object
+  const asked = yield* questions(call, 'mutating', subject)
+  if ('refusal' in asked) return { ok: false, status: asked.refusal }
+  let last = -1
+  for (let round = 1; round <= 2; round++) {
+    for (const [i, { call: hook }] of asked.entries()) {
+      // The second round is for those that want to see what later ones have changed.
+      if (round === 2 && (!hook.again || i >= last)) continue
+      const fresh = yield* questions(call, 'mutating', { ...subject, object })
+      const question = 'refusal' in fresh ? undefined : fresh.find((one) => one.call.name === hook.name)
+      if (question === undefined) continue
+      const [answer = { error: '' }] = yield* askWebhooks([question])
+      const {
+        refusal,
+        warnings,
+        object: changed,
+      } = ruleParts().verdictOf(hook, answer, question.uid, object === null ? null : asJson(object))
+      call.warnings.push(...warnings)
+      if (refusal !== null) return { ok: false, status: refusal }
+      if (changed === null || object === null) continue
+      last = i
+      object = decodeObject(call, call.definition, changed, undefined, object).object
+    }
+  }
+  return { ok: true, value: object }
+}
+
+/** Asks all of them about a deletion, which ends with a refusal. */
+export function* judgeDeletion(call: ResourceCall): Task<void> {
+  const asked = yield* step((state) => ({ isChanged: isChanged(state), isRuled: isRuled(state) }))
+  if (!asked.isChanged && !asked.isRuled) return
+  const read = yield* readObject(call.route.etcdKey)
+  const old = read.ok ? read.value : null
+  if (old === null) return
+  const subject = { operation: 'DELETE', object: null, old } as const
+  const changed = asked.isChanged ? yield* changeByWebhooks(call, subject) : null
+  if (changed?.ok === false) yield* rejectIn(call, 'mutating-admission', changed.status)
+  const refusal = asked.isRuled ? yield* judgeByRules(call, subject) : null
+  if (refusal !== null) yield* rejectIn(call, 'validating-admission', refusal)
+}
+
+function worldOf(state: ServerState, read: Read): RuleWorld {
+  return {
+    objects(kind) {
+      const known = read.get(kind)
+      if (known !== undefined || !servedKind(kind).cached) return known
+      const all: KubeObject[] = []
+      objectsUnder(cacheOf(state, kind), '', (_key, object) => void all.push(object))
+      return all
+    },
+    kindOf(apiVersion, kind) {
+      const [version = '', group = ''] = apiVersion.split('/').reverse()
+      const own = KINDS.byKind(group, version, kind)
+      const id = own === undefined ? customIdOf(state, apiVersion, kind) : resourceText(own)
+      return id === undefined ? undefined : { id, namespaced: servedKind(id).definition.namespaced }
+    },
+    may: (user, action) => objectionTo(state, user, action) === null,
+  }
+}
+
+const NAMESPACES = servedKind('namespaces')
+
+/** Fields that upstream writes out even if they are empty. */
+const EMPTY: Readonly<Record<string, JsonObject>> = {
+  'roles.rbac.authorization.k8s.io': { rules: null },
+  'clusterroles.rbac.authorization.k8s.io': { rules: null },
+}
+
+function ruledRequest(
+  state: ServerState,
+  call: ResourceCall,
+  { operation, object, old }: Subject,
+): RuledRequest {
+  const { definition, route, asked, dryRun } = call
+  const { group, version, kind, resource, namespaced, scale } = definition
+  const known = identify(state, call)
+  if ('refusal' in known) return reject(known.refusal)
+  const isScale = asked === 'scale' && scale !== undefined
+  const shown = (one: KubeObject | null): JsonObject | null =>
+    one === null
+      ? null
+      : { ...own(EMPTY, `${resource}.${group}`), ...asJson(isScale ? scaleOf(one, scale) : one) }
+  const within =
+    route.namespace === ''
+      ? null
+      : cachedObject(cacheOf(state, NAMESPACES.id), keyInEtcd(NAMESPACES, route.namespace))
+  const isNamespace = isCoreKind(definition, 'Namespace')
+  const labels = (isNamespace ? (object ?? old) : within)?.metadata.labels
+  return {
+    ...{ operation, group, version, resource, subresource: asked, isNamespaced: namespaced, dryRun },
+    kind: isScale ? { group: 'autoscaling', version: 'v1', kind: 'Scale' } : { group, version, kind },
+    name: object?.metadata.name ?? old?.metadata.name ?? route.name,
+    namespace: isNamespace ? route.name : route.namespace,
+    ...{ object: shown(object), old: shown(old), within },
+    namespaceLabels: isNamespace || within !== null ? (labels ?? {}) : undefined,
+    user: known.user,
+    options: optionsOf(call, operation),
+  }
+}
+
+const OPTIONS = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' } as const
+
+function optionsOf({ request, route }: ResourceCall, operation: Operation): JsonObject {
+  const { fieldManager, fieldValidation, dryRun } = request.query
+  const {
+    kind: _kind,
+    apiVersion: _version,
+    ...sent
+  } = operation === 'DELETE' && isJsonObject(request.body) ? request.body : {}
+  return {
+    kind: route.verb === 'patch' ? 'PatchOptions' : OPTIONS[operation],
+    apiVersion: 'meta.k8s.io/v1',
+    ...(fieldManager === undefined ? {} : { fieldManager }),
+    ...(fieldValidation === undefined ? {} : { fieldValidation }),
+    ...(dryRun === undefined ? {} : { dryRun: [dryRun] }),
+    ...sent,
+  }
+}

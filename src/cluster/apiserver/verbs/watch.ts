@@ -1,0 +1,87 @@
+// Opening a watch: from a revision, from now, or with the present objects first.
+// Models apiserver/pkg/endpoints/handlers/get.go and cacher.go's Watch.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { HttpRequest } from '../../api/http.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import { tooLargeResourceVersion } from '../../api/status.ts'
+import { openWatch, untilFresh } from '../effects.ts'
+import { plainFailure } from '../requests/failures.ts'
+import { checkListOptions, integerIn, sendsPresent, versionIn } from '../requests/list-options.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import { phase, reject, rejectIn } from '../requests/request.ts'
+import { isTrue } from '../requests/router.ts'
+import type { Selection } from '../requests/selection.ts'
+import { parseSelection } from '../requests/selection.ts'
+import { acceptedForm } from '../requests/table.ts'
+import { currentRevision, readPage } from '../storage/storage.ts'
+import { objectOf } from '../storage/versioned.ts'
+import type { ObjectForm } from '../watches/watcher.ts'
+
+/** The response goes out with the watch's first events, so that there is none to return. */
+export function* watch(call: ResourceCall): Task<null> {
+  const { request, served, route } = call
+  const { query } = request
+  checkListOptions(query, true)
+  const parsed = parseSelection(served, route.namespace, query)
+  if ('failure' in parsed) return reject(parsed.failure)
+  const timeoutSeconds = integerIn(query.timeoutSeconds) ?? 0
+  const version = versionIn(query)
+  if (typeof version === 'string') return reject(plainFailure(version))
+  const fromPresent = sendsPresent(query)
+  const isRead = fromPresent && !served.cached
+  // A version of 0, or none, stands for the present where its objects are not asked for.
+  const asksForNow = fromPresent || version === undefined || version === 0
+  const reached = isRead ? 0 : asksForNow ? yield* reachedVersion(call, version) : version
+  yield* phase(call, 'storage', () => [
+    fromPresent ? 'begins with the present objects' : `begins after revision ${reached}`,
+  ])
+  const present = isRead ? yield* storedObjects(call, parsed.selection) : null
+  const bookmarks = isTrue(query.allowWatchBookmarks)
+  yield* openWatch({
+    client: call.client,
+    id: call.id,
+    request: call.seq,
+    kind: served.id,
+    selection: parsed.selection,
+    from: present?.revision ?? (fromPresent ? null : reached),
+    present: present?.objects ?? [],
+    bookmarks,
+    marksInitialEnd: fromPresent && bookmarks,
+    timeoutSeconds: timeoutSeconds > 0 ? timeoutSeconds : undefined,
+    form: formOf(request),
+  })
+  return null
+}
+
+function formOf({ headers, query }: HttpRequest): ObjectForm {
+  const form = acceptedForm(headers.accept)
+  if (form !== 'table') return form
+  const { includeObject } = query
+  return includeObject === 'None' || includeObject === 'Object' ? `table ${includeObject}` : 'table Metadata'
+}
+
+/** Waits until the cache is as new as a list would be. Returns its revision. */
+function* reachedVersion(call: ResourceCall, asked: number | undefined): Task<number> {
+  const { id, prefix, cached } = call.served
+  let wanted = asked ?? 0
+  if (asked === undefined || !cached) {
+    const revision = yield* currentRevision(prefix)
+    if (!revision.ok) return yield* rejectIn(call, 'storage', revision.status)
+    if (!cached) return revision.value
+    wanted = revision.value
+  }
+  const reached = yield* untilFresh(id, wanted)
+  if (reached >= wanted) return reached
+  return yield* rejectIn(call, 'storage', tooLargeResourceVersion(wanted, reached))
+}
+
+/** Reads the watched objects from etcd, for a kind without a cache. */
+function* storedObjects(
+  call: ResourceCall,
+  { namespace }: Selection,
+): Task<{ readonly objects: readonly KubeObject[]; readonly revision: number }> {
+  const page = yield* readPage(call.served.prefix, namespace === '' ? '' : `${namespace}/`, '', 0, 0)
+  if (!page.ok) return yield* rejectIn(call, 'storage', page.status)
+  return { objects: page.value.kvs.map(objectOf), revision: page.value.revision }
+}

@@ -1,0 +1,62 @@
+// A list by the kind's trigger field is complete, even if nobody has asked for one in a long time.
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { clonePlain } from '../../../kernel/copies.ts'
+import { micros } from '../../../kernel/micros.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import type { KeyValue } from '../../etcd/messages.ts'
+import { applyEvent, objectsTriggeredBy, replaceAll, watchCache } from './watch-cache.ts'
+
+const PREFIX = '/registry/pods/'
+const nodeOf = (object: KubeObject): string => object.metadata.labels?.node ?? ''
+
+function kvOf(name: string, node: string, modRevision: number): KeyValue {
+  const value = Object.freeze({ metadata: Object.freeze({ name, labels: Object.freeze({ node }) }) })
+  return { key: `${PREFIX}default/${name}`, value, createRevision: 1, modRevision, version: 1, lease: 0 }
+}
+
+const act = fc.record({
+  name: fc.constantFrom('a', 'b', 'c'),
+  node: fc.option(fc.constantFrom('', 'one', 'one-1')),
+  /**
+   * The number of changes to another object that come first. With enough of them, the cache forgets events before it has
+   * indexed them.
+   */
+  others: fc.constantFrom(0, 0, 0, 1, 300),
+  after: fc.constantFrom('ask', 'copy', 'relist', 'nothing'),
+})
+
+test('an index by the trigger that lags behind says what one would that was kept up to date', () => {
+  fc.assert(
+    fc.property(fc.array(act, { maxLength: 20 }), (acts) => {
+      let cache = watchCache('pods', PREFIX)
+      const there = new Map<string, KeyValue>()
+      let revision = 1
+      const put = (kv: KeyValue): void => {
+        const previous = there.get(kv.key) ?? null
+        there.set(kv.key, kv)
+        applyEvent(cache, { type: 'put', kv, previous }, micros(revision * 1_000_000))
+      }
+      for (const { name, node, others, after } of acts) {
+        for (let i = 0; i < others; i++) put(kvOf('other', i % 2 === 0 ? 'one' : 'two', ++revision))
+        const kv = kvOf(name, node ?? '', ++revision)
+        if (node !== null) put(kv)
+        else {
+          const previous = there.get(kv.key) ?? null
+          there.delete(kv.key)
+          const deleted = { ...kv, value: null, createRevision: 0, version: 0 }
+          applyEvent(cache, { type: 'delete', kv: deleted, previous }, micros(revision * 1_000_000))
+        }
+        if (after === 'copy') cache = clonePlain(cache)
+        if (after === 'relist') replaceAll(cache, [...there.values()], revision)
+        if (after !== 'ask') continue
+        for (const wanted of ['', 'one', 'one-1', 'two']) {
+          const found: string[] = []
+          objectsTriggeredBy(cache, nodeOf, wanted, (key) => found.push(key))
+          const right = [...there.values()].filter(({ value }) => nodeOf(value as KubeObject) === wanted)
+          expect(found).toEqual(right.map(({ key }) => key).sort())
+        }
+      }
+    }),
+  )
+})

@@ -1,0 +1,51 @@
+// Reads the current use of Pods and nodes. Real clients ask metrics-server, which asks the kubelets every 15 s; these
+// clients ask the kubelets through the apiserver.
+
+import type { Task } from '../../kernel/task.ts'
+import { INSTANCE_TYPE_LABEL } from '../api/labels.ts'
+import { machineNamed } from '../api/machine-names.ts'
+import { NODES, resourcePath } from '../api/resources.ts'
+import type { StatsSummary, Usage } from '../api/stats.ts'
+import { usageIn } from '../api/stats.ts'
+import { api } from './requests.ts'
+
+const METRICS_SERVICE = '/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io'
+
+/**
+ * A cluster that kubeadm has made for practice measures nothing until metrics-server runs, as everywhere. k3s and all other clusters
+ * here have it from the start.
+ * @param machine the name of one of the cluster's machines
+ */
+export function* hasMetrics(machine: string): Task<boolean> {
+  if (machineNamed(machine)?.naming !== 'practice') return true
+  const node = yield* api.get(NODES, null, machine)
+  if (node.ok && node.object.metadata.labels?.[INSTANCE_TYPE_LABEL] === 'k3s') return true
+  const found = yield* api.raw({ method: 'GET', path: METRICS_SERVICE, query: {}, headers: {} })
+  const { status } = (found.ok ? found.object : {}) as {
+    readonly status?: { readonly conditions?: readonly { readonly status: string }[] }
+  }
+  return status?.conditions?.[0]?.status === 'True'
+}
+
+/** The measurements of a kubelet; null: it doesn't answer. */
+export function* summaryOf(node: string): Task<StatsSummary | null> {
+  const path = `${resourcePath(NODES, null, node)}/proxy/stats/summary`
+  const result = yield* api.raw({ method: 'GET', path, query: {}, headers: { accept: 'application/json' } })
+  return result.ok ? (result.object as StatsSummary) : null
+}
+
+export type ContainerUsages = readonly (readonly [container: string, usage: Usage])[]
+
+/** The measured use of the containers on these nodes, by the uid of their Pod. */
+export function* measure(nodes: Iterable<string>): Task<ReadonlyMap<string, ContainerUsages>> {
+  const measured = new Map<string, ContainerUsages>()
+  for (const node of new Set(nodes)) {
+    const summary = yield* summaryOf(node)
+    for (const { podRef, containers } of summary?.pods ?? [])
+      measured.set(
+        podRef.uid,
+        containers.map((container) => [container.name, usageIn(container)]),
+      )
+  }
+  return measured
+}

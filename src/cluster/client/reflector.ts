@@ -1,0 +1,337 @@
+// Keeps a cache equal to the apiserver's objects: list, then watch from the list's revision, and again whenever that ends.
+// Models client-go/tools/cache/reflector.go; leaves out WatchList streaming and periodic resync.
+
+import { micros } from '../../kernel/micros.ts'
+import type { Context } from '../../kernel/process.ts'
+import type { HttpResponse, WatchEvent } from '../api/http.ts'
+import type { KubeList, KubeObject, ObjectKey } from '../api/objects.ts'
+import { asObjectKey, objectKey } from '../api/objects.ts'
+import type { ResourceRef } from '../api/resources.ts'
+import { cacheName, resourcePath } from '../api/resources.ts'
+import type { Status } from '../api/status.ts'
+import { isStatus } from '../api/status.ts'
+import type { Reading } from './pending.ts'
+import { read } from './requests.ts'
+import type { Indexes, Store } from './store.ts'
+import { createStore, put, remove } from './store.ts'
+import type { TransportState } from './transport.ts'
+import { sendRequest } from './transport.ts'
+
+export interface InformerSpec {
+  readonly ref: ResourceRef<KubeObject>
+  readonly fieldSelector?: string
+  readonly labelSelector?: string
+  readonly namespace?: string
+  readonly indexes?: Indexes
+}
+
+export interface ReflectorState extends Store {
+  readonly resource: string
+  /** `idle` before the start; `waiting` while it backs off. */
+  phase: 'idle' | 'listing' | 'watching' | 'waiting'
+  /** The version of the last list or watch event; empty before the first list. */
+  resourceVersion: string
+  /** The server no longer knows that version: the next list asks for the newest state, from etcd. */
+  versionUnavailable: boolean
+  synced: boolean
+  /** Pages of a list that is not complete. */
+  pages: KubeObject[]
+  failures: number
+  lastFailureAt: number
+  /** The request of its watch, while it is watching. */
+  watchId: number
+  watchStartedAt: number
+  watchEvents: number
+}
+
+export interface RetryMessage {
+  readonly type: 'client-retry'
+  readonly resource: string
+  readonly next: 'list' | 'watch'
+}
+
+export type ChangeType = 'add' | 'update' | 'delete'
+
+export interface InformerChange {
+  readonly ref: ResourceRef<KubeObject>
+  readonly type: ChangeType
+  /** The object's key in the cache. */
+  readonly key: ObjectKey
+  readonly object: KubeObject
+  readonly previous: KubeObject | undefined
+  /** The `seq` of the watch event or list that brought it. */
+  readonly cause: number
+}
+
+type OnChange = (change: InformerChange) => void
+
+/**
+ * An earlier object with the same name whose deletion went unseen, because the watch was broken or its events were lost. The
+ * change holds both objects, as with an informer of client-go. Undefined: it is still the same object.
+ */
+export const displaced = <T extends KubeObject>(change: {
+  readonly object: T
+  readonly previous: T | undefined
+}): T | undefined =>
+  change.previous?.metadata.uid === change.object.metadata.uid ? undefined : change.previous
+
+const FIRST_BACKOFF_MICROS = 800_000
+const LAST_BACKOFF_MICROS = 30_000_000
+const BACKOFF_RESET_MICROS = 120_000_000
+const MIN_WATCH_SECONDS = 300
+const SHORT_WATCH_MICROS = 1_000_000
+const PAGE_SIZE = 500
+
+export function reflectorState(resource: string): ReflectorState {
+  const { objects, indexes } = createStore()
+  return {
+    objects,
+    indexes,
+    // Fields that each watch event reads are next to each other: in a large cluster, they usually aren't in the processor's
+    // cache.
+    resource,
+    phase: 'idle',
+    watchId: 0,
+    resourceVersion: '',
+    watchEvents: 0,
+    failures: 0,
+    versionUnavailable: false,
+    synced: false,
+    pages: [],
+    lastFailureAt: 0,
+    watchStartedAt: 0,
+  }
+}
+
+export function startList(
+  state: ReflectorState,
+  spec: InformerSpec,
+  transport: TransportState,
+  ctx: Context,
+): void {
+  state.pages = []
+  listPage(state, spec, transport, ctx, null)
+}
+
+function listPage(
+  state: ReflectorState,
+  spec: InformerSpec,
+  transport: TransportState,
+  context: Context,
+  token: string | null,
+): void {
+  state.phase = 'listing'
+  // Version 0 means any state in the apiserver's cache. Such a list has no pages and costs etcd nothing.
+  const version = state.resourceVersion === '' ? '0' : state.resourceVersion
+  const query = selectors(spec)
+  if (state.versionUnavailable) query.limit = String(PAGE_SIZE)
+  if (token !== null) query.continue = token
+  if (!state.versionUnavailable) query.resourceVersion = version
+  const waiter: Reading = { reads: 'list', resource: cacheName(spec.ref) }
+  sendRequest(transport, waiter, read(resourcePath(spec.ref, spec.namespace ?? null), query), context)
+}
+
+export function startWatch(
+  state: ReflectorState,
+  spec: InformerSpec,
+  transport: TransportState,
+  context: Context,
+): void {
+  state.phase = 'watching'
+  state.watchStartedAt = context.now
+  state.watchEvents = 0
+  const timeoutSeconds = Math.floor(MIN_WATCH_SECONDS * (1 + context.random()))
+  const query = selectors(spec)
+  query.watch = 'true'
+  query.allowWatchBookmarks = 'true'
+  query.resourceVersion = state.resourceVersion
+  query.timeoutSeconds = String(timeoutSeconds)
+  const waiter: Reading = { reads: 'watch', resource: cacheName(spec.ref) }
+  const request = read(resourcePath(spec.ref, spec.namespace ?? null), query)
+  state.watchId = sendRequest(transport, waiter, request, context)
+}
+
+/** The reflector that has this watch; undefined: the watch was given up. */
+export function watching(
+  reflectors: Readonly<Record<string, ReflectorState>>,
+  watchId: number,
+): ReflectorState | undefined {
+  for (const resource in reflectors) {
+    const reflector = reflectors[resource]
+    if (reflector?.watchId === watchId && reflector.phase === 'watching') return reflector
+  }
+  return undefined
+}
+
+function selectors({ fieldSelector, labelSelector }: InformerSpec): Record<string, string> {
+  const query: Record<string, string> = {}
+  if (labelSelector !== undefined) query.labelSelector = labelSelector
+  if (fieldSelector !== undefined) query.fieldSelector = fieldSelector
+  return query
+}
+
+/** Returns true when the cache now holds a complete list. A response of null: there is none. */
+export function listAnswered(
+  state: ReflectorState,
+  spec: InformerSpec,
+  transport: TransportState,
+  response: HttpResponse | null,
+  context: Context,
+  onChange: OnChange,
+): boolean {
+  const list = response === null ? null : listOf(response)
+  if (list === null) {
+    listFailed(state, spec, response, context)
+    return false
+  }
+  const items = state.pages.length === 0 ? list.items : [...state.pages, ...list.items]
+  if (list.metadata.continue !== undefined && list.metadata.continue !== '') {
+    state.pages = [...items]
+    listPage(state, spec, transport, context, list.metadata.continue)
+    return false
+  }
+  state.pages = []
+  state.resourceVersion = list.metadata.resourceVersion
+  state.versionUnavailable = false
+  state.failures = 0
+  replace(state, items, spec, context.cause, onChange)
+  startWatch(state, spec, transport, context)
+  return true
+}
+
+function listOf(response: HttpResponse): KubeList | null {
+  return response.status === 200 ? (response.body as KubeList) : null
+}
+
+function listFailed(
+  state: ReflectorState,
+  spec: InformerSpec,
+  response: HttpResponse | null,
+  context: Context,
+): void {
+  const status = statusOf(response)
+  if (isExpired(status) || isTooLarge(status)) {
+    // The next list comes at once, for the newest state. Otherwise it would ask for the lost version for ever.
+    state.versionUnavailable = true
+    state.phase = 'waiting'
+    context.timer(micros(0), retry(spec, 'list'), { continues: true })
+    return
+  }
+  backOff(state, spec, 'list', context)
+}
+
+/** The watch could not be opened. */
+export function watchRefused(
+  state: ReflectorState,
+  spec: InformerSpec,
+  response: HttpResponse,
+  context: Context,
+): void {
+  backOff(state, spec, response.status === 429 ? 'watch' : 'list', context)
+}
+
+/** `closed`: the other end closed the connection; `silent`: it answered no pings any more. */
+export type WatchEnd = 'in-order' | 'closed' | 'silent'
+
+/** The body of the watch ended. After a silence client-go lists again: its decoder takes that for a broken event. */
+export function watchEnded(
+  state: ReflectorState,
+  spec: InformerSpec,
+  transport: TransportState,
+  end: WatchEnd,
+  context: Context,
+): void {
+  const short = state.watchEvents === 0 && context.now - state.watchStartedAt < SHORT_WATCH_MICROS
+  if (end === 'silent') backOff(state, spec, 'list', context)
+  else if (end === 'closed' || short) backOff(state, spec, 'watch', context)
+  else startWatch(state, spec, transport, context)
+}
+
+/** Lists again after a failed watch: usually the server has forgotten the next events. */
+export function watchFailed(state: ReflectorState, spec: InformerSpec, context: Context): void {
+  state.watchEvents++
+  backOff(state, spec, 'list', context)
+}
+
+/** Notes the revision that the watch has reached. A bookmark has no other news. */
+export function noteVersion(state: ReflectorState, { metadata }: KubeObject): void {
+  state.watchEvents++
+  state.resourceVersion = metadata.resourceVersion
+  state.failures = 0
+}
+
+/** Takes note of a change that the watch tells. Null where it is none. */
+export function watchEvent(
+  state: ReflectorState,
+  { ref, indexes }: InformerSpec,
+  event: WatchEvent,
+  cause: number,
+): InformerChange | null {
+  const object = event.object as KubeObject
+  noteVersion(state, object)
+  const key = objectKey(object)
+  if (event.type === 'DELETED') {
+    const previous = remove(state, key, indexes)
+    return previous === undefined ? null : { ref, type: 'delete', key, object, previous, cause }
+  }
+  const previous = put(state, key, object, indexes)
+  return { ref, type: previous === undefined ? 'add' : 'update', key, object, previous, cause }
+}
+
+/** Makes the cache equal to the list and reports all differences, missed deletions included. */
+function replace(
+  store: Store,
+  items: readonly KubeObject[],
+  { ref, indexes }: InformerSpec,
+  cause: number,
+  onChange: OnChange,
+): void {
+  // A cache that is new has nothing to lose, and most are never asked for their order.
+  if (store.objects.size > 0) {
+    const listed = new Set<string>(items.map(objectKey))
+    const gone = store.objects.keysArray().filter((key) => !listed.has(key))
+    for (const key of gone) {
+      const previous = remove(store, key, indexes)
+      if (previous !== undefined)
+        onChange({ ref, type: 'delete', key: asObjectKey(key), object: previous, previous, cause })
+    }
+  }
+  for (const object of items) {
+    const key = objectKey(object)
+    const previous = put(store, key, object, indexes)
+    if (previous === undefined) onChange({ ref, type: 'add', key, object, previous, cause })
+    else if (previous.metadata.resourceVersion !== object.metadata.resourceVersion)
+      onChange({ ref, type: 'update', key, object, previous, cause })
+  }
+}
+
+function backOff(state: ReflectorState, spec: InformerSpec, next: 'list' | 'watch', context: Context): void {
+  if (context.now - state.lastFailureAt > BACKOFF_RESET_MICROS) state.failures = 0
+  let delay = FIRST_BACKOFF_MICROS
+  for (let i = 0; i < state.failures && delay < LAST_BACKOFF_MICROS; i++) delay *= 2
+  delay = Math.min(delay, LAST_BACKOFF_MICROS)
+  state.failures++
+  state.lastFailureAt = context.now
+  state.phase = 'waiting'
+  context.timer(micros(delay * (1 + context.random())), retry(spec, next), { continues: true })
+}
+
+const retry = (spec: InformerSpec, next: 'list' | 'watch'): RetryMessage => ({
+  type: 'client-retry',
+  resource: cacheName(spec.ref),
+  next,
+})
+
+function statusOf(response: HttpResponse | null): Status | null {
+  const body = response?.body
+  return isStatus(body) ? body : null
+}
+
+function isExpired(status: Status | null): boolean {
+  return status !== null && (status.code === 410 || status.reason === 'Expired' || status.reason === 'Gone')
+}
+
+function isTooLarge(status: Status | null): boolean {
+  const causes = status?.details?.causes ?? []
+  return causes.some((cause) => cause.message === 'Too large resource version')
+}

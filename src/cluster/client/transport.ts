@@ -1,0 +1,310 @@
+// The part of every client below its typed calls: it numbers requests, matches answers, gives up after a time-out or with
+// the connection, waits for the token bucket, and obeys Retry-After. Models client-go/rest and its flow control; leaves out
+// the retry of GETs on a reset connection.
+
+import type { Address } from '../../kernel/address.ts'
+import { micros } from '../../kernel/micros.ts'
+import { deepFreeze } from '../../kernel/plain-data.ts'
+import type { Context, KernelMessage, ProcessId } from '../../kernel/process.ts'
+import type { HttpRequest, HttpResponse } from '../api/http.ts'
+import type { CancelMessage, RequestMessage, ResponseMessage } from '../api/messages.ts'
+import { isStatus } from '../api/status.ts'
+import type { Waiter, Waiting } from './pending.ts'
+import {
+  addPending,
+  findPending,
+  firstDeadline,
+  isAnySent,
+  isReading,
+  nothingWaits,
+  Pending,
+  removePending,
+  takePending,
+} from './pending.ts'
+import type { ApiResult, FailureStatus, RequestEffect, TransportReason } from './requests.ts'
+
+/** The sender of a request. A process may have several identities: each controller has its own service account and limit. */
+export interface Identity {
+  readonly user: string
+  readonly userAgent: string
+  /** Factors on the usual limits: requests a second, and at once. */
+  readonly haste?: { readonly qps: number; readonly burst: number }
+}
+
+/** The options of all processes of a kind, which share one object. */
+export interface TransportOptions {
+  readonly userAgent: string
+  /** Requests a second for each identity. Absent: no limit. */
+  readonly qps?: number
+  readonly burst?: number
+  /** For programs that are started for each task and then dial anew: without open requests, they have no connection. */
+  readonly dialsAnew?: boolean
+}
+
+export interface TransportState extends Waiting {
+  address: Address
+  /** The server at the end of the current connection, or of the last one. */
+  server: ProcessId
+  /** True if a request was sent on a connection that isn't known to be lost. */
+  dialed: boolean
+  readonly user: string
+  readonly options: TransportOptions
+  nextId: number
+  /** The time at which the sweeping timer fires next; 0: it isn't set. */
+  sweepAt: number
+  /**
+   * The time at which the process's own token bucket is full again. `othersFullAt` has those of its other identities, by
+   * user agent.
+   */
+  fullAt: number
+  readonly othersFullAt: Map<string, number>
+  /** True once the server has answered on the current connection. */
+  connected: boolean
+  /** The time of the last request that was sent while no other was on its way. */
+  dialedAt: number
+}
+
+export type TransportMessage =
+  | { readonly type: 'client-sweep' }
+  | { readonly type: 'client-send'; readonly id: number }
+
+/** A request that gets no answer. */
+export interface Failure {
+  readonly id: number
+  readonly waiter: Waiter
+  readonly status: FailureStatus
+}
+
+/** The time to learn that no server has the address. */
+const REFUSED_AFTER = micros(1_000)
+/** A quick failure means that no server listens there; if the host is down, dialing takes longer. */
+const REFUSAL_MICROS = 5_000_000
+/** A little more than the 60 s in which a live apiserver answers, if only that it took too long. */
+const DEFAULT_TIMEOUT_MICROS = 61_000_000
+const MAX_RETRIES = 10
+
+/**
+ * Ids go on from the time, so that an answer to a predecessor of this process cannot be taken for one to it.
+ */
+export function startTransport(state: TransportState, context: Context): void {
+  if (state.nextId <= context.now) state.nextId = context.now + 1
+}
+
+/** Returns the request's id. */
+export function sendRequest(
+  state: TransportState,
+  waiter: Waiter,
+  { method, path, query, headers, body, timeoutMicros = DEFAULT_TIMEOUT_MICROS }: RequestEffect,
+  context: Context,
+  identity?: Identity,
+): number {
+  const id = state.nextId++
+  const { user } = identity ?? state
+  const { userAgent } = identity ?? state.options
+  // An open connection needs no dialing, so the search for open requests is skipped.
+  const dialsAnew = state.options.dialsAnew === true
+  if ((dialsAnew || !state.connected) && nothingWaits(state)) {
+    state.dialedAt = context.now
+    if (dialsAnew) {
+      state.connected = false
+      state.dialed = false
+    }
+  }
+  const all = Object.freeze({ 'user-agent': userAgent, ...headers })
+  // Frozen part by part, since to the kernel a message is any object, whose members it would have to go through.
+  deepFreeze(query)
+  const request: HttpRequest = Object.freeze(
+    body === undefined
+      ? { method, path, query, headers: all }
+      : { method, path, query, headers: all, body: deepFreeze(body) },
+  )
+  const message: RequestMessage = Object.freeze({ type: 'request', id, user, request })
+  const wait = reserve(state, identity, context.now)
+  const deadline = context.now + wait + timeoutMicros
+  const seq = wait === 0 ? put(state, message, context) : 0
+  addPending(state, new Pending(waiter, message, seq, deadline, timeoutMicros))
+  if (wait > 0) sendLater(id, wait, context)
+  watchDeadline(state, deadline, context)
+  return id
+}
+
+function sendLater(id: number, wait: number, context: Context): void {
+  const message: TransportMessage = { type: 'client-send', id }
+  context.timer(micros(wait), message, { continues: true })
+}
+
+const USUAL = Object.freeze({ qps: 1, burst: 1 })
+
+/** Takes a token. Returns the time in microseconds that the request must wait for it. */
+function reserve(state: TransportState, identity: Identity | undefined, now: number): number {
+  const { qps, burst = 1 } = state.options
+  if (qps === undefined) return 0
+  const { haste = USUAL } = identity ?? {}
+  const interval = Math.round(1_000_000 / (qps * haste.qps))
+  const known = identity === undefined ? state.fullAt : (state.othersFullAt.get(identity.userAgent) ?? 0)
+  const fullAt = Math.max(known, now)
+  if (identity === undefined) state.fullAt = fullAt + interval
+  else state.othersFullAt.set(identity.userAgent, fullAt + interval)
+  return Math.max(0, fullAt - now - (burst * haste.burst - 1) * interval)
+}
+
+export function transmit(state: TransportState, id: number, context: Context): void {
+  const pending = findPending(state, id)
+  if (pending === null || pending.seq !== 0) return
+  pending.seq = put(state, pending.message, context)
+  if (pending.deadline !== 0) return
+  pending.deadline = context.now + pending.timeoutMicros
+  watchDeadline(state, pending.deadline, context)
+}
+
+/** Puts a request on the connection; returns its `seq`. */
+function put(state: TransportState, message: RequestMessage, context: Context): number {
+  if (typeof state.address === 'object' && state.address.servers.length === 0) {
+    const refusal: KernelMessage = { type: 'reset', peer: state.server, upTo: Number.MAX_SAFE_INTEGER }
+    return context.timer(REFUSED_AFTER, refusal, { continues: true })
+  }
+  const expired = context.impairment('certificate-expired') !== undefined
+  const sent: RequestMessage = expired ? { ...message, certificate: 'expired' } : message
+  return context.send(connectedServer(state, context), sent)
+}
+
+/** The server at the other end of the connection, which is made where there is none. */
+export function connectedServer(state: TransportState, context: Context): ProcessId {
+  if (!state.dialed) {
+    state.server = context.dial(state.address)
+    state.dialed = true
+  }
+  return state.server
+}
+
+/** Forgets a request and tells the server so. */
+export function cancelRequest(state: TransportState, id: number, context: Context): void {
+  const pending = forget(state, id)
+  const message: CancelMessage = { type: 'cancel', id }
+  if (pending !== null && pending.seq !== 0) context.send(state.server, message)
+}
+
+export function forget(state: TransportState, id: number): Pending | null {
+  const pending = findPending(state, id)
+  if (pending !== null) removePending(state, pending)
+  return pending
+}
+
+/** The receiver of this response; null: nobody waits any more, or the request is sent again. */
+export function receiveResponse(
+  state: TransportState,
+  { id, response }: ResponseMessage,
+  context: Context,
+): Waiter | null {
+  const pending = findPending(state, id)
+  if (pending === null) return null
+  state.connected = true
+  const { status } = response
+  const delay = status < 429 ? null : retryDelay(pending, response)
+  if (delay !== null) {
+    pending.seq = 0
+    pending.attempt++
+    pending.deadline = 0
+    sendLater(id, delay, context)
+    return null
+  }
+  const { waiter } = pending
+  if (status === 200 && isReading(waiter) && waiter.reads === 'watch') pending.deadline = 0
+  else removePending(state, pending)
+  return waiter
+}
+
+function retryDelay(pending: Pending, response: HttpResponse): number | null {
+  if (response.status !== 429 && response.status < 500) return null
+  const header = response.headers['retry-after']
+  if (header === undefined || pending.attempt > MAX_RETRIES) return null
+  const seconds = Number(header)
+  return Number.isInteger(seconds) && seconds >= 0 ? seconds * 1_000_000 : null
+}
+
+/** The connection is gone: all requests on it fail, in the order in which they were sent. */
+export function failSent(state: TransportState, upTo: number, now: number): Failure[] {
+  const whileDialing = now - state.dialedAt > REFUSAL_MICROS ? 'DialTimeout' : 'ConnectionRefused'
+  const reason = state.connected ? 'ConnectionReset' : whileDialing
+  state.connected = false
+  const failures = fail(state, reason, (pending) => pending.seq !== 0 && pending.seq <= upTo)
+  // Later requests are on a newer connection to the same server.
+  state.dialed = isAnySent(state)
+  return failures
+}
+
+const NONE: readonly Failure[] = Object.freeze([])
+
+/** Fails requests that are over their time limit. The timer only goes on while requests are open. */
+export function sweep(state: TransportState, context: Context): readonly Failure[] {
+  if (state.sweepAt === 0 || context.now < state.sweepAt) return NONE
+  state.sweepAt = 0
+  const first = firstDeadline(state)
+  if (first === 0) return NONE
+  if (first > context.now) {
+    watchDeadline(state, first, context)
+    return NONE
+  }
+  const late = ({ deadline }: Pending): boolean => deadline !== 0 && deadline <= context.now
+  const failures = fail(state, 'ClientTimeout', late)
+  for (const { id } of failures) context.send(state.server, { type: 'cancel', id } as CancelMessage)
+  const next = firstDeadline(state)
+  if (next !== 0) watchDeadline(state, next, context)
+  return failures
+}
+
+function watchDeadline(state: TransportState, deadline: number, context: Context): void {
+  if (state.sweepAt !== 0 && state.sweepAt <= deadline) return
+  state.sweepAt = deadline
+  context.timer(micros(deadline - context.now), { type: 'client-sweep' })
+}
+
+function fail(
+  state: TransportState,
+  reason: TransportReason,
+  which: (pending: Pending) => boolean,
+): Failure[] {
+  const { address, connected } = state
+  const server = typeof address === 'string' ? address : address.name
+  return takePending(state, which).map(({ id, waiter, message }) => {
+    return { id, waiter, status: transportFailure(reason, server, message.request, connected) }
+  })
+}
+
+/** Worded as Go's net/http words it. */
+function transportFailure(
+  reason: TransportReason,
+  server: string,
+  request: HttpRequest,
+  connected: boolean,
+): FailureStatus {
+  const verb = request.method.charAt(0) + request.method.slice(1).toLowerCase()
+  const address = /:\d+$/.test(server) ? server : `${server}:6443`
+  const ends: Readonly<Record<TransportReason, string>> = {
+    ConnectionRefused: `dial tcp ${address}: connect: connection refused`,
+    ConnectionReset: 'http2: client connection lost',
+    DialTimeout: `dial tcp ${address}: i/o timeout`,
+    ClientTimeout: `${connected ? 'context deadline exceeded' : 'net/http: request canceled while waiting for connection'} (Client.Timeout exceeded while awaiting headers)`,
+  }
+  const message = `${verb} "https://${address}${request.path}": ${ends[reason]}`
+  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code: 0 }
+}
+
+/** The result of a response, as tasks get it. */
+export function resultOf({ status: code, headers, body }: HttpResponse): ApiResult<unknown> {
+  const result: ApiResult<unknown> =
+    code < 400
+      ? { ok: true, object: body }
+      : { ok: false, status: isStatus(body) ? body : unknownFailure(code) }
+  const { warning } = headers
+  return warning === undefined ? result : { ...result, warnings: warningsIn(warning) }
+}
+
+/** The texts of a `Warning` header: `299 - "text", 299 - "text"`. */
+const warningsIn = (header: string): readonly string[] =>
+  Array.from(header.matchAll(/299 - ("(?:[^"\\]|\\.)*")/g), ([, text = '""']) => JSON.parse(text) as string)
+
+function unknownFailure(code: number): FailureStatus {
+  const message = 'the server reported an error without a Status'
+  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code }
+}

@@ -1,0 +1,55 @@
+// Deletes requests for certificates that nobody needs any more: an hour after the decision, or a day after nobody decided. Models
+// pkg/controller/certificates/cleaner, which looks at all of them once an hour.
+
+import type { Task } from '../../../kernel/task.ts'
+import { parseTime } from '../../../linux/encodings/time.ts'
+import { findCondition } from '../../api/conditions.ts'
+import { objectKey } from '../../api/objects.ts'
+import type { CertificateSigningRequest } from '../../apiserver/kinds/certificate-signing-request.ts'
+import {
+  CERTIFICATE_SIGNING_REQUESTS,
+  signingState,
+} from '../../apiserver/kinds/certificate-signing-request.ts'
+import { api, failedWith } from '../../client/index.ts'
+import type { Controller, SyncResult } from '../shared/controller.ts'
+import { cache, explain, remind, wallClock } from '../shared/effects.ts'
+
+const HOUR = 3_600_000_000
+
+export const certificateCleaner: Controller = {
+  name: 'certificatesigningrequest-cleaner-controller',
+  serviceAccount: 'certificate-controller',
+  component: 'certificate-controller',
+  workers: 1,
+  informers: [{ ref: CERTIFICATE_SIGNING_REQUESTS }],
+  changed({ type, object }, tools) {
+    if (type !== 'delete') tools.enqueue(objectKey(object))
+  },
+  sync,
+}
+
+/** The time at which a request is deleted, in virtual microseconds. An approved request without a certificate stays. */
+function endOf({ metadata, status }: CertificateSigningRequest): number {
+  const { conditions = [], certificate = '' } = status
+  if (conditions.length === 0) return (parseTime(metadata.creationTimestamp) ?? 0) + 24 * HOUR
+  const decision = findCondition(conditions, certificate === '' ? 'Denied' : 'Approved')
+  const decided = parseTime(decision?.lastTransitionTime ?? '')
+  return decided === undefined ? Number.POSITIVE_INFINITY : decided + HOUR
+}
+
+function* sync(key: string): Task<SyncResult> {
+  const request = yield* cache.get(CERTIFICATE_SIGNING_REQUESTS, key)
+  if (request === undefined) return undefined
+  const left = endOf(request) - (yield* wallClock())
+  if (left === Number.POSITIVE_INFINITY) return undefined
+  if (left > 0) {
+    yield* remind(key, left)
+    return undefined
+  }
+  yield* explain({ did: 'delete-certificate-request', request: key, state: signingState(request.status) })
+  const { name, uid } = request.metadata
+  const deleted = yield* api.delete(CERTIFICATE_SIGNING_REQUESTS, null, name, { preconditions: { uid } })
+  return deleted.ok || failedWith(deleted, 'NotFound')
+    ? undefined
+    : { error: deleted.status.message ?? 'delete failed' }
+}

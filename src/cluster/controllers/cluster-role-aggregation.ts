@@ -1,0 +1,35 @@
+// Fills the ClusterRoles that are made of others, such as `admin`, `edit` and `view`. Models pkg/controller/clusterroleaggregation.
+
+import type { Task } from '../../kernel/task.ts'
+import { semanticEqual } from '../../linux/encodings/json.ts'
+import { objectKey } from '../api/objects.ts'
+import { aggregatedRules, CLUSTER_ROLES } from '../apiserver/kinds/cluster-role.ts'
+import { api, failedWith } from '../client/index.ts'
+import type { Controller, SyncResult } from './shared/controller.ts'
+import { cache, explain } from './shared/effects.ts'
+
+export const clusterRoleAggregationController: Controller = {
+  name: 'clusterrole-aggregation-controller',
+  serviceAccount: 'clusterrole-aggregation-controller',
+  component: 'clusterrole-aggregation-controller',
+  workers: 5,
+  informers: [{ ref: CLUSTER_ROLES }],
+  // There are few roles, and any may be a part of any other.
+  changed(_change, tools) {
+    for (const role of tools.list(CLUSTER_ROLES))
+      if (role.aggregationRule !== undefined) tools.enqueue(objectKey(role))
+  },
+  sync,
+}
+
+function* sync(key: string): Task<SyncResult> {
+  const role = yield* cache.get(CLUSTER_ROLES, key)
+  if (role?.aggregationRule === undefined) return undefined
+  const rules = aggregatedRules(role, yield* cache.list(CLUSTER_ROLES))
+  if (semanticEqual(rules, role.rules ?? [])) return undefined
+  yield* explain({ did: 'aggregate-cluster-role', clusterRole: key, rules: rules.length })
+  const written = yield* api.update(CLUSTER_ROLES, { ...role, rules })
+  return written.ok || failedWith(written, 'NotFound')
+    ? undefined
+    : { error: written.status.message ?? 'update failed' }
+}

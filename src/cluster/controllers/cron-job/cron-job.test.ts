@@ -1,0 +1,116 @@
+import { expect, test } from 'vitest'
+import { formatTime, parseTime } from '../../../linux/encodings/time.ts'
+import { parseSchedule } from '../../api/cron/schedule.ts'
+import { timeZone } from '../../api/cron/time-zone.ts'
+import type { CronJob } from '../../apiserver/kinds/cron-job.ts'
+import { JobCluster } from '../testing/job-cluster.ts'
+import { dueNow, untilNext } from './times.ts'
+
+const eventsOf = (cluster: JobCluster): string[] =>
+  cluster.writes().flatMap((line) => / (\w+: .*)$/.exec(line)?.[1] ?? [])
+
+test('each minute it makes a Job, and keeps the newest', () => {
+  const cluster = new JobCluster()
+  cluster.createCronJob()
+  const started: string[] = []
+  for (let minute = 0; minute < 5; minute++) {
+    cluster.runFor(60)
+    started.push(...cluster.running().map(({ metadata }) => metadata.creationTimestamp.slice(11, 19)))
+    cluster.endAll()
+    cluster.runFor(3)
+  }
+  expect(started).toEqual(['00:01:00', '00:02:00', '00:03:00', '00:04:00', '00:05:00'])
+  expect(cluster.jobs()).toHaveLength(3)
+  expect(cluster.pods()).toHaveLength(3)
+  const [oldest] = cluster.jobs()
+  // Minutes since 1970 make the name.
+  expect(oldest?.metadata).toMatchObject({
+    name: 'tick-29453763',
+    annotations: { 'batch.kubernetes.io/cronjob-scheduled-timestamp': '2026-01-01T00:03:00Z' },
+    ownerReferences: [{ kind: 'CronJob', name: 'tick' }],
+  })
+  const { status } = cluster.cronJob()
+  expect(status.lastScheduleTime).toBe('2026-01-01T00:05:00Z')
+  expect(status.lastSuccessfulTime).toMatch(/^2026-01-01T00:05:/)
+  expect(status.active).toBeUndefined()
+  expect(eventsOf(cluster)).toContain(
+    'SawCompletedJob: Saw completed job: tick-29453761, condition: Complete',
+  )
+  expect(eventsOf(cluster)).toContain('SuccessfulDelete: Deleted job tick-29453762')
+})
+
+test.each([
+  ['Allow', 3, 3],
+  ['Forbid', 1, 1],
+  ['Replace', 1, 3],
+])('while Jobs go on, %s has %d of them after three minutes', (concurrencyPolicy, jobs, made) => {
+  const cluster = new JobCluster()
+  cluster.createCronJob({ concurrencyPolicy })
+  cluster.runFor(185)
+  expect(cluster.jobs()).toHaveLength(jobs)
+  expect(cluster.running()).toHaveLength(jobs)
+  expect(cluster.cronJob().status.active).toHaveLength(jobs)
+  expect(eventsOf(cluster).filter((event) => event.startsWith('SuccessfulCreate: Created job'))).toHaveLength(
+    made,
+  )
+})
+
+test('suspended it makes none, and what it missed meanwhile is made up for once', () => {
+  const cluster = new JobCluster()
+  cluster.createCronJob({ suspend: true })
+  cluster.runFor(190)
+  expect(cluster.jobs()).toEqual([])
+  cluster.change('cronjobs/tick', { suspend: false })
+  cluster.runFor(3)
+  expect(cluster.cronJob().status.lastScheduleTime).toBe('2026-01-01T00:03:00Z')
+  expect(cluster.jobs()).toHaveLength(1)
+})
+
+test('a Job that is missed for longer than the starting deadline is not made', () => {
+  const cluster = new JobCluster()
+  cluster.createCronJob({ suspend: true, startingDeadlineSeconds: 20 })
+  cluster.runFor(90)
+  cluster.change('cronjobs/tick', { suspend: false })
+  cluster.runFor(3)
+  expect(cluster.jobs()).toEqual([])
+  cluster.runFor(40)
+  expect(cluster.jobs()).toHaveLength(1)
+})
+
+test('a new schedule counts at once', () => {
+  const cluster = new JobCluster()
+  cluster.createCronJob({ schedule: '@daily' })
+  cluster.runFor(10)
+  cluster.change('cronjobs/tick', { schedule: '*/2 * * * *' })
+  cluster.runFor(115)
+  expect(cluster.jobs().map(({ metadata }) => metadata.creationTimestamp)).toEqual(['2026-01-01T00:02:00Z'])
+})
+
+test('a moment has one Job, though the controller dies after making it', () => {
+  for (let moment = 0; moment < 8; moment++) {
+    const cluster = new JobCluster()
+    cluster.createCronJob()
+    cluster.runFor(60 - cluster.now / 1_000_000 + 0.1 + moment * 0.001)
+    cluster.killManager()
+    cluster.runFor(30)
+    expect(cluster.jobs()).toHaveLength(1)
+    expect(cluster.cronJob().status.active).toHaveLength(1)
+  }
+})
+
+test.each([
+  ['* * * * *', '00:00:30', '00:00:59', 'none', false],
+  ['* * * * *', '00:00:30', '00:01:00', '00:01:00', false],
+  ['* * * * *', '00:00:30', '00:04:59', '00:04:00', false],
+  ['0 * * * *', '00:00:30', '23:30:00', '23:00:00', false],
+  ['* * * * *', '00:00:30', '03:00:10', '03:00:00', true],
+  ['30 6-16/4 * * *', '00:00:00', '20:00:00', '14:30:00', false],
+])('%s since %s is due at %s for %s', (text, since, now, last, missedTooMany) => {
+  const at = (time: string): number => parseTime(`2026-01-01T${time}Z`) ?? 0
+  const schedule = parseSchedule(text)
+  if ('error' in schedule) throw new Error(schedule.error)
+  const cronJob = { metadata: {}, spec: {}, status: { lastScheduleTime: formatTime(at(since)) } } as CronJob
+  const due = dueNow(cronJob, schedule, timeZone('UTC')!, at(now))
+  expect(due).toEqual({ last: last === 'none' ? null : at(last), missedTooMany })
+  expect(untilNext(schedule, timeZone('UTC')!, at(now))).toBeGreaterThan(0)
+})

@@ -1,0 +1,77 @@
+// The Jobs of a CronJob: made with the minute of their start in their name, and the oldest deleted. Models getJobFromTemplate2
+// and cleanupFinishedJobs of pkg/controller/cronjob.
+
+import type { Task } from '../../../kernel/task.ts'
+import { VIRTUAL_EPOCH_SECONDS } from '../../../linux/encodings/time.ts'
+import { isConditionTrue } from '../../api/conditions.ts'
+import type { TimeZone } from '../../api/cron/time-zone.ts'
+import { localTime } from '../../api/cron/time-zone.ts'
+import type { Draft } from '../../api/objects.ts'
+import { controllerRef } from '../../api/owner-references.ts'
+import type { CronJob } from '../../apiserver/kinds/cron-job.ts'
+import type { Job } from '../../apiserver/kinds/job.ts'
+import { JOBS } from '../../apiserver/kinds/job.ts'
+import { api, failedWith, recordEvent } from '../../client/index.ts'
+import { explain } from '../shared/effects.ts'
+
+export function endOf({ status: { conditions } }: Job): 'Complete' | 'Failed' | null {
+  if (isConditionTrue(conditions, 'Complete')) return 'Complete'
+  return isConditionTrue(conditions, 'Failed') ? 'Failed' : null
+}
+
+/** The same name for the same moment, so that no moment can have two. */
+export function jobFor(cronJob: CronJob, zone: TimeZone, due: number): Draft<Job> {
+  const { metadata = {}, spec } = cronJob.spec.jobTemplate
+  const minutes = Math.floor((due / 1_000_000 + VIRTUAL_EPOCH_SECONDS) / 60)
+  const { labels } = metadata
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: {
+      name: `${cronJob.metadata.name}-${minutes}`,
+      namespace: cronJob.metadata.namespace,
+      ...(labels && { labels }),
+      annotations: {
+        ...metadata.annotations,
+        'batch.kubernetes.io/cronjob-scheduled-timestamp': localTime(zone, due),
+      },
+      ownerReferences: [controllerRef(cronJob)],
+    },
+    spec,
+  }
+}
+
+/** Deletes a Job with its Pods. Returns the error, or null. */
+export function* deleteJob(cronJob: CronJob, { name, uid }: Job['metadata']): Task<string | null> {
+  const options = { propagationPolicy: 'Background', preconditions: { uid } } as const
+  const deleted = yield* api.delete(JOBS, cronJob.metadata.namespace, name, options)
+  const isGone = deleted.ok || failedWith(deleted, 'NotFound')
+  const error = isGone ? '' : (deleted.status.message ?? 'delete failed')
+  yield* recordEvent({
+    object: cronJob,
+    type: isGone ? 'Normal' : 'Warning',
+    reason: isGone ? 'SuccessfulDelete' : 'FailedDelete',
+    message: isGone ? `Deleted job ${name}` : `Deleted job: ${error}`,
+  })
+  return isGone ? null : error
+}
+
+/** Deletes old Jobs: the newest successful ones and the newest failed ones stay. Returns the deleted Jobs. */
+export function* trimHistory(cronJob: CronJob, jobs: readonly Job[]): Task<readonly Job[]> {
+  const { successfulJobsHistoryLimit: good, failedJobsHistoryLimit: bad } = cronJob.spec
+  const surplus = (end: 'Complete' | 'Failed', limit: number | undefined): readonly Job[] => {
+    const ended = jobs.filter((job) => endOf(job) === end).sort(byStart)
+    return limit === undefined ? [] : ended.slice(0, Math.max(0, ended.length - limit))
+  }
+  const old = [...surplus('Complete', good), ...surplus('Failed', bad)]
+  if (old.length > 0) yield* explain({ did: 'delete-old-jobs', count: old.length })
+  const deleted: Job[] = []
+  for (const job of old) if ((yield* deleteJob(cronJob, job.metadata)) === null) deleted.push(job)
+  return deleted
+}
+
+/** Sorts Jobs by their start. Those that never started come last. */
+function byStart(a: Job, b: Job): number {
+  const [x, y] = [a, b].map(({ status, metadata }) => `${status.startTime ?? '~'} ${metadata.name}`)
+  return (x ?? '') < (y ?? '') ? -1 : 1
+}

@@ -1,0 +1,164 @@
+// One pass over a CronJob: it checks its Jobs, creates the next one if it is due, and schedules the next pass. Models
+// syncCronJob of pkg/controller/cronjob/cronjob_controllerv2.go.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { Open } from '../../../linux/encodings/json.ts'
+import { deepEqual } from '../../../linux/encodings/json.ts'
+import { formatTime } from '../../../linux/encodings/time.ts'
+import { parseSchedule } from '../../api/cron/schedule.ts'
+import { timeZone } from '../../api/cron/time-zone.ts'
+import type { CronJob, CronJobStatus } from '../../apiserver/kinds/cron-job.ts'
+import { CRON_JOBS } from '../../apiserver/kinds/cron-job.ts'
+import type { Job } from '../../apiserver/kinds/job.ts'
+import { JOBS } from '../../apiserver/kinds/job.ts'
+import { api, failedWith, recordEvent } from '../../client/index.ts'
+import type { SyncResult } from '../shared/controller.ts'
+import { cache, explain, remind, wallClock } from '../shared/effects.ts'
+import { BY_CONTROLLER } from '../shared/informers.ts'
+import { deleteJob, endOf, jobFor, trimHistory } from './jobs.ts'
+import { dueNow, untilNext } from './times.ts'
+
+type Draft = Open<CronJobStatus>
+type Reference = NonNullable<CronJobStatus['active']>[number]
+
+export function* syncCronJob(key: string): Task<SyncResult> {
+  const cached = yield* cache.get(CRON_JOBS, key)
+  if (cached === undefined) return undefined
+  const jobs = yield* cache.byIndex(JOBS, BY_CONTROLLER, cached.metadata.uid)
+  const deleted = yield* trimHistory(cached, jobs)
+  const left = jobs.filter((job) => !deleted.includes(job))
+  const cronJob = yield* withOwnJobs(cached, left)
+  if (typeof cronJob === 'string') return { error: cronJob }
+  const status: Draft = { ...cronJob.status }
+  yield* noteJobs(cronJob, status, left)
+  const error = cronJob.metadata.deletionTimestamp === undefined ? yield* start(cronJob, status, key) : null
+  if (status.active?.length === 0) delete status.active
+  if (!deepEqual(status, cronJob.status)) {
+    yield* explain({ did: 'report-jobs', active: (status.active ?? []).length })
+    const written = yield* api.updateStatus(CRON_JOBS, { ...cronJob, status })
+    if (!written.ok) return { error: written.status.message ?? 'status update failed' }
+  }
+  return error === null ? undefined : { error }
+}
+
+const isActive = ({ active = [] }: CronJobStatus, { metadata }: Job): boolean =>
+  active.some(({ uid }) => uid === metadata.uid)
+
+/** The informer may know a new Job before it knows that the status names it; then the apiserver is asked. */
+function* withOwnJobs(cronJob: CronJob, jobs: readonly Job[]): Task<CronJob | string> {
+  const unknown = jobs.filter((job) => endOf(job) === null && !isActive(cronJob.status, job))
+  if (unknown.length === 0) return cronJob
+  yield* explain({ did: 'find-unknown-jobs', count: unknown.length })
+  const { namespace, name } = cronJob.metadata
+  const fresh = yield* api.get(CRON_JOBS, namespace, name)
+  if (!fresh.ok) return fresh.status.message ?? 'get failed'
+  for (const job of unknown) {
+    if (isActive(fresh.object.status, job)) continue
+    const message = `Saw a job that the controller did not create or forgot: ${job.metadata.name}`
+    yield* recordEvent({ object: cronJob, type: 'Warning', reason: 'UnexpectedJob', message })
+  }
+  return fresh.object
+}
+
+function* noteJobs(cronJob: CronJob, status: Draft, jobs: readonly Job[]): Task<void> {
+  const remove = (uid: string | undefined): void => {
+    status.active = (status.active ?? []).filter((one) => one.uid !== uid)
+  }
+  for (const job of jobs) {
+    const end = endOf(job)
+    if (end === null) continue
+    const { name, uid } = job.metadata
+    if (isActive(status, job)) {
+      remove(uid)
+      const message = `Saw completed job: ${name}, condition: ${end}`
+      yield* recordEvent({ object: cronJob, type: 'Normal', reason: 'SawCompletedJob', message })
+    }
+    const { completionTime } = job.status
+    if (completionTime !== undefined && completionTime > (status.lastSuccessfulTime ?? ''))
+      status.lastSuccessfulTime = completionTime
+  }
+  for (const { name = '', uid } of status.active ?? []) {
+    if (jobs.some(({ metadata }) => metadata.uid === uid)) continue
+    // The Job may be so new that the informer doesn't have it yet.
+    const found = yield* api.get(JOBS, cronJob.metadata.namespace, name)
+    if (found.ok || !failedWith(found, 'NotFound')) continue
+    remove(uid)
+    const message = `Active job went missing: ${name}`
+    yield* recordEvent({ object: cronJob, type: 'Normal', reason: 'MissingJob', message })
+  }
+}
+
+/** Makes the Job that is due, unless something speaks against it, and looks again when the next one is. */
+function* start(cronJob: CronJob, status: Draft, key: string): Task<string | null> {
+  const { spec } = cronJob
+  const zone = timeZone(spec.timeZone ?? 'UTC')
+  const schedule = parseSchedule(spec.schedule)
+  // Both were valid when they were written.
+  if (spec.suspend === true || zone === undefined || 'error' in schedule) return null
+  const now = yield* wallClock()
+  const wait = untilNext(schedule, zone, now)
+  if (wait !== null) yield* remind(key, wait)
+  const { last: due, missedTooMany } = dueNow({ ...cronJob, status }, schedule, zone, now)
+  if (missedTooMany) {
+    const message =
+      'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
+    yield* recordEvent({ object: cronJob, type: 'Warning', reason: 'TooManyMissedTimes', message })
+  }
+  if (due === null || formatTime(due) === status.lastScheduleTime) return null
+  const job = jobFor(cronJob, zone, due)
+  if (status.active?.some(({ name }) => name === job.metadata.name) === true) return null
+  if (spec.concurrencyPolicy === 'Forbid' && (status.active ?? []).length > 0) {
+    yield* explain({ did: 'skip-due-job' })
+    const message = 'Not starting job because prior execution is running and concurrency policy is Forbid'
+    yield* recordEvent({ object: cronJob, type: 'Normal', reason: 'JobAlreadyActive', message })
+    return null
+  }
+  yield* explain({ did: 'create-due-job', job: job.metadata.name ?? '', due: formatTime(due) })
+  const failure = spec.concurrencyPolicy === 'Replace' ? yield* replaceActive(cronJob, status) : null
+  if (failure !== null) return failure
+  const created = yield* api.create(JOBS, job)
+  if (!created.ok && !failedWith(created, 'AlreadyExists')) {
+    const error = created.status.message ?? 'create failed'
+    const isEnding = created.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating')
+    const message = `Error creating job: ${error}`
+    if (isEnding !== true)
+      yield* recordEvent({ object: cronJob, type: 'Warning', reason: 'FailedCreate', message })
+    return error
+  }
+  const known = created.ok
+    ? created
+    : yield* api.get(JOBS, cronJob.metadata.namespace, job.metadata.name ?? '')
+  if (!known.ok) return known.status.message ?? 'get failed'
+  const { object } = known
+  // Another owner's Job has that name.
+  if (object.metadata.ownerReferences?.some(({ uid }) => uid === cronJob.metadata.uid) !== true) return null
+  if (created.ok) {
+    const message = `Created job ${object.metadata.name}`
+    yield* recordEvent({ object: cronJob, type: 'Normal', reason: 'SuccessfulCreate', message })
+  }
+  status.active = [...(status.active ?? []), referenceTo(object)]
+  status.lastScheduleTime = formatTime(due)
+  return null
+}
+
+function* replaceActive(cronJob: CronJob, status: Draft): Task<string | null> {
+  for (const { name = '' } of status.active ?? []) {
+    const job = yield* api.get(JOBS, cronJob.metadata.namespace, name)
+    if (!job.ok && failedWith(job, 'NotFound')) continue
+    const error = job.ok
+      ? yield* deleteJob(cronJob, job.object.metadata)
+      : (job.status.message ?? 'get failed')
+    if (error !== null) return error
+  }
+  status.active = []
+  return null
+}
+
+const referenceTo = ({ metadata: { name, namespace, resourceVersion, uid } }: Job): Reference => ({
+  apiVersion: 'batch/v1',
+  kind: 'Job',
+  name,
+  namespace,
+  resourceVersion,
+  uid,
+})

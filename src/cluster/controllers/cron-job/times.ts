@@ -1,0 +1,52 @@
+// Computes the last time at which a CronJob should have created a Job, and the next one. Models mostRecentScheduleTime and
+// nextScheduleTimeDuration of pkg/controller/cronjob/utils.go.
+
+import { parseTime } from '../../../linux/encodings/time.ts'
+import type { Schedule } from '../../api/cron/schedule.ts'
+import { nextDue } from '../../api/cron/schedule.ts'
+import type { TimeZone } from '../../api/cron/time-zone.ts'
+import type { CronJob } from '../../apiserver/kinds/cron-job.ts'
+
+const MOST_MISSED = 100
+
+export interface Due {
+  /** The last moment that has no Job yet, in virtual microseconds; null: there is none. */
+  readonly last: number | null
+  readonly missedTooMany: boolean
+}
+
+/** The last missed time since the last Job or the CronJob's creation. Times before the starting deadline don't count. */
+export function dueNow(
+  { metadata, spec, status }: CronJob,
+  schedule: Schedule,
+  zone: TimeZone,
+  now: number,
+): Due {
+  const known = parseTime(status.lastScheduleTime ?? metadata.creationTimestamp) ?? now
+  const deadline = spec.startingDeadlineSeconds
+  const since = deadline === undefined ? known : Math.max(known, now - deadline * 1_000_000)
+  const first = nextDue(schedule, zone, since)
+  if (first === null || first > now) return { last: null, missedTooMany: false }
+  const second = nextDue(schedule, zone, first)
+  if (second === null || second > now) return { last: first, missedTooMany: false }
+  const interval = second - first
+  const missed = Math.floor((now - first) / interval) + 1
+  const missedTooMany = missed > MOST_MISSED
+  // After very many missed times, the search starts near the end; the last two are accurate enough.
+  let last = missedTooMany ? first + (missed - 2) * interval : first
+  let next = nextDue(schedule, zone, last)
+  while (next !== null && next <= now) {
+    last = next
+    next = nextDue(schedule, zone, last)
+  }
+  return { last, missedTooMany }
+}
+
+/** Clocks differ a little, and a sync that comes too early would find nothing to do. */
+const MARGIN_MICROS = 100_000
+
+/** The time until the next Job, in microseconds; null: the schedule never matches again. */
+export function untilNext(schedule: Schedule, zone: TimeZone, now: number): number | null {
+  const next = nextDue(schedule, zone, now)
+  return next === null ? null : next - now + MARGIN_MICROS
+}

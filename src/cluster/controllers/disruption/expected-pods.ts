@@ -1,0 +1,51 @@
+// Adds up the replicas that the owners of Pods ask for: a budget in percent is a share of that sum. Models
+// getExpectedScale of pkg/controller/disruption/disruption.go.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { KubeObject, Pod } from '../../api/objects.ts'
+import type { ResourceRef } from '../../api/resources.ts'
+import { DEPLOYMENTS, REPLICA_SETS } from '../../api/resources.ts'
+import { KINDS } from '../../apiserver/kinds/index.ts'
+import { REPLICATION_CONTROLLERS } from '../../apiserver/kinds/replication-controller.ts'
+import { STATEFUL_SETS } from '../../apiserver/kinds/stateful-set.ts'
+import { cache } from '../shared/effects.ts'
+import type { Owner } from '../shared/owner.ts'
+import { ownerOf } from '../shared/owner.ts'
+
+type Scaled = KubeObject & { readonly spec: { readonly replicas?: number } }
+
+const SCALED: readonly ResourceRef<Scaled>[] = [
+  REPLICA_SETS,
+  REPLICATION_CONTROLLERS,
+  STATEFUL_SETS,
+  DEPLOYMENTS,
+]
+
+/** A text says why they cannot be counted. Pods that nobody owns do not count. */
+export function* expectedPods(pods: readonly Pod[]): Task<number | string> {
+  const scales = new Map<string, number>()
+  for (const pod of pods) {
+    const owner = ownerOf(pod)
+    if (owner === undefined || scales.has(owner.reference.uid)) continue
+    const scaled = yield* scaledBy(owner)
+    if (typeof scaled === 'string') return scaled
+    if (scaled === undefined) return `found no controllers for pod "${pod.metadata.name}"`
+    scales.set(owner.reference.uid, 0)
+    scales.set(scaled.metadata.uid, scaled.spec.replicas ?? 1)
+  }
+  return [...scales.values()].reduce((sum, scale) => sum + scale, 0)
+}
+
+/** The Deployment of a ReplicaSet that has one, since two of its ReplicaSets share its Pods in a rollout. */
+function* scaledBy({ reference, key }: Owner): Task<Scaled | string | undefined> {
+  const ref = SCALED.find(({ kind }) => kind === reference.kind)
+  if (ref === undefined) {
+    const kind = KINDS.all.find((one) => one.kind === reference.kind)
+    const name = kind === undefined ? reference.kind : `${kind.resource}.${kind.group}`
+    return `${name} does not implement the scale subresource`
+  }
+  const found = yield* cache.get(ref, key)
+  const above = found === undefined ? undefined : ownerOf(found)
+  if (above === undefined || above.reference.kind !== DEPLOYMENTS.kind) return found
+  return yield* cache.get(DEPLOYMENTS, above.key)
+}

@@ -1,0 +1,101 @@
+// Keeps the EndpointSlices of each Service with a selector. Models pkg/controller/endpointslice; IPv4 only, and without
+// topology hints, trigger-time annotations and the batching of Pod changes (which is off by default).
+
+import type { Task } from '../../../kernel/task.ts'
+import { deepEqual } from '../../../linux/encodings/json.ts'
+import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
+import type { KubeObject, Pod } from '../../api/objects.ts'
+import { objectKey } from '../../api/objects.ts'
+import { ENDPOINT_SLICES, PODS, SERVICES } from '../../api/resources.ts'
+import { selectorFromMap, selectorMatches } from '../../api/selectors/label-selector.ts'
+import { displaced } from '../../client/index.ts'
+import type { Change, ChangeTools, Controller, SyncResult } from '../shared/controller.ts'
+import { cache } from '../shared/effects.ts'
+import { creationObserved, forgetExpectations } from '../shared/expectations.ts'
+import {
+  BY_SELECTOR,
+  endpointSliceInformer,
+  labelValue,
+  nodeInformer,
+  podInformer,
+  selectorValue,
+  serviceInformer,
+} from '../shared/informers.ts'
+import { endpointChanged } from './endpoint-changed.ts'
+import { isKept } from './slice-labels.ts'
+import { syncService } from './sync-endpoint-slices.ts'
+
+/** Other clients often change several slices in a row. The controller waits this long, and then looks at them together. */
+const SLICE_CHANGE_MICROS = 1_000_000
+
+export const endpointSliceController: Controller = {
+  name: 'endpointslice-controller',
+  serviceAccount: 'endpointslice-controller',
+  component: 'endpoint-slice-controller',
+  workers: 5,
+  maxRetries: 15,
+  firstRetryMicros: 1_000_000,
+  informers: [serviceInformer, podInformer, endpointSliceInformer, nodeInformer],
+  changed(change, tools) {
+    if (change.ref === SERVICES) serviceChanged(change, tools)
+    else if (change.ref === PODS) podChanged(change, tools)
+    else if (change.ref === ENDPOINT_SLICES) sliceChanged(change, tools)
+  },
+  sync,
+}
+
+function serviceChanged(change: Change, tools: ChangeTools): void {
+  const { type, object } = change
+  if (type === 'delete' || displaced(change) !== undefined)
+    forgetExpectations(tools.expectations, objectKey(object))
+  if (type !== 'delete') tools.enqueue(objectKey(object))
+}
+
+function podChanged({ type, object, previous }: Change, tools: ChangeTools): void {
+  const pod = object as Pod
+  const before = previous as Pod | undefined
+  if (type === 'update' && before !== undefined && !endpointChanged(before, pod)) return
+  for (const key of servicesOf(pod, tools)) tools.enqueue(key)
+  if (before !== undefined && !deepEqual(before.metadata.labels, pod.metadata.labels))
+    for (const key of servicesOf(before, tools)) tools.enqueue(key)
+}
+
+/** The keys of the Services that select the Pod. */
+function servicesOf({ metadata: { namespace, labels = {} } }: Pod, tools: ChangeTools): readonly string[] {
+  const keys: string[] = []
+  for (const name of Object.keys(labels)) {
+    const value = labelValue(namespace, name, labels[name] ?? '')
+    for (const service of tools.byIndex(SERVICES, BY_SELECTOR, value))
+      if (selectorMatches(selectorFromMap(service.spec.selector ?? {}), labels)) keys.push(objectKey(service))
+  }
+  return keys
+}
+
+/** The controller's own writes come back, too; only changes by others need a sync. */
+function sliceChanged(change: Change, tools: ChangeTools): void {
+  const { type, object, previous } = change
+  const key = serviceKeyOf(object)
+  const before = previous === undefined ? undefined : serviceKeyOf(previous)
+  if (before !== undefined && before !== key) tools.enqueue(before)
+  if (key === undefined) return
+  if (type === 'add') creationObserved(tools.expectations, key)
+  const isOthers =
+    before !== key ||
+    displaced(change) !== undefined ||
+    previous?.metadata.generation !== object.metadata.generation
+  if (type === 'add') tools.enqueue(key)
+  else if (type === 'delete' || isOthers) tools.enqueueAfter(key, SLICE_CHANGE_MICROS)
+}
+
+/** The key of the Service, for a slice of this controller. */
+function serviceKeyOf({ metadata: { namespace = '', labels } }: KubeObject): string | undefined {
+  const service = labels?.[SERVICE_NAME_LABEL]
+  return service === undefined || !isKept(labels) ? undefined : `${namespace}/${service}`
+}
+
+function* sync(key: string): Task<SyncResult> {
+  const service = yield* cache.get(SERVICES, key)
+  const value = service === undefined ? undefined : selectorValue(service)
+  if (service === undefined || value === undefined || service.spec.type === 'ExternalName') return undefined
+  return yield* syncService(service, key, value)
+}

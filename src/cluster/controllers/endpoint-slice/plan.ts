@@ -1,0 +1,115 @@
+// Plans the slices to create, change and delete so that they hold exactly the desired endpoints, with as few writes as
+// possible. Models reconcileByPortMapping and finalize of k8s.io/endpointslice/reconciler.go.
+import { deepEqual } from '../../../linux/encodings/json.ts'
+import type { Endpoint, EndpointPort, EndpointSlice } from '../../api/objects.ts'
+
+export const MAX_ENDPOINTS = 100
+
+/** The endpoints that are served on the same ports: they share slices. */
+export interface PortGroup {
+  readonly ports: readonly EndpointPort[]
+  readonly endpoints: readonly Endpoint[]
+}
+
+export interface NewSlice {
+  readonly ports: readonly EndpointPort[]
+  readonly endpoints: readonly Endpoint[]
+}
+
+export interface Plan {
+  readonly create: readonly NewSlice[]
+  readonly update: readonly EndpointSlice[]
+  readonly delete: readonly EndpointSlice[]
+}
+
+/** Pods on their node's network share its address. */
+const identityOf = ({ addresses, targetRef }: Endpoint): string => `${addresses[0]} ${targetRef?.name}`
+
+/** @param isStale true for a slice that has to be written even if its endpoints are right */
+export function planSlices(
+  groups: readonly PortGroup[],
+  existing: readonly EndpointSlice[],
+  isStale: (slice: EndpointSlice) => boolean,
+): Plan {
+  const create: NewSlice[] = []
+  const update: EndpointSlice[] = []
+  const remove: EndpointSlice[] = []
+  const unclaimed = new Set(existing)
+  for (const group of groups) {
+    const own = existing.filter((slice) => samePorts(slice.ports ?? [], group.ports))
+    for (const slice of own) unclaimed.delete(slice)
+    const plan = planGroup(group, own, isStale)
+    create.push(...plan.create)
+    update.push(...plan.update)
+    remove.push(...plan.delete)
+  }
+  remove.push(...unclaimed)
+  if (create.length === 0 && remove.length === existing.length) {
+    // A Service without endpoints keeps one empty slice, so that its consumers know that it has none.
+    const [only, another] = remove
+    if (only !== undefined && another === undefined && isEmpty(only) && !isStale(only))
+      return { create, update, delete: [] }
+    create.push({ ports: [], endpoints: [] })
+  }
+  // To write a slice anew takes one request, and to replace it two.
+  const renewed = remove.splice(0, create.length).map((slice) => ({ ...slice, ...create.pop() }))
+  return { create, update: [...update, ...renewed], delete: remove }
+}
+
+const isEmpty = ({ endpoints, ports = [] }: EndpointSlice): boolean =>
+  endpoints.length === 0 && ports.length === 0
+
+/** Compares the lists without their order. */
+const samePorts = (a: readonly EndpointPort[], b: readonly EndpointPort[]): boolean =>
+  a.length === b.length && a.every((port) => b.some((other) => deepEqual(port, other)))
+
+function planGroup(
+  { ports, endpoints }: PortGroup,
+  own: readonly EndpointSlice[],
+  isStale: (slice: EndpointSlice) => boolean,
+): Plan {
+  const desired = new Map(endpoints.map((endpoint) => [identityOf(endpoint), endpoint]))
+  const changed: EndpointSlice[] = []
+  const untouched: EndpointSlice[] = []
+  const remove: EndpointSlice[] = []
+  for (const slice of own) {
+    const kept: Endpoint[] = []
+    let differs = false
+    for (const endpoint of slice.endpoints) {
+      const identity = identityOf(endpoint)
+      const now = desired.get(identity)
+      desired.delete(identity)
+      if (now === undefined || !deepEqual(now, endpoint)) differs = true
+      if (now !== undefined) kept.push(now)
+    }
+    if (differs && kept.length === 0) remove.push(slice)
+    else if (differs || isStale(slice)) changed.push({ ...slice, endpoints: kept })
+    else untouched.push(slice)
+  }
+  let rest = [...desired.values()]
+  // Slices that have to be written anyway are filled first, the fullest before the others.
+  const update = changed
+    .sort((a, b) => b.endpoints.length - a.endpoints.length)
+    .map((slice) => {
+      const room = MAX_ENDPOINTS - slice.endpoints.length
+      const filled = { ...slice, endpoints: [...slice.endpoints, ...rest.slice(0, room)] }
+      rest = rest.slice(room)
+      return filled
+    })
+  const create: NewSlice[] = []
+  for (; rest.length > 0; rest = rest.slice(MAX_ENDPOINTS)) {
+    // A rest smaller than a full slice joins an existing one that has room for all of it.
+    const fullest = fullestWithRoom(untouched, rest.length)
+    if (fullest === undefined) create.push({ ports, endpoints: rest.slice(0, MAX_ENDPOINTS) })
+    else update.push({ ...fullest, endpoints: [...fullest.endpoints, ...rest] })
+  }
+  return { create, update, delete: remove }
+}
+
+const fullestWithRoom = (slices: readonly EndpointSlice[], count: number): EndpointSlice | undefined =>
+  slices
+    .filter(({ endpoints }) => endpoints.length + count <= MAX_ENDPOINTS)
+    .reduce<EndpointSlice | undefined>(
+      (best, slice) => (best === undefined || slice.endpoints.length > best.endpoints.length ? slice : best),
+      undefined,
+    )

@@ -1,0 +1,392 @@
+// Deletes objects that have lost their owners, as the owner's deletion requested: in the background, first (foreground), or
+// not at all (orphan). Models pkg/controller/garbagecollector/garbagecollector.go for the kinds of graph.ts.
+
+import type { Task } from '../../../kernel/task.ts'
+import { deepEqual } from '../../../linux/encodings/json.ts'
+import type { KubeObject, OwnerReference } from '../../api/objects.ts'
+import type { ResourceRef } from '../../api/resources.ts'
+import { ENDPOINTS } from '../../api/resources.ts'
+import type { ApiResult, DeleteOptions } from '../../client/index.ts'
+import { api, displaced, failedWith } from '../../client/index.ts'
+import type { Change, ChangeTools, Controller, SyncResult } from '../shared/controller.ts'
+import { customKinds, DEFINITIONS } from '../shared/custom-kinds.ts'
+import { cache, enqueue, explain, memory } from '../shared/effects.ts'
+import { BY_OWNER, withOwners } from '../shared/informers.ts'
+import { ownerOf } from '../shared/owner.ts'
+import type { Item } from './graph.ts'
+import {
+  FOREGROUND,
+  Graph,
+  isDeletingDependents,
+  isOrphaningDependents,
+  itemKey,
+  ORPHAN,
+  ownerKey,
+} from './graph.ts'
+
+const RESYNC_MICROS = 30_000_000
+/** Key of the memory: an owner, by uid, that is gone, or that the apiserver said does not exist. */
+const ABSENT = 'absent/'
+/** Key of the memory: kinds were defined, and nobody has looked for objects that lost an owner of such a kind. */
+const NEW_KINDS = 'new-kinds'
+const FINALIZER_TRIES = 5
+
+/**
+ * @param served every kind that the apiserver serves from the start
+ * @param further kinds that few clusters look at: they are followed from the first custom object on, which may own some, and each from
+ * the first object on that belongs to one
+ */
+export function garbageCollectorOf(
+  served: readonly ResourceRef<KubeObject>[],
+  further: readonly ResourceRef<KubeObject>[],
+): Controller {
+  const later = [...further.filter(({ resource }) => resource !== ENDPOINTS.resource), ENDPOINTS]
+  const graph = new Graph(served, later)
+  return {
+    name: 'garbage-collector-controller',
+    serviceAccount: 'generic-garbage-collector',
+    component: 'garbage-collector-controller',
+    workers: 20,
+    // Each deletion takes several requests, so upstream lets this controller make twice as many.
+    haste: { qps: 2, burst: 1 },
+    informers: graph.informers,
+    hears: graph.refs,
+    customInformer: (ref) => withOwners({ ref }),
+    changed: (change, tools) => {
+      if (change.ref.resource === DEFINITIONS.resource) tools.memory.set(NEW_KINDS, true)
+      if (change.ref.cachedAs !== undefined) for (const ref of later) tools.follow(ref)
+      changed(graphNow(graph, tools), change, tools)
+    },
+    tick: {
+      everyMicros: RESYNC_MICROS,
+      scan: (tools) => {
+        const hasNewKinds = tools.memory.get(NEW_KINDS) === true
+        // A uid never comes back, so this only keeps the memory small.
+        tools.memory.clear()
+        if (hasNewKinds) lookForLost(graphNow(graph, tools), tools)
+      },
+    },
+    *sync(key) {
+      return yield* sync(graph.with(customKinds(yield* cache.list(DEFINITIONS))), key)
+    },
+  }
+}
+
+const graphNow = (graph: Graph, tools: ChangeTools): Graph => graph.with(customKinds(tools.list(DEFINITIONS)))
+
+/** Objects whose owners went before somebody watched their kind. */
+function lookForLost(graph: Graph, tools: ChangeTools): void {
+  for (const ref of graph.refs)
+    for (const object of tools.list(ref))
+      if (object.metadata.ownerReferences?.some((owner) => isLost(graph, owner, object, tools)) === true)
+        tools.enqueue(itemKey(ref, object))
+}
+
+function changed(graph: Graph, change: Change, tools: ChangeTools): void {
+  const { ref, type, object, previous } = change
+  const other = displaced(change)
+  if (other !== undefined) gone(graph, other, tools)
+  if (type === 'delete') return gone(graph, object, tools)
+  const before = other === undefined ? previous?.metadata.ownerReferences : undefined
+  const owners = object.metadata.ownerReferences
+  const sameOwners = owners === before || deepEqual(owners, before)
+  if (!sameOwners)
+    for (const owner of before ?? [])
+      if (isReleased(owner, owners)) enqueueWaitingOwner(graph, owner, object, tools)
+  if (isDeletingDependents(object) || isOrphaningDependents(object)) {
+    tools.enqueue(itemKey(ref, object))
+    return
+  }
+  // Owners that the object had before report their own changes.
+  if (sameOwners || owners === undefined) return
+  for (const owner of owners) {
+    const further = graph.furtherRefOf(owner)
+    if (further !== undefined) tools.follow(further)
+    if (!isLost(graph, owner, object, tools)) continue
+    tools.enqueue(itemKey(ref, object))
+    return
+  }
+}
+
+/** True if the owner no longer has to wait for the object that named it. */
+const isReleased = (before: OwnerReference, now: readonly OwnerReference[] = []): boolean =>
+  before.blockOwnerDeletion === true &&
+  !now.some(({ uid, blockOwnerDeletion }) => uid === before.uid && blockOwnerDeletion === true)
+
+function gone(graph: Graph, object: KubeObject, tools: ChangeTools): void {
+  const dependents = dependentsNow(graph, object, tools)
+  // The dependents' syncs needn't ask the apiserver for this owner.
+  if (dependents.length > 0) tools.memory.set(ABSENT + object.metadata.uid, true)
+  for (const [kind, dependent] of dependents) tools.enqueue(itemKey(kind, dependent))
+  for (const owner of object.metadata.ownerReferences ?? []) enqueueWaitingOwner(graph, owner, object, tools)
+}
+
+function* dependentsOf(
+  graph: Graph,
+  uid: string,
+): Task<readonly (readonly [ResourceRef<KubeObject>, KubeObject])[]> {
+  const found: (readonly [ResourceRef<KubeObject>, KubeObject])[] = []
+  for (const ref of graph.refs) {
+    for (const object of yield* cache.byIndex(ref, BY_OWNER, uid)) found.push([ref, object])
+  }
+  return found
+}
+
+function dependentsNow(
+  graph: Graph,
+  owner: KubeObject,
+  tools: ChangeTools,
+): [ResourceRef<KubeObject>, KubeObject][] {
+  return graph.refs.flatMap((ref) =>
+    tools
+      .byIndex(ref, BY_OWNER, owner.metadata.uid)
+      .map((object): [ResourceRef<KubeObject>, KubeObject] => [ref, object]),
+  )
+}
+
+function enqueueWaitingOwner(
+  graph: Graph,
+  owner: OwnerReference,
+  dependent: KubeObject,
+  tools: ChangeTools,
+): void {
+  const ref = graph.refOf(owner)
+  const found = ref === undefined ? undefined : tools.get(ref, ownerKey(ref, owner, dependent))
+  if (ref !== undefined && found?.metadata.uid === owner.uid && isDeletingDependents(found)) {
+    tools.enqueue(itemKey(ref, found))
+  }
+}
+
+/** True if the owner is gone, or deletes its dependents, as far as the cache knows. The apiserver has the last word. */
+function isLost(graph: Graph, owner: OwnerReference, dependent: KubeObject, tools: ChangeTools): boolean {
+  const ref = graph.refOf(owner)
+  if (ref === undefined) return false
+  const controller = ownerOf(dependent)
+  const isController = ref.namespaced && controller?.reference === owner
+  const found = tools.get(ref, isController ? controller.key : ownerKey(ref, owner, dependent))
+  return found === undefined || found.metadata.uid !== owner.uid || isDeletingDependents(found)
+}
+
+function* sync(graph: Graph, key: string): Task<SyncResult> {
+  const item = graph.parseItem(key)
+  if (item === undefined) return undefined
+  const cached = yield* cache.get(item.ref, item.key)
+  if (cached === undefined) return undefined
+  if (isOrphaningDependents(cached)) return yield* orphanDependents(graph, item, cached)
+  if (!isDeletingDependents(cached)) {
+    if (cached.metadata.deletionTimestamp !== undefined || !(yield* mayBeGarbage(graph, cached)))
+      return undefined
+  }
+  yield* explain({
+    did: isDeletingDependents(cached) ? 'wait-for-dependents' : 'check-owners',
+    kind: cached.kind,
+    name: item.key,
+  })
+  const fresh = yield* api.get(item.ref, item.namespace, item.name)
+  if (!fresh.ok)
+    return failedWith(fresh, 'NotFound') ? undefined : { error: fresh.status.message ?? 'get failed' }
+  if (fresh.object.metadata.uid !== cached.metadata.uid) return undefined
+  if (isDeletingDependents(fresh.object)) return yield* deleteDependentsFirst(graph, item, fresh.object)
+  if (fresh.object.metadata.deletionTimestamp !== undefined) return undefined
+  return yield* deleteUnlessOwned(graph, item, fresh.object)
+}
+
+/**
+ * True if one of the owners seems to be gone. Otherwise no request is needed, which saves one for nearly every object at
+ * start-up.
+ */
+function* mayBeGarbage(graph: Graph, object: KubeObject): Task<boolean> {
+  for (const owner of object.metadata.ownerReferences ?? []) {
+    const ref = graph.refOf(owner)
+    if (ref === undefined) {
+      // The kind has gone with all its objects.
+      if ((yield* memory.get<boolean>(ABSENT + owner.uid)) === true) return true
+      continue
+    }
+    const found = yield* cache.get(ref, ownerKey(ref, owner, object))
+    if (found === undefined || found.metadata.uid !== owner.uid || isDeletingDependents(found)) return true
+  }
+  return false
+}
+
+interface Owners {
+  readonly solid: readonly OwnerReference[]
+  readonly dangling: readonly OwnerReference[]
+  /** These owners are deleted as soon as this object is. */
+  readonly waiting: readonly OwnerReference[]
+}
+
+function* classify(graph: Graph, object: KubeObject): Task<Owners | string> {
+  const solid: OwnerReference[] = []
+  const dangling: OwnerReference[] = []
+  const waiting: OwnerReference[] = []
+  for (const owner of object.metadata.ownerReferences ?? []) {
+    const found = yield* lookUp(graph, owner, object)
+    if (typeof found === 'string') return found
+    if (found === null) dangling.push(owner)
+    else if (found !== undefined && isDeletingDependents(found)) waiting.push(owner)
+    else solid.push(owner)
+  }
+  return { solid, dangling, waiting }
+}
+
+/** The owner; null: it doesn't exist; undefined: its kind is unknown; a text: the error. */
+function* lookUp(
+  graph: Graph,
+  owner: OwnerReference,
+  dependent: KubeObject,
+): Task<KubeObject | null | undefined | string> {
+  const ref = graph.refOf(owner)
+  if ((yield* memory.get<boolean>(ABSENT + owner.uid)) === true) return null
+  if (ref === undefined) return undefined
+  const namespace = ref.namespaced ? (dependent.metadata.namespace ?? null) : null
+  const found = yield* api.get(ref, namespace, owner.name)
+  if (found.ok && found.object.metadata.uid === owner.uid) return found.object
+  if (!found.ok && !failedWith(found, 'NotFound')) return found.status.message ?? 'get failed'
+  yield* memory.set(ABSENT + owner.uid, true)
+  return null
+}
+
+function* deleteUnlessOwned(graph: Graph, item: Item, object: KubeObject): Task<SyncResult> {
+  const owners = yield* classify(graph, object)
+  if (typeof owners === 'string') return { error: owners }
+  const { solid, dangling, waiting } = owners
+  if (dangling.length + waiting.length === 0) return undefined
+  if (solid.length > 0) {
+    yield* explain({ did: 'drop-owners', kind: object.kind, name: item.key })
+    return yield* dropOwners(item, object, [...dangling, ...waiting])
+  }
+  const dependents = waiting.length > 0 ? yield* dependentsOf(graph, object.metadata.uid) : []
+  if (dependents.some(([, dependent]) => isDeletingDependents(dependent))) {
+    const failed = yield* unblockOwners(item, object)
+    if (failed !== undefined) return failed
+  }
+  const { finalizers = [] } = object.metadata
+  const policy =
+    dependents.length > 0
+      ? 'Foreground'
+      : finalizers.includes(ORPHAN)
+        ? 'Orphan'
+        : finalizers.includes(FOREGROUND)
+          ? 'Foreground'
+          : 'Background'
+  const [lost = { kind: '', name: '' }] = [...dangling, ...waiting]
+  yield* explain({
+    did: 'delete-dependent',
+    kind: object.kind,
+    name: item.key,
+    ownerKind: lost.kind,
+    owner: lost.name,
+  })
+  return yield* deleteAsRead(item, object, policy)
+}
+
+/** Deletes the object unless it has got an owner since it was read. Other changes don't keep it. */
+function* deleteAsRead(
+  { ref, namespace, name }: Item,
+  { metadata: { uid, resourceVersion, ownerReferences } }: KubeObject,
+  propagationPolicy: NonNullable<DeleteOptions['propagationPolicy']>,
+): Task<SyncResult> {
+  const preconditions = { uid, resourceVersion }
+  const first = yield* api.delete(ref, namespace, name, { preconditions, propagationPolicy })
+  if (!failedWith(first, 'Conflict')) return resultOf(first)
+  const fresh = yield* api.get(ref, namespace, name)
+  if (!fresh.ok) return resultOf(failedWith(fresh, 'NotFound') ? fresh : first)
+  const { metadata } = fresh.object
+  if (metadata.uid !== uid || !deepEqual(metadata.ownerReferences, ownerReferences)) return resultOf(first)
+  return resultOf(yield* api.delete(ref, namespace, name, { preconditions: { uid }, propagationPolicy }))
+}
+
+/**
+ * Lets owners stop waiting for this object. If owners and dependents waited for each other in a circle, none would ever be
+ * deleted.
+ */
+function* unblockOwners({ ref, namespace, name }: Item, { metadata }: KubeObject): Task<SyncResult> {
+  const owners = metadata.ownerReferences ?? []
+  if (isCustom(ref)) return yield* putOwners({ ref, namespace, name }, metadata, owners.map(unblocked))
+  const ownerReferences = owners.map(({ uid }) => ({ uid, blockOwnerDeletion: false }))
+  const body = { metadata: { uid: metadata.uid, ownerReferences } }
+  return resultOf(yield* api.patch(ref, namespace, name, 'strategic', body))
+}
+
+const isCustom = ({ cachedAs }: ResourceRef<KubeObject>): boolean => cachedAs !== undefined
+
+const unblocked = (owner: OwnerReference): OwnerReference => ({ ...owner, blockOwnerDeletion: false })
+
+/** Custom resources take no strategic merge patch. Another write in between is a conflict, and the sync is tried again. */
+function* putOwners(
+  { ref, namespace, name }: Pick<Item, 'ref' | 'namespace' | 'name'>,
+  { uid, resourceVersion }: KubeObject['metadata'],
+  ownerReferences: readonly OwnerReference[],
+): Task<SyncResult> {
+  const body = { metadata: { uid, resourceVersion, ownerReferences } }
+  return resultOf(yield* api.patch(ref, namespace, name, 'merge', body))
+}
+
+function* dropOwners(
+  { ref, namespace, name }: Item,
+  object: KubeObject,
+  owners: readonly OwnerReference[],
+): Task<SyncResult> {
+  if (isCustom(ref)) {
+    const left = (object.metadata.ownerReferences ?? []).filter(
+      ({ uid }) => !owners.some((owner) => owner.uid === uid),
+    )
+    return yield* putOwners({ ref, namespace, name }, object.metadata, left)
+  }
+  const ownerReferences = owners.map(({ uid }) => ({ $patch: 'delete', uid }))
+  const body = { metadata: { uid: object.metadata.uid, ownerReferences } }
+  return resultOf(yield* api.patch(ref, namespace, name, 'strategic', body))
+}
+
+function resultOf(result: ApiResult<unknown>): SyncResult {
+  if (result.ok || failedWith(result, 'NotFound')) return undefined
+  return { error: result.status.message ?? 'write failed' }
+}
+
+/** Foreground: it goes when nothing is left that blocks its deletion. */
+function* deleteDependentsFirst(graph: Graph, item: Item, object: KubeObject): Task<SyncResult> {
+  const { uid } = object.metadata
+  const dependents = yield* dependentsOf(graph, uid)
+  for (const [ref, dependent] of dependents)
+    if (dependent.metadata.deletionTimestamp === undefined) yield* enqueue(itemKey(ref, dependent))
+  const blocking = dependents.filter(([, { metadata }]) =>
+    metadata.ownerReferences?.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true),
+  )
+  if (blocking.length > 0) return undefined
+  yield* explain({ did: 'end-foreground-deletion', kind: object.kind, name: item.key })
+  return yield* removeFinalizer(item, object, FOREGROUND)
+}
+
+function* orphanDependents(graph: Graph, item: Item, owner: KubeObject): Task<SyncResult> {
+  const { uid } = owner.metadata
+  yield* explain({ did: 'orphan-dependents', kind: owner.kind, name: item.key })
+  for (const [ref, dependent] of yield* dependentsOf(graph, uid)) {
+    const target = graph.parseItem(itemKey(ref, dependent))
+    const references = dependent.metadata.ownerReferences?.filter((reference) => reference.uid === uid) ?? []
+    const failed = target === undefined ? undefined : yield* dropOwners(target, dependent, references)
+    if (failed !== undefined) return failed
+  }
+  return yield* removeFinalizer(item, owner, ORPHAN)
+}
+
+function* removeFinalizer(
+  { ref, namespace, name }: Item,
+  first: KubeObject,
+  finalizer: string,
+): Task<SyncResult> {
+  let object = first
+  for (let attempt = 1; ; attempt++) {
+    const { finalizers = [], resourceVersion } = object.metadata
+    if (!finalizers.includes(finalizer)) return undefined
+    const body = {
+      metadata: { resourceVersion, finalizers: finalizers.filter((other) => other !== finalizer) },
+    }
+    const patched = yield* api.patch(ref, namespace, name, 'merge', body)
+    if (patched.ok || failedWith(patched, 'NotFound')) return undefined
+    if (!failedWith(patched, 'Conflict') || attempt >= FINALIZER_TRIES) return resultOf(patched)
+    const fresh = yield* api.get(ref, namespace, name)
+    if (!fresh.ok) return resultOf(fresh)
+    object = fresh.object
+  }
+}

@@ -1,0 +1,73 @@
+// Writes the address of each Ingress into its status. Stands for that part of an ingress controller; the network applies the rules
+// (`node/network/ingress.ts`). Without the Pod of a controller an Ingress gets no address and no Event, as in a real cluster.
+
+import type { Task } from '../../kernel/task.ts'
+import type { Pod, Service } from '../api/objects.ts'
+import { objectKey } from '../api/objects.ts'
+import { PODS, SERVICES } from '../api/resources.ts'
+import type { Ingress } from '../apiserver/kinds/index.ts'
+import { INGRESS_CLASSES, INGRESSES } from '../apiserver/kinds/index.ts'
+import { api, failedWith, recordEvent, sleep } from '../client/index.ts'
+import type { Controller, SyncResult } from './shared/controller.ts'
+import { cache } from './shared/effects.ts'
+import { podInformer, serviceInformer } from './shared/informers.ts'
+import { isReady } from './shared/pod-state.ts'
+
+/** The time in which the controller loads its new rules. */
+const LOAD_MICROS = 2_000_000
+/** The time after which it looks again for a class, or for an address of its own. */
+const AGAIN_MICROS = 5_000_000
+
+const CONTROLLER = /(?:^|\/)(?:ingress-nginx\/controller|nginx\/nginx-ingress|traefik)(?:[:@]|$)/
+
+const isController = (pod: Pod): boolean =>
+  pod.spec.containers.some(({ image = '' }) => CONTROLLER.test(image)) && isReady(pod)
+
+const lacksAddress = ({ status }: Ingress): boolean => (status.loadBalancer?.ingress ?? []).length === 0
+
+export const ingressAddressController: Controller = {
+  name: 'ingress-controller',
+  serviceAccount: 'ingress-nginx',
+  component: 'nginx-ingress-controller',
+  workers: 1,
+  informers: [{ ref: INGRESSES }, podInformer, serviceInformer],
+  hears: [INGRESSES, PODS],
+  changed({ type, object }, tools) {
+    if (type === 'delete') return
+    const isNews = object.kind === INGRESSES.kind
+    if (!isNews && !isController(object as Pod)) return
+    for (const one of isNews ? [object as Ingress] : tools.list(INGRESSES))
+      if (lacksAddress(one)) tools.enqueue(objectKey(one))
+  },
+  sync,
+}
+
+/** An address: visitors reach the controller there. A number: one may come after this time. Undefined: no controller runs. */
+function* addressFor(ingress: Ingress): Task<string | number | undefined> {
+  const pod = (yield* cache.list(PODS)).find(isController)
+  if (pod === undefined) return undefined
+  const name = ingress.spec.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class']
+  if (name === undefined || !(yield* api.get(INGRESS_CLASSES, null, name)).ok) return AGAIN_MICROS
+  const leadsThere = ({ metadata, spec }: Service): boolean =>
+    metadata.namespace === pod.metadata.namespace &&
+    spec.type === 'LoadBalancer' &&
+    Object.entries(spec.selector ?? {}).every(([label, value]) => pod.metadata.labels?.[label] === value)
+  const service = (yield* cache.list(SERVICES)).find(leadsThere)
+  if (service === undefined) return pod.status.hostIP
+  return service.status.loadBalancer?.ingress?.[0]?.ip ?? AGAIN_MICROS
+}
+
+function* sync(key: string): Task<SyncResult> {
+  const ingress = yield* cache.get(INGRESSES, key)
+  if (ingress === undefined || !lacksAddress(ingress)) return undefined
+  const ip = yield* addressFor(ingress)
+  if (ip === undefined) return undefined
+  if (typeof ip === 'number') return { requeueAfterMicros: ip }
+  yield* recordEvent({ object: ingress, type: 'Normal', reason: 'Sync', message: 'Scheduled for sync' })
+  yield* sleep(LOAD_MICROS)
+  const { namespace = null, name } = ingress.metadata
+  const status = { loadBalancer: { ingress: [{ ip }] } }
+  const patched = yield* api.patch(INGRESSES, namespace, name, 'merge', { status }, 'status')
+  if (patched.ok || failedWith(patched, 'NotFound')) return undefined
+  return { error: patched.status.message ?? 'patch failed' }
+}

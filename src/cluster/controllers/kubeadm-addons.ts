@@ -1,0 +1,241 @@
+// Installs kube-proxy and CoreDNS in a new cluster, as `kubeadm init` does in its last phase, and never touches them again. Models
+// cmd/kubeadm/app/phases/addons; leaves out their roles.
+
+import type { Task } from '../../kernel/task.ts'
+import { DNS_ADDRESS, KUBELET_CONFIG } from '../api/kubelet-config.ts'
+import type { Draft, KubeObject } from '../api/objects.ts'
+import { keyOf } from '../api/objects.ts'
+import { componentImage, RELEASE } from '../api/release.ts'
+import type { ResourceRef } from '../api/resources.ts'
+import { CONFIG_MAPS, DEPLOYMENTS, SERVICE_ACCOUNTS, SERVICES } from '../api/resources.ts'
+import { DAEMON_SETS } from '../apiserver/kinds/daemon-set.ts'
+import type { ApiResult } from '../client/index.ts'
+import { api, failedWith } from '../client/index.ts'
+import type { Controller, SyncResult } from './shared/controller.ts'
+import { cache, explain } from './shared/effects.ts'
+import { configMapInformer, namespaceInformer } from './shared/informers.ts'
+
+export const KUBEADM_ADDONS = 'kubeadm-addons'
+/** The same for machines with 1 CPU: practice platforms leave more of it to exercises. */
+export const SMALL_ADDONS = 'kubeadm-small-addons'
+/** The version that kubeadm of Kubernetes 1.35 installs. */
+export const DNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.13.1'
+
+const NAMESPACE = 'kube-system'
+/** kubeadm stores its configuration. Here this comes last and marks the installation as complete. */
+const CONFIGURATION = 'kubeadm-config'
+
+const installer = (name: string, addons: readonly Addon[]): Controller => ({
+  name,
+  isOptional: true,
+  serviceAccount: 'kubeadm',
+  component: 'kubeadm',
+  workers: 1,
+  informers: [namespaceInformer, configMapInformer],
+  hears: [namespaceInformer.ref],
+  changed({ type, object }, tools) {
+    if (type === 'add' && object.metadata.name === NAMESPACE) tools.enqueue(keyOf(NAMESPACE, 'coredns'))
+  },
+  sync: () => install(addons),
+})
+
+function* install(addons: readonly Addon[]): Task<SyncResult> {
+  if ((yield* cache.get(CONFIG_MAPS, keyOf(NAMESPACE, CONFIGURATION))) !== undefined) return undefined
+  yield* explain({ did: 'install-addons' })
+  for (const make of addons) {
+    const created = yield* make()
+    if (!created.ok && !failedWith(created, 'AlreadyExists'))
+      return { error: created.status.message ?? 'create failed' }
+  }
+  return undefined
+}
+
+const COREFILE = `.:53 {
+    errors
+    health {
+       lameduck 5s
+    }
+    ready
+    kubernetes cluster.local in-addr.arpa ip6.arpa {
+       pods insecure
+       fallthrough in-addr.arpa ip6.arpa
+       ttl 30
+    }
+    prometheus :9153
+    forward . /etc/resolv.conf {
+       max_concurrent 1000
+    }
+    cache 30
+    loop
+    reload
+    loadbalance
+}
+`
+
+const CLUSTER_CONFIGURATION = `apiVersion: kubeadm.k8s.io/v1beta4
+certificatesDir: /etc/kubernetes/pki
+clusterName: kubernetes
+dns: {}
+imageRepository: registry.k8s.io
+kind: ClusterConfiguration
+kubernetesVersion: ${RELEASE}
+networking:
+  dnsDomain: cluster.local
+  podSubnet: 10.244.0.0/16
+  serviceSubnet: 10.96.0.0/12
+`
+
+const LABELS = { 'k8s-app': 'kube-dns' }
+
+const USUAL_REQUESTS = { cpu: '100m', memory: '70Mi' }
+const SMALL_REQUESTS = { cpu: '50m', memory: '50Mi' }
+
+const containerWith = (requests: typeof USUAL_REQUESTS) => ({
+  name: 'coredns',
+  image: DNS_IMAGE,
+  imagePullPolicy: 'IfNotPresent',
+  args: ['-conf', '/etc/coredns/Corefile'],
+  resources: { limits: { memory: '170Mi' }, requests },
+  volumeMounts: [{ name: 'config-volume', mountPath: '/etc/coredns', readOnly: true }],
+  ports: [
+    { containerPort: 53, name: 'dns', protocol: 'UDP' },
+    { containerPort: 53, name: 'dns-tcp', protocol: 'TCP' },
+    { containerPort: 9153, name: 'metrics', protocol: 'TCP' },
+  ],
+  livenessProbe: {
+    httpGet: { path: '/health', port: 8080, scheme: 'HTTP' },
+    initialDelaySeconds: 60,
+    timeoutSeconds: 5,
+    successThreshold: 1,
+    failureThreshold: 5,
+  },
+  readinessProbe: { httpGet: { path: '/ready', port: 8181, scheme: 'HTTP' } },
+  securityContext: {
+    allowPrivilegeEscalation: false,
+    capabilities: { add: ['NET_BIND_SERVICE'], drop: ['ALL'] },
+    readOnlyRootFilesystem: true,
+  },
+})
+
+/** Better one on each of two nodes. */
+const APART = {
+  weight: 100,
+  podAffinityTerm: {
+    labelSelector: { matchExpressions: [{ key: 'k8s-app', operator: 'In', values: ['kube-dns'] }] },
+    topologyKey: 'kubernetes.io/hostname',
+  },
+}
+
+const podWith = (requests: typeof USUAL_REQUESTS) => ({
+  priorityClassName: 'system-cluster-critical',
+  serviceAccountName: 'coredns',
+  tolerations: [
+    { key: 'CriticalAddonsOnly', operator: 'Exists' },
+    { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' },
+  ],
+  nodeSelector: { 'kubernetes.io/os': 'linux' },
+  affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [APART] } },
+  containers: [containerWith(requests)],
+  dnsPolicy: 'Default',
+  volumes: [
+    {
+      name: 'config-volume',
+      configMap: { name: 'coredns', items: [{ key: 'Corefile', path: 'Corefile' }] },
+    },
+  ],
+})
+
+const PROXY_LABELS = { 'k8s-app': 'kube-proxy' }
+const PROXY_CONFIGURATION = '/var/lib/kube-proxy'
+
+const PROXY_POD = {
+  priorityClassName: 'system-node-critical',
+  serviceAccountName: 'kube-proxy',
+  hostNetwork: true,
+  tolerations: [{ operator: 'Exists' }],
+  nodeSelector: { 'kubernetes.io/os': 'linux' },
+  containers: [
+    {
+      name: 'kube-proxy',
+      image: componentImage('kube-proxy'),
+      imagePullPolicy: 'IfNotPresent',
+      command: ['/usr/local/bin/kube-proxy', `--config=${PROXY_CONFIGURATION}/config.conf`],
+      securityContext: { privileged: true },
+      volumeMounts: [{ name: 'kube-proxy', mountPath: PROXY_CONFIGURATION }],
+    },
+  ],
+  volumes: [{ name: 'kube-proxy', configMap: { name: 'kube-proxy' } }],
+}
+
+const PROXY_CONFIG = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
+bindAddress: 0.0.0.0
+clusterCIDR: 10.244.0.0/16
+kind: KubeProxyConfiguration
+mode: iptables
+`
+
+const PORTS = [
+  { name: 'dns', port: 53, protocol: 'UDP', targetPort: 53 },
+  { name: 'dns-tcp', port: 53, protocol: 'TCP', targetPort: 53 },
+  { name: 'metrics', port: 9153, protocol: 'TCP', targetPort: 9153 },
+]
+
+const ABOUT_SERVICE = {
+  labels: { ...LABELS, 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' },
+  annotations: { 'prometheus.io/port': '9153', 'prometheus.io/scrape': 'true' },
+}
+
+const metadata = (name: string, more = {}) => ({ namespace: NAMESPACE, name, ...more })
+
+/** Makes it. */
+type Addon = () => Task<ApiResult<KubeObject>>
+const addon =
+  <T extends KubeObject>(ref: ResourceRef<T>, draft: Draft<T>): Addon =>
+  () =>
+    api.create(ref, draft)
+
+/** In the order in which they are made: Pods need the ServiceAccount and the ConfigMap. */
+const addonsWith = (requests: typeof USUAL_REQUESTS): readonly Addon[] => [
+  addon(SERVICE_ACCOUNTS, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata('kube-proxy') }),
+  addon(CONFIG_MAPS, {
+    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata('kube-proxy') },
+    data: { 'config.conf': PROXY_CONFIG },
+  }),
+  addon(DAEMON_SETS, {
+    ...{ apiVersion: 'apps/v1', kind: 'DaemonSet' },
+    metadata: metadata('kube-proxy', { labels: PROXY_LABELS }),
+    spec: {
+      selector: { matchLabels: PROXY_LABELS },
+      template: { metadata: { labels: PROXY_LABELS }, spec: PROXY_POD },
+    },
+  }),
+  addon(SERVICE_ACCOUNTS, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata('coredns') }),
+  addon(CONFIG_MAPS, {
+    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata('coredns') },
+    data: { Corefile: COREFILE },
+  }),
+  addon(SERVICES, {
+    ...{ apiVersion: 'v1', kind: 'Service', metadata: metadata('kube-dns', ABOUT_SERVICE) },
+    spec: { clusterIP: DNS_ADDRESS, ports: PORTS, selector: LABELS },
+  }),
+  addon(DEPLOYMENTS, {
+    ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: metadata('coredns', { labels: LABELS }) },
+    spec: {
+      replicas: 2,
+      strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
+      selector: { matchLabels: LABELS },
+      template: { metadata: { labels: LABELS }, spec: podWith(requests) },
+    },
+  }),
+  addon(CONFIG_MAPS, {
+    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata('kubelet-config') },
+    data: { kubelet: KUBELET_CONFIG },
+  }),
+  addon(CONFIG_MAPS, {
+    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata(CONFIGURATION) },
+    data: { ClusterConfiguration: CLUSTER_CONFIGURATION },
+  }),
+]
+
+export const kubeadmAddons = installer(KUBEADM_ADDONS, addonsWith(USUAL_REQUESTS))
+export const smallKubeadmAddons = installer(SMALL_ADDONS, addonsWith(SMALL_REQUESTS))

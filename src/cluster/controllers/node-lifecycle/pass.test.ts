@@ -1,0 +1,82 @@
+import * as fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Lease, Node } from '../../api/objects.ts'
+import { makeLease, makeNode } from '../testing/builders.ts'
+import type { NodeHealth } from './pass.ts'
+import { observeAll, observeNews } from './pass.ts'
+
+function lease(name: string, renewTime: string, namespace = 'kube-node-lease'): Lease {
+  return deepFreeze(makeLease(name, namespace, { renewTime }))
+}
+
+const nodes = (...names: string[]): Node[] => names.map((name) => makeNode(name))
+const namesOf = (healths: readonly NodeHealth[]): string[] => healths.map(({ name }) => name)
+
+test('every node is with its own Lease, whoever has none and whoever else holds one', () => {
+  const leases = [
+    lease('a', 'old', 'default'),
+    ...['a', 'b', 'c'].map((name) => lease(name, `by ${name}`)),
+    lease('d', 'old', 'kube-system'),
+  ]
+  const { healths } = observeAll([], nodes('a', 'aa', 'c', 'd'), leases, 0)
+  expect(healths.map(({ name, renewed }) => [name, renewed])).toEqual([
+    ['a', 'by a'],
+    ['aa', null],
+    ['c', 'by c'],
+    ['d', null],
+  ])
+})
+
+test('nodes that come and go are told once', () => {
+  const [a, b, c] = nodes('a', 'b', 'c')
+  const first = observeAll([], [a!, c!], [], 0)
+  const second = observeAll(first.healths, [b!, c!], [], 5)
+  const third = observeAll(second.healths, [], [], 10)
+  expect([first, second, third].map(({ fresh, gone }) => [namesOf(fresh), namesOf(gone)])).toEqual([
+    [['a', 'c'], []],
+    [['b'], ['a']],
+    [[], ['b', 'c']],
+  ])
+})
+
+test('what did not change is taken over, and a newer Lease is news', () => {
+  const [a, b] = nodes('a', 'b')
+  const leases = [lease('a', '1'), lease('b', '1')]
+  const first = observeAll([], [a!, b!], leases, 0)
+  const second = observeAll(first.healths, [a!, b!], [leases[0]!, lease('b', '2')], 5)
+  expect(second.healths[0]).toBe(first.healths[0])
+  expect(second.healths[1]).toMatchObject({ renewed: '2', probedAt: 5, lease: { spec: { renewTime: '2' } } })
+  const third = observeAll(second.healths, [makeNode('a'), b!], [leases[0]!, lease('b', '1')], 10)
+  expect(third.healths.map(({ probedAt }) => probedAt)).toEqual([0, 5])
+})
+
+test('news tell what a look at everything would', () => {
+  const names = ['a', 'b', 'c']
+  const change = fc.record({
+    name: fc.constantFrom(...names),
+    time: fc.constantFrom('1', '2', '3'),
+    ofNode: fc.boolean(),
+  })
+  fc.assert(
+    fc.property(fc.array(fc.array(change, { maxLength: 6 }), { maxLength: 6 }), (passes) => {
+      const nodeOf = new Map(names.map((name) => [name, makeNode(name)]))
+      const leaseOf = new Map(names.map((name) => [name, lease(name, '1')]))
+      let { healths } = observeAll([], [...nodeOf.values()], [...leaseOf.values()], 0)
+      for (const [index, changes] of passes.entries()) {
+        const news = changes.map(({ name, time, ofNode }) => {
+          if (!ofNode) return lease(name, time)
+          const node = makeNode(name)
+          const conditions = [{ type: 'Ready', status: 'True', lastHeartbeatTime: time }]
+          return deepFreeze({ ...node, status: { ...node.status, conditions } }) as Node
+        })
+        for (const object of news)
+          if (object.kind === 'Lease') leaseOf.set(object.metadata.name, object)
+          else nodeOf.set(object.metadata.name, object)
+        const all = observeAll(healths, [...nodeOf.values()], [...leaseOf.values()], index + 1)
+        healths = observeNews(healths, names, news, index + 1) as typeof healths
+        expect(healths).toEqual(all.healths)
+      }
+    }),
+  )
+})

@@ -1,0 +1,50 @@
+// Binds claims to volumes, asks for a volume if none fits, and reclaims volumes without a claim. Models
+// pkg/controller/volume/persistentvolume, which checks everything again every 15 seconds: a claim may wait that long.
+
+import type { Task } from '../../../kernel/task.ts'
+import { objectKey } from '../../api/objects.ts'
+import type { PersistentVolume, PersistentVolumeClaim } from '../../api/volumes/objects.ts'
+import { PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES, STORAGE_CLASSES } from '../../api/volumes/objects.ts'
+import type { ChangeTools, Controller, SyncResult } from '../shared/controller.ts'
+import { podInformer } from '../shared/informers.ts'
+import { syncClaim } from './claim.ts'
+import { syncVolume } from './volume.ts'
+
+const RESYNC_MICROS = 15_000_000
+
+export const persistentVolumeController: Controller = {
+  name: 'persistentvolume-binder-controller',
+  serviceAccount: 'persistent-volume-binder',
+  component: 'persistentvolume-controller',
+  // A single worker: two claims could take the same volume.
+  workers: 1,
+  informers: [
+    { ref: PERSISTENT_VOLUME_CLAIMS },
+    { ref: PERSISTENT_VOLUMES },
+    { ref: STORAGE_CLASSES },
+    podInformer,
+  ],
+  hears: [PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES],
+  changed({ ref, type, object }, tools) {
+    if (type !== 'delete') tools.enqueue(objectKey(object))
+    if (ref === PERSISTENT_VOLUME_CLAIMS) {
+      const { volumeName = '' } = (object as PersistentVolumeClaim).spec
+      if (type === 'delete' && volumeName !== '') tools.enqueue(volumeName)
+    } else {
+      const { claimRef } = (object as PersistentVolume).spec
+      if (claimRef !== undefined) tools.enqueue(`${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`)
+    }
+  },
+  // Claims have a namespace, and volumes have none.
+  sync: (key: string): Task<SyncResult> => (key.includes('/') ? syncClaim(key) : syncVolume(key)),
+  tick: { everyMicros: RESYNC_MICROS, scan },
+}
+
+/** Enqueues unfinished claims and volumes. Bound and available ones only change when somebody changes them. */
+function scan(tools: ChangeTools): void {
+  for (const claim of tools.list(PERSISTENT_VOLUME_CLAIMS))
+    if (claim.status.phase !== 'Bound') tools.enqueue(objectKey(claim))
+  for (const volume of tools.list(PERSISTENT_VOLUMES))
+    if (volume.status.phase === 'Released' || volume.status.phase === 'Failed')
+      tools.enqueue(objectKey(volume))
+}

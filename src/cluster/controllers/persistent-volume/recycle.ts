@@ -1,0 +1,71 @@
+// Gives a volume back to everybody: a Pod empties its directory, and then no claim has it any more. Models recycleVolumeOperation of
+// pv_controller.go and the hostpath plugin's recycler. Deprecated, but still in many tutorials.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { Draft, Pod } from '../../api/objects.ts'
+import { PODS } from '../../api/resources.ts'
+import type { PersistentVolume } from '../../api/volumes/objects.ts'
+import { BOUND_BY_CONTROLLER, PERSISTENT_VOLUMES } from '../../api/volumes/objects.ts'
+import { api, failedWith, recordEvent } from '../../client/index.ts'
+import type { SyncResult } from '../shared/controller.ts'
+import { explain } from '../shared/effects.ts'
+import { outcomeOf, setPhase } from './writes.ts'
+
+const NAMESPACE = 'default'
+const LOOK_AGAIN: SyncResult = { requeueAfterMicros: 1_000_000 }
+const SCRUB =
+  'test -e /scrub && rm -rf /scrub/..?* /scrub/.[!.]* /scrub/*  && test -z "$(ls -A /scrub)" || exit 1'
+
+const podFor = (name: string, path: string): Draft<Pod> => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { namespace: NAMESPACE, name },
+  spec: {
+    activeDeadlineSeconds: 60,
+    restartPolicy: 'Never',
+    volumes: [{ name: 'vol', hostPath: { path } }],
+    containers: [
+      {
+        name: 'pv-recycler',
+        image: 'registry.k8s.io/build-image/debian-base:bookworm-v1.0.6',
+        command: ['/bin/sh'],
+        args: ['-c', SCRUB],
+        volumeMounts: [{ name: 'vol', mountPath: '/scrub' }],
+      },
+    ],
+  },
+})
+
+/** To be called again and again for a volume that is released, until it is free. */
+export function* recycle(volume: PersistentVolume): Task<SyncResult> {
+  const { hostPath } = volume.spec
+  if (volume.status.phase === 'Failed') return undefined
+  if (hostPath === undefined) return yield* fail(volume, 'No recycler plugin found for the volume!')
+  const name = `recycler-for-${volume.metadata.name}`
+  const found = yield* api.get(PODS, NAMESPACE, name)
+  if (failedWith(found, 'NotFound')) {
+    yield* explain({ did: 'recycle-volume', volume: volume.metadata.name })
+    const created = yield* api.create(PODS, podFor(name, hostPath.path))
+    return created.ok ? LOOK_AGAIN : outcomeOf(created)
+  }
+  if (!found.ok) return outcomeOf(found)
+  const { phase, message = 'Pod failed, pod.Status.Message unknown.' } = found.object.status
+  if (phase !== 'Succeeded' && phase !== 'Failed') return LOOK_AGAIN
+  yield* api.delete(PODS, NAMESPACE, name)
+  if (phase === 'Failed') return yield* fail(volume, `Recycle failed: ${message}`)
+  yield* recordEvent({
+    object: volume,
+    type: 'Normal',
+    reason: 'VolumeRecycled',
+    message: 'Volume recycled',
+  })
+  const { [BOUND_BY_CONTROLLER]: _bound, ...annotations } = volume.metadata.annotations ?? {}
+  const { claimRef: _claim, ...spec } = volume.spec
+  const free = { ...volume, metadata: { ...volume.metadata, annotations }, spec }
+  return outcomeOf(yield* api.update(PERSISTENT_VOLUMES, free))
+}
+
+function* fail(volume: PersistentVolume, message: string): Task<SyncResult> {
+  yield* recordEvent({ object: volume, type: 'Warning', reason: 'VolumeFailedRecycle', message })
+  return outcomeOf(yield* setPhase(volume, 'Failed', message))
+}

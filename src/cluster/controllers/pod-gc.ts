@@ -1,0 +1,171 @@
+// Removes Pods that nobody else would: of nodes that are gone, of nodes declared out of service, terminating ones that
+// were never scheduled, and the oldest of too many finished ones. Models pkg/controller/podgc/gc_controller.go.
+
+import type { Task } from '../../kernel/task.ts'
+import { formatTime } from '../../linux/encodings/time.ts'
+import { isConditionTrue } from '../api/conditions.ts'
+import type { Node, Pod } from '../api/objects.ts'
+import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
+import { NODES, PODS } from '../api/resources.ts'
+import { api, failedWith } from '../client/index.ts'
+import type { ChangeTools, Controller, SyncResult } from './shared/controller.ts'
+import { cache, explain, memory, wallClock } from './shared/effects.ts'
+import { BY_NODE, nodeInformer, podInformer } from './shared/informers.ts'
+import { isTerminal } from './shared/pod-state.ts'
+
+const PERIOD_MICROS = 20_000_000
+const QUARANTINE_MICROS = 40_000_000
+const TERMINATED_THRESHOLD = 12_500
+const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service'
+
+/** Keys of the memory: since when a node is missed, which nodes may be, and which Pods are to be looked at. */
+const MISSING = 'missing/'
+const UNKNOWN = 'unknown/'
+const ENDING = 'ending/'
+const WHY = 'why/'
+
+type Why = 'orphaned' | 'out-of-service' | 'unscheduled' | 'terminated'
+
+export const podGarbageCollector: Controller = {
+  name: 'pod-garbage-collector-controller',
+  serviceAccount: 'pod-garbage-collector',
+  component: 'pod-garbage-collector',
+  workers: 1,
+  informers: [podInformer, nodeInformer],
+  changed({ ref, type, object, previous }, tools) {
+    if (ref === NODES) {
+      if (type === 'delete') tools.memory.set(UNKNOWN + object.metadata.name, true)
+    } else podChanged(type === 'delete' ? undefined : (object as Pod), previous as Pod | undefined, tools)
+  },
+  tick: { everyMicros: PERIOD_MICROS, scan },
+  sync,
+}
+
+/** Notes the few Pods that a scan has to check. */
+function podChanged(now: Pod | undefined, before: Pod | undefined, tools: ChangeTools): void {
+  const node = nodeOf(now)
+  if (node !== '' && node !== nodeOf(before) && tools.get(NODES, node) === undefined)
+    tools.memory.set(UNKNOWN + node, true)
+  const ends = now !== undefined && isEnding(now)
+  if (ends !== (before !== undefined && isEnding(before))) {
+    if (now !== undefined && ends) tools.memory.set(ENDING + objectKey(now), true)
+    else if (before !== undefined) tools.memory.delete(ENDING + objectKey(before))
+  }
+}
+
+const nodeOf = (pod: Pod | undefined): string => pod?.spec.nodeName ?? ''
+
+const isEnding = (pod: Pod): boolean => pod.metadata.deletionTimestamp !== undefined || isTerminal(pod)
+
+function scan(tools: ChangeTools): void {
+  const finished: Pod[] = []
+  for (const key of namesUnder(ENDING, tools)) {
+    const pod = tools.get(PODS, key)
+    if (pod === undefined) continue
+    if (isTerminal(pod)) finished.push(pod)
+    if (pod.metadata.deletionTimestamp === undefined) continue
+    const nodeName = nodeOf(pod)
+    const node = tools.get(NODES, nodeName)
+    if (nodeName === '') condemn(pod, 'unscheduled', tools)
+    else if (node !== undefined && isOutOfService(node)) condemn(pod, 'out-of-service', tools)
+  }
+  quarantine(missingNodes(tools), tools)
+  const surplus = finished.length - TERMINATED_THRESHOLD
+  if (surplus <= 0) return
+  const oldest = finished.sort((a, b) =>
+    a.metadata.creationTimestamp < b.metadata.creationTimestamp ? -1 : 1,
+  )
+  for (const pod of oldest.slice(0, surplus)) condemn(pod, 'terminated', tools)
+}
+
+/** The nodes that are not there, though Pods are on them. */
+function missingNodes(tools: ChangeTools): ReadonlySet<string> {
+  const missing = new Set<string>()
+  for (const name of namesUnder(UNKNOWN, tools)) {
+    const isThere = tools.get(NODES, name) !== undefined
+    // A Pod that comes to an unknown node later says so itself.
+    if (isThere || tools.byIndex(PODS, BY_NODE, name).length === 0) tools.memory.delete(UNKNOWN + name)
+    else missing.add(name)
+  }
+  return missing
+}
+
+/** The names in the memory's keys under a prefix. */
+function namesUnder(prefix: string, { memory: entries }: ChangeTools): string[] {
+  const names: string[] = []
+  entries.forRange(prefix, `${prefix}\uffff`, false, (key) => {
+    names.push(key.slice(prefix.length))
+  })
+  return names
+}
+
+/** A node may be missed because this informer is late, so its Pods get some time. */
+function quarantine(missing: ReadonlySet<string>, tools: ChangeTools): void {
+  for (const nodeName of missing) {
+    const since = tools.memory.get(MISSING + nodeName)
+    if (typeof since !== 'number') {
+      tools.memory.set(MISSING + nodeName, tools.now)
+    } else if (tools.now >= since + QUARANTINE_MICROS) {
+      for (const pod of tools.byIndex(PODS, BY_NODE, nodeName)) condemn(pod, 'orphaned', tools)
+    }
+  }
+  for (const name of namesUnder(MISSING, tools)) if (!missing.has(name)) tools.memory.delete(MISSING + name)
+}
+
+function isOutOfService({ spec, status }: Node): boolean {
+  return (
+    !isConditionTrue(status.conditions, 'Ready') &&
+    (spec.taints ?? []).some(({ key }) => key === OUT_OF_SERVICE)
+  )
+}
+
+function condemn(pod: Pod, why: Why, tools: ChangeTools): void {
+  tools.memory.set(WHY + objectKey(pod), Object.freeze({ why, uid: pod.metadata.uid }))
+  tools.enqueue(objectKey(pod))
+}
+
+interface Verdict {
+  readonly why: Why
+  readonly uid: string
+}
+
+function* sync(key: string): Task<SyncResult> {
+  const verdict = yield* memory.get<Verdict>(WHY + key)
+  yield* memory.delete(WHY + key)
+  const pod = yield* cache.get(PODS, key)
+  // Another Pod may have the name by now.
+  if (pod === undefined || verdict === undefined || verdict.uid !== pod.metadata.uid) return undefined
+  const { why } = verdict
+  if (why === 'orphaned' && !(yield* nodeIsGone(pod.spec.nodeName ?? ''))) return undefined
+  yield* explain({ did: 'collect-pod', pod: key, why })
+  const { namespace, name } = splitKey(asObjectKey(key))
+  if (!isTerminal(pod)) {
+    const { uid, generation } = pod.metadata
+    const conditions = yield* disruption(why, generation)
+    const body = { metadata: { uid }, status: { phase: 'Failed', ...conditions } }
+    const failed = yield* api.patch(PODS, namespace, name, 'strategic', body, 'status')
+    if (!failed.ok)
+      return failedWith(failed, 'NotFound') ? undefined : { error: failed.status.message ?? 'patch failed' }
+  }
+  const deleted = yield* api.delete(PODS, namespace, name, { gracePeriodSeconds: 0 })
+  return deleted.ok || failedWith(deleted, 'NotFound')
+    ? undefined
+    : { error: deleted.status.message ?? 'delete failed' }
+}
+
+function* nodeIsGone(nodeName: string): Task<boolean> {
+  return failedWith(yield* api.get(NODES, null, nodeName), 'NotFound')
+}
+
+function* disruption(why: Why, generation: number | undefined): Task<object> {
+  if (why !== 'orphaned' && why !== 'out-of-service') return {}
+  const condition = {
+    type: 'DisruptionTarget',
+    ...(generation === undefined ? {} : { observedGeneration: generation }),
+    status: 'True',
+    reason: 'DeletionByPodGC',
+    message: why === 'orphaned' ? 'PodGC: node no longer exists' : 'PodGC: node is out of service',
+    lastTransitionTime: formatTime(yield* wallClock()),
+  }
+  return { conditions: [condition] }
+}

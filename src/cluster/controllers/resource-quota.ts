@@ -1,0 +1,96 @@
+// Computes the use of each quota by the objects of its namespace, and writes it into the status: when a quota is new or
+// changed, when a counted object is gone or a Pod got other resources, and every five minutes. Models
+// pkg/controller/resourcequota. Left out: the second queue, for quotas that have no usage yet; and the second count for a Pod that
+// ends and is then deleted. It can erase the charge of the Pod's replacement, and then one Pod too many gets in.
+
+import type { Task } from '../../kernel/task.ts'
+import { semanticEqual } from '../../linux/encodings/json.ts'
+import type { KubeObject, Pod } from '../api/objects.ts'
+import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
+import type { Amounts } from '../api/quota/amounts.ts'
+import { NO_AMOUNTS, plus, writeAmounts } from '../api/quota/amounts.ts'
+import type { ResourceQuota } from '../api/quota/resource-quota.ts'
+import { RESOURCE_QUOTAS } from '../api/quota/resource-quota.ts'
+import { concerns, hasEnded, isOver, usedOf } from '../api/quota/usage.ts'
+import type { ResourceRef } from '../api/resources.ts'
+import { EVENTS, PODS } from '../api/resources.ts'
+import { resourceText } from '../api/status.ts'
+import { api, failedWith } from '../client/index.ts'
+import type { Change, ChangeTools, Controller, SyncResult } from './shared/controller.ts'
+import { cache, explain, wallClock } from './shared/effects.ts'
+import { podInformer } from './shared/informers.ts'
+
+const RESYNC_MICROS = 300_000_000
+
+/** @param served every kind that the apiserver serves: all that is in namespaces can be counted */
+export function resourceQuotaControllerOf(served: readonly ResourceRef<KubeObject>[]): Controller {
+  const counted = served.filter((ref) => ref.namespaced && ref.kind !== EVENTS.kind && ref.kind !== PODS.kind)
+  const refs = [PODS, ...counted]
+  return {
+    name: 'resourcequota-controller',
+    serviceAccount: 'resourcequota-controller',
+    component: 'resourcequota-controller',
+    workers: 5,
+    informers: [podInformer, ...counted.map((ref) => ({ ref })), { ref: RESOURCE_QUOTAS }],
+    changed,
+    tick: {
+      everyMicros: RESYNC_MICROS,
+      scan: (tools) => {
+        for (const quota of tools.list(RESOURCE_QUOTAS)) tools.enqueue(objectKey(quota))
+      },
+    },
+    sync: (key) => sync(refs, key),
+  }
+}
+
+function changed({ ref, type, object, previous }: Change, tools: ChangeTools): void {
+  if (ref.resource === RESOURCE_QUOTAS.resource) {
+    const [quota, before] = [object as ResourceQuota, previous as ResourceQuota | undefined]
+    if (type !== 'delete' && !semanticEqual(quota.spec.hard, before?.spec.hard))
+      tools.enqueue(objectKey(quota))
+    return
+  }
+  // A new object was counted at its admission.
+  const isRecounted =
+    type === 'delete' ||
+    (ref === PODS &&
+      (isNewlyOver(object as Pod, previous as Pod | undefined, tools) ||
+        isResized(object as Pod, previous as Pod | undefined)))
+  if (!isRecounted) return
+  const kind = resourceText(ref)
+  const hadEnded = type === 'delete' && ref === PODS && hasEnded(object as Pod)
+  const isChanged = (name: string): boolean => (hadEnded ? name === 'count/pods' : concerns(kind, name))
+  for (const quota of tools.list(RESOURCE_QUOTAS)) {
+    if (quota.metadata.namespace !== object.metadata.namespace) continue
+    if (Object.keys(quota.spec.hard ?? {}).some(isChanged)) tools.enqueue(objectKey(quota))
+  }
+}
+
+const isNewlyOver = (pod: Pod, previous: Pod | undefined, { now }: ChangeTools): boolean =>
+  isOver(pod, now) && (previous === undefined || !isOver(previous, now))
+
+const isResized = ({ metadata, spec }: Pod, previous: Pod | undefined): boolean =>
+  previous !== undefined &&
+  metadata.generation !== previous.metadata.generation &&
+  !semanticEqual(spec.containers, previous.spec.containers)
+
+function* sync(refs: readonly ResourceRef<KubeObject>[], key: string): Task<SyncResult> {
+  const quota = yield* cache.get(RESOURCE_QUOTAS, key)
+  if (quota === undefined) return undefined
+  const { hard = {} } = quota.spec
+  const { namespace, name } = splitKey(asObjectKey(key))
+  const now = yield* wallClock()
+  let used: Amounts = NO_AMOUNTS
+  for (const ref of refs) {
+    const kind = resourceText(ref)
+    if (!Object.keys(hard).some((limited) => concerns(kind, limited))) continue
+    const objects = (yield* cache.list(ref)).filter((object) => object.metadata.namespace === namespace)
+    used = plus(used, usedOf(quota, kind, objects, now))
+  }
+  const status = { hard, used: writeAmounts(used) }
+  if (semanticEqual(status, quota.status)) return undefined
+  yield* explain({ did: 'count-quota', quota: name, namespace })
+  const written = yield* api.updateStatus(RESOURCE_QUOTAS, { ...quota, status })
+  if (written.ok || failedWith(written, 'NotFound')) return undefined
+  return { error: written.status.message ?? 'update failed' }
+}

@@ -1,0 +1,150 @@
+// Gives each Service of type LoadBalancer an address outside the cluster. Models the service controller of
+// cloud-controller-manager together with a provider that needs some seconds. The balancer itself is in `net/addresses.ts`.
+// In practice clusters nobody is the provider, but MetalLB gives addresses from its pools, and k3s those of its nodes.
+// Leaves out finalizers, load balancer classes and source ranges.
+
+import type { Task } from '../../kernel/task.ts'
+import type { JsonObject } from '../../linux/encodings/json.ts'
+import { numberOfIPv4, textOfIPv4 } from '../api/formats/ip-formats.ts'
+import { INSTANCE_TYPE_LABEL } from '../api/labels.ts'
+import { machineNamed } from '../api/machine-names.ts'
+import type { Node, Service } from '../api/objects.ts'
+import { objectKey } from '../api/objects.ts'
+import { NODES, SERVICES } from '../api/resources.ts'
+import { api, failedWith, recordEvent, sleep } from '../client/index.ts'
+import { balancerAddress, MOST_BALANCERS } from '../network/addresses.ts'
+import type { Controller, SyncResult } from './shared/controller.ts'
+import { cache, explain } from './shared/effects.ts'
+import { nodeInformer, serviceInformer } from './shared/informers.ts'
+
+/** The time in which the provider sets up a balancer. */
+const SET_UP_MICROS = 4_000_000
+
+export const serviceLoadBalancerController: Controller = {
+  name: 'service-lb-controller',
+  serviceAccount: 'service-controller',
+  component: 'service-controller',
+  // A single worker: two could take the same address.
+  workers: 1,
+  informers: [serviceInformer, nodeInformer],
+  hears: [SERVICES],
+  changed({ type, object }, tools) {
+    if (type !== 'delete' && isWrong(object as Service)) tools.enqueue(objectKey(object))
+  },
+  sync,
+}
+
+const wantsBalancer = ({ spec }: Service): boolean =>
+  spec.type === 'LoadBalancer' && spec.loadBalancerClass === undefined
+
+const ingressOf = ({ status }: Service) => status.loadBalancer?.ingress ?? []
+
+/** True if the Service lacks an address, or has one that it no longer needs. */
+const isWrong = (service: Service): boolean =>
+  wantsBalancer(service)
+    ? ingressOf(service).length === 0
+    : service.spec.type !== 'LoadBalancer' && ingressOf(service).length > 0
+
+function* sync(key: string): Task<SyncResult> {
+  const service = yield* cache.get(SERVICES, key)
+  if (service === undefined || !isWrong(service)) return undefined
+  if (!wantsBalancer(service)) {
+    yield* explain({ did: 'release-load-balancer', service: key })
+    return yield* setAddress(service, null)
+  }
+  const nodes = yield* cache.list(NODES)
+  if (nodes.some(({ metadata }) => machineNamed(metadata.name)?.naming === 'practice'))
+    return yield* syncInPractice(service, nodes)
+  yield* explain({ did: 'request-load-balancer', service: key })
+  yield* tell(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
+  yield* sleep(SET_UP_MICROS)
+  const taken = yield* addressesTaken()
+  for (let number = 1; number <= MOST_BALANCERS; number++) {
+    const address = balancerAddress(number)
+    if (taken.has(address)) continue
+    const result = yield* setAddress(service, address)
+    if (result === undefined) yield* tell(service, 'EnsuredLoadBalancer', 'Ensured load balancer')
+    return result
+  }
+  return { error: 'the provider has no load balancer left' }
+}
+
+function* addressesTaken(): Task<ReadonlySet<string | undefined>> {
+  return new Set((yield* cache.list(SERVICES)).flatMap((one) => ingressOf(one).map(({ ip }) => ip)))
+}
+
+/** The time after which MetalLB looks again for a pool with a free address. */
+const AGAIN_MICROS = 5_000_000
+const POOLS = '/apis/metallb.io/v1beta1/ipaddresspools'
+
+function* syncInPractice(service: Service, nodes: readonly Node[]): Task<SyncResult> {
+  const node = nodes.find(({ metadata }) => metadata.labels?.[INSTANCE_TYPE_LABEL] === 'k3s')
+  const own = node?.status.addresses?.find(({ type }) => type === 'InternalIP')?.address
+  if (own !== undefined) return yield* setAddress(service, own)
+  const found = yield* api.raw({ method: 'GET', path: POOLS, query: {}, headers: {} })
+  const pools = found.ok ? ((found.object as { readonly items?: readonly Pool[] }).items ?? []) : []
+  const taken = yield* addressesTaken()
+  const ip = addressFrom(service, pools, taken)
+  if (ip === undefined) return { requeueAfterMicros: AGAIN_MICROS }
+  const result = yield* setAddress(service, ip)
+  if (result === undefined) yield* tell(service, 'IPAllocated', `Assigned IP ["${ip}"]`)
+  return result
+}
+
+interface Pool extends JsonObject {
+  readonly metadata: { readonly name: string }
+  readonly spec?: { readonly addresses?: readonly string[]; readonly autoAssign?: boolean }
+}
+
+/** A free address, or the one that the Service asks for. Undefined: there is none. */
+function addressFrom(
+  { metadata, spec }: Service,
+  pools: readonly Pool[],
+  taken: ReadonlySet<string | undefined>,
+): string | undefined {
+  const asked = (name: string): string | undefined =>
+    metadata.annotations?.[`metallb.io/${name}`] ?? metadata.annotations?.[`metallb.universe.tf/${name}`]
+  const wanted = asked('loadBalancerIPs') ?? spec.loadBalancerIP
+  const pool = asked('address-pool')
+  for (const { metadata: own, spec: given } of pools) {
+    if (pool === undefined ? given?.autoAssign === false && wanted === undefined : own.name !== pool) continue
+    for (const range of given?.addresses ?? []) {
+      const [first, last] = endsOf(range)
+      if (wanted !== undefined) {
+        const number = numberOfIPv4(wanted)
+        if (number >= first && number <= last && !taken.has(wanted)) return wanted
+        continue
+      }
+      for (let number = first; number <= last && number < first + MOST_BALANCERS; number++)
+        if (!taken.has(textOfIPv4(number))) return textOfIPv4(number)
+    }
+  }
+  return undefined
+}
+
+/** `10.0.0.1-10.0.0.9` or `10.0.0.0/24`. */
+function endsOf(range: string): readonly [first: number, last: number] {
+  const [from = '', to = from] = range.split('-').map((part) => part.trim())
+  const [address = '', bits] = from.split('/')
+  if (bits === undefined) return [numberOfIPv4(from), numberOfIPv4(to)]
+  const size = 2 ** (32 - Number(bits))
+  const first = Math.floor(numberOfIPv4(address) / size) * size
+  return [first, first + size - 1]
+}
+
+const tell = (object: Service, reason: string, message: string): Task<void> =>
+  recordEvent({ object, type: 'Normal', reason, message })
+
+function* setAddress({ metadata }: Service, ip: string | null): Task<SyncResult> {
+  const loadBalancer = { ingress: ip === null ? null : [{ ip, ipMode: 'VIP' }] }
+  const patched = yield* api.patch(
+    SERVICES,
+    metadata.namespace,
+    metadata.name,
+    'merge',
+    { status: { loadBalancer } },
+    'status',
+  )
+  if (patched.ok || failedWith(patched, 'NotFound')) return undefined
+  return { error: patched.status.message ?? 'patch failed' }
+}

@@ -1,0 +1,95 @@
+// The tools with which a controller handles one change.
+
+import type { Context } from '../../../kernel/process.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import type { ResourceRef } from '../../api/resources.ts'
+import type { Client, EventDraft } from '../../client/index.ts'
+import { addKey, addKeyAfter } from '../../client/index.ts'
+import type { ChangeTools, Controller } from './controller.ts'
+import type { ControllerState } from './sync-host.ts'
+
+interface Runtime<S> {
+  readonly client: Client<S>
+  /** Called when a worker has something to do. */
+  wake(): void
+  recordFor(state: S, controller: Controller, draft: EventDraft, context: Context): void
+  follow(state: S, ref: ResourceRef<KubeObject>, context: Context): void
+}
+
+/** Valid only while one change is handed to one controller. */
+export class Tools<S> implements ChangeTools {
+  private readonly runtime: Runtime<S>
+  private readonly state: S
+  private own: ControllerState
+  private controller: Controller
+  private readonly cause: number
+  private readonly context: Context
+
+  constructor(
+    runtime: Runtime<S>,
+    state: S,
+    own: ControllerState,
+    controller: Controller,
+    cause: number,
+    context: Context,
+  ) {
+    this.runtime = runtime
+    this.state = state
+    this.own = own
+    this.controller = controller
+    this.cause = cause
+    this.context = context
+  }
+
+  /** The same change is the next controller's. */
+  passTo(own: ControllerState, controller: Controller): void {
+    this.own = own
+    this.controller = controller
+  }
+
+  get now() {
+    return this.context.now
+  }
+
+  get expectations() {
+    return this.own.expectations
+  }
+
+  get memory() {
+    return this.own.memory
+  }
+
+  get news() {
+    return this.own.news
+  }
+
+  enqueue(key: string): void {
+    this.runtime.wake()
+    addKey(this.own.queue, key, this.cause)
+  }
+
+  enqueueAfter(key: string, delayMicros: number): void {
+    this.runtime.wake()
+    addKeyAfter(this.own.queue, key, delayMicros, this.context)
+  }
+
+  get<T extends KubeObject>(ref: ResourceRef<T>, key: string): T | undefined {
+    return this.runtime.client.get(this.state, ref, key)
+  }
+
+  byIndex<T extends KubeObject>(ref: ResourceRef<T>, index: string, value: string): readonly T[] {
+    return this.runtime.client.byIndex(this.state, ref, index, value)
+  }
+
+  list<T extends KubeObject>(ref: ResourceRef<T>): readonly T[] {
+    return this.runtime.client.list(this.state, ref)
+  }
+
+  record(draft: EventDraft): void {
+    this.runtime.recordFor(this.state, this.controller, draft, this.context)
+  }
+
+  follow(ref: ResourceRef<KubeObject>): void {
+    this.runtime.follow(this.state, ref, this.context)
+  }
+}

@@ -1,0 +1,209 @@
+// The facts that controllers record about their work. `did` is the name of a fact, like the message of a structured log; the other
+// fields are its numbers and names. `session/projections/phrases/` has the words for readers.
+
+/** The number of Pods, and the number there should be, of ReplicaSets, Deployments, StatefulSets and DaemonSets. */
+export type WorkloadFact =
+  | { readonly did: 'create-pods'; readonly have: number; readonly want: number; readonly more: number }
+  | { readonly did: 'delete-pods'; readonly have: number; readonly want: number; readonly fewer: number }
+  | { readonly did: 'report-replicas'; readonly have: number; readonly want: number; readonly ready: number }
+  | {
+      readonly did: 'create-replica-set'
+      readonly replicaSet: string
+      readonly replicas: number
+      readonly want: number
+    }
+  | {
+      readonly did: 'scale-replica-set'
+      readonly replicaSet: string
+      readonly have: number
+      readonly want: number
+    }
+  /** The ReplicaSet keeps its size; only its annotation with the Deployment's size changes. */
+  | { readonly did: 'annotate-replica-set'; readonly replicaSet: string; readonly want: number }
+  | { readonly did: 'renumber-replica-set'; readonly replicaSet: string; readonly revision: string }
+  | {
+      readonly did: 'delete-replica-set'
+      readonly replicaSet: string
+      readonly revision: number
+      readonly limit: number
+    }
+  | { readonly did: 'pause-rollout' }
+  | { readonly did: 'resume-rollout' }
+  | {
+      readonly did: 'report-rollout'
+      readonly updated: number
+      readonly want: number
+      readonly available: number
+    }
+  | { readonly did: 'create-ordinals'; readonly pods: readonly string[] }
+  | { readonly did: 'delete-ordinals'; readonly pods: readonly string[] }
+  /** `waitsFor`: the Pod that has to be ready or gone first. */
+  | {
+      readonly did: 'report-ordinals'
+      readonly ready: number
+      readonly want: number
+      readonly waitsFor?: string
+      readonly until?: 'ready' | 'gone'
+    }
+  | { readonly did: 'create-daemon-pods'; readonly more: number }
+  | { readonly did: 'delete-daemon-pods'; readonly fewer: number }
+  | { readonly did: 'report-daemon-pods'; readonly ready: number; readonly want: number }
+  | { readonly did: 'create-revision'; readonly revision: number }
+  | { readonly did: 'reuse-revision'; readonly name: string; readonly revision: number }
+  | { readonly did: 'delete-revision'; readonly name: string }
+
+export type JobFact =
+  | {
+      readonly did: 'create-job-pods'
+      readonly succeeded: number
+      readonly want: number
+      readonly active: number
+      readonly more: number
+    }
+  | {
+      readonly did: 'delete-job-pods'
+      readonly active: number
+      readonly want: number
+      readonly fewer: number
+    }
+  /** `why` is the message of the Job's condition. */
+  | { readonly did: 'end-job'; readonly why: string; readonly active: number }
+  | { readonly did: 'report-job'; readonly succeeded: number; readonly want: number; readonly active: number }
+  | { readonly did: 'release-job-pod'; readonly pod: string }
+  | { readonly did: 'delete-finished-job'; readonly job: string; readonly seconds: number }
+  | { readonly did: 'create-due-job'; readonly job: string; readonly due: string }
+  | { readonly did: 'skip-due-job' }
+  | { readonly did: 'find-unknown-jobs'; readonly count: number }
+  | { readonly did: 'delete-old-jobs'; readonly count: number }
+  | { readonly did: 'report-jobs'; readonly active: number }
+
+/** Changes to the size of a workload, and the number of its Pods that may go at once. */
+export type ScalingFact =
+  | { readonly did: 'measure-load'; readonly target: string }
+  | {
+      readonly did: 'scale-to-load'
+      readonly target: string
+      readonly have: number
+      readonly want: number
+      /** The metric that calls for more Pods; absent: all are below their targets. */
+      readonly metric?: string
+    }
+  | {
+      readonly did: 'scale-into-range'
+      readonly target: string
+      readonly have: number
+      readonly want: number
+      readonly bound: 'above Spec.MaxReplicas' | 'below Spec.MinReplicas'
+    }
+  | {
+      readonly did: 'report-budget'
+      readonly budget: string
+      readonly healthy: number
+      readonly allowed: number
+    }
+
+export type NodeFact =
+  | { readonly did: 'assign-pod-cidr'; readonly node: string; readonly podCIDR: string }
+  | { readonly did: 'mark-node-unknown'; readonly node: string }
+  | {
+      readonly did: 'taint-node'
+      readonly node: string
+      readonly taint: string
+      readonly ready: 'Unknown' | 'False'
+    }
+  /** `allDark`: no node can be reached, so the fault is taken to be elsewhere. */
+  | { readonly did: 'untaint-node'; readonly node: string; readonly allDark: boolean }
+  | { readonly did: 'match-taints-to-conditions'; readonly node: string; readonly changes: string }
+  | { readonly did: 'evict-pod'; readonly pod: string }
+  | {
+      readonly did: 'collect-pod'
+      readonly pod: string
+      readonly why: 'orphaned' | 'out-of-service' | 'unscheduled' | 'terminated'
+    }
+
+/** A claim mostly has its namespace, `namespace/name`. */
+export type StorageFact =
+  | { readonly did: 'bind-claim'; readonly claim: string; readonly volume: string; readonly named: boolean }
+  | { readonly did: 'wait-for-consumer'; readonly claim: string }
+  | { readonly did: 'set-default-class'; readonly claim: string; readonly storageClass: string }
+  | { readonly did: 'wait-for-provisioner'; readonly claim: string; readonly provisioner: string }
+  | { readonly did: 'refuse-named-volume'; readonly claim: string; readonly volume: string }
+  | { readonly did: 'lose-volume'; readonly claim: string; readonly volume: string }
+  | { readonly did: 'find-no-volume'; readonly claim: string }
+  /** `why` is the message of the claim's Event. */
+  | { readonly did: 'fail-provisioning'; readonly claim: string; readonly why: string }
+  | { readonly did: 'provision-volume'; readonly claim: string }
+  | { readonly did: 'offer-volume'; readonly volume: string }
+  | {
+      readonly did: 'release-volume'
+      readonly claim: string
+      readonly volume: string
+      readonly policy: string
+    }
+  | { readonly did: 'unbind-volume'; readonly volume: string; readonly other: string }
+  | { readonly did: 'recycle-volume'; readonly volume: string }
+  | { readonly did: 'delete-volume'; readonly volume: string }
+  | { readonly did: 'protect-claim'; readonly claim: string; readonly pod: string }
+  | { readonly did: 'protect-volume'; readonly volume: string }
+  | { readonly did: 'end-protection'; readonly name: string; readonly finalizer: string }
+  /** `pod` is the Pod whose ephemeral volume needs the claim; absent: the claim comes from a template. */
+  | { readonly did: 'create-claim'; readonly claim: string; readonly pod?: string }
+  /** `owner` is the object whose deletion deletes the claim, too; absent: none. */
+  | { readonly did: 'set-claim-owner'; readonly claim: string; readonly owner?: string }
+
+export type NamespaceFact =
+  | { readonly did: 'publish-root-ca'; readonly namespace: string }
+  | { readonly did: 'create-service-account'; readonly namespace: string; readonly serviceAccount: string }
+  | { readonly did: 'empty-namespace'; readonly namespace: string }
+  /** `left`: "2 pods, 1 secrets". */
+  | {
+      readonly did: 'wait-for-content'
+      readonly namespace: string
+      readonly left: string
+      readonly seconds: number
+    }
+  | { readonly did: 'finalize-namespace'; readonly namespace: string }
+  | { readonly did: 'count-quota'; readonly namespace: string; readonly quota: string }
+
+/** Facts of the garbage collector. `name` includes the namespace. */
+export type DependentFact =
+  | { readonly did: 'wait-for-dependents'; readonly kind: string; readonly name: string }
+  | { readonly did: 'check-owners'; readonly kind: string; readonly name: string }
+  | { readonly did: 'drop-owners'; readonly kind: string; readonly name: string }
+  | {
+      readonly did: 'delete-dependent'
+      readonly kind: string
+      readonly name: string
+      readonly ownerKind: string
+      readonly owner: string
+    }
+  | { readonly did: 'end-foreground-deletion'; readonly kind: string; readonly name: string }
+  | { readonly did: 'orphan-dependents'; readonly kind: string; readonly name: string }
+
+export type ClusterFact =
+  | { readonly did: 'sync'; readonly key: string }
+  | { readonly did: 'install-addons' }
+  | { readonly did: 'request-load-balancer'; readonly service: string }
+  | { readonly did: 'release-load-balancer'; readonly service: string }
+  | {
+      readonly did: 'write-endpoint-slices'
+      readonly endpoints: number
+      readonly create: number
+      readonly update: number
+      readonly delete: number
+    }
+  | { readonly did: 'aggregate-cluster-role'; readonly clusterRole: string; readonly rules: number }
+  | { readonly did: 'issue-certificate'; readonly user: string; readonly request: string }
+  /** `why` is the message of the request's condition. */
+  | { readonly did: 'refuse-certificate'; readonly request: string; readonly why: string }
+  | { readonly did: 'delete-certificate-request'; readonly request: string; readonly state: string }
+
+export type ControllerFact =
+  | WorkloadFact
+  | JobFact
+  | ScalingFact
+  | NodeFact
+  | StorageFact
+  | NamespaceFact
+  | DependentFact
+  | ClusterFact

@@ -1,0 +1,419 @@
+// kube-controller-manager: elects a leader by a Lease, and runs every controller there on shared informers. Models
+// cmd/kube-controller-manager/app; leaves out that a process which lost its Lease exits and is started again (it stops
+// its controllers and stands for election again instead).
+
+import type { Address } from '../../../kernel/address.ts'
+import { assert } from '../../../kernel/assert.ts'
+import { IdMap } from '../../../kernel/id-map.ts'
+import { micros } from '../../../kernel/micros.ts'
+import type { Context, Delivery, KernelMessage, ProcessDefinition } from '../../../kernel/process.ts'
+import { remembering } from '../../../kernel/remembering.ts'
+import type { Effect, Outcome, TaskState, TaskTable } from '../../../kernel/task.ts'
+import { TaskRunner, taskTable } from '../../../kernel/task.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import { objectKey } from '../../api/objects.ts'
+import { RELEASE } from '../../api/release.ts'
+import type { ResourceRef } from '../../api/resources.ts'
+import { cacheName } from '../../api/resources.ts'
+import type {
+  ClientState,
+  EventDraft,
+  EventRecorderState,
+  Identity,
+  InformerChange,
+  InformerSpec,
+  LeaderElectionState,
+  QueueAgainMessage,
+  QueueMessage,
+} from '../../client/index.ts'
+import {
+  addDelayedKey,
+  addKeyAgain,
+  Client,
+  EventRecorder,
+  eventRecorderState,
+  eventRecorderTasks,
+  holderIdentity,
+  LeaderElection,
+  leaderElectionState,
+  leaderElectionTasks,
+  postingComponent,
+  queueLength,
+  RESTART_MICROS,
+  takeKey,
+} from '../../client/index.ts'
+import { Tools } from './change-tools.ts'
+import type { Controller, SyncResult } from './controller.ts'
+import { identityOf, mergeInformers, subscribers } from './controller.ts'
+import type { ControllerFact } from './controller-facts.ts'
+import { customKinds, DEFINITIONS } from './custom-kinds.ts'
+import type { Sync } from './settle.ts'
+import { settle, traceEnd } from './settle.ts'
+import type { ControllerState, SyncHost } from './sync-host.ts'
+import { controllerState, performSyncEffect } from './sync-host.ts'
+
+const MOST_LATER_INFORMERS = 1_000
+
+export interface ControllerManagerConfig {
+  readonly apiserver: Address
+  /** The limits for each controller: requests a second, and at once; 20 and 30 by default. */
+  readonly qps?: number
+  readonly burst?: number
+  /** The controllers that run; `*` stands for all that aren't optional. That is the default. */
+  readonly controllers?: readonly string[]
+  /** Kinds that are watched from the start, beside those that every cluster's controllers need. */
+  readonly follows?: readonly ResourceRef<KubeObject>[]
+}
+
+export interface ControllerManagerState {
+  readonly client: ClientState
+  readonly tasks: TaskTable
+  readonly recorder: EventRecorderState
+  election: LeaderElectionState
+  /** Counts the times that it became the leader, so that timers of an earlier time are told apart. */
+  term: number
+  /** In the order of the controllers; null for one that does not run. */
+  controllers: readonly (ControllerState | null)[]
+  readonly enabled: readonly string[]
+  readonly syncs: IdMap<Sync>
+  /** The kinds that CustomResourceDefinitions add, while somebody follows them. */
+  customKinds: readonly ResourceRef<KubeObject>[]
+  /** The kinds that controllers asked for while they ran, and those of the configuration. */
+  followed: readonly ResourceRef<KubeObject>[]
+}
+
+interface TickMessage {
+  readonly type: 'controller-tick'
+  readonly controller: string
+  readonly term: number
+}
+
+type ManagerMessage = KernelMessage | QueueMessage | QueueAgainMessage | TickMessage
+
+const NAME = 'kube-controller-manager'
+const USER = `system:${NAME}`
+const USER_AGENT = `${NAME}/${RELEASE} (linux/amd64) kubernetes`
+const DEFAULT_QPS = 20
+const DEFAULT_BURST = 30
+const SYNC = 'sync/'
+
+type S = ControllerManagerState
+
+export function controllerManagerOf(
+  controllers: readonly Controller[],
+): ProcessDefinition<ControllerManagerState, ControllerManagerConfig> {
+  const runtime = new ControllerRuntime(controllers)
+  return {
+    kind: NAME,
+    pings: ['kube-apiserver'],
+    init(_id, config) {
+      const { apiserver: server, qps = DEFAULT_QPS, burst = DEFAULT_BURST } = config
+      return {
+        client: runtime.client.init(server, USER, { userAgent: USER_AGENT, qps, burst }),
+        tasks: taskTable(),
+        recorder: eventRecorderState(NAME, ''),
+        election: leaderElectionState('kube-system', NAME, ''),
+        term: 0,
+        controllers: [],
+        enabled: enabledOf(controllers, config.controllers ?? ['*']),
+        syncs: new IdMap(),
+        customKinds: [],
+        followed: config.follows ?? [],
+      }
+    },
+    handle: (state, delivery, context) => runtime.handle(state, delivery, context),
+  }
+}
+
+const enabledOf = (controllers: readonly Controller[], names: readonly string[]): readonly string[] =>
+  controllers.flatMap(({ name, isOptional = false }) =>
+    names.includes(name) || (!isOptional && names.includes('*')) ? [name] : [],
+  )
+
+class ControllerRuntime implements SyncHost<S> {
+  readonly client: Client<S>
+  private readonly runner: TaskRunner<S>
+  private readonly recorder: EventRecorder<S>
+  private readonly election: LeaderElection<S>
+  private readonly byName: ReadonlyMap<string, Controller>
+  /** Places among the controllers. */
+  private readonly places: ReadonlyMap<string, number>
+  private readonly byResource: ReadonlyMap<string, readonly number[]>
+  private readonly informers: readonly InformerSpec[]
+  /** The places of controllers that follow custom kinds. */
+  private readonly followers: readonly number[]
+  /** The number of controllers that run by default. */
+  private readonly usualCount: number
+  private readonly controllers: readonly Controller[]
+  /** Keyed by the names of their syncs, and by the components that Events name. */
+  private readonly identities: ReadonlyMap<string, Identity>
+  private readonly reporters: ReadonlyMap<string, Identity>
+  /** True while the current delivery holds a single change that has given no worker anything to do. */
+  private mayRest = false
+
+  constructor(controllers: readonly Controller[]) {
+    this.controllers = controllers
+    this.identities = new Map(controllers.map((one) => [SYNC + one.name, identityOf(one)]))
+    this.reporters = new Map(controllers.map((one) => [one.component, identityOf(one)]))
+    this.informers = mergeInformers(controllers)
+    this.usualCount = enabledOf(controllers, ['*']).length
+    this.byName = new Map(controllers.map((controller) => [controller.name, controller]))
+    this.places = new Map(controllers.map(({ name }, place) => [name, place]))
+    this.byResource = subscribers(controllers)
+    this.followers = controllers.flatMap(({ customInformer }, place) =>
+      customInformer === undefined ? [] : [place],
+    )
+    const startTask = (state: S, name: string, args: readonly unknown[], context: Context): void => {
+      this.runner.start(state, name, args, context)
+    }
+    this.client = new Client<S>({
+      state: (state) => state.client,
+      informers: [],
+      ownInformers: (state) => this.informersOf(state),
+      onChange: (state, change, context) => this.dispatch(state, change, context),
+      onSynced: (state, context) => this.startTicks(state, context),
+      onResolved: (state, token, value, context) => this.runner.resolve(state, token, value, context),
+    })
+    this.recorder = new EventRecorder<S>({ state: (state) => state.recorder, startTask })
+    this.election = new LeaderElection<S>({
+      state: (state) => state.election,
+      startTask,
+      onStartedLeading: (state, context) => this.startControllers(state, context),
+      onStoppedLeading: (_state, context) => context.exit('leaderelection lost', RESTART_MICROS),
+    })
+    const syncs = Object.fromEntries(
+      controllers.map(({ name, sync }) => [SYNC + name, (key: string) => sync(key)] as const),
+    )
+    this.runner = new TaskRunner<S>({
+      functions: { ...syncs, ...eventRecorderTasks, ...leaderElectionTasks },
+      table: (state) => state.tasks,
+      perform: (state, effect, token, context, task) => {
+        const own = this.performOwn(state, effect, context, task)
+        if (own !== null) return own
+        const outcome = this.client.perform(state, effect, token, context, this.identity(task))
+        assert(outcome !== null, `nobody performs ${effect.effect}`)
+        return outcome
+      },
+      finished: (state, task, result, context) => this.finished(state, task, result, context),
+    })
+  }
+
+  handle(state: S, delivery: Delivery, context: Context): void {
+    this.mayRest = delivery.type === 'watch'
+    if (!this.client.handle(state, delivery, context) && !this.election.handle(state, delivery, context)) {
+      this.handleOwn(state, delivery.message as ManagerMessage, context)
+    }
+    if (!this.mayRest) this.pump(state, context)
+  }
+
+  wake(): void {
+    this.mayRest = false
+  }
+
+  explain(state: S, task: number, fact: ControllerFact, context: Context): void {
+    const sync = state.syncs.get(task)
+    if (sync === undefined) return
+    const { controller, key, cause, fact: before, isLooking } = sync
+    sync.fact = fact
+    sync.isLooking = false
+    if (isLooking) context.cause = cause
+    else if (before !== null) return
+    context.cause = context.trace({ type: 'reconcile', step: 'start', controller, key, fact })
+  }
+
+  look(state: S, task: number, fact: ControllerFact, context: Context): void {
+    const sync = state.syncs.get(task)
+    if (sync === undefined) return
+    sync.fact = fact
+    sync.isLooking = true
+    const { controller, key } = sync
+    context.cause = context.trace({ type: 'reconcile', step: 'look', controller, key, fact })
+  }
+
+  record(state: S, task: number, draft: EventDraft, context: Context): void {
+    const controller = this.byName.get(state.syncs.get(task)?.controller ?? '')
+    if (controller !== undefined) this.recordFor(state, controller, draft, context)
+  }
+
+  recordFor(state: S, controller: Controller, draft: EventDraft, context: Context): void {
+    const { object, type, reason, message, component = controller.component } = draft
+    this.recorder.record(state, { object, type, reason, message, component }, context)
+  }
+
+  private handleOwn(state: S, message: ManagerMessage, context: Context): void {
+    switch (message.type) {
+      case 'start': {
+        const unique = Math.floor(context.random() * 4_294_967_296).toString(16)
+        state.election = { ...state.election, identity: holderIdentity(context.host, unique) }
+        this.election.start(state, context)
+        break
+      }
+      case 'queue-add': {
+        const controller = this.runningPart(state, message.queue)
+        if (controller !== null) addDelayedKey(controller.queue, message, context)
+        break
+      }
+      case 'queue-again': {
+        const controller = this.runningPart(state, message.queue)
+        if (controller !== null) addKeyAgain(controller.queue, message.key)
+        break
+      }
+      case 'controller-tick':
+        this.tick(state, message, context)
+        break
+      default:
+    }
+  }
+
+  // ── leadership ────────────────────────────────────────────────────────────────────────────────────────────────
+
+  private startControllers(state: S, context: Context): void {
+    state.term++
+    state.controllers = this.controllers.map(({ name }) =>
+      state.enabled.includes(name) ? controllerState(name) : null,
+    )
+    this.client.start(state, context)
+  }
+
+  private startTicks(state: S, context: Context): void {
+    for (const { name, tick } of this.controllers) {
+      if (tick !== undefined)
+        this.tick(state, { type: 'controller-tick', controller: name, term: state.term }, context)
+    }
+  }
+
+  private tick(state: S, message: TickMessage, context: Context): void {
+    const controller = this.byName.get(message.controller)
+    const own = this.runningPart(state, message.controller)
+    if (controller?.tick === undefined || own === null || message.term !== state.term) return
+    controller.tick.scan(new Tools(this, state, own, controller, context.cause, context))
+    context.timer(micros(controller.tick.everyMicros), message)
+  }
+
+  // ── changes ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  private dispatch(state: S, change: InformerChange, context: Context): void {
+    let tools: Tools<S> | undefined
+    const { ref } = change
+    for (const place of ref.cachedAs === undefined
+      ? (this.byResource.get(ref.resource) ?? [])
+      : this.followers) {
+      const controller = this.controllers[place]
+      const own = state.controllers[place]
+      if (controller === undefined || own == null) continue
+      if (tools === undefined) tools = new Tools(this, state, own, controller, change.cause, context)
+      else tools.passTo(own, controller)
+      controller.changed(change, tools)
+    }
+    if (ref.resource === DEFINITIONS.resource) this.followCustomKinds(state, change.cause, context)
+  }
+
+  /** Starts and ends informers, so that there is one for each kind that is defined now. */
+  private followCustomKinds(state: S, cause: number, context: Context): void {
+    if (!this.followers.some((place) => state.controllers[place] != null)) return
+    const before = state.customKinds
+    state.customKinds = customKinds(this.client.list(state, DEFINITIONS))
+    const names = (refs: readonly ResourceRef<KubeObject>[]): ReadonlySet<string> =>
+      new Set(refs.map(cacheName))
+    const [known, defined] = [names(before), names(state.customKinds)]
+    for (const ref of state.customKinds)
+      if (!known.has(cacheName(ref))) this.client.follow(state, this.laterInformer(ref), context)
+    for (const ref of before) {
+      if (defined.has(cacheName(ref))) continue
+      // A definition takes its objects with it.
+      for (const object of this.client.leave(state, ref, context))
+        this.dispatch(
+          state,
+          { ref, type: 'delete', key: objectKey(object), object, previous: object, cause },
+          context,
+        )
+    }
+  }
+
+  follow(state: S, ref: ResourceRef<KubeObject>, context: Context): void {
+    if (state.followed.some(({ resource }) => resource === ref.resource)) return
+    state.followed = [...state.followed, ref]
+    this.client.follow(state, this.laterInformer(ref), context)
+  }
+
+  /** The informer of a kind that was added while the controllers ran. Each watch event asks for all of them. */
+  private readonly laterInformer = remembering(
+    MOST_LATER_INFORMERS,
+    (ref: ResourceRef<KubeObject>): InformerSpec =>
+      this.controllers[this.followers[0] ?? -1]?.customInformer?.(ref) ?? { ref },
+  )
+
+  private runningPart(state: S, name: string): ControllerState | null {
+    const place = this.places.get(name)
+    return place === undefined ? null : (state.controllers[place] ?? null)
+  }
+
+  private informersOf(state: S): readonly InformerSpec[] {
+    const own = this.ownInformers(state)
+    if (state.customKinds.length + state.followed.length === 0) return own
+    return [...own, ...[...state.followed, ...state.customKinds].map((ref) => this.laterInformer(ref))]
+  }
+
+  private ownInformers(state: S): readonly InformerSpec[] {
+    if (state.enabled.length >= this.usualCount) return this.informers
+    return mergeInformers(this.controllers.filter(({ name }) => state.enabled.includes(name)))
+  }
+
+  // ── syncs ─────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  private pump(state: S, context: Context): void {
+    if (!state.client.synced) return
+    for (let place = 0; place < state.controllers.length; place++) {
+      const controller = state.controllers[place]
+      if (controller == null || queueLength(controller.queue) === 0) continue
+      const { name = '', workers = 0 } = this.controllers[place] ?? {}
+      while (controller.busy < workers) {
+        const item = takeKey(controller.queue)
+        if (item === null) break
+        controller.busy++
+        context.cause = item.cause
+        // The runner numbers tasks itself; the sync must be known before its first effect.
+        const { key, cause } = item
+        const sync: Sync = { controller: name, key, cause, fact: null, isLooking: false }
+        state.syncs.set(state.tasks.nextId, sync)
+        this.runner.start(state, SYNC + name, [item.key], context)
+      }
+    }
+  }
+
+  private performOwn(state: S, effect: Effect, context: Context, task: TaskState): Outcome | null {
+    const sync = state.syncs.get(task.id)
+    if (sync === undefined) return null
+    const controller = this.runningPart(state, sync.controller)
+    if (controller === null) return null
+    if (effect.effect === 'request') {
+      if (sync.fact === null)
+        this.explain(state, task.id, Object.freeze({ did: 'sync', key: sync.key }), context)
+      return null
+    }
+    return performSyncEffect(this, state, controller, task.id, effect, context)
+  }
+
+  /** A controller's syncs and its Events speak for it; leader election for the process. */
+  private identity(task: TaskState): Identity | undefined {
+    const own = this.identities.get(task.name)
+    if (own !== undefined) return own
+    const component = postingComponent(task)
+    return component === null ? undefined : this.reporters.get(component)
+  }
+
+  private finished(state: S, task: TaskState, result: unknown, context: Context): void {
+    if (this.recorder.finished(state, task, context)) return
+    if (this.election.finished(state, task, result, context)) return
+    const sync = state.syncs.get(task.id)
+    state.syncs.delete(task.id)
+    if (sync === undefined) return
+    const controller = this.runningPart(state, sync.controller)
+    const definition = this.byName.get(sync.controller)
+    if (controller === null || definition === undefined) return
+    const outcome = result as SyncResult
+    traceEnd(sync, outcome, context)
+    controller.busy--
+    settle(controller, definition, sync.key, outcome, context)
+  }
+}

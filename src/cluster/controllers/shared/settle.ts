@@ -1,0 +1,49 @@
+// Ends a sync: in the trace, and for its key in the queue.
+
+import type { Context } from '../../../kernel/process.ts'
+import { addKeyAfter, addKeyRateLimited, doneKeyAfter, forgetKey, requeues } from '../../client/index.ts'
+import type { Controller, SyncResult } from './controller.ts'
+import type { ControllerFact } from './controller-facts.ts'
+import type { ControllerState } from './sync-host.ts'
+
+/** A sync that is under way. */
+export interface Sync {
+  readonly controller: string
+  readonly key: string
+  /** The `seq` of the event that queued it. */
+  readonly cause: number
+  /** The last fact that the sync explained; null: it has no entry in the trace. */
+  fact: ControllerFact | null
+  /** True while the trace only has a routine check from this sync. */
+  isLooking: boolean
+}
+
+/** From the end of a sync to the next one of the same key. */
+const TURNAROUND_MICROS = 2_000
+
+export function traceEnd(sync: Sync, outcome: SyncResult, context: Context): void {
+  const { controller, key, fact } = sync
+  if (fact === null) return
+  const [type, step] = ['reconcile', 'end'] as const
+  if (outcome === undefined) context.trace({ type, step, controller, key, fact, outcome: 'done' })
+  else if ('error' in outcome)
+    context.trace({ type, step, controller, key, fact, outcome: 'failed', error: outcome.error })
+  else context.trace({ type, step, controller, key, fact, outcome: 'requeued' })
+}
+
+export function settle(
+  { queue }: ControllerState,
+  { maxRetries, firstRetryMicros }: Controller,
+  key: string,
+  outcome: SyncResult,
+  context: Context,
+): void {
+  doneKeyAfter(queue, key, TURNAROUND_MICROS, context)
+  if (outcome !== undefined && 'error' in outcome) {
+    if (maxRetries !== undefined && requeues(queue, key) >= maxRetries) forgetKey(queue, key)
+    else addKeyRateLimited(queue, key, context, firstRetryMicros)
+    return
+  }
+  forgetKey(queue, key)
+  if (outcome !== undefined) addKeyAfter(queue, key, outcome.requeueAfterMicros, context)
+}

@@ -1,0 +1,95 @@
+// The claims that a StatefulSet makes for its Pods. Each Pod finds its own claim again on every node. The claims stay when the Pod
+// goes, unless the retention policy gives them an owner that takes them along. Models createPersistentVolumeClaims and
+// UpdatePodClaimForRetentionPolicy of pkg/controller/statefulset/stateful_pod_control.go.
+
+import type { Task } from '../../../kernel/task.ts'
+import { deepEqual } from '../../../linux/encodings/json.ts'
+import type { KubeObject, OwnerReference, Pod } from '../../api/objects.ts'
+import { keyOf } from '../../api/objects.ts'
+import { controllerRef } from '../../api/owner-references.ts'
+import type { PersistentVolumeClaim } from '../../api/volumes/objects.ts'
+import { PERSISTENT_VOLUME_CLAIMS } from '../../api/volumes/objects.ts'
+import type { StatefulSet } from '../../apiserver/kinds/stateful-set.ts'
+import { api, failedWith, recordEvent } from '../../client/index.ts'
+import { cache, explain } from '../shared/effects.ts'
+import { ordinalOf } from './identity.ts'
+
+type Template = NonNullable<StatefulSet['spec']['volumeClaimTemplates']>[number]
+
+const templatesOf = ({ spec }: StatefulSet): readonly Template[] => spec.volumeClaimTemplates ?? []
+
+/** `data-db-0` */
+const nameOf = ({ metadata }: Template, pod: string): string => `${metadata?.name ?? ''}-${pod}`
+
+/** Creates the missing claims for a new Pod. Returns the error, or null. */
+export function* createClaims(set: StatefulSet, pod: string): Task<string | null> {
+  const { namespace, name } = set.metadata
+  for (const template of templatesOf(set)) {
+    const claim = nameOf(template, pod)
+    const known = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, keyOf(namespace, claim))
+    if (known?.metadata.deletionTimestamp !== undefined) return `pvc ${claim} is being deleted`
+    if (known !== undefined) continue
+    yield* explain({ did: 'create-claim', claim })
+    const { labels, annotations } = template.metadata ?? {}
+    const created = yield* api.create(PERSISTENT_VOLUME_CLAIMS, {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: {
+        namespace,
+        name: claim,
+        labels: { ...labels, ...set.spec.selector.matchLabels },
+        ...(annotations === undefined ? {} : { annotations }),
+      },
+      spec: template.spec ?? {},
+    })
+    if (failedWith(created, 'AlreadyExists')) continue
+    const about = `Claim ${claim} Pod ${pod} in StatefulSet ${name}`
+    if (created.ok) {
+      const message = `create ${about} success`
+      yield* recordEvent({ object: set, type: 'Normal', reason: 'SuccessfulCreate', message })
+      continue
+    }
+    const why = `failed to create PVC ${claim}: ${created.status.message ?? ''}`
+    const message = `create Claim ${claim} for Pod ${pod} in StatefulSet ${name} failed error: ${created.status.message ?? ''}`
+    yield* recordEvent({ object: set, type: 'Warning', reason: 'FailedCreate', message })
+    return why
+  }
+  return null
+}
+
+/** The owner whose deletion deletes the claim, too: a surplus Pod, the whole set, or none. */
+function heirOf(set: StatefulSet, pod: Pod): KubeObject | null {
+  const { whenScaled, whenDeleted } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}
+  const first = set.spec.ordinals?.start ?? 0
+  const ordinal = ordinalOf(set, pod) ?? first
+  const isTooMany = ordinal < first || ordinal >= first + (set.spec.replicas ?? 1)
+  if (isTooMany && whenScaled === 'Delete') return pod
+  return whenDeleted === 'Delete' ? set : null
+}
+
+/** Before a Pod is deleted, its claims need the right owner, which decides if they are deleted, too. */
+export function* keepOwners(set: StatefulSet, pods: readonly Pod[]): Task<string | null> {
+  for (const pod of templatesOf(set).length === 0 ? [] : pods) {
+    const heir = heirOf(set, pod)
+    for (const template of templatesOf(set)) {
+      const key = keyOf(set.metadata.namespace, nameOf(template, pod.metadata.name))
+      const claim: PersistentVolumeClaim | undefined = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, key)
+      if (claim === undefined) continue
+      const { ownerReferences: before = [] } = claim.metadata
+      const isOurs = ({ uid }: OwnerReference): boolean =>
+        uid === set.metadata.uid || uid === pod.metadata.uid
+      const others = before.filter((reference) => !isOurs(reference))
+      const after = heir === null ? others : [...others, controllerRef(heir)]
+      if (deepEqual(before, after)) continue
+      yield* explain({
+        did: 'set-claim-owner',
+        claim: key,
+        ...(heir === null ? {} : { owner: heir.metadata.name }),
+      })
+      const metadata = { ...claim.metadata, ownerReferences: after }
+      const written = yield* api.update(PERSISTENT_VOLUME_CLAIMS, { ...claim, metadata })
+      if (!written.ok) return written.status.message ?? 'update failed'
+    }
+  }
+  return null
+}

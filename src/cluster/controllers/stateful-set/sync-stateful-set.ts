@@ -1,0 +1,131 @@
+// One pass over a StatefulSet: its history, its next step, and its status. Models UpdateStatefulSet of
+// pkg/controller/statefulset/stateful_set_control.go. Here, a pass waits until the informer shows the writes of the last
+// one; the real controller would repeat them and be refused.
+
+import type { Task } from '../../../kernel/task.ts'
+import { deepEqual } from '../../../linux/encodings/json.ts'
+import type { Pod } from '../../api/objects.ts'
+import { PODS } from '../../api/resources.ts'
+import type { ControllerRevision } from '../../apiserver/kinds/controller-revision.ts'
+import type { StatefulSet } from '../../apiserver/kinds/stateful-set.ts'
+import { STATEFUL_SETS } from '../../apiserver/kinds/stateful-set.ts'
+import { api } from '../../client/index.ts'
+import type { SyncResult } from '../shared/controller.ts'
+import { cache, expectations, explain, wallClock } from '../shared/effects.ts'
+import { claimPods } from '../workload/claim.ts'
+import type { PodFailure, PodWords } from '../workload/pods.ts'
+import { BURST, createPods, deletePods } from '../workload/pods.ts'
+import type { History } from '../workload/revisions.ts'
+import { syncHistory, trimHistory } from '../workload/revisions.ts'
+import { writeStatus } from '../workload/status.ts'
+import { createClaims, keepOwners } from './claims.ts'
+import { ordinalOf, POD_NAME, podFor, revisionOf } from './identity.ts'
+import type { Members, Plan } from './plan.ts'
+import { planNext } from './plan.ts'
+import { countStatus } from './status.ts'
+
+/** On a revision: the hash of its template. */
+const HASH = 'controller.kubernetes.io/hash'
+
+export function* syncStatefulSet(key: string): Task<SyncResult> {
+  const set = yield* cache.get(STATEFUL_SETS, key)
+  if (set === undefined) {
+    yield* expectations.forget(key)
+    return undefined
+  }
+  if (!(yield* expectations.satisfied(key))) return undefined
+  const isDeleted = set.metadata.deletionTimestamp !== undefined
+  const history = yield* syncHistory(STATEFUL_SETS, set, HASH)
+  if ('error' in history) return history
+  const { claimed, error } = yield* claimPods(STATEFUL_SETS, set, {
+    fits: (pod) => ordinalOf(set, pod) !== undefined,
+  })
+  if (error !== null) return { error }
+  const update = history.current.metadata.name
+  const members: Members = { set, pods: claimed, update, now: yield* wallClock() }
+  const current = currentOf(set, history)
+  const plan = isDeleted ? null : planNext(members)
+  const unowned = isDeleted ? null : yield* keepOwners(set, claimed)
+  const failure =
+    plan === null || unowned !== null ? null : yield* carryOut(plan, set, current, history.current)
+  const unnamed = isDeleted ? null : yield* restoreNames(claimed)
+  const unwritten = yield* reportStatus(members, current, history, plan?.waits)
+  const left = yield* trim(set, claimed, current, history)
+  const problem = unowned ?? failure?.message ?? unnamed ?? unwritten ?? left
+  return problem === null ? undefined : { error: problem }
+}
+
+/** The revision that Pods have until an update reaches them. */
+const currentOf = ({ status }: StatefulSet, { current, old }: History): ControllerRevision =>
+  old.find(({ metadata }) => metadata.name === status.currentRevision) ?? current
+
+function* carryOut(
+  plan: Plan,
+  set: StatefulSet,
+  current: ControllerRevision,
+  update: ControllerRevision,
+): Task<PodFailure | null> {
+  const { name } = set.metadata
+  const words: PodWords = (verb, pod, why) =>
+    `${verb} Pod ${pod} in StatefulSet ${name} ${why === undefined ? 'successful' : `failed error: ${why}`}`
+  const create = plan.create.slice(0, BURST)
+  const remove = plan.remove.slice(0, BURST)
+  if (create.length > 0) {
+    yield* explain({ did: 'create-ordinals', pods: create.map((ordinal) => `${name}-${ordinal}`) })
+    const revision = (ordinal: number) => (staysBehind(set, ordinal) ? current : update)
+    const pods = create.map((ordinal) => podFor(set, revision(ordinal), ordinal))
+    for (const pod of pods) {
+      const message = yield* createClaims(set, pod.metadata.name ?? '')
+      if (message !== null) return { reason: 'FailedCreate', message }
+    }
+    return yield* createPods(set, pods, words)
+  }
+  if (remove.length === 0) return null
+  yield* explain({ did: 'delete-ordinals', pods: remove.map(({ metadata }) => metadata.name) })
+  return yield* deletePods(set, remove, words)
+}
+
+/** True if the update hasn't reached this number yet. A lost Pod is then replaced with the old template. */
+function staysBehind({ spec, status }: StatefulSet, ordinal: number): boolean {
+  const { type, rollingUpdate } = spec.updateStrategy ?? {}
+  const first = spec.ordinals?.start ?? 0
+  if (rollingUpdate !== undefined) return ordinal < first + (rollingUpdate.partition ?? 0)
+  return type === 'RollingUpdate' && ordinal < first + (status.currentReplicas ?? 0)
+}
+
+/** A Service may choose a single Pod by the label with its name, so the label is kept right. */
+function* restoreNames(pods: readonly Pod[]): Task<string | null> {
+  for (const { metadata } of pods) {
+    const { name, namespace, labels, deletionTimestamp } = metadata
+    if (labels?.[POD_NAME] === name || deletionTimestamp !== undefined) continue
+    const body = { metadata: { labels: { [POD_NAME]: name } } }
+    const patched = yield* api.patch(PODS, namespace, name, 'strategic', body)
+    if (!patched.ok) return patched.status.message ?? 'patch failed'
+  }
+  return null
+}
+
+function* reportStatus(
+  members: Members,
+  current: ControllerRevision,
+  { collisionCount = 0 }: History,
+  waits: Plan['waits'],
+): Task<string | null> {
+  const { set } = members
+  const status = countStatus(members, current.metadata.name, collisionCount)
+  if (deepEqual(status, set.status)) return null
+  const { readyReplicas: ready = 0 } = status
+  yield* explain({ did: 'report-ordinals', ready, want: set.spec.replicas ?? 1, ...waits })
+  return yield* writeStatus(STATEFUL_SETS, set, status)
+}
+
+function* trim(
+  set: StatefulSet,
+  pods: readonly Pod[],
+  current: ControllerRevision,
+  { old }: History,
+): Task<string | null> {
+  const used = new Set([current.metadata.name, ...pods.map(revisionOf)])
+  const unused = old.filter(({ metadata }) => !used.has(metadata.name))
+  return yield* trimHistory(set, unused, () => false)
+}

@@ -1,0 +1,114 @@
+// Finds the objects that belong to an owner with a selector. It adopts matching orphans and releases objects that no longer
+// match. Models pkg/controller/controller_ref_manager.go.
+
+import type { Task } from '../../../kernel/task.ts'
+import { deepEqual } from '../../../linux/encodings/json.ts'
+import type { KubeObject, Pod } from '../../api/objects.ts'
+import { controllerOf, controllerRef } from '../../api/owner-references.ts'
+import type { ResourceRef } from '../../api/resources.ts'
+import { PODS } from '../../api/resources.ts'
+import type { Selector } from '../../api/selectors/label-selector.ts'
+import { podSelectorOf, selectorMatches } from '../../api/selectors/label-selector.ts'
+import { api, failedWith } from '../../client/index.ts'
+import { cache } from '../shared/effects.ts'
+import { BY_CONTROLLER, ORPHANS } from '../shared/informers.ts'
+import type { Workload } from './selector.ts'
+
+export interface Claim<T extends KubeObject> {
+  readonly claimed: readonly T[]
+  readonly error: string | null
+}
+
+interface Claimant {
+  /** False for a matching object that can't belong to the owner. Absent: every match can. */
+  readonly fits?: (candidate: KubeObject) => boolean
+  readonly ref: ResourceRef<KubeObject>
+  readonly object: KubeObject
+  readonly selector: Selector
+  /** The finalizers that an adopted orphan gets. */
+  readonly finalizers?: readonly string[]
+}
+
+/** `candidates` are the owner's objects and the orphans of its namespace. */
+export function* claimObjects<T extends KubeObject>(
+  claimant: Claimant,
+  ref: ResourceRef<T>,
+  candidates: readonly T[],
+): Task<Claim<T>> {
+  const { object: owner, selector, fits = () => true } = claimant
+  const claimed: T[] = []
+  let error: string | null = null
+  let mayAdopt: boolean | null = null
+  for (const candidate of candidates) {
+    const matches = selectorMatches(selector, candidate.metadata.labels) && fits(candidate)
+    const controller = controllerOf(candidate)
+    if (controller !== undefined) {
+      if (controller.uid !== owner.metadata.uid) continue
+      if (matches) claimed.push(candidate)
+      else if (owner.metadata.deletionTimestamp === undefined) error ??= yield* release(owner, ref, candidate)
+      continue
+    }
+    if (!matches || owner.metadata.deletionTimestamp !== undefined) continue
+    if (candidate.metadata.deletionTimestamp !== undefined) continue
+    mayAdopt ??= yield* stillThere(claimant)
+    if (!mayAdopt) continue
+    const adopted = yield* adopt(claimant, ref, candidate)
+    if (typeof adopted === 'string') error ??= adopted
+    else if (adopted !== null) claimed.push(adopted)
+  }
+  return { claimed, error }
+}
+
+/** The Pods of a workload in any state: its own, and matching orphans. */
+export function* claimPods(
+  ref: ResourceRef<Workload>,
+  owner: Workload,
+  also: Pick<Claimant, 'fits' | 'finalizers'> = {},
+): Task<Claim<Pod>> {
+  const owned = yield* cache.byIndex(PODS, BY_CONTROLLER, owner.metadata.uid)
+  const orphans = yield* cache.byIndex(PODS, ORPHANS, owner.metadata.namespace ?? '')
+  const claimant = { ...also, ref, object: owner, selector: podSelectorOf(owner) }
+  return yield* claimObjects(claimant, PODS, [...owned, ...orphans])
+}
+
+/** The informer may not know yet that the owner is being deleted; then the orphan must stay one. */
+function* stillThere({ ref, object }: Claimant): Task<boolean> {
+  const { namespace, name, uid } = object.metadata
+  const fresh = yield* api.get(ref, namespace ?? null, name)
+  return (
+    fresh.ok && fresh.object.metadata.uid === uid && fresh.object.metadata.deletionTimestamp === undefined
+  )
+}
+
+/** Adopts an orphan. Returns its new version; null if it is gone meanwhile; or the error. */
+function* adopt<T extends KubeObject>(
+  { object: owner, finalizers }: Claimant,
+  ref: ResourceRef<T>,
+  object: T,
+): Task<T | null | string> {
+  const { namespace, name, uid } = object.metadata
+  const metadata = { uid, ownerReferences: [controllerRef(owner)], ...(finalizers && { finalizers }) }
+  const result = yield* api.patch(ref, namespace ?? null, name, 'strategic', { metadata })
+  if (result.ok) return result.object
+  return failedWith(result, 'NotFound') ? null : (result.status.message ?? 'patch failed')
+}
+
+function* release(owner: KubeObject, ref: ResourceRef<KubeObject>, object: KubeObject): Task<string | null> {
+  const { namespace, name, uid } = object.metadata
+  const body = { metadata: { uid, ownerReferences: [{ $patch: 'delete', uid: owner.metadata.uid }] } }
+  const result = yield* api.patch(ref, namespace ?? null, name, 'strategic', body)
+  // The object is gone or already released: both are fine.
+  if (result.ok || failedWith(result, 'NotFound') || failedWith(result, 'Invalid')) return null
+  return result.status.message ?? 'patch failed'
+}
+
+/** True if the labels or the controlling owner changed. Only then can another owner's claim to the object have changed. */
+export function claimChanged(before: KubeObject | undefined, now: KubeObject): boolean {
+  if (before === undefined) return true
+  const { labels, ownerReferences } = before.metadata
+  if (labels === now.metadata.labels && ownerReferences === now.metadata.ownerReferences) return false
+  return (
+    !deepEqual(before.metadata.labels, now.metadata.labels) ||
+    controllerOf(before)?.uid !== controllerOf(now)?.uid
+  )
+}

@@ -1,0 +1,130 @@
+// The earlier templates of a workload, each in a ControllerRevision, so that a user can go back to it. Models
+// pkg/controller/history/controller_history.go and its use in the DaemonSet and StatefulSet controllers.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { Json } from '../../../linux/encodings/json.ts'
+import { asJson, deepEqual } from '../../../linux/encodings/json.ts'
+import type { PodTemplateSpec } from '../../api/objects.ts'
+import { controllerRef } from '../../api/owner-references.ts'
+import type { ResourceRef } from '../../api/resources.ts'
+import { podSelectorOf } from '../../api/selectors/label-selector.ts'
+import type { ControllerRevision } from '../../apiserver/kinds/controller-revision.ts'
+import { CONTROLLER_REVISIONS } from '../../apiserver/kinds/controller-revision.ts'
+import { api, failedWith } from '../../client/index.ts'
+import { cache, explain } from '../shared/effects.ts'
+import { BY_CONTROLLER, ORPHANS } from '../shared/informers.ts'
+import { claimObjects } from './claim.ts'
+import { workloadInformer } from './owners.ts'
+import type { Workload } from './selector.ts'
+import { templateHash } from './template-hash.ts'
+
+export const revisionInformer = workloadInformer(CONTROLLER_REVISIONS)
+
+/** A workload with a history of templates. */
+export interface Revised extends Workload {
+  readonly spec: Workload['spec'] & {
+    readonly template: PodTemplateSpec
+    readonly revisionHistoryLimit?: number
+  }
+  readonly status: { readonly collisionCount?: number }
+}
+
+export interface History {
+  /** The revision of the present template. */
+  readonly current: ControllerRevision
+  /** Oldest first. */
+  readonly old: readonly ControllerRevision[]
+  /** To be stored in the status, since the names of revisions depend on it. */
+  readonly collisionCount: number | undefined
+}
+
+/** The patch with which `kubectl rollout undo` brings a template back. */
+const dataOf = ({ spec }: Revised): Json =>
+  asJson({ spec: { template: { ...spec.template, $patch: 'replace' } } })
+
+const text = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+
+const byRevision = (a: ControllerRevision, b: ControllerRevision): number =>
+  a.revision - b.revision ||
+  text(a.metadata.creationTimestamp, b.metadata.creationTimestamp) ||
+  text(a.metadata.name, b.metadata.name)
+
+/**
+ * The history, in which the present template has the highest number: it is made when it is new, and renumbered when it came
+ * back. @param hashLabel under which a revision has the hash of its template
+ */
+export function* syncHistory<T extends Revised>(
+  ref: ResourceRef<T>,
+  owner: T,
+  hashLabel: string,
+): Task<History | { readonly error: string }> {
+  const owned = yield* cache.byIndex(CONTROLLER_REVISIONS, BY_CONTROLLER, owner.metadata.uid)
+  const orphans = yield* cache.byIndex(CONTROLLER_REVISIONS, ORPHANS, owner.metadata.namespace ?? '')
+  const claimant = { ref, object: owner, selector: podSelectorOf(owner) }
+  const { claimed, error } = yield* claimObjects(claimant, CONTROLLER_REVISIONS, [...owned, ...orphans])
+  if (error !== null) return { error }
+  const data = dataOf(owner)
+  const sorted = [...claimed].sort(byRevision)
+  const known = sorted.filter((revision) => deepEqual(revision.data, data)).at(-1)
+  const old = sorted.filter((revision) => revision !== known)
+  const number = (old.at(-1)?.revision ?? 0) + 1
+  const { collisionCount } = owner.status
+  if (known === undefined) return yield* createRevision(owner, hashLabel, data, number, old)
+  if (known.revision >= number) return { current: known, old, collisionCount }
+  yield* explain({ did: 'reuse-revision', name: known.metadata.name, revision: number })
+  const renumbered = yield* api.update(CONTROLLER_REVISIONS, { ...known, revision: number })
+  return renumbered.ok
+    ? { current: renumbered.object, old, collisionCount }
+    : { error: renumbered.status.message ?? 'update failed' }
+}
+
+/** Two templates may have one hash: then the name is taken, and the next is made with a higher count. */
+function* createRevision(
+  owner: Revised,
+  hashLabel: string,
+  data: Json,
+  revision: number,
+  old: readonly ControllerRevision[],
+): Task<History | { readonly error: string }> {
+  const { name, namespace = '', annotations } = owner.metadata
+  const { template } = owner.spec
+  let { collisionCount } = owner.status
+  for (;;) {
+    const hash = templateHash(template, collisionCount)
+    const metadata = {
+      name: `${name.slice(0, 223)}-${hash}`,
+      namespace,
+      labels: { ...template.metadata?.labels, [hashLabel]: hash },
+      // Among them the cause of the change, which `kubectl rollout history` shows.
+      ...(annotations === undefined ? {} : { annotations }),
+      ownerReferences: [controllerRef(owner)],
+    }
+    yield* explain({ did: 'create-revision', revision })
+    const draft = { apiVersion: 'apps/v1', kind: 'ControllerRevision', metadata, data, revision } as const
+    const made = yield* api.create(CONTROLLER_REVISIONS, draft)
+    if (made.ok) return { current: made.object, old, collisionCount }
+    if (!failedWith(made, 'AlreadyExists')) return { error: made.status.message ?? 'create failed' }
+    const there = yield* api.get(CONTROLLER_REVISIONS, namespace, metadata.name)
+    if (!there.ok) return { error: there.status.message ?? 'get failed' }
+    if (deepEqual(there.object.data, data)) return { current: there.object, old, collisionCount }
+    collisionCount = (collisionCount ?? 0) + 1
+  }
+}
+
+/** Deletes the oldest revisions beyond `revisionHistoryLimit` that no Pod has. Returns the error, or null. */
+export function* trimHistory(
+  owner: Revised,
+  old: readonly ControllerRevision[],
+  isInUse: (revision: ControllerRevision) => boolean,
+): Task<string | null> {
+  const { revisionHistoryLimit: most = 10 } = owner.spec
+  const surplus = old.length - most
+  // A negative limit keeps them all.
+  if (surplus <= 0 || most < 0) return null
+  for (const { metadata } of old.filter((revision) => !isInUse(revision)).slice(0, surplus)) {
+    yield* explain({ did: 'delete-revision', name: metadata.name })
+    const deleted = yield* api.delete(CONTROLLER_REVISIONS, metadata.namespace, metadata.name)
+    if (!deleted.ok && !failedWith(deleted, 'NotFound')) return deleted.status.message ?? 'delete failed'
+  }
+  return null
+}

@@ -1,0 +1,27 @@
+// Writes a workload's status. Models the status updates of the ReplicaSet and DaemonSet controllers, which try once more
+// after a conflict.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import type { ResourceRef } from '../../api/resources.ts'
+import { api } from '../../client/index.ts'
+
+const RETRIES = 1
+
+/** Returns the error, or null. A conflict is tried once more on the newest object. */
+export function* writeStatus<T extends KubeObject & { readonly status: unknown }>(
+  ref: ResourceRef<T>,
+  object: T,
+  status: T['status'],
+): Task<string | null> {
+  const { namespace = null, name } = object.metadata
+  let target = object
+  for (let attempt = 0; ; attempt++) {
+    const written = yield* api.updateStatus(ref, { ...target, status })
+    if (written.ok) return null
+    if (attempt >= RETRIES) return written.status.message ?? 'status update failed'
+    const fresh = yield* api.get(ref, namespace, name)
+    if (!fresh.ok) return fresh.status.message ?? 'get failed'
+    target = fresh.object
+  }
+}

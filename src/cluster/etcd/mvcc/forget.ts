@@ -1,0 +1,16 @@
+// Clears the caches that the members of a cluster share. Another cluster can't use them, and they would keep the old store
+// alive.
+import { forgetSharedMaps } from '../../../kernel/shared-map.ts'
+import { forgetChunks } from './history.ts'
+import { forgetAttachments } from './leases.ts'
+import { forgetOptimisticPuts } from './optimistic-put.ts'
+import { forgetPuts } from './store.ts'
+
+/** To be called before a new cluster takes the place of one that was shown. */
+export function forgetClusters(): void {
+  forgetOptimisticPuts()
+  forgetPuts()
+  forgetChunks()
+  forgetAttachments()
+  forgetSharedMaps()
+}

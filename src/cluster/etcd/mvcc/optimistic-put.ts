@@ -1,0 +1,53 @@
+// A put that depends on the key's previous state. All members apply each put to equal stores, so the first one shares its
+// result with the others.
+import { Recent } from '../../../kernel/recent.ts'
+import type { KeyValue, OpResult, OptimisticPutOp } from '../messages.ts'
+import type { Result } from './errors.ts'
+import { failure, success } from './errors.ts'
+import { hasLease } from './leases.ts'
+import type { Store } from './store.ts'
+import { followPut, isSameKeyValue, putAlone } from './store.ts'
+
+/** The result of a put: the store's versions before and after, and the change itself. */
+interface Made {
+  readonly before: object
+  readonly after: object
+  readonly op: OptimisticPutOp
+  readonly kv: KeyValue
+  readonly previous: KeyValue | null
+}
+
+// cache: the results of the latest puts, at most as many as `Recent` keeps, by the revision.
+const latest = new Recent<Made>()
+
+/** Lets go of the writes of another cluster. */
+export const forgetOptimisticPuts = (): void => latest.forget()
+
+const SUCCEEDED: Result<OpResult> = Object.freeze(
+  success<OpResult>(Object.freeze({ op: 'optimistic-put', succeeded: true, kv: null })),
+)
+
+export function applyOptimisticPut(store: Store, op: OptimisticPutOp): Result<OpResult> {
+  const { key, expectedRevision, lease = 0 } = op
+  const isLeased = lease === 0 || hasLease(store.leases, lease)
+  if (isLeased && followed(store, op)) return SUCCEEDED
+  const { live } = store
+  const previous = live.get(key) ?? null
+  if ((previous === null ? 0 : previous.modRevision) !== expectedRevision)
+    return success({ op: 'optimistic-put', succeeded: false, kv: previous })
+  // Only a put that is done needs its lease.
+  if (!isLeased) return failure('leaseNotFound')
+  const before = live.version
+  const kv = putAlone(store, op, previous)
+  latest.keep(kv.modRevision, { before, after: live.version, op, kv, previous })
+  return SUCCEEDED
+}
+
+/** Takes over another member's result of the same put; false: no member with equal contents has done it. */
+function followed(store: Store, op: OptimisticPutOp): boolean {
+  const revision = store.revision + 1
+  const made = latest.find(revision, (one) => one.op === op && one.kv.modRevision === revision)
+  // A store that holds the same comes to the same, however it got there.
+  if (made === undefined || !store.live.meet(made.before, isSameKeyValue)) return false
+  return followPut(store, made.kv, made.previous, made.after)
+}

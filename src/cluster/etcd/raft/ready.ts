@@ -1,0 +1,141 @@
+// The work that a member gives its host, and the host's report that it is done. One `Ready` is out at a time, as with
+// etcd/raft's synchronous storage: while its disk works, a member receives messages but sends no new ones.
+import { assert } from '../../../kernel/assert.ts'
+import { applyTo, entriesBetween, lastIndex, stableTo } from './log.ts'
+import type { HardState, MemberId, RaftMessage, ReadState } from './messages.ts'
+import { logIndex } from './messages.ts'
+import type { OutstandingReady, Raft, SoftState } from './raft-state.ts'
+import { handleAccepted, sendDueAppends } from './replication.ts'
+import { step } from './step.ts'
+
+/**
+ * The host works in this order: send `messages`; write `snapshot`, `entries` and `hardState` to disk, and wait for it
+ * when `mustSync`; send `messagesAfterPersist`; replace its state by `snapshot`, apply `committedEntries`, serve
+ * `readStates`; call `advance`.
+ */
+export interface Ready extends OutstandingReady {
+  /** Null where nothing changed. */
+  readonly softState: SoftState | null
+  readonly hardState: HardState | null
+  /** False when only the commit index changed, which may be lost. */
+  readonly mustSync: boolean
+  readonly messages: readonly RaftMessage[]
+  readonly messagesAfterPersist: readonly RaftMessage[]
+  readonly readStates: readonly ReadState[]
+}
+
+const nothing: readonly never[] = Object.freeze([])
+
+const isHardStateChanged = ({ term, vote, log, savedHardState: saved }: Raft): boolean =>
+  log.committed !== saved.commit || term !== saved.term || vote !== saved.vote
+
+const isSoftStateChanged = ({ leader, role, savedSoftState: saved }: Raft): boolean =>
+  leader !== saved.leader || role !== saved.role
+
+function changedHardState(r: Raft): HardState | null {
+  return isHardStateChanged(r) ? { term: r.term, vote: r.vote, commit: r.log.committed } : null
+}
+
+function changedSoftState(r: Raft): SoftState | null {
+  return isSoftStateChanged(r) ? Object.freeze({ leader: r.leader, role: r.role }) : null
+}
+
+function hasReady(r: Raft): boolean {
+  const { log } = r
+  return (
+    r.messages.length > 0 ||
+    r.messagesAfterPersist.length > 0 ||
+    log.stable < lastIndex(log) ||
+    log.unstableSnapshot !== null ||
+    log.applied < log.committed ||
+    r.readStates.length > 0 ||
+    isHardStateChanged(r) ||
+    isSoftStateChanged(r)
+  )
+}
+
+/** The messages to the member itself, or those to others. */
+function messagesTo(
+  whom: 'self' | 'others',
+  messages: readonly RaftMessage[],
+  self: MemberId,
+): readonly RaftMessage[] {
+  const first = messages[0]
+  if (first === undefined) return nothing
+  const toSelf = whom === 'self'
+  // Most often there is one.
+  if (messages.length === 1) return (first.to === self) === toSelf ? messages : nothing
+  return messages.filter(({ to }) => (to === self) === toSelf)
+}
+
+/** The work to do now; null when there is none, or when the previous `Ready` isn't finished. */
+export function ready(r: Raft): Ready | null {
+  if (r.outstanding !== null) return null
+  if (r.appendsDue) sendDueAppends(r)
+  if (!hasReady(r)) return null
+  const { log } = r
+  const last = lastIndex(log)
+  const snapshot = log.unstableSnapshot
+  const hardState = changedHardState(r)
+  const softState = changedSoftState(r)
+  const entries = log.stable < last ? entriesBetween(log, logIndex(log.stable + 1), last, Infinity) : nothing
+  // A snapshot has to be in place before anything that follows it.
+  const committedEntries =
+    snapshot === null && log.applied < log.committed
+      ? entriesBetween(log, logIndex(log.applied + 1), log.committed, Infinity)
+      : nothing
+  const saved = r.savedHardState
+  const mustSync =
+    entries.length > 0 ||
+    snapshot !== null ||
+    (hardState !== null && (hardState.term !== saved.term || hardState.vote !== saved.vote))
+  const result: Ready = {
+    softState,
+    hardState,
+    snapshot,
+    entries,
+    mustSync,
+    messages: r.messages.length > 0 ? r.messages : nothing,
+    messagesAfterPersist: messagesTo('others', r.messagesAfterPersist, r.id),
+    committedEntries,
+    readStates: r.readStates.length > 0 ? r.readStates : nothing,
+    toSelf: messagesTo('self', r.messagesAfterPersist, r.id),
+  }
+  r.outstanding = result
+  if (r.messages.length > 0) r.messages = []
+  if (r.messagesAfterPersist.length > 0) r.messagesAfterPersist = []
+  if (r.readStates.length > 0) r.readStates = []
+  if (hardState !== null) r.savedHardState = hardState
+  if (softState !== null) r.savedSoftState = softState
+  return result
+}
+
+/** The host has done all that the last `Ready` asked for. */
+export function advance(r: Raft): void {
+  const done = r.outstanding
+  assert(done !== null, 'nothing is under way')
+  r.outstanding = null
+  const { log } = r
+  const { snapshot, entries, committedEntries } = done
+  if (snapshot !== null) {
+    if (log.unstableSnapshot?.index === snapshot.index) {
+      log.snapshot = log.unstableSnapshot
+      log.unstableSnapshot = null
+    }
+    applyTo(log, snapshot.index)
+  }
+  const applied = committedEntries[committedEntries.length - 1]
+  if (applied !== undefined) applyTo(log, applied.index)
+  const written = entries[entries.length - 1]
+  if (written !== undefined) {
+    stableTo(log, written.index, written.term)
+    // A leader counts itself among the members that hold its entries. Entries that it accepted as a follower have an earlier
+    // term.
+    if (r.role === 'leader' && written.term === r.term) handleAccepted(r, r.id, written.index)
+  }
+  // A vote from a term that has passed meanwhile is ignored like any other.
+  for (let i = 0; i < done.toSelf.length; i++) {
+    const message = done.toSelf[i]
+    if (message !== undefined) step(r, message)
+  }
+}

@@ -1,0 +1,28 @@
+// The access log lines of web servers, in the default formats of nginx and httpd.
+import { formatTime } from '../../linux/encodings/time.ts'
+import { parseImage } from './image-reference.ts'
+
+interface Asked {
+  readonly method?: string
+  readonly path?: string
+  readonly headers?: Readonly<Record<string, string>>
+}
+
+const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
+
+/** Empty for servers that write nothing. */
+export function accessLine(
+  image: string,
+  { method = 'GET', path = '/', headers = {} }: Asked,
+  { status, body }: { readonly status: number; readonly body: string },
+  client: string,
+  at: number,
+): string {
+  const { name } = parseImage(image)
+  if ((name !== 'nginx' && name !== 'httpd') || status === 0) return ''
+  const [date = '', time = ''] = formatTime(at).slice(0, -1).split('T')
+  const [year, month, day] = date.split('-')
+  const moment = `${day}/${MONTHS[Number(month) - 1]}/${year}:${time} +0000`
+  const line = `${client || '-'} - - [${moment}] "${method} ${path} HTTP/1.1" ${status} ${body.length}`
+  return name === 'httpd' ? `${line}\n` : `${line} "-" "${headers['user-agent'] ?? '-'}" "-"\n`
+}

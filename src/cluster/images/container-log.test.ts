@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest'
+import type { Micros } from '../../kernel/micros.ts'
+import { micros, seconds } from '../../kernel/micros.ts'
+import { containerBehaviour } from './behaviour.ts'
+import type { LogOptions, LogPieces } from './container-log.ts'
+import { logText, startEntries, withText } from './container-log.ts'
+
+const written = (...texts: readonly string[]): LogPieces =>
+  texts.reduce<LogPieces>((log, text, second) => withText(log, text, seconds(second)), [])
+
+test.each<[options: LogOptions, text: string]>([
+  [{}, 'a\nb\nc\nd\n'],
+  [{ tailLines: 2 }, 'c\nd\n'],
+  [{ tailLines: 0 }, ''],
+  [{ sinceMicros: 2_000_000 }, 'd\n'],
+  [{ tailLines: 1, timestamps: true }, '2026-01-01T00:00:02.000000000Z d\n'],
+])('options %j choose', (options, text) => {
+  expect(logText(written('a\nb\n', 'c\n', 'd\n').flat(), options)).toBe(text)
+})
+
+test('a line that was written in parts is one line, from the moment of the first', () => {
+  expect(written('a', 'b\n', 'c').flat()).toEqual([
+    { at: 0, text: 'ab\n' },
+    { at: 2_000_000, text: 'c' },
+  ])
+})
+
+test('of a long log the newest lines are kept', () => {
+  let log: LogPieces = []
+  for (let i = 0; i < 12_000; i++) log = withText(log, `${i}\n`, micros(i))
+  const lines = logText(log.flat()).split('\n')
+  expect(lines).toHaveLength(10_001)
+  expect(lines.at(-2)).toBe('11999')
+})
+
+test('annotations say what is written; nginx says what it does', () => {
+  const start = (image: string, annotations?: Readonly<Record<string, string>>) =>
+    logText(startEntries(containerBehaviour({ image }, annotations), 0 as Micros, seconds(1)))
+  expect(start('nginx', { 'vitrine.sim/log': 'one\ntwo' })).toBe('one\ntwo\n')
+  expect(start('nginx:1.29')).toContain('Configuration complete; ready for start up\n')
+  expect(start('nginx:1.29')).toContain('2026/01/01 00:00:00 [notice] 1#1: start worker processes\n')
+})

@@ -1,0 +1,108 @@
+// Databases in containers, asked as people try them: in their own Pod, from another one, and after a restart.
+import { beforeAll, describe, expect, test } from 'vitest'
+import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
+
+const terminal = new Terminal(2)
+const said = (line: string): string => {
+  const { stdout, stderr } = terminal.type(line)
+  return stdout + stderr
+}
+
+beforeAll(() => {
+  terminal.type('kubectl run redis --image=redis:8 --port=6379 --expose')
+  terminal.type('kubectl run db --image=mysql:8.4 --env=MYSQL_ROOT_PASSWORD=secret --port=3306 --expose')
+  terminal.type('kubectl run pg --image=postgres:17 --env=POSTGRES_PASSWORD=secret --port=5432 --expose')
+  terminal.run(40)
+})
+
+describe('redis-cli', () => {
+  const redis = (command: string): string => said(`kubectl exec redis -- redis-cli ${command}`)
+  test.each([
+    ['ping', 'PONG\n'],
+    ['set greeting hello', 'OK\n'],
+    ['get greeting', 'hello\n'],
+    ['incr visits', '1\n'],
+    ['rpush list a b c', '3\n'],
+    ['lrange list 0 -1', 'a\nb\nc\n'],
+    ['config get maxmemory', 'maxmemory\n0\n'],
+  ])('%s', (command, output) => {
+    expect(redis(command)).toBe(output)
+  })
+
+  test('talks to a person', () => {
+    expect(said('kubectl exec -it redis -- redis-cli')).toBe('127.0.0.1:6379> ')
+    expect(said('GET greeting')).toBe('"hello"\n127.0.0.1:6379> ')
+    expect(said('GET nothing')).toBe('(nil)\n127.0.0.1:6379> ')
+    said('exit')
+  })
+
+  test('reaches the server from another Pod', () => {
+    const guest = 'kubectl run guest -i --rm --restart=Never --image=redis:8 -- redis-cli -h'
+    expect(said(`${guest} redis get greeting`)).toContain('hello\n')
+    expect(said(`${guest} db get greeting`)).toContain('Could not connect to Redis at db:6379')
+  })
+})
+
+describe('mysql', () => {
+  const mysql = (statement: string): string =>
+    said(`kubectl exec db -- mysql -uroot -psecret -e "${statement}"`)
+
+  test('keeps rows, and shows them', () => {
+    expect(mysql('CREATE DATABASE shop; CREATE TABLE shop.items (id INT, name VARCHAR(20))')).toBe('')
+    expect(mysql("INSERT INTO shop.items (name) VALUES ('cup'), ('pot')")).toBe('')
+    expect(mysql("SELECT name FROM shop.items WHERE id = '2'")).toBe('name\npot\n')
+    expect(mysql('SHOW DATABASES')).toBe('Database\nshop\n')
+  })
+
+  test('wants the right password, and names what it does not know', () => {
+    expect(said('kubectl exec db -- mysql -uroot -pwrong -e "select 1"')).toContain(
+      "Access denied for user 'root'@'localhost' (using password: YES)",
+    )
+    expect(mysql('SELECT * FROM shop.nothing')).toContain("Table 'shop.nothing' doesn't exist")
+    expect(mysql('GRANT ALL ON shop TO you')).toContain('this simulated server knows only simple statements')
+  })
+})
+
+test('psql draws a table', () => {
+  said('kubectl exec pg -- psql -U postgres -c "create table cats (name text)"')
+  expect(said(`kubectl exec pg -- psql -U postgres -c "insert into cats values ('Tom')"`)).toBe(
+    'INSERT 0 1\n',
+  )
+  expect(said('kubectl exec pg -- psql -U postgres -c "select * from cats"')).toBe(
+    ' name \n------\n Tom\n(1 row)\n',
+  )
+})
+
+describe('what a server does not understand', () => {
+  test.each([
+    ['names of JavaScript', 'kubectl exec redis -- redis-cli get constructor', '\n'],
+    ['a key called __proto__', 'kubectl exec redis -- redis-cli set __proto__ a', 'OK\n'],
+    ['a pattern with brackets', 'kubectl exec redis -- redis-cli keys "[_]_proto*"', '__proto__\n'],
+    [
+      'a table that nobody made',
+      'kubectl exec pg -- psql -U postgres -c "select * from constructor"',
+      "doesn't exist",
+    ],
+    [
+      'a fact that is none',
+      'kubectl exec pg -- psql -U postgres -c "select constructor"',
+      'simple statements',
+    ],
+  ])('%s', (_, command, output) => {
+    expect(said(command)).toContain(output)
+  })
+
+  test('another language, from either side', () => {
+    terminal.type('kubectl run web --image=nginx --port=80 --expose')
+    terminal.run(40)
+    expect(said('kubectl exec web -- curl -s -d hello redis:6379; echo "ended with $?"')).toBe(
+      'ended with 0\n',
+    )
+    expect(said('kubectl exec redis -- redis-cli -h web -p 80 ping')).toContain('speaks another language')
+  })
+
+  test('a file that somebody has damaged', () => {
+    said(`kubectl exec redis -- sh -c 'echo "{" > /data/simulated.json'`)
+    expect(said('kubectl exec redis -- redis-cli ping')).toContain('/data/simulated.json is damaged')
+  })
+})

@@ -1,0 +1,135 @@
+// The objects of the Gateway API, as far as a gateway reads them.
+import type { LabelSelector, ObjectMeta } from '../../api/objects.ts'
+
+export const GROUP = '/apis/gateway.networking.k8s.io/v1'
+export const GRANTS = '/apis/gateway.networking.k8s.io/v1beta1/referencegrants'
+/** The controller that a GatewayClass has to name. */
+export const CONTROLLER = 'gateway.nginx.org/nginx-gateway-controller'
+
+export interface Condition {
+  readonly type: string
+  readonly status: 'True' | 'False'
+  readonly reason: string
+  readonly message: string
+}
+
+export interface GatewayClass {
+  readonly metadata: ObjectMeta
+  readonly spec: { readonly controllerName: string }
+}
+
+export interface Listener {
+  readonly name: string
+  readonly port: number
+  readonly protocol: string
+  readonly hostname?: string
+  readonly tls?: {
+    readonly certificateRefs?: readonly { readonly name: string; readonly namespace?: string }[]
+  }
+  readonly allowedRoutes?: {
+    readonly namespaces?: {
+      readonly from?: 'All' | 'Same' | 'Selector'
+      /** For `Selector`: the labels of namespaces. */
+      readonly selector?: LabelSelector
+    }
+  }
+}
+
+export interface Gateway {
+  readonly metadata: ObjectMeta
+  readonly spec: { readonly gatewayClassName: string; readonly listeners?: readonly Listener[] }
+}
+
+/** Lets routes of other namespaces send requests to Services of its own. */
+export interface ReferenceGrant {
+  readonly metadata: ObjectMeta
+  readonly spec: {
+    readonly from: readonly { readonly group: string; readonly kind: string; readonly namespace: string }[]
+    /** Without a name: all objects of the kind. */
+    readonly to: readonly { readonly group: string; readonly kind: string; readonly name?: string }[]
+  }
+}
+
+export interface ParentRef {
+  readonly name: string
+  readonly namespace?: string
+  readonly sectionName?: string
+  readonly port?: number
+}
+
+export interface Match {
+  readonly path?: { readonly type?: 'Exact' | 'PathPrefix' | 'RegularExpression'; readonly value?: string }
+  readonly headers?: readonly { readonly name: string; readonly value: string }[]
+  readonly method?: string
+}
+
+interface PathChange {
+  readonly type: 'ReplaceFullPath' | 'ReplacePrefixMatch'
+  readonly replaceFullPath?: string
+  readonly replacePrefixMatch?: string
+}
+
+export interface Filter {
+  readonly type: string
+  readonly urlRewrite?: { readonly hostname?: string; readonly path?: PathChange }
+  readonly requestRedirect?: {
+    readonly scheme?: string
+    readonly hostname?: string
+    readonly port?: number
+    readonly statusCode?: number
+    readonly path?: PathChange
+  }
+  readonly requestHeaderModifier?: {
+    readonly set?: readonly { readonly name: string; readonly value: string }[]
+    readonly add?: readonly { readonly name: string; readonly value: string }[]
+    readonly remove?: readonly string[]
+  }
+}
+
+export interface BackendRef {
+  readonly name: string
+  readonly namespace?: string
+  readonly port?: number
+  readonly weight?: number
+}
+
+export interface RouteRule {
+  readonly matches?: readonly Match[]
+  readonly filters?: readonly Filter[]
+  readonly backendRefs?: readonly BackendRef[]
+}
+
+export interface HttpRoute {
+  readonly metadata: ObjectMeta
+  readonly spec: {
+    readonly parentRefs?: readonly ParentRef[]
+    readonly hostnames?: readonly string[]
+    readonly rules?: readonly RouteRule[]
+  }
+}
+
+/** A rule as the gateway's server has it in its configuration. */
+export interface ServedRule {
+  /** The listener's port. */
+  readonly port: number
+  /** Empty: all hosts. `*.example.com`: all hosts below it. */
+  readonly host: string
+  readonly match: Match
+  readonly filters: readonly Filter[]
+  /** Each with the namespace of its Service. */
+  readonly backends: readonly (BackendRef & { readonly namespace: string })[]
+}
+
+/** The configuration of the gateway's server. */
+export interface GatewayRules {
+  /** The ports of all listeners. */
+  readonly ports: readonly number[]
+  /** In the order in which they are tried. */
+  readonly rules: readonly ServedRule[]
+}
+
+/** The file in which the controller leaves the rules for the server beside it. */
+export const RULES_FILE = '/etc/nginx/conf.d/routes.json'
+
+/** The type that the Service of the server takes once there is a Gateway, as in releases that make a server for each. */
+export const LATER_TYPE = 'gateway.nginx.org/service-type'

@@ -1,0 +1,206 @@
+// The configuration of an nginx: the ports of its servers, and for a path the text, the directory or the other server that answers.
+// Leaves out rewrites, weights, and variables other than a few about the request.
+import type { Files } from '../../linux/shell/files.ts'
+import { joinPath } from '../../linux/shell/files.ts'
+import { matchingPaths } from '../../linux/shell/paths.ts'
+import { PatternError, readPattern } from '../../linux/shell/pattern.ts'
+
+interface Directive {
+  readonly name: string
+  readonly args: readonly string[]
+  /** The directives in its braces. Empty if it has none. */
+  readonly inside: readonly Directive[]
+}
+
+export const MAIN = '/etc/nginx/nginx.conf'
+const DIRECTORY = '/etc/nginx'
+const DEFAULT_ROOT = '/usr/share/nginx/html'
+/** Files that include each other. */
+export const MOST_DEPTH = 5
+
+export const WORDS =
+  /#[^\n]*|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|([{};])|(?:\$\{\w+\}|\\.|[^\s{};"'#])(?:\$\{\w+\}|\\.|[^\s{};])*/g
+
+/** The files that a directive `include` names. */
+export const includedBy = (pattern: string, files: Files): readonly string[] =>
+  matchingPaths(pattern, DIRECTORY, files).map((path) => joinPath(DIRECTORY, path))
+
+function read(files: Files, path: string, depth = 0): readonly Directive[] {
+  const entry = files.find(path)
+  if (entry?.kind !== 'file' || depth > MOST_DEPTH) return []
+  const open: { readonly name: string; readonly args: readonly string[]; readonly inside: Directive[] }[] = []
+  const top: Directive[] = []
+  let words: string[] = []
+  for (const [word, double, single, sign] of entry.text.matchAll(WORDS)) {
+    const inner = open.at(-1)?.inside ?? top
+    if (word.startsWith('#')) continue
+    if (sign === undefined) {
+      words.push(double ?? single ?? word)
+      continue
+    }
+    const [name = '', ...args] = words
+    words = []
+    if (sign === '{') open.push({ name, args, inside: [] })
+    else if (sign === ';' && name === 'include')
+      for (const included of includedBy(args[0] ?? '', files)) inner.push(...read(files, included, depth + 1))
+    else if (sign === ';' && name !== '') inner.push({ name, args, inside: [] })
+    else if (sign === '}') {
+      const block = open.pop()
+      if (block !== undefined) (open.at(-1)?.inside ?? top).push(block)
+    }
+  }
+  return top
+}
+
+const named = (directives: readonly Directive[], name: string): readonly Directive[] =>
+  directives.filter((one) => one.name === name)
+
+const serversIn = (files: Files): readonly Directive[] =>
+  named(read(files, MAIN), 'http').flatMap(({ inside }) => named(inside, 'server'))
+
+/** `80`, `0.0.0.0:80` and `[::]:80`. A server without the directive listens on 80. */
+const portsOf = ({ inside }: Directive): readonly number[] => {
+  const ports = named(inside, 'listen').map(({ args }) => Number(/(\d+)$/.exec(args[0] ?? '')?.[1] ?? 80))
+  return ports.length === 0 ? [80] : ports
+}
+
+export const nginxPorts = (files: Files): readonly number[] => [...new Set(serversIn(files).flatMap(portsOf))]
+
+/** True if the servers of a port know one of these versions of TLS, or say nothing about versions. */
+export function speaksTls(
+  files: Files,
+  port: number,
+  { from, to }: { readonly from: number; readonly to: number },
+): boolean {
+  const http = named(read(files, MAIN), 'http').flatMap(({ inside }) => inside)
+  const [server] = serversIn(files).filter((one) => portsOf(one).includes(port))
+  const [protocols] = [...named(server?.inside ?? [], 'ssl_protocols'), ...named(http, 'ssl_protocols')]
+  if (protocols === undefined) return true
+  return protocols.args.some((name) => {
+    const version = name === 'TLSv1' ? 1 : Number(name.replace('TLSv', ''))
+    return version >= from && version <= to
+  })
+}
+
+/** `root`: a directory with pages. `text`: an answer from the configuration itself. */
+export type NginxWay =
+  | { readonly kind: 'root'; readonly directory: string; readonly path: string }
+  | { readonly kind: 'text'; readonly status: number; readonly text: string }
+  | ({ readonly kind: 'proxy' } & Onward)
+
+/** A request that goes on to another server. */
+export interface Onward {
+  /** Servers that take it in turn, as `host:port`. */
+  readonly servers: readonly string[]
+  /** With its query. */
+  readonly path: string
+  readonly headers: Readonly<Record<string, string>>
+}
+
+interface Asked {
+  readonly port: number
+  /** The `Host` header. */
+  readonly host: string
+  /** Without its query. */
+  readonly path: string
+  /** With the question mark; empty: there is none. */
+  readonly query: string
+  readonly hostname: string
+  readonly client: string
+}
+
+export function nginxWay(files: Files, asked: Asked): NginxWay {
+  const servers = serversIn(files).filter((server) => portsOf(server).includes(asked.port))
+  const host = asked.host.replace(/:\d+$/, '')
+  const server =
+    servers.find(({ inside }) => named(inside, 'server_name').some(({ args }) => args.includes(host))) ??
+    servers[0]
+  const location = locationFor(server?.inside ?? [], asked.path)
+  const directives = [...(location?.inside ?? []), ...(server?.inside ?? [])]
+  const returned = named(directives, 'return')[0]
+  if (returned !== undefined) {
+    const [status = '200', text = ''] = returned.args
+    return { kind: 'text', status: Number(status), text: withVariables(text, asked) }
+  }
+  const [passed] = named(location?.inside ?? [], 'proxy_pass')
+  if (passed !== undefined)
+    return proxied(files, directives, location?.args ?? [], passed.args[0] ?? '', asked)
+  const alias = named(location?.inside ?? [], 'alias')[0]?.args[0]
+  if (alias !== undefined && location !== undefined)
+    return { kind: 'root', directory: alias, path: asked.path.slice((location.args.at(-1) ?? '').length) }
+  return { kind: 'root', directory: named(directives, 'root')[0]?.args[0] ?? DEFAULT_ROOT, path: asked.path }
+}
+
+/** Where `proxy_pass` sends a request. With a path of its own, that replaces the path of the location. */
+function proxied(
+  files: Files,
+  directives: readonly Directive[],
+  location: readonly string[],
+  written: string,
+  asked: Asked,
+): NginxWay {
+  const own = new Map(named(directives, 'set').map(({ args: [name = '', value = ''] }) => [name, value]))
+  const full = withVariables(
+    written.replace(/\$\w+/g, (name) => own.get(name) ?? name),
+    asked,
+  )
+  const [, scheme = '', name = '', path = ''] = /^(https?):\/\/([^/]+)(.*)$/.exec(full) ?? []
+  const http = named(read(files, MAIN), 'http').flatMap(({ inside }) => inside)
+  const upstream = named(http, 'upstream').find(({ args }) => args[0] === name)
+  const servers =
+    upstream === undefined ? [name] : named(upstream.inside, 'server').map(({ args }) => args[0] ?? '')
+  const port = scheme === 'https' ? 443 : 80
+  const rest = asked.path.slice((location.at(-1) ?? '').length)
+  const headers = named(directives, 'proxy_set_header').map(
+    ({ args: [header = '', value = ''] }) => [header.toLowerCase(), withVariables(value, asked)] as const,
+  )
+  return {
+    kind: 'proxy',
+    servers: servers.map((one) => (/:\d+$/.test(one) ? one : `${one}:${port}`)),
+    path: `${path === '' ? asked.path : written.includes('$') ? path : path + rest}${asked.query}`,
+    headers: { host: name, ...Object.fromEntries(headers) },
+  }
+}
+
+/** An exact location comes first, then the first pattern that fits, then the longest beginning. */
+function locationFor(directives: readonly Directive[], path: string): Directive | undefined {
+  const locations = named(directives, 'location')
+  const exact = locations.find(({ args: [sign, place] }) => sign === '=' && place === path)
+  if (exact !== undefined) return exact
+  const [longest] = locations
+    .filter(({ args }) => (args.length === 1 || args[0] === '^~') && path.startsWith(args.at(-1) ?? ''))
+    .toSorted((a, b) => (b.args.at(-1)?.length ?? 0) - (a.args.at(-1)?.length ?? 0))
+  if (longest?.args[0] === '^~') return longest
+  return locations.find(({ args: [sign, pattern = ''] }) => isLike(path, sign, pattern)) ?? longest
+}
+
+function isLike(path: string, sign: string | undefined, pattern: string): boolean {
+  if (sign !== '~' && sign !== '~*') return false
+  try {
+    return (
+      readPattern(pattern, { by: 'perl', extended: true, ignoresCase: sign === '~*' }).find(path) !== null
+    )
+  } catch (error) {
+    if (error instanceof PatternError) return false
+    throw error
+  }
+}
+
+type Known = Pick<Asked, 'hostname' | 'host' | 'path' | 'query' | 'client'>
+const VARIABLES: Readonly<Record<string, (asked: Known) => string>> = {
+  hostname: ({ hostname }) => hostname,
+  host: ({ host }) => host.replace(/:\d+$/, ''),
+  http_host: ({ host }) => host,
+  request_uri: ({ path, query }) => path + query,
+  uri: ({ path }) => path,
+  remote_addr: ({ client }) => client,
+  proxy_add_x_forwarded_for: ({ client }) => client,
+  scheme: () => 'http',
+}
+
+const withVariables = (text: string, asked: Known): string =>
+  text
+    .replaceAll('\\n', '\n')
+    .replace(/\$(\w+)\b/g, (written, name: string) =>
+      Object.hasOwn(VARIABLES, name) ? (VARIABLES[name]?.(asked) ?? '') : written,
+    )

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import type { Micros } from '../../kernel/micros.ts'
+import { Files, treeOf } from '../../linux/shell/files.ts'
+import { imageFiles } from './image-files.ts'
+import { isUsualNginx, nginxProblem } from './nginx-problem.ts'
+
+const OWN = '/etc/nginx/conf.d/own.conf'
+const problemOf = (text: string): string | null =>
+  nginxProblem(new Files(imageFiles('nginx'), treeOf({ [OWN]: text }), [], 0 as Micros))
+
+test.each([
+  '',
+  'server { listen 80; location / { proxy_pass http://api; } } # a } in a comment',
+  'map $host $name { default a; example.com b; }',
+  'server { if ($host = "a;b") { return 301 https://$\u007bhost}$request_uri; } location ~ "^/a{2}" { stub_status; } }',
+])('nginx takes %j', (text) => {
+  expect(problemOf(text)).toBeNull()
+})
+
+test.each([
+  ['server {\n  roots /a;\n}', 'unknown directive "roots"', 2],
+  ['server {\n  root /a\n}', 'unexpected "}"', 3],
+  ['server { }\n}', 'unexpected "}"', 2],
+  ['server { root /a;; }', 'unexpected ";"', 1],
+  ['server {\n', 'unexpected end of file, expecting "}"', 2],
+  ['gzip on', 'unexpected end of file, expecting ";" or "}"', 1],
+])('nginx refuses %j', (text, why, line) => {
+  expect(problemOf(text)).toBe(`nginx: [emerg] ${why} in ${OWN}:${line}`)
+})
+
+test('only images with the usual modules are judged', () => {
+  const images = [
+    'nginx:1.29',
+    'public.ecr.aws/nginx/nginx',
+    'bitnami/nginx',
+    'ghcr.io/acme/nginx',
+    'openresty/openresty',
+  ]
+  expect(images.map(isUsualNginx)).toEqual([true, true, true, false, false])
+})

@@ -1,0 +1,66 @@
+// Why nginx refuses its configuration, in its words. Models ngx_conf_parse: braces, semicolons and the names of directives. Leaves out
+// their arguments and places, and knows only the first word of each name.
+import type { Files } from '../../linux/shell/files.ts'
+import { parseImage } from './image-reference.ts'
+import { includedBy, MAIN, MOST_DEPTH, WORDS } from './nginx-configuration.ts'
+
+/** The names of all directives of nginx's own modules begin with one of these words. */
+const FIRST_WORDS: ReadonlySet<string> = new Set(
+  `absolute accept acceptex access add addition aio alias allow ancient api auth autoindex break charset chunked client connection
+create daemon dav debug default degradation degrade deny devpoll directio disable early empty env epoll error etag eventport
+events expires f4f fastcgi flv geo geoip google grpc gunzip gzip hash health hls http http2 http3 if ignore image imap include
+index internal iocp ip js keepalive keyval kqueue large least limit lingering listen load location lock log mail map master match
+max memcached merge min mirror modern mp4 mqtt msie multi ntlm open otel output override pass pcre perl pid pop3 port post
+postpone preread protocol proxy queue quic random read real recursive referer request reset resolver return rewrite root satisfy
+scgi secure send sendfile server session set slice smtp source split ssi ssl starttls state status sticky stream stub sub
+subrequest tcp thread timeout timer try tunnel types underscores uninitialized upstream use user userid uwsgi valid variables
+worker working xclient xml xslt zone`.split(/\s/),
+)
+
+/** These blocks hold data instead of directives. */
+const TABLES = ['types', 'map', 'geo', 'split_clients', 'charset_map', 'match']
+
+/** Other makers build nginx with more modules, which have a grammar of their own. */
+const USUAL = /(?:^|\/)(?:library\/nginx|nginx\/nginx|bitnami\w*\/nginx|nginx-unprivileged)$|^nginx$/
+
+export const isUsualNginx = (image: string): boolean => USUAL.test(parseImage(image).repository)
+
+/** The line with which nginx ends; null: it takes its configuration. */
+export function nginxProblem(files: Files): string | null {
+  const main = files.find(MAIN)
+  if (main?.kind !== 'file' || /^[ \t]*load_module/m.test(main.text)) return null
+  const problem = problemIn(files, MAIN, false, 0)
+  return problem === null ? null : `nginx: [emerg] ${problem}`
+}
+
+function problemIn(files: Files, path: string, isTable: boolean, depth: number): string | null {
+  const entry = files.find(path)
+  if (entry?.kind !== 'file' || depth > MOST_DEPTH) return null
+  const { text } = entry
+  const at = (index: number, why: string): string =>
+    `${why} in ${path}:${text.slice(0, index).split('\n').length}`
+  /** For each open block: true if it holds data. */
+  const open: boolean[] = []
+  let words: string[] = []
+  for (const { 0: word, 1: double, 2: single, 3: sign, index } of text.matchAll(WORDS)) {
+    if (word.startsWith('#')) continue
+    if (sign === undefined) {
+      words.push(double ?? single ?? word)
+      continue
+    }
+    const [name, pattern = ''] = words
+    const isData = open.at(-1) ?? isTable
+    words = []
+    if (sign === '}' ? name !== undefined || open.pop() === undefined : name === undefined)
+      return at(index, `unexpected "${sign}"`)
+    if (name === undefined) continue
+    if (!isData && !FIRST_WORDS.has(name.split('_')[0] ?? '')) return at(index, `unknown directive "${name}"`)
+    if (sign === '{') open.push(TABLES.includes(name))
+    for (const included of name === 'include' ? includedBy(pattern, files) : []) {
+      const problem = problemIn(files, included, isData, depth + 1)
+      if (problem !== null) return problem
+    }
+  }
+  if (words.length === 0 && open.length === 0) return null
+  return at(text.length, `unexpected end of file, expecting ${words.length > 0 ? '";" or ' : ''}"}"`)
+}

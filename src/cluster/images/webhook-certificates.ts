@@ -1,0 +1,20 @@
+// kube-webhook-certgen creates a certificate and stores it as a Secret; the controller of ingress-nginx waits for it.
+// Leaves out the certificate's entry in the webhook's configuration.
+import type { Task } from '../../kernel/task.ts'
+import type { LongProgram } from '../../linux/shell/program.ts'
+import { createObject } from './told-images.ts'
+
+/** "simulated certificate", in Base64. */
+const DATA = 'c2ltdWxhdGVkIGNlcnRpZmljYXRl'
+
+export const webhookCertificates: LongProgram = function* ({ args, streams }): Task<number> {
+  if (args[0] !== 'create') return 0
+  const flag = (name: string): string =>
+    args.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? ''
+  const metadata = { name: flag('secret-name'), namespace: flag('namespace') }
+  const data = { ca: DATA, cert: DATA, key: DATA }
+  const problem = yield* createObject({ apiVersion: 'v1', kind: 'Secret', metadata, ...{ data } })
+  if (problem === '') return 0
+  yield* streams.stderr.write(`${problem}\n`)
+  return 1
+}

@@ -1,0 +1,187 @@
+// Programs that send the same request again and again, so many a second, until somebody stops them: the visitors of a Service.
+// They run on a computer outside, on nodes, or in a Pod; the process that looks after such programs has this as a part. Those
+// on nodes take turns, by the clock of the computer outside: a node without power misses its turn, and has the next one again.
+
+import { micros, seconds } from '../../kernel/micros.ts'
+import type { Context, Delivery, Message } from '../../kernel/process.ts'
+import { processId } from '../../kernel/process.ts'
+import type { NetworkRequest } from '../../linux/sockets/requests.ts'
+import { nodesThere } from './addresses.ts'
+import type { Balancer, BalancerSpec, HealthAnswer } from './balancer.ts'
+import { balancerBefore, CHECK_MICROS, checkMachines, noteAnswer } from './balancer.ts'
+
+export interface SendRequestsMessage extends Message {
+  readonly type: 'send-requests'
+  readonly request: NetworkRequest
+  readonly perSecond: number
+  /** The Pod in which they are, as `namespace/name`; empty: they are in none. */
+  readonly pod: string
+  /** The machines on which they are; empty: all nodes, and also those that join later. Null: they are on none. */
+  readonly machines: readonly string[] | null
+  /** True if the visitors run in a Pod on each machine. Only there are the names of Services known. */
+  readonly inPods?: true
+  /** The Service that they visit, as `namespace/name`, for readers of the trace. */
+  readonly service: string
+  /** The load balancer between the visitors and the cluster's machines; null: there is none. */
+  readonly balancer: BalancerSpec | null
+}
+
+/** Tells a machine that it is its program's turn. */
+export interface TurnMessage extends Message {
+  readonly type: 'visitor-turn'
+  readonly request: NetworkRequest
+  /** The command that it began with. */
+  readonly begun: number
+  readonly isFirst: boolean
+  /** The time of the turn. A message that a partition has held up is sent again, with a new `sentAt`. */
+  readonly due: number
+  readonly inPods?: true
+}
+
+export interface StopRequestsMessage extends Message {
+  readonly type: 'stop-requests'
+  readonly service: string
+}
+
+interface NextVisitMessage extends Message {
+  readonly type: 'next-visit'
+  readonly stream: number
+}
+
+/** The balancer of a stream looks again which machines answer. */
+interface CheckMachinesMessage extends Message {
+  readonly type: 'check-machines'
+  readonly stream: number
+}
+
+type VisitorsMessage =
+  | SendRequestsMessage
+  | StopRequestsMessage
+  | NextVisitMessage
+  | CheckMachinesMessage
+  | HealthAnswer
+
+export interface Stream {
+  readonly request: NetworkRequest
+  readonly everyMicros: number
+  readonly pod: string
+  readonly service: string
+  readonly machines: readonly string[] | null
+  readonly inPods?: true
+  readonly balancer: Balancer | null
+  /** The number of turns so far. */
+  turns: number
+}
+
+/** Keyed by the `seq` of the command that started each. */
+export type Streams = Record<number, Stream>
+
+const TYPES: ReadonlySet<string> = new Set([
+  'send-requests',
+  'stop-requests',
+  'next-visit',
+  'check-machines',
+  'health-answer',
+])
+export const isForVisitors = ({ type }: Delivery): boolean => TYPES.has(type)
+
+/**
+ * @param visit sends one request; false: no machine is left to send it. The first request is a user's own, and shown like
+ * any other user action; it belongs to no stream, which is 0.
+ */
+export function directVisitors(
+  streams: Streams,
+  delivery: Delivery,
+  context: Context,
+  visit: (stream: Stream, id: number) => boolean,
+): void {
+  const message = delivery.message as VisitorsMessage
+  switch (message.type) {
+    case 'stop-requests':
+      for (const id in streams) if (streams[id]?.service === message.service) delete streams[id]
+      return
+    case 'check-machines':
+      return check(streams, message.stream, context)
+    case 'health-answer': {
+      const balancer = streams[message.stream]?.balancer
+      if (balancer != null) noteAnswer(balancer, message, context)
+      return
+    }
+    case 'send-requests':
+      begin(streams, message, context)
+      return visitNext(streams, context.cause, true, context, visit)
+    case 'next-visit':
+      return visitNext(streams, message.stream, false, context, visit)
+  }
+}
+
+function begin(streams: Streams, message: SendRequestsMessage, context: Context): void {
+  const { request, perSecond, pod, service, machines, inPods } = message
+  const everyMicros = Math.round(1_000_000 / perSecond)
+  const balancer = message.balancer === null ? null : balancerBefore(message.balancer, context)
+  const where = inPods === undefined ? { machines } : { machines, inPods }
+  streams[context.cause] = { request, everyMicros, pod, service, ...where, balancer, turns: 0 }
+  if (balancer !== null && message.balancer?.isBlind !== true) checkLater(context.cause, context)
+}
+
+function check(streams: Streams, id: number, context: Context): void {
+  const { balancer = null, service = '' } = streams[id] ?? {}
+  if (balancer === null) return
+  checkMachines(balancer, { stream: id, service }, context)
+  checkLater(id, context)
+}
+
+function checkLater(stream: number, context: Context): void {
+  const message: CheckMachinesMessage = { type: 'check-machines', stream }
+  context.timer(CHECK_MICROS, message)
+}
+
+function visitNext(
+  streams: Streams,
+  id: number,
+  isFirst: boolean,
+  context: Context,
+  visit: (stream: Stream, id: number) => boolean,
+): void {
+  const stream = streams[id]
+  if (stream === undefined) return
+  // Each later request has no cause, so that "why?" doesn't lead from it to the start of the stream.
+  if (!isFirst) context.cause = 0
+  if (stream.machines !== null) giveTurn(stream, stream.machines, id, context)
+  else if (!visit(stream, isFirst ? 0 : id)) {
+    delete streams[id]
+    return
+  }
+  const next: NextVisitMessage = { type: 'next-visit', stream: id }
+  context.timer(micros(stream.everyMicros), next)
+}
+
+function giveTurn(stream: Stream, chosen: readonly string[], begun: number, context: Context): void {
+  const machines = chosen.length > 0 ? chosen : nodesThere(context, Number.POSITIVE_INFINITY)
+  const machine = machines[stream.turns % machines.length]
+  const turn: TurnMessage = {
+    type: 'visitor-turn',
+    request: stream.request,
+    begun,
+    isFirst: stream.turns === 0,
+    due: context.now,
+    ...(stream.inPods === undefined ? {} : { inPods: stream.inPods }),
+  }
+  stream.turns++
+  if (machine !== undefined) context.send(processId(`${machine}/containerd`), turn)
+}
+
+/** After a hang or an outage, a program doesn't catch up on the turns that it missed. */
+const MOST_LATE = seconds(1)
+
+/** @param visit sends the request, as for `directVisitors` */
+export function takeTurn(
+  { message }: Delivery<TurnMessage>,
+  context: Context,
+  visit: (request: NetworkRequest, id: number) => void,
+): void {
+  const { request, begun, isFirst, due } = message
+  if (context.now - due > MOST_LATE) return
+  context.cause = isFirst ? begun : 0
+  visit(request, isFirst ? 0 : begun)
+}

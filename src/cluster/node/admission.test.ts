@@ -1,0 +1,65 @@
+// A kubelet judges Pods by the current Node object, not by its own start options.
+import { expect, test } from 'vitest'
+import type { Lever } from '../../kernel/machine-room.ts'
+import type { Pod } from '../api/objects.ts'
+import { KUBELET, NodeWorld } from './testing/node-world.ts'
+
+const NODE = '/api/v1/nodes/node-1'
+const ssd = (operator: 'In' | 'NotIn'): Partial<Pod['spec']> => ({
+  affinity: {
+    nodeAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: {
+        nodeSelectorTerms: [{ matchExpressions: [{ key: 'disk', operator, values: ['ssd'] }] }],
+      },
+    },
+  },
+})
+
+/** Creates a Pod with this spec and returns its phase, or the reason why it was refused. */
+function fate(world: NodeWorld, name: string, spec: Partial<Pod['spec']>): string | undefined {
+  world.createPod(name, spec)
+  world.runFor(20)
+  const { phase, reason } = world.pod(name)?.status ?? {}
+  return reason ?? phase
+}
+
+test('a label that a node was given later is as good as one that it had from the start', () => {
+  const world = new NodeWorld()
+  const nodeSelector = { disk: 'ssd' }
+  expect(fate(world, 'early', { nodeSelector })).toBe('NodeAffinity')
+  world.call('PATCH', NODE, { metadata: { labels: { disk: 'ssd' } } })
+  expect(fate(world, 'selected', { nodeSelector })).toBe('Running')
+  expect(fate(world, 'attracted', ssd('In'))).toBe('Running')
+  expect(fate(world, 'repelled', ssd('NotIn'))).toBe('NodeAffinity')
+  world.call('PATCH', NODE, { metadata: { labels: { disk: null } } })
+  expect(fate(world, 'late', { nodeSelector })).toBe('NodeAffinity')
+})
+
+test('a kubelet that has not heard of a label reads its Node before it refuses a Pod', () => {
+  const world = new NodeWorld()
+  const swallow: Lever = { lever: 'swallow', id: 'next', to: KUBELET, kind: 'Node' }
+  world.kernel.inject('watch-event-lost', KUBELET, [swallow], [], null)
+  world.call('PATCH', NODE, { metadata: { labels: { disk: 'ssd' } } })
+  expect(world.kubelet.apiNode?.metadata.labels).not.toHaveProperty('disk')
+  expect(fate(world, 'selected', { nodeSelector: { disk: 'ssd' } })).toBe('Running')
+})
+
+test('a Pod that does not tolerate a NoExecute taint is refused; NoSchedule is for the scheduler', () => {
+  const world = new NodeWorld()
+  world.call('PATCH', NODE, { spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } })
+  expect(fate(world, 'bound-by-hand', {})).toBe('Running')
+  world.call('PATCH', NODE, { spec: { taints: [{ key: 'gpu', effect: 'NoExecute' }] } })
+  expect(fate(world, 'intolerant', {})).toBe('TaintToleration')
+  expect(fate(world, 'tolerant', { tolerations: [{ key: 'gpu', operator: 'Exists' }] })).toBe('Running')
+  expect(world.pod('bound-by-hand')?.status.phase).toBe('Running')
+})
+
+test('what Pods may have in sum is what the Node says', () => {
+  const world = new NodeWorld()
+  const resources = { requests: { cpu: '1500m' } }
+  const containers = [{ name: 'app', image: 'nginx', resources }]
+  world.call('PATCH', `${NODE}/status`, { status: { allocatable: { cpu: '1' } } })
+  expect(fate(world, 'too-large', { containers })).toBe('OutOfcpu')
+  // The kubelet reports its machine's own amounts again.
+  expect(fate(world, 'fits', { containers })).toBe('Running')
+})

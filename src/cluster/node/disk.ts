@@ -1,0 +1,47 @@
+// Images, containers and other files share the disk of a node. Sizes are in bytes.
+import type { Context } from '../../kernel/process.ts'
+import { imageLayers } from '../images/index.ts'
+
+const MiB = 1024 * 1024
+const GiB = 1024 * MiB
+
+export const DISK_GIBIBYTES = 40
+export const DISK_BYTES = DISK_GIBIBYTES * GiB
+/** From here on the kubelet removes images that no container uses, in per cent of the disk. */
+export const CROWDED_PERCENT = 85
+/** The space for the operating system and the programs of Kubernetes. */
+const SYSTEM_BYTES = 4 * GiB
+
+/** Bytes that a Pod has written into its containers and its volumes, by their names. Frozen. */
+export interface DiskUse {
+  readonly containers: Readonly<Record<string, number>>
+  readonly volumes: Readonly<Record<string, number>>
+}
+
+export const sumOf = ({ containers, volumes }: DiskUse): number =>
+  [...Object.values(containers), ...Object.values(volumes)].reduce((sum, bytes) => sum + bytes, 0)
+
+/** The space for images and containers together, in bytes. A fault can reduce it, as if other files filled the disk. */
+function roomOnDisk(context: Context): number {
+  const mebibytes = context.impairment('disk-available')
+  return typeof mebibytes === 'number' ? mebibytes * MiB : DISK_BYTES - SYSTEM_BYTES
+}
+
+/** The free space in bytes on a disk with these images and the data of these Pods. */
+export function freeBeside(imageBytes: number, uses: Iterable<DiskUse>, context: Context): number {
+  let free = roomOnDisk(context) - imageBytes
+  for (const use of uses) free -= sumOf(use)
+  return Math.max(0, free)
+}
+
+/** The size of images in bytes. A shared layer counts once. */
+export function bytesOfImages(names: Iterable<string>): number {
+  const seen = new Set<string>()
+  let bytes = 0
+  for (const name of names)
+    for (const layer of imageLayers(name)) {
+      if (!seen.has(layer.digest)) bytes += layer.bytes
+      seen.add(layer.digest)
+    }
+  return bytes
+}

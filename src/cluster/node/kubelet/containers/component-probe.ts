@@ -1,0 +1,47 @@
+// The answers of the control plane's components and of kube-proxy to their probes. Their processes are simulated, and a container only
+// stands for one.
+
+import type { Context, ProcessId } from '../../../../kernel/process.ts'
+import type { Neighbour } from '../../../../kernel/slot.ts'
+import { addressOfMachine } from '../../../api/machine-names.ts'
+import type { Container, Probe } from '../../../api/objects.ts'
+import { componentPorts } from '../../../images/component-problem.ts'
+import type { ProbeAnswer, ProbeKind } from '../../../images/index.ts'
+import { portNumber, refusal } from '../../../images/index.ts'
+import type { ContainerdDisk } from '../../runtime/store.ts'
+
+const WELL: ProbeAnswer = Object.freeze({ ok: true, output: '' })
+const UNWELL: ProbeAnswer = Object.freeze({ ok: false, output: 'HTTP probe failed with statuscode: 500' })
+const NOT_FOUND: ProbeAnswer = Object.freeze({ ok: false, output: 'HTTP probe failed with statuscode: 404' })
+const HEALTH = /^\/(?:healthz|livez|readyz|health)(?:\/|$)/
+
+export function askComponent(
+  component: Neighbour,
+  { container, kind, probe, ip }: ProbedContainer,
+  runtime: ProcessId,
+  containerId: string,
+  context: Context,
+): ProbeAnswer {
+  const { host = ip, path = '/', port } = probe.httpGet ?? {}
+  const asked = portNumber(container, port)
+  const ports = componentPorts([...(container.command ?? []), ...(container.args ?? [])])
+  const refused: ProbeAnswer = { ok: false, output: refusal(probe, `${host}:${asked}`) }
+  const isHere = [ip, '127.0.0.1', 'localhost', addressOfMachine(context.host)].includes(host)
+  if (!isHere || ports?.includes(asked) === false) return refused
+  if (probe.httpGet !== undefined && !HEALTH.test(path)) return NOT_FOUND
+  if (component.up) return component.kind === 'kube-apiserver' && lacksEtcd(context) ? UNWELL : WELL
+  // It runs, and cannot do its work.
+  const disk = context.diskOf(runtime) as ContainerdDisk
+  if (disk.containers.get(containerId)?.behaviour.ready !== false) return refused
+  return kind === 'readiness' ? UNWELL : WELL
+}
+
+interface ProbedContainer {
+  readonly container: Container
+  readonly kind: ProbeKind
+  readonly probe: Probe
+  readonly ip: string
+}
+
+const lacksEtcd = (context: Context): boolean =>
+  context.neighbours().some(({ kind, up }) => kind === 'etcd' && !up)

@@ -1,0 +1,90 @@
+// The hooks of a container's life: they run right after its start, and before it is stopped. Models pkg/kubelet/lifecycle
+// and executePreStopHook of kuberuntime. HTTP hooks always succeed.
+
+import { micros, seconds } from '../../../../kernel/micros.ts'
+import type { Task } from '../../../../kernel/task.ts'
+import type { Container, Pod } from '../../../api/objects.ts'
+import { recordEvent, sleep } from '../../../client/index.ts'
+import type { CriResult } from '../../runtime/cri.ts'
+import { criErrorText } from '../../runtime/cri.ts'
+import { cri, hookResult, time } from '../effects.ts'
+import { containerReference } from './container-reference.ts'
+
+type Hook = NonNullable<Container['lifecycle']>['preStop']
+
+/** However long a container waited for its preStop hook or its turn, the process gets this long after it. */
+export const MIN_GRACE = 2
+
+export type HookOutcome =
+  | { readonly ok: true }
+  /** Null: the Pod is to be stopped, and nobody wants to know any more. */
+  | { readonly ok: false; readonly why: string | null }
+
+const WELL: HookOutcome = { ok: true }
+
+/** In the kubelet's words. */
+function outcomeOf(result: CriResult<'ExecSync'>, command: readonly string[]): HookOutcome {
+  if (!result.ok) return { ok: false, why: criErrorText(result.error) }
+  const { exitCode, stdout, stderr } = result.value
+  if (exitCode === 0) return WELL
+  return {
+    ok: false,
+    why: `command '${command.join(' ')}' exited with ${exitCode}: ${stderr}, message: "${stdout + stderr}"`,
+  }
+}
+
+/** While it runs, nothing is done for the Pod but to stop it. */
+export function* runPostStart(
+  { metadata: { uid } }: Pod,
+  hook: Hook,
+  containerId: string,
+): Task<HookOutcome> {
+  const command = hook?.exec?.command ?? []
+  if (hook?.exec === undefined) {
+    if (hook?.sleep !== undefined) yield* sleep(seconds(hook.sleep.seconds))
+    return WELL
+  }
+  const result = yield* hookResult(uid, { method: 'ExecSync', containerId, command, timeoutSeconds: 0 })
+  return result === null ? { ok: false, why: null } : outcomeOf(result, command)
+}
+
+/**
+ * The preStop hook, on the container's own grace period, and then the signal.
+ * @param _token the task that waits for the answer
+ * @param waitedSeconds the part of the grace period that is over
+ */
+export function* stopAfterHook(
+  _token: unknown,
+  pod: Pod,
+  container: Container,
+  containerId: string,
+  graceSeconds: number,
+  waitedSeconds: number,
+): Task<CriResult> {
+  const began = yield* time()
+  const left = Math.max(0, graceSeconds - waitedSeconds)
+  const { exec, sleep: rest } = container.lifecycle?.preStop ?? {}
+  if (rest !== undefined) yield* sleep(seconds(Math.min(rest.seconds, left)))
+  if (exec !== undefined && left > 0) {
+    const { command = [] } = exec
+    const result = yield* cri<'ExecSync'>('', {
+      method: 'ExecSync',
+      containerId,
+      command,
+      timeoutSeconds: left,
+    })
+    const isOver = !result.ok && result.error.code === 'DeadlineExceeded'
+    if (!isOver && !outcomeOf(result, command).ok) {
+      const object = containerReference(pod, container.name)
+      yield* recordEvent({
+        object,
+        type: 'Warning',
+        reason: 'FailedPreStopHook',
+        message: 'PreStopHook failed',
+      })
+    }
+  }
+  const used = waitedSeconds + micros((yield* time()) - began) / 1_000_000
+  const timeoutSeconds = Math.max(MIN_GRACE, graceSeconds - Math.floor(used))
+  return yield* cri(pod.metadata.uid, { method: 'StopContainer', containerId, timeoutSeconds })
+}

@@ -1,0 +1,49 @@
+// Network probes of containers that have programs, files or settings of their own: they are answered like any other request.
+// Most containers are just as their image made them, and `answerProbe` answers for those.
+
+import type { Context, ProcessId } from '../../../../kernel/process.ts'
+import type { Container, Probe } from '../../../api/objects.ts'
+import type { ProbeAnswer } from '../../../images/index.ts'
+import { portNumber, refusal } from '../../../images/index.ts'
+import { serve } from '../../network/serving.ts'
+import type { ContainerdDisk } from '../../runtime/store.ts'
+
+const KUBELET = Object.freeze({ address: '', pod: '' })
+
+/** Null: the container has nothing of its own, or the question is none that a page or a port answers. */
+export function askContainer(
+  runtime: ProcessId,
+  containerId: string,
+  container: Container,
+  probe: Probe,
+  ip: string,
+  context: Context,
+): ProbeAnswer | null {
+  const { httpGet, tcpSocket, timeoutSeconds = 1 } = probe
+  const action = httpGet ?? tcpSocket
+  if (action === undefined) return null
+  const disk = context.diskOf(runtime) as ContainerdDisk
+  const { config = null, behaviour } = disk.containers.get(containerId) ?? {}
+  // An annotation about readiness only affects the readiness probe.
+  if (behaviour?.ready !== true) return null
+  if (config === null && disk.programs?.files.has(containerId) !== true) return null
+  // In the network of its machine, nobody knows at which ports an unlisted image listens.
+  if (ip === '' && behaviour.ports === undefined) return null
+  const port = portNumber(container, action.port)
+  const headers = Object.fromEntries(
+    (httpGet?.httpHeaders ?? []).map(({ name, value }) => [name.toLowerCase(), value]),
+  )
+  const target = { asked: ip, address: ip, port, node: context.host, pod: '', service: '' }
+  const protocol = httpGet === undefined ? 'tcp' : 'http'
+  const path = httpGet?.path ?? '/'
+  const served = serve(
+    context.host,
+    target,
+    { asker: KUBELET, request: { host: ip, port, protocol, path, headers, timeoutSeconds } },
+    context,
+  )
+  if (served?.answer.kind !== 'answered') return { ok: false, output: refusal(probe, `${ip}:${port}`) }
+  const { status } = served.answer
+  const ok = httpGet === undefined || (status >= 200 && status < 400)
+  return { ok, output: ok ? '' : `HTTP probe failed with statuscode: ${status}` }
+}

@@ -1,0 +1,314 @@
+// Probes of running containers. Models pkg/kubelet/prober: a worker for each probe, with delay, period and thresholds;
+// liveness and readiness wait for the startup probe. The runtime runs the commands of probes; answers through the network
+// follow from the simulated process, so no packet is sent. A readiness annotation on the Pod counts like a probe if the
+// container has none.
+
+import { micros } from '../../../../kernel/micros.ts'
+import { deepFreeze } from '../../../../kernel/plain-data.ts'
+import type { Context, Message, ProcessId } from '../../../../kernel/process.ts'
+import type { Task } from '../../../../kernel/task.ts'
+import { own } from '../../../../linux/encodings/json.ts'
+import { formatDuration } from '../../../api/formats/duration.ts'
+import { holds, named } from '../../../api/frozen-lists.ts'
+import type { Container, Pod, Probe } from '../../../api/objects.ts'
+import type { ProbeAnswer } from '../../../images/index.ts'
+import { answerProbe, containerBehaviour, isReadinessAnnotated } from '../../../images/index.ts'
+import { machineParts } from '../../machine-parts.ts'
+import { componentOf } from '../../runtime/components.ts'
+import type { ContainerStatus } from '../../runtime/cri.ts'
+import { criErrorText } from '../../runtime/cri.ts'
+import { cri } from '../effects.ts'
+import type { PodWorker, ProbeKindOrAnnotation, ProbeState } from '../kubelet-state.ts'
+import type { ProbeFindings } from '../pods/pod-actions.ts'
+import { allContainers, latestContainer } from '../pods/pod-runtime.ts'
+import { askContainer } from './network-probe.ts'
+
+export interface ProbeMessage extends Message {
+  readonly type: 'probe'
+  readonly uid: string
+  readonly container: string
+  readonly kind: ProbeKindOrAnnotation
+  readonly containerId: string
+}
+
+/** The result of a probe's turn: an Event to record, and whether the Pod needs a sync. */
+export interface ProbeTurn {
+  readonly sync: boolean
+  readonly unhealthy: string
+}
+
+/** A probe that runs a command in its container. */
+export interface ProbeCommand {
+  readonly command: readonly string[]
+  readonly timeoutSeconds: number
+}
+
+export function* execProbe(
+  { containerId }: ProbeMessage,
+  { command, timeoutSeconds }: ProbeCommand,
+): Task<ProbeAnswer> {
+  const result = yield* cri<'ExecSync'>('', { method: 'ExecSync', containerId, command, timeoutSeconds })
+  if (result.ok) {
+    const { exitCode, stdout, stderr } = result.value
+    return { ok: exitCode === 0, output: (stdout + stderr).replace(/\n$/, '') }
+  }
+  if (result.error.code !== 'DeadlineExceeded') return { ok: false, output: criErrorText(result.error) }
+  const after = formatDuration(timeoutSeconds * 1_000_000)
+  return { ok: false, output: `command timed out: "${command.join(' ')}" timed out after ${after}` }
+}
+
+const KINDS = ['startup', 'liveness', 'readiness'] as const
+const NO_TURN: ProbeTurn = { sync: false, unhealthy: '' }
+
+const keyOf = (container: string, kind: ProbeKindOrAnnotation): string => `${kind}/${container}`
+
+function probeOf(container: Container, kind: ProbeKindOrAnnotation): Probe | undefined {
+  switch (kind) {
+    case 'startup':
+      return container.startupProbe
+    case 'liveness':
+      return container.livenessProbe
+    case 'readiness':
+      return container.readinessProbe
+    case 'annotation':
+      return undefined
+  }
+}
+
+const hasProbes = ({ startupProbe, livenessProbe, readinessProbe }: Container): boolean =>
+  startupProbe !== undefined || livenessProbe !== undefined || readinessProbe !== undefined
+
+/** Begins the probes of a container that was seen to run. */
+export function startProbes(worker: PodWorker, status: ContainerStatus, context: Context): void {
+  const container = named(allContainers(worker.pod), status.metadata.name)
+  const { annotations } = worker.pod.metadata
+  if (container === undefined || !(hasProbes(container) || isReadinessAnnotated(annotations))) return
+  const behaviour = containerBehaviour(container, annotations)
+  const create = (kind: ProbeKindOrAnnotation): ProbeState => {
+    const probe: ProbeState = {
+      kind,
+      containerId: status.id,
+      behaviour,
+      result: null,
+      streak: 0,
+      ticking: false,
+    }
+    worker.probes ??= {}
+    worker.probes[keyOf(container.name, kind)] = probe
+    return probe
+  }
+  for (const kind of KINDS) {
+    const definition = probeOf(container, kind)
+    if (definition === undefined) continue
+    const probe = create(kind)
+    if (kind === 'startup' || container.startupProbe === undefined)
+      tick(worker, container.name, probe, firstDelay(definition, status, context), context)
+  }
+  if (container.readinessProbe !== undefined || !behaviour.readinessAnnotated) return
+  const probe = create('annotation')
+  const servesAt = status.startedAt + behaviour.startSeconds * 1_000_000
+  if (!behaviour.ready) probe.result = false
+  else if (servesAt <= context.now) probe.result = true
+  else tick(worker, container.name, probe, servesAt - context.now, context)
+}
+
+const firstDelay = (probe: Probe, status: ContainerStatus, context: Context): number =>
+  Math.max(0, status.startedAt + (probe.initialDelaySeconds ?? 0) * 1_000_000 - context.now)
+
+function tick(
+  worker: PodWorker,
+  container: string,
+  probe: ProbeState,
+  after: number,
+  context: Context,
+): void {
+  probe.ticking = true
+  const { kind, containerId } = probe
+  const message: ProbeMessage = { type: 'probe', uid: worker.uid, container, kind, containerId }
+  context.timer(micros(after), message, { continues: true })
+}
+
+/** The container that a probe is for; null: its turn has passed with the container. */
+function probed(
+  worker: PodWorker,
+  message: ProbeMessage,
+): { readonly probe: ProbeState; readonly status: ContainerStatus } | null {
+  const probe = worker.probes?.[keyOf(message.container, message.kind)]
+  const status = latestContainer(worker.runtime, message.container)
+  if (probe?.containerId !== message.containerId || status?.id !== message.containerId) return null
+  if (status.state !== 'CONTAINER_RUNNING') return null
+  // Once a Pod is being stopped, only its readiness still matters.
+  if (worker.work !== 'sync' && (probe.kind === 'liveness' || probe.kind === 'startup')) return null
+  return { probe, status }
+}
+
+/** Runs a probe's turn. It ends with its container. For a command, the caller runs it and then calls `countProbe`. */
+export function runProbe(
+  worker: PodWorker,
+  message: ProbeMessage,
+  runtime: ProcessId,
+  context: Context,
+): ProbeTurn | ProbeCommand {
+  const found = probed(worker, message)
+  if (found === null) return NO_TURN
+  const { probe, status } = found
+  if (probe.kind === 'annotation') {
+    probe.result = true
+    return { sync: true, unhealthy: '' }
+  }
+  const container = named(allContainers(worker.pod), message.container)
+  const definition = container === undefined ? undefined : probeOf(container, probe.kind)
+  if (container === undefined || definition === undefined) return NO_TURN
+  const ip = worker.runtime.sandboxes[0]?.ip ?? ''
+  const runs = (context.now - status.startedAt) / 1_000_000
+  const wrong = context.impairment(`probe-failing ${worker.uid}`)
+  const isWrong = wrong === 'any' || wrong === probe.kind
+  if (!isWrong && definition.exec !== undefined) {
+    const { timeoutSeconds = 1, exec } = definition
+    return { command: exec.command ?? [], timeoutSeconds }
+  }
+  const component = componentOf(container.image ?? '', context)
+  const answer = isWrong
+    ? wrongAnswer(definition, ip)
+    : component !== undefined
+      ? machineParts().askComponent(
+          component,
+          { container, kind: probe.kind, probe: definition, ip },
+          runtime,
+          status.id,
+          context,
+        )
+      : (askContainer(runtime, status.id, container, definition, ip, context) ??
+        answerProbe(probe.behaviour, container, probe.kind, definition, ip, runs))
+  return countProbe(worker, message, answer, context)
+}
+
+/** Counts a probe's answer and schedules its next turn. */
+export function countProbe(
+  worker: PodWorker,
+  message: ProbeMessage,
+  answer: ProbeAnswer,
+  context: Context,
+): ProbeTurn {
+  const found = probed(worker, message)
+  const container = named(allContainers(worker.pod), message.container)
+  if (found === null || container === undefined) return NO_TURN
+  const { probe, status } = found
+  const definition = probeOf(container, probe.kind)
+  if (definition === undefined) return NO_TURN
+  const isReady = probe.kind !== 'readiness' || probe.behaviour.ready
+  return counted(
+    worker,
+    container,
+    status,
+    probe,
+    definition,
+    isReady ? answer : { ...answer, ok: false },
+    context,
+  )
+}
+
+function counted(
+  worker: PodWorker,
+  container: Container,
+  status: ContainerStatus,
+  probe: ProbeState,
+  definition: Probe,
+  answer: ProbeAnswer,
+  context: Context,
+): ProbeTurn {
+  const turn = count(worker, container, probe, definition, answer)
+  const over = probe.kind === 'startup' && probe.result === true
+  const failed = probe.kind !== 'readiness' && probe.result === false
+  if (over) startWaiting(worker, container, status, context)
+  else if (!failed) tick(worker, container.name, probe, (definition.periodSeconds ?? 10) * 1_000_000, context)
+  return turn
+}
+
+/** The answer of an unhealthy process: an error of its own, or nothing in time. */
+function wrongAnswer(definition: Probe, ip: string): ProbeAnswer {
+  if (definition.httpGet !== undefined) return { ok: false, output: 'HTTP probe failed with statuscode: 500' }
+  if (definition.exec !== undefined) return { ok: false, output: '' }
+  const port = (definition.tcpSocket ?? definition.grpc)?.port ?? ''
+  return { ok: false, output: `dial tcp ${ip}:${port}: i/o timeout` }
+}
+
+function count(
+  worker: PodWorker,
+  container: Container,
+  probe: ProbeState,
+  definition: Probe,
+  answer: ProbeAnswer,
+): ProbeTurn {
+  const step = answer.ok ? 1 : -1
+  probe.streak = Math.sign(probe.streak) === step ? probe.streak + step : step
+  const threshold = answer.ok ? (definition.successThreshold ?? 1) : (definition.failureThreshold ?? 3)
+  const name = probe.kind === 'startup' ? 'Startup' : probe.kind === 'liveness' ? 'Liveness' : 'Readiness'
+  const unhealthy = answer.ok ? '' : `${name} probe failed: ${answer.output}`
+  // A container counts as not ready until a probe says otherwise, so a first failure changes nothing.
+  const before = probe.result ?? probe.kind === 'liveness'
+  if (Math.abs(probe.streak) < threshold) return { sync: false, unhealthy }
+  const failedStartup = probe.kind === 'startup' && !answer.ok && probe.result === null
+  probe.result = answer.ok
+  const waiting = own(worker.problems, container.name) !== undefined
+  return { sync: before !== answer.ok || failedStartup || waiting, unhealthy }
+}
+
+/** The startup probe has succeeded: the others begin. */
+function startWaiting(
+  worker: PodWorker,
+  container: Container,
+  status: ContainerStatus,
+  context: Context,
+): void {
+  for (const kind of ['liveness', 'readiness'] as const) {
+    const probe = worker.probes?.[keyOf(container.name, kind)]
+    const definition = probeOf(container, kind)
+    if (probe === undefined || definition === undefined || probe.ticking) continue
+    tick(worker, container.name, probe, firstDelay(definition, status, context), context)
+  }
+}
+
+const resultOf = (
+  worker: PodWorker,
+  container: string,
+  kind: ProbeKindOrAnnotation,
+  id: string,
+): boolean | null => {
+  const probe = worker.probes?.[keyOf(container, kind)]
+  return probe?.containerId === id ? probe.result : null
+}
+
+/** True if a running container counts as started: its startup probe has succeeded, or it has none. */
+export function isStarted(worker: PodWorker, container: Container, status: ContainerStatus): boolean {
+  if (container.startupProbe === undefined) return true
+  return resultOf(worker, container.name, 'startup', status.id) === true
+}
+
+/** True if a running container counts as ready. */
+export function isReady(worker: PodWorker, container: Container, status: ContainerStatus): boolean {
+  if (container.readinessProbe !== undefined)
+    return resultOf(worker, container.name, 'readiness', status.id) === true
+  if (worker.probes === null) return true
+  const annotated = worker.probes[keyOf(container.name, 'annotation')]
+  return annotated?.containerId === status.id ? annotated.result === true : true
+}
+
+const mayBeStarting = (pod: Pod): boolean =>
+  holds(allContainers(pod), ({ startupProbe }) => startupProbe !== undefined)
+
+const NOTHING_FOUND: ProbeFindings = deepFreeze({ failed: {}, starting: {} })
+
+export function probeFindings(worker: PodWorker): ProbeFindings {
+  if (worker.probes === null && !mayBeStarting(worker.pod)) return NOTHING_FOUND
+  const failed: Record<string, 'liveness' | 'startup'> = {}
+  const starting: Record<string, true> = {}
+  for (const container of allContainers(worker.pod)) {
+    const status = latestContainer(worker.runtime, container.name)
+    if (status === undefined) continue
+    if (!isStarted(worker, container, status)) starting[container.name] = true
+    for (const kind of ['liveness', 'startup'] as const)
+      if (resultOf(worker, container.name, kind, status.id) === false) failed[container.name] = kind
+  }
+  return { failed, starting }
+}

@@ -1,0 +1,36 @@
+// Streams between clients and programs in containers, which pass through the kubelet. Models the kubelet's proxy to the streaming
+// server of its runtime.
+
+import type { Context, ProcessId } from '../../../../kernel/process.ts'
+import type { HttpResponse } from '../../../api/http.ts'
+import type { ResponseMessage } from '../../../api/messages.ts'
+import type { StreamEnd } from '../../../api/stream-relay.ts'
+import { loseStreams, takeStream } from '../../../api/stream-relay.ts'
+import type { CriResult } from '../../runtime/cri.ts'
+import type { KubeletState } from '../kubelet-state.ts'
+
+function refuse({ peer, id }: StreamEnd, body: string, context: Context): void {
+  const response: HttpResponse = { status: 500, headers: { 'content-type': 'text/plain' }, body }
+  const message: ResponseMessage = { type: 'response', id, response }
+  context.send(peer, message)
+}
+
+/** The runtime has refused. False: the result was for no stream. */
+export function streamRefused(state: KubeletState, id: number, result: CriResult, context: Context): boolean {
+  if (state.streams.length === 0) return false
+  const stream = takeStream(state, { peer: state.runtime, id })
+  if (stream === undefined) return false
+  if (!result.ok)
+    refuse(stream.client, `error executing command in container: ${result.error.message}`, context)
+  return true
+}
+
+export function connectionOfStreamsLost(
+  state: KubeletState,
+  peer: ProcessId,
+  upTo: number,
+  context: Context,
+): void {
+  for (const { client } of loseStreams(state, peer, upTo, context))
+    refuse(client, 'error executing command in container: the container runtime is down', context)
+}

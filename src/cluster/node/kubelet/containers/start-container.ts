@@ -1,0 +1,329 @@
+// Starting one container: back-off, image, create, start, with the Events that people read. Models startContainer of
+// pkg/kubelet/kuberuntime and EnsureImageExists of pkg/kubelet/images.
+
+import type { Task } from '../../../../kernel/task.ts'
+import type { LocalEvent } from '../../../../kernel/trace.ts'
+import { formatDuration } from '../../../api/formats/duration.ts'
+import { named } from '../../../api/frozen-lists.ts'
+import type { Container, ObjectReference, Pod } from '../../../api/objects.ts'
+import { SECRETS } from '../../../api/resources.ts'
+import { api, recordEvent } from '../../../client/index.ts'
+import { imageNameError, TERMINATION_LOG } from '../../../images/index.ts'
+import type { ContainerConfig, PodSandboxConfig } from '../../runtime/cri.ts'
+import { criErrorText } from '../../runtime/cri.ts'
+import {
+  cri,
+  imageBackOff,
+  imageFailed,
+  nodeFacts,
+  pullQueued,
+  restartBackOff,
+  setProblem,
+  tell,
+} from '../effects.ts'
+import { limitsOf } from '../pods/container-resources.ts'
+import { environmentReferences, readReferences } from '../pods/pod-dependencies.ts'
+import type { PodRuntime } from '../pods/pod-runtime.ts'
+import { latestContainer } from '../pods/pod-runtime.ts'
+import { mountsOf } from '../volumes/contents.ts'
+import { environmentOf, expanded, knownServices } from './container-environment.ts'
+import { containerReference } from './container-reference.ts'
+import { runPostStart } from './hooks.ts'
+import { identityOf, refusedAsRoot } from './identity.ts'
+
+/** The result of a start. After a failure, the next try comes after `retryMicros`, or (null) after the usual time. */
+export type StartOutcome =
+  | { readonly started: true }
+  | { readonly started: false; readonly retryMicros: number | null }
+
+const STARTED: StartOutcome = { started: true }
+const FAILED: StartOutcome = { started: false, retryMicros: null }
+
+/** `web_default(3f2a…)`, as the kubelet prints a Pod. */
+const podText = ({ metadata }: Pod): string => `${metadata.name}_${metadata.namespace}(${metadata.uid})`
+
+const presentText = (image: string): string =>
+  ['Container image "', image, '" already present on machine and can be accessed by the pod'].join('')
+
+export function* startContainer(
+  pod: Pod,
+  container: Container,
+  sandboxId: string,
+  sandboxConfig: PodSandboxConfig,
+  runtime: PodRuntime,
+): Task<StartOutcome> {
+  const { uid } = pod.metadata
+  const object = containerReference(pod, container.name)
+  const latest = latestContainer(runtime, container.name)
+  // As in upstream's doBackOff: a container just killed for its probe may still count as running here.
+  const ended = runtime.containers.find(
+    ({ metadata, state }) => metadata.name === container.name && state === 'CONTAINER_EXITED',
+  )
+  if (ended !== undefined) {
+    // With another image it is another container, which did not fail yet.
+    const key = `${uid}_${container.name}_${container.image}`
+    const { delay, remaining } = yield* restartBackOff(key, ended.finishedAt)
+    if (delay > 0) {
+      const restarting = `restarting failed container`
+      const message = `Back-off ${restarting} ${container.name} in pod ${podText(pod)}`
+      yield* recordEvent({ object, type: 'Warning', reason: 'BackOff', message })
+      const detail = `back-off ${formatDuration(delay)} ${restarting}=${container.name} pod=${podText(pod)}`
+      yield* setProblem(uid, container.name, { reason: 'CrashLoopBackOff', message: detail })
+      return { started: false, retryMicros: remaining }
+    }
+  }
+  yield* checkPullSecrets(pod)
+  const image = yield* ensureImage(pod, container, object, sandboxConfig)
+  if (!image.started) return image
+
+  const environment = yield* environmentFor(pod, container, sandboxId)
+  if (typeof environment === 'string')
+    return yield* failed(pod, container, object, 'CreateContainerConfigError', environment)
+  const refusal = refusedAsRoot(pod, container)
+  if (refusal !== '') return yield* failed(pod, container, object, 'CreateContainerConfigError', refusal)
+  const attempt = latest === undefined ? 0 : latest.metadata.attempt + 1
+  const config = containerConfig(pod, container, attempt, environment)
+  const created = yield* cri(uid, { method: 'CreateContainer', sandboxId, config, sandboxConfig })
+  if (!created.ok) {
+    if (created.error.code === 'Canceled') return FAILED
+    return yield* failed(pod, container, object, 'CreateContainerError', created.error.message)
+  }
+  yield* recordEvent({ object, type: 'Normal', reason: 'Created', message: 'Container created' })
+  const { containerId } = created.value
+  const started = yield* cri(uid, { method: 'StartContainer', containerId })
+  if (!started.ok) {
+    if (started.error.code === 'Canceled') return FAILED
+    return yield* failed(pod, container, object, 'RunContainerError', started.error.message)
+  }
+  yield* setProblem(uid, container.name, null)
+  yield* recordEvent({ object, type: 'Normal', reason: 'Started', message: 'Container started' })
+  return container.lifecycle?.postStart === undefined
+    ? STARTED
+    : yield* afterStart(pod, container, object, containerId)
+}
+
+/** A missing pull secret stops nothing by itself: the image may be public. Models getPullSecretsForPod. */
+function* checkPullSecrets(pod: Pod): Task<void> {
+  const missing: string[] = []
+  for (const { name = '' } of pod.spec.imagePullSecrets ?? [])
+    if (name !== '' && !(yield* api.get(SECRETS, pod.metadata.namespace, name)).ok) missing.push(name)
+  if (missing.length === 0) return
+  const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`
+  yield* recordEvent({ object: pod, type: 'Warning', reason: 'FailedToRetrieveImagePullSecret', message })
+}
+
+/** Kills a container whose postStart hook has failed. */
+function* afterStart(
+  pod: Pod,
+  container: Container,
+  object: ObjectReference,
+  containerId: string,
+): Task<StartOutcome> {
+  const { uid } = pod.metadata
+  const hook = container.lifecycle?.postStart
+  const outcome = yield* runPostStart(pod, hook, containerId)
+  if (outcome.ok) return STARTED
+  if (outcome.why === null) return FAILED
+  yield* recordEvent({
+    object,
+    type: 'Warning',
+    reason: 'FailedPostStartHook',
+    message: 'PostStartHook failed',
+  })
+  yield* recordEvent({ object, type: 'Normal', reason: 'Killing', message: 'FailedPostStartHook' })
+  const timeoutSeconds = pod.spec.terminationGracePeriodSeconds ?? 30
+  yield* cri(uid, { method: 'StopContainer', containerId, timeoutSeconds })
+  const command = (hook?.exec?.command ?? []).join(' ')
+  const message = `Exec lifecycle hook ([${command}]) for Container "${container.name}" in Pod "${podText(pod)}" failed - error: ${outcome.why}`
+  yield* setProblem(uid, container.name, { reason: 'PostStartHookError', message })
+  return FAILED
+}
+
+/** The kubelet's folder of profiles. */
+const SECCOMP_PROFILES = '/var/lib/kubelet/seccomp'
+
+const NO_VARIABLES: ReadonlyMap<string, string> = new Map()
+
+/** The variables of a container, or a text: the error about a missing one. Most containers have none. */
+function* environmentFor(
+  pod: Pod,
+  container: Container,
+  sandboxId: string,
+): Task<ReadonlyMap<string, string> | string> {
+  const { env = [], envFrom, command, args } = container
+  const runsProgram = command !== undefined || args !== undefined
+  if (env.length === 0 && envFrom === undefined && !runsProgram) return NO_VARIABLES
+  const references = environmentReferences(container)
+  const read = references.length === 0 ? null : yield* readReferences(pod.metadata.namespace, references)
+  if (read !== null && 'missing' in read) return read.missing
+  const asksAddress = env.some(
+    ({ valueFrom }) => valueFrom?.fieldRef?.fieldPath.startsWith('status.') === true,
+  )
+  const sandbox = asksAddress
+    ? yield* cri<'PodSandboxStatus'>(pod.metadata.uid, { method: 'PodSandboxStatus', sandboxId })
+    : null
+  const { ip: hostIP, capacity } = yield* nodeFacts()
+  const podIP = sandbox?.ok === true ? (sandbox.value.hostNetwork ? hostIP : sandbox.value.ip) : ''
+  const services = runsProgram ? yield* knownServices(pod) : []
+  return environmentOf(pod, container, { data: read?.data ?? new Map(), podIP, hostIP, capacity, services })
+}
+
+function containerConfig(
+  pod: Pod,
+  container: Container,
+  attempt: number,
+  environment: ReadonlyMap<string, string>,
+): ContainerConfig {
+  const ports = container.ports?.map(({ name, containerPort }) =>
+    name === undefined ? { containerPort } : { name, containerPort },
+  )
+  const config: { -readonly [Member in keyof ContainerConfig]: ContainerConfig[Member] } = {
+    metadata: { name: container.name, attempt },
+    image: container.image ?? '',
+  }
+  const { command, args, workingDir, stdin, tty, securityContext } = container
+  const inPlace = (word: string): string => expanded(word, environment)
+  if (command !== undefined) config.command = command.map(inPlace)
+  if (args !== undefined) config.args = args.map(inPlace)
+  if (ports !== undefined) config.ports = ports
+  if (environment.size > 0) config.env = [...environment].map(([name, value]) => ({ name, value }))
+  const mounts = mountsOf(pod, container, environment)
+  if (mounts.length > 0) config.mounts = mounts
+  if (workingDir !== undefined) config.workingDir = workingDir
+  if (stdin === true) config.stdin = true
+  if (tty === true) config.tty = true
+  if (shouldEnd(pod, container)) config.ends = true
+  if (securityContext?.readOnlyRootFilesystem === true) config.readOnlyRoot = true
+  const seccomp = securityContext?.seccompProfile ?? pod.spec.securityContext?.seccompProfile
+  // A privileged container runs without rules.
+  if (seccomp?.type === 'Localhost' && securityContext?.privileged !== true)
+    config.seccompProfile = `${SECCOMP_PROFILES}/${seccomp.localhostProfile ?? ''}`
+  const { terminationMessagePath = TERMINATION_LOG } = container
+  if (terminationMessagePath !== TERMINATION_LOG) config.terminationMessagePath = terminationMessagePath
+  const { user, fsGroup } = identityOf(pod, container)
+  if (user !== undefined) config.user = user
+  if (fsGroup !== undefined) config.fsGroup = fsGroup
+  const target = named(pod.spec.ephemeralContainers ?? [], container.name)?.targetContainerName
+  if (target !== undefined) config.target = target
+  const { memoryLimit, cpuLimit } = limitsOf(container)
+  if (memoryLimit !== undefined) config.memoryLimit = memoryLimit
+  if (cpuLimit !== undefined) config.cpuLimit = cpuLimit
+  return config
+}
+
+/** A sidecar stands among the init containers, and runs on. */
+const shouldEnd = ({ metadata, spec }: Pod, container: Container): boolean =>
+  spec.initContainers?.includes(container) === true
+    ? container.restartPolicy !== 'Always'
+    : metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true
+
+function* failed(
+  pod: Pod,
+  container: Container,
+  object: ObjectReference,
+  reason: string,
+  message: string,
+): Task<StartOutcome> {
+  yield* setProblem(pod.metadata.uid, container.name, { reason, message })
+  yield* recordEvent({ object, type: 'Warning', reason: 'Failed', message: `Error: ${message}` })
+  return FAILED
+}
+
+function* ensureImage(
+  pod: Pod,
+  container: Container,
+  object: ObjectReference,
+  sandboxConfig: PodSandboxConfig,
+): Task<StartOutcome> {
+  const { uid } = pod.metadata
+  const image = container.image ?? ''
+  const invalid = imageNameError(image)
+  if (invalid !== '') {
+    const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${invalid}`
+    yield* recordEvent({ object, type: 'Warning', reason: 'InspectFailed', message })
+    return yield* imageProblem(pod, container, object, 'InvalidImageName', message, null)
+  }
+  const status = yield* cri(uid, { method: 'ImageStatus', image })
+  if (!status.ok) {
+    if (status.error.code === 'Canceled') return FAILED
+    const message = `Failed to inspect image "${image}": ${criErrorText(status.error)}`
+    yield* recordEvent({ object, type: 'Warning', reason: 'InspectFailed', message })
+    return yield* imageProblem(pod, container, object, 'ImageInspectError', message, null)
+  }
+  const present = status.value.image !== null
+  const policy = container.imagePullPolicy ?? 'IfNotPresent'
+  if (present && policy !== 'Always') {
+    yield* tell(() => imagePresent(pod, container))
+    const message = presentText(image)
+    yield* recordEvent({ object, type: 'Normal', reason: 'Pulled', message })
+    return STARTED
+  }
+  if (policy === 'Never') {
+    const message = `Container image "${image}" is not present with pull policy of Never`
+    yield* recordEvent({ object, type: 'Warning', reason: 'ErrImageNeverPull', message })
+    return yield* imageProblem(pod, container, object, 'ErrImageNeverPull', message, null)
+  }
+  return yield* pull(pod, container, object, sandboxConfig)
+}
+
+function imagePresent({ metadata }: Pod, { name: container, image = '' }: Container): LocalEvent {
+  const { namespace, name, uid } = metadata
+  const text = `${image} is on the node already`
+  const key = `${namespace}/${name}`
+  return { type: 'runtime', step: 'image-present', pod: key, uid, container, image, text }
+}
+
+function* pull(
+  pod: Pod,
+  container: Container,
+  object: ObjectReference,
+  sandboxConfig: PodSandboxConfig,
+): Task<StartOutcome> {
+  const { uid } = pod.metadata
+  const image = container.image ?? ''
+  const key = `${uid}_${image}`
+  const { delay, remaining, why } = yield* imageBackOff(key)
+  if (delay > 0) {
+    const message = `Back-off pulling image "${image}"`
+    yield* recordEvent({ object, type: 'Normal', reason: 'BackOff', message })
+    return yield* imageProblem(pod, container, object, 'ImagePullBackOff', `${message}: ${why}`, remaining)
+  }
+  yield* recordEvent({
+    object,
+    type: 'Normal',
+    reason: 'Pulling',
+    message: ['Pulling image "', image, '"'].join(''),
+  })
+  const { result, pullMicros, totalMicros } = yield* pullQueued(uid, image, sandboxConfig)
+  if (!result.ok) {
+    if (result.error.code === 'Canceled') return FAILED
+    const cause = criErrorText(result.error)
+    const message = `Failed to pull image "${image}": ${cause}`
+    yield* recordEvent({ object, type: 'Warning', reason: 'Failed', message })
+    yield* imageFailed(key, `ErrImagePull: ${cause}`)
+    return yield* imageProblem(pod, container, object, 'ErrImagePull', cause, null)
+  }
+  const message = pulledText(image, result.value.sizeBytes, pullMicros, totalMicros)
+  yield* recordEvent({ object, type: 'Normal', reason: 'Pulled', message })
+  return STARTED
+}
+
+function pulledText(image: string, bytes: number, pullMicros: number, totalMicros: number): string {
+  const took = `${inMillis(pullMicros)} (${inMillis(totalMicros)} including waiting)`
+  return `Successfully pulled image "${image}" in ${took}. Image size: ${bytes} bytes.`
+}
+
+const inMillis = (micros: number): string => formatDuration(Math.round(micros / 1000) * 1000)
+
+function* imageProblem(
+  pod: Pod,
+  container: Container,
+  object: ObjectReference,
+  reason: string,
+  message: string,
+  retryMicros: number | null,
+): Task<StartOutcome> {
+  yield* setProblem(pod.metadata.uid, container.name, { reason, message })
+  yield* recordEvent({ object, type: 'Warning', reason: 'Failed', message: `Error: ${reason}` })
+  return { started: false, retryMicros }
+}

@@ -1,0 +1,39 @@
+// The means by which the parts of a kubelet work: tasks, requests that no task waits for, and Events.
+
+import type { Context } from '../../../kernel/process.ts'
+import type { Effect, TaskHost, Token } from '../../../kernel/task.ts'
+import { TaskRunner } from '../../../kernel/task.ts'
+import type { EventDraft } from '../../client/index.ts'
+import { isDirect } from './direct-requests.ts'
+import type { KubeletState } from './kubelet-state.ts'
+
+type RecordEvent = (state: KubeletState, draft: EventDraft, context: Context) => void
+type SendRequest = (state: KubeletState, request: Effect, token: Token, context: Context) => void
+
+type Answered = (state: KubeletState, token: Token, value: unknown, context: Context) => void
+
+export class KubeletRunner extends TaskRunner<KubeletState> {
+  /** The token identifies the purpose of the answer; see `direct-requests.ts`. */
+  readonly request: SendRequest
+  readonly recordEvent: RecordEvent
+
+  private readonly answered: Answered
+
+  constructor(
+    host: TaskHost<KubeletState>,
+    request: SendRequest,
+    recordEvent: RecordEvent,
+    answered: Answered,
+  ) {
+    super(host)
+    this.request = request
+    this.recordEvent = recordEvent
+    this.answered = answered
+  }
+
+  /** Gives the result to the waiting task, or to the handler of direct requests. */
+  override resolve(state: KubeletState, token: Token, value: unknown, context: Context): void {
+    if (isDirect(token)) this.answered(state, token, value, context)
+    else super.resolve(state, token, value, context)
+  }
+}

@@ -1,0 +1,240 @@
+// Eviction when the node itself runs short. Models pkg/kubelet/eviction with its default hard thresholds: a look every
+// 10 s, a condition that stays for 5 min, images nobody uses, then one Pod at a time.
+
+import type { Micros } from '../../../../kernel/micros.ts'
+import { seconds } from '../../../../kernel/micros.ts'
+import { deepFreeze } from '../../../../kernel/plain-data.ts'
+import type { Context } from '../../../../kernel/process.ts'
+import { formatTime } from '../../../../linux/encodings/time.ts'
+import { formatQuantity, quantity, unitValue } from '../../../api/formats/quantity.ts'
+import type { Container, Pod, PodCondition } from '../../../api/objects.ts'
+import { tolerationFor } from '../../../api/selectors/tolerations.ts'
+import { containerBehaviour, usageAt } from '../../../images/index.ts'
+import type { DiskUse } from '../../disk.ts'
+import { sumOf } from '../../disk.ts'
+import { freeImages } from '../images/image-garbage.ts'
+import type { KubeletRunner } from '../kubelet-runner.ts'
+import type { KubeletState, PodWorker, Shortage } from '../kubelet-state.ts'
+import { TERMINATION_BY_KUBELET } from '../pods/pod-conditions.ts'
+import { allContainers, isRunning, latestContainer } from '../pods/pod-runtime.ts'
+import { failPod } from '../pods/pod-workers.ts'
+import type { Rejection } from './admission.ts'
+import { leftOf, SHORTAGES, THRESHOLDS, writtenHere } from './shortages.ts'
+
+interface Signal {
+  readonly resource: 'memory' | 'ephemeral-storage'
+  readonly threshold: string
+  readonly condition: string
+  readonly begun: string
+  readonly over: string
+}
+
+const SIGNALS: Readonly<Record<Shortage, Signal>> = {
+  memory: {
+    resource: 'memory',
+    threshold: '100Mi',
+    condition: 'MemoryPressure',
+    begun: 'NodeHasInsufficientMemory',
+    over: 'NodeHasSufficientMemory',
+  },
+  disk: {
+    resource: 'ephemeral-storage',
+    threshold: String(THRESHOLDS.disk),
+    condition: 'DiskPressure',
+    begun: 'NodeHasDiskPressure',
+    over: 'NodeHasNoDiskPressure',
+  },
+}
+
+const TRANSITION_PERIOD = seconds(300)
+/** The log of a container that writes little, in bytes. */
+const LOG_BYTES = 24 * 1024
+const GRACE_SECONDS = 1
+/** Pods of this priority and above are critical, and never evicted. */
+const CRITICAL_PRIORITY = 2_000_000_000
+
+/** Runs the eviction manager. Returns the reasons for Events about the node. */
+export function watchPressure(
+  state: KubeletState,
+  context: Context,
+  runner: KubeletRunner,
+): readonly string[] {
+  const told: string[] = []
+  let evicts = true
+  for (const shortage of SHORTAGES) {
+    const signal = SIGNALS[shortage]
+    const seenAt = state.pressure[shortage]
+    const left = leftOf(state, shortage, context)
+    if (left !== null) {
+      state.pressure = Object.freeze({ ...state.pressure, [shortage]: context.now })
+      if (seenAt === null) told.push(signal.begun)
+      if (evicts) evicts = !reclaim(state, shortage, left, context, runner)
+    } else if (seenAt !== null && context.now - seenAt >= TRANSITION_PERIOD) {
+      state.pressure = Object.freeze({ ...state.pressure, [shortage]: null })
+      told.push(signal.over)
+    }
+  }
+  return told
+}
+
+/** Returns true if anything could be reclaimed: images, dead containers or a Pod. */
+function reclaim(
+  state: KubeletState,
+  shortage: Shortage,
+  left: number,
+  context: Context,
+  runner: KubeletRunner,
+): boolean {
+  const { resource } = SIGNALS[shortage]
+  const { node } = state.config
+  const message = `Attempting to reclaim ${resource}`
+  const object = { apiVersion: 'v1', kind: 'Node', name: node, uid: node }
+  runner.recordEvent(state, { object, type: 'Warning', reason: 'EvictionThresholdMet', message }, context)
+  // Unused images and containers go first. A Pod is evicted only if that isn't enough.
+  if (shortage === 'disk' && removeUnused(state, context, runner)) return true
+  const victim = nextVictim(state, shortage, context)
+  if (victim === undefined) return false
+  evictForShortage(state, victim, shortage, left, context, runner)
+  return true
+}
+
+/** Removes dead containers with much data, and images that no container uses. Returns true if there were any. */
+function removeUnused(state: KubeletState, context: Context, runner: KubeletRunner): boolean {
+  const dead: string[] = []
+  const written = writtenHere(state, context)
+  for (const { uid, work, runtime } of state.workers.values())
+    if (work === 'terminated' && Object.keys(written.get(uid)?.containers ?? {}).length > 0)
+      dead.push(...runtime.containers.map(({ id }) => id))
+  if (dead.length > 0) runner.start(state, 'removeContainers', [dead], context)
+  return freeImages(state, Number.POSITIVE_INFINITY, context, runner) > 0 || dead.length > 0
+}
+
+/** Pods that use more than they asked for go first, then those of lower priority, then those that use the most beyond it. */
+function nextVictim(state: KubeletState, shortage: Shortage, context: Context): PodWorker | undefined {
+  const { resource } = SIGNALS[shortage]
+  const written = writtenHere(state, context)
+  const candidates = [...state.workers.values()]
+    .filter((worker) => worker.work === 'sync' && !isCritical(worker.pod))
+    .map((worker) => {
+      const { pod, uid, requests } = worker
+      const volumes = shortage === 'disk' ? Object.values(written.get(uid)?.volumes ?? {}) : []
+      const used = allContainers(pod)
+        .map((container) => usageOf(worker, written.get(uid), container, shortage, context.now))
+        .concat(volumes)
+        .reduce((sum, bytes) => sum + bytes, 0)
+      const beyond = used - requests[resource]
+      return { worker, uid, beyond, isModest: beyond > 0 ? 0 : 1, priority: priorityOf(pod) }
+    })
+  const order = (a: (typeof candidates)[0], b: (typeof candidates)[0]): number =>
+    a.isModest - b.isModest || a.priority - b.priority || b.beyond - a.beyond || (a.uid < b.uid ? -1 : 1)
+  return candidates.sort(order)[0]?.worker
+}
+
+/** In bytes, while the container runs. */
+function usageOf(
+  { pod, runtime }: PodWorker,
+  written: DiskUse | undefined,
+  container: Container,
+  shortage: Shortage,
+  now: Micros,
+): number {
+  const status = latestContainer(runtime, container.name)
+  if (status === undefined || !isRunning(status)) return 0
+  if (shortage === 'disk') return LOG_BYTES + (written?.containers[container.name] ?? 0)
+  const { usage } = containerBehaviour(container, pod.metadata.annotations)
+  return usageAt(usage.memory, (now - status.startedAt) / 1_000_000)
+}
+
+const priorityOf = (pod: Pod): number => pod.spec.priority ?? 0
+const isCritical = (pod: Pod): boolean => priorityOf(pod) >= CRITICAL_PRIORITY
+
+function evictForShortage(
+  state: KubeletState,
+  worker: PodWorker,
+  shortage: Shortage,
+  left: number,
+  context: Context,
+  runner: KubeletRunner,
+): void {
+  const { resource, threshold } = SIGNALS[shortage]
+  const available = binaryText(left)
+  const start = `The node was low on resource: ${resource}. Threshold quantity: ${threshold}, available: ${available}. `
+  const texts = allContainers(worker.pod).map((container) =>
+    usageText(
+      container,
+      resource,
+      usageOf(worker, writtenHere(state, context).get(worker.uid), container, shortage, context.now),
+    ),
+  )
+  evict(state, worker, start + texts.join(''), context, runner)
+}
+
+function evict(
+  state: KubeletState,
+  worker: PodWorker,
+  message: string,
+  context: Context,
+  runner: KubeletRunner,
+): void {
+  runner.recordEvent(state, { object: worker.pod, type: 'Warning', reason: 'Evicted', message }, context)
+  const disrupted: PodCondition = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    reason: TERMINATION_BY_KUBELET,
+    message,
+    lastTransitionTime: formatTime(context.clock),
+  }
+  const others = (worker.status.conditions ?? []).filter(({ type }) => type !== disrupted.type)
+  worker.status = deepFreeze({ ...worker.status, conditions: [...others, disrupted] })
+  failPod(state, worker, 'Evicted', message, context, runner, GRACE_SECONDS)
+}
+
+const binaryText = (bytes: number): string => formatQuantity(quantity(`${Math.ceil(bytes / 1024)}Ki`))
+
+/** Evicts Pods that have exceeded their own disk limits, even if the disk has space left. */
+export function enforceDiskLimits(state: KubeletState, context: Context, runner: KubeletRunner): void {
+  for (const [uid, use] of writtenHere(state, context)) {
+    const worker = state.workers.get(uid)
+    if (worker?.work !== 'sync') continue
+    const message = excessOf(worker.pod, use)
+    if (message !== '') evict(state, worker, message, context, runner)
+  }
+}
+
+/** The limit that a Pod exceeds, in the kubelet's words; empty: none. */
+function excessOf({ spec }: Pod, use: DiskUse): string {
+  for (const { name, emptyDir } of spec.volumes ?? []) {
+    const limit = emptyDir?.sizeLimit
+    if (limit !== undefined && (use.volumes[name] ?? 0) > unitValue(limit))
+      return `Usage of EmptyDir volume "${name}" exceeds the limit "${limit}". `
+  }
+  const limits = spec.containers.map(({ resources }) => resources?.limits?.['ephemeral-storage'])
+  const sum = limits.reduce((all, limit) => all + unitValue(limit ?? '0'), 0)
+  if (limits.every((limit) => limit !== undefined) && sumOf(use) > sum)
+    return `Pod ephemeral local storage usage exceeds the total limit of containers ${binaryText(sum)}. `
+  for (const [index, { name }] of spec.containers.entries()) {
+    const limit = limits[index]
+    if (limit !== undefined && (use.containers[name] ?? 0) > unitValue(limit))
+      return `Container ${name} exceeded its local ephemeral storage limit "${limit}". `
+  }
+  return ''
+}
+
+function usageText({ name, resources }: Container, resource: string, used: number): string {
+  const request = resources?.requests?.[resource] ?? '0'
+  if (unitValue(request) >= used) return ''
+  return `Container ${name} was using ${binaryText(used)}, request is ${request}, has larger consumption of ${resource}. `
+}
+
+/** The reason why a node under pressure rejects this Pod; null: it accepts the Pod. */
+export function refusedUnderPressure(pod: Pod, pressed: readonly Shortage[]): Rejection | null {
+  if (isCritical(pod)) return null
+  const onlyMemory = pressed.every((shortage) => shortage === 'memory')
+  const { tolerations } = pod.spec
+  if (onlyMemory && pod.status.qosClass !== 'BestEffort') return null
+  if (onlyMemory && tolerationFor(tolerations, MEMORY_PRESSURE) !== undefined) return null
+  const conditions = pressed.map((shortage) => SIGNALS[shortage].condition).join(' ')
+  return { reason: 'Evicted', message: `The node had condition: [${conditions}]. ` }
+}
+
+const MEMORY_PRESSURE = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' }

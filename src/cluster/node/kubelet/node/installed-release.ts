@@ -1,0 +1,20 @@
+// The release of a kubelet is that of its package, which its machine's administrator can change.
+
+import type { Context } from '../../../../kernel/process.ts'
+import { PACKAGES_PATH, releaseIn } from '../../../api/packages.ts'
+import { filesOfNode } from '../../runtime/programs/node-disk.ts'
+import type { ContainerdDisk } from '../../runtime/store.ts'
+import type { KubeletState } from '../kubelet-state.ts'
+import type { NodeRelease } from './node-status.ts'
+
+/** Undefined: the machine's record says nothing about its packages, so they are those of the cluster's installation. */
+export function packagedKubelet(disk: ContainerdDisk | undefined): string | undefined {
+  const record = disk === undefined ? undefined : filesOfNode(disk).get(PACKAGES_PATH)
+  return record?.kind === 'file' ? releaseIn(record.text, 'kubelet') : undefined
+}
+
+export function installedRelease({ config, runtime, release }: KubeletState, context: Context): NodeRelease {
+  const disk = context.diskOf(config.containerd ?? runtime) as ContainerdDisk | undefined
+  const kubelet = packagedKubelet(disk)
+  return kubelet === undefined ? release : { ...release, kubelet }
+}

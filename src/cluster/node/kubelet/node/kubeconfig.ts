@@ -1,0 +1,23 @@
+// The address in the kubelet's own kubeconfig. A wrong one leaves the kubelet alone.
+import type { Address } from '../../../../kernel/address.ts'
+import type { Context } from '../../../../kernel/process.ts'
+import { isApiserver } from '../../../images/component-problem.ts'
+import { filesOfNode } from '../../runtime/programs/node-disk.ts'
+import { KUBELET_KUBECONFIG_PATH } from '../../runtime/programs/node-texts.ts'
+import type { ContainerdDisk } from '../../runtime/store.ts'
+import type { KubeletState } from '../kubelet-state.ts'
+import { say } from '../sayings.ts'
+
+/** Without servers where the file leads to a place at which none listens. */
+export function addressToldTo(state: KubeletState, context: Context): Address {
+  const { config, runtime } = state
+  const disk = context.diskOf(config.containerd ?? runtime) as ContainerdDisk | undefined
+  const file = disk === undefined ? undefined : filesOfNode(disk).get(KUBELET_KUBECONFIG_PATH)
+  const server = file?.kind === 'file' ? /^ *server: *["']?([^\s"']+)/m.exec(file.text)?.[1] : undefined
+  if (server === undefined || isApiserver(server)) return config.apiserver
+  const name = server.replace(/^\w+:\/\//, '')
+  const cause = `Post "${server}/api/v1/nodes": dial tcp ${name}: connect: connection refused`
+  const text = `"Unable to register node with API server" err=${JSON.stringify(cause)} node="${config.node}"`
+  say(state, { severity: 'E', place: 'kubelet_node_status.go:107', text }, context)
+  return { name, servers: [] }
+}

@@ -1,0 +1,123 @@
+// The Lease by which a node shows that it lives. Models component-helpers' node lease controller: renewed every 10 s; where a
+// try fails, the Lease is read anew. Nearly every try succeeds, and in a large cluster at rest little else happens, so the
+// first one is a request without a task.
+
+import { micros, seconds } from '../../../../kernel/micros.ts'
+import type { Context, Message } from '../../../../kernel/process.ts'
+import type { Task } from '../../../../kernel/task.ts'
+import { extended } from '../../../../linux/encodings/json.ts'
+import { formatMicroTime } from '../../../../linux/encodings/time.ts'
+import type { Draft, Lease, Node } from '../../../api/objects.ts'
+import { LEASES, resourcePath } from '../../../api/resources.ts'
+import type { ApiResult } from '../../../client/index.ts'
+import { api, failedWith, requests } from '../../../client/index.ts'
+import { FOR_LEASE } from '../direct-requests.ts'
+import type { LeaseView } from '../effects.ts'
+import { leaseView } from '../effects.ts'
+import type { KubeletRunner } from '../kubelet-runner.ts'
+import type { KubeletState } from '../kubelet-state.ts'
+import { say } from '../sayings.ts'
+
+const API_VERSION = 'coordination.k8s.io/v1'
+const LEASE_NAMESPACE = 'kube-node-lease'
+const LEASE_SECONDS = 40
+const LEASE_PERIOD = seconds(10)
+const LEASE_JITTER = 0.04
+const RENEW_TRIES = 5
+const TICK: Message = Object.freeze({ type: 'node-lease' })
+
+/** Joined, since it is kept. */
+export const leasePathOf = (node: string): string => [resourcePath(LEASES, LEASE_NAMESPACE), node].join('/')
+
+/** A turn of the lease loop. */
+export function leaseTick(state: KubeletState, context: Context, runner: KubeletRunner): void {
+  context.timer(micros(LEASE_PERIOD * (1 + LEASE_JITTER * context.random())), TICK)
+  if (state.leasing || !state.registered) return
+  state.leasing = true
+  const { leaseMetadata: metadata, leaseSpec, leasePath, nodeName: holderIdentity } = state
+  if (metadata === null || state.apiNode === null) return renewByTask(state, RENEW_TRIES, context, runner)
+  const renewTime = formatMicroTime(context.clock)
+  // Written out: it is much the fastest, and nothing has to be fetched from memory for it.
+  const spec =
+    leaseSpec === null
+      ? { holderIdentity, leaseDurationSeconds: LEASE_SECONDS, renewTime }
+      : extended(leaseSpec, { renewTime })
+  const lease: Lease = { apiVersion: API_VERSION, kind: 'Lease', metadata, spec }
+  runner.request(state, requests.put(leasePath, lease), FOR_LEASE, context)
+}
+
+/** Keeps the parts of the Lease that the next renewal needs. */
+export function noteLease(state: KubeletState, lease: Lease | null): void {
+  state.leaseMetadata = lease === null ? null : lease.metadata
+  state.leaseSpec = lease === null || isUsual(lease.spec, state.nodeName) ? null : lease.spec
+}
+
+function isUsual(spec: Lease['spec'], node: string): boolean {
+  let members = 0
+  for (const _member in spec) members++
+  return members === 3 && spec.holderIdentity === node && spec.leaseDurationSeconds === LEASE_SECONDS
+}
+
+/** The answer to a first try. */
+export function renewalAnswered(
+  state: KubeletState,
+  result: ApiResult<Lease>,
+  context: Context,
+  runner: KubeletRunner,
+): void {
+  // The Lease now has the content that was sent, so only its version is new.
+  state.leaseMetadata = result.ok ? result.object.metadata : null
+  if (!result.ok) {
+    const text = `"Failed to update lease" err=${JSON.stringify(result.status.message)}`
+    say(state, { severity: 'E', place: 'controller.go:195', text }, context)
+  }
+  // Without an answer another try is of use only where another apiserver has the same address.
+  const { address } = state.client
+  const isAlone = typeof address === 'string' || address.servers.length === 1
+  const isVain = !result.ok && result.status.code === 0 && isAlone
+  if (result.ok || isVain) state.leasing = false
+  else renewByTask(state, RENEW_TRIES - 1, context, runner)
+}
+
+function renewByTask(state: KubeletState, tries: number, context: Context, runner: KubeletRunner): void {
+  runner.start(state, 'renewLease', [leaseViewOf(state, context), tries], context)
+}
+
+export const leaseViewOf = ({ apiNode: node }: KubeletState, { clock: now }: Context): LeaseView =>
+  Object.freeze({ node, now })
+
+/** Renews the Lease and returns it; null: that failed. `first` is the kubelet's view at the start. */
+export function* renewLease(first: LeaseView, tries: number): Task<Lease | null> {
+  let view = first
+  for (let attempt = 0; attempt < tries; attempt++) {
+    if (attempt > 0) view = yield* leaseView()
+    const { node, now } = view
+    if (node === null) return null
+    const found = yield* api.get(LEASES, LEASE_NAMESPACE, node.metadata.name)
+    if (failedWith(found, 'NotFound')) {
+      const created = yield* api.create(LEASES, newLease(node, now))
+      return created.ok ? created.object : null
+    }
+    if (!found.ok) return null
+    const { object } = found
+    const spec = extended(object.spec, { renewTime: formatMicroTime(now) })
+    const updated = yield* api.update(LEASES, extended(object, { spec }))
+    if (updated.ok) return updated.object
+    if (updated.status.code === 0) return null
+  }
+  return null
+}
+
+function newLease(node: Node, now: number): Draft<Lease> {
+  const { name, uid } = node.metadata
+  return {
+    apiVersion: API_VERSION,
+    kind: 'Lease',
+    metadata: {
+      name,
+      namespace: LEASE_NAMESPACE,
+      ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }],
+    },
+    spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS, renewTime: formatMicroTime(now) },
+  }
+}

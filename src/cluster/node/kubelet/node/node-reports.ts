@@ -1,0 +1,155 @@
+// Schedules the kubelet's reports about its Node. Models the loop of kubelet_node_status.go: the status is computed every 10
+// s, written when it changed or after 5 min, and at once when readiness changes.
+
+import { seconds } from '../../../../kernel/micros.ts'
+import type { Context, Message } from '../../../../kernel/process.ts'
+import { hashString } from '../../../../kernel/random.ts'
+import { hex32 } from '../../../../linux/encodings/hex.ts'
+import type { Node } from '../../../api/objects.ts'
+import type { NodeReport } from '../effects.ts'
+import { collectImages } from '../images/image-garbage.ts'
+import type { KubeletRunner } from '../kubelet-runner.ts'
+import type { KubeletState } from '../kubelet-state.ts'
+import { enforceDiskLimits, watchPressure } from './eviction.ts'
+import type { NodeFacts } from './node-status.ts'
+import { newNode, nodeStatus, sameNodeStatus } from './node-status.ts'
+import { isPressed, isShort } from './shortages.ts'
+
+const STATUS_PERIOD = seconds(10)
+const REPORT_PERIOD = seconds(300)
+const TICK: Message = Object.freeze({ type: 'node-status' })
+/** A runtime that does not answer for this long makes the node not ready. */
+const RUNTIME_THRESHOLD = seconds(30)
+
+/** The reason why the node isn't ready, in the kubelet's words; empty when it is. */
+function notReadyReason(state: KubeletState, now: number): string {
+  const isLost = state.runtimeLostAt !== null && now - state.runtimeLostAt > RUNTIME_THRESHOLD
+  if (state.runtimeListed && state.networkReady && !isLost) return ''
+  const reasons: string[] = []
+  if (!state.runtimeListed) reasons.push('container runtime status check may not have completed yet')
+  else if (isLost) reasons.push('container runtime is down')
+  if (state.runtimeListed && !state.networkReady)
+    reasons.push(`container runtime network not ready: ${state.networkMessage}`)
+  return reasons.length < 2 ? (reasons[0] ?? '') : `[${reasons.join(', ')}]`
+}
+
+type Times = Pick<Context, 'now' | 'clock'>
+
+function factsOf(state: KubeletState, { now, clock }: Times): NodeFacts {
+  const { config } = state
+  return {
+    name: config.node,
+    ip: state.ip,
+    capacity: config.capacity,
+    labels: config.labels ?? {},
+    taints: config.taints ?? [],
+    machineID: state.machineID,
+    bootID: state.disk.bootID,
+    release: state.release,
+    images: state.images,
+    notReady: notReadyReason(state, now),
+    memoryPressure: isPressed(state, 'memory'),
+    diskPressure: isPressed(state, 'disk'),
+    now: clock,
+  }
+}
+
+/** The content of a report. `fresh` is the Node as just read; without it, the Node as last seen is used. */
+export function nodeReportOf(state: KubeletState, fresh: Node | null, times: Times): NodeReport {
+  const current = fresh ?? state.apiNode
+  return { current, draft: newNode(factsOf(state, times), current?.status) }
+}
+
+/** A turn of the status loop. In a large cluster at rest, kubelets only do this and renew their Leases. */
+export function statusTick(state: KubeletState, context: Context, runner: KubeletRunner): void {
+  context.timer(STATUS_PERIOD, TICK)
+  if (isShort(state, context))
+    for (const reason of watchPressure(state, context, runner)) nodeEvent(state, reason, context, runner)
+  enforceDiskLimits(state, context, runner)
+  const complaint = collectImages(state, context, runner)
+  if (complaint !== '') nodeEvent(state, 'FreeDiskSpaceFailed', context, runner, complaint, 'Warning')
+  if (state.imagesChanged) {
+    state.imagesChanged = false
+    runner.start(state, 'listImages', [], context)
+    return
+  }
+  reportNode(state, context, runner)
+}
+
+/** Writes the status if it says something new, or has not been written for long. */
+export function reportNode(state: KubeletState, context: Context, runner: KubeletRunner): void {
+  const notReady = notReadyReason(state, context.now)
+  const ready = notReady === ''
+  if (state.wasReady !== ready) noteReadiness(state, ready, context, runner)
+  if (!state.registered || state.statusReporting || state.apiNode === null) return
+  const due = context.now - state.nodeReportedAt >= REPORT_PERIOD
+  if (!due && saysTheSame(state, state.apiNode, notReady, context)) return
+  state.statusReporting = true
+  runner.start(state, 'reportNodeStatus', [], context)
+}
+
+/** True if the stored status needs no update. The same inputs aren't compared twice. */
+function saysTheSame(state: KubeletState, node: Node, notReady: string, times: Times): boolean {
+  const { images, pressure } = state
+  if (
+    state.comparedNode === node &&
+    state.comparedImages === images &&
+    state.comparedNotReady === notReady &&
+    state.comparedPressure === pressure
+  )
+    return true
+  const same = sameNodeStatus(nodeStatus(factsOf(state, times), node.status), node.status)
+  state.comparedNode = same ? node : null
+  state.comparedImages = images
+  state.comparedNotReady = notReady
+  state.comparedPressure = pressure
+  return same
+}
+
+function noteReadiness(state: KubeletState, ready: boolean, context: Context, runner: KubeletRunner): void {
+  const isNews = state.wasReady !== null || ready
+  if (isNews) nodeEvent(state, ready ? 'NodeReady' : 'NodeNotReady', context, runner)
+  state.wasReady = ready
+}
+
+/** The Events with which a kubelet begins. */
+export function startEvents(state: KubeletState, context: Context, runner: KubeletRunner): void {
+  nodeEvent(state, 'Starting', context, runner, 'Starting kubelet.')
+  for (const reason of ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'])
+    nodeEvent(state, reason, context, runner)
+  const text = 'Updated Node Allocatable limit across pods'
+  nodeEvent(state, 'NodeAllocatableEnforced', context, runner, text)
+}
+
+export function rebootEvent(state: KubeletState, context: Context, runner: KubeletRunner): void {
+  const { node } = state.config
+  const message = `Node ${node} has been rebooted, boot id: ${state.disk.bootID}`
+  const object = nodeReference(node)
+  runner.recordEvent(state, { object, type: 'Warning', reason: 'Rebooted', message }, context)
+}
+
+function nodeEvent(
+  state: KubeletState,
+  reason: string,
+  context: Context,
+  runner: KubeletRunner,
+  text?: string,
+  type: 'Normal' | 'Warning' = 'Normal',
+): void {
+  const { node } = state.config
+  const message = text ?? `Node ${node} status is now: ${reason}`
+  runner.recordEvent(state, { object: nodeReference(node), type, reason, message }, context)
+}
+
+/** The kubelet does not know its Node's uid when it starts, and uses the name instead. */
+const nodeReference = (node: string) => ({ apiVersion: 'v1', kind: 'Node', name: node, uid: node })
+
+export function machineIDOf(node: string): string {
+  const parts: string[] = []
+  let hash = hashString(node)
+  for (let i = 0; i < 4; i++) {
+    hash = hashString(`${i}`, hash)
+    parts.push(hex32(hash))
+  }
+  return parts.join('')
+}

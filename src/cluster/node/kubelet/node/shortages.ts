@@ -1,0 +1,65 @@
+// Detects that a node runs short of memory or disk space. `eviction.ts` has the reaction.
+import type { Context } from '../../../../kernel/process.ts'
+import type { DiskUse } from '../../disk.ts'
+import { bytesOfImages, DISK_BYTES, freeBeside } from '../../disk.ts'
+import type { ContainerdDisk } from '../../runtime/store.ts'
+import type { KubeletState, Pressure, Shortage } from '../kubelet-state.ts'
+
+/** Memory is reclaimed first. */
+export const SHORTAGES: readonly Shortage[] = ['memory', 'disk']
+
+const MiB = 1024 * 1024
+/** 15 %, as precise as the kubelet has it: its messages write out all digits of the product. */
+const SHARE = Math.fround(0.15)
+/** With less than this left, in bytes, a node is short: 100 MiB, and 15 % of the disk, which images share with everything else. */
+export const THRESHOLDS: Readonly<Record<Shortage, number>> = { memory: 100 * MiB, disk: DISK_BYTES * SHARE }
+
+/** The value for all nodes without a shortage, which share it. */
+export const NO_PRESSURE: Pressure = Object.freeze({ memory: null, disk: null })
+/** The value for all nodes on whose disks Pods have written little, which share it. */
+const LITTLE_WRITTEN: ReadonlyMap<string, DiskUse> = new Map()
+
+/** The large amounts of data that Pods have written, by their uids; the node's own are under the empty uid. */
+export function writtenHere(
+  { config, runtime }: KubeletState,
+  context: Context,
+): ReadonlyMap<string, DiskUse> {
+  const disk = context.diskOf(config.containerd ?? runtime) as ContainerdDisk | undefined
+  return disk?.programs?.diskUse ?? LITTLE_WRITTEN
+}
+
+/** The free space on the node's disk, in bytes. */
+export const freeOnDisk = (state: KubeletState, context: Context): number =>
+  freeBeside(
+    bytesOfImages(state.images.map(({ name }) => name)),
+    writtenHere(state, context).values(),
+    context,
+  )
+
+/** The remaining bytes if they are below the threshold; null: there is enough. */
+export function leftOf(state: KubeletState, shortage: Shortage, context: Context): number | null {
+  if (shortage === 'disk') {
+    const free = freeOnDisk(state, context)
+    return free < THRESHOLDS.disk ? free : null
+  }
+  // The memory that containers use doesn't count here: only a fault makes a node short of memory.
+  const mebibytes = context.impairment('memory-available')
+  return typeof mebibytes === 'number' && mebibytes * MiB < THRESHOLDS.memory ? mebibytes * MiB : null
+}
+
+export const isPressed = (state: KubeletState, shortage: Shortage): boolean =>
+  state.pressure[shortage] !== null
+
+const NONE: readonly Shortage[] = Object.freeze([])
+
+export const pressedNow = (state: KubeletState): readonly Shortage[] =>
+  isPressed(state, 'memory') || isPressed(state, 'disk')
+    ? SHORTAGES.filter((shortage) => isPressed(state, shortage))
+    : NONE
+
+/** True if the node is short of a resource, or still reports a shortage. */
+export function isShort(state: KubeletState, context: Context): boolean {
+  for (const shortage of SHORTAGES)
+    if (isPressed(state, shortage) || leftOf(state, shortage, context) !== null) return true
+  return false
+}

@@ -1,0 +1,181 @@
+// Performs the effects of the kubelet's tasks.
+import { seconds } from '../../../kernel/micros.ts'
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Context } from '../../../kernel/process.ts'
+import type { Outcome, TaskState, Token } from '../../../kernel/task.ts'
+import { machineParts } from '../machine-parts.ts'
+import { openAtRuntime } from '../runtime/open-at-runtime.ts'
+import { backOffDelay, backOffDelaySinceStep, stepBackOff } from './containers/back-off.ts'
+import { CHANGING_METHODS, callRuntime } from './cri-client.ts'
+import type { BackOffVerdict, KubeletEffect } from './effects.ts'
+import { queuePull } from './images/image-puller.ts'
+import type { KubeletRunner } from './kubelet-runner.ts'
+import type { KubeletState, PodWorker } from './kubelet-state.ts'
+import { garbageOf } from './node/garbage.ts'
+import { leaseViewOf } from './node/node-lease.ts'
+import { nodeReportOf } from './node/node-reports.ts'
+import { noteProblem, sayProblem } from './pods/pod-problems.ts'
+import { updateStatus } from './pods/pod-reports.ts'
+import { viewOf } from './pods/pod-view.ts'
+import type { RestedMessage } from './pods/pod-workers.ts'
+import { applyIncoming } from './pods/relist.ts'
+
+const NOTHING: Outcome = Object.freeze({ value: undefined })
+const CANCELED: Outcome = deepFreeze({
+  value: { ok: false, error: { code: 'Canceled', message: 'context canceled' } },
+})
+const PULL_CANCELED: Outcome = deepFreeze({
+  value: { result: CANCELED.value, pullMicros: 0, totalMicros: 0 },
+})
+
+export function performEffect(
+  state: KubeletState,
+  effect: KubeletEffect,
+  token: Token,
+  context: Context,
+  task: TaskState,
+  runner: KubeletRunner,
+): Outcome {
+  switch (effect.effect) {
+    case 'cri': {
+      const worker = state.workers.get(effect.uid)
+      if (worker !== undefined && overtaken(worker, task)) return CANCELED
+      if (worker !== undefined && CHANGING_METHODS.includes(effect.call.method)) worker.stale = true
+      callRuntime(state, effect.call, token, context)
+      return 'pending'
+    }
+    case 'hook': {
+      const worker = workerOf(state, effect.uid)
+      if (overtaken(worker, task)) return { value: false }
+      worker.resting = token
+      callRuntime(state, effect.call, token, context)
+      return 'pending'
+    }
+    case 'hook-over':
+      workerOf(state, effect.uid).resting = null
+      return NOTHING
+    case 'runtime-stream':
+      openAtRuntime(state, state.nextCriCall++, effect.call, effect.client, context)
+      return NOTHING
+    case 'stop-after-hook': {
+      const { pod, container, containerId, graceSeconds, waitedSeconds } = effect.stop
+      const args = [token, pod, container, containerId, graceSeconds, waitedSeconds]
+      runner.start(state, 'stopAfterHook', args, context)
+      return 'pending'
+    }
+    case 'pull': {
+      const worker = state.workers.get(effect.uid)
+      if (worker === undefined || overtaken(worker, task)) return PULL_CANCELED
+      const { uid, image, config: sandboxConfig } = effect
+      const { now: queuedAt, cause } = context
+      queuePull(state, { token, uid, image, sandboxConfig, queuedAt, cause }, context)
+      return 'pending'
+    }
+    case 'rest': {
+      const worker = workerOf(state, effect.uid)
+      if (overtaken(worker, task)) return { value: false }
+      worker.resting = token
+      const rested: RestedMessage = { type: 'pod-rested', uid: effect.uid }
+      context.timer(seconds(effect.seconds), rested, { continues: true })
+      return 'pending'
+    }
+    case 'view': {
+      const worker = workerOf(state, effect.uid)
+      applyIncoming(worker, context)
+      return { value: viewOf(state, worker, context) }
+    }
+    case 'report-and-view': {
+      const worker = workerOf(state, effect.uid)
+      if (worker.resize !== null) machineParts().resizing.concludeResize(state, worker, context, runner)
+      const phase = updateStatus(state, worker, false, false, context, runner)
+      return { value: phase === 'Succeeded' || phase === 'Failed' ? null : viewOf(state, worker, context) }
+    }
+    case 'report':
+      return {
+        value: updateStatus(state, workerOf(state, effect.uid), effect.finished, false, context, runner),
+      }
+    case 'problem': {
+      const worker = workerOf(state, effect.uid)
+      noteProblem(worker, effect.container, effect.problem)
+      if (effect.problem !== null) sayProblem(state, worker, effect.container, effect.problem, context)
+      return NOTHING
+    }
+    case 'resized': {
+      const worker = workerOf(state, effect.uid)
+      machineParts().resizing.containerResized(worker, effect.container)
+      // The next sync tells that it is done.
+      worker.wanted = context.cause
+      return NOTHING
+    }
+    case 'resize-failed':
+      machineParts().resizing.resizeFailed(state, workerOf(state, effect.uid), effect.error, context, runner)
+      return NOTHING
+    case 'tell':
+      context.cause = context.reads('runtime') ? context.trace(effect.compose()) : context.traceUnread(1)
+      return NOTHING
+    default:
+      return performForNode(state, effect, context)
+  }
+}
+
+type NodeEffect = Extract<
+  KubeletEffect,
+  {
+    effect:
+      | 'restart-back-off'
+      | 'image-back-off'
+      | 'image-failed'
+      | 'node'
+      | 'lease'
+      | 'time'
+      | 'garbage'
+      | 'node-facts'
+  }
+>
+
+function performForNode(state: KubeletState, effect: NodeEffect, context: Context): Outcome {
+  const { now } = context
+  switch (effect.effect) {
+    case 'restart-back-off': {
+      const { key, since } = effect
+      const delay = backOffDelay(state.restartBackOff, key, since, now)
+      if (delay === 0) stepBackOff(state.restartBackOff, key, since, now)
+      const verdict: BackOffVerdict = { delay, remaining: Math.max(0, since + delay - now), why: '' }
+      return { value: Object.freeze(verdict) }
+    }
+    case 'image-back-off': {
+      const delay = backOffDelaySinceStep(state.imageBackOff, effect.key, now)
+      const { steppedAt: since = now, why = '' } = state.imageBackOff[effect.key] ?? {}
+      const verdict: BackOffVerdict = { delay, remaining: Math.max(0, since + delay - now), why }
+      return { value: Object.freeze(verdict) }
+    }
+    case 'image-failed':
+      stepBackOff(state.imageBackOff, effect.key, now, now, effect.why)
+      return NOTHING
+    case 'node':
+      return { value: deepFreeze(nodeReportOf(state, effect.fresh, context)) }
+    case 'time':
+      return { value: now }
+    case 'node-facts': {
+      const { ip, config, nodeName: name, apiNode } = state
+      const { labels = {} } = apiNode?.metadata ?? config
+      return {
+        value: deepFreeze({ ip, node: { metadata: { name, labels } }, capacity: { ...config.capacity } }),
+      }
+    }
+    case 'lease':
+      return { value: leaseViewOf(state, context) }
+    case 'garbage':
+      return { value: deepFreeze(garbageOf(state)) }
+  }
+}
+
+/** A sync stops early when its Pod is to be terminated. */
+const overtaken = (worker: PodWorker, task: TaskState): boolean =>
+  task.name === 'syncPod' && worker.work !== 'sync'
+
+function workerOf(state: KubeletState, uid: string): PodWorker {
+  const worker = state.workers.get(uid)
+  if (worker === undefined) throw new Error(`no worker for the Pod ${uid}`)
+  return worker
+}

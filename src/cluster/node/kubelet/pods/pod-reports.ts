@@ -1,0 +1,157 @@
+// Computes and sends a Pod's status: on change only, one report of a Pod at a time. Models the bookkeeping of the kubelet's
+// status manager.
+
+import { seconds } from '../../../../kernel/micros.ts'
+import { deepFreeze } from '../../../../kernel/plain-data.ts'
+import type { Context, Message } from '../../../../kernel/process.ts'
+import { deepEqual } from '../../../../linux/encodings/json.ts'
+import { findCondition } from '../../../api/conditions.ts'
+import type { Pod, PodPhase } from '../../../api/objects.ts'
+import type { ApiResult } from '../../../client/index.ts'
+import { isReady, isStarted } from '../containers/prober.ts'
+import type { KubeletRunner } from '../kubelet-runner.ts'
+import type { KubeletState, PodWorker } from '../kubelet-state.ts'
+import { KUBELET_CONDITIONS } from './pod-conditions.ts'
+import { generatePodStatus } from './pod-status.ts'
+import type { PodReport, ReportToken } from './report-status.ts'
+import { firstStep, nextStep } from './report-status.ts'
+
+/** The status manager's own period: it repeats failed reports and corrects changes by others. */
+const RETRY_AFTER = seconds(10)
+
+export interface ReportRetryMessage extends Message {
+  readonly type: 'report-retry'
+  readonly uid: string
+}
+
+export interface ReportReconcileMessage extends Message {
+  readonly type: 'report-reconcile'
+  readonly uid: string
+}
+
+/** Computes the status anew, and sends it when it changed or (`force`) in any case. Returns the phase. */
+export function updateStatus(
+  state: KubeletState,
+  worker: PodWorker,
+  finished: boolean,
+  force: boolean,
+  context: Context,
+  runner: KubeletRunner,
+): PodPhase {
+  const status = generatePodStatus(worker.pod, worker.runtime, {
+    now: context.clock,
+    hostIP: state.ip,
+    startTime: worker.startTime,
+    previous: worker.status,
+    finished,
+    closed: worker.closed,
+    problems: worker.problems,
+    resize: worker.resize,
+    isReady: (container, running) => isReady(worker, container, running),
+    isStarted: (container, running) => isStarted(worker, container, running),
+  })
+  if (worker.statusVersion === 0 || !deepEqual(status, worker.status)) {
+    worker.status = deepFreeze(status)
+    sendReport(state, worker, context, runner)
+  } else if (force) sendReport(state, worker, context, runner)
+  return (status.phase ?? 'Pending') as PodPhase
+}
+
+/** The reported status is out of date, or there is something to delete. */
+export function sendReport(
+  state: KubeletState,
+  worker: PodWorker,
+  context: Context,
+  runner: KubeletRunner,
+): void {
+  worker.statusVersion++
+  worker.statusCause = context.cause
+  startReport(state, worker, context, runner)
+}
+
+export function startReport(
+  state: KubeletState,
+  worker: PodWorker,
+  context: Context,
+  runner: KubeletRunner,
+): void {
+  if (worker.reporting || worker.reportedVersion >= worker.statusVersion || worker.gone) return
+  worker.reporting = true
+  const { cause } = context
+  context.cause = worker.statusCause
+  const { request, token } = firstStep(reportOf(worker))
+  runner.request(state, request, token, context)
+  context.cause = cause
+}
+
+function reportOf(worker: PodWorker): PodReport {
+  const { pod, status, statusVersion: version } = worker
+  const remove = worker.closed && pod.metadata.deletionTimestamp !== undefined
+  return { pod, status, version, mayRun: worker.work !== 'terminated', remove }
+}
+
+/** The apiserver has answered a request of a report. */
+export function reportAnswered(
+  state: KubeletState,
+  token: ReportToken,
+  answer: ApiResult<Pod>,
+  context: Context,
+  runner: KubeletRunner,
+): void {
+  const next = nextStep(token, answer)
+  if (typeof next === 'object' && next !== null) runner.request(state, next.request, next.token, context)
+  else reportFinished(state, token.report.pod.metadata.uid, next, context, runner)
+}
+
+function reportFinished(
+  state: KubeletState,
+  uid: string,
+  version: number | null,
+  context: Context,
+  runner: KubeletRunner,
+): void {
+  const worker = state.workers.get(uid)
+  if (worker === undefined) return
+  worker.reporting = false
+  if (version === null) {
+    const retry: ReportRetryMessage = { type: 'report-retry', uid }
+    context.timer(RETRY_AFTER, retry, { continues: true })
+    return
+  }
+  worker.reportedVersion = Math.max(worker.reportedVersion, version)
+  startReport(state, worker, context, runner)
+}
+
+/**
+ * The Pod in the API says something else than was reported: the node controller takes Pods of a silent node for not
+ * ready. It is reported again, unless it was only a report on its way. Models needsReconcile of the status manager.
+ */
+export function statusChanged(worker: PodWorker, context: Context): void {
+  if (deepEqual(worker.status, worker.pod.status)) {
+    // The API has the reported status: there is no need to keep it twice.
+    worker.status = worker.pod.status
+    return
+  }
+  if (worker.reconciling || isReported(worker)) return
+  worker.reconciling = true
+  const reconcile: ReportReconcileMessage = { type: 'report-reconcile', uid: worker.uid }
+  context.timer(RETRY_AFTER, reconcile)
+}
+
+export function reconcileReport(
+  state: KubeletState,
+  worker: PodWorker,
+  context: Context,
+  runner: KubeletRunner,
+): void {
+  worker.reconciling = false
+  if (!worker.gone && !isReported(worker)) sendReport(state, worker, context, runner)
+}
+
+function isReported({ status, pod }: PodWorker): boolean {
+  const { conditions } = pod.status
+  for (const type of KUBELET_CONDITIONS)
+    if (findCondition(status.conditions, type)?.status !== findCondition(conditions, type)?.status)
+      return false
+  return true
+}

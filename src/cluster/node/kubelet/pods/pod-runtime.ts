@@ -1,0 +1,105 @@
+// The kubelet's view of a Pod's sandboxes and containers, newest first: the entry of its Pod cache. Immutable; an event of
+// the runtime makes a new one.
+import type { Container, Pod } from '../../../api/objects.ts'
+import { restartsAfter } from '../../../api/restart-policy.ts'
+import { fullImageName } from '../../../images/index.ts'
+import type { ContainerStatus, CriEvent, PodSandboxStatus } from '../../runtime/cri.ts'
+
+export interface PodRuntime {
+  readonly sandboxes: readonly PodSandboxStatus[]
+  readonly containers: readonly ContainerStatus[]
+}
+
+export const EMPTY_RUNTIME: PodRuntime = Object.freeze({
+  sandboxes: Object.freeze([]),
+  containers: Object.freeze([]),
+})
+
+export function applyCriEvent(runtime: PodRuntime, event: CriEvent): PodRuntime {
+  switch (event.kind) {
+    case 'sandbox':
+      return { sandboxes: replaced(runtime.sandboxes, event.sandbox), containers: runtime.containers }
+    case 'container':
+      return { sandboxes: runtime.sandboxes, containers: replaced(runtime.containers, event.container) }
+    case 'removed':
+      return {
+        sandboxes: runtime.sandboxes.filter(({ id }) => id !== event.id),
+        containers: runtime.containers.filter(({ id }) => id !== event.id),
+      }
+  }
+}
+
+/** Freezes the lists. The sandboxes and containers themselves arrive frozen from the runtime. */
+export function frozenRuntime({ sandboxes, containers }: PodRuntime): PodRuntime {
+  return Object.freeze({ sandboxes: Object.freeze(sandboxes), containers: Object.freeze(containers) })
+}
+
+/** The list with the item in its place, or before all others. */
+function replaced<T extends { readonly id: string }>(list: readonly T[], item: T): readonly T[] {
+  if (list.length === 0) return [item]
+  for (let place = 0; place < list.length; place++) {
+    if (list[place]?.id !== item.id) continue
+    if (list.length === 1) return [item]
+    const changed = [...list]
+    changed[place] = item
+    return changed
+  }
+  return [item, ...list]
+}
+
+/** Builds the entry from a full list of the runtime, in any order. */
+export function runtimeOf(
+  sandboxes: readonly PodSandboxStatus[],
+  containers: readonly ContainerStatus[],
+): PodRuntime {
+  const newestFirst = <T extends { readonly createdAt: number; readonly id: string }>(
+    list: readonly T[],
+  ): T[] => [...list].sort((a, b) => b.createdAt - a.createdAt || (a.id < b.id ? -1 : 1))
+  return { sandboxes: newestFirst(sandboxes), containers: newestFirst(containers) }
+}
+
+export const latestContainer = (runtime: PodRuntime, name: string): ContainerStatus | undefined =>
+  instanceOf(runtime, name, 0)
+
+/** The instance before the latest one. */
+export const previousContainer = (runtime: PodRuntime, name: string): ContainerStatus | undefined =>
+  instanceOf(runtime, name, 1)
+
+function instanceOf({ containers }: PodRuntime, name: string, back: number): ContainerStatus | undefined {
+  let left = back
+  for (let place = 0; place < containers.length; place++) {
+    const container = containers[place]
+    if (container?.metadata.name === name && left-- === 0) return container
+  }
+  return undefined
+}
+
+const readySandbox = (runtime: PodRuntime): PodSandboxStatus | undefined =>
+  runtime.sandboxes.find(({ state }) => state === 'SANDBOX_READY')
+
+export const isRunning = (status: ContainerStatus | undefined): boolean =>
+  status?.state === 'CONTAINER_RUNNING'
+
+/** True while a sandbox or container of the Pod runs. */
+export const anythingRuns = (runtime: PodRuntime): boolean =>
+  readySandbox(runtime) !== undefined || runtime.containers.some(isRunning)
+
+/** The image in the spec is not the one that the container was made of. */
+export const imageChanged = (container: Container, status: ContainerStatus): boolean =>
+  status.image !== fullImageName(container.image ?? '')
+
+export const allContainers = ({ spec: { initContainers, containers } }: Pod): readonly Container[] =>
+  initContainers === undefined ? containers : [...initContainers, ...containers]
+
+/** A sidecar: an init container that goes on running. */
+export const isRestartableInit = (container: Container): boolean =>
+  'restartPolicy' in container && container.restartPolicy === 'Always'
+
+/** True if a container that doesn't run should be started again. Models kubecontainer.ShouldContainerBeRestarted. */
+export function shouldBeRestarted(container: Container, pod: Pod, runtime: PodRuntime): boolean {
+  if (pod.metadata.deletionTimestamp !== undefined) return false
+  const status = latestContainer(runtime, container.name)
+  if (status === undefined) return true
+  if (status.state === 'CONTAINER_RUNNING') return false
+  return status.state === 'CONTAINER_CREATED' || restartsAfter(container, pod.spec, status.exitCode)
+}

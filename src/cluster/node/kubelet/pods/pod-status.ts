@@ -1,0 +1,350 @@
+// The status of a Pod as its kubelet reports it. Pure. Models generateAPIPodStatus and convertToAPIContainerStatuses of
+// pkg/kubelet/kubelet_pods.go; leaves out users and mounts of containers.
+
+import type { Micros } from '../../../../kernel/micros.ts'
+import { deepFreeze } from '../../../../kernel/plain-data.ts'
+import { own } from '../../../../linux/encodings/json.ts'
+import { formatTime } from '../../../../linux/encodings/time.ts'
+import { findCondition } from '../../../api/conditions.ts'
+import { holds, named } from '../../../api/frozen-lists.ts'
+import type {
+  Container,
+  ContainerState,
+  ContainerStatus,
+  Pod,
+  PodCondition,
+  PodPhase,
+  PodStatus,
+} from '../../../api/objects.ts'
+import type { ContainerStatus as RuntimeContainer } from '../../runtime/cri.ts'
+import { CONTAINER_ID_PREFIX } from '../../runtime/cri.ts'
+import type { Resize } from './container-resources.ts'
+import { NO_RESOURCES } from './container-resources.ts'
+import { isInitialized, podSandboxChanged } from './pod-actions.ts'
+import { isKubeletCondition, podConditions } from './pod-conditions.ts'
+import { podPhase } from './pod-phase.ts'
+import type { PodRuntime } from './pod-runtime.ts'
+import { isRestartableInit, latestContainer, previousContainer, shouldBeRestarted } from './pod-runtime.ts'
+
+const UNIX_EPOCH = '1970-01-01T00:00:00Z'
+
+/** The reason why a container waits, such as `ErrImagePull` or `CrashLoopBackOff`, with its message. */
+export interface Problem {
+  readonly reason: string
+  readonly message: string
+}
+
+export interface StatusFacts {
+  readonly now: Micros
+  readonly hostIP: string
+  /** The time at which the kubelet accepted the Pod. */
+  readonly startTime: string
+  /** The last reported status. */
+  readonly previous: PodStatus
+  /** Nothing of the Pod will be started again. */
+  readonly finished: boolean
+  /** The Pod's end is known in full and has been reported. */
+  readonly closed: boolean
+  readonly problems: Readonly<Record<string, Problem>>
+  readonly resize: Resize | null
+  isReady(container: Container, status: RuntimeContainer): boolean
+  isStarted(container: Container, status: RuntimeContainer): boolean
+}
+
+export function generatePodStatus(pod: Pod, runtime: PodRuntime, facts: StatusFacts): PodStatus {
+  const { previous } = facts
+  const { initContainers, containers } = pod.spec
+  const sandbox = runtime.sandboxes[0]
+  let initStatuses =
+    initContainers === undefined ? NO_STATUSES : statusesOf(initContainers, true, pod, runtime, facts)
+  let containerStatuses = statusesOf(containers, false, pod, runtime, facts)
+  const sticky = previous.phase === 'Failed' || previous.phase === 'Succeeded'
+  const hasBegun = initContainers !== undefined && isInitialized(pod, runtime, sandbox?.id ?? '')
+  let phase = sticky
+    ? (previous.phase as PodPhase)
+    : podPhase(pod, initStatuses, containerStatuses, facts.finished, hasBegun)
+  const ip = pod.spec.hostNetwork === true ? facts.hostIP : (sandbox?.ip ?? '')
+  const podIP = ip === '' ? previous.podIP : ip
+  const foreign = foreignConditions(previous.conditions)
+  const conditionFacts = {
+    pod,
+    phase,
+    sandboxReady: !podSandboxChanged(pod, runtime).changed,
+    initStatuses,
+    statuses: containerStatuses,
+    foreign,
+    resize: facts.resize,
+  }
+  const scheduled = findCondition(pod.status.conditions, 'PodScheduled')
+  const before = previous.conditions ?? (scheduled === undefined ? [] : [scheduled])
+  const conditions = podConditions(conditionFacts, before, formatTime(facts.now))
+  if (facts.closed) {
+    if (phase !== 'Succeeded') phase = 'Failed'
+    const ended = endedStatuses(pod, initStatuses, containerStatuses)
+    initStatuses = ended.init
+    containerStatuses = ended.app
+  }
+  const { hostIP, startTime } = facts
+  const hostIPs = addressList(hostIP, previous.hostIPs)
+  const { generation: observedGeneration } = pod.metadata
+  const { ephemeralContainers: added } = pod.spec
+  const { qosClass } = pod.status
+  // The usual ones have all their members at once, which takes the least room: before there is an address, and after.
+  const isUsual = !sticky && initStatuses.length === 0 && added === undefined
+  if (observedGeneration !== undefined && qosClass !== undefined && isUsual) {
+    if (podIP === undefined) {
+      const first: StatusDraft = {
+        observedGeneration,
+        phase,
+        conditions,
+        hostIP,
+        hostIPs,
+        startTime,
+        containerStatuses,
+        qosClass,
+      }
+      return first
+    }
+    const podIPs = addressList(podIP, previous.podIPs)
+    const usual: StatusDraft = {
+      observedGeneration,
+      phase,
+      conditions,
+      hostIP,
+      hostIPs,
+      podIP,
+      podIPs,
+      startTime,
+      containerStatuses,
+      qosClass,
+    }
+    return usual
+  }
+  // Member by member, since engines copy objects into others slowly.
+  const status: StatusDraft = {}
+  if (observedGeneration !== undefined) status.observedGeneration = observedGeneration
+  status.phase = phase
+  status.conditions = conditions
+  if (sticky && previous.message !== undefined) status.message = previous.message
+  if (sticky && previous.reason !== undefined) status.reason = previous.reason
+  status.hostIP = hostIP
+  status.hostIPs = hostIPs
+  if (podIP !== undefined) {
+    status.podIP = podIP
+    status.podIPs = addressList(podIP, previous.podIPs)
+  }
+  status.startTime = startTime
+  if (initStatuses.length > 0) status.initContainerStatuses = initStatuses
+  status.containerStatuses = containerStatuses
+  if (added !== undefined) status.ephemeralContainerStatuses = addedStatuses(added, pod, runtime, facts)
+  if (qosClass !== undefined) status.qosClass = qosClass
+  return status
+}
+
+const NO_CONDITIONS: readonly PodCondition[] = Object.freeze([])
+
+const isForeign = ({ type }: PodCondition): boolean => !isKubeletCondition(type)
+
+/** The conditions of other owners. */
+function foreignConditions(conditions = NO_CONDITIONS): readonly PodCondition[] {
+  return holds(conditions, isForeign) ? conditions.filter(isForeign) : NO_CONDITIONS
+}
+
+/** A list of one address: the one that is there, where it says the same. */
+const addressList = (ip: string, before: PodStatus['podIPs']): NonNullable<PodStatus['podIPs']> =>
+  before?.length === 1 && before[0]?.ip === ip ? before : Object.freeze([Object.freeze({ ip })])
+
+type StatusDraft = { -readonly [Member in keyof PodStatus]: PodStatus[Member] } & {
+  observedGeneration?: number
+}
+
+export const rejectionText = (message: string): string => `Pod was rejected: ${message}`
+
+/** The status of a Pod that its kubelet refuses to run. */
+export function rejectedPodStatus(pod: Pod, reason: string, message: string, now: string): PodStatus {
+  const { qosClass } = pod.status
+  return {
+    ...(pod.metadata.generation === undefined ? {} : { observedGeneration: pod.metadata.generation }),
+    phase: 'Failed',
+    reason,
+    message: rejectionText(message),
+    startTime: now,
+    ...(qosClass === undefined ? {} : { qosClass }),
+  }
+}
+
+function statusesOf(
+  containers: readonly Container[],
+  init: boolean,
+  pod: Pod,
+  runtime: PodRuntime,
+  facts: StatusFacts,
+): readonly ContainerStatus[] {
+  // Most Pods have a single container, which needs no sorting. App containers are reported in the order of their names.
+  const only = containers.length === 1 ? containers[0] : undefined
+  const statuses =
+    only === undefined
+      ? inOrder(containers, init).map((container) => containerStatus(container, init, pod, runtime, facts))
+      : [containerStatus(only, init, pod, runtime, facts)]
+  return Object.freeze(statuses)
+}
+
+/** The statuses of ephemeral containers, which have no readiness. */
+const addedStatuses = (
+  containers: readonly Container[],
+  pod: Pod,
+  runtime: PodRuntime,
+  facts: StatusFacts,
+): readonly ContainerStatus[] =>
+  statusesOf(containers, false, pod, runtime, facts).map((status) => ({ ...status, ready: false }))
+
+const inOrder = (containers: readonly Container[], init: boolean): readonly Container[] =>
+  init ? containers : [...containers].sort((a, b) => (a.name < b.name ? -1 : 1))
+
+function containerStatus(
+  container: Container,
+  init: boolean,
+  pod: Pod,
+  runtime: PodRuntime,
+  facts: StatusFacts,
+): ContainerStatus {
+  const latest = latestContainer(runtime, container.name)
+  const reported = reportedStatus(container, init, facts.previous)
+  if (latest === undefined) return withoutContainer(container, pod, reported, facts)
+  const previous = previousContainer(runtime, container.name)
+  const problem = own(facts.problems, container.name)
+  const now = stateOf(latest)
+  const held = problem !== undefined && shouldBeRestarted(container, pod, runtime)
+  const state: ContainerState = held ? { waiting: problem } : now
+  const last =
+    held && now.terminated !== undefined
+      ? now
+      : previous === undefined
+        ? reported?.lastState
+        : stateOf(previous)
+  const running = latest.state === 'CONTAINER_RUNNING'
+  const started = running && facts.isStarted(container, latest)
+  const ready =
+    init && !isRestartableInit(container)
+      ? now.terminated?.exitCode === 0
+      : running && started && facts.isReady(container, latest)
+  const { resources = NO_RESOURCES } = container
+  const { requests } = resources
+  return Object.freeze({
+    ...(requests === undefined ? {} : { allocatedResources: requests }),
+    containerID: CONTAINER_ID_PREFIX + latest.id,
+    image: latest.image,
+    imageID: latest.imageRef,
+    lastState: last ?? NO_STATE,
+    name: container.name,
+    ready,
+    resources: (running ? own(facts.resize?.actual ?? NO_RESIZE, container.name) : undefined) ?? resources,
+    restartCount: latest.metadata.attempt,
+    started,
+    state: Object.freeze(state),
+  })
+}
+
+const NO_STATUSES: readonly ContainerStatus[] = Object.freeze([])
+const NO_STATE: ContainerState = Object.freeze({})
+const NO_RESIZE: Resize['actual'] = Object.freeze({})
+const CREATING: ContainerState = deepFreeze({ waiting: { reason: 'ContainerCreating' } })
+const INITIALIZING: ContainerState = deepFreeze({ waiting: { reason: 'PodInitializing' } })
+
+function reportedStatus(
+  { name }: Container,
+  init: boolean,
+  { initContainerStatuses, containerStatuses, ephemeralContainerStatuses }: PodStatus,
+): ContainerStatus | undefined {
+  const known = named((init ? initContainerStatuses : containerStatuses) ?? NO_STATUSES, name)
+  return known ?? named(ephemeralContainerStatuses ?? NO_STATUSES, name)
+}
+
+/** The runtime has no container of this name: not yet, or no more. */
+function withoutContainer(
+  container: Container,
+  pod: Pod,
+  reported: ContainerStatus | undefined,
+  facts: StatusFacts,
+): ContainerStatus {
+  if (reported?.state?.terminated !== undefined) return reported
+  const hasInit = (pod.spec.initContainers ?? []).length > 0
+  const problem = own(facts.problems, container.name)
+  const { lastState = NO_STATE, restartCount = 0 } = reported ?? {}
+  // The container was running, and the runtime has lost it.
+  const isLost = reported?.state?.running !== undefined && lastState.terminated === undefined
+  return Object.freeze({
+    image: container.image ?? '',
+    imageID: '',
+    lastState: isLost ? LOST : lastState,
+    name: container.name,
+    ready: false,
+    restartCount: isLost && pod.metadata.deletionTimestamp === undefined ? restartCount + 1 : restartCount,
+    started: false,
+    state: problem === undefined ? (hasInit ? INITIALIZING : CREATING) : Object.freeze({ waiting: problem }),
+  })
+}
+
+const unlocated = (message: string): ContainerState =>
+  deepFreeze({ terminated: { reason: 'ContainerStatusUnknown', message, exitCode: 137 } })
+const LOST = unlocated(
+  'The container could not be located when the pod was deleted.  The container used to be Running',
+)
+const NEVER_SEEN = unlocated('The container could not be located when the pod was terminated')
+
+const isWaiting = ({ state, lastState }: ContainerStatus): boolean =>
+  state?.waiting !== undefined && lastState?.terminated === undefined
+
+/**
+ * The final status of containers whose end was never seen: they count as failed, unless the Pod never got to them. Models
+ * TerminatePod of pkg/kubelet/status.
+ */
+function endedStatuses(
+  { spec: { initContainers } }: Pod,
+  init: readonly ContainerStatus[],
+  app: readonly ContainerStatus[],
+): { readonly init: readonly ContainerStatus[]; readonly app: readonly ContainerStatus[] } {
+  const last = initContainers?.[initContainers.length - 1]
+  const lastStatus = init[init.length - 1]
+  const { state, lastState } = lastStatus ?? {}
+  const isInitDone =
+    last === undefined ||
+    (isRestartableInit(last)
+      ? lastStatus?.started === true
+      : (state?.terminated ?? lastState?.terminated)?.exitCode === 0)
+  const lastBegun = Math.max(
+    0,
+    init.findLastIndex((status) => !isWaiting(status)),
+  )
+  return {
+    init: init.map((status, place) => (place <= lastBegun ? ended(status) : status)),
+    app: isInitDone || holds(app, (status) => !isWaiting(status)) ? app.map(ended) : app,
+  }
+}
+
+const ended = (status: ContainerStatus): ContainerStatus =>
+  status.state?.terminated === undefined ? { ...status, state: NEVER_SEEN } : status
+
+const NOTHING = Object.freeze({})
+
+/** Makes a container's state. Its parts are frozen, but the state itself isn't. */
+function stateOf(status: RuntimeContainer): ContainerState {
+  switch (status.state) {
+    case 'CONTAINER_RUNNING':
+      return { running: Object.freeze({ startedAt: formatTime(status.startedAt) }) }
+    case 'CONTAINER_CREATED':
+      return { waiting: NOTHING }
+    case 'CONTAINER_EXITED':
+      return {
+        terminated: Object.freeze({
+          containerID: CONTAINER_ID_PREFIX + status.id,
+          exitCode: status.exitCode,
+          finishedAt: formatTime(status.finishedAt),
+          ...(status.message === '' ? {} : { message: status.message }),
+          reason: status.reason,
+          // A process that never ran shows the runtime's zero.
+          startedAt: status.startedAt === 0 ? UNIX_EPOCH : formatTime(status.startedAt),
+        }),
+      }
+  }
+}

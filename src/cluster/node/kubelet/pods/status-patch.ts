@@ -1,0 +1,187 @@
+// The patch by which a kubelet changes a Pod's status: a strategic merge patch with the differences alone. Pure. Models
+// PreparePatchBytesForPodStatus, where the two statuses are compared field by field.
+
+import type { Json, JsonObject } from '../../../../linux/encodings/json.ts'
+import { asJson, copied, deepEqual, deepFreeze, setMember } from '../../../../linux/encodings/json.ts'
+import { findCondition } from '../../../api/conditions.ts'
+import { holds } from '../../../api/frozen-lists.ts'
+import type { PodCondition, PodStatus } from '../../../api/objects.ts'
+import { isKubeletCondition, KUBELET_CONDITIONS, TERMINATION_BY_KUBELET } from './pod-conditions.ts'
+
+/** A list that the server merges by a key, and the field that says in which order. */
+interface MergedList {
+  readonly key: string
+  readonly order: string
+}
+
+const CONDITIONS: MergedList = { key: 'type', order: '$setElementOrder/conditions' }
+const POD_IPS: MergedList = { key: 'ip', order: '$setElementOrder/podIPs' }
+const HOST_IPS: MergedList = { key: 'ip', order: '$setElementOrder/hostIPs' }
+
+/** Null: the server replaces the field. Otherwise it keeps elements that the patch doesn't name. */
+function mergedList(field: string): MergedList | null {
+  if (field === 'conditions') return CONDITIONS
+  if (field === 'podIPs') return POD_IPS
+  return field === 'hostIPs' ? HOST_IPS : null
+}
+
+/** Null when nothing differs. */
+export function podStatusPatch(uid: string, from: PodStatus, to: PodStatus): JsonObject | null {
+  const before = asJson(from)
+  const after = asJson(to)
+  const status: Record<string, unknown> = {}
+  let differs = false
+  for (const field in after) {
+    if (after[field] === undefined || deepEqual(before[field], after[field])) continue
+    differs = true
+    const list = mergedList(field)
+    if (list === null) {
+      status[field] = after[field]
+      continue
+    }
+    const now = entries(after[field])
+    status[list.order] = orderOf(now, list.key)
+    status[field] = mergeList(list.key, entries(before[field]), now)
+  }
+  for (const field in before) {
+    if (after[field] !== undefined || before[field] === undefined) continue
+    differs = true
+    status[field] = null
+  }
+  return differs ? asJson({ metadata: { uid }, status }) : null
+}
+
+function mergeList(
+  key: string,
+  before: readonly JsonObject[],
+  after: readonly JsonObject[],
+): readonly JsonObject[] {
+  // Without earlier entries, as for the first addresses, all are new.
+  if (before.length === 0) return after
+  const merged: JsonObject[] = []
+  for (let place = 0; place < before.length; place++) {
+    const entry = before[place]
+    if (entry !== undefined && known(entry, key, after, place) === undefined)
+      merged.push(deletion(entry, key))
+  }
+  for (let place = 0; place < after.length; place++) {
+    const entry = after[place]
+    if (entry === undefined) continue
+    const old = known(entry, key, before, place)
+    if (old === undefined) merged.push(entry)
+    else if (!deepEqual(old, entry)) merged.push(replacing(old, entry))
+  }
+  return merged
+}
+
+/** The entry of the same name, which most often has the same place. */
+function known(
+  entry: JsonObject,
+  key: string,
+  list: readonly JsonObject[],
+  place: number,
+): JsonObject | undefined {
+  const name = entry[key]
+  const likely = list[place]
+  if (likely !== undefined && likely[key] === name) return likely
+  for (const candidate of list) if (candidate[key] === name) return candidate
+  return undefined
+}
+
+const deletion = (entry: JsonObject, key: string): JsonObject => ({
+  $patch: 'delete',
+  [key]: entry[key] ?? null,
+})
+
+/** A merge keeps a field that is not named: a message that is gone has to be taken away. */
+function replacing(old: JsonObject, entry: JsonObject): JsonObject {
+  let replaced: Record<string, Json> | undefined
+  for (const name in old)
+    if (entry[name] === undefined) {
+      replaced ??= { ...entry }
+      setMember(replaced, name, null)
+    }
+  return replaced ?? entry
+}
+
+/** The names of a list's entries in their order: the kubelet's own conditions are in nearly every Pod's. */
+function orderOf(list: readonly JsonObject[], key: string): readonly JsonObject[] {
+  // An address has no other member.
+  if (key === 'ip') return list
+  return isUsualOrder(list) ? USUAL_ORDER : list.map((entry) => ({ [key]: entry[key] ?? null }))
+}
+
+function isUsualOrder(conditions: readonly JsonObject[]): boolean {
+  if (conditions.length !== USUAL_ORDER.length) return false
+  for (let at = 0; at < conditions.length; at++)
+    if (conditions[at]?.type !== KUBELET_CONDITIONS[at]) return false
+  return true
+}
+
+const USUAL_ORDER: readonly JsonObject[] = deepFreeze(KUBELET_CONDITIONS.map((type) => ({ type })))
+
+const NO_ENTRIES: readonly JsonObject[] = Object.freeze([])
+
+const entries = (list: unknown): readonly JsonObject[] => (Array.isArray(list) ? list : NO_ENTRIES)
+
+/**
+ * The status to report, based on the stored one: conditions with other owners stay, and an end isn't reported while
+ * containers may still run. Models mergePodStatus of pkg/kubelet/status.
+ */
+export function mergePodStatus(stored: PodStatus, reported: PodStatus, mayRun: boolean): PodStatus {
+  const ends = reported.phase === 'Failed' || reported.phase === 'Succeeded'
+  const ended = stored.phase === 'Failed' || stored.phase === 'Succeeded'
+  const isEnd = ends && !ended && !mayRun
+  const conditions =
+    reported.conditions === undefined
+      ? stored.conditions
+      : mergeConditions(stored.conditions ?? NO_CONDITIONS, reported.conditions, isEnd)
+  const qosClass = stored.qosClass ?? reported.qosClass
+  const withClass =
+    conditions === reported.conditions && qosClass === reported.qosClass
+      ? reported
+      : withMembers(reported, conditions, qosClass)
+  if (!ends || ended || !mayRun) return withClass
+  const { phase: _phase, reason: _reason, message: _message, ...rest } = withClass
+  const { phase, reason, message } = stored
+  return {
+    ...rest,
+    ...(phase === undefined ? {} : { phase }),
+    ...(reason === undefined ? {} : { reason }),
+    ...(message === undefined ? {} : { message }),
+  }
+}
+
+function withMembers(
+  reported: PodStatus,
+  conditions: PodStatus['conditions'],
+  qosClass: PodStatus['qosClass'],
+): PodStatus {
+  const status = copied(reported)
+  if (conditions !== undefined) status.conditions = conditions
+  if (qosClass !== undefined) status.qosClass = qosClass
+  return status
+}
+
+const NO_CONDITIONS: readonly PodCondition[] = Object.freeze([])
+
+const isForeign = ({ type }: PodCondition): boolean => !isKubeletCondition(type)
+
+/**
+ * The stored conditions of other owners, then the kubelet's own. The reason for the Pod's end is only reported with the end.
+ */
+function mergeConditions(
+  stored: readonly PodCondition[],
+  reported: readonly PodCondition[],
+  isEnd: boolean,
+): readonly PodCondition[] {
+  const isOurs = (condition: PodCondition): boolean =>
+    !isForeign(condition) || (isEnd && condition.reason === TERMINATION_BY_KUBELET)
+  const ours = holds(reported, isForeign) ? reported.filter(isOurs) : reported
+  // The stored ones are most often but the kubelet's own.
+  if (!holds(stored, isForeign)) return ours
+  const others = stored.filter(
+    (condition) => isForeign(condition) && findCondition(ours, condition.type) === undefined,
+  )
+  return others.length === 0 ? ours : [...others, ...ours]
+}

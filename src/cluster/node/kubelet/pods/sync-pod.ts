@@ -1,0 +1,255 @@
+// The three syncs of a Pod worker: keep the Pod as its spec says, stop it, and close it. Models SyncPod,
+// SyncTerminatingPod of pkg/kubelet/kubelet.go and SyncPod of pkg/kubelet/kuberuntime. A sync that finds its Pod to be
+// terminated gets `Canceled` from the runtime's calls, and ends.
+
+import type { Task } from '../../../../kernel/task.ts'
+import { own } from '../../../../linux/encodings/json.ts'
+import { named } from '../../../api/frozen-lists.ts'
+import type { KubeObject, Labels, Pod } from '../../../api/objects.ts'
+import { resourceRef } from '../../../api/resources.ts'
+import { isAccount } from '../../../api/service-account.ts'
+import { api, recordEvent } from '../../../client/index.ts'
+import type { CriCall, PodSandboxConfig } from '../../runtime/cri.ts'
+import { criErrorText } from '../../runtime/cri.ts'
+import { containerReference } from '../containers/container-reference.ts'
+import { MIN_GRACE } from '../containers/hooks.ts'
+import { startContainer } from '../containers/start-container.ts'
+import type { PodView, StopAfterHook } from '../effects.ts'
+import {
+  containerResized,
+  cri,
+  freshPodView,
+  reportedPodView,
+  reportStatus,
+  resizeFailed,
+  stopAll,
+  time,
+} from '../effects.ts'
+import { mountVolumes } from '../volumes/mounting.ts'
+import { limitsOf, restartsToResize } from './container-resources.ts'
+import type { ContainerToKill, PodActions } from './pod-actions.ts'
+import { computePodActions } from './pod-actions.ts'
+import { anythingRuns, isRestartableInit, isRunning, latestContainer } from './pod-runtime.ts'
+
+/** `retryMicros` null: after the usual time. */
+export type SyncOutcome =
+  | { readonly kind: 'done' }
+  | { readonly kind: 'finished' }
+  | { readonly kind: 'retry'; readonly retryMicros: number | null }
+
+const DONE: SyncOutcome = { kind: 'done' }
+const FINISHED: SyncOutcome = { kind: 'finished' }
+const RETRY: SyncOutcome = { kind: 'retry', retryMicros: null }
+const NETWORK_RETRY_MICROS = 1_000_000
+
+export function* syncPod(uid: string): Task<SyncOutcome> {
+  const view = yield* reportedPodView(uid)
+  if (view === null) return FINISHED
+  const { pod } = view
+  if (!view.networkReady && pod.spec.hostNetwork !== true) {
+    const message = `network is not ready: container runtime network not ready: ${view.networkMessage}`
+    yield* recordEvent({ object: pod, type: 'Warning', reason: 'NetworkNotReady', message })
+    return { kind: 'retry', retryMicros: NETWORK_RETRY_MICROS }
+  }
+  const actions = computePodActions(pod, view.runtime, view.probes, view.resizing)
+  const isResized = actions.killPod || (yield* resizeContainers(view))
+  if (actions.killPod) {
+    const stopped = !anythingRuns(view.runtime) || (yield* killPod(view, view.graceSeconds))
+    if (!stopped) return RETRY
+    if (!actions.createSandbox) return DONE
+  } else if (actions.toKill.length > 0) {
+    yield* tellKills(pod, actions.toKill)
+    yield* stopContainers(pod, actions.toKill, view.graceSeconds)
+  } else if (actions.initToStart.length + actions.toStart.length === 0) return isResized ? DONE : RETRY
+  if (actions.createSandbox && !(yield* mountVolumes(pod))) return RETRY
+  const config = sandboxConfigOf(pod, actions.attempt)
+  const sandboxId = actions.createSandbox
+    ? yield* createSandbox(pod, config, view.runtime.sandboxes.length > 0)
+    : actions.sandboxId
+  if (sandboxId === null) return RETRY
+  const outcome = yield* startContainers(view, actions, sandboxId, config)
+  return isResized ? outcome : earlier(outcome, null)
+}
+
+/** Changes the limits of containers that run on. False: they use more memory than they would get. */
+function* resizeContainers({ pod, runtime, resizing, resizeError }: PodView): Task<boolean> {
+  const { uid } = pod.metadata
+  if (resizeError !== '') {
+    yield* resizeFailed(uid, resizeError)
+    yield* reportStatus(uid)
+    return false
+  }
+  for (const name of Object.keys(resizing)) {
+    const container = named(pod.spec.containers, name) ?? named(pod.spec.initContainers ?? [], name)
+    const status = latestContainer(runtime, name)
+    const actual = own(resizing, name)
+    if (container === undefined || actual === undefined || status === undefined || !isRunning(status))
+      continue
+    if (restartsToResize(container, actual)) continue
+    const { id: containerId } = status
+    const result = yield* cri(uid, {
+      method: 'UpdateContainerResources',
+      containerId,
+      ...limitsOf(container),
+    })
+    if (result.ok) yield* containerResized(uid, name)
+  }
+  return true
+}
+
+function* startContainers(
+  view: PodView,
+  actions: PodActions,
+  sandboxId: string,
+  config: PodSandboxConfig,
+): Task<SyncOutcome> {
+  const { pod, runtime } = view
+  let outcome: SyncOutcome = DONE
+  const { initToStart, toStart } = actions
+  for (const container of initToStart.length === 0 ? toStart : [...initToStart, ...toStart]) {
+    const result = yield* startContainer(pod, container, sandboxId, config, runtime)
+    if (!result.started) outcome = earlier(outcome, result.retryMicros)
+    else if (own(view.resizing, container.name) !== undefined)
+      yield* containerResized(pod.metadata.uid, container.name)
+  }
+  // The reasons why containers wait are only known now.
+  if (outcome.kind === 'retry') yield* reportStatus(pod.metadata.uid)
+  return outcome
+}
+
+function earlier(outcome: SyncOutcome, retryMicros: number | null): SyncOutcome {
+  if (outcome.kind !== 'retry') return { kind: 'retry', retryMicros }
+  if (outcome.retryMicros === null || retryMicros === null) return RETRY
+  return { kind: 'retry', retryMicros: Math.min(outcome.retryMicros, retryMicros) }
+}
+
+const NO_LABELS: Labels = Object.freeze({})
+
+function sandboxConfigOf(pod: Pod, attempt: number): PodSandboxConfig {
+  const { name, namespace, uid, labels, annotations } = pod.metadata
+  const account = pod.spec.volumes?.some(isAccount) === true ? (pod.spec.serviceAccountName ?? 'default') : ''
+  return {
+    metadata: { name, uid, namespace, attempt },
+    hostname: pod.spec.hostname ?? name,
+    labels: labels ?? NO_LABELS,
+    annotations: annotations ?? NO_LABELS,
+    hostNetwork: pod.spec.hostNetwork === true,
+    ...(pod.spec.shareProcessNamespace === true ? { sharesProcesses: true as const } : {}),
+    ...portMappingsOf(pod),
+    ...(pod.spec.hostAliases === undefined ? {} : { hostAliases: pod.spec.hostAliases }),
+    ...(account === 'default' ? {} : { serviceAccount: account }),
+  }
+}
+
+type RuntimeClass = KubeObject & { readonly handler: string }
+const RUNTIME_CLASSES = resourceRef<RuntimeClass>('node.k8s.io', 'runtimeclasses', 'RuntimeClass', false)
+
+/** So few Pods name a class that the kubelet asks for it instead of watching all. */
+function* handlerFor({ spec }: Pod): Task<Pick<PodSandboxConfig, 'runtimeHandler'>> {
+  if (spec.runtimeClassName === undefined) return {}
+  const found = yield* api.get(RUNTIME_CLASSES, null, spec.runtimeClassName)
+  return found.ok ? { runtimeHandler: found.object.handler } : {}
+}
+
+function* createSandbox(pod: Pod, config: PodSandboxConfig, again: boolean): Task<string | null> {
+  if (again) {
+    const message = 'Pod sandbox changed, it will be killed and re-created.'
+    yield* recordEvent({ object: pod, type: 'Normal', reason: 'SandboxChanged', message })
+  }
+  const whole = { ...config, ...(yield* handlerFor(pod)) }
+  const sandbox = yield* cri(pod.metadata.uid, { method: 'RunPodSandbox', config: whole })
+  if (sandbox.ok) return sandbox.value.sandboxId
+  if (sandbox.error.code === 'Canceled') return null
+  const message = `Failed to create pod sandbox: ${criErrorText(sandbox.error)}`
+  yield* recordEvent({ object: pod, type: 'Warning', reason: 'FailedCreatePodSandBox', message })
+  return null
+}
+
+/** Stops all containers at once. Their grace periods began `waitedSeconds` ago. */
+function* stopContainers(
+  pod: Pod,
+  kills: readonly ContainerToKill[],
+  graceSeconds: number,
+  waitedSeconds = 0,
+): Task<boolean> {
+  if (kills.length === 0) return true
+  const stops = kills.map((kill) => stopOf(pod, kill, kill.graceSeconds ?? graceSeconds, waitedSeconds))
+  const results = yield* stopAll(pod.metadata.uid, stops)
+  return results.every(({ ok }) => ok)
+}
+
+function stopOf(
+  pod: Pod,
+  { containerId, name }: ContainerToKill,
+  graceSeconds: number,
+  waitedSeconds: number,
+): CriCall | StopAfterHook {
+  const container = named(pod.spec.containers, name) ?? named(pod.spec.initContainers ?? [], name)
+  if (container?.lifecycle?.preStop !== undefined)
+    return { pod, container, containerId, graceSeconds, waitedSeconds }
+  const timeoutSeconds = Math.max(MIN_GRACE, graceSeconds - Math.floor(waitedSeconds))
+  return { method: 'StopContainer', containerId, timeoutSeconds }
+}
+
+function* tellKills(pod: Pod, kills: readonly ContainerToKill[]): Task<void> {
+  for (const { name, message } of kills) {
+    const object = containerReference(pod, name)
+    yield* recordEvent({ object, type: 'Normal', reason: 'Killing', message })
+  }
+}
+
+/**
+ * Stops all containers, and then the sandbox. Sidecars wait for the others and then for each other, the last one first; all
+ * have one grace period together.
+ */
+function* killPod(view: PodView, graceSeconds: number): Task<boolean> {
+  const { pod, runtime } = view
+  const sidecars = (pod.spec.initContainers ?? []).filter(isRestartableInit).map(({ name }) => name)
+  const running = runtime.containers.filter(isRunning).map((status): ContainerToKill => {
+    const { name } = status.metadata
+    return { containerId: status.id, name, message: `Stopping container ${name}` }
+  })
+  yield* tellKills(pod, running)
+  const since = sidecars.length === 0 ? 0 : yield* time()
+  const others = running.filter(({ name }) => !sidecars.includes(name))
+  if (!(yield* stopContainers(pod, others, graceSeconds))) return false
+  for (const sidecar of sidecars.reverse()) {
+    const own = running.filter(({ name }) => name === sidecar)
+    const waitedSeconds = ((yield* time()) - since) / 1_000_000
+    if (!(yield* stopContainers(pod, own, graceSeconds, waitedSeconds))) return false
+  }
+  for (const { id, state } of runtime.sandboxes) {
+    if (state !== 'SANDBOX_READY') continue
+    const stopped = yield* cri(pod.metadata.uid, { method: 'StopPodSandbox', sandboxId: id })
+    if (!stopped.ok) return false
+  }
+  return true
+}
+
+export function* syncTerminatingPod(uid: string): Task<SyncOutcome> {
+  yield* reportStatus(uid)
+  const view = yield* freshPodView(uid)
+  if (!(yield* killPod(view, view.graceSeconds))) return RETRY
+  yield* freshPodView(uid)
+  yield* reportStatus(uid, true)
+  return DONE
+}
+
+/** A shorter grace period was asked for while the Pod is being stopped. */
+export function* stopSooner(uid: string): Task<void> {
+  const { runtime, graceSeconds } = yield* freshPodView(uid)
+  const calls = runtime.containers
+    .filter(isRunning)
+    .map(({ id }) => ({ method: 'StopContainer', containerId: id, timeoutSeconds: graceSeconds }) as const)
+  yield* stopAll(uid, calls)
+}
+
+/** The ports of the node that its containers ask for. */
+function portMappingsOf({ spec }: Pod): Pick<PodSandboxConfig, 'portMappings'> {
+  const portMappings = spec.containers.flatMap(({ ports = [] }) =>
+    ports.flatMap(({ hostPort, containerPort, protocol = 'TCP' }) =>
+      hostPort === undefined ? [] : [{ hostPort, containerPort, protocol }],
+    ),
+  )
+  return portMappings.length === 0 || spec.hostNetwork === true ? {} : { portMappings }
+}

@@ -1,0 +1,24 @@
+// The lines that a kubelet writes to its machine's journal. It writes only rare ones, so a healthy node spends no time on them.
+import type { Micros } from '../../../kernel/micros.ts'
+import type { Context } from '../../../kernel/process.ts'
+
+export interface Saying {
+  readonly at: Micros
+  /** `I`, or `E` for an error. */
+  readonly severity: 'I' | 'E'
+  /** The file and line that it comes from. */
+  readonly place: string
+  readonly text: string
+}
+
+export const NOTHING_SAID: readonly Saying[] = Object.freeze([])
+const MOST = 100
+
+/** A process with a log on disk. The kubelet's log outlives the process. */
+export interface Speaker {
+  readonly disk: { said: readonly Saying[] }
+}
+
+export function say({ disk }: Speaker, saying: Omit<Saying, 'at'>, { clock: at }: Context): void {
+  disk.said = Object.freeze([...disk.said.slice(1 - MOST), Object.freeze({ at, ...saying })])
+}

@@ -1,0 +1,57 @@
+// Waits for the volumes of a Pod: no container starts before all of them are ready. Models the volume manager of
+// pkg/kubelet/volumemanager, as a Pod's worker sees it.
+
+import { micros } from '../../../../kernel/micros.ts'
+import type { Task } from '../../../../kernel/task.ts'
+import { perform } from '../../../../kernel/task.ts'
+import type { LocalEvent } from '../../../../kernel/trace.ts'
+import type { Pod, Volume } from '../../../api/objects.ts'
+import { isAccount } from '../../../api/service-account.ts'
+import type { PersistentVolume } from '../../../api/volumes/objects.ts'
+import { recordEvent } from '../../../client/index.ts'
+import { rest, tell } from '../effects.ts'
+import { waitForClaims } from './claims.ts'
+import { setUp } from './setup.ts'
+
+/** The volume manager's reconciler looks each 100 ms: half of that on average. */
+const MOUNT_MICROS = micros(50_000)
+/** Waits until volumes are mounted that need nothing. */
+const MOUNT = Object.freeze({ effect: 'sleep', micros: MOUNT_MICROS })
+
+/** A failed mount is tried again after half a second, and then twice as long each time. */
+const FIRST_RETRY_SECONDS = 0.5
+const LAST_RETRY_SECONDS = 122
+
+const needsNothing = (volume: Volume): boolean => volume.emptyDir !== undefined || isAccount(volume)
+
+/** False: the Pod is to be stopped before its volumes could be mounted, or tried again later. */
+export function* mountVolumes(pod: Pod): Task<boolean> {
+  const { volumes = [] } = pod.spec
+  if (volumes.length === 0) return true
+  if (!volumes.every(needsNothing)) {
+    const claimed = yield* waitForClaims(pod, volumes)
+    if (claimed === null) return false
+    for (const volume of volumes) {
+      if (needsNothing(volume)) continue
+      const isReady = yield* untilReady(pod, volume, claimed.get(volume.name))
+      if (!isReady) return false
+    }
+  }
+  yield* perform(MOUNT)
+  yield* tell(() => volumesMounted(pod))
+  return true
+}
+
+function* untilReady(pod: Pod, volume: Volume, claimed: PersistentVolume | undefined): Task<boolean> {
+  for (let wait = FIRST_RETRY_SECONDS; ; wait = Math.min(wait * 2, LAST_RETRY_SECONDS)) {
+    const message = yield* setUp(pod, volume, claimed)
+    if (message === null) return true
+    if (message !== '') yield* recordEvent({ object: pod, type: 'Warning', reason: 'FailedMount', message })
+    if (!(yield* rest(pod.metadata.uid, wait))) return false
+  }
+}
+
+function volumesMounted({ metadata: { namespace, name, uid }, spec }: Pod): LocalEvent {
+  const text = `volumes mounted: ${(spec.volumes ?? []).map((volume) => volume.name).join(', ')}`
+  return { type: 'runtime', step: 'volumes-mounted', pod: `${namespace}/${name}`, uid, text }
+}

@@ -1,0 +1,43 @@
+// Brings changed ConfigMaps, Secrets and tokens into the volumes of running Pods. Models the kubelet's periodic sync, which remounts
+// such volumes each minute or a little later. A container that mounts only a part of a volume keeps the old content.
+
+import { micros } from '../../../../kernel/micros.ts'
+import type { Context, Message } from '../../../../kernel/process.ts'
+import type { Task } from '../../../../kernel/task.ts'
+import type { Pod, Volume } from '../../../api/objects.ts'
+import type { PodWorker } from '../kubelet-state.ts'
+import { volumeReferences } from '../pods/pod-dependencies.ts'
+import { hasOwnTokens, isFilled } from './contents.ts'
+import { fill } from './setup.ts'
+
+/** The last written version of each volume's data. */
+type Versions = Readonly<Record<string, string>>
+
+export interface RefreshMessage extends Message {
+  readonly type: 'refresh-volumes'
+  readonly uid: string
+  readonly versions: Versions
+}
+
+const PERIOD_MICROS = 60_000_000
+const JITTER = 0.5
+
+const mayChange = (volume: Volume): boolean => volumeReferences(volume).length > 0 || hasOwnTokens(volume)
+
+/** Sets the timer for the next look, where the Pod has anything to look for. */
+export function watchVolumes({ uid, pod }: PodWorker, versions: Versions, context: Context): void {
+  const { volumes = [] } = pod.spec
+  if (!volumes.some(mayChange)) return
+  const message: RefreshMessage = { type: 'refresh-volumes', uid, versions }
+  context.timer(micros(Math.ceil(PERIOD_MICROS * (1 + JITTER * context.random()))), message)
+}
+
+export function* refreshVolumes(pod: Pod, versions: Versions): Task<Versions> {
+  const written: Record<string, string> = { ...versions }
+  for (const volume of pod.spec.volumes ?? []) {
+    if (!isFilled(volume) || !mayChange(volume)) continue
+    const filled = yield* fill(pod, volume, versions[volume.name] ?? 'unknown')
+    if ('versions' in filled) written[volume.name] = filled.versions
+  }
+  return written
+}

@@ -1,0 +1,76 @@
+// Makes one volume ready on this node. Models the plugins of pkg/volume for files that the kubelet writes, and for
+// directories of the node. There are no storage drivers here, so a volume that needs one is never ready, and the Pod's
+// Events show the reason.
+
+import type { Task } from '../../../../kernel/task.ts'
+import type { Pod, Volume } from '../../../api/objects.ts'
+import { isReachable } from '../../../api/volumes/matching.ts'
+import type { PersistentVolume } from '../../../api/volumes/objects.ts'
+import { cri, nodeFacts, time } from '../effects.ts'
+import { readReferences, volumeReferences } from '../pods/pod-dependencies.ts'
+import { fillingOf, hasOwnTokens, isFilled, partsFilling, placeOf, tokenTimes } from './contents.ts'
+
+/** Volumes of clouds are the business of drivers by now. */
+const DRIVERS: Readonly<Record<string, string>> = {
+  awsElasticBlockStore: 'ebs.csi.aws.com',
+  azureDisk: 'disk.csi.azure.com',
+  azureFile: 'file.csi.azure.com',
+  cinder: 'cinder.csi.openstack.org',
+  gcePersistentDisk: 'pd.csi.storage.gke.io',
+  portworxVolume: 'pxd.portworx.com',
+  vsphereVolume: 'csi.vsphere.vmware.com',
+}
+
+/** Null: the volume is ready. Otherwise the text of the Event; empty if the Pod is to be stopped. */
+export function* setUp(pod: Pod, volume: Volume, claimed: PersistentVolume | undefined): Task<string | null> {
+  const name = claimed?.metadata.name ?? volume.name
+  const failed = (why: string): string => `MountVolume.SetUp failed for volume "${name}" : ${why}`
+  if (isFilled(volume)) {
+    const filled = yield* fill(pod, volume, '')
+    return 'missing' in filled ? failed(filled.missing) : null
+  }
+  const { hostPath } = claimed?.spec ?? volume
+  const local = claimed?.spec.local
+  const path = hostPath?.path ?? local?.path
+  if (path === undefined) return failed(whyUnreachable(claimed?.spec ?? volume))
+  if (claimed !== undefined && !isReachable(claimed, (yield* nodeFacts()).node))
+    return `MountVolume.NodeAffinity check failed for volume "${name}" : no matching NodeSelectorTerms`
+  const type = local === undefined ? (hostPath?.type ?? '') : 'Directory'
+  const place = placeOf(pod, volume.name)
+  const mounted = yield* cri(pod.metadata.uid, { method: 'MountDirectory', volume: place, path, type })
+  if (mounted.ok) return null
+  if (mounted.error.code === 'Canceled') return ''
+  return local === undefined
+    ? failed(mounted.error.message)
+    : `MountVolume.NewMounter initialization failed for volume "${name}" : path "${path}" does not exist`
+}
+
+function whyUnreachable(source: Volume | PersistentVolume['spec']): string {
+  const { nfs, csi } = source
+  if (nfs !== undefined)
+    return `mount failed: exit status 32\nMounting command: mount\nMounting arguments: -t nfs ${nfs.server}:${nfs.path}\nOutput: mount.nfs: Connection timed out`
+  const kind = Object.keys(source).find((field) => Object.hasOwn(DRIVERS, field)) ?? ''
+  const driver = csi?.driver ?? DRIVERS[kind]
+  return driver === undefined
+    ? 'no volume plugin matched'
+    : `kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: driver name ${driver} not found in the list of registered CSI drivers`
+}
+
+export type Filled = { readonly missing: string } | { readonly versions: string }
+
+/** Writes the files of a volume, unless they are of these versions already. */
+export function* fill(pod: Pod, volume: Volume, known: string): Task<Filled> {
+  const { uid, namespace } = pod.metadata
+  const references = volumeReferences(volume)
+  const read = yield* readReferences(namespace, references, true)
+  if ('missing' in read) return read
+  const now = hasOwnTokens(volume) ? yield* time() : 0
+  const versions = [read.versions, ...tokenTimes(pod, volume, now)].join(' ')
+  if (known !== '' && versions === known) return { versions }
+  const { ip: hostIP } = yield* nodeFacts()
+  const filling = fillingOf(pod, volume, read.data, { podIP: '', hostIP }, now)
+  yield* cri(uid, { method: 'WriteVolume', ...filling })
+  const parts = known === '' ? partsFilling(pod, filling, volume.name) : null
+  if (parts !== null) yield* cri(uid, { method: 'WriteVolume', ...parts })
+  return { versions }
+}

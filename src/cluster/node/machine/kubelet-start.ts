@@ -1,0 +1,70 @@
+// Decides whether a kubelet can start. It reads its files once, and exits when one is wrong. Models the checks of cmd/kubelet for the
+// files that learners break and repair.
+
+import type { FileTree } from '../../../linux/shell/files.ts'
+import { KUBELET_CONFIG_PATH } from '../../api/kubelet-config.ts'
+import { KUBELET_KUBECONFIG_PATH } from '../runtime/programs/node-texts.ts'
+
+const BOOTSTRAP = '/etc/kubernetes/bootstrap-kubelet.conf'
+const PROGRAM = '/usr/bin/kubelet'
+const SERVICE = '/usr/lib/systemd/system/kubelet.service'
+const OWN_SERVICE = '/etc/systemd/system/kubelet.service'
+const DROP_IN = /^(?:\/usr\/lib|\/etc)\/systemd\/system\/kubelet\.service\.d\/([^/]+\.conf)$/
+
+/** The files that describe the service: a later one overrides earlier ones. */
+function serviceFiles(files: FileTree): readonly string[] {
+  const nameOf = (path: string): string => DROP_IN.exec(path)?.[1] ?? ''
+  const more = [...files.keys()].filter((path) => DROP_IN.test(path))
+  return [SERVICE, OWN_SERVICE, ...more.sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1))]
+}
+
+/** Files whose text the service adds to the command line. */
+const FLAG_FILES = ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet']
+/** The flags of a kubelet of 1.35 that people set. */
+const FLAGS: ReadonlySet<string> = new Set(
+  `address bootstrap-kubeconfig cert-dir cgroup-driver cloud-provider cluster-dns cluster-domain config config-dir
+  container-log-max-files container-log-max-size container-runtime-endpoint enforce-node-allocatable eviction-hard eviction-soft
+  fail-swap-on feature-gates hostname-override image-credential-provider-bin-dir image-credential-provider-config image-gc-high-threshold
+  image-gc-low-threshold kube-reserved kubeconfig log-flush-frequency logging-format max-pods node-ip node-labels node-status-update-frequency
+  pod-cidr pod-infra-container-image pod-manifest-path read-only-port register-node register-with-taints resolv-conf root-dir rotate-certificates
+  runtime-cgroups serialize-image-pulls system-reserved tls-cert-file tls-private-key-file topology-manager-policy v`.split(
+    /\s+/,
+  ),
+)
+const SOCKET = /^(?:unix:\/\/)?(?:\/var)?\/run\/containerd\/containerd\.sock$/
+
+const textAt = (files: FileTree, path: string): string | null => {
+  const entry = files.get(path)
+  return entry?.kind === 'file' ? entry.text : null
+}
+
+/** The error with which the kubelet ends at its start; empty: it can start. */
+export function problemOfKubelet(files: FileTree): string {
+  const commands = serviceFiles(files).flatMap((path) => textAt(files, path)?.match(/^ExecStart=\S+/gm) ?? [])
+  const program = commands.at(-1)?.slice('ExecStart='.length) ?? PROGRAM
+  if (program !== PROGRAM)
+    return `kubelet.service: Unable to locate executable '${program}': No such file or directory`
+  const config = textAt(files, KUBELET_CONFIG_PATH)
+  const failed = `failed to load kubelet config file, path: ${KUBELET_CONFIG_PATH}, error:`
+  if (config === null) return `${failed} ${missing(KUBELET_CONFIG_PATH)}`
+  if (!/^kind: *["']?KubeletConfiguration["']? *$/m.test(config))
+    return `${failed} Object 'Kind' is missing in '${config.slice(0, 80).replaceAll('\n', '\\n')}'`
+  const authority = /^ *clientCAFile: *["']?([^"'\s]+)/m.exec(config)?.[1]
+  if (authority !== undefined && textAt(files, authority) === null)
+    return `failed to construct kubelet dependencies: unable to load client CA file ${authority}: ${missing(authority)}`
+  const flags = FLAG_FILES.flatMap((path) => textAt(files, path)?.match(/--[\w-]+(?:=[^\s"']*)?/g) ?? [])
+  const unknown = flags.map((flag) => flag.slice(2).replace(/=.*/, '')).find((name) => !FLAGS.has(name))
+  if (unknown !== undefined) return `failed to parse kubelet flag: unknown flag: --${unknown}`
+  const endpoint =
+    flags.findLast((flag) => flag.startsWith('--container-runtime-endpoint='))?.replace(/^[^=]*=/, '') ??
+    /^containerRuntimeEndpoint: *["']?([^"'\s]+)/m.exec(config)?.[1]
+  if (endpoint !== undefined && !SOCKET.test(endpoint)) {
+    const path = endpoint.replace(/^unix:\/\//, '')
+    return `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: no such file or directory"`
+  }
+  if (textAt(files, KUBELET_KUBECONFIG_PATH) === null && textAt(files, BOOTSTRAP) === null)
+    return `failed to run Kubelet: unable to load bootstrap kubeconfig: stat ${BOOTSTRAP}: no such file or directory`
+  return ''
+}
+
+const missing = (path: string): string => `open ${path}: no such file or directory`

@@ -1,0 +1,132 @@
+// The requests and answers of an SSH connection to a machine. The shell itself runs at the user's terminal (`computer/machines`).
+
+import type { Micros } from '../../../kernel/micros.ts'
+import type { ProcessChange } from '../../../kernel/slot.ts'
+import type { FileEntry } from '../../../linux/shell/files.ts'
+import type { ProcessView, Signal } from '../../../linux/shell/system.ts'
+import type { EtcdOp, EtcdResponse } from '../../etcd/messages.ts'
+import type { VirtualServer } from '../proxy/rules.ts'
+import type { CriCall, CriResult } from '../runtime/cri.ts'
+
+/** A service that systemd looks after. */
+export interface Unit {
+  readonly name: string
+  readonly description: string
+  readonly command: readonly string[]
+  readonly version: string
+  /** The ports on which it listens; a negative number is a port that only the machine itself can reach. */
+  readonly ports: readonly number[]
+  readonly isEnabled: boolean
+  /** `failing`: it ends as soon as it begins, and is tried again and again. */
+  readonly state: 'running' | 'stopped' | 'failing'
+  /** The pid of its process, or of the last one if none runs. */
+  readonly pid: number
+  readonly since: Micros
+  /** The reason for a failure, in the service's own words; empty: it hasn't failed. */
+  readonly problem: string
+  readonly bornAt: Micros
+  readonly changes: readonly ProcessChange[]
+}
+
+/** With the container or the service that it belongs to, if any. */
+export interface MachineProcess extends ProcessView {
+  readonly container?: string
+  readonly unit?: string
+  /** The ports on which a component of the control plane listens; a negative number: only for the machine itself. */
+  readonly ports?: readonly number[]
+}
+
+export type Entries = readonly (readonly [path: string, entry: FileEntry])[]
+
+/** A machine as it is at a moment. */
+export interface MachineView {
+  readonly hostname: string
+  /** `node`, `control-plane`, `etcd`, or `docker` beside the cluster. */
+  readonly role: string
+  readonly address: string
+  readonly memory: number
+  readonly disk: { readonly bytes: number; readonly free: number }
+  readonly processes: readonly MachineProcess[]
+  readonly units: readonly Unit[]
+  /** The files that it makes by itself, below those that somebody has written. */
+  readonly given: Entries
+  readonly files: Entries
+}
+
+/** A line of a journal. */
+export interface JournalEntry {
+  readonly at: Micros
+  /** `kubelet`, `systemd`. */
+  readonly source: string
+  readonly pid: number
+  readonly text: string
+}
+
+export interface EtcdMember {
+  /** Its process. */
+  readonly id: string
+  /** The machine that it runs on; a member of another machine has one of its own. */
+  readonly name: string
+  /** True if the member runs on this machine. */
+  readonly isHere: boolean
+  readonly isLeader: boolean
+  readonly term: number
+  readonly index: number
+}
+
+/** Null: the entry is removed. */
+export type FileChanges = readonly (readonly [path: string, entry: FileEntry | null])[]
+
+export type UnitOrder = 'start' | 'stop' | 'restart' | 'enable' | 'disable'
+
+interface MachineMethods {
+  Look: { readonly call: object; readonly result: MachineView }
+  /** Answers with the machine as it is then. */
+  Write: { readonly call: { readonly changes: FileChanges }; readonly result: MachineView }
+  Manage: { readonly call: { readonly unit: string; readonly order: UnitOrder }; readonly result: object }
+  PowerOff: { readonly call: object; readonly result: object }
+  Reboot: { readonly call: object; readonly result: object }
+  Signal: {
+    readonly call: { readonly pid: number; readonly signal: Signal }
+    readonly result: { readonly isThere: boolean }
+  }
+  Journal: {
+    readonly call: { readonly unit: string }
+    readonly result: { readonly entries: readonly JournalEntry[] }
+  }
+  /** A call to the container runtime, by its socket. */
+  Cri: { readonly call: { readonly call: CriCall }; readonly result: CriResult }
+  /** A request to a member of etcd, by its id; null: nobody answers there. */
+  Etcd: {
+    readonly call: { readonly member: string; readonly request: EtcdOp }
+    readonly result: { readonly response: EtcdResponse | null }
+  }
+  /** The files that kubeadm writes on this machine now: for a control plane, or for a node that joins one. */
+  Installation: {
+    readonly call: { readonly role: 'control-plane' | 'node'; readonly server: string }
+    readonly result: { readonly files: Entries }
+  }
+  /** The members of etcd, as they know each other. */
+  Members: { readonly call: object; readonly result: { readonly members: readonly EtcdMember[] } }
+  /** The rules by which the machine's kernel forwards requests for Services. */
+  Rules: { readonly call: object; readonly result: { readonly rules: readonly VirtualServer[] } }
+}
+
+export type MachineMethod = keyof MachineMethods
+export type MachineCall<M extends MachineMethod = MachineMethod> = {
+  [K in M]: { readonly method: K } & MachineMethods[K]['call']
+}[M]
+export type MachineResult<M extends MachineMethod = MachineMethod> = MachineMethods[M]['result']
+
+export interface MachineRequestMessage {
+  readonly type: 'machine'
+  /** Chosen by the client, unique in its lifetime. */
+  readonly id: number
+  readonly call: MachineCall
+}
+
+export interface MachineResultMessage {
+  readonly type: 'machine-result'
+  readonly id: number
+  readonly result: MachineResult
+}

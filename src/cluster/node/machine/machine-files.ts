@@ -1,0 +1,116 @@
+// The files of a machine. The machine generates some; the others are on its disk. On a node, containers see the same disk, and containerd
+// keeps it. While containerd is down, new writes are kept here.
+
+import type { Context } from '../../../kernel/process.ts'
+import { processId } from '../../../kernel/process.ts'
+import { KERNEL_LOG } from '../../../linux/shell/devices.ts'
+import type { FileTree } from '../../../linux/shell/files.ts'
+import { treeOf } from '../../../linux/shell/files.ts'
+import { journalLine } from '../../../linux/shell/programs/dates/journal-line.ts'
+import { addressOfMachine, machineName, machineNamed, SCRIPTS } from '../../api/machine-names.ts'
+import { mastersThere, nodesThere } from '../../network/addresses.ts'
+import { containerLog } from '../runtime/programs/exec.ts'
+import { filesOfNode, newDisk, placeOnDisk } from '../runtime/programs/node-disk.ts'
+import { SYSTEM_TEXTS } from '../runtime/programs/node-texts.ts'
+import type { ContainerdDisk } from '../runtime/store.ts'
+import type { FileChanges, JournalEntry } from './machine-calls.ts'
+import type { SystemdDisk } from './machine-state.ts'
+
+export const runtimeOf = (context: Context): ContainerdDisk | null =>
+  (context.diskOf(processId(`${context.host}/containerd`)) as ContainerdDisk | undefined) ?? null
+
+/** To look at. */
+export function filesOfMachine({ files }: SystemdDisk, runtime: ContainerdDisk | null): FileTree {
+  const tree = new Map(runtime === null ? newDisk(SYSTEM_TEXTS) : filesOfNode(runtime))
+  for (const [path, entry] of files) {
+    if (entry === null) tree.delete(path)
+    else tree.set(path, entry)
+  }
+  return tree
+}
+
+/** A reader of the machine gets all its files, so they hold less of a log than `kubectl logs` does. */
+const LINES_OF_FILE = 200
+
+const FIRST_OF_PRACTICE = machineName({ naming: 'practice', role: 'control-plane', number: 1 })
+
+/** Machines that `/etc/hosts` names. */
+const MOST_NAMED = 15
+
+export function noteWritten({ files }: SystemdDisk, changes: FileChanges): void {
+  for (const [path, entry] of changes) files.set(path, entry)
+}
+
+/** Files that no user writes: they describe the machine and the programs that run there. */
+export function givenFiles(
+  { hostname, address }: { readonly hostname: string; readonly address: string },
+  runtime: ContainerdDisk | null,
+  context: Context,
+  journal: readonly JournalEntry[],
+): FileTree {
+  const tree = treeOf({
+    [KERNEL_LOG]: `[    0.000000] Linux version 6.12.57 (gcc 14.2.0)\n[    0.000000] Command line: BOOT_IMAGE=/vmlinuz root=/dev/sda1 ro\n${fromKernel(journal)}`,
+    ...(machineNamed(hostname)?.naming === 'practice'
+      ? { '/var/log/syslog': syslog(journal, hostname) }
+      : {}),
+    '/etc/hostname': `${hostname}\n`,
+    '/etc/hosts': `127.0.0.1\tlocalhost\n${address}\t${hostname}${alias(hostname)}\n${otherMachines(hostname, context)}`,
+    '/etc/resolv.conf': 'nameserver 127.0.0.53\n',
+    ...(hostname === FIRST_OF_PRACTICE ? { [`${placeOnDisk(SCRIPTS)}/`]: '' } : {}),
+    ...(runtime === null ? {} : podFiles(runtime, context)),
+  })
+  if (runtime === null) return tree
+  for (const { status } of runtime.containers.values()) {
+    const sandbox = runtime.sandboxes.get(status.sandboxId)
+    if (sandbox === undefined) continue
+    const { name, namespace } = sandbox.config.metadata
+    const link = `/var/log/containers/${name}_${namespace}_${status.metadata.name}-${status.id}.log`
+    const target = logPath(sandbox.config.metadata, status.metadata)
+    tree.set(link, Object.freeze({ kind: 'link', target, at: status.createdAt }))
+  }
+  return tree
+}
+
+const fromKernel = (journal: readonly JournalEntry[]): string =>
+  journal
+    .filter(({ source }) => source === 'kernel')
+    .map(({ at, text }) => `[${(at / 1_000_000).toFixed(6).padStart(12)}] ${text}\n`)
+    .join('')
+
+/** Machines of practice platforms run rsyslog. */
+const syslog = (journal: readonly JournalEntry[], hostname: string): string =>
+  journal
+    .slice(-LINES_OF_FILE)
+    .map((entry) => `${journalLine(entry, hostname)}\n`)
+    .join('')
+
+/** Practice platforms call the machine at which one sits `host01`, too. */
+const alias = (hostname: string): string => (hostname === FIRST_OF_PRACTICE ? ' host01' : '')
+
+/** The lines of the other machines. An administrator of a large cluster has DNS for them. */
+const otherMachines = (hostname: string, context: Context): string =>
+  [...mastersThere(context), ...nodesThere(context, MOST_NAMED)]
+    .filter((name) => name !== hostname)
+    .map((name) => `${addressOfMachine(name)}\t${name}\n`)
+    .join('')
+
+const logPath = (
+  { namespace, name, uid }: { readonly namespace: string; readonly name: string; readonly uid: string },
+  container: { readonly name: string; readonly attempt: number },
+): string => `/var/log/pods/${namespace}_${name}_${uid}/${container.name}/${container.attempt}.log`
+
+/** The logs of containers, each line as the runtime writes it, and the directories of their Pods. */
+function podFiles(disk: ContainerdDisk, context: Context): Readonly<Record<string, string>> {
+  const texts: Record<string, string> = {}
+  for (const record of disk.containers.values()) {
+    const { status } = record
+    const sandbox = disk.sandboxes.get(status.sandboxId)
+    if (sandbox === undefined) continue
+    const log = containerLog({ disk }, record, context, { timestamps: true, tailLines: LINES_OF_FILE })
+    texts[logPath(sandbox.config.metadata, status.metadata)] = log.replace(/^(\S+) /gm, '$1 stdout F ')
+    texts[
+      `/var/lib/kubelet/pods/${status.podUid}/containers/${status.metadata.name}/${status.id.slice(0, 8)}`
+    ] = ''
+  }
+  return texts
+}

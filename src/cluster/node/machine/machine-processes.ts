@@ -1,0 +1,98 @@
+// Lists the processes for `ps`: the machine's services, and on a node its containers and their shims.
+import { seconds } from '../../../kernel/micros.ts'
+import type { Context } from '../../../kernel/process.ts'
+import { processId } from '../../../kernel/process.ts'
+import type { Signal } from '../../../linux/shell/system.ts'
+import { componentPorts } from '../../images/component-problem.ts'
+import type { ProcessEndedMessage } from '../runtime/shim.ts'
+import type { ContainerdDisk, ContainerRecord } from '../runtime/store.ts'
+import type { MachineProcess, Unit } from './machine-calls.ts'
+import { runtimeOf } from './machine-files.ts'
+import { pidAt } from './units.ts'
+
+const PAUSE = Object.freeze(['/pause'])
+
+/** @param runtime null: there is no container runtime */
+export function processesOf(
+  units: readonly Unit[],
+  runtime: ContainerdDisk | null,
+  context: Context,
+): readonly MachineProcess[] {
+  const system = [['/sbin/init'], ['/lib/systemd/systemd-journald'], ['sshd: /usr/sbin/sshd -D']]
+  const own = [
+    ...system.map((command, place) => ({ pid: 1 + place * 250, command, startedAt: seconds(0) })),
+    ...units
+      .filter(({ state }) => state === 'running')
+      .map(({ pid, command, since: startedAt, name: unit }) => ({ pid, command, startedAt, unit })),
+  ]
+  const taken = new Set(own.map(({ pid }) => pid))
+  const number = (view: Omit<MachineProcess, 'pid'>): MachineProcess => {
+    let pid = pidAt(view.startedAt, 8)
+    while (taken.has(pid)) pid++
+    taken.add(pid)
+    return { ...view, pid }
+  }
+  const contained = runtime === null ? [] : containerProcesses(runtime, context).map(number)
+  return [...own, ...contained].sort((a, b) => a.pid - b.pid)
+}
+
+/** In the order in which they began. */
+function containerProcesses(
+  { sandboxes, containers, programs }: ContainerdDisk,
+  context: Context,
+): readonly Omit<MachineProcess, 'pid'>[] {
+  const all: Omit<MachineProcess, 'pid'>[] = []
+  for (const { status } of sandboxes.values()) {
+    if (status.state !== 'SANDBOX_READY') continue
+    const shim = `/usr/bin/containerd-shim-runc-v2 -namespace k8s.io -id ${status.id} -address /run/containerd/containerd.sock`
+    all.push({ command: shim.split(' '), startedAt: status.createdAt })
+    all.push({ command: PAUSE, startedAt: status.createdAt, uid: 65_535 })
+  }
+  for (const { status, behaviour, config } of containers.values()) {
+    if (status.state !== 'CONTAINER_RUNNING' || status.startedAt > context.now) continue
+    const { id, startedAt } = status
+    const uid = config?.user?.uid ?? 0
+    const running = [...(programs?.running.values() ?? [])].filter(({ container }) => container === id)
+    if (!running.some(({ isFirst }) => isFirst))
+      all.push({ command: behaviour.command, startedAt, uid, container: id, ...componentView(config) })
+    for (const program of running)
+      all.push({ command: program.command, startedAt: program.startedAt, uid, container: id })
+  }
+  return all.sort((a, b) => a.startedAt - b.startedAt)
+}
+
+/** These serve requests from their own machine alone. */
+const LOCAL = /^kube-(?:controller-manager|scheduler)$/
+
+/** People look up a component's flags and ports in the list of processes. */
+function componentView(
+  config: ContainerRecord['config'],
+): Partial<Pick<MachineProcess, 'command' | 'ports'>> {
+  const command = [...(config?.command ?? []), ...(config?.args ?? [])]
+  const ports = componentPorts(command)
+  return ports === undefined
+    ? {}
+    : { command, ports: LOCAL.test(command[0] ?? '') ? ports.map((port) => -port) : ports }
+}
+
+/**
+ * `kill`. Returns the service whose process it ended; null: it belonged to none. Shims and pause containers are left alone.
+ */
+export function signalProcess(
+  processes: readonly MachineProcess[],
+  { pid, signal }: { readonly pid: number; readonly signal: Signal },
+  context: Context,
+): string | null {
+  const process = processes.find((one) => one.pid === pid)
+  if (process?.unit !== undefined) return signal === 'HUP' ? null : process.unit
+  const record = runtimeOf(context)?.containers.get(process?.container ?? '')
+  if (record === undefined || signal === 'HUP') return null
+  const { podUid, metadata } = record.status
+  const exitCode = signal === 'KILL' ? 137 : record.behaviour.stopExitCode
+  const ended: ProcessEndedMessage = {
+    ...{ type: 'process-ended', podUid, container: metadata.name, exitCode },
+    reason: exitCode === 0 ? 'Completed' : 'Error',
+  }
+  context.send(processId(`${context.host}/containerd`), ended)
+  return null
+}

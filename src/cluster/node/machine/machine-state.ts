@@ -1,0 +1,38 @@
+// The state of a machine's systemd. It is created at the first login.
+import type { Micros } from '../../../kernel/micros.ts'
+import type { ProcessId } from '../../../kernel/process.ts'
+import type { FileEntry } from '../../../linux/shell/files.ts'
+import type { MachineMethod } from './machine-calls.ts'
+
+export interface Failure {
+  readonly problem: string
+  readonly retryAt: Micros
+}
+
+export interface SystemdDisk {
+  /** The services that do not begin when the machine boots. */
+  disabled: readonly string[]
+  /** The reasons why services that should run end right after their start, by their names. */
+  readonly failing: Record<string, Failure>
+  /**
+   * Files that a user has written. On a node, a file stays here until containerd has taken it over, so that containers see
+   * it, too. Null: the file was removed.
+   */
+  readonly files: Map<string, FileEntry | null>
+}
+
+/** A question that was passed on to another process. */
+export interface PassedOn {
+  readonly method: MachineMethod
+  readonly to: ProcessId
+  readonly client: ProcessId
+  readonly id: number
+}
+
+export interface SystemdState {
+  nextId: number
+  readonly passed: Record<number, PassedOn>
+  /** True after a boot: disabled services don't start then. */
+  readonly booted: boolean
+  readonly disk: SystemdDisk
+}

@@ -1,0 +1,258 @@
+// The systemd and the SSH server of a machine. Both start at the first login. systemd starts and stops the machine's services, saves
+// written files, and asks containerd and etcd. Leaves out dependencies between units, timers and sockets.
+
+import type { Micros } from '../../../kernel/micros.ts'
+import { micros, seconds } from '../../../kernel/micros.ts'
+import type { Context, Message, ProcessDefinition, ProcessId } from '../../../kernel/process.ts'
+import { processId } from '../../../kernel/process.ts'
+import { addressOfMachine } from '../../api/machine-names.ts'
+import type { EtcdRequest, EtcdResponse } from '../../etcd/messages.ts'
+import { DISK_BYTES } from '../disk.ts'
+import { memoryOfMachine } from '../machine-size.ts'
+import { serviceRulesOf } from '../network/rules-in-force.ts'
+import type { CriRequestMessage, CriResult, CriResultMessage } from '../runtime/cri.ts'
+import { diskSpace } from '../runtime/programs/disk-use.ts'
+import type { NodeFilesMessage, NodeFilesWrittenMessage } from '../runtime/programs/node-disk.ts'
+import { etcdMembers } from './etcd-members.ts'
+import { installationFor } from './installation.ts'
+import { journalOf, RESTART_MICROS } from './journal.ts'
+import { problemOfKubelet } from './kubelet-start.ts'
+import type {
+  MachineCall,
+  MachineRequestMessage,
+  MachineResult,
+  MachineResultMessage,
+  MachineView,
+  UnitOrder,
+} from './machine-calls.ts'
+import { filesOfMachine, givenFiles, noteWritten, runtimeOf } from './machine-files.ts'
+import { processesOf, signalProcess } from './machine-processes.ts'
+import type { SystemdDisk, SystemdState } from './machine-state.ts'
+import { processOfUnit, unitsOf } from './units.ts'
+
+/** From the end of the last process to the start of the first. */
+const BOOT_MICROS = seconds(15)
+const SAVE_AGAIN = seconds(1)
+
+/** A service that ended is to begin again. */
+interface RestartMessage extends Message {
+  readonly type: 'restart-unit'
+  readonly unit: string
+  readonly at: Micros
+}
+
+type Incoming =
+  | { readonly type: 'start' | 'save-files' }
+  | { readonly type: 'reset'; readonly peer: ProcessId }
+  | RestartMessage
+  | MachineRequestMessage
+  | NodeFilesWrittenMessage
+  | CriResultMessage
+  | EtcdResponse
+
+const emptyDisk = (): SystemdDisk => ({ disabled: [], failing: {}, files: new Map() })
+
+export const systemd: ProcessDefinition<SystemdState, object, Message> = {
+  kind: 'systemd',
+  init: (_id, _config, { disk, boot, now }) => ({
+    nextId: now + 1,
+    passed: {},
+    booted: boot,
+    disk: (disk as SystemdDisk | undefined) ?? emptyDisk(),
+  }),
+  handle(state, delivery, context) {
+    const message = delivery.message as Incoming
+    switch (message.type) {
+      case 'start':
+        if (state.booted) afterBoot(state, context)
+        return
+      case 'machine':
+        return serve(state, message, delivery.from, context)
+      case 'restart-unit':
+        // A user may have started or stopped the service meanwhile.
+        if (state.disk.failing[message.unit]?.retryAt === message.at)
+          manage(state, message.unit, 'start', context)
+        return
+      case 'save-files':
+        return saveFiles(state, context)
+      case 'node-files-written':
+        for (const [path, entry] of message.changes)
+          if (state.disk.files.get(path) === entry) state.disk.files.delete(path)
+        return
+      case 'cri-result':
+        return answerPassed(state, message.id, message.result, context)
+      case 'etcd-response':
+        return answerPassed(state, message.id, { response: message }, context)
+      case 'reset':
+        return lostPeer(state, message.peer, context)
+    }
+  },
+}
+
+function serve(
+  state: SystemdState,
+  { id, call }: MachineRequestMessage,
+  client: ProcessId,
+  context: Context,
+): void {
+  switch (call.method) {
+    case 'Cri': {
+      const runtime = processId(`${context.host}/containerd`)
+      const ask = (own: number): CriRequestMessage => ({ type: 'cri', id: own, call: call.call })
+      return passOn(state, { method: call.method, to: runtime, client, id }, ask, context)
+    }
+    case 'Etcd': {
+      const ask = (own: number): EtcdRequest => ({ type: 'etcd-request', id: own, request: call.request })
+      return passOn(state, { method: call.method, to: processId(call.member), client, id }, ask, context)
+    }
+    default:
+      return answer(client, id, answerTo(state, call, context), context)
+  }
+}
+
+function answerTo(
+  state: SystemdState,
+  call: Exclude<MachineCall, { method: 'Cri' | 'Etcd' }>,
+  context: Context,
+): MachineResult {
+  switch (call.method) {
+    case 'Look':
+      return viewOf(state, context)
+    case 'Write':
+      noteWritten(state.disk, call.changes)
+      saveFiles(state, context)
+      return viewOf(state, context)
+    case 'Manage':
+      manage(state, call.unit, call.order, context)
+      return {}
+    case 'Reboot':
+    case 'PowerOff':
+      context.reboot(call.method === 'Reboot' ? BOOT_MICROS : null)
+      return {}
+    case 'Signal': {
+      const { processes } = viewOf(state, context)
+      const unit = signalProcess(processes, call, context)
+      if (unit !== null) {
+        manage(state, unit, 'stop', context)
+        restartLater(state, unit, `${unit}.service: Main process exited, code=killed`, context)
+      }
+      return { isThere: processes.some(({ pid }) => pid === call.pid) }
+    }
+    case 'Journal':
+      return { entries: journalOf(unitsOf(state.disk, context), call.unit, context) }
+    case 'Installation':
+      return { files: installationFor(call, context) }
+    case 'Members':
+      return { members: etcdMembers(context) }
+    case 'Rules':
+      return { rules: serviceRulesOf({ node: context.host }, context) }
+  }
+}
+
+function viewOf({ disk }: SystemdState, context: Context): MachineView {
+  const runtime = runtimeOf(context)
+  const units = unitsOf(disk, context)
+  const kinds = context.neighbours().map(({ kind }) => kind)
+  const role = kinds.includes('kube-apiserver') ? 'control-plane' : kinds.includes('etcd') ? 'etcd' : 'node'
+  const machine = { hostname: context.host, address: addressOfMachine(context.host) }
+  return {
+    ...{ ...machine, role, memory: memoryOfMachine(context.host), units },
+    disk:
+      runtime === null
+        ? { bytes: DISK_BYTES, free: DISK_BYTES * 0.9 }
+        : diskSpace({ disk: runtime }, context),
+    processes: processesOf(units, runtime, context),
+    given: [...givenFiles(machine, runtime, context, journalOf(units, '', context))],
+    files: [...filesOfMachine(disk, runtime)],
+  }
+}
+
+// ── services ────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+function manage(state: SystemdState, unit: string, order: UnitOrder, context: Context): void {
+  const { disk } = state
+  const process = processOfUnit(unit, context)
+  if (process === undefined) return
+  if (order === 'enable' || order === 'disable') {
+    const others = disk.disabled.filter((one) => one !== unit)
+    disk.disabled = order === 'enable' ? others : [...others, unit]
+    return
+  }
+  if (order !== 'start') context.manage(process.id, 'stop')
+  delete disk.failing[unit]
+  if (order === 'stop') return
+  const problem = unit === 'kubelet' ? problemOfKubelet(filesOfMachine(disk, runtimeOf(context))) : ''
+  if (problem === '') return context.manage(process.id, 'start')
+  if (process.up && order === 'start') return
+  restartLater(state, unit, problem, context)
+}
+
+function restartLater({ disk }: SystemdState, unit: string, problem: string, context: Context): void {
+  const at = micros(context.now + RESTART_MICROS)
+  disk.failing[unit] = Object.freeze({ problem, retryAt: at })
+  const restart: RestartMessage = { type: 'restart-unit', unit, at }
+  context.timer(micros(RESTART_MICROS), restart)
+}
+
+/** After a boot, all processes have started. This ends disabled services, and a kubelet that can't read its files. */
+function afterBoot(state: SystemdState, context: Context): void {
+  const { disk } = state
+  if (problemOfKubelet(filesOfMachine(disk, runtimeOf(context))) !== '')
+    manage(state, 'kubelet', 'restart', context)
+  for (const unit of disk.disabled) manage(state, unit, 'stop', context)
+}
+
+// ── files ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** A machine without containers keeps them itself. */
+function saveFiles({ disk }: SystemdState, context: Context): void {
+  if (runtimeOf(context) === null || disk.files.size === 0) return
+  const changes = [...disk.files]
+  const message: NodeFilesMessage = { type: 'node-files', changes }
+  context.send(processId(`${context.host}/containerd`), message)
+}
+
+// ── questions for others ────────────────────────────────────────────────────────────────────────────────────────────
+
+function passOn(
+  state: SystemdState,
+  passed: SystemdState['passed'][number],
+  question: (id: number) => Message,
+  context: Context,
+): void {
+  if (context.diskOf(passed.to) === undefined)
+    return answer(passed.client, passed.id, nobodyThere(passed.method), context)
+  const id = state.nextId++
+  state.passed[id] = passed
+  context.send(passed.to, question(id))
+}
+
+const REFUSED: CriResult = Object.freeze({
+  ok: false,
+  error: Object.freeze({
+    code: 'Unavailable',
+    message:
+      'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused"',
+  }),
+})
+
+const nobodyThere = (method: MachineCall['method']): MachineResult =>
+  method === 'Cri' ? REFUSED : { response: null }
+
+function answerPassed(state: SystemdState, id: number, result: MachineResult, context: Context): void {
+  const passed = state.passed[id]
+  delete state.passed[id]
+  if (passed !== undefined) answer(passed.client, passed.id, result, context)
+}
+
+function lostPeer(state: SystemdState, peer: ProcessId, context: Context): void {
+  for (const [id, { to, method }] of Object.entries(state.passed))
+    if (to === peer) answerPassed(state, Number(id), nobodyThere(method), context)
+  if (state.disk.files.size > 0 && peer === processId(`${context.host}/containerd`))
+    context.timer(SAVE_AGAIN, { type: 'save-files' })
+}
+
+function answer(client: ProcessId, id: number, result: MachineResult, context: Context): void {
+  const message: MachineResultMessage = { type: 'machine-result', id, result }
+  context.send(client, message)
+}

@@ -1,0 +1,116 @@
+// The services of a machine: systemd has one unit for each Kubernetes process that is not in a container.
+
+import type { Micros } from '../../../kernel/micros.ts'
+import type { Context } from '../../../kernel/process.ts'
+import type { Neighbour } from '../../../kernel/slot.ts'
+import { componentImage, ETCD_RELEASE, RELEASE } from '../../api/release.ts'
+import { RUNTIME_VERSION } from '../runtime/cri.ts'
+import type { Unit } from './machine-calls.ts'
+import { runtimeOf } from './machine-files.ts'
+import type { SystemdDisk } from './machine-state.ts'
+
+interface Service {
+  readonly name: string
+  readonly description: string
+  readonly command: string
+  readonly version: string
+  /** The ports on which it listens; a negative number is a port that only the machine itself can reach. */
+  readonly ports: readonly number[]
+}
+
+/** The key is the kind of the process. */
+const SERVICES: Readonly<Record<string, Service>> = {
+  kubelet: {
+    name: 'kubelet',
+    version: RELEASE,
+    ports: [10_250, -10_248],
+    description: 'kubelet: The Kubernetes Node Agent',
+    command:
+      '/usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml',
+  },
+  containerd: {
+    name: 'containerd',
+    version: RUNTIME_VERSION,
+    ports: [],
+    description: 'containerd container runtime',
+    command: '/usr/bin/containerd',
+  },
+  dockerd: {
+    name: 'docker',
+    version: '29.1',
+    ports: [],
+    description: 'Docker Application Container Engine',
+    command: '/usr/bin/dockerd -H fd:// --containerd=/run/containerd/containerd.sock',
+  },
+  'kube-proxy': {
+    name: 'kube-proxy',
+    version: RELEASE,
+    ports: [10_256, -10_249],
+    description: 'Kubernetes Kube Proxy',
+    command: '/usr/local/bin/kube-proxy --config=/var/lib/kube-proxy/config.conf',
+  },
+  'kube-apiserver': {
+    name: 'kube-apiserver',
+    version: RELEASE,
+    ports: [6_443],
+    description: 'Kubernetes API Server',
+    command: 'kube-apiserver --secure-port=6443 --service-cluster-ip-range=10.96.0.0/12',
+  },
+  'kube-controller-manager': {
+    name: 'kube-controller-manager',
+    version: RELEASE,
+    ports: [-10_257],
+    description: 'Kubernetes Controller Manager',
+    command:
+      'kube-controller-manager --kubeconfig=/etc/kubernetes/controller-manager.conf --leader-elect=true',
+  },
+  'kube-scheduler': {
+    name: 'kube-scheduler',
+    version: RELEASE,
+    ports: [-10_259],
+    description: 'Kubernetes Scheduler',
+    command: 'kube-scheduler --kubeconfig=/etc/kubernetes/scheduler.conf --leader-elect=true',
+  },
+  etcd: {
+    ...{ name: 'etcd', description: 'etcd', command: 'etcd --data-dir=/var/lib/etcd' },
+    ...{ version: ETCD_RELEASE, ports: [2_379, 2_380] },
+  },
+}
+
+const TENTH = 100_000
+
+/** Numbers grow with time, as on a real machine. */
+export const pidAt = (at: Micros, place: number): number => 600 + Math.floor(at / TENTH) * 8 + place
+
+/** The services of this machine. If the image of a component is here, kubeadm installed the cluster, and a container runs the component. */
+function servicesHere(context: Context): readonly Neighbour[] {
+  const images = runtimeOf(context)?.images ?? {}
+  return context
+    .neighbours()
+    .filter(({ kind }) => Object.hasOwn(SERVICES, kind) && !Object.hasOwn(images, componentImage(kind)))
+}
+
+/** The process of a service; undefined: this machine has none of that name. */
+export const processOfUnit = (name: string, context: Context): Neighbour | undefined =>
+  servicesHere(context).find(({ kind }) => SERVICES[kind]?.name === name)
+
+export function unitsOf({ disabled, failing }: SystemdDisk, context: Context): readonly Unit[] {
+  return servicesHere(context).flatMap(({ kind, up, bornAt, changes }, place) => {
+    const service = SERVICES[kind]
+    if (service === undefined) return []
+    const { name, description, command, version, ports } = service
+    const problem = failing[name]?.problem ?? ''
+    const last = changes.at(-1)
+    const lastStart = changes.findLast(({ step }) => step === 'up')
+    return [
+      {
+        ...{ name, description, command: command.split(' '), problem, bornAt, changes },
+        ...{ version, ports },
+        isEnabled: !disabled.includes(name),
+        state: up ? 'running' : problem === '' ? 'stopped' : 'failing',
+        pid: pidAt(lastStart?.at ?? bornAt, place),
+        since: last?.at ?? bornAt,
+      },
+    ]
+  })
+}

@@ -1,0 +1,44 @@
+// The access logs of web servers. They are kept here, where requests arrive, and read with the container's log; if somebody
+// follows that log, the runtime is told at once.
+import type { Context, Message } from '../../../kernel/process.ts'
+import { processId } from '../../../kernel/process.ts'
+import type { LogEntry, LogPieces } from '../../images/index.ts'
+import { newestOf, withText } from '../../images/index.ts'
+import type { ContainerdDisk } from '../runtime/store.ts'
+
+/** Keyed by container. Null: nobody has asked for a page yet. */
+export interface AccessLogs {
+  accessLogs: Map<string, LogPieces> | null
+}
+
+/** A line for the log of a container that somebody follows. */
+export interface WrittenMessage extends Message {
+  readonly type: 'written'
+  readonly container: string
+  readonly text: string
+}
+
+/** Containers come and go. */
+const MOST_CONTAINERS = 100
+
+export function noteAccess(disk: AccessLogs, container: string, text: string, context: Context): void {
+  if (text === '') return
+  const runtime = processId(`${context.host}/containerd`)
+  const { programs } = context.diskOf(runtime) as ContainerdDisk
+  if (programs?.logListeners.some((listener) => listener.container === container) === true) {
+    const message: WrittenMessage = { type: 'written', container, text }
+    context.send(runtime, message)
+    return
+  }
+  disk.accessLogs ??= new Map()
+  const { accessLogs } = disk
+  const [oldest] = accessLogs.keys()
+  if (accessLogs.size >= MOST_CONTAINERS && oldest !== undefined && !accessLogs.has(container))
+    accessLogs.delete(oldest)
+  accessLogs.set(container, withText(accessLogs.get(container) ?? [], text, context.clock))
+}
+
+export function accessOf(container: string, context: Context, lines?: number): readonly LogEntry[] {
+  const disk = context.diskOf(processId(`${context.host}/cni`)) as AccessLogs | undefined
+  return newestOf(disk?.accessLogs?.get(container), lines)
+}

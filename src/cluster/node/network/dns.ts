@@ -1,0 +1,147 @@
+// Answers DNS queries in the cluster from its Services and their endpoints. Pure. Models CoreDNS with its kubernetes plugin,
+// after the DNS specification of Kubernetes 1.1.0. Outside the cluster there are a few names (`net/outside.ts`): a lookup of another one
+// ends with NXDOMAIN.
+
+import { publicAddress } from '../../../linux/sockets/internet.ts'
+import type { DnsQuestion, DnsRecord } from '../../../linux/sockets/requests.ts'
+import type { Endpoint, EndpointSlice, Service } from '../../api/objects.ts'
+import { isAddress } from '../../network/addresses.ts'
+import type { Corefile } from './corefile.ts'
+
+/** The cluster's Services and their endpoints, by `namespace/name`. */
+export interface Directory {
+  service(key: string): Service | undefined
+  slices(key: string): readonly EndpointSlice[]
+}
+
+const DOMAIN = 'cluster.local'
+/** A name with fewer dots is looked for in the search paths first (`ndots:5` in a Pod's `/etc/resolv.conf`). */
+const NDOTS = 5
+/** An alias may lead to another one; a ring of them ends somewhere. */
+const MOST_ALIASES = 8
+
+/** The full names that a resolver tries in turn. `namespace` is the one of the Pod that asks. */
+export function namesToTry(
+  { name, search }: Pick<DnsQuestion, 'name' | 'search'>,
+  namespace: string,
+): string[] {
+  if (name.endsWith('.')) return [name.slice(0, -1)]
+  if (!search) return [name]
+  const paths = [`${namespace}.svc.${DOMAIN}`, `svc.${DOMAIN}`, DOMAIN]
+  const within = paths.map((path) => `${name}.${path}`)
+  return name.split('.').length > NDOTS ? [name, ...within] : [...within, name]
+}
+
+/** The records of one full name by this configuration; none: NXDOMAIN. */
+export function lookUp(
+  asked: string,
+  type: DnsQuestion['type'],
+  directory: Directory,
+  { domains, hosts, forwards }: Corefile,
+): readonly DnsRecord[] {
+  const name = asked.toLowerCase()
+  const byHand = hosts.get(name)
+  if (byHand !== undefined) return type === 'A' ? [{ name, type, value: byHand }] : []
+  const domain = domains.find((one) => name.endsWith(`.${one}`))
+  if (domain === undefined) return forwards ? publicRecords(name, type) : []
+  // Every name of the domain leads to the same Services.
+  const renamed = (text: string, from: string, to: string): string =>
+    text.endsWith(`.${from}`) ? text.slice(0, -from.length) + to : text
+  return recordsOf(renamed(name, domain, DOMAIN), type, directory).map((record) => ({
+    ...record,
+    name: renamed(record.name, DOMAIN, domain),
+    value: renamed(record.value, DOMAIN, domain),
+  }))
+}
+
+function publicRecords(name: string, type: DnsQuestion['type']): readonly DnsRecord[] {
+  const value = type === 'A' ? publicAddress(name) : undefined
+  return value === undefined ? [] : [{ name, type, value }]
+}
+
+function recordsOf(name: string, type: DnsQuestion['type'], directory: Directory): readonly DnsRecord[] {
+  const records: DnsRecord[] = []
+  let next = name
+  for (let aliases = 0; aliases < MOST_ALIASES; aliases++) {
+    const alias = aliasOf(next, directory)
+    if (alias === null)
+      return [...records, ...ownRecords(next, type, directory), ...publicRecords(next, type)]
+    records.push({ name: next, type: 'CNAME', value: alias })
+    next = alias
+  }
+  return records
+}
+
+interface Found {
+  readonly service: Service
+  /** The labels in front of the Service's name. */
+  readonly before: readonly string[]
+  readonly key: string
+}
+
+function find(name: string, { service }: Directory): Found | null {
+  const suffix = `.svc.${DOMAIN}`
+  if (!name.endsWith(suffix)) return null
+  const labels = name.slice(0, -suffix.length).split('.')
+  const key = `${labels.at(-1)}/${labels.at(-2)}`
+  const found = service(key)
+  return found === undefined ? null : { service: found, before: labels.slice(0, -2), key }
+}
+
+function aliasOf(name: string, directory: Directory): string | null {
+  const found = find(name, directory)
+  if (found === null || found.before.length > 0 || found.service.spec.type !== 'ExternalName') return null
+  return (found.service.spec.externalName ?? '').replace(/\.$/, '')
+}
+
+function ownRecords(name: string, type: DnsQuestion['type'], directory: Directory): readonly DnsRecord[] {
+  const found = find(name, directory)
+  if (type === 'SRV') return found === null ? [] : portRecords(name, found, directory)
+  if (type === 'CNAME') return []
+  const address = (value: string): DnsRecord => ({ name, type: 'A', value })
+  if (found === null) return podAddress(name).map(address)
+  const { service, before, key } = found
+  if (before.length > 1) return []
+  const { clusterIP = '' } = service.spec
+  if (before.length === 0 && clusterIP !== 'None') return clusterIP === '' ? [] : [address(clusterIP)]
+  return readyEndpoints(directory.slices(key))
+    .filter((endpoint) => before.length === 0 || hostOf(endpoint) === before[0])
+    .map(({ addresses }) => address(addresses[0] ?? ''))
+}
+
+/** `10-244-1-2.default.pod.cluster.local` says its address itself. */
+function podAddress(name: string): string[] {
+  const suffix = `.pod.${DOMAIN}`
+  const address = name.endsWith(suffix) ? (name.split('.')[0] ?? '').replaceAll('-', '.') : ''
+  return isAddress(address) ? [address] : []
+}
+
+const readyEndpoints = (slices: readonly EndpointSlice[]): readonly Endpoint[] =>
+  slices
+    .filter(({ addressType }) => addressType === 'IPv4')
+    .flatMap(({ endpoints }) => endpoints)
+    .filter(({ conditions }) => conditions?.ready !== false)
+    .sort((a, b) => ((a.addresses[0] ?? '') < (b.addresses[0] ?? '') ? -1 : 1))
+
+/** The Pod's own `hostname`, or its address with dashes. */
+const hostOf = ({ hostname, addresses }: Endpoint): string =>
+  hostname ?? (addresses[0] ?? '').replaceAll('.', '-')
+
+/** `_http._tcp.web.default.svc.cluster.local`, or all ports of the Service. */
+function portRecords(name: string, { service, before, key }: Found, directory: Directory): DnsRecord[] {
+  const { clusterIP, ports = [] } = service.spec
+  const [port, protocol] = before
+  const full = `${service.metadata.name}.${service.metadata.namespace}.svc.${DOMAIN}`
+  const asked = ports.filter(
+    (one) =>
+      before.length === 0 ||
+      (`_${one.name}` === port && `_${(one.protocol ?? 'TCP').toLowerCase()}` === protocol),
+  )
+  const targets =
+    clusterIP === 'None'
+      ? readyEndpoints(directory.slices(key)).map((one) => `${hostOf(one)}.${full}`)
+      : [full]
+  return asked.flatMap((one) =>
+    targets.map((target): DnsRecord => ({ name, type: 'SRV', value: `0 100 ${one.port} ${target}` })),
+  )
+}

@@ -1,0 +1,107 @@
+// Forwards requests by the HTTPRoutes of a gateway, as its controller has written them down. Leaves out matches by query, mirrors and certificates.
+import { parseJson } from '../../../linux/encodings/json.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
+import type { Service } from '../../api/objects.ts'
+import type { GatewayRules, ServedRule } from '../../images/gateway/objects.ts'
+import { hostOf, refused } from './ingress.ts'
+
+type Filter = ServedRule['filters'][number]
+type PathChange = NonNullable<Filter['requestRedirect']>['path']
+
+const fitsHost = (rule: string, host: string): boolean =>
+  rule === '' || rule === host || (rule.startsWith('*.') && host.endsWith(rule.slice(1)))
+
+const prefixOf = ({ match }: ServedRule): string => (match.path?.value ?? '/').replace(/\/+$/, '')
+
+function fits(rule: ServedRule, path: string, { method = 'GET', headers = {} }: NetworkRequest): boolean {
+  const { match } = rule
+  const isPath =
+    match.path?.type === 'Exact' ? path === match.path.value : `${path}/`.startsWith(`${prefixOf(rule)}/`)
+  const hasHeaders = (match.headers ?? []).every(({ name, value }) => headers[name.toLowerCase()] === value)
+  return isPath && hasHeaders && (match.method ?? method) === method
+}
+
+function changedPath(change: PathChange, asked: string, rule: ServedRule): string {
+  if (change === undefined) return asked
+  const [, path = '', query = ''] = /^([^?]*)(.*)$/.exec(asked) ?? []
+  if (change.type === 'ReplaceFullPath') return `${change.replaceFullPath ?? '/'}${query}`
+  const rest = path.slice(prefixOf(rule).length)
+  return `${`${change.replacePrefixMatch ?? '/'}${rest}`.replace(/\/{2,}/, '/') || '/'}${query}`
+}
+
+/** The golden ratio: steps of this size spread evenly, however many there are. */
+const STEP = 0.618033988749895
+
+/** Backends are used in turn, by their weights. */
+function backendAt({ backends }: ServedRule, turn: number): ServedRule['backends'][number] | undefined {
+  const sum = backends.reduce((total, { weight = 1 }) => total + weight, 0)
+  let place = ((turn * STEP) % 1) * sum
+  return backends.find(({ weight = 1 }) => {
+    place -= weight
+    return place < 0
+  })
+}
+
+/**
+ * @param written the file of the gateway's controller
+ * @param turn grows with each request
+ * @returns where it is to go on to, or the answer that it has already
+ */
+export function throughGateway(
+  written: string,
+  port: number,
+  request: NetworkRequest,
+  turn: number,
+  serviceAt: (key: string) => Service | undefined,
+): NetworkRequest | NetworkAnswer {
+  try {
+    const rules = (parseJson(written) as Partial<GatewayRules> | undefined) ?? {}
+    return byRules(rules, port, request, turn, serviceAt)
+  } catch (error) {
+    // Somebody has changed the file by hand.
+    if (error instanceof TypeError) return { kind: 'refused', address: request.host }
+    throw error
+  }
+}
+
+function byRules(
+  { ports = [], rules = [] }: Partial<GatewayRules>,
+  port: number,
+  request: NetworkRequest,
+  turn: number,
+  serviceAt: (key: string) => Service | undefined,
+): NetworkRequest | NetworkAnswer {
+  const { host: address, path: asked = '/' } = request
+  if (!ports.includes(port)) return { kind: 'refused', address }
+  const host = hostOf(request)
+  const near = rules.filter((one) => one.port === port && fitsHost(one.host, host))
+  const path = asked.replace(/[?#].*$/, '')
+  // Only the most exact host counts, even if none of its rules has the path.
+  const rule = near.find((one) => one.host === near[0]?.host && fits(one, path, request))
+  if (rule === undefined) return refused(404, 'Not Found', address)
+  const redirect = rule.filters.find((one) => one.requestRedirect !== undefined)?.requestRedirect
+  if (redirect !== undefined) {
+    const { scheme = 'http', hostname = host, statusCode = 302, port: to } = redirect
+    const place = `${scheme}://${hostname}${to === undefined ? '' : `:${to}`}`
+    const reason = statusCode === 301 ? 'Moved Permanently' : 'Found'
+    return refused(statusCode, reason, address, { location: place + changedPath(redirect.path, asked, rule) })
+  }
+  const backend = backendAt(rule, turn)
+  const service = backend === undefined ? undefined : serviceAt(`${backend.namespace}/${backend.name}`)
+  const { clusterIP = '' } = service?.spec ?? {}
+  if (backend?.port === undefined || clusterIP === '' || clusterIP === 'None')
+    return refused(500, 'Internal Server Error', address)
+  return { ...changed(request, host, asked, rule), host: clusterIP, port: backend.port }
+}
+
+/** Applies the filters for the path, the host and the headers. */
+function changed(request: NetworkRequest, asked: string, path: string, rule: ServedRule): NetworkRequest {
+  const rewrite = rule.filters.find((one) => one.urlRewrite !== undefined)?.urlRewrite
+  const headers: Record<string, string> = { ...request.headers, host: rewrite?.hostname ?? asked }
+  for (const { requestHeaderModifier: change } of rule.filters) {
+    for (const { name, value } of [...(change?.set ?? []), ...(change?.add ?? [])])
+      headers[name.toLowerCase()] = value
+    for (const name of change?.remove ?? []) delete headers[name.toLowerCase()]
+  }
+  return { ...request, path: changedPath(rewrite?.path, path, rule), headers }
+}

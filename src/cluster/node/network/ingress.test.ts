@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest'
+import type { NetworkRequest } from '../../../linux/sockets/requests.ts'
+import type { Service } from '../../api/objects.ts'
+import type { Ingress } from '../../apiserver/kinds/index.ts'
+import { throughIngress } from './ingress.ts'
+
+const service = { spec: { clusterIP: '10.96.0.9', ports: [{ port: 80 }] } } as object as Service
+
+function ingress(path: string, annotations: Readonly<Record<string, string>> = {}): Ingress {
+  const named = Object.entries(annotations).map(([name, value]) => [
+    `nginx.ingress.kubernetes.io/${name}`,
+    value,
+  ])
+  const backend = { service: { name: 'web', port: { number: 80 } } }
+  return {
+    metadata: { name: 'web', namespace: 'default', annotations: Object.fromEntries(named) },
+    spec: { rules: [{ host: 'shop.com', http: { paths: [{ path, pathType: 'Prefix', backend }] } }] },
+  } as object as Ingress
+}
+
+const GROUPS = { 'rewrite-target': '/$2' }
+
+test.each<
+  [path: string, annotations: Readonly<Record<string, string>>, asked: string, passedOn: string | null]
+>([
+  ['/cart', {}, '/cart/1?a=b', '/cart/1?a=b'],
+  ['/cart', {}, '/carton', null],
+  ['/cart', { 'rewrite-target': '/' }, '/cart/1?a=b', '/?a=b'],
+  ['/cart', { 'rewrite-target': '/$1' }, '/cart', '/'],
+  ['/cart(/|$)(.*)', GROUPS, '/cart', '/'],
+  ['/cart(/|$)(.*)', GROUPS, '/cart/a/b?c', '/a/b?c'],
+  ['/cart(/|$)(.*)', GROUPS, '/carton', null],
+  ['/v[0-9]+', { 'use-regex': 'true' }, '/V12/x', '/V12/x'],
+  ['/v[0-9]+', {}, '/v12', null],
+  ['/(', GROUPS, '/', null],
+])('the path %s with %j leads %s to %s', (path, annotations, asked, passedOn) => {
+  const request: NetworkRequest = {
+    ...{ host: 'shop.com', port: 80, protocol: 'http', path: asked, timeoutSeconds: 1 },
+  }
+  const next = throughIngress([ingress(path, annotations)], request, () => service)
+  expect('kind' in next ? null : next.path).toBe(passedOn)
+})

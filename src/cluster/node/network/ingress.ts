@@ -1,0 +1,128 @@
+// Applies the rules of Ingresses to requests that reach the Pod of an ingress controller. Leaves out nearly all annotations.
+
+import type { Pattern } from '../../../linux/shell/pattern.ts'
+import { PatternError, readPattern } from '../../../linux/shell/pattern.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
+import type { Service } from '../../api/objects.ts'
+import type { Ingress, IngressBackend } from '../../apiserver/kinds/index.ts'
+
+interface Rule {
+  readonly namespace: string
+  readonly host: string
+  readonly path: string
+  readonly isExact: boolean
+  readonly backend: IngressBackend
+  /** The path in the request to the Service, with `$1` for the first group of the pattern; empty: the original path. */
+  readonly rewritten: string
+  /** True if this rule makes all paths of its host patterns. */
+  readonly hasPatterns: boolean
+}
+
+const REWRITE = 'nginx.ingress.kubernetes.io/rewrite-target'
+const USE_PATTERNS = 'nginx.ingress.kubernetes.io/use-regex'
+
+function rulesOf({ metadata: { namespace = '', annotations }, spec }: Ingress): readonly Rule[] {
+  const target = annotations?.[REWRITE] ?? ''
+  const { defaultBackend } = spec
+  const plain = { namespace, isExact: false, rewritten: '', hasPatterns: false }
+  return [
+    ...(spec.rules ?? []).flatMap(({ host = '', http }) =>
+      (http?.paths ?? []).map(({ path = '/', pathType, backend }) => {
+        const rewritten = target === path ? '' : target
+        const hasPatterns = rewritten !== '' || annotations?.[USE_PATTERNS] === 'true'
+        return { namespace, host, path, isExact: pathType === 'Exact', backend, rewritten, hasPatterns }
+      }),
+    ),
+    ...(defaultBackend === undefined ? [] : [{ ...plain, host: '', path: '/', backend: defaultBackend }]),
+  ]
+}
+
+export function fitsHost(rule: string, host: string): boolean {
+  if (rule === '' || rule === host) return true
+  // A star stands for one label.
+  return rule.startsWith('*.') && host.slice(host.indexOf('.')) === rule.slice(1)
+}
+
+/** As the controller writes it into its configuration: a path fits if it begins so, and capitals don't matter. */
+function patternAt(path: string): Pattern | null {
+  try {
+    return readPattern(`^${path}`, { by: 'perl', extended: true, ignoresCase: true })
+  } catch (error) {
+    if (error instanceof PatternError) return null
+    throw error
+  }
+}
+
+/** Compares whole parts of the path: `/shop` matches `/shop/cart`, and not `/shopping`. */
+function fitsPath({ path, isExact }: Rule, asked: string, isPattern: boolean): boolean {
+  if (isPattern) return (patternAt(path)?.find(asked) ?? null) !== null
+  const prefix = path.replace(/\/+$/, '')
+  return isExact ? asked === path : asked === prefix || asked.startsWith(`${prefix}/`)
+}
+
+/** Rules for a host go before those for any, and longer paths before shorter ones. */
+const byWeight = (a: Rule, b: Rule): number =>
+  Number(b.host !== '') - Number(a.host !== '') ||
+  Number(b.isExact) - Number(a.isExact) ||
+  b.path.length - a.path.length
+
+/** The path for the Service. The query stays. */
+function rewrittenPath({ path, rewritten }: Rule, asked: string): string {
+  const [whole = '', query = ''] = /^([^?#]*)(.*)$/.exec(asked)?.slice(1) ?? []
+  if (rewritten === '') return asked
+  const groups = patternAt(path)?.find(whole)?.groups ?? []
+  return rewritten.replace(/\$(\d)/g, (_written, number: string) => groups[Number(number) - 1] ?? '') + query
+}
+
+export const hostOf = ({ headers = {}, host }: NetworkRequest): string =>
+  (headers.host ?? host).replace(/:\d+$/, '')
+
+/** @returns where it is to go on to, or the answer that it has already */
+export function throughIngress(
+  ingresses: readonly Ingress[],
+  request: NetworkRequest,
+  serviceAt: (key: string) => Service | undefined,
+): NetworkRequest | NetworkAnswer {
+  const host = hostOf(request)
+  const path = (request.path ?? '/').replace(/[?#].*$/, '')
+  const rules = ingresses.flatMap(rulesOf).filter((one) => fitsHost(one.host, host))
+  const hostsWithPatterns = new Set(rules.filter(({ hasPatterns }) => hasPatterns).map((one) => one.host))
+  const [rule] = rules.filter((one) => fitsPath(one, path, hostsWithPatterns.has(one.host))).sort(byWeight)
+  if (rule === undefined) return refused(404, 'Not Found', request.host)
+  const { name = '', port } = rule.backend.service ?? {}
+  const named = serviceAt(`${rule.namespace}/${name}`)
+  // A Service may be another name for one in any namespace.
+  const [, target = '', namespace = ''] =
+    /^([^.]+)\.([^.]+)\.svc\b/.exec(named?.spec.externalName ?? '') ?? []
+  const service = target === '' ? named : serviceAt(`${namespace}/${target}`)
+  const found = service?.spec.ports?.find((one) =>
+    port?.number === undefined ? one.name === port?.name : one.port === port.number,
+  )
+  const { clusterIP = '' } = service?.spec ?? {}
+  if (found === undefined || clusterIP === '' || clusterIP === 'None') return unavailable(request.host)
+  // The controller has decrypted the request.
+  const { tls: _tls, ...plain } = request
+  return {
+    ...plain,
+    ...{ host: clusterIP, port: found.port, headers: { ...request.headers, host } },
+    path: rewrittenPath(rule, request.path ?? '/'),
+  }
+}
+
+/** An answer of nginx itself. */
+export const refused = (
+  status: number,
+  reason: string,
+  address: string,
+  headers: Readonly<Record<string, string>> = {},
+): NetworkAnswer => ({
+  kind: 'answered',
+  status,
+  headers: { server: 'nginx', 'content-type': 'text/html', ...headers },
+  body: `<html>\n<head><title>${status} ${reason}</title></head>\n<body>\n<center><h1>${status} ${reason}</h1></center>\n<hr><center>nginx</center>\n</body>\n</html>\n`,
+  address,
+})
+
+/** The Service has no endpoints. */
+export const unavailable = (address: string): NetworkAnswer =>
+  refused(503, 'Service Temporarily Unavailable', address)

@@ -1,0 +1,58 @@
+// Enforces NetworkPolicies on the node where a connection begins; a forbidden connection is dropped. A node watches policies,
+// Pods and namespaces from the first connection of a Pod on; visitors' steady requests alone do not make it watch.
+import { seconds } from '../../../kernel/micros.ts'
+import type { Context, Message } from '../../../kernel/process.ts'
+import type { Asker, TrafficRequest } from '../../network/traffic.ts'
+import { knowsNames, labelsOfNamespace, podAt, podNamed, policiesOf, watchMore } from './directory.ts'
+import type { Held, NetworkState } from './network-state.ts'
+import type { Party } from './policy-rules.ts'
+import { isAllowed } from './policy-rules.ts'
+
+/** Sent when the apiserver doesn't answer in time: connections are then judged by the known policies. */
+export interface PoliciesLateMessage extends Message {
+  readonly type: 'policies-late'
+}
+
+const PATIENCE = seconds(1)
+
+/** True if a connection can be judged. Otherwise the message waits a moment. */
+export function knowsPolicies(
+  state: NetworkState,
+  held: Held,
+  { asker, stream }: Pick<TrafficRequest, 'asker' | 'stream'>,
+  context: Context,
+): boolean {
+  // Requests from outside the cluster, and the steady ones of visitors, do not make a node watch.
+  const isOutside = asker.pod === '' && !state.dns
+  if (state.judging === 'nothing' && (stream !== 0 || isOutside)) return true
+  if (state.judging === 'nothing') {
+    state.judging = 'soon'
+    watchMore(state, context)
+    const late: PoliciesLateMessage = { type: 'policies-late' }
+    context.timer(PATIENCE, late)
+  }
+  if (state.judging === 'all') return true
+  const isKnown = knowsNames(state, held, context)
+  if (isKnown) state.judging = 'all'
+  return isKnown
+}
+
+export function mayConnect(
+  state: NetworkState,
+  asker: Asker,
+  address: string,
+  port: number,
+  protocol: string,
+): boolean {
+  const policies = policiesOf(state)
+  if (policies.length === 0) return true
+  const from = partyOf(state, asker.address, asker.pod)
+  return isAllowed(policies, { from, to: partyOf(state, address, ''), port, protocol })
+}
+
+function partyOf(state: NetworkState, address: string, name: string): Party {
+  const pod = (name === '' ? podAt(state, address) : podNamed(state, name)) ?? null
+  // For policies, Pods in the node's network count as the node itself.
+  if (pod === null || pod.spec.hostNetwork === true) return { address, pod: null, namespaceLabels: undefined }
+  return { address, pod, namespaceLabels: labelsOfNamespace(state, pod.metadata.namespace ?? '') }
+}

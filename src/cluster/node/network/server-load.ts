@@ -1,0 +1,74 @@
+// Requests cost a server processor time, up to the CPU limit of its container; further requests wait for their turn.
+// Only servers that get requests have an entry here.
+import type { Micros } from '../../../kernel/micros.ts'
+import { micros, seconds } from '../../../kernel/micros.ts'
+import type { Context } from '../../../kernel/process.ts'
+import { networkOf } from '../../network/addresses.ts'
+
+/** Processor time of one container, in microseconds. */
+interface Load {
+  /** The time at which all requests so far will be answered. */
+  readonly busyUntil: number
+  /** The costs of each window of time, keyed by its number, the oldest first. */
+  readonly spent: readonly (readonly [window: number, time: number])[]
+}
+
+/** Keyed by container. Null: no request has cost anything yet. */
+export interface ServerLoads {
+  loads: Map<string, Load> | null
+}
+
+/** Usage is an average over this time, as metrics-server measures it. */
+const WINDOW = seconds(15)
+const MOST_CONTAINERS = 100
+/** The server refuses a request that would have to wait longer. */
+const LONGEST_WAIT = seconds(30)
+
+/**
+ * @param cost of one request, in microseconds of one core
+ * @param cores the container's CPU limit; a server without a limit has one process
+ * @returns the time of the answer; null: there is no room in the line
+ */
+export function work(
+  disk: ServerLoads,
+  container: string,
+  cost: number,
+  cores: number,
+  now: Micros,
+): Micros | null {
+  disk.loads ??= new Map()
+  const { loads } = disk
+  const load = loads.get(container)
+  const begin = Math.max(now, load?.busyUntil ?? 0)
+  if (begin - now > LONGEST_WAIT) return null
+  const busyUntil = Math.round(begin + cost / cores)
+  const recent = (load?.spent ?? []).filter(([window]) => window >= windowOf(now) - 1)
+  // The container used last stands last, so that the first is the one to forget.
+  loads.delete(container)
+  loads.set(container, { busyUntil, spent: spread(recent, begin, busyUntil, cores) })
+  const [oldest] = loads.keys()
+  if (loads.size > MOST_CONTAINERS && oldest !== undefined) loads.delete(oldest)
+  return micros(busyUntil)
+}
+
+const windowOf = (moment: number): number => Math.floor(moment / WINDOW)
+
+/** The work from `begin` to `end`, added to the windows that it falls into. */
+function spread(spent: Load['spent'], begin: number, end: number, cores: number): Load['spent'] {
+  const sums = new Map(spent)
+  for (let from = begin; from < end; ) {
+    const window = windowOf(from)
+    const to = Math.min(end, (window + 1) * WINDOW)
+    sums.set(window, (sums.get(window) ?? 0) + (to - from) * cores)
+    from = to
+  }
+  return [...sums]
+}
+
+/** The container's use of processor time for requests, in thousandths of a core, averaged over the last whole window. */
+export function loadOf(container: string, context: Context): number {
+  const disk = context.diskOf(networkOf(context.host)) as ServerLoads | undefined
+  const last = windowOf(context.now) - 1
+  const entry = disk?.loads?.get(container)?.spent.find(([window]) => window === last)
+  return entry === undefined ? 0 : (entry[1] / WINDOW) * 1000
+}

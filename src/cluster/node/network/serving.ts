@@ -1,0 +1,198 @@
+// Serves a request on the machine of a Pod: finds the Pod with the address and the program on the port, and gets its answer.
+
+import type { Context, Message } from '../../../kernel/process.ts'
+import { processId } from '../../../kernel/process.ts'
+import { strftime } from '../../../linux/shell/programs/dates/strftime.ts'
+import type { Offer } from '../../../linux/shell/system.ts'
+import { ANY_PORT } from '../../../linux/shell/unknown-program.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
+import { addressOfMachine } from '../../api/machine-names.ts'
+import type { Onward } from '../../images/index.ts'
+import { accessLine, askDatabase, readPage } from '../../images/index.ts'
+import type { Asker, Target, TrafficRequest } from '../../network/traffic.ts'
+import { askerIn } from '../runtime/program-requests.ts'
+import { filesToRead } from '../runtime/programs/container-system.ts'
+import type { RunningProgram } from '../runtime/programs/program-state.ts'
+import { identityOf } from '../runtime/records.ts'
+import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../runtime/store.ts'
+
+export interface Served {
+  readonly answer: NetworkAnswer
+  /** `namespace/name`; empty: no Pod has the address, but the node. */
+  readonly pod: string
+  /** The container that answered, and the line in its access log; both may be empty. */
+  readonly container: string
+  readonly log: string
+  /** The cost of the work on the request; null: too little to notice. */
+  readonly cost: { readonly micros: number; readonly cores: number } | null
+  /** The objects by whose rules the program forwards requests; empty: it answers itself. */
+  readonly forwardsBy: 'Ingress' | 'HTTPRoute' | ''
+  /** The program sends the request on, from its own Pod; null: it answers itself. */
+  readonly onward: { readonly to: Onward; readonly asker: Asker } | null
+}
+
+/** Ingress controllers by their images, with the ports at which visitors come. */
+const INGRESS_CONTROLLERS: readonly (readonly [image: RegExp, ports: readonly number[]])[] = [
+  [/(?:^|\/)(?:ingress-nginx\/controller|nginx\/nginx-ingress)(?:[:@]|$)/, [80, 443]],
+  [/(?:^|\/)traefik(?:[:@]|$)/, [80, 443, 8000, 8443]],
+]
+
+const GATEWAY = /\/nginx-gateway-fabric\/nginx[:@]/
+
+function forwardsBy(image: string, port: number): Served['forwardsBy'] {
+  if (GATEWAY.test(image)) return 'HTTPRoute'
+  const isIngress = INGRESS_CONTROLLERS.some(
+    ([pattern, ports]) => pattern.test(image) && ports.includes(port),
+  )
+  return isIngress ? 'Ingress' : ''
+}
+
+/** Null: nobody has the address any more, so that nothing comes back. */
+export function serve(
+  node: string,
+  target: Target,
+  { asker, request }: Pick<TrafficRequest, 'asker' | 'request'>,
+  context: Context,
+): Served | null {
+  // Containers run under their shims, whether the runtime does or not.
+  const disk = context.diskOf(processId(`${node}/containerd`)) as ContainerdDisk
+  const { address, port, asked } = target
+  const isNode = address === addressOfMachine(node)
+  const there = [...disk.sandboxes.values()].filter(
+    ({ status }) => status.state === 'SANDBOX_READY' && (isNode ? status.hostNetwork : status.ip === address),
+  )
+  if (there.length === 0 && !isNode) return null
+  const listener = findListener(disk, there, port, context)
+  const sandbox = listener?.sandbox ?? (isNode ? undefined : there[0])
+  const pod = sandbox === undefined ? '' : identityOf(sandbox.config).pod
+  if (listener === null)
+    return {
+      ...{ pod, answer: { kind: 'refused', address: asked }, container: '', log: '', cost: null },
+      ...{ forwardsBy: '', onward: null },
+    }
+  const { onward: to, ...answer } = answerOf(disk, listener, target, asker, request, context)
+  const { status, behaviour, config } = listener.container
+  const { id, image } = status
+  const log =
+    answer.kind === 'answered' ? accessLine(image, request, answer, asker.address, context.clock) : ''
+  const isWork = request.protocol === 'http' && behaviour.requestMicros > 0
+  const cost = isWork ? { micros: behaviour.requestMicros, cores: (config?.cpuLimit ?? 1000) / 1000 } : null
+  const onward = to === undefined ? null : { to, asker: askerIn(listener.sandbox, node) }
+  return { pod, answer, container: id, log, cost, forwardsBy: forwardsBy(image, port), onward }
+}
+
+/** A file as a container of this node has it; empty: there is none. */
+export function fileOf(node: string, id: string, path: string, context: Context): string {
+  const disk = context.diskOf(processId(`${node}/containerd`)) as ContainerdDisk
+  const container = disk.containers.get(id)
+  const entry = container === undefined ? undefined : filesToRead(disk, container, context.now).find(path)
+  return entry?.kind === 'file' ? entry.text : ''
+}
+
+function answerOf(
+  disk: ContainerdDisk,
+  { container, sandbox, offer }: Listener,
+  target: Target,
+  asker: Asker,
+  request: NetworkRequest,
+  context: Context,
+): Extract<NetworkAnswer, { kind: 'answered' }> & { readonly onward?: Onward } {
+  const { asked: address, port } = target
+  const answered = { kind: 'answered', status: 0, headers: {}, body: '', address } as const
+  if (request.protocol === 'tcp' && request.body !== undefined)
+    return {
+      ...answered,
+      body: databaseAnswer(disk, { container, sandbox, offer }, asker, request.body, context),
+    }
+  if (request.protocol !== 'http') return answered
+  if (!container.behaviour.ready) return { ...answered, status: 503, body: 'not ready\n' }
+  const { method = 'GET', path = '/', host, headers, tls } = request
+  const page = readPage(
+    {
+      image: container.status.image,
+      hostname: sandbox.config.hostname,
+      address: sandbox.status.ip,
+      files: filesToRead(disk, container, context.now),
+      args: [...(container.config?.command?.slice(1) ?? []), ...(container.config?.args ?? [])],
+      offer,
+      runSeconds: (context.now - container.status.startedAt) / 1_000_000,
+    },
+    {
+      ...{ method, path, port, host: headers?.host ?? host, client: asker.address, body: request.body },
+      ...(tls === undefined ? {} : { tls }),
+    },
+  )
+  return page === null ? answered : { ...answered, ...page, body: method === 'HEAD' ? '' : page.body }
+}
+
+/**
+ * The answer of a database; empty: the container has none. The runtime has the container's files, so it stores all changes.
+ */
+function databaseAnswer(
+  disk: ContainerdDisk,
+  { container, sandbox }: Listener,
+  asker: Asker,
+  body: string,
+  context: Context,
+): string {
+  const { config, status } = container
+  const server = {
+    image: status.image,
+    hostname: sandbox.config.hostname,
+    environment: new Map((config?.env ?? []).map(({ name, value }) => [name, value])),
+    args: [...(config?.command ?? []), ...(config?.args ?? [])],
+    files: filesToRead(disk, container, context.now),
+    isNear: asker.pod === identityOf(sandbox.config).pod,
+    clock: strftime('%F %T', context.clock),
+  }
+  const answer = askDatabase(server, body)
+  if (answer === null) return ''
+  if (answer.written !== null) {
+    const message: StoredMessage = { type: 'stored', container: status.id, ...answer.written }
+    context.send(processId(`${context.host}/containerd`), message)
+  }
+  return answer.body
+}
+
+/** A server has written a file. */
+export interface StoredMessage extends Message {
+  readonly type: 'stored'
+  readonly container: string
+  readonly path: string
+  readonly text: string
+}
+
+interface Listener {
+  readonly container: ContainerRecord
+  readonly sandbox: SandboxRecord
+  readonly offer: Offer | null
+}
+
+/** The running container that has opened the port. One that was told to end takes nothing new, unless it lingers. */
+function findListener(
+  disk: ContainerdDisk,
+  sandboxes: readonly SandboxRecord[],
+  port: number,
+  context: Context,
+): Listener | null {
+  for (const container of disk.containers.values()) {
+    const { status, behaviour, config, stopping } = container
+    const sandbox = sandboxes.find((one) => one.status.id === status.sandboxId)
+    if (sandbox === undefined || status.state !== 'CONTAINER_RUNNING') continue
+    if (stopping && behaviour.lingers !== true) continue
+    const servesAt = status.startedAt + behaviour.startSeconds * 1_000_000
+    // Nobody knows the ports of an unlisted image. On the machine's own address, it has those that it declares.
+    const declares = config?.ports?.some(({ containerPort }) => containerPort === port) === true
+    const listens = behaviour.ports?.includes(port) ?? (declares || !sandbox.status.hostNetwork)
+    if (servesAt <= context.now && listens) return { container, sandbox, offer: null }
+    const program = listenerIn(disk, status.id, port)
+    if (program !== undefined) return { container, sandbox, offer: program.offer }
+  }
+  return null
+}
+
+/** A program in the container that listens on the port, such as a server that a script has started. */
+const listenerIn = ({ programs }: ContainerdDisk, id: string, port: number): RunningProgram | undefined =>
+  [...(programs?.running.values() ?? [])].find(
+    ({ container, ports }) => container === id && (ports.includes(port) || ports.includes(ANY_PORT)),
+  )

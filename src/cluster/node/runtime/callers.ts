@@ -1,0 +1,25 @@
+// Sends answers to callers. A lost connection cancels the calls made on it: their work may go on, but gets no answer.
+import type { Context, Delivery, ProcessId } from '../../../kernel/process.ts'
+import type { Caller } from './caller.ts'
+import type { CriRequestMessage, CriResult, CriResultMessage } from './cri.ts'
+import type { ContainerdState } from './runtime-state.ts'
+
+export const callerOf = (
+  { losses }: ContainerdState,
+  { id }: CriRequestMessage,
+  { from }: Delivery,
+): Caller => Object.freeze({ from, id, losses })
+
+export function loseCaller(state: ContainerdState, peer: ProcessId): void {
+  state.lost.set(peer, ++state.losses)
+}
+
+/** True if the caller has lost its connection since the call, which cancels the call's context. */
+export const isGone = ({ lost }: ContainerdState, { from, losses }: Caller): boolean =>
+  lost.size > 0 && (lost.get(from) ?? 0) > losses
+
+export function reply(state: ContainerdState, caller: Caller, result: CriResult, context: Context): void {
+  if (isGone(state, caller)) return
+  const message: CriResultMessage = { type: 'cri-result', id: caller.id, result }
+  context.send(caller.from, message)
+}

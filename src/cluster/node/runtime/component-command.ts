@@ -1,0 +1,80 @@
+// Judges the command of a component's container by the machine that it runs on: its files, its addresses, and the etcd that it finds.
+
+import type { Context } from '../../../kernel/process.ts'
+import { addressOfMachine, machineNameAt, machineNamed } from '../../api/machine-names.ts'
+import { componentProblem, placesIn } from '../../images/component-problem.ts'
+import { containerBehaviour } from '../../images/index.ts'
+import { beginComponent, componentOf } from './components.ts'
+import { findEtcdData } from './etcd-data.ts'
+import { filesOf } from './programs/container-system.ts'
+import type { ContainerdState } from './runtime-state.ts'
+import type { ContainerdDisk, ContainerRecord } from './store.ts'
+
+const ETCD_PORT = 2379
+const ANYWHERE = ['0.0.0.0', '127.0.0.1', 'localhost', '::']
+
+const commandOf = ({ config }: ContainerRecord): readonly string[] => [
+  ...(config?.command ?? []),
+  ...(config?.args ?? []),
+]
+
+const isOwn = (host: string, context: Context): boolean =>
+  ANYWHERE.includes(host) || host === context.host || host === addressOfMachine(context.host)
+
+/** Null: nothing keeps it from its work. */
+export function mistakeOf(
+  state: ContainerdState,
+  container: ContainerRecord,
+  context: Context,
+): ReturnType<typeof componentProblem> {
+  return componentProblem({
+    image: container.status.image,
+    command: commandOf(container),
+    textAt(path) {
+      const entry = filesOf(state, container, context.clock).find(path)
+      return entry?.kind === 'file' ? entry.text : undefined
+    },
+    isOwn: (host) => isOwn(host, context),
+    hasEtcd: (host, port) => hasEtcd(state.disk, host, port, context),
+  })
+}
+
+/** Members on machines of their own always listen at the usual port. */
+function hasEtcd({ containers }: ContainerdDisk, host: string, port: number, context: Context): boolean {
+  const own = context.neighbours().find(({ kind }) => kind === 'etcd')
+  if (own === undefined || !isOwn(host, context))
+    return port === ETCD_PORT && (machineNamed(host) ?? machineNameAt(host)) !== null
+  if (!own.up) return false
+  for (const record of containers.values()) {
+    if (record.status.state !== 'CONTAINER_RUNNING' || componentOf(record.status.image, context) !== own)
+      continue
+    const urls = commandOf(record).find((word) => word.startsWith('--listen-client-urls=')) ?? ''
+    const isAsked = (there: string): boolean =>
+      there === '0.0.0.0' || there === host || (host === 'localhost' && there === '127.0.0.1')
+    return placesIn(urls.slice(urls.indexOf('=') + 1)).some((one) => one.port === port && isAsked(one.host))
+  }
+  return port === ETCD_PORT
+}
+
+/** The container of a component runs, and nothing is wrong with it. */
+export function startComponent(state: ContainerdState, container: ContainerRecord, context: Context): void {
+  const { image } = container.status
+  findEtcdData(state, container, context)
+  beginComponent(image, state.disk, context)
+  if (componentOf(image, context)?.kind === 'etcd') findEtcdAgain(state, context)
+}
+
+/** Another etcd has started on this machine. An apiserver finds it now, or doesn't find it any more. */
+function findEtcdAgain(state: ContainerdState, context: Context): void {
+  for (const [id, record] of state.disk.containers) {
+    const { state: is, image } = record.status
+    const component = is === 'CONTAINER_RUNNING' ? componentOf(image, context) : undefined
+    if (component?.kind !== 'kube-apiserver') continue
+    const isWrong = mistakeOf(state, record, context) !== null
+    if (isWrong && component.up) context.manage(component.id, 'stop')
+    if (isWrong || component.up || record.config === null) continue
+    const behaviour = containerBehaviour(record.config, undefined)
+    state.disk.containers.set(id, Object.freeze({ ...record, behaviour, endsAt: null }))
+    beginComponent(image, state.disk, context)
+  }
+}

@@ -1,0 +1,231 @@
+// Starts a container. Models containerd's internal/cri/server/container_create.go and container_start.go. Each Pod needs
+// these steps, so they use no task: the timer of the work holds all data for the next step.
+
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Context, Message } from '../../../kernel/process.ts'
+import { SERVER_BLOCKS } from '../../api/add-ons.ts'
+import type { Behaviour } from '../../images/index.ts'
+import {
+  asConfigured,
+  asTold,
+  fullImageName,
+  isAnnotated,
+  isUnprivileged,
+  toldFor,
+  withPortTaken,
+  withUnwritableRoot,
+} from '../../images/index.ts'
+import { machineParts } from '../machine-parts.ts'
+import type { Caller } from './caller.ts'
+import { isGone, reply } from './callers.ts'
+import { componentOf } from './components.ts'
+import type { ContainerConfig, ContainerStatus } from './cri.ts'
+import { DONE, failure, notFound } from './effects.ts'
+import { CONTINUES, putContainer, randomId, tell, workMicros } from './keeping.ts'
+import { installNetworkPlugin } from './network-plugin.ts'
+import { filesOf, makeMounts } from './programs/container-system.ts'
+import type { Launch } from './programs/launch.ts'
+import { launchOf } from './programs/launch.ts'
+import { diskOf } from './programs/node-disk.ts'
+import { programsOf } from './programs/programs-of.ts'
+import { beginProgram } from './programs/running.ts'
+import { publish } from './publish.ts'
+import type { CreateCall } from './records.ts'
+import { identityOf, newContainer, tellContainerCreated, tellContainerStarted } from './records.ts'
+import type { ContainerdState } from './runtime-state.ts'
+import { beginProcess } from './shim.ts'
+import type { ContainerRecord, SandboxRecord } from './store.ts'
+import { imageRecord } from './store.ts'
+
+/** A snapshot of the image's layers and an OCI spec. */
+const CREATE = { base: 40_000, spread: 60_000 }
+/** A shim, runc create and runc start. */
+const START = { base: 180_000, spread: 260_000 }
+
+export interface ContainerMadeMessage extends Message {
+  readonly type: 'container-made'
+  readonly caller: Caller
+  readonly id: string
+  readonly call: CreateCall
+}
+
+export interface ContainerReadyMessage extends Message {
+  readonly type: 'container-ready'
+  readonly caller: Caller
+  readonly id: string
+  /** The sandbox at the start of the work. */
+  readonly sandbox: SandboxRecord
+}
+
+export function createContainer(
+  state: ContainerdState,
+  call: CreateCall,
+  caller: Caller,
+  context: Context,
+): void {
+  const { sandboxId } = call
+  if (!state.disk.sandboxes.has(sandboxId)) {
+    const message = `failed to find sandbox id "${sandboxId}": sandbox not found`
+    return reply(state, caller, failure('NotFound', message), context)
+  }
+  const made: ContainerMadeMessage = { type: 'container-made', caller, id: randomId(context), call }
+  context.timer(workMicros(CREATE, context), made, CONTINUES)
+}
+
+export function containerMade(
+  state: ContainerdState,
+  { caller, id, call }: ContainerMadeMessage,
+  context: Context,
+): void {
+  const { image, seccompProfile } = call.config
+  if (seccompProfile !== undefined && diskOf(programsOf(state)).get(seccompProfile)?.kind !== 'file') {
+    const message = `failed to create containerd container: cannot load seccomp profile "${seccompProfile}": open ${seccompProfile}: no such file or directory`
+    return reply(state, caller, failure('Unknown', message), context)
+  }
+  const { repoDigest } = state.disk.images[fullImageName(image)] ?? imageRecord(image)
+  const made = newContainer(id, call, context.now, repoDigest)
+  const told = isAnnotated(call.sandboxConfig.annotations) ? undefined : toldFor(state.told, call.config)
+  const container =
+    told === undefined
+      ? made
+      : Object.freeze({ ...made, behaviour: asTold(made.behaviour, told, call.config.memoryLimit) })
+  makeMounts(state, call.config)
+  putContainer(state, container, context)
+  tell(context, () => tellContainerCreated(container, call))
+  reply(state, caller, { ok: true, value: { containerId: id } }, context)
+}
+
+/** A container that is not there any more, or whose sandbox does not run, cannot be started. */
+export function startContainer(state: ContainerdState, id: string, caller: Caller, context: Context): void {
+  const { containers, sandboxes } = state.disk
+  const container = containers.get(id)
+  if (container === undefined) return notThere(state, id, caller, context)
+  const { sandboxId } = container.status
+  const sandbox = sandboxes.get(sandboxId)
+  if (sandbox?.status.state !== 'SANDBOX_READY') {
+    const message = `sandbox container "${sandboxId}" is not running`
+    return reply(state, caller, failure('Unknown', message), context)
+  }
+  const ready: ContainerReadyMessage = { type: 'container-ready', caller, id, sandbox }
+  context.timer(workMicros(START, context), ready, CONTINUES)
+}
+
+/**
+ * Starts the container's process, unless the caller has gone. A restarted kubelet starts the container anew, if its policy
+ * allows it.
+ */
+export function containerReady(
+  state: ContainerdState,
+  { caller, id, sandbox }: ContainerReadyMessage,
+  context: Context,
+): void {
+  const container = state.disk.containers.get(id)
+  if (container === undefined) return notThere(state, id, caller, context)
+  if (isGone(state, caller)) return startFails(state, container, sandbox, '', caller, context)
+  // The control plane's, or kube-proxy.
+  const component = componentOf(container.status.image, context)
+  const mistake = component === undefined ? null : machineParts().mistakeOf(state, container, context)
+  const launch: Launch =
+    mistake === null || mistake.startError === ''
+      ? launchOf(state, container, context)
+      : { kind: 'fails', error: mistake.startError }
+  if (launch.kind === 'fails') return startFails(state, container, sandbox, launch.error, caller, context)
+  tell(context, () => tellContainerStarted(container, sandbox))
+  const { status: created } = container
+  const behaviour =
+    mistake === null
+      ? configured(state, container, context)
+      : machineParts().withProblem(container.behaviour, mistake)
+  const port = takenPort(state, container, behaviour)
+  const process =
+    port === null && behaviour === container.behaviour
+      ? container
+      : Object.freeze({
+          ...container,
+          behaviour: port === null ? behaviour : withPortTaken(behaviour, created.image, port),
+        })
+  const status = beginProcess(state, process, context)
+  if (component !== undefined && mistake === null) machineParts().startComponent(state, container, context)
+  installNetworkPlugin(state, created.image, context)
+  publish(state, status.podUid, { kind: 'container', container: status }, context)
+  reply(state, caller, DONE, context)
+  if (launch.kind === 'program')
+    beginProgram(state, launch.start, { container: id, parent: 0, listener: null, caller: null }, context)
+}
+
+const writableMounts = ({ mounts = [] }: ContainerConfig): readonly string[] =>
+  mounts.flatMap(({ path, readOnly }) => (readOnly ? [] : [path.replace(/\/+$/, '')]))
+
+/** A server whose configuration isn't the usual one does what is written there. */
+function configured(state: ContainerdState, container: ContainerRecord, { clock }: Context): Behaviour {
+  const { config, status } = container
+  const isReadOnly = config?.readOnlyRoot === true
+  const behaviour =
+    config && (isReadOnly || (config.user?.uid ?? 0) !== 0)
+      ? withUnwritableRoot(container.behaviour, status.image, {
+          isReadOnly,
+          writable: writableMounts(config),
+        })
+      : container.behaviour
+  if (behaviour !== container.behaviour) return behaviour
+  const hasOwn =
+    isUnprivileged(status.image) ||
+    config?.mounts?.some(({ path }) => path.startsWith('/etc/') || path === SERVER_BLOCKS) === true
+  return hasOwn ? asConfigured(behaviour, status.image, () => filesOf(state, container, clock)) : behaviour
+}
+
+/** A port of this container on which another one of the same Pod listens; null: there is none. */
+function takenPort(
+  { disk }: ContainerdState,
+  { status }: ContainerRecord,
+  { ports }: Behaviour,
+): number | null {
+  if (ports === undefined || ports.length === 0) return null
+  for (const other of disk.containers.values()) {
+    if (other.status.sandboxId !== status.sandboxId || other.status.state !== 'CONTAINER_RUNNING') continue
+    const taken = ports.find((port) => other.behaviour.ports?.includes(port))
+    if (taken !== undefined) return taken
+  }
+  return null
+}
+
+const notThere = (state: ContainerdState, id: string, caller: Caller, context: Context): void =>
+  reply(state, caller, { ok: false, error: notFound(`container "${id}"`) }, context)
+
+/** @param startError the reason, in runc's words; empty: the caller is gone */
+function startFails(
+  state: ContainerdState,
+  container: ContainerRecord,
+  sandbox: SandboxRecord,
+  startError: string,
+  caller: Caller,
+  context: Context,
+): void {
+  const { id, metadata } = container.status
+  const isAbandoned = startError === ''
+  const message = isAbandoned
+    ? `failed to start containerd task "${id}": context canceled`
+    : `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${startError}: unknown`
+  const failed: ContainerStatus = {
+    ...container.status,
+    state: 'CONTAINER_EXITED',
+    finishedAt: context.now,
+    exitCode: 128,
+    reason: 'StartError',
+    message,
+  }
+  putContainer(state, deepFreeze({ ...container, status: failed }), context)
+  const who = identityOf(sandbox.config)
+  const { name } = metadata
+  const text = `container ${name} could not be started: ${isAbandoned ? 'whoever asked for it is gone' : startError}`
+  const exit = {
+    type: 'runtime',
+    step: 'container-exited',
+    ...who,
+    container: name,
+    exitCode: 128,
+    text,
+  } as const
+  context.cause = context.trace(exit)
+  reply(state, caller, failure('Unknown', message), context)
+}

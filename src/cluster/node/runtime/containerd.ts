@@ -1,0 +1,374 @@
+// The container runtime of a node behind its CRI service. Models containerd's CRI plugin: sandboxes and containers under
+// shims that outlive the daemon, images with shared layers, CNI for each sandbox, a stream of container events.
+// Leaves out snapshots, leases, and image garbage (the kubelet's work).
+
+import { IdMap } from '../../../kernel/id-map.ts'
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Context, Delivery, Message, ProcessDefinition, ProcessId } from '../../../kernel/process.ts'
+import type { TaskState } from '../../../kernel/task.ts'
+import { TaskRunner, taskTable } from '../../../kernel/task.ts'
+import { parentOf } from '../../../linux/shell/files.ts'
+import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
+import { fullImageName } from '../../images/index.ts'
+import type { CniResult, CniResultMessage } from '../cni/messages.ts'
+import type { WrittenMessage } from '../network/access-log.ts'
+import type { StoredMessage } from '../network/serving.ts'
+import type { Caller } from './caller.ts'
+import { callerOf, loseCaller, reply } from './callers.ts'
+import { endComponent, endComponents } from './components.ts'
+import { updateResources } from './container-limits.ts'
+import type { ContainerMadeMessage, ContainerReadyMessage } from './container-start.ts'
+import { containerMade, containerReady, createContainer, startContainer } from './container-start.ts'
+import { pullImage, removeContainer, stopContainer } from './container-tasks.ts'
+import type { CriCall, CriRequestMessage, CriResult, PodSandboxConfig } from './cri.ts'
+import { RUNTIME_NAME, RUNTIME_VERSION } from './cri.ts'
+import type { ImageOutcome, RuntimeEffect } from './effects.ts'
+import { DONE, notFound } from './effects.ts'
+import type { PulledMessage } from './image-pull.ts'
+import { finishPull, removeImage } from './image-pull.ts'
+import { forgetVolumes } from './keeping.ts'
+import { updateRuntimeConfig } from './network-config.ts'
+import type { WorkedMessage } from './perform.ts'
+import { performEffect } from './perform.ts'
+import { handleProgramRequests } from './program-requests.ts'
+import { storeFile } from './programs/container-system.ts'
+import { noteDiskUse, OF_NODE, tellDisk } from './programs/disk-use.ts'
+import type { ExecTimeoutMessage } from './programs/exec.ts'
+import {
+  attach,
+  closeStream,
+  closeStreamsOf,
+  containerLog,
+  exec,
+  execSync,
+  execTimedOut,
+  hearInput,
+  optionsOf,
+  writeVolume,
+} from './programs/exec.ts'
+import { lastWordsOf } from './programs/last-words.ts'
+import type { NodeFilesMessage } from './programs/node-disk.ts'
+import {
+  diskOf,
+  filesOfNode,
+  hasNetworkPlugin,
+  makeDirectories,
+  mountDirectory,
+  writeNodeFiles,
+} from './programs/node-disk.ts'
+import { writeLog } from './programs/output.ts'
+import { noPrograms } from './programs/program-state.ts'
+import type { ProgramWakesMessage } from './programs/running.ts'
+import { endProgramsOf, programAnswered, programWakes, rearmPrograms } from './programs/running.ts'
+import { publish } from './publish.ts'
+import type { ContainerdConfig, ContainerdState } from './runtime-state.ts'
+import { nameSandbox, nameTaken, sandboxNames } from './sandbox-names.ts'
+import type { SandboxMadeMessage } from './sandbox-run.ts'
+import {
+  hasPauseImage,
+  pauseImagePulled,
+  pullPauseImage,
+  runPodSandbox,
+  sandboxJoined,
+  sandboxMade,
+} from './sandbox-run.ts'
+import { removePodSandbox, stopPodSandbox } from './sandbox-tasks.ts'
+import type { ExitMessage, ProcessEndedMessage } from './shim.ts'
+import { noteEnd, processEnds, rearmShims } from './shim.ts'
+import type { ContainerdDisk } from './store.ts'
+import { afterPowerCut, emptyDisk, imageRecord } from './store.ts'
+
+/** A user copies an image to the node, past every registry (`ctr images import`). */
+interface ImportImageMessage extends Message {
+  readonly type: 'import-image'
+  readonly image: string
+}
+
+type Incoming =
+  | ImportImageMessage
+  | { readonly type: 'start' }
+  | { readonly type: 'reset'; readonly peer: ProcessId }
+  | CriRequestMessage
+  | CniResultMessage
+  | SandboxMadeMessage
+  | ContainerMadeMessage
+  | ContainerReadyMessage
+  | WorkedMessage
+  | PulledMessage
+  | ExitMessage
+  | ProcessEndedMessage
+  | ProgramWakesMessage
+  | ExecTimeoutMessage
+  | WrittenMessage
+  | StoredMessage
+  | NodeFilesMessage
+  | StreamMessage
+  | CancelMessage
+
+const runner = new TaskRunner<ContainerdState>({
+  functions: {
+    pullPauseImage,
+    stopPodSandbox,
+    removePodSandbox,
+    stopContainer,
+    removeContainer,
+    pullImage,
+    updateRuntimeConfig,
+  },
+  table: (state) => state.tasks,
+  perform: (state, effect, token, context) => performEffect(state, effect as RuntimeEffect, token, context),
+  finished: taskFinished,
+})
+
+export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Message> = {
+  kind: 'containerd',
+  init(_id, config, start) {
+    const disk = (start.disk as ContainerdDisk | undefined) ?? emptyDisk()
+    for (const image of config.images ?? []) disk.images[fullImageName(image)] ??= imageRecord(image)
+    if (config.files !== undefined && disk.programs === null) {
+      disk.programs = noPrograms()
+      const files = diskOf(disk.programs)
+      for (const [path, entry] of Object.entries(config.files)) {
+        makeDirectories(files, parentOf(path))
+        files.set(path, entry)
+      }
+    }
+    if (start.boot) afterPowerCut(disk, start.now)
+    return {
+      cni: config.cni,
+      told: config.told,
+      booted: start.boot,
+      tasks: taskTable(),
+      callers: new IdMap(),
+      losses: 0,
+      lost: new Map(),
+      sandboxNames: sandboxNames(disk),
+      cniCalls: new IdMap(),
+      // Ids go on from the time, so that an answer to a predecessor is not taken for one to this process.
+      nextCniCall: start.now + 1,
+      pulls: {},
+      stopWaiters: {},
+      subscribers: [],
+      programs: null,
+      disk,
+    }
+  },
+  handle(state, delivery, context) {
+    const message = delivery.message as Incoming
+    switch (message.type) {
+      case 'start':
+        if (state.booted) endComponents(state.disk, context)
+        rearmShims(state, context)
+        return rearmPrograms(state, context)
+      case 'reset':
+        return lostPeer(state, message.peer, context)
+      case 'cri':
+        return serve(state, message, delivery, context)
+      case 'cni-result':
+        return answerCni(state, message.id, message.result, context)
+      case 'sandbox-made':
+        return sandboxMade(state, message, context)
+      case 'container-made':
+        return containerMade(state, message, context)
+      case 'container-ready':
+        return containerReady(state, message, context)
+      case 'worked':
+        return runner.resolve(state, message.token, undefined, context)
+      case 'pulled':
+        return endPull(state, message, context)
+      case 'import-image':
+        state.disk.images[fullImageName(message.image)] = imageRecord(message.image)
+        return
+      case 'exit':
+        return endProcess(state, message, context)
+      case 'process-ended': {
+        const exit = noteEnd(state, message, context)
+        if (exit !== null) endProcess(state, exit, context)
+        return
+      }
+      case 'program-wakes':
+        return programWakes(state, message, context)
+      case 'exec-timeout':
+        return execTimedOut(state, message, context)
+      case 'stored':
+        return storeFile(state, message, context)
+      case 'node-files':
+        writeNodeFiles(state, delivery as Delivery<NodeFilesMessage>, context)
+        return noteDiskUse(state, OF_NODE, context)
+      case 'written':
+        return writeLog(state, message.container, message.text, context)
+      case 'stream':
+        return hearInput(state, delivery as Delivery<StreamMessage>, context)
+      case 'cancel':
+        return closeStream(state, delivery as Delivery<CancelMessage>, context)
+      default:
+        handleProgramRequests(state, delivery, context, (token, answer) =>
+          programAnswered(state, token, answer, context),
+        )
+    }
+  },
+}
+
+function serve(
+  state: ContainerdState,
+  message: CriRequestMessage,
+  delivery: Delivery,
+  context: Context,
+): void {
+  const caller = callerOf(state, message, delivery)
+  const { call } = message
+  switch (call.method) {
+    case 'RunPodSandbox': {
+      const { metadata } = call.config
+      const taken = nameTaken(state, metadata)
+      if (taken !== null) return reply(state, caller, taken, context)
+      if (call.config.isBare === true || hasPauseImage(state))
+        return runPodSandbox(state, call.config, caller, context)
+      nameSandbox(state, metadata, '')
+      return begin(state, 'pullPauseImage', [call.config], caller, context)
+    }
+    case 'StopPodSandbox':
+      return begin(state, 'stopPodSandbox', [call.sandboxId], caller, context)
+    case 'RemovePodSandbox':
+      return begin(state, 'removePodSandbox', [call.sandboxId], caller, context)
+    case 'CreateContainer':
+      return createContainer(state, call, caller, context)
+    case 'StartContainer':
+      return startContainer(state, call.containerId, caller, context)
+    case 'StopContainer':
+      return begin(state, 'stopContainer', [call.containerId, call.timeoutSeconds], caller, context)
+    case 'UpdateContainerResources':
+      return reply(state, caller, updateResources(state, call, context), context)
+    case 'RemoveContainer':
+      return begin(state, 'removeContainer', [call.containerId], caller, context)
+    case 'PullImage':
+      return begin(state, 'pullImage', [call.image, call.sandboxConfig], caller, context)
+    case 'UpdateRuntimeConfig':
+      return begin(state, 'updateRuntimeConfig', [call.podCIDR], caller, context)
+    case 'ExecSync':
+      return execSync(state, call, caller, context)
+    case 'Exec':
+      return exec(state, call, caller, context)
+    case 'Attach':
+      return attach(state, call, caller, context)
+    case 'WriteVolume':
+      return writeVolume(state, call, caller, context)
+    case 'RemoveVolumes':
+      forgetVolumes(state, call.podUid, context)
+      return reply(state, caller, DONE, context)
+    case 'MountDirectory':
+      return reply(state, caller, mountDirectory(state, call, context), context)
+    case 'GetContainerEvents':
+      if (!state.subscribers.includes(caller.from)) state.subscribers = [...state.subscribers, caller.from]
+      return reply(state, caller, DONE, context)
+    default:
+      return reply(state, caller, readOnly(state, call, context), context)
+  }
+}
+
+/** The calls that only look. */
+function readOnly(state: ContainerdState, call: CriCall, context: Context): CriResult {
+  const { disk } = state
+  switch (call.method) {
+    case 'Version':
+      return { ok: true, value: { name: RUNTIME_NAME, version: RUNTIME_VERSION } }
+    case 'Status': {
+      const networkReady = disk.podCIDR !== '' && hasNetworkPlugin(filesOfNode(disk))
+      const value = {
+        runtimeReady: true,
+        networkReady,
+        networkReason: networkReady ? '' : 'NetworkPluginNotReady',
+        networkMessage: networkReady ? '' : 'Network plugin returns error: cni plugin not initialized',
+      }
+      return { ok: true, value }
+    }
+    case 'PodSandboxStatus': {
+      const record = disk.sandboxes.get(call.sandboxId)
+      if (record === undefined) return { ok: false, error: notFound(`sandbox "${call.sandboxId}"`) }
+      return { ok: true, value: record.status }
+    }
+    case 'ListPodSandbox':
+      return { ok: true, value: { sandboxes: [...disk.sandboxes.values()].map(({ status }) => status) } }
+    case 'ContainerStatus': {
+      const record = disk.containers.get(call.containerId)
+      if (record === undefined) return { ok: false, error: notFound(`container "${call.containerId}"`) }
+      return { ok: true, value: record.status }
+    }
+    case 'ContainerLog': {
+      const record = disk.containers.get(call.containerId)
+      if (record === undefined) return { ok: false, error: notFound(`container "${call.containerId}"`) }
+      return { ok: true, value: { text: containerLog(state, record, context, optionsOf(call, context.now)) } }
+    }
+    case 'ListContainers':
+      return { ok: true, value: { containers: [...disk.containers.values()].map(({ status }) => status) } }
+    case 'ImageStatus':
+      return { ok: true, value: { image: disk.images[fullImageName(call.image)] ?? null } }
+    case 'ListImages':
+      return { ok: true, value: { images: Object.values(disk.images) } }
+    case 'RemoveImage':
+      removeImage(disk, fullImageName(call.image), context)
+      tellDisk(state, context)
+      return { ok: true, value: {} }
+    default:
+      return { ok: false, error: { code: 'Unknown', message: `unknown method ${call.method}` } }
+  }
+}
+
+function begin(
+  state: ContainerdState,
+  name: string,
+  args: readonly unknown[],
+  caller: Caller,
+  context: Context,
+): void {
+  // A task may end before `start` returns, so its caller has to be known before.
+  state.callers.set(state.tasks.nextId, caller)
+  runner.start(state, name, args, context)
+}
+
+function taskFinished(state: ContainerdState, task: TaskState, result: unknown, context: Context): void {
+  const caller = state.callers.get(task.id)
+  state.callers.delete(task.id)
+  if (caller === undefined) return
+  if (task.name !== 'pullPauseImage') return reply(state, caller, result as CriResult, context)
+  const [config] = task.args as readonly [PodSandboxConfig]
+  pauseImagePulled(state, config, result as ImageOutcome, caller, context)
+}
+
+function lostPeer(state: ContainerdState, peer: ProcessId, context: Context): void {
+  state.subscribers = state.subscribers.filter((subscriber) => subscriber !== peer)
+  closeStreamsOf(state, peer, context)
+  if (peer !== state.cni) return loseCaller(state, peer)
+  const failure: CniResult = { ok: false, message: 'the network plugin was killed' }
+  for (const id of state.cniCalls.keys()) answerCni(state, id, failure, context)
+}
+
+function answerCni(state: ContainerdState, id: number, result: CniResult, context: Context): void {
+  const waiting = state.cniCalls.get(id)
+  state.cniCalls.delete(id)
+  if (waiting === undefined) return
+  if ('sandbox' in waiting) sandboxJoined(state, waiting, result, context)
+  else runner.resolve(state, waiting, result, context)
+}
+
+function endPull(state: ContainerdState, message: PulledMessage, context: Context): void {
+  const ended = finishPull(state, message.name, context)
+  if (ended === null) return
+  if (ended.outcome.ok) tellDisk(state, context)
+  const { cause } = context
+  const outcome = deepFreeze(ended.outcome)
+  ended.waiting.forEach(({ token, cause: own }, index) => {
+    // The first one asked for the pull; the others waited for it and go on for their own reasons.
+    context.cause = index === 0 ? cause : own
+    runner.resolve(state, token, outcome, context)
+  })
+}
+
+function endProcess(state: ContainerdState, message: ExitMessage, context: Context): void {
+  const ended = processEnds(state, message, (record) => lastWordsOf(state, record, context.now), context)
+  if (ended === null) return
+  endProgramsOf(state, message.container, context)
+  endComponent(ended.status.image, state.disk, context)
+  publish(state, ended.podUid, { kind: 'container', container: ended.status }, context)
+  for (const token of ended.waiting) runner.resolve(state, token, undefined, context)
+}

@@ -1,0 +1,68 @@
+// The effects of containerd's tasks, as data: wait, call CNI, pull an image, keep records, record events.
+import type { Effect, Task } from '../../../kernel/task.ts'
+import { perform } from '../../../kernel/task.ts'
+import type { LocalEvent } from '../../../kernel/trace.ts'
+import type { CniCall, CniResult } from '../cni/messages.ts'
+import type { CriError, CriResult } from './cri.ts'
+import type { ContainerRecord, SandboxRecord } from './store.ts'
+
+export type ImageOutcome =
+  | { readonly ok: true; readonly imageRef: string; readonly sizeBytes: number }
+  | { readonly ok: false; readonly error: CriError }
+
+export interface PodIdentity {
+  readonly pod: string
+  readonly uid: string
+}
+
+export type RuntimeEffect =
+  /** Work that takes at least `base`, and at random up to `spread` more. */
+  | { readonly effect: 'work'; readonly base: number; readonly spread: number }
+  | { readonly effect: 'cni'; readonly call: CniCall }
+  | {
+      readonly effect: 'image'
+      readonly image: string
+      readonly fails: boolean
+      /** The registry is asked even when the image is stored: its tag may have moved. */
+      readonly ask: boolean
+      readonly pod: PodIdentity
+    }
+  | { readonly effect: 'sandbox'; readonly id: string }
+  | { readonly effect: 'container'; readonly id: string }
+  | { readonly effect: 'containers-of'; readonly sandboxId: string }
+  | { readonly effect: 'put-sandbox'; readonly record: SandboxRecord }
+  | { readonly effect: 'remove'; readonly id: string; readonly podUid: string }
+  /** Sends the signal to stop, then SIGKILL after the grace period; answers when the process has ended. */
+  | { readonly effect: 'stop-process'; readonly id: string; readonly graceMicros: number }
+  | { readonly effect: 'set-pod-cidr'; readonly podCIDR: string }
+  | { readonly effect: 'trace'; readonly event: LocalEvent }
+
+const ask = <R>(effect: RuntimeEffect): Task<R> => perform<R>(effect satisfies Effect)
+
+export const work = (base: number, spread: number): Task<void> => ask({ effect: 'work', base, spread })
+export const callCni = (call: CniCall): Task<CniResult> => ask({ effect: 'cni', call })
+/** The image as it is stored, or pulled where it is not. */
+export const haveImage = (image: string, pod: PodIdentity): Task<ImageOutcome> =>
+  ask({ effect: 'image', image, fails: false, ask: false, pod })
+export const pullFromRegistry = (image: string, fails: boolean, pod: PodIdentity): Task<ImageOutcome> =>
+  ask({ effect: 'image', image, fails, ask: true, pod })
+export const sandboxOf = (id: string): Task<SandboxRecord | null> => ask({ effect: 'sandbox', id })
+export const containerOf = (id: string): Task<ContainerRecord | null> => ask({ effect: 'container', id })
+export const containersOf = (sandboxId: string): Task<readonly ContainerRecord[]> =>
+  ask({ effect: 'containers-of', sandboxId })
+export const putSandbox = (record: SandboxRecord): Task<void> => ask({ effect: 'put-sandbox', record })
+export const removeRecord = (id: string, podUid: string): Task<void> => ask({ effect: 'remove', id, podUid })
+export const stopProcess = (id: string, graceMicros: number): Task<void> =>
+  ask({ effect: 'stop-process', id, graceMicros })
+export const setPodCIDR = (podCIDR: string): Task<void> => ask({ effect: 'set-pod-cidr', podCIDR })
+export const record = (event: LocalEvent): Task<void> => ask({ effect: 'trace', event })
+
+export const failure = (code: CriError['code'], message: string): CriResult => ({
+  ok: false,
+  error: { code, message },
+})
+export const notFound = (what: string): CriError =>
+  Object.freeze({ code: 'NotFound', message: `an error occurred when try to find ${what}: not found` })
+export const done = (value: object): CriResult => ({ ok: true, value })
+/** Done, with nothing to say about it. */
+export const DONE: CriResult = Object.freeze({ ok: true, value: Object.freeze({}) })

@@ -1,0 +1,33 @@
+// The database file that an etcd container finds in the directory of its flag `--data-dir`. What no volume holds is lost with the container.
+
+import type { Context } from '../../../kernel/process.ts'
+import { makePath, parentOf, tryFiles } from '../../../linux/shell/files.ts'
+import { dataFileText } from '../../api/etcd-data-file.ts'
+import { parseImage } from '../../images/index.ts'
+import { randomId } from './keeping.ts'
+import { filesOf } from './programs/container-system.ts'
+import type { ContainerdState } from './runtime-state.ts'
+import type { ContainerRecord } from './store.ts'
+
+/** Notes the file and the quota for the etcd that is about to start, which makes one in an empty directory. */
+export function findEtcdData(state: ContainerdState, container: ContainerRecord, context: Context): void {
+  const { status, config } = container
+  if (parseImage(status.image).name !== 'etcd') return
+  const words = [...(config?.command ?? []), ...(config?.args ?? [])]
+  const path = `${flagIn(words, 'data-dir') ?? '/default.etcd'}/member/snap/db`
+  const quota = Number(flagIn(words, 'quota-backend-bytes'))
+  if (Number.isNaN(quota)) delete state.disk.etcdQuota
+  else state.disk.etcdQuota = quota
+  const files = filesOf(state, container, context.clock)
+  if (files.find(path) === undefined)
+    tryFiles(() => {
+      makePath(files, parentOf(path))
+      files.write(path, dataFileText({ id: randomId(context), contents: null }), { mode: 0o600 })
+    })
+  const entry = files.find(path)
+  if (entry?.kind === 'file') state.disk.etcdData = entry.text
+}
+
+/** @param command of etcd, with its flags */
+const flagIn = (command: readonly string[], name: string): string | undefined =>
+  command.findLast((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)

@@ -1,0 +1,21 @@
+// A network add-on writes its configuration onto each node where it starts, if none is there. Until then, the node's network is not ready.
+import type { Context } from '../../../kernel/process.ts'
+import { processId } from '../../../kernel/process.ts'
+import { diskOf, hasNetworkPlugin, makeDirectories, PLUGINS } from './programs/node-disk.ts'
+import type { ContainerdState } from './runtime-state.ts'
+
+const ADD_ON = /\/(?:calico\/node|flannel|cilium|weave-kube)[:@]/
+
+export function installNetworkPlugin({ disk }: ContainerdState, image: string, context: Context): void {
+  const name = ADD_ON.exec(image)?.[0].slice(1, -1).replace(/\/.*/, '')
+  if (name === undefined || disk.programs === null) return
+  const files = diskOf(disk.programs)
+  if (hasNetworkPlugin(files)) return
+  makeDirectories(files, PLUGINS)
+  const text = `{"cniVersion": "1.0.0", "name": "${name}", "plugins": [{"type": "${name}"}]}\n`
+  files.set(
+    `${PLUGINS}/10-${name}.conflist`,
+    Object.freeze({ kind: 'file', text, mode: 0o600, at: context.clock }),
+  )
+  context.send(processId(`${context.host}/kubelet`), { type: 'network' })
+}

@@ -1,0 +1,66 @@
+// Performs the effects of containerd's tasks.
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Context, Message } from '../../../kernel/process.ts'
+import type { Outcome, Token } from '../../../kernel/task.ts'
+import type { CniRequestMessage } from '../cni/messages.ts'
+import type { RuntimeEffect } from './effects.ts'
+import { requestImage } from './image-pull.ts'
+import { CONTINUES, putSandbox, removeRecord, workMicros } from './keeping.ts'
+import type { ContainerdState } from './runtime-state.ts'
+import { signalProcess } from './shim.ts'
+
+export interface WorkedMessage extends Message {
+  readonly type: 'worked'
+  readonly token: Token
+}
+
+const NOTHING: Outcome = Object.freeze({ value: undefined })
+
+export function performEffect(
+  state: ContainerdState,
+  effect: RuntimeEffect,
+  token: Token,
+  context: Context,
+): Outcome {
+  const { disk } = state
+  switch (effect.effect) {
+    case 'work': {
+      const worked: WorkedMessage = { type: 'worked', token }
+      context.timer(workMicros(effect, context), worked, CONTINUES)
+      return 'pending'
+    }
+    case 'cni': {
+      const id = state.nextCniCall++
+      state.cniCalls.set(id, token)
+      const request: CniRequestMessage = { type: 'cni', id, call: effect.call }
+      context.send(state.cni, request)
+      return 'pending'
+    }
+    case 'image':
+      return requestImage(state, effect, token, context)
+    case 'sandbox':
+      return { value: disk.sandboxes.get(effect.id) ?? null }
+    case 'container':
+      return { value: disk.containers.get(effect.id) ?? null }
+    case 'containers-of': {
+      const inside = [...disk.containers.values()].filter(
+        ({ status }) => status.sandboxId === effect.sandboxId,
+      )
+      return { value: deepFreeze(inside) }
+    }
+    case 'put-sandbox':
+      putSandbox(state, deepFreeze(effect.record), context)
+      return NOTHING
+    case 'remove':
+      removeRecord(state, effect.id, effect.podUid, context)
+      return NOTHING
+    case 'stop-process':
+      return signalProcess(state, effect.id, effect.graceMicros, token, context)
+    case 'set-pod-cidr':
+      disk.podCIDR = effect.podCIDR
+      return NOTHING
+    case 'trace':
+      context.cause = context.trace(effect.event)
+      return NOTHING
+  }
+}

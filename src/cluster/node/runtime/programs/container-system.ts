@@ -1,0 +1,314 @@
+// The computer that a program in a container sees: the container's files and processes, the Pod's name and address.
+
+import { assert } from '../../../../kernel/assert.ts'
+import type { Micros } from '../../../../kernel/micros.ts'
+import type { Context } from '../../../../kernel/process.ts'
+import { KERNEL_LOG } from '../../../../linux/shell/devices.ts'
+import type { FileEntry, FileTree, Mount } from '../../../../linux/shell/files.ts'
+import {
+  Files,
+  joinPath,
+  makePath,
+  parentOf,
+  rootOf,
+  treeOf,
+  tryFiles,
+} from '../../../../linux/shell/files.ts'
+import { HOSTS } from '../../../../linux/shell/hosts-file.ts'
+import type { Identity } from '../../../../linux/shell/identity.ts'
+import { ROOT } from '../../../../linux/shell/identity.ts'
+import type { Installation, ProcessView, Signal, System } from '../../../../linux/shell/system.ts'
+import { AUDIENCE, boundToken } from '../../../api/account-token.ts'
+import { CLUSTER_CERTIFICATE } from '../../../api/cluster-authority.ts'
+import { DNS_ADDRESS } from '../../../api/kubelet-config.ts'
+import { SERVICE_ACCOUNT_PATH } from '../../../api/service-account.ts'
+import { imageFiles, installationOf } from '../../../images/index.ts'
+import { memoryOfMachine } from '../../machine-size.ts'
+import type { ContainerConfig, ContainerMount } from '../cri.ts'
+import type { ContainerdState } from '../runtime-state.ts'
+import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../store.ts'
+import { diskSpace } from './disk-use.ts'
+import { diskOf, makeDirectories } from './node-disk.ts'
+import { processesAround } from './process-ids.ts'
+import type { Programs, RunningProgram } from './program-state.ts'
+import { noPrograms } from './program-state.ts'
+import { programsOf } from './programs-of.ts'
+
+const YEAR_SECONDS = 365 * 86_400
+
+// cache: the files that each container of a Pod is given, by its sandbox.
+const podMounts = new WeakMap<SandboxRecord, readonly Mount[]>()
+
+/** /etc/hosts, as the kubelet writes it. */
+function hostsOf({ config, status }: SandboxRecord): string {
+  const own = `# Kubernetes-managed hosts file.
+127.0.0.1\tlocalhost
+::1\tlocalhost ip6-localhost ip6-loopback
+fe00::0\tip6-localnet
+fe00::0\tip6-mcastprefix
+fe00::1\tip6-allnodes
+fe00::2\tip6-allrouters
+${status.ip}\t${config.hostname}
+`
+  const aliases = (config.hostAliases ?? []).map(
+    ({ ip = '', hostnames = [] }) => `${[ip, ...hostnames].join('\t')}\n`,
+  )
+  return aliases.length === 0 ? own : `${own}\n# Entries added by HostAliases.\n${aliases.join('')}`
+}
+
+/** The usual handler for gVisor, whose kernel writes a log that programs may read. */
+const GVISOR = 'runsc'
+const GVISOR_LOG = `[    0.000000] Starting gVisor...
+[    0.354495] Creating process schedule...
+[    0.564053] Searching for socket adapter...
+[    0.976710] Digging up root...
+[    1.299083] Ready!
+`
+
+function mountsOfPod(sandbox: SandboxRecord): readonly Mount[] {
+  const known = podMounts.get(sandbox)
+  if (known !== undefined) return known
+  const { config } = sandbox
+  const { namespace } = config.metadata
+  const search = `${namespace}.svc.cluster.local svc.cluster.local cluster.local`
+  const tree = treeOf({
+    '/etc/hosts': hostsOf(sandbox),
+    '/etc/hostname': `${config.hostname}\n`,
+    '/etc/resolv.conf': `search ${search}\nnameserver ${DNS_ADDRESS}\noptions ndots:5\n`,
+    '/kmsg': GVISOR_LOG,
+    '/account/namespace': namespace,
+    '/account/token': boundToken({
+      ...{ namespace, account: config.serviceAccount ?? 'default', pod: config.metadata },
+      ...{ audiences: [AUDIENCE], from: sandbox.status.createdAt, seconds: YEAR_SECONDS },
+    }),
+    '/account/ca.crt': CLUSTER_CERTIFICATE,
+  })
+  const mounts = [HOSTS, '/etc/hostname', '/etc/resolv.conf'].map((path): Mount => {
+    const initial = tree.get(path)
+    return { path, tree, root: path, readOnly: false, source: '/dev/sda1', ...(initial && { initial }) }
+  })
+  if (config.serviceAccount !== '')
+    mounts.push({ path: SERVICE_ACCOUNT_PATH, tree, root: '/account', readOnly: true, source: 'tmpfs' })
+  if (config.runtimeHandler === GVISOR)
+    mounts.push({ path: KERNEL_LOG, tree, root: '/kmsg', readOnly: true, source: 'devtmpfs' })
+  podMounts.set(sandbox, mounts)
+  return mounts
+}
+
+// cache: the files with a container's limits, by its configuration.
+const limitMounts = new WeakMap<object, Mount>()
+const UNLIMITED = {}
+
+/**
+ * The mounts of a container: what it writes into the files of its Pod is its own. The real files are shared, but the kubelet
+ * writes /etc/hosts anew for each container that starts.
+ */
+const mountsFrom = (sandbox: SandboxRecord, own: FileTree): readonly Mount[] =>
+  mountsOfPod(sandbox).map((mount) => (mount.initial === undefined ? mount : { ...mount, tree: own }))
+
+/** The container's /etc/hosts. */
+export function hostsFileOf(state: ContainerdState, container: string, sandbox: SandboxRecord): FileEntry {
+  const written = programsOf(state).files.get(container)?.get(HOSTS)
+  const initial = mountsOfPod(sandbox).find(({ path }) => path === HOSTS)?.initial
+  assert(initial !== undefined, 'every Pod has a hosts file')
+  return written ?? initial
+}
+
+/** The container's control group, where programs look for their limits. */
+function mountOfLimits(config: Pick<ContainerConfig, 'cpuLimit' | 'memoryLimit'> = UNLIMITED): Mount {
+  const known = limitMounts.get(config)
+  if (known !== undefined) return known
+  const { cpuLimit, memoryLimit } = config
+  const tree = treeOf({
+    '/cpu.max': `${cpuLimit === undefined ? 'max' : cpuLimit * 100} 100000\n`,
+    '/memory.max': `${memoryLimit ?? 'max'}\n`,
+  })
+  const mount: Mount = { path: '/sys/fs/cgroup', tree, root: '', readOnly: true, source: 'cgroup' }
+  limitMounts.set(config, mount)
+  return mount
+}
+
+function treeIn(trees: Map<string, FileTree>, name: string): FileTree {
+  let tree = trees.get(name)
+  if (tree === undefined) {
+    tree = new Map()
+    trees.set(name, tree)
+  }
+  return tree
+}
+
+/** A mount of the container's spec, over the volume as the node has it. */
+function mountOf(
+  programs: Programs,
+  { path, volume, subPath, readOnly }: ContainerMount,
+  group?: number,
+): Mount {
+  const directory = programs.directories.get(volume)
+  const tree = directory === undefined ? treeIn(programs.volumes, volume) : diskOf(programs)
+  const root = joinPath(directory ?? '/', subPath).replace(/^\/$/, '')
+  const owned = group === undefined ? {} : { group }
+  return { path: path.replace(/(?<=.)\/+$/, ''), tree, root, readOnly, source: '/dev/sda1', ...owned }
+}
+
+/**
+ * Creates the directories that a new container mounts: the kubelet makes that of a subPath, and the runtime that of the
+ * node.
+ */
+export function makeMounts(state: ContainerdState, { mounts = [], fsGroup }: ContainerConfig): void {
+  for (const mount of mounts) {
+    const ofNode = state.disk.programs?.directories.get(mount.volume)
+    if (mount.subPath === '' && ofNode === undefined) continue
+    const made = mountOf(programsOf(state), mount, fsGroup)
+    const isNew = !made.tree.has(made.root)
+    makeDirectories(made.tree, made.root)
+    // The kubelet gives it the rights of the volume.
+    const rights = ofNode === undefined ? rootOf(made) : made.tree.get(ofNode)
+    if (isNew && rights !== undefined) made.tree.set(made.root, rights)
+  }
+}
+
+export const filesOf = (state: ContainerdState, container: ContainerRecord, now: Micros): Files =>
+  filesIn(programsOf(state), state.disk, container, now)
+
+/** Stores a file that a server in the container has written. Without permission to write there, nothing is stored. */
+export function storeFile(
+  state: ContainerdState,
+  { container: id, path, text }: StoredFile,
+  { clock }: Context,
+): void {
+  const container = state.disk.containers.get(id)
+  if (container === undefined) return
+  const files = filesOf(state, container, clock)
+  tryFiles(() => {
+    makePath(files, parentOf(path))
+    files.write(path, text)
+  })
+}
+
+interface StoredFile {
+  readonly container: string
+  readonly path: string
+  readonly text: string
+}
+
+/** For another process of the node, which may look and change nothing. */
+export function filesToRead(disk: ContainerdDisk, container: ContainerRecord, now: Micros): Files {
+  const { files, volumes, directories } = disk.programs ?? noPrograms()
+  const copy = { ...noPrograms(), files: new Map(files), volumes: new Map(volumes), directories }
+  return filesIn(copy, disk, container, now)
+}
+
+function filesIn(
+  programs: Programs,
+  disk: ContainerdDisk,
+  { status, config }: ContainerRecord,
+  now: Micros,
+): Files {
+  const sandbox = disk.sandboxes.get(status.sandboxId)
+  const { mounts = [], readOnlyRoot = false, user, fsGroup } = config ?? {}
+  const own = treeIn(programs.files, status.id)
+  const all = [
+    mountOfLimits(config ?? undefined),
+    ...(sandbox === undefined ? [] : mountsFrom(sandbox, own)),
+    ...mounts.map((mount) => mountOf(programs, mount, fsGroup)),
+  ]
+  return new Files(imageFiles(status.image), own, all, now, readOnlyRoot, user)
+}
+
+export class ContainerSystem implements System {
+  private readonly state: ContainerdState
+  private readonly program: RunningProgram
+  private readonly container: ContainerRecord
+  private readonly context: Context
+  private opened: Files | null = null
+  /** Signals that the program has sent, to be delivered when its step is over. */
+  readonly sent: { readonly pid: number; readonly signal: Signal }[] = []
+
+  constructor(state: ContainerdState, program: RunningProgram, container: ContainerRecord, context: Context) {
+    this.state = state
+    this.program = program
+    this.container = container
+    this.context = context
+  }
+
+  get now(): Micros {
+    return this.context.clock
+  }
+
+  get hostname(): string {
+    return this.sandbox?.config.hostname ?? ''
+  }
+
+  get address(): string {
+    return this.sandbox?.status.ip ?? ''
+  }
+
+  get installed(): Installation {
+    return installationOf(this.container.status.image)
+  }
+
+  get files(): Files {
+    this.opened ??= filesOf(this.state, this.container, this.context.clock)
+    return this.opened
+  }
+
+  get user(): Identity {
+    return this.container.config?.user ?? ROOT
+  }
+
+  get pid(): number {
+    return this.program.pid
+  }
+
+  get processes(): readonly ProcessView[] {
+    return processesAround(this.state, this.container)
+  }
+
+  get purpose(): System['purpose'] {
+    const { listener, caller } = this.program
+    if (listener !== null) return 'show'
+    return caller !== null || this.container.config?.ends === true ? 'work' : 'serve'
+  }
+
+  get memory(): number {
+    return this.container.config?.memoryLimit ?? memoryOfMachine(this.context.host)
+  }
+
+  get disk(): System['disk'] {
+    return diskSpace(this.state, this.context)
+  }
+
+  /** True if a step has written or removed a large amount of data. */
+  get movedMuch(): boolean {
+    return this.opened?.movedMuch === true
+  }
+
+  random(): number {
+    return this.context.random()
+  }
+
+  write(descriptor: 1 | 2, text: string): void {
+    if (descriptor === 1) this.program.stdout += text
+    else this.program.stderr += text
+  }
+
+  signal(pid: number, signal: Signal): boolean {
+    if (!this.processes.some((one) => one.pid === pid)) return false
+    this.sent.push({ pid, signal })
+    return true
+  }
+
+  handle(signals: readonly Signal[]): void {
+    this.program.handles = signals
+  }
+
+  takeSignals(): readonly Signal[] {
+    const { signals } = this.program
+    this.program.signals = []
+    return signals
+  }
+
+  private get sandbox(): SandboxRecord | undefined {
+    return this.state.disk.sandboxes.get(this.container.status.sandboxId)
+  }
+}

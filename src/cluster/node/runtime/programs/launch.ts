@@ -1,0 +1,81 @@
+// Chooses how the first process of a container begins: as a server that only serves, as a program that is run, or not at
+// all.
+import { micros } from '../../../../kernel/micros.ts'
+import type { Context } from '../../../../kernel/process.ts'
+import type { FileEntry } from '../../../../linux/shell/files.ts'
+import type { Found } from '../../../../linux/shell/finding.ts'
+import { DEFAULT_PATH, findProgram } from '../../../../linux/shell/finding.ts'
+import { MACHINE_CODE } from '../../../../linux/shell/program.ts'
+import type { ProcessStart } from '../../../../linux/shell/system.ts'
+import { isKnownImage, isKnownProgram, ORDERS, TOLD_PROGRAM } from '../../../images/index.ts'
+import type { ContainerConfig } from '../cri.ts'
+import type { ContainerdState } from '../runtime-state.ts'
+import type { ContainerRecord } from '../store.ts'
+import { filesOf } from './container-system.ts'
+
+export type Launch =
+  | { readonly kind: 'serves' }
+  | { readonly kind: 'program'; readonly start: ProcessStart }
+  /** The reason for the failure, in runc's words. */
+  | { readonly kind: 'fails'; readonly error: string }
+
+const PROGRAM: FileEntry = Object.freeze({ kind: 'file', text: MACHINE_CODE, mode: 0o755, at: micros(0) })
+const SERVES: Launch = Object.freeze({ kind: 'serves' })
+
+export function launchOf(state: ContainerdState, container: ContainerRecord, context: Context): Launch {
+  const { behaviour, config, status } = container
+  if (!behaviour.isProgram) return SERVES
+  if (behaviour.told !== undefined) {
+    const program = `/usr/local/bin/${TOLD_PROGRAM}`
+    filesOf(state, container, context.now).assume(program, PROGRAM)
+    const orders = [{ name: ORDERS, value: JSON.stringify(behaviour.told) }]
+    return { kind: 'program', start: startOf(state, container, [program], null, false, orders) }
+  }
+  const { command } = behaviour
+  const found = programFor(state, container, command, context)
+  if (found.kind === 'program' && !isKnownProgram(found.name)) return SERVES
+  const error = problemOf(found, command[0] ?? '')
+  if (error !== '') return isKnownImage(status.image) ? { kind: 'fails', error } : SERVES
+  const input = config?.stdin === true ? 'open' : null
+  return { kind: 'program', start: startOf(state, container, command, input, config?.tty === true) }
+}
+
+/** Finds the program for a command in a container. */
+export const programFor = (
+  state: ContainerdState,
+  container: ContainerRecord,
+  [name = '']: readonly string[],
+  context: Context,
+): Found => findProgram(filesOf(state, container, context.now), name, DEFAULT_PATH, directoryOf(container))
+
+const directoryOf = ({ config }: ContainerRecord): string => config?.workingDir ?? '/'
+
+/** Empty: it can be started. */
+export function problemOf(found: Found, name: string): string {
+  if (found.kind === 'program' || found.kind === 'script') return ''
+  if (found.kind !== 'missing') return `exec: "${name}": permission denied`
+  return name.includes('/')
+    ? `exec: "${name}": stat ${name}: no such file or directory`
+    : `exec: "${name}": executable file not found in $PATH`
+}
+
+export function startOf(
+  { disk }: ContainerdState,
+  container: ContainerRecord,
+  command: readonly string[],
+  input: ProcessStart['input'],
+  terminal: boolean,
+  more: ContainerConfig['env'] = [],
+): ProcessStart {
+  const { config, status } = container
+  const hostname = disk.sandboxes.get(status.sandboxId)?.config.hostname ?? ''
+  const own = [...more, ...(config?.env ?? [])].map(({ name, value }) => [name, value] as const)
+  const environment = new Map([
+    ['PATH', DEFAULT_PATH],
+    ['HOSTNAME', hostname],
+    ...(terminal ? ([['TERM', 'xterm']] as const) : []),
+    ...own,
+  ])
+  if (!environment.has('HOME')) environment.set('HOME', (config?.user?.uid ?? 0) === 0 ? '/root' : '/')
+  return { command, environment: [...environment], directory: directoryOf(container), input, terminal }
+}

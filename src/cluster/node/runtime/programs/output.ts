@@ -1,0 +1,77 @@
+// Routes the output of programs: to the log of their container and its followers, or to the stream of an `exec`.
+
+import type { Context } from '../../../../kernel/process.ts'
+import type { StreamMessage } from '../../../api/messages.ts'
+import { stamp, withText } from '../../../images/index.ts'
+import { reply } from '../callers.ts'
+import type { ContainerdState } from '../runtime-state.ts'
+import type { Listener, RunningProgram } from './program-state.ts'
+import { programsOf } from './programs-of.ts'
+
+type Part = Omit<StreamMessage, 'type' | 'id'>
+
+export function sendPart({ to, id }: Listener, part: Part, context: Context): void {
+  const message: StreamMessage = { type: 'stream', id, ...part }
+  context.send(to, message)
+}
+
+function taken(program: RunningProgram): Part {
+  const { stdout, stderr } = program
+  program.stdout = ''
+  program.stderr = ''
+  return { ...(stdout === '' ? {} : { stdout }), ...(stderr === '' ? {} : { stderr }) }
+}
+
+/** Sends the program's output on. */
+export function flush(state: ContainerdState, program: RunningProgram, context: Context): void {
+  if (program.caller !== null || (program.stdout === '' && program.stderr === '')) return
+  const part = taken(program)
+  if (program.listener !== null) sendPart(program.listener, part, context)
+  else writeLog(state, program.container, (part.stderr ?? '') + (part.stdout ?? ''), context)
+}
+
+/** Both streams of a container go to one log. */
+export function writeLog(state: ContainerdState, container: string, text: string, context: Context): void {
+  const { logs, logListeners } = programsOf(state)
+  logs.set(container, withText(logs.get(container) ?? [], text, context.clock))
+  for (const listener of logListeners) {
+    if (listener.container !== container) continue
+    const stdout = listener.timestamps ? text.replace(/^(?=[\s\S])/gm, `${stamp(context.clock)} `) : text
+    sendPart(listener, { stdout }, context)
+  }
+}
+
+/** Shows the program's prompt to the user at the terminal. */
+export function promptFor(
+  state: ContainerdState,
+  { listener, container, isFirst }: RunningProgram,
+  prompt: string,
+  context: Context,
+): void {
+  if (listener !== null) return sendPart(listener, { prompt }, context)
+  if (!isFirst) return
+  for (const one of programsOf(state).logListeners)
+    if (one.container === container && one.isAttached) sendPart(one, { prompt }, context)
+}
+
+export function tellEnd(
+  state: ContainerdState,
+  program: RunningProgram,
+  exitCode: number,
+  context: Context,
+): void {
+  const { listener, parent, caller, stdout, stderr } = program
+  if (caller !== null) return reply(state, caller, { ok: true, value: { stdout, stderr, exitCode } }, context)
+  // A background program of an `exec` doesn't end its stream.
+  if (listener === null || parent !== 0) return flush(state, program, context)
+  sendPart(listener, { ...taken(program), exitCode }, context)
+}
+
+/** Ends all streams of the log: the container has ended. */
+export function endLog(state: ContainerdState, container: string, context: Context): void {
+  const programs = programsOf(state)
+  const exitCode = state.disk.containers.get(container)?.status.exitCode ?? 0
+  for (const listener of programs.logListeners)
+    if (listener.container === container) sendPart(listener, { exitCode }, context)
+  programs.logListeners = programs.logListeners.filter((listener) => listener.container !== container)
+}

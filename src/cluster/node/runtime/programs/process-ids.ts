@@ -1,0 +1,64 @@
+// Numbers the processes of a container. Each container has a PID namespace of its own, in which its first process is 1, unless
+// the Pod shares one namespace among its containers or the container joins that of another.
+import type { ProcessView } from '../../../../linux/shell/system.ts'
+import type { ContainerdState } from '../runtime-state.ts'
+import type { ContainerRecord } from '../store.ts'
+import type { RunningProgram } from './program-state.ts'
+
+/** In a shared namespace, the sandbox's own process is the first one. */
+const PAUSE = Object.freeze(['/pause'])
+const FIRST_FREE = 7
+
+const sharesAll = ({ disk }: ContainerdState, { status }: ContainerRecord): boolean =>
+  disk.sandboxes.get(status.sandboxId)?.config.sharesProcesses === true
+
+/** The containers that run and see each other's processes; first the one that was there first. */
+function companionsOf(state: ContainerdState, container: ContainerRecord): readonly ContainerRecord[] {
+  const { sandboxId } = container.status
+  const isShared = sharesAll(state, container)
+  const lookedInto = ({ config, status }: ContainerRecord): string => config?.target ?? status.metadata.name
+  return [...state.disk.containers.values()]
+    .filter(
+      (other) =>
+        other === container ||
+        (other.status.sandboxId === sandboxId &&
+          other.status.state === 'CONTAINER_RUNNING' &&
+          (isShared || lookedInto(other) === lookedInto(container))),
+    )
+    .sort((a, b) => a.status.createdAt - b.status.createdAt)
+}
+
+/** All processes that a process in the container sees, with the container of each; `null` for the sandbox's own. */
+export function processesAround(
+  state: ContainerdState,
+  container: ContainerRecord,
+): readonly (ProcessView & { readonly container: string | null })[] {
+  const companions = companionsOf(state, container)
+  const isShared = sharesAll(state, container)
+  const running = [...(state.disk.programs?.running.values() ?? [])]
+  const views = companions.flatMap(({ status, behaviour, config }, place) => {
+    const own = running.filter((program) => program.container === status.id)
+    const uid = config?.user?.uid ?? 0
+    const programs = own.map((program) => ({ ...viewOf(program), uid }))
+    if (own.some(({ isFirst }) => isFirst)) return programs
+    const pid = place === 0 && !isShared ? 1 : FIRST_FREE + place
+    const { id, startedAt } = status
+    return [{ pid, uid, command: behaviour.command, startedAt, container: id }, ...programs]
+  })
+  if (!isShared) return views
+  const { createdAt = container.status.createdAt } =
+    state.disk.sandboxes.get(container.status.sandboxId)?.status ?? {}
+  return [{ pid: 1, command: PAUSE, startedAt: createdAt, container: null }, ...views]
+}
+
+const viewOf = ({ pid, command, startedAt, container }: RunningProgram) => ({
+  ...{ pid, command, startedAt, container },
+})
+
+/** The pid for a new process. */
+export function nextPid(state: ContainerdState, container: ContainerRecord, isFirst: boolean): number {
+  const isAlone = !sharesAll(state, container) && container.config?.target === undefined
+  if (isFirst && isAlone) return 1
+  const taken = processesAround(state, container).map(({ pid }) => pid)
+  return Math.max(FIRST_FREE - 1, ...taken) + 1
+}

@@ -1,0 +1,115 @@
+// The programs that the runtime runs in a node's containers: shells, their commands, and programs that `exec` starts. Plain
+// servers aren't among them. All of it is on disk, since programs outlive the daemon under their shims.
+
+import type { Micros } from '../../../../kernel/micros.ts'
+import type { ProcessId } from '../../../../kernel/process.ts'
+import type { TaskTable, Token } from '../../../../kernel/task.ts'
+import { taskTable } from '../../../../kernel/task.ts'
+import type { FileTree } from '../../../../linux/shell/files.ts'
+import type { Offer, Signal } from '../../../../linux/shell/system.ts'
+import type { LogPieces } from '../../../images/index.ts'
+import type { DiskUse } from '../../disk.ts'
+import type { Caller } from '../caller.ts'
+
+/** The event that a program waits for. */
+export interface Waiting {
+  readonly token: Token
+  /** The time at which the program continues by itself; null: never. */
+  readonly until: Micros | null
+  /** `child` with the process's number, or 0 for all, or -1 for nobody. */
+  readonly what: 'time' | 'input' | 'child' | 'network'
+  readonly pid: number
+  /** The prompt of a shell that waits for input. */
+  readonly prompt: string
+}
+
+export interface RunningProgram {
+  readonly id: number
+  readonly pid: number
+  /** The container lives as long as this one. */
+  readonly isFirst: boolean
+  /** The `id` of the program that started it; 0: the runtime did. */
+  readonly parent: number
+  readonly container: string
+  readonly command: readonly string[]
+  readonly startedAt: Micros
+  /** The stream that gets the program's output; null: the container's log does. */
+  readonly listener: Listener | null
+  /** The client that waits for the program's end and all its output; null: none. */
+  caller: Caller | null
+  task: number
+  waiting: Waiting | null
+  /** Input that the program hasn't read yet. `inputIsOpen` is true while more may come. */
+  input: readonly string[]
+  inputIsOpen: boolean
+  handles: readonly Signal[]
+  signals: readonly Signal[]
+  /** The exit codes of programs that it started, by their pids. */
+  readonly ended: Record<number, number>
+  ports: readonly number[]
+  /** Its answer to connections. Null: the answer of its image. */
+  offer: Offer | null
+  /** Written, and not passed on yet. */
+  stdout: string
+  stderr: string
+}
+
+/** A stream to somebody outside: the id is that of the call which opened it. */
+export interface Listener {
+  readonly to: ProcessId
+  readonly id: number
+}
+
+/** A client that follows the log of a container. */
+export interface LogListener extends Listener {
+  readonly container: string
+  /** True if input on this stream goes to the container's first process. */
+  readonly isAttached: boolean
+  readonly timestamps: boolean
+}
+
+/** The number of commands that a container may run at once. It grows with time. */
+export interface Credit {
+  readonly commands: number
+  readonly at: Micros
+}
+
+export interface Programs {
+  /** Keyed by container. A container without an entry has not been busy yet. */
+  readonly credits: Map<string, Credit>
+  readonly tasks: TaskTable
+  readonly running: Map<number, RunningProgram>
+  nextId: number
+  logListeners: readonly LogListener[]
+  readonly logs: Map<string, LogPieces>
+  /** Files that containers have written, on top of their images. */
+  readonly files: Map<string, FileTree>
+  /** Keyed by the Pod's uid and the volume's name. */
+  readonly volumes: Map<string, FileTree>
+  /** The same for volumes that are directories of the node: their paths there. */
+  readonly directories: Map<string, string>
+  /** Large amounts of data that Pods have written, by their uids. */
+  readonly diskUse: Map<string, DiskUse>
+}
+
+export const noPrograms = (): Programs => ({
+  credits: new Map(),
+  tasks: taskTable(),
+  running: new Map(),
+  nextId: 1,
+  logListeners: [],
+  logs: new Map(),
+  files: new Map(),
+  volumes: new Map(),
+  directories: new Map(),
+  diskUse: new Map(),
+})
+
+/** After a power cut the files are there, and the logs. */
+export const withoutProcesses = ({ files, logs, volumes, directories, diskUse }: Programs): Programs => ({
+  ...noPrograms(),
+  ...{ files, logs, volumes, directories, diskUse },
+})
+
+/** The runtime's name for the node's own files among its volumes. */
+export const NODE_FILES = 'node'

@@ -1,0 +1,119 @@
+// Creates a pod sandbox. Models containerd's internal/cri/server/sandbox_run.go. One departure makes the lesson clearer: the
+// pause container is shown before CNI ADD, while containerd pins the network namespace first and starts pause in it at the
+// end. Each Pod needs these steps, so only the pull of the pause image uses a task.
+import type { Context, Message } from '../../../kernel/process.ts'
+import type { Task } from '../../../kernel/task.ts'
+import { fullImageName } from '../../images/index.ts'
+import type { CniCall, CniRequestMessage, CniResult } from '../cni/messages.ts'
+import type { Caller } from './caller.ts'
+import { reply } from './callers.ts'
+import type { CriResult, PodSandboxConfig } from './cri.ts'
+import { PAUSE_IMAGE } from './cri.ts'
+import type { ImageOutcome } from './effects.ts'
+import { failure, haveImage } from './effects.ts'
+import { CONTINUES, putSandbox, randomId, tell, workMicros } from './keeping.ts'
+import { connected, identityOf, newSandbox, tellConnected, tellSandboxCreated } from './records.ts'
+import type { ContainerdState, JoiningSandbox } from './runtime-state.ts'
+import { nameSandbox, releaseName } from './sandbox-names.ts'
+import type { SandboxRecord } from './store.ts'
+
+/** Snapshot, spec and shim of the pause container. */
+const CREATE_PAUSE = { base: 60_000, spread: 60_000 }
+
+export interface SandboxMadeMessage extends Message {
+  readonly type: 'sandbox-made'
+  readonly caller: Caller
+  readonly id: string
+  readonly config: PodSandboxConfig
+}
+
+export const hasPauseImage = ({ disk }: ContainerdState): boolean =>
+  disk.images[fullImageName(PAUSE_IMAGE)] !== undefined
+
+export function* pullPauseImage(config: PodSandboxConfig): Task<ImageOutcome> {
+  return yield* haveImage(PAUSE_IMAGE, identityOf(config))
+}
+
+export function pauseImagePulled(
+  state: ContainerdState,
+  config: PodSandboxConfig,
+  image: ImageOutcome,
+  caller: Caller,
+  context: Context,
+): void {
+  if (image.ok) return runPodSandbox(state, config, caller, context)
+  const message = `failed to get sandbox image "${PAUSE_IMAGE}": ${image.error.message}`
+  giveUp(state, config, message, caller, context)
+}
+
+/** The sandbox has its name, and its image is there. */
+export function runPodSandbox(
+  state: ContainerdState,
+  config: PodSandboxConfig,
+  caller: Caller,
+  context: Context,
+): void {
+  const id = randomId(context)
+  nameSandbox(state, config.metadata, id)
+  const made: SandboxMadeMessage = { type: 'sandbox-made', caller, id, config }
+  context.timer(workMicros(CREATE_PAUSE, context), made, CONTINUES)
+}
+
+export function sandboxMade(
+  state: ContainerdState,
+  { caller, id, config }: SandboxMadeMessage,
+  context: Context,
+): void {
+  const sandbox = newSandbox(config, id, context.now)
+  tell(context, () => tellSandboxCreated(sandbox))
+  if (!config.hostNetwork) return callCni(state, 'ADD', { sandbox, caller, failure: null }, context)
+  putSandbox(state, sandbox, context)
+  reply(state, caller, created(sandbox), context)
+}
+
+const created = ({ status }: SandboxRecord): CriResult => ({ ok: true, value: { sandboxId: status.id } })
+
+function callCni(
+  state: ContainerdState,
+  command: 'ADD' | 'DEL',
+  joining: JoiningSandbox,
+  context: Context,
+): void {
+  const id = state.nextCniCall++
+  const { status, netns, config } = joining.sandbox
+  const call: CniCall = { command, sandboxId: status.id, netns, pod: identityOf(config).pod }
+  state.cniCalls.set(id, Object.freeze(joining))
+  const request: CniRequestMessage = { type: 'cni', id, call }
+  context.send(state.cni, request)
+}
+
+/** The network plugins have answered. */
+export function sandboxJoined(
+  state: ContainerdState,
+  { sandbox, caller, failure: earlier }: JoiningSandbox,
+  result: CniResult,
+  context: Context,
+): void {
+  if (earlier !== null) return giveUp(state, sandbox.config, earlier, caller, context)
+  if (!result.ok || result.add === undefined) {
+    // Undo the work of the plugins before the failure. Only then can the names be used again.
+    const reason = result.ok ? 'no result' : result.message
+    const message = `failed to setup network for sandbox "${sandbox.status.id}": ${reason}`
+    return callCni(state, 'DEL', { sandbox, caller, failure: message }, context)
+  }
+  const { add } = result
+  tell(context, () => tellConnected(sandbox, add))
+  putSandbox(state, connected(sandbox, add.ip), context)
+  reply(state, caller, created(sandbox), context)
+}
+
+function giveUp(
+  state: ContainerdState,
+  { metadata }: PodSandboxConfig,
+  message: string,
+  caller: Caller,
+  context: Context,
+): void {
+  releaseName(state, metadata)
+  reply(state, caller, failure('Unknown', message), context)
+}

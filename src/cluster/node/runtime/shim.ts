@@ -1,0 +1,166 @@
+// The shims under containerd: they start the processes of containers, pass signals on, and report how a process ended. They
+// outlive the daemon, so the planned end of a process is in the records on disk, and timers only remind of it.
+import type { Micros } from '../../../kernel/micros.ts'
+import { micros } from '../../../kernel/micros.ts'
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Context, Message } from '../../../kernel/process.ts'
+import type { Outcome, Token } from '../../../kernel/task.ts'
+import type { ContainerStatus } from './cri.ts'
+import { begun } from './records.ts'
+import type { ContainerdDisk, ContainerRecord } from './store.ts'
+
+const KILLED_EXIT_CODE = 137
+
+/** Tasks that wait for a process to end, by its container. */
+export type StopWaiters = Record<string, Token[]>
+
+/** A process is due to end. Void when the record says another time: then it was told to end sooner. */
+export interface ExitMessage extends Message {
+  readonly type: 'exit'
+  readonly container: string
+  readonly at: Micros
+}
+
+interface ShimState {
+  readonly stopWaiters: StopWaiters
+  readonly disk: ContainerdDisk
+}
+
+export function beginProcess(state: ShimState, record: ContainerRecord, context: Context): ContainerStatus {
+  const { id } = record.status
+  const running = begun(record, context.now)
+  state.disk.containers.set(id, running)
+  if (running.endsAt !== null) remind(id, running.endsAt, context)
+  return running.status
+}
+
+/** Ends the process by SIGTERM and, when the grace period is over, by SIGKILL. */
+export function signalProcess(
+  state: ShimState,
+  id: string,
+  graceMicros: number,
+  token: Token,
+  context: Context,
+): Outcome {
+  const record = state.disk.containers.get(id)
+  if (record?.status.state !== 'CONTAINER_RUNNING') return { value: undefined }
+  state.stopWaiters[id] = [...(state.stopWaiters[id] ?? []), token]
+  const stopped = signalled(record, graceMicros, context.now)
+  // The container ends with an earlier signal, by itself, or with this signal.
+  if (record.endsAt !== null && stopped.endsAt !== null && record.endsAt <= stopped.endsAt) return 'pending'
+  state.disk.containers.set(id, deepFreeze(stopped))
+  if (stopped.endsAt !== null) remind(id, stopped.endsAt, context)
+  return 'pending'
+}
+
+function signalled(record: ContainerRecord, graceMicros: number, now: Micros): ContainerRecord {
+  const { stopSeconds, stopExitCode } = record.behaviour
+  const byItself = stopSeconds === null ? null : stopSeconds * 1_000_000
+  if (byItself !== null && byItself < graceMicros)
+    return { ...record, stopping: true, endsAt: micros(now + byItself), endCode: stopExitCode }
+  return { ...record, stopping: true, endsAt: micros(now + graceMicros), endCode: KILLED_EXIT_CODE }
+}
+
+export function remind(container: string, at: Micros, context: Context): void {
+  const exit: ExitMessage = { type: 'exit', container, at }
+  context.timer(micros(Math.max(0, at - context.now)), exit, { continues: true })
+}
+
+/** Sets the timers again after the daemon was away. Processes whose time is over have ended meanwhile. */
+export function rearmShims(state: ShimState, context: Context): void {
+  for (const [id, record] of state.disk.containers) {
+    if (record.status.state === 'CONTAINER_RUNNING' && record.endsAt !== null)
+      remind(id, record.endsAt, context)
+  }
+}
+
+/** The first process of a container ends, now or soon: its program has come to its end, or was told to. */
+export function endsBy(
+  state: ShimState,
+  id: string,
+  exitCode: number,
+  after: Micros,
+  context: Context,
+): void {
+  const record = state.disk.containers.get(id)
+  if (record?.status.state !== 'CONTAINER_RUNNING') return
+  const endsAt = micros(context.now + after)
+  if (record.endsAt !== null && record.endsAt < endsAt) return
+  state.disk.containers.set(id, deepFreeze({ ...record, endsAt, endCode: exitCode, endReason: '' }))
+  remind(id, endsAt, context)
+}
+
+/** A process comes to an end that nobody asked for. */
+export interface ProcessEndedMessage extends Message {
+  readonly type: 'process-ended'
+  readonly podUid: string
+  /** The container's name. */
+  readonly container: string
+  readonly exitCode: number
+  readonly reason: string
+}
+
+/** Notes how a program ended; the rest is the same as for every end. */
+export function noteEnd(
+  state: ShimState,
+  { podUid, container: name, exitCode, reason }: ProcessEndedMessage,
+  context: Context,
+): ExitMessage | null {
+  for (const [id, record] of state.disk.containers) {
+    if (record.status.podUid !== podUid || record.status.metadata.name !== name) continue
+    if (record.status.state !== 'CONTAINER_RUNNING') continue
+    const endsAt = context.now
+    const ending = { ...record, endsAt, endCode: exitCode, endReason: reason, stopping: false }
+    state.disk.containers.set(id, deepFreeze(ending))
+    return { type: 'exit', container: id, at: endsAt }
+  }
+  return null
+}
+
+/** @param lastWords the process's termination message */
+export function processEnds(
+  state: ShimState,
+  { container: id, at }: ExitMessage,
+  lastWords: (record: ContainerRecord) => string,
+  context: Context,
+): { readonly podUid: string; readonly status: ContainerStatus; readonly waiting: readonly Token[] } | null {
+  const record = state.disk.containers.get(id)
+  if (record === undefined || record.status.state !== 'CONTAINER_RUNNING' || record.endsAt !== at) return null
+  const exitCode = record.endCode
+  const killed = record.stopping && exitCode === KILLED_EXIT_CODE
+  const byItself = record.stopping ? '' : record.behaviour.endReason
+  const known = record.endReason ?? byItself
+  const status: ContainerStatus = {
+    ...record.status,
+    state: 'CONTAINER_EXITED',
+    finishedAt: at,
+    exitCode,
+    reason: known !== '' ? known : exitCode === 0 ? 'Completed' : 'Error',
+    message: lastWords(record),
+  }
+  state.disk.containers.set(id, deepFreeze({ ...record, status }))
+  traceExit(state, status, killed, context)
+  const waiting = state.stopWaiters[id] ?? []
+  delete state.stopWaiters[id]
+  return { podUid: status.podUid, status, waiting }
+}
+
+function traceExit(state: ShimState, status: ContainerStatus, killed: boolean, context: Context): void {
+  const sandbox = state.disk.sandboxes.get(status.sandboxId)
+  if (sandbox === undefined) return
+  const { namespace, name, uid } = sandbox.config.metadata
+  const who = { pod: `${namespace}/${name}`, uid, container: status.metadata.name, image: status.image }
+  if (killed) {
+    const text = `container ${status.metadata.name} did not end on SIGTERM in time: SIGKILL`
+    context.cause = context.trace({ type: 'runtime', step: 'container-killed', ...who, text })
+  }
+  const why = status.reason === 'Completed' || status.reason === 'Error' ? '' : `: ${status.reason}`
+  const text = `container ${status.metadata.name} exited with code ${status.exitCode}${why}`
+  context.cause = context.trace({
+    type: 'runtime',
+    step: 'container-exited',
+    ...who,
+    exitCode: status.exitCode,
+    text,
+  })
+}

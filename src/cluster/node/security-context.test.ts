@@ -1,0 +1,124 @@
+// The user of a container's programs and the owner of its files: runAsUser, runAsGroup, fsGroup and runAsNonRoot.
+import { beforeAll, describe, expect, test } from 'vitest'
+import { Terminal } from '../../tools/terminal/testing/terminal.ts'
+
+const terminal = new Terminal(1)
+const said = (line: string): string => {
+  const { stdout, stderr } = terminal.type(line)
+  return stdout + stderr
+}
+const pod = (name: string, ofPod: string, ofContainer = '{}', image = 'busybox'): string => `apiVersion: v1
+kind: Pod
+metadata: { name: ${name} }
+spec:
+  securityContext: ${ofPod}
+  volumes: [{ name: data, emptyDir: {} }]
+  containers:
+  - name: main
+    image: ${image}
+    command: [sleep, 1d]
+    securityContext: ${ofContainer}
+    volumeMounts: [{ name: data, mountPath: /data }]
+---
+`
+
+beforeAll(() => {
+  const text = [
+    pod('owner', '{ runAsUser: 1000, runAsGroup: 3000, fsGroup: 2000 }'),
+    pod('other', '{ runAsUser: 1000 }', '{ runAsUser: 2000 }'),
+    pod('careful', '{ runAsNonRoot: true }'),
+    pod('named', '{ runAsNonRoot: true }', '{ runAsUser: 1000 }'),
+  ].join('')
+  terminal.type('kubectl apply -f pods.yaml', { 'pods.yaml': text })
+  terminal.run(8)
+})
+
+describe('a container that runs as somebody', () => {
+  test.each([
+    ['owner', 'id', 'uid=1000 gid=3000 groups=2000,3000\n'],
+    ['owner', 'id -u', '1000\n'],
+    ['owner', 'ps', 'PID   USER     TIME  COMMAND\n    1 1000      0:00 sleep 1d\n    7 1000      0:00 ps\n'],
+    ['other', 'id', 'uid=2000 gid=0(root) groups=0(root)\n'],
+    ['other', 'whoami', 'whoami: unknown uid 2000\ncommand terminated with exit code 1\n'],
+    ['other', 'touch /etc/x', 'touch: /etc/x: Permission denied\ncommand terminated with exit code 1\n'],
+    ['other', 'touch /tmp/x', ''],
+  ])('%s: %s', (name, command, output) => {
+    expect(said(`kubectl exec ${name} -- ${command}`)).toBe(output)
+  })
+
+  test('writes files that belong to the group of the volume', () => {
+    said("kubectl exec owner -- sh -c 'echo hello > /data/file'")
+    expect(said('kubectl exec owner -- ls -l / ')).toMatch(/^drwxrwsrwx +2 root +2000 .* data$/m)
+    expect(said('kubectl exec owner -- ls -l /data')).toMatch(/^-rw-r--r-- +1 1000 +2000 .* file$/m)
+  })
+
+  test('has no sign of root in its prompt', () => {
+    expect(said('kubectl exec -it owner -- sh')).toMatch(/\$ $/)
+    said('exit')
+  })
+})
+
+test('an image that runs as root does not start where that is refused', () => {
+  expect(said('kubectl get pods careful named')).toMatch(
+    /CreateContainerConfigError[\s\S]*named +1\/1 +Running/,
+  )
+  expect(said('kubectl describe pod careful')).toContain(
+    'Error: container has runAsNonRoot and image will run as root (pod: "careful_default(',
+  )
+})
+
+test('a seccomp profile has to be on the node, and the kernel logs the calls that it names', () => {
+  const seccompProfile = '{ seccompProfile: { type: Localhost, localhostProfile: audit.json } }'
+  terminal.type('kubectl apply -f pod.yaml', { 'pod.yaml': pod('audited', seccompProfile) })
+  terminal.run(5)
+  const place = '/var/lib/kubelet/seccomp'
+  expect(said('kubectl get pod audited')).toContain('CreateContainerError')
+  expect(said('kubectl describe pod audited')).toContain(
+    `Error: failed to create containerd container: cannot load seccomp profile "${place}/audit.json": open ${place}/audit.json: no such file or directory`,
+  )
+  const profile =
+    '{"defaultAction":"SCMP_ACT_ALLOW","syscalls":[{"names":["execve"],"action":"SCMP_ACT_LOG"}]}'
+  said(`ssh node-1 "mkdir -p ${place}; cat > ${place}/audit.json" <<< '${profile}'`)
+  terminal.run(30)
+  expect(said('kubectl get pod audited')).toContain('Running')
+  expect(said('ssh node-1 journalctl -k')).toMatch(
+    /^\w+ \d+ [\d:]+ node-1 kernel: audit: type=1326 .* comm="sleep" .* syscall=59 .*\n$/,
+  )
+  expect(said('ssh node-1 dmesg')).toMatch(/\] audit: type=1326 /)
+})
+
+const server = (name: string, image: string, directories: readonly string[]): string => `apiVersion: v1
+kind: Pod
+metadata: { name: ${name} }
+spec:
+  volumes: [{ name: data, emptyDir: {} }]
+  containers:
+  - name: main
+    image: ${image}
+    securityContext: { readOnlyRootFilesystem: true }
+    volumeMounts: [${directories.map((path) => `{ name: data, mountPath: ${path} }`).join(', ')}]
+---
+`
+
+test('servers with a read-only root need volumes for the files that they write', () => {
+  const text = [
+    server('apache', 'httpd', []),
+    server('open-apache', 'httpd', ['/usr/local/apache2/logs']),
+    server('nginx', 'nginx', []),
+    server('half-nginx', 'nginx', ['/var/cache/nginx']),
+    server('open-nginx', 'nginx', ['/var/cache/nginx', '/var/run']),
+  ].join('')
+  terminal.type('kubectl apply -f servers.yaml', { 'servers.yaml': text })
+  terminal.run(12)
+  const list = said('kubectl get pods --no-headers')
+  for (const name of ['open-apache', 'open-nginx'])
+    expect(list).toMatch(new RegExp(`^${name} +1/1 +Running`, 'm'))
+  for (const name of ['apache', 'nginx', 'half-nginx'])
+    expect(list).toMatch(new RegExp(`^${name} +0/1 +(?:Error|CrashLoopBackOff)`, 'm'))
+  expect(said('kubectl logs apache')).toMatch(
+    /^\[\w{3} \w{3} \d\d [\d:]{8}\.\d{6} 2026\] \[core:error\] .*Read-only file system: AH00099: could not create/,
+  )
+  expect(said('kubectl logs half-nginx')).toContain(
+    'nginx: [emerg] open() "/run/nginx.pid" failed (30: Read-only file system)',
+  )
+})

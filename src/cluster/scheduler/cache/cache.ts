@@ -1,0 +1,238 @@
+// The scheduler's knowledge of nodes and of the Pods on them, those it has just assumed included. Models
+// pkg/scheduler/backend/cache. An assumed Pod stays until its binding fails or the watch confirms it, as upstream's
+// default has no expiry. Left out: the interleaving of zones in the order of nodes.
+
+import { assert } from '../../../kernel/assert.ts'
+import type { CowMap } from '../../../kernel/cow-map.ts'
+import { cowMap } from '../../../kernel/cow-map.ts'
+import { deepEqual } from '../../../linux/encodings/json.ts'
+import type { Node, Pod } from '../../api/objects.ts'
+import type { NodeInfo, SchedulableNode } from '../framework/node-info.ts'
+import { emptyNodeInfo, hasLowerPriorityPods, hasNode, withNode, withPod } from '../framework/node-info.ts'
+import type { ObjectView, PlacedPod, Snapshot } from '../framework/plugin.ts'
+import type { PodInfo } from '../framework/pod-info.ts'
+import { isAssigned, looksTheSame, podInfo } from '../framework/pod-info.ts'
+import { hasWishes } from '../framework/pod-wishes.ts'
+import { heldSpec } from '../framework/resources.ts'
+
+/** A Pod counts on the node that the scheduler chose until its binding fails or the watch confirms it. */
+interface AssumedPod {
+  readonly info: PodInfo
+  readonly node: string
+}
+
+export interface Cache {
+  /** In the order in which they came. Each is replaced as a whole, so this is the snapshot too. */
+  nodes: SchedulableNode[]
+  /** The names of `nodes`, while they are known: see `namesOf`. */
+  names: readonly string[] | null
+  readonly positions: CowMap<number>
+  /** Nodes that are known only by the Pods on them. */
+  readonly strangers: CowMap<NodeInfo>
+  /** Keyed by uid. For a Pod that the watch has on its node, the cache keeps only the sums. Its spec tells the rest. */
+  readonly assumed: CowMap<AssumedPod>
+  /** The Pods on nodes that have rules of affinity to other Pods, keyed by uid. */
+  readonly withWishes: CowMap<PlacedPod>
+  /** Numbers of nodes that have an image, by its name. */
+  readonly images: CowMap<number>
+}
+
+export function createCache(): Cache {
+  return {
+    nodes: [],
+    names: null,
+    positions: cowMap(),
+    strangers: cowMap(),
+    assumed: cowMap(),
+    withWishes: cowMap(),
+    images: cowMap(),
+  }
+}
+
+/** The names of its nodes. Frozen, so that decisions share the list for as long as it is true. */
+export function namesOf(cache: Cache): readonly string[] {
+  cache.names ??= Object.freeze(cache.nodes.map((info) => info.name))
+  return cache.names
+}
+
+/** The Pods that the watch knows. */
+export type KnownPods = () => readonly Pod[]
+
+const NOBODY: readonly PlacedPod[] = Object.freeze([])
+const NOTHING_PROMISED: ReadonlySet<string> = new Set()
+export const NO_OBJECTS: ObjectView = {
+  get: () => undefined,
+  list: () => [],
+  promised: NOTHING_PROMISED,
+}
+
+export const snapshotOf = (
+  cache: Cache,
+  known: KnownPods = () => [],
+  objects: ObjectView = NO_OBJECTS,
+): Snapshot => new CacheSnapshot(cache, known, objects)
+
+class CacheSnapshot implements Snapshot {
+  readonly nodes: readonly SchedulableNode[]
+  private readonly cache: Cache
+  readonly objects: ObjectView
+  private readonly known: KnownPods
+
+  constructor(cache: Cache, known: KnownPods, objects: ObjectView) {
+    this.known = known
+    this.objects = objects
+    this.nodes = cache.nodes
+    this.cache = cache
+  }
+
+  imageNodes(image: string): number {
+    return this.cache.images.get(image) ?? 0
+  }
+
+  hasLowerPriorityPods(node: string, priority: number): boolean {
+    const info = this.nodes[this.cache.positions.get(node) ?? -1]
+    return info !== undefined && hasLowerPriorityPods(info, priority)
+  }
+
+  allPods(): readonly PlacedPod[] {
+    return this.known().flatMap((pod) => {
+      const node = this.cache.assumed.get(pod.metadata.uid)?.node ?? pod.spec.nodeName ?? ''
+      return node === '' ? [] : [{ pod, node }]
+    })
+  }
+
+  podsWithWishes(): readonly PlacedPod[] {
+    return this.cache.withWishes.size === 0 ? NOBODY : this.cache.withWishes.valuesArray()
+  }
+}
+
+// ── nodes ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+export function setNode(cache: Cache, node: Node): void {
+  const name = node.metadata.name
+  const position = cache.positions.get(name)
+  const before = position === undefined ? undefined : cache.nodes[position]
+  countImages(cache, before?.node.status.images, node.status.images)
+  const info = withNode(before ?? cache.strangers.get(name) ?? emptyNodeInfo(name), node)
+  assert(hasNode(info), 'a node info with a node')
+  cache.nodes[position ?? cache.nodes.length] = info
+  if (position !== undefined) return
+  cache.strangers.delete(name)
+  cache.positions.set(name, cache.nodes.length - 1)
+  cache.names = null
+}
+
+export function removeNode(cache: Cache, node: Node): void {
+  const name = node.metadata.name
+  const position = cache.positions.get(name)
+  const before = position === undefined ? undefined : cache.nodes[position]
+  if (position === undefined || before === undefined) return
+  countImages(cache, before.node.status.images, undefined)
+  if (before.pods > 0) cache.strangers.set(name, withNode(before, null))
+  cache.nodes.splice(position, 1)
+  cache.names = null
+  cache.positions.delete(name)
+  for (let i = position; i < cache.nodes.length; i++) {
+    const moved = cache.nodes[i]
+    if (moved !== undefined) cache.positions.set(moved.name, i)
+  }
+}
+
+type Images = Node['status']['images']
+
+function countImages(cache: Cache, before: Images, after: Images): void {
+  if (before === after || deepEqual(before, after)) return
+  const change = (images: Images, by: number): void => {
+    for (const { names } of images ?? []) {
+      for (const name of names ?? []) {
+        const nodes = (cache.images.get(name) ?? 0) + by
+        if (nodes === 0) cache.images.delete(name)
+        else cache.images.set(name, nodes)
+      }
+    }
+  }
+  change(before, -1)
+  change(after, 1)
+}
+
+// ── Pods ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** Counts the Pod on the node as if it were bound, so that the next Pod can be tried before it is. */
+export function assumePod(cache: Cache, info: PodInfo, node: string): void {
+  const { uid } = info.pod.metadata
+  const isNew = cache.assumed.set(uid, Object.freeze({ info, node }))
+  if (!isNew) assert(false, `pod ${uid} is assumed already`)
+  change(cache, node, info, 1)
+}
+
+export function isAssumed(cache: Cache, uid: string): boolean {
+  return cache.assumed.size > 0 && cache.assumed.has(uid)
+}
+
+/** Takes back an assumption. False when the Pod is not assumed (any more). */
+export function forgetPod(cache: Cache, uid: string): boolean {
+  const assumed = cache.assumed.get(uid)
+  if (assumed === undefined) return false
+  cache.assumed.delete(uid)
+  change(cache, assumed.node, assumed.info, -1)
+  return true
+}
+
+/**
+ * The watch says that this Pod is on its node. Returns whether it had been assumed.
+ * @param before what the watch said of the Pod last
+ */
+export function setPod(cache: Cache, pod: Pod, before?: Pod): boolean {
+  const { uid } = pod.metadata
+  const assumed = cache.assumed.get(uid)
+  if (assumed !== undefined) {
+    if (assumed.node === pod.spec.nodeName && countsTheSame(assumed.info.pod, pod)) {
+      cache.assumed.delete(uid)
+      return true
+    }
+    forgetPod(cache, uid)
+  } else if (before !== undefined && isAssigned(before)) {
+    if (before.spec.nodeName === pod.spec.nodeName && countsTheSame(before, pod)) return false
+    count(cache, before, -1)
+  }
+  count(cache, pod, 1)
+  return assumed !== undefined
+}
+
+/** Equality in all that is counted: the room that a Pod takes, and its looks. */
+function countsTheSame(a: Pod, b: Pod): boolean {
+  const [before, after] = [heldSpec(a), heldSpec(b)]
+  return (
+    deepEqual(before.containers, after.containers) &&
+    deepEqual(before.initContainers, after.initContainers) &&
+    looksTheSame(a, b)
+  )
+}
+
+/** @param known the Pod as the watch had it last; undefined: it never told of it */
+export function removePod(cache: Cache, uid: string, known: Pod | undefined): void {
+  if (!forgetPod(cache, uid) && known !== undefined && isAssigned(known)) count(cache, known, -1)
+}
+
+const count = (cache: Cache, pod: Pod, sign: 1 | -1): void =>
+  change(cache, pod.spec.nodeName ?? '', podInfo(pod), sign)
+
+function change(cache: Cache, node: string, info: PodInfo, sign: 1 | -1): void {
+  const { pod } = info
+  if (hasWishes(pod)) {
+    if (sign === 1) cache.withWishes.set(pod.metadata.uid, Object.freeze({ pod, node }))
+    else cache.withWishes.delete(pod.metadata.uid)
+  }
+  const position = cache.positions.get(node)
+  if (position === undefined) {
+    const stranger = withPod(cache.strangers.get(node) ?? emptyNodeInfo(node), info, sign)
+    if (stranger.pods === 0) cache.strangers.delete(node)
+    else cache.strangers.set(node, stranger)
+    return
+  }
+  const before = cache.nodes[position]
+  assert(before !== undefined, `no node at ${position}`)
+  const after = withPod(before, info, sign)
+  assert(hasNode(after), 'a node info with a node')
+  cache.nodes[position] = after
+}

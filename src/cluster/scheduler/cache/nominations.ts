@@ -1,0 +1,33 @@
+// Room that preemption made for waiting Pods. Only Pods of a higher priority may take it from them. Models the
+// nominator of pkg/scheduler/backend/queue and RunFilterPluginsWithNominatedPods.
+import type { CowMap } from '../../../kernel/cow-map.ts'
+import { hasNode, withPod } from '../framework/node-info.ts'
+import type { Snapshot } from '../framework/plugin.ts'
+import type { PodInfo } from '../framework/pod-info.ts'
+
+export interface NominatedPod {
+  readonly info: PodInfo
+  readonly node: string
+}
+
+/** The cluster as this Pod has to see it: with those on their nodes that others of no lower priority wait for. */
+export function withNominated(snapshot: Snapshot, nominations: CowMap<NominatedPod>, pod: PodInfo): Snapshot {
+  if (nominations.size === 0) return snapshot
+  const nodes = [...snapshot.nodes]
+  for (const { info, node } of nominations.valuesArray()) {
+    if (info.pod.metadata.uid === pod.pod.metadata.uid || info.priority < pod.priority) continue
+    const position = nodes.findIndex(({ name }) => name === node)
+    const before = nodes[position]
+    if (before === undefined) continue
+    const after = withPod(before, info, 1)
+    if (hasNode(after)) nodes[position] = after
+  }
+  return {
+    nodes,
+    imageNodes: (image) => snapshot.imageNodes(image),
+    hasLowerPriorityPods: (node, priority) => snapshot.hasLowerPriorityPods(node, priority),
+    allPods: () => snapshot.allPods(),
+    podsWithWishes: () => snapshot.podsWithWishes(),
+    objects: snapshot.objects,
+  }
+}

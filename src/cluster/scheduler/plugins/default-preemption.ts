@@ -1,0 +1,106 @@
+// Makes room for a Pod by ending others of lower priority, as few and as unimportant ones as will do. Models
+// plugins/defaultpreemption and framework/preemption. Left out: disruption budgets.
+
+import { parseTime } from '../../../linux/encodings/time.ts'
+import { findCondition } from '../../api/conditions.ts'
+import type { Pod } from '../../api/objects.ts'
+import { fitErrorText } from '../framework/fit-error.ts'
+import type { SchedulableNode } from '../framework/node-info.ts'
+import type { Nomination, Plugin, PostFilterInput } from '../framework/plugin.ts'
+import { PREEMPTED, priorityOf } from '../framework/pod-info.ts'
+import type { Status } from '../framework/status.ts'
+import { unresolvable, unschedulable } from '../framework/status.ts'
+
+const NOT_HELPFUL: Status = Object.freeze(unresolvable('Preemption is not helpful for scheduling'))
+const NO_VICTIMS: Status = Object.freeze(unresolvable('No preemption victims found for incoming pod'))
+
+export const defaultPreemption: Plugin = {
+  name: 'DefaultPreemption',
+  postFilter(input) {
+    const { pod, snapshot, statuses } = input
+    if (pod.pod.spec.preemptionPolicy === 'Never')
+      return { status: unschedulable('preemption: not eligible due to preemptionPolicy=Never.') }
+    const candidates = [...statuses].flatMap(([node, { code }]) => (code === 'Unschedulable' ? [node] : []))
+    const occupied = candidates.filter((node) => snapshot.hasLowerPriorityPods(node, pod.priority))
+    const lower = occupied.length === 0 ? NOBODY : lowerPriorityPods(input)
+    if (lower.get(input.nominated ?? '')?.some(isPreempted) === true) {
+      const cause = 'not eligible due to a terminating pod on the nominated node.'
+      return { status: unschedulable(`preemption: ${cause}`) }
+    }
+    const tried = new Map(candidates.map((node) => [node, NO_VICTIMS]))
+    const found: Nomination[] = []
+    for (const node of snapshot.nodes) {
+      const pods = occupied.includes(node.name) ? lower.get(node.name) : undefined
+      const victims = pods === undefined ? NO_VICTIMS : victimsOn(node, pods, input)
+      if (!('code' in victims)) found.push({ node: node.name, victims })
+      else if (tried.has(node.name)) tried.set(node.name, victims)
+    }
+    const best = found.reduce<Nomination | null>((a, b) => (a === null || isBetter(b, a) ? b : a), null)
+    if (best !== null) return { status: null, nomination: best }
+    const allNodes = snapshot.nodes.length
+    const text = fitErrorText({ allNodes, statuses: tried, absent: NOT_HELPFUL, preFilterMessage: '' })
+    return { status: unschedulable(`preemption: ${text}`), nomination: null }
+  },
+}
+
+type PodsByNode = ReadonlyMap<string, readonly Pod[]>
+const NOBODY: ReadonlyMap<string, readonly Pod[]> = new Map()
+
+function lowerPriorityPods({ pod: { priority }, snapshot }: PostFilterInput): PodsByNode {
+  const byNode = new Map<string, Pod[]>()
+  for (const { pod, node } of snapshot.allPods()) {
+    if (priorityOf(pod) >= priority) continue
+    const others = byNode.get(node)
+    if (others === undefined) byNode.set(node, [pod])
+    else others.push(pod)
+  }
+  return byNode
+}
+
+/** It ends already to make room. */
+const isPreempted = ({ metadata, status }: Pod): boolean =>
+  metadata.deletionTimestamp !== undefined &&
+  findCondition(status.conditions, 'DisruptionTarget')?.reason === PREEMPTED
+
+/** Without all of them the Pod has to fit; then the more important ones are spared, as long as it still does. */
+function victimsOn(
+  node: SchedulableNode,
+  pods: readonly Pod[],
+  { dryRun }: PostFilterInput,
+): readonly Pod[] | Status {
+  let left = pods.reduce((rest, pod) => rest.with(pod, -1), dryRun(node))
+  const refusal = left.judge()
+  if (refusal !== null) return refusal
+  const victims: Pod[] = []
+  for (const pod of [...pods].sort(byImportance)) {
+    const spared = left.with(pod, 1)
+    if (spared.judge() === null) left = spared
+    else victims.push(pod)
+  }
+  return victims
+}
+
+const startOf = ({ status }: Pod): number => parseTime(status.startTime ?? '') ?? Number.MAX_SAFE_INTEGER
+
+/** Higher priority first, then who runs longer. */
+const byImportance = (a: Pod, b: Pod): number => priorityOf(b) - priorityOf(a) || startOf(a) - startOf(b)
+
+/**
+ * Compares two sets of victims. The better one has the lower highest priority, then the lower sum of priorities, then fewer
+ * victims, then the later start of the most important one. Victims are in the order of importance.
+ */
+function isBetter({ victims: a }: Nomination, { victims: b }: Nomination): boolean {
+  const [first, other] = [a[0], b[0]]
+  if (first === undefined || other === undefined) return first === undefined && other !== undefined
+  const sum = (pods: readonly Pod[]): number =>
+    pods.reduce((total, pod) => total + priorityOf(pod) + OFFSET, 0)
+  const difference =
+    priorityOf(first) - priorityOf(other) ||
+    sum(a) - sum(b) ||
+    a.length - b.length ||
+    startOf(other) - startOf(first)
+  return difference < 0
+}
+
+/** Makes every priority positive, so that more victims weigh more. */
+const OFFSET = 2_147_483_648

@@ -1,0 +1,55 @@
+// Prefers nodes that have the Pod's images already, by size, and less so where few nodes have them. Models
+// plugins/imagelocality. Like it, names are compared as written, with `:latest` for a missing tag.
+import { own } from '../../../linux/encodings/json.ts'
+import type { Plugin, Snapshot } from '../framework/plugin.ts'
+import { MAX_NODE_SCORE } from '../framework/plugin.ts'
+import type { PodInfo } from '../framework/pod-info.ts'
+
+const MEBIBYTE = 1024 * 1024
+const MIN_THRESHOLD = 23 * MEBIBYTE
+const MAX_THRESHOLD_PER_CONTAINER = 1000 * MEBIBYTE
+
+interface Wanted {
+  readonly image: string
+  /** The share of the nodes that have it. */
+  readonly spread: number
+}
+
+interface WantedImages {
+  readonly containers: number
+  readonly wanted: readonly Wanted[]
+}
+
+export function normalizedImageName(image: string): string {
+  return image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image
+}
+
+export function imageScore(sum: number, containers: number): number {
+  const max = MAX_THRESHOLD_PER_CONTAINER * containers
+  const bounded = Math.min(Math.max(sum, MIN_THRESHOLD), max)
+  return Math.trunc((MAX_NODE_SCORE * (bounded - MIN_THRESHOLD)) / (max - MIN_THRESHOLD))
+}
+
+function wantedImages({ pod }: PodInfo, snapshot: Snapshot): WantedImages {
+  const { initContainers } = pod.spec
+  const containers =
+    initContainers === undefined ? pod.spec.containers : [...initContainers, ...pod.spec.containers]
+  const wanted: Wanted[] = []
+  for (const container of containers) {
+    const image = normalizedImageName(container.image ?? '')
+    const nodes = snapshot.imageNodes(image)
+    if (nodes > 0) wanted.push({ image, spread: nodes / snapshot.nodes.length })
+  }
+  return { containers: containers.length, wanted }
+}
+
+export const imageLocality: Plugin<null, WantedImages> = {
+  name: 'ImageLocality',
+  preScore: (pod, snapshot) => ({ state: wantedImages(pod, snapshot) }),
+  score(_pod, { images }, { containers, wanted }) {
+    if (wanted.length === 0 || images.size === 0) return 0
+    let sum = 0
+    for (const { image, spread } of wanted) sum += Math.trunc((own(images, image) ?? 0) * spread)
+    return imageScore(sum, containers)
+  },
+}

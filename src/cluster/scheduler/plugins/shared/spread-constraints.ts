@@ -1,0 +1,285 @@
+// Spread constraints: the nodes that they allow, and those that they prefer. Models plugins/podtopologyspread: filtering.go and scoring.go.
+import { deepEqual, own } from '../../../../linux/encodings/json.ts'
+import type { Node, Pod } from '../../../api/objects.ts'
+import type { Selector } from '../../../api/selectors/label-selector.ts'
+import { selectorFromObject, selectorMatches } from '../../../api/selectors/label-selector.ts'
+import { affinityMatches, requiredAffinity } from '../../../api/selectors/node-affinity.ts'
+import { firstUntolerated } from '../../../api/selectors/tolerations.ts'
+import type { ClusterEvent, QueueingHint } from '../../framework/cluster-event.ts'
+import type { SchedulableNode } from '../../framework/node-info.ts'
+import type { Prepared, Snapshot } from '../../framework/plugin.ts'
+import { MAX_NODE_SCORE } from '../../framework/plugin.ts'
+import type { PodInfo } from '../../framework/pod-info.ts'
+import type { Status } from '../../framework/status.ts'
+import { SKIP, unresolvable, unschedulable } from '../../framework/status.ts'
+import { defaultSelector } from './default-selector.ts'
+import type { Tally } from './tally.ts'
+import { countAt, recounted, tallyOf } from './tally.ts'
+
+const HOSTNAME = 'kubernetes.io/hostname'
+const ZONE = 'topology.kubernetes.io/zone'
+const REASON = "node(s) didn't match pod topology spread constraints"
+const TOO_UNEVEN: Status = Object.freeze(unschedulable(REASON))
+const WITHOUT_LABEL: Status = Object.freeze(unresolvable(`${REASON} (missing required label)`))
+
+interface Constraint {
+  readonly key: string
+  readonly maxSkew: number
+  readonly minDomains: number
+  readonly selector: Selector
+  /** True where nodes count only if they have the keys of all constraints. */
+  readonly needsAllKeys: boolean
+  /** True where nodes count, too, that the Pod's affinity, or a taint of theirs, keeps it away from. */
+  readonly anyAffinity: boolean
+  readonly anyTaints: boolean
+}
+
+/** Numbers of Pods that a constraint is about, by the value of its key. */
+type Counts = Map<string, number>
+
+interface Spread extends Constraint {
+  readonly tally: Tally
+  /** The number in the place that has fewest. */
+  readonly fewest: number
+  /** True where the Pod is one of those that it counts. */
+  readonly countsItself: boolean
+}
+
+export type SpreadState = readonly Spread[]
+
+function constraintsOf({ spec }: Pod, action: 'DoNotSchedule' | 'ScheduleAnyway'): readonly Constraint[] {
+  return (spec.topologySpreadConstraints ?? [])
+    .filter(({ whenUnsatisfiable }) => whenUnsatisfiable === action)
+    .map((constraint) => ({
+      key: constraint.topologyKey,
+      maxSkew: constraint.maxSkew,
+      minDomains: constraint.minDomains ?? 1,
+      // The apiserver has put in what `matchLabelKeys` stand for.
+      selector: selectorFromObject(constraint.labelSelector),
+      needsAllKeys: true,
+      anyAffinity: constraint.nodeAffinityPolicy === 'Ignore',
+      anyTaints: constraint.nodeTaintsPolicy !== 'Honor',
+    }))
+}
+
+/**
+ * The scheduler's own preferences, for Pods without constraints: copies of one workload rather on several machines, and in
+ * several zones. Nodes without a zone count as machines all the same.
+ */
+function defaultPreferences(pod: Pod, { objects }: Snapshot): readonly Constraint[] {
+  const selector = defaultSelector(pod, objects)
+  if (selector.requirements.length === 0) return []
+  const common = { minDomains: 1, selector, needsAllKeys: false, anyAffinity: false, anyTaints: true }
+  return [
+    { key: HOSTNAME, maxSkew: 3, ...common },
+    { key: ZONE, maxSkew: 5, ...common },
+  ]
+}
+
+const placeOf = ({ metadata }: Node, key: string): string | undefined => own(metadata.labels ?? {}, key)
+
+const hasKeys = (node: Node, constraints: readonly Constraint[]): boolean =>
+  constraints.every(({ key }) => placeOf(node, key) !== undefined)
+
+/** The number of Pods on the node that a constraint is about. A selector of everything counts none. */
+function countOn({ groups }: SchedulableNode, { selector }: Constraint, { metadata }: Pod): number {
+  if (selector.requirements.length === 0) return 0
+  let sum = 0
+  for (const { looks, pods } of groups)
+    if (looks.namespace === metadata.namespace && selectorMatches(selector, looks.labels)) sum += pods
+  return sum
+}
+
+const isCounted = (selector: Selector, { metadata }: Pod): boolean =>
+  metadata.deletionTimestamp === undefined && selectorMatches(selector, metadata.labels)
+
+/** Adds up the Pods of the eligible nodes for each value of the topology key that `counts` has, or for all values. */
+function addUp(
+  counts: Counts,
+  constraint: Constraint,
+  constraints: readonly Constraint[],
+  pod: Pod,
+  snapshot: Snapshot,
+  takesAny: boolean,
+): void {
+  const takes = nodesFor(constraint, constraints, pod)
+  for (const info of snapshot.nodes) {
+    const value = placeOf(info.node, constraint.key)
+    if (value === undefined || !(takesAny || counts.has(value)) || !takes(info.node)) continue
+    counts.set(value, (counts.get(value) ?? 0) + countOn(info, constraint, pod))
+  }
+}
+
+/** A test for the nodes that count for a constraint. */
+function nodesFor(
+  { needsAllKeys, anyAffinity, anyTaints }: Constraint,
+  constraints: readonly Constraint[],
+  pod: Pod,
+): (node: Node) => boolean {
+  const affinity = anyAffinity ? null : requiredAffinity(pod.spec)
+  return (node) =>
+    (!needsAllKeys || hasKeys(node, constraints)) &&
+    (affinity === null || affinityMatches(affinity, node)) &&
+    (anyTaints || !isKeptAway(pod, node))
+}
+
+const isKeptAway = (pod: Pod, node: Node): boolean =>
+  firstUntolerated(node.spec.taints, pod.spec.tolerations, ['NoSchedule', 'NoExecute']) !== undefined
+
+export function preFilter({ pod }: PodInfo, snapshot: Snapshot): Prepared<SpreadState> {
+  const constraints = constraintsOf(pod, 'DoNotSchedule')
+  if (constraints.length === 0) return { status: SKIP }
+  const state = constraints.map((constraint) => {
+    const counts: Counts = new Map()
+    addUp(counts, constraint, constraints, pod, snapshot, true)
+    const tally = tallyOf(counts)
+    const countsItself = selectorMatches(constraint.selector, pod.metadata.labels)
+    return { ...constraint, tally, fewest: fewestOf(constraint, tally), countsItself }
+  })
+  return { state }
+}
+
+function fewestOf({ minDomains }: Constraint, tally: Tally): number {
+  if (tally.counts.size < minDomains) return 0
+  let fewest = Number.POSITIVE_INFINITY
+  for (const place of tally.counts.keys()) fewest = Math.min(fewest, countAt(tally, place))
+  return fewest
+}
+
+export function recount(
+  { pod }: PodInfo,
+  state: SpreadState,
+  other: Pod,
+  node: Node,
+  sign: 1 | -1,
+): SpreadState {
+  if (other.metadata.namespace !== pod.metadata.namespace) return state
+  return state.map((spread) => {
+    const place = placeOf(node, spread.key)
+    const isConcerned = spread.selector.requirements.length > 0 && isCounted(spread.selector, other)
+    if (place === undefined || !isConcerned || !nodesFor(spread, state, pod)(node)) return spread
+    const tally = recounted(spread.tally, place, sign)
+    const before = countAt(spread.tally, place)
+    // Only a place that had the fewest can raise that number by another Pod.
+    const isRaised = sign === 1 && before === spread.fewest
+    const fewest = isRaised ? fewestOf(spread, tally) : Math.min(spread.fewest, before + sign)
+    return { ...spread, tally, fewest }
+  })
+}
+
+export function filter({ node }: SchedulableNode, state: SpreadState): Status | null {
+  for (const { key, tally, fewest, countsItself, maxSkew } of state) {
+    const value = placeOf(node, key)
+    if (value === undefined) return WITHOUT_LABEL
+    if (countAt(tally, value) + Number(countsItself) - fewest > maxSkew) return TOO_UNEVEN
+  }
+  return null
+}
+
+interface Preference extends Constraint {
+  /** Keyed by the value of the topology key. Empty if the key is the node's name, because each node counts its own Pods. */
+  readonly counts: ReadonlyMap<string, number>
+  /** A Pod more weighs less where there are few places to choose from. */
+  readonly weight: number
+}
+
+export type ScoreState = readonly Preference[]
+
+const NOWHERE: ReadonlyMap<string, number> = new Map()
+
+/** The raw score of a node that has no say, since it lacks a label. */
+const IGNORED = -1
+
+export function preScore(
+  { pod }: PodInfo,
+  snapshot: Snapshot,
+  nodes: readonly SchedulableNode[],
+): Prepared<ScoreState> {
+  const hasOwn = (pod.spec.topologySpreadConstraints ?? []).length > 0
+  const constraints = hasOwn ? constraintsOf(pod, 'ScheduleAnyway') : defaultPreferences(pod, snapshot)
+  if (constraints.length === 0) return { status: SKIP }
+  const candidates = hasOwn ? nodes.filter(({ node }) => hasKeys(node, constraints)) : nodes
+  const state = constraints.map((constraint) => {
+    const { key } = constraint
+    if (key === HOSTNAME) return { ...constraint, counts: NOWHERE, weight: logarithm(candidates.length + 2) }
+    // Nodes without the key are one more place, in which nothing is counted.
+    const counts: Counts = new Map(candidates.map(({ node }) => [placeOf(node, key) ?? '', 0]))
+    if (candidates.some(({ node }) => placeOf(node, key) !== undefined))
+      addUp(counts, constraint, constraints, pod, snapshot, false)
+    return { ...constraint, counts, weight: logarithm(counts.size + 2) }
+  })
+  return { state }
+}
+
+export function score({ pod }: PodInfo, info: SchedulableNode, state: ScoreState): number {
+  const { node } = info
+  let sum = 0
+  for (const preference of state) {
+    const { key, counts, weight, maxSkew, needsAllKeys } = preference
+    const place = placeOf(node, key)
+    if (place === undefined && needsAllKeys) return IGNORED
+    if (place === undefined) continue
+    const count = key === HOSTNAME ? countOn(info, preference, pod) : (counts.get(place) ?? 0)
+    sum += count * weight + maxSkew - 1
+  }
+  return Math.round(sum)
+}
+
+/** The fewer the better. */
+export function normalizeScores(scores: readonly number[]): readonly number[] {
+  const valid = scores.filter((raw) => raw !== IGNORED)
+  const most = Math.max(0, ...valid)
+  const least = Math.min(...valid)
+  return scores.map((raw) => {
+    if (raw === IGNORED) return 0
+    return most === 0 ? MAX_NODE_SCORE : Math.trunc((MAX_NODE_SCORE * (most + least - raw)) / most)
+  })
+}
+
+/** The natural logarithm of a number from 1 on: engines round theirs each in its own way. */
+export function logarithm(of: number): number {
+  let rest = of
+  let halvings = 0
+  for (; rest > 1.5; rest /= 2) halvings++
+  return halvings * logarithmNear1(2) + logarithmNear1(rest)
+}
+
+function logarithmNear1(of: number): number {
+  const ratio = (of - 1) / (of + 1)
+  let sum = 0
+  let power = ratio
+  for (let odd = 1; odd < 40; odd += 2) {
+    sum += power / odd
+    power *= ratio * ratio
+  }
+  return 2 * sum
+}
+
+export function queueingHint(pod: Pod, event: ClusterEvent): QueueingHint {
+  const constraints = constraintsOf(pod, 'DoNotSchedule')
+  const countedBy = ({ metadata }: Pod): readonly boolean[] =>
+    constraints.map(({ selector }) => selectorMatches(selector, metadata.labels))
+  const placesIn = (node: Node): readonly unknown[] | null =>
+    hasKeys(node, constraints) ? constraints.map(({ key }) => placeOf(node, key)) : null
+  switch (event.resource) {
+    case 'pod':
+      return deepEqual(countedBy(event.pod), countedBy(event.previous)) ? 'skip' : 'queue'
+    case 'assigned-pod': {
+      if (event.pod.metadata.namespace !== pod.metadata.namespace) return 'skip'
+      const now = countedBy(event.pod)
+      const isOther =
+        event.action === 'update' ? !deepEqual(now, countedBy(event.previous)) : now.includes(true)
+      return isOther ? 'queue' : 'skip'
+    }
+    case 'storage':
+      return 'skip'
+    case 'gone-node':
+      return hasKeys(event.node, constraints) ? 'queue' : 'skip'
+    case 'node': {
+      const now = placesIn(event.node)
+      if (event.action === 'add') return now === null ? 'skip' : 'queue'
+      if (now !== null && event.changes.includes('taints')) return 'queue'
+      return deepEqual(placesIn(event.previous), now) ? 'skip' : 'queue'
+    }
+  }
+}

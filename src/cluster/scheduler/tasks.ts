@@ -1,0 +1,71 @@
+// The scheduler's requests to the apiserver as tasks. Models the status update of schedule_one.go's handleSchedulingFailure.
+
+import type { Task } from '../../kernel/task.ts'
+import { findCondition } from '../api/conditions.ts'
+import type { Pod } from '../api/objects.ts'
+import { PODS } from '../api/resources.ts'
+import { eventRecorderTasks } from '../client/event-recorder.ts'
+import { api } from '../client/index.ts'
+import { leaderElectionTasks } from '../client/leader-election.ts'
+import { PREEMPTED } from './framework/pod-info.ts'
+import { BIND_VOLUMES, bindVolumes } from './volumes.ts'
+
+export const REPORT_FAILURE = 'reportFailure'
+
+/** Says in the Pod's status why it is not scheduled, unless the status says so already. */
+function* reportFailure(
+  pod: Pod,
+  reason: string,
+  message: string,
+  now: string,
+  nominated: string,
+): Task<void> {
+  const before = findCondition(pod.status.conditions, 'PodScheduled')
+  const isTold = before?.status === 'False' && before.reason === reason && before.message === message
+  const isNominated = (pod.status.nominatedNodeName ?? '') === nominated
+  if (isTold && isNominated) return
+  const lastTransitionTime = before?.status === 'False' ? (before.lastTransitionTime ?? now) : now
+  const generation = pod.metadata.generation
+  const condition = {
+    type: 'PodScheduled',
+    status: 'False',
+    reason,
+    message,
+    lastProbeTime: null,
+    lastTransitionTime,
+    ...(generation === undefined ? {} : { observedGeneration: generation }),
+  }
+  const { namespace, name } = pod.metadata
+  const status = {
+    conditions: [condition],
+    ...(isNominated ? {} : { nominatedNodeName: nominated === '' ? null : nominated }),
+  }
+  yield* api.patch(PODS, namespace, name, 'strategic', { status }, 'status')
+}
+
+export const EVICT = 'evict'
+
+/** Ends Pods that another one needs the place of: first their status says so, then they are deleted, with their grace. */
+function* evict(victims: readonly Pod[], lastTransitionTime: string): Task<void> {
+  const condition = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    reason: PREEMPTED,
+    message: 'default-scheduler: preempting to accommodate a higher priority pod',
+    lastTransitionTime,
+  }
+  for (const { metadata } of victims) {
+    const { namespace, name, uid } = metadata
+    if (metadata.deletionTimestamp !== undefined) continue
+    yield* api.patch(PODS, namespace, name, 'strategic', { status: { conditions: [condition] } }, 'status')
+    yield* api.delete(PODS, namespace, name, { preconditions: { uid } })
+  }
+}
+
+export const schedulerTasks = {
+  ...leaderElectionTasks,
+  ...eventRecorderTasks,
+  [BIND_VOLUMES]: bindVolumes,
+  [EVICT]: evict,
+  [REPORT_FAILURE]: reportFailure,
+} as const

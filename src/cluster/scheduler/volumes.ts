@@ -1,0 +1,84 @@
+// Gives the claims of a Pod their volumes before the Pod is bound to its node: it reserves volumes that are there, has others made,
+// and looks each second whether all is done. Models BindPodVolumes of plugins/volumebinding/binder.go.
+
+import type { Effect, Task } from '../../kernel/task.ts'
+import { perform } from '../../kernel/task.ts'
+import { extended } from '../../linux/encodings/json.ts'
+import type { KubeObject, Pod } from '../api/objects.ts'
+import { objectKey } from '../api/objects.ts'
+import type { ResourceRef } from '../api/resources.ts'
+import { PODS } from '../api/resources.ts'
+import type { PersistentVolume, PersistentVolumeClaim } from '../api/volumes/objects.ts'
+import {
+  BIND_COMPLETED,
+  BOUND_BY_CONTROLLER,
+  PERSISTENT_VOLUME_CLAIMS,
+  PERSISTENT_VOLUMES,
+  SELECTED_NODE,
+} from '../api/volumes/objects.ts'
+import type { ApiResult } from '../client/index.ts'
+import { api, sleep } from '../client/index.ts'
+
+export const BIND_VOLUMES = 'bindVolumes'
+
+export interface VolumePlan {
+  readonly node: string
+  readonly bindings: readonly { readonly volume: PersistentVolume; readonly claim: PersistentVolumeClaim }[]
+  /** Claims whose volumes have to be made. */
+  readonly toMake: readonly PersistentVolumeClaim[]
+}
+
+/** Reads an object as the scheduler's informer has it. */
+export interface CachedEffect extends Effect {
+  readonly effect: 'cached'
+  readonly ref: ResourceRef<KubeObject>
+  readonly key: string
+}
+
+function cached<T extends KubeObject>(ref: ResourceRef<T>, key: string): Task<T | undefined> {
+  const effect: CachedEffect = { effect: 'cached', ref, key }
+  return perform<T | undefined>(effect)
+}
+
+const LOOK_MICROS = 1_000_000
+const LONGEST_SECONDS = 600
+
+/** Null when all claims are bound; else what went wrong. */
+export function* bindVolumes(pod: Pod, plan: VolumePlan): Task<string | null> {
+  const { node, bindings, toMake } = plan
+  for (const { volume, claim } of bindings) {
+    const reserved = yield* reserve(volume, claim)
+    if (!reserved.ok) return `binding volumes: ${reserved.status.message ?? ''}`
+  }
+  for (const { metadata } of toMake) {
+    const body = { metadata: { annotations: { [SELECTED_NODE]: node } } }
+    const { namespace, name } = metadata
+    const written = yield* api.patch(PERSISTENT_VOLUME_CLAIMS, namespace, name, 'merge', body)
+    if (!written.ok) return `binding volumes: ${written.status.message ?? ''}`
+  }
+  const keys = [...bindings.map(({ claim }) => claim), ...toMake].map(objectKey)
+  for (let waited = 0; waited < LONGEST_SECONDS; waited++) {
+    yield* sleep(LOOK_MICROS)
+    if ((yield* cached(PODS, objectKey(pod)))?.metadata.uid !== pod.metadata.uid)
+      return `binding volumes: pod does not exist any more: pod "${pod.metadata.name}" not found`
+    let isDone = true
+    for (const key of keys) {
+      const claim = yield* cached(PERSISTENT_VOLUME_CLAIMS, key)
+      if (claim === undefined) return `binding volumes: failed to get PVC "${key}" from cache`
+      if (claim.metadata.annotations?.[BIND_COMPLETED] === undefined) isDone = false
+    }
+    if (isDone) return null
+  }
+  return 'binding volumes: context deadline exceeded'
+}
+
+function reserve(volume: PersistentVolume, claim: PersistentVolumeClaim): Task<ApiResult<PersistentVolume>> {
+  const { namespace, name, uid, resourceVersion } = claim.metadata
+  const claimRef = { apiVersion: 'v1', kind: claim.kind, namespace, name, uid, resourceVersion }
+  const annotations = { ...volume.metadata.annotations, [BOUND_BY_CONTROLLER]: 'yes' }
+  return api.update(PERSISTENT_VOLUMES, {
+    ...volume,
+    metadata: extended(volume.metadata, { annotations }),
+    spec: extended(volume.spec, { claimRef }),
+  })
+}

@@ -1,0 +1,128 @@
+// Changes in the cluster, and their meaning for the cache and the queue. Models pkg/scheduler/eventhandlers.go.
+import { deepEqual } from '../../linux/encodings/json.ts'
+import type { KubeObject, Node, Pod } from '../api/objects.ts'
+import type { ChangeType } from '../client/index.ts'
+import { displaced } from '../client/index.ts'
+import { isAssumed, removeNode, removePod, setNode, setPod } from './cache/cache.ts'
+import type { ClusterEvent, NodeChange } from './framework/cluster-event.ts'
+import { isAssigned, looksTheSame, podInfo } from './framework/pod-info.ts'
+import { mayBeResized } from './framework/resources.ts'
+import { addPod, deletePod, moveOnEvent, updatePod } from './queue/scheduling-queue.ts'
+import type { SchedulerState } from './scheduler-state.ts'
+import { framework, SCHEDULER_NAME } from './scheduler-state.ts'
+
+export interface Change<T> {
+  readonly type: ChangeType
+  readonly object: T
+  readonly previous: T | undefined
+  /** The `seq` of the watch event. */
+  readonly cause: number
+}
+
+const isOurs = (pod: Pod): boolean => (pod.spec.schedulerName ?? SCHEDULER_NAME) === SCHEDULER_NAME
+
+export function nodeChanged(state: SchedulerState, change: Change<Node>, now: number): void {
+  const { type, object: node, previous, cause } = change
+  if (type === 'delete') {
+    removeNode(state.cache, node)
+    move(state, { resource: 'gone-node', action: 'delete', node }, now, cause)
+    return
+  }
+  setNode(state.cache, node)
+  if (previous === undefined) move(state, { resource: 'node', action: 'add', node }, now, cause)
+  else {
+    const changes = nodeChanges(node, previous)
+    if (changes.length > 0)
+      move(state, { resource: 'node', action: 'update', node, previous, changes }, now, cause)
+  }
+}
+
+function nodeChanges(node: Node, previous: Node): readonly NodeChange[] {
+  const changes: NodeChange[] = []
+  if (!deepEqual(node.status.allocatable, previous.status.allocatable)) changes.push('allocatable')
+  if (!deepEqual(node.metadata.labels, previous.metadata.labels)) changes.push('labels')
+  const cordoned = (node.spec.unschedulable ?? false) !== (previous.spec.unschedulable ?? false)
+  if (cordoned || !deepEqual(node.spec.taints, previous.spec.taints)) changes.push('taints')
+  if (!sameConditions(node.status.conditions, previous.status.conditions)) changes.push('condition')
+  if (!deepEqual(node.metadata.annotations, previous.metadata.annotations)) changes.push('annotations')
+  return changes
+}
+
+type Conditions = Node['status']['conditions']
+
+/** But for the times of heartbeats. */
+function sameConditions(before: Conditions = [], now: Conditions = []): boolean {
+  if (before === now) return true
+  if (before.length !== now.length) return false
+  return before.every(({ type, status }, at) => now[at]?.type === type && now[at]?.status === status)
+}
+
+export function podChanged(state: SchedulerState, change: Change<Pod>, now: number): void {
+  const { type, object: pod, cause } = change
+  const other = displaced(change)
+  if (other !== undefined) podDeleted(state, other, other, now, cause)
+  const previous = other === undefined ? change.previous : undefined
+  if (type === 'delete') {
+    podDeleted(state, pod, previous, now, cause)
+    return
+  }
+  const { uid } = pod.metadata
+  const { current } = state
+  const isCurrent = current !== null && current.uid === uid
+  if (isCurrent) current.pod = pod
+  if (isAssigned(pod)) {
+    if (state.nominations.size > 0) state.nominations.delete(uid)
+    const resource = 'assigned-pod'
+    const event: ClusterEvent =
+      previous !== undefined && isAssigned(previous)
+        ? { resource, action: 'update', pod, previous }
+        : { resource, action: 'add', pod }
+    // Most changes are of the status, and the Pod counts as before. What was assumed has left the queue before.
+    const countsAsBefore =
+      event.action === 'update' &&
+      pod.spec === event.previous.spec &&
+      !mayBeResized(pod) &&
+      looksTheSame(pod, event.previous)
+    if (!countsAsBefore && !setPod(state.cache, pod, previous)) deletePod(state.queue, uid)
+    move(state, event, now, cause)
+  } else if (isOurs(pod) && !isCurrent && !isAssumed(state.cache, uid)) {
+    // Another scheduler made room for it before this one led.
+    const { nominatedNodeName: node = '' } = pod.status
+    if (previous === undefined && node !== '')
+      state.nominations.set(uid, Object.freeze({ info: podInfo(pod), node }))
+    if (!state.queue.pods.has(uid)) addPod(state.queue, framework, pod, now, cause)
+    else if (previous !== undefined)
+      updatePod(state.queue, framework, { resource: 'pod', action: 'update', pod, previous }, now, cause)
+  }
+}
+
+/** @param known the Pod as the watch had it last; undefined: it never told of it */
+function podDeleted(
+  state: SchedulerState,
+  pod: Pod,
+  known: Pod | undefined,
+  now: number,
+  cause: number,
+): void {
+  const { uid } = pod.metadata
+  if (state.current?.uid === uid) state.current.pod = null
+  deletePod(state.queue, uid)
+  state.nominations.delete(uid)
+  // A Pod that a relist misses may have been bound since it was last seen.
+  if (!isAssigned(pod) && !isAssumed(state.cache, uid)) return
+  removePod(state.cache, uid, known)
+  move(state, { resource: 'assigned-pod', action: 'delete', pod }, now, cause)
+}
+
+export function storageChanged(
+  state: SchedulerState,
+  { type, object, previous, cause }: Change<KubeObject>,
+  now: number,
+): void {
+  if (type === 'delete') return
+  move(state, { resource: 'storage', action: previous === undefined ? 'add' : 'update', object }, now, cause)
+}
+
+function move(state: SchedulerState, event: ClusterEvent, now: number, cause: number): void {
+  if (state.queue.unschedulable.size > 0) moveOnEvent(state.queue, framework, event, now, cause)
+}

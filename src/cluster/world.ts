@@ -1,0 +1,309 @@
+// Builds a cluster from a topology: hosts, and the processes that run on them. Adds nodes to it while it runs.
+
+import type { Address } from '../kernel/address.ts'
+import type { Kernel } from '../kernel/kernel.ts'
+import type { HostName, ProcessDefinition, ProcessId } from '../kernel/process.ts'
+import { hostName, processId } from '../kernel/process.ts'
+import type { JsonObject } from '../linux/encodings/json.ts'
+import type { AddedNode } from './api/added-node.ts'
+import { INSTANCE_TYPE_LABEL } from './api/labels.ts'
+import type { Machine, Naming } from './api/machine-names.ts'
+import { addressOfMachine, DOCKER_HOST, machineName, machineNamed } from './api/machine-names.ts'
+import { componentImage } from './api/release.ts'
+import { apiserver } from './apiserver/index.ts'
+import { FURTHER_KINDS, KINDS } from './apiserver/kinds/index.ts'
+import { controllerManagerFor } from './controllers/index.ts'
+import { DNS_IMAGE, KUBEADM_ADDONS, SMALL_ADDONS } from './controllers/kubeadm-addons.ts'
+import { etcdMember } from './etcd/member.ts'
+import type { ToldImages } from './images/index.ts'
+import type { CniConfig } from './node/cni/index.ts'
+import { cni } from './node/cni/index.ts'
+import { DISK_GIBIBYTES } from './node/disk.ts'
+import { dockerd, dockershim } from './node/docker/index.ts'
+import { kubelet } from './node/kubelet/index.ts'
+import type { KubeletConfig } from './node/kubelet/kubelet-state.ts'
+import { machineParts, systemd } from './node/machine-parts.ts'
+import { sizeOfMachine } from './node/machine-size.ts'
+import { kubeProxy } from './node/proxy/index.ts'
+import { containerd } from './node/runtime/index.ts'
+import type { ContainerdConfig } from './node/runtime/runtime-state.ts'
+import { scheduler } from './scheduler/index.ts'
+
+export interface Topology {
+  readonly controlPlanes: number
+  readonly etcd: number
+  /** True if etcd members share the hosts of the control plane, as far as those suffice; otherwise each has its own host. */
+  readonly stacked?: boolean | undefined
+  readonly nodes: number
+  /**
+   * True if kubeadm has installed the cluster: the machines of the control plane are nodes, and its components, kube-proxy
+   * and CoreDNS have Pods in kube-system. Otherwise all of them are services of their machines, and each node answers DNS
+   * queries itself.
+   */
+  readonly kubeadm?: boolean | undefined
+  /** True if another machine stands beside the cluster, with Docker alone. */
+  readonly docker?: boolean | undefined
+  /**
+   * True if the machines are those of practice platforms: `controlplane` and `node01`, with 1 CPU and 2 GB each. A control
+   * plane without nodes takes Pods.
+   */
+  readonly practice?: boolean | undefined
+  /** True if a practice cluster says that it is k3s, whose nodes are load balancers, too. */
+  readonly k3s?: boolean | undefined
+  /** The machines to which the balancer before the cluster sends visitors; absent: all nodes. */
+  readonly balancer?: readonly string[] | undefined
+  /**
+   * True if the garbage collector watches also the kinds that few clusters look at from the start. Absent: once it sees an object that
+   * may own some, or that belongs to one.
+   */
+  readonly watchesAllKinds?: boolean | undefined
+  /** The behaviour of unknown images. */
+  readonly images?: ToldImages | undefined
+  /**
+   * The requests per second that kube-controller-manager and kube-scheduler may make, as set by `--kube-api-qps` and
+   * `--kube-api-burst`; operators of large clusters raise them. Absent: the components' own defaults.
+   */
+  readonly apiQps?: number
+}
+
+/** The garbage collector gets the kinds from here, and not from discovery. It learns of custom kinds by their definitions. */
+const furtherKinds = FURTHER_KINDS.map(({ ref }) => ref)
+const controllerManager = controllerManagerFor(
+  KINDS.all.map(({ ref }) => ref),
+  furtherKinds,
+)
+
+/** Keyed by kind. A duplicate is a mistake in the list. */
+export const definitions: Readonly<Record<string, ProcessDefinition>> = Object.freeze(
+  Object.fromEntries(
+    [
+      etcdMember,
+      apiserver,
+      controllerManager,
+      scheduler,
+      kubelet,
+      containerd,
+      cni,
+      kubeProxy,
+      dockerd,
+      dockershim,
+      systemd,
+    ].map((definition) => [definition.kind, definition as ProcessDefinition]),
+  ),
+)
+
+function capacityOf(node: string): KubeletConfig['capacity'] {
+  const { cpus, gibibytes } = sizeOfMachine(node)
+  return {
+    cpu: String(cpus),
+    memory: `${gibibytes}Gi`,
+    pods: '110',
+    'ephemeral-storage': `${DISK_GIBIBYTES}Gi`,
+  }
+}
+
+const MASTER_ROLE = 'node-role.kubernetes.io/control-plane'
+/** `kubeadm init` gives these labels and taints to the nodes of the control plane. */
+const MASTER_MARKS = {
+  labels: { [MASTER_ROLE]: '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
+  taints: [{ key: MASTER_ROLE, effect: 'NoSchedule' }],
+}
+/** Without nodes, an administrator lets the control plane take Pods. */
+const ONLY_NODE_MARKS = { labels: { [MASTER_ROLE]: '' }, taints: [] }
+const K3S_LABELS = { [INSTANCE_TYPE_LABEL]: 'k3s' }
+const NODE_MARKS = { labels: {}, taints: [] }
+
+/** Every node has it: it comes with the installation of the runtime. */
+const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10'
+
+/** Spawns all processes. Returns the `seq` of the boot, the root of everything that they do at their start. */
+export function buildCluster(kernel: Kernel, topology: Topology): number {
+  const boot = kernel.boot(topology)
+  const naming = topology.practice === true ? 'practice' : 'numbered'
+  const members = named(naming, 'etcd', topology.etcd).map(processId)
+  const masters = named(naming, 'control-plane', topology.controlPlanes).map(hostName)
+  const stacked = topology.stacked === true ? masters : []
+  for (const host of stacked) kernel.addHost(host, 'control-plane')
+  members.forEach((member, index) => {
+    const host = stacked[index] ?? hostName(member)
+    if (stacked[index] === undefined) kernel.addHost(host, 'etcd')
+    kernel.spawn(member, etcdMember.kind, host, { id: member, members }, boot)
+  })
+  masters.forEach((host, index) => {
+    if (stacked.length === 0) kernel.addHost(host, 'control-plane')
+    buildControlPlane(kernel, host, index + 1, { members, masters, topology, boot })
+  })
+  const site: NodeSite = {
+    ...{ apiserver: apiAddress(kernel), dns: topology.kubeadm === true },
+    told: topology.images,
+  }
+  if (topology.docker === true) buildDockerHost(kernel, site.apiserver, boot)
+  for (const name of named(naming, 'node', topology.nodes)) buildNode(kernel, name, site, boot)
+  return boot
+}
+
+/**
+ * Another machine like the others, with the next free name. Its kubelet does the rest. Returns the name.
+ * @param isOld it has Kubernetes 1.23, whose kubelet asks Docker; no real control plane of today would take it
+ */
+export function addNode(kernel: Kernel, isOld = false): string {
+  const names = new Set<string>(kernel.hosts().map(({ name }) => name))
+  const naming = [...names].some((name) => machineNamed(name)?.naming === 'practice')
+    ? 'practice'
+    : 'numbered'
+  let number = 1
+  while (names.has(machineName({ naming, role: 'node', number }))) number++
+  const node = machineName({ naming, role: 'node', number })
+  const kinds = isOld ? [...nodeProcesses, dockerd, dockershim] : nodeProcesses
+  const processes = kinds.map(({ kind }) => ({ id: `${node}/${kind}`, kind }))
+  const added: AddedNode = { type: 'add-node', node, processes }
+  buildNode(kernel, node, { ...siteOf(kernel), isOld }, kernel.announce(added))
+  return node
+}
+
+const named = (naming: Naming, role: Machine['role'], count: number): readonly string[] =>
+  Array.from({ length: count }, (_, index) => machineName({ naming, role, number: index + 1 }))
+
+/** The address that kubeadm calls `controlPlaneEndpoint`: the only apiserver, or the balancer before several. */
+export function apiAddress(kernel: Kernel): Address {
+  const slots = kernel.slots().filter(({ kind }) => kind === apiserver.kind)
+  const servers = slots.map(({ id }) => id)
+  const [only] = slots
+  if (only === undefined || slots.length > 1) return { name: 'cluster-endpoint', servers }
+  // kubeadm writes the machine's address into all files.
+  return machineNamed(only.host)?.naming === 'practice'
+    ? { name: addressOfMachine(only.host), servers }
+    : only.id
+}
+
+interface Site {
+  readonly members: readonly ProcessId[]
+  readonly masters: readonly HostName[]
+  readonly topology: Topology
+  readonly boot: number
+}
+
+/**
+ * Builds one machine of the control plane. Its controllers and its scheduler talk to its own apiserver, as kubeadm sets it
+ * up.
+ */
+function buildControlPlane(kernel: Kernel, host: HostName, index: number, site: Site): void {
+  const { members, masters, topology, boot } = site
+  const { apiQps } = topology
+  const server = processId(`kube-apiserver-${index}`)
+  kernel.spawn(server, apiserver.kind, host, { etcd: members, hasPeers: masters.length > 1 }, boot)
+  const limits = apiQps === undefined ? {} : { qps: apiQps, burst: apiQps }
+  const address = topology.controlPlanes === 1 ? apiAddress(kernel) : server
+  const client = { apiserver: address, ...limits }
+  const follows = topology.watchesAllKinds === true ? { follows: furtherKinds } : {}
+  const addons = topology.practice === true ? SMALL_ADDONS : KUBEADM_ADDONS
+  const manager = {
+    ...client,
+    ...follows,
+    ...(topology.kubeadm === true ? { controllers: ['*', addons] } : {}),
+  }
+  kernel.spawn(processId(`kube-controller-manager-${index}`), controllerManager.kind, host, manager, boot)
+  kernel.spawn(processId(`kube-scheduler-${index}`), scheduler.kind, host, client, boot)
+  if (topology.kubeadm !== true) return
+  const hasEtcd = kernel.slots().some((slot) => slot.host === host && slot.kind === etcdMember.kind)
+  const manifests = machineParts().controlPlaneManifests({
+    host,
+    etcd: hasEtcd ? [] : members,
+    isSmall: topology.practice === true,
+  })
+  const usual = topology.practice === true && topology.nodes === 0 ? ONLY_NODE_MARKS : MASTER_MARKS
+  const marks = topology.k3s === true ? { ...usual, labels: { ...usual.labels, ...K3S_LABELS } } : usual
+  buildNode(kernel, host, { apiserver: address, dns: true, manifests, marks, told: topology.images }, boot)
+}
+
+/** The processes of every node, in the order in which they start. */
+const nodeProcesses: readonly Pick<ProcessDefinition, 'kind'>[] = [cni, containerd, kubelet, kubeProxy]
+
+/** A node that joins is like those that are there. */
+function siteOf(kernel: Kernel): NodeSite {
+  const other = kernel.slots().find(({ kind }) => kind === cni.kind)?.config as CniConfig | undefined
+  const runtime = kernel.slots().find(({ id }) => String(id) === `${other?.node}/containerd`)
+  const { told } = (runtime?.config ?? {}) as Partial<ContainerdConfig>
+  return { apiserver: apiAddress(kernel), dns: other?.dns === true, told }
+}
+
+function buildDockerHost(kernel: Kernel, apiserver: Address, boot: number): void {
+  const host = hostName(DOCKER_HOST)
+  const runtime = processId(`${DOCKER_HOST}/containerd`)
+  const network = processId(`${DOCKER_HOST}/cni`)
+  kernel.addHost(host, 'docker')
+  kernel.spawn(network, cni.kind, host, { node: DOCKER_HOST, apiserver, bridge: 'docker0' }, boot)
+  kernel.spawn(runtime, containerd.kind, host, { node: DOCKER_HOST, cni: network }, boot)
+  kernel.spawn(processId(`${DOCKER_HOST}/dockerd`), dockerd.kind, host, { runtime }, boot)
+}
+
+type Manifests = Readonly<Record<string, JsonObject>>
+
+interface NodeSite {
+  readonly apiserver: Address
+  readonly dns: boolean
+  /** The manifests of the control plane, if it runs on this machine. */
+  readonly manifests?: Manifests
+  readonly marks?: Pick<KubeletConfig, 'labels' | 'taints'>
+  readonly isOld?: boolean
+  readonly told?: ToldImages | undefined
+}
+
+const OLD_RELEASE = { kubelet: 'v1.23.17', runtime: 'docker://20.10.7' }
+
+/** Puts the adapter and Docker between the kubelet and containerd. Returns the process that the kubelet calls. */
+function buildDetour(kernel: Kernel, host: HostName, runtime: ProcessId, boot: number): ProcessId {
+  const daemon = processId(`${host}/dockerd`)
+  const adapter = processId(`${host}/dockershim`)
+  kernel.spawn(daemon, dockerd.kind, host, { runtime, isDetour: true }, boot)
+  kernel.spawn(adapter, dockershim.kind, host, { next: daemon }, boot)
+  return adapter
+}
+
+/** The images and files that kubeadm brings to a machine. */
+function installed(
+  host: string,
+  server: Address,
+  manifests?: Manifests,
+): Pick<ContainerdConfig, 'images' | 'files'> {
+  const own = Object.keys(manifests ?? {}).map(componentImage)
+  const images = [PAUSE_IMAGE, DNS_IMAGE, componentImage('kube-proxy'), ...own]
+  const files = machineParts().firstFiles(
+    host,
+    typeof server === 'object' ? `https://${server.name}:6443` : null,
+    manifests,
+  )
+  return files === null ? { images } : { images, files }
+}
+
+function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): void {
+  const { apiserver: address, dns, manifests, marks = NODE_MARKS, isOld = false, told } = site
+  const host = hostName(name)
+  const runtime = processId(`${name}/containerd`)
+  const network = processId(`${name}/cni`)
+  if (manifests === undefined) kernel.addHost(host, 'node')
+  kernel.spawn(network, cni.kind, host, { node: name, apiserver: address, dns }, boot)
+  kernel.spawn(
+    runtime,
+    containerd.kind,
+    host,
+    {
+      ...{ node: name, cni: network },
+      ...(dns ? installed(name, address, manifests) : { images: [PAUSE_IMAGE] }),
+      ...(told === undefined ? {} : { told }),
+    },
+    boot,
+  )
+  const own = { node: name, apiserver: address, capacity: capacityOf(name), ...marks }
+  const asks = isOld
+    ? { runtime: buildDetour(kernel, host, runtime, boot), containerd: runtime, release: OLD_RELEASE }
+    : { runtime }
+  kernel.spawn(processId(`${name}/kubelet`), kubelet.kind, host, { ...own, ...asks }, boot)
+  kernel.spawn(
+    processId(`${name}/kube-proxy`),
+    kubeProxy.kind,
+    host,
+    { node: name, apiserver: address, mode: dns ? 'iptables' : 'ipvs' },
+    boot,
+  )
+}

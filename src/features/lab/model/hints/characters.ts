@@ -1,0 +1,163 @@
+// Wrong characters: copied prompts, quotes and dashes of a text processor, full-width characters of a Chinese keyboard, capitals.
+
+import { text } from '../../../../session/projections/phrases/phrase.ts'
+import type { Text } from '../../../../session/protocol/text.ts'
+import type { CommandHint } from './hint.ts'
+import { mended } from './hint.ts'
+import { nearest } from './near.ts'
+
+const PROMPT = /[$#%>❯➜]$/
+
+const copiedPrompt: CommandHint = {
+  name: 'copied-prompt',
+  answer: /^$|command not found/,
+  succeeds: true,
+  find(typed) {
+    const { values } = typed
+    const at = values.findIndex((word, i) => i > 0 && PROMPT.test(values[i - 1] ?? '') && /^\w/.test(word))
+    if (at < 0 || !values.slice(0, at).every((word) => /[^\w-]/.test(word))) return null
+    const prompt = values[at - 1] ?? ''
+    return mended(
+      text(
+        `The \`${prompt}\` at the start isn’t part of the command. It only shows where to type.`,
+        `开头的 \`${prompt}\` 不属于命令，只是提示从哪里开始输入。`,
+      ),
+      text(
+        'Instructions often print the prompt in front of each line. `$` stands for an ordinary user and `#` for root. To bash, `#` begins a comment, so it skips the line.',
+        '教程常把提示符一起印出来：`$` 表示普通用户，`#` 表示 root。bash 把 `#` 当作注释的开头，会跳过整行。',
+      ),
+      typed.line(typed.words.slice(at)),
+    )
+  },
+}
+
+/** Characters that look like those of a command line, with their replacements. */
+const ALIKE: Readonly<Record<string, string>> = {
+  ...{
+    '“': '"',
+    '”': '"',
+    '„': '"',
+    '‘': "'",
+    '’': "'",
+    '，': ',',
+    '、': ',',
+    '。': '.',
+    '　': ' ',
+    '\u00a0': ' ',
+  },
+  ...{ '《': '<', '》': '>', '【': '[', '】': ']', '￥': '$', '…': '...' },
+}
+const DASHES = /^[-–—―−－]*[–—―−－][-–—―−－]*(?=(\w*)|$)/
+const UNLIKE = /[“”„‘’，、。　\u00a0《》【】￥–—―−\uff01-\uff5e]/
+
+function inAscii(word: string): string {
+  const dashed = word.replace(DASHES, (_dashes, name: string) =>
+    name.length === 1 || name === 'it' ? '-' : '--',
+  )
+  return [...dashed]
+    .map((sign) => {
+      const code = sign.charCodeAt(0)
+      return ALIKE[sign] ?? (code >= 0xff01 && code <= 0xff5e ? String.fromCharCode(code - 0xfee0) : sign)
+    })
+    .join('')
+    .replace(/^(["'])([\w.-]+)\1$/, '$2')
+}
+
+const isQuoted = (word: string): boolean => /^["']/.test(word)
+
+function sayUnlike(word: string): Text {
+  const [sign = ''] = UNLIKE.exec(word) ?? []
+  const [dashes = ''] = /^[–—―−]+/.exec(word) ?? []
+  if (dashes !== '')
+    return text(
+      `The ${dashes} is a dash, as in a sentence. kubectl only knows plain hyphens: \`-\` before a letter, \`--\` before a word.`,
+      `“${dashes}”是破折号，kubectl 只认半角的连字符：单个字母前写 \`-\`，单词前写 \`--\`。`,
+    )
+  return sign.trim() === ''
+    ? text(
+        'There’s a wide space in the line. To a shell, that’s a letter like any other.',
+        '命令里有一个全角空格。对 shell 来说，它只是一个普通的字，不起分隔作用。',
+      )
+    : text(
+        `The ${sign} looks right but isn’t the sign that kubectl knows.`,
+        `命令里的“${sign}”是全角符号，kubectl 只认半角的。`,
+      )
+}
+
+const wrongSigns: CommandHint = {
+  name: 'wrong-signs',
+  answer: /error|not found|No resources/i,
+  succeeds: true,
+  find(typed) {
+    const { words } = typed
+    const at = words.findIndex((word) => !isQuoted(word) && UNLIKE.test(word))
+    const all = words.map((word) => (isQuoted(word) ? word : inAscii(word)))
+    if (at < 0 || !/^(sudo|k\w*)$/i.test(all[0]?.split(' ')[0] ?? '')) return null
+    const last = all.at(-1) ?? ''
+    const line = typed.line([...all.slice(0, -1), last.replace(/[;.,]+$/, '')])
+    return mended(
+      sayUnlike(words[at] ?? ''),
+      text(
+        'Command lines know plain signs only: - " \' , and an ordinary space. Word processors and Chinese keyboards put others in their place.',
+        '命令行只认半角符号：- " \' , 和普通空格。从文档里复制，或者开着中文输入法，就会混进全角符号。',
+      ),
+      line,
+    )
+  },
+}
+
+/** `- n kube-system`, `--replicas = 5`: spaces where none belong. */
+const looseSpaces: CommandHint = {
+  name: 'loose-spaces',
+  answer: /^error|not found/i,
+  find(typed) {
+    const { values, words, kubectl } = typed
+    const until = kubectl === null || kubectl.rest < 0 ? words.length : kubectl.rest
+    const hyphen = values.findIndex(
+      (word, at) => word === '-' && at < until && /^[a-zA-Z](=|$)/.test(values[at + 1] ?? ''),
+    )
+    const equals = values.findIndex(
+      (word, at) => at < until && word.startsWith('=') && /^--\w/.test(values[at - 1] ?? ''),
+    )
+    if (kubectl === null || (hyphen < 0 && equals < 0)) return null
+    const isAlone = values[equals] === '='
+    return mended(
+      text('There’s a space too many: a flag is one word.', '多了一个空格：参数要连着写。'),
+      text(
+        'A space always begins a new word, also around `-` and `=`.',
+        '空格总是把词分开，`-` 和 `=` 旁边也一样。',
+      ),
+      hyphen >= 0
+        ? typed.with(hyphen, 2, `-${words[hyphen + 1]}`)
+        : typed.with(
+            equals - 1,
+            isAlone ? 3 : 2,
+            words.slice(equals - 1, equals + (isAlone ? 2 : 1)).join(''),
+          ),
+    )
+  },
+}
+
+const isLower = (word: string): boolean => word === word.toLowerCase()
+
+/** `KUBECTL GET PODS`; kinds may have capitals. */
+const capitals: CommandHint = {
+  name: 'capitals',
+  answer: /command not found|unknown command/,
+  find(typed) {
+    const { words, values } = typed
+    const [program = '', verb = ''] = values
+    if ((isLower(program) && isLower(verb)) || nearest(program, ['kubectl']) === null) return null
+    const small = words.map((word, i) => (i < 2 || /^[A-Z-]+$/.test(word) ? word.toLowerCase() : word))
+    return mended(
+      text('It works in small letters.', '全部换成小写就可以了。'),
+      text(
+        'Programs and their commands have small letters. Only kinds are flexible: Pods and pods are the same.',
+        '程序名和子命令都用小写，大写就成了另一个名字。只有资源类型不分大小写：Pods 和 pods 一样。',
+      ),
+      typed.line(small),
+    )
+  },
+}
+
+export const CHARACTERS: readonly CommandHint[] = [copiedPrompt, wrongSigns, looseSpaces, capitals]

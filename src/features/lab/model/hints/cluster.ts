@@ -1,0 +1,266 @@
+// The things in this cluster, by the names that users type. The offered lines contain these names.
+
+import type { KubeObject, Pod } from '../../../../cluster/api/objects.ts'
+import type { CustomResourceDefinition } from '../../../../cluster/apiserver/kinds/index.ts'
+import { KINDS, VIEWS } from '../../../../cluster/apiserver/kinds/index.ts'
+import { parseImage } from '../../../../cluster/images/index.ts'
+import type { ClusterView } from '../../../../session/diagnosis/cluster-view.ts'
+import { registryKeyOf } from '../../../../session/projections/facts.ts'
+import { allOf } from '../../../../session/projections/standstill.ts'
+import { nearest } from './near.ts'
+
+export interface Thing {
+  /** `deployments` */
+  readonly resource: string
+  /** `deployment`: the word in a command line. */
+  readonly kind: string
+  /** `Deployment`: the word in a sentence. */
+  readonly type: string
+  readonly name: string
+  /** Empty: it belongs to the whole cluster. */
+  readonly namespace: string
+  readonly object: KubeObject
+}
+
+/** The resources whose names users type, most frequent first. */
+export const USUAL: readonly string[] =
+  'deployments statefulsets daemonsets jobs pods services nodes cronjobs configmaps secrets persistentvolumeclaims ingresses horizontalpodautoscalers namespaces replicasets'.split(
+    ' ',
+  )
+export const SCALABLE: readonly string[] = ['deployments', 'statefulsets', 'replicasets']
+export const ROLLED_OUT: readonly string[] = ['deployments', 'statefulsets', 'daemonsets']
+
+/** The resource for a word in a line: `pods` for `po`. */
+export const resourceOf = (word: string): string | undefined =>
+  word === ''
+    ? undefined
+    : (KINDS.find(word)?.resource ??
+      VIEWS.find(({ resource, singular, shortNames }) =>
+        [resource, singular, ...shortNames].includes(word.toLowerCase()),
+      )?.resource)
+
+const singularOf = (resource: string): string => KINDS.find(resource)?.singular ?? resource
+
+/** The kind closest to a misspelt word, in the same number. */
+export const nearestKind = (word: string): string | null =>
+  nearest(
+    word,
+    KINDS.all.flatMap(({ resource, singular }) => [resource, singular]),
+  )
+
+/** The `spec` of an object; empty for kinds without one. */
+export const specOf = <T extends object>({ object }: Thing): Partial<T> =>
+  (object as KubeObject & { readonly spec?: T }).spec ?? {}
+
+const addressOf = (thing: Thing): string | undefined =>
+  thing.resource === 'pods'
+    ? (thing.object as Pod).status.podIP
+    : specOf<{ readonly clusterIP: string }>(thing).clusterIP
+
+/** The object that holds a Pod's template: `deployment/web`. Null for a Job, whose template can't change. */
+function templateOf({ metadata }: Pod): string | null {
+  const owner = metadata.ownerReferences?.find(({ controller }) => controller === true)
+  if (owner === undefined) return `pod/${metadata.name}`
+  const hash = metadata.labels?.['pod-template-hash']
+  if (owner.kind === 'ReplicaSet' && hash !== undefined)
+    return `deployment/${owner.name.slice(0, -hash.length - 1)}`
+  return owner.kind === 'Job' ? null : `${owner.kind.toLowerCase()}/${owner.name}`
+}
+
+type Present = Pick<ClusterView, 'stage' | 'objects' | 'visits'>
+
+/** kube-apiserver ends a generated name with this many letters. */
+const GENERATED_LETTERS = 5
+
+export class Cluster {
+  /** The namespace for lines that name none. */
+  readonly namespace: string
+  /** The names of the files in the terminal. */
+  readonly files: readonly string[]
+  private readonly now: Present
+  private readonly lines: readonly string[]
+
+  /** @param lines the lines that have worked so far */
+  constructor(now: Present, files: readonly string[], lines: readonly string[]) {
+    this.now = now
+    this.files = files
+    this.lines = lines
+    const chosen = lines.findLast((line) => /set-context .*--namespace/.test(line))
+    this.namespace = /--namespace[= ]["']?([\w-]+)/.exec(chosen ?? '')?.[1] ?? 'default'
+  }
+
+  all(resource: string): readonly Thing[] {
+    const kind = singularOf(resource)
+    const prefix = registryKeyOf(`${resource}/`)
+    return this.now.objects
+      .values()
+      .flatMap(({ key, op, object }) =>
+        op === 'put' && key.startsWith(prefix) ? [object as KubeObject] : [],
+      )
+      .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+      .map((object) => {
+        const { name, namespace = '' } = object.metadata
+        return { resource, kind, type: KINDS.nameOf(resource), name, namespace, object }
+      })
+  }
+
+  /** The things with exactly this name. Those that need no namespace in the line come first. */
+  named(name: string, resources: readonly string[] = USUAL): readonly Thing[] {
+    const found = resources.flatMap((resource) => this.all(resource)).filter((one) => one.name === name)
+    return [...found.filter((one) => this.isAtHand(one)), ...found.filter((one) => !this.isAtHand(one))]
+  }
+
+  /** The things that the name may mean: exactly that thing, one with a similar name, or a Pod by the name of its owner. */
+  meant(name: string, resources: readonly string[] = USUAL): readonly Thing[] {
+    const exact = this.named(name, resources)
+    if (exact.length > 0) return exact
+    const all = resources.flatMap((resource) => this.all(resource)).filter((one) => this.isOwn(one))
+    // The picture shows the end of a Pod's name, and leaves out its middle: `lqmrf`, `shop-lqmrf`, `shop-…lqmrf`.
+    const end = name.split(/[-….\s]/).at(-1) ?? ''
+    const isShortened = (whole: string): boolean =>
+      whole.endsWith(`-${name}`) || (end.length === GENERATED_LETTERS && whole.endsWith(`-${end}`))
+    const ending = all.filter((one) => one.resource === 'pods' && isShortened(one.name))
+    if (ending.length > 0) return ending.slice(0, 1)
+    const near = nearest(
+      name,
+      all.map((one) => one.name),
+    )
+    if (near !== null) return this.named(near, resources)
+    const [stem = ''] = /^.*[a-z](?=-)/i.exec(name) ?? []
+    const begin = all.filter(
+      (one) =>
+        one.resource !== 'nodes' &&
+        (one.name.startsWith(`${name}-`) || (stem !== '' && `${one.name}-`.startsWith(`${stem}-`))),
+    )
+    return begin.length > 0 ? begin.slice(0, 1) : all.filter((one) => this.runs(one, name)).slice(0, 1)
+  }
+
+  /** Users of Docker name a thing by its container or its image. */
+  private runs(thing: Thing, name: string): boolean {
+    const { template } = specOf<{ readonly template: { readonly spec?: Pod['spec'] } }>(thing)
+    return (template?.spec?.containers ?? []).some(
+      ({ name: container, image = '' }) => container === name || parseImage(image).name === name,
+    )
+  }
+
+  hasMachine(name: string): boolean {
+    return this.now.stage.hosts.has(name)
+  }
+
+  /** The names of Docker's containers, on the machine beside the cluster, if one of them was started from this image. */
+  dockerContainersOf(image: string): readonly string[] {
+    const names = this.now.stage.pods.values().flatMap(({ isDocker, name }) => (isDocker ? [name] : []))
+    const isImage = this.lines.some((line) => / run /.test(line) && line.split(/[\s:]/).includes(image))
+    return isImage && !names.includes(image) ? names : []
+  }
+
+  /** True if the workload has an earlier version to return to. */
+  hasHistory(workload: Thing): boolean {
+    const revision = workload.object.metadata.annotations?.['deployment.kubernetes.io/revision']
+    return revision === undefined ? workload.resource !== 'deployments' : Number(revision) > 1
+  }
+
+  isAtHand({ namespace }: Thing): boolean {
+    return namespace === '' || namespace === this.namespace
+  }
+
+  /** The cluster's own things need their full name. */
+  private isOwn({ namespace }: Thing): boolean {
+    return !namespace.startsWith('kube-') || this.namespace === namespace
+  }
+
+  /** True if a user has added a kind with this name. */
+  defines(word: string): boolean {
+    return this.all('customresourcedefinitions').some((one) => {
+      const { names } = specOf<CustomResourceDefinition['spec']>(one)
+      return [names?.plural, names?.singular, names?.kind, ...(names?.shortNames ?? [])].includes(word)
+    })
+  }
+
+  /** True if something had this name before. */
+  wasThere(resource: string, name: string): boolean {
+    return this.now.objects
+      .values()
+      .some(({ key, op }) => op !== 'put' && key.includes(`/${resource}/`) && key.endsWith(`/${name}`))
+  }
+
+  /** The Pod or Service with this name or address inside the cluster. */
+  reachedBy(name: string, address: string): Thing | undefined {
+    const all = [...this.all('services'), ...this.all('pods')]
+    return (
+      all.find((one) => addressOf(one) === address) ??
+      this.named(name, ['services', 'pods', 'deployments', 'statefulsets'])[0]
+    )
+  }
+
+  /** The Service that leads to a thing. Its name may differ from the thing's. */
+  serviceOf(thing: Thing): Thing | undefined {
+    if (thing.resource === 'services') return thing
+    const [pod] = this.podsOf(thing)
+    return this.all('services').find((one) => this.podsOf(one).some(({ object }) => object === pod?.object))
+  }
+
+  /** True if the Service gets requests from visitors. */
+  isVisited({ namespace, name }: Thing): boolean {
+    return (this.now.visits.services[`${namespace}/${name}`]?.perSecond ?? 0) > 0
+  }
+
+  /** The address for other Pods in the cluster. Pods have no names there. */
+  addressInside(thing: Thing): string | undefined {
+    return thing.resource === 'services'
+      ? `${thing.name}.${thing.namespace}`
+      : this.podsOf(thing).map(addressOf)[0]
+  }
+
+  hasNamespace(name: string): boolean {
+    return this.all('namespaces').some((one) => one.name === name)
+  }
+
+  /** The Pods of a workload or a Service, running ones first. */
+  podsOf(thing: Thing): readonly Thing[] {
+    if (thing.resource === 'pods') return [thing]
+    const all = this.all('pods').filter(({ namespace }) => namespace === thing.namespace)
+    const own = all.filter(({ object }) => this.isPodOf(object as Pod, thing))
+    const runs = ({ object }: Thing): boolean => (object as Pod).status.phase === 'Running'
+    return [...own.filter(runs), ...own.filter((one) => !runs(one))]
+  }
+
+  private isPodOf(pod: Pod, thing: Thing): boolean {
+    const { kind, name } = thing
+    if (kind === 'service') {
+      const { selector } = specOf<{ readonly selector: Readonly<Record<string, string>> }>(thing)
+      const wanted = Object.entries(selector ?? {})
+      return wanted.length > 0 && wanted.every(([key, value]) => pod.metadata.labels?.[key] === value)
+    }
+    return (
+      templateOf(pod) === `${kind}/${name}` ||
+      (pod.metadata.ownerReferences ?? []).some((owner) => owner.name === name)
+    )
+  }
+
+  /** `app=web`: the labels by which a workload or a Service finds its Pods; empty: it has none. */
+  labelsOf(thing: Thing): string {
+    const { selector = {} } = specOf<{ readonly selector: Readonly<Record<string, unknown>> }>(thing)
+    return Object.entries(selector.matchLabels ?? selector)
+      .map(([key, value]) => `${key}=${value}`)
+      .join(',')
+  }
+
+  /** The object that would create the Pod again; null: none. */
+  ownerOf(pod: Thing): Thing | null {
+    const [kind = '', name = ''] = templateOf(pod.object as Pod)?.split('/') ?? []
+    const resource = resourceOf(kind)
+    if (resource === undefined || resource === 'pods') return null
+    return this.named(name, [resource]).find(({ namespace }) => namespace === pod.namespace) ?? null
+  }
+
+  /** A machine on which a program of that kind runs. */
+  machineOf(kind: string): string | undefined {
+    return allOf(this.now.stage, kind)[0]?.host
+  }
+
+  /** The flag ` -n shop`, if the line needs it. */
+  scope(thing: Thing): string {
+    return this.isAtHand(thing) ? '' : ` -n ${thing.namespace}`
+  }
+}

@@ -1,0 +1,195 @@
+// Hints for lines that don't do what the user wanted. Each is an entry in the table of a family, and a new family gets a line here.
+// The first matching entry explains the mistake. All other mistakes in the offered line are corrected silently.
+
+import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
+import { text } from '../../../../session/projections/phrases/phrase.ts'
+import type { Text } from '../../../../session/protocol/text.ts'
+import { isCommand } from '../../../../tools/kubectl/command-line.ts'
+import { commandsIn } from '../../../../tools/terminal/first-command.ts'
+import { ALL_OF_THEM } from './all-of-them.ts'
+import { CHARACTERS } from './characters.ts'
+import type { Cluster } from './cluster.ts'
+import { resourceOf } from './cluster.ts'
+import { COPYING } from './copying.ts'
+import { CREATING } from './creating.ts'
+import { FLAGS } from './flags.ts'
+import type { CommandHint, Finding, Meaning } from './hint.ts'
+import { AS_MEANT, Typed } from './hint.ts'
+import { KIND_HINTS } from './kinds.ts'
+import { FILES, MANIFESTS } from './manifests.ts'
+import { MISSING } from './missing.ts'
+import { NAMES } from './names.ts'
+import { NODES } from './nodes.ts'
+import { PODS } from './pods.ts'
+import { OF_KUBECTL, PROGRAMS } from './programs.ts'
+import { REACHING } from './reaching.ts'
+import { SENTENCES } from './sentences.ts'
+import { VERB_HINTS } from './verbs.ts'
+import { WORKLOADS } from './workloads.ts'
+
+export { Cluster } from './cluster.ts'
+
+export const HINTS: readonly CommandHint[] = [
+  ...CHARACTERS,
+  ...PROGRAMS,
+  ...VERB_HINTS,
+  ...FILES,
+  ...CREATING,
+  ...FLAGS,
+  ...SENTENCES,
+  ...KIND_HINTS,
+  ...NODES,
+  ...PODS,
+  ...COPYING,
+  ...REACHING,
+  ...ALL_OF_THEM,
+  ...NAMES,
+  ...WORKLOADS,
+  ...MISSING,
+  ...MANIFESTS,
+]
+
+/** Hints that name a cause in the cluster or invent a part of the line. In an exercise, that is the reader's work. */
+const REVEALING =
+  /^(?:misspelt-name|wrong-container|not-started|no-such-program|whole-pair|needed-flag|file-only|file-without-f)$/
+
+/** The hints that only correct the wording of a line. */
+export const OF_WORDING: readonly CommandHint[] = [
+  ...[...CHARACTERS, ...OF_KUBECTL, ...VERB_HINTS, ...FLAGS, ...SENTENCES, ...KIND_HINTS],
+  ...[...PODS, ...ALL_OF_THEM, ...NAMES, ...MISSING],
+].filter(({ name }) => !REVEALING.test(name))
+
+interface Answer {
+  /** The output: errors, or else the normal output. */
+  readonly said: string
+  readonly exitCode: number
+}
+
+interface FoundHint extends Finding {
+  readonly name: string
+  readonly exists: boolean
+}
+
+/** Null: the line does what it says, or fails for another reason. */
+export function findHint(
+  line: string,
+  { said, exitCode }: Answer,
+  cluster: Cluster,
+  hints = HINTS,
+): FoundHint | null {
+  const possible = hints.filter(
+    ({ answer, succeeds }) => (exitCode !== 0 || succeeds === true) && answer.test(said),
+  )
+  const first = firstIn(line, cluster, said, possible)
+  if (first === null) return null
+  const found = existing(first, cluster, hints) ?? first
+  const lines = found.lines.flatMap((meaning) => settled(meaning, cluster, hints))
+  // Two meanings can need the same line, which is offered once.
+  return {
+    ...found,
+    lines: lines.filter((one, i) => lines.findIndex(({ line }) => line === one.line) === i).slice(0, 2),
+  }
+}
+
+function firstIn(
+  line: string,
+  cluster: Cluster,
+  answer: string,
+  hints: readonly CommandHint[],
+): FoundHint | null {
+  const commands = typedIn(line)
+  for (const hint of hints) {
+    for (const command of commands) {
+      const found = hint.find(command, cluster, answer)
+      if (found !== null) return { ...found, name: hint.name, exists: hint.exists === true }
+    }
+  }
+  return null
+}
+
+/** A destructive line says so on its button. */
+const nameOf = (line: string): Text =>
+  /\bkubectl (-\S+ )*delete\b/.test(line)
+    ? text('Delete it', '删除')
+    : /\bkubectl (-\S+ )*drain\b/.test(line)
+      ? text('Evict its Pods', '驱逐上面的 Pod')
+      : AS_MEANT
+
+/** A deletion that takes much else with it says so on its button. Null: the line is no such deletion. */
+function wideDeletion(line: string): Text | null {
+  const [, kind = '', name = ''] = /\bkubectl (?:-\S+ )*delete (\w+)[ /]([a-z\d][\w.-]*)/.exec(line) ?? []
+  const resource = resourceOf(kind)
+  switch (resource) {
+    case 'nodes':
+      return text(
+        `Remove ${name} from the cluster. Its Pods are deleted, and the machine stays on`,
+        `把 ${name} 移出集群：上面的 Pod 会删除，机器不会关机`,
+      )
+    case 'namespaces':
+      return text(`Delete ${name} and everything in it`, `删除 ${name} 和里面的所有资源`)
+    case 'deployments':
+    case 'statefulsets':
+    case 'daemonsets':
+      return text(
+        `Delete the ${KINDS.nameOf(resource)} ${name} and its Pods`,
+        `删除 ${KINDS.nameOf(resource)} ${name} 和它的 Pod`,
+      )
+    default:
+      return null
+  }
+}
+
+/** No line has more mistakes than this. */
+const MOST = 6
+
+/** The finding that what the corrected line asks for exists already. */
+function existing({ lines }: FoundHint, cluster: Cluster, hints: readonly CommandHint[]): FoundHint | null {
+  let [meant] = lines.length === 1 ? lines : []
+  for (let round = 0; round < MOST && meant !== undefined; round++) {
+    const next = firstIn(meant.line, cluster, '', hints)
+    if (next?.exists === true) return next
+    meant = next?.lines[0]
+  }
+  return null
+}
+
+/** The line with all other mistakes corrected. Empty if one of them can't be corrected. */
+function settled(
+  { line, does }: Meaning,
+  cluster: Cluster,
+  hints: readonly CommandHint[],
+): readonly Meaning[] {
+  let now = line
+  for (let round = 0; round < MOST; round++) {
+    const next = firstIn(now, cluster, '', hints)
+    if (next === null)
+      return [{ line: now, does: wideDeletion(now) ?? (does === AS_MEANT ? nameOf(now) : does) }]
+    const [meant] = next.lines
+    if (meant === undefined || meant.line === now) return []
+    now = meant.line
+  }
+  return []
+}
+
+/** Commands that bash has, too. Without `kubectl` in front they belong to bash. */
+const SHARED = /^(set|wait|exec|top|cp|diff|test|help)$/
+
+function typedIn(line: string): readonly Typed[] {
+  // The copied prompt of root turns the line into a comment.
+  const [, comment] = /^\s*#\s+((?:kubectl|k|sudo)\s.*)$/.exec(line) ?? []
+  if (comment !== undefined)
+    return commandsIn(comment)
+      .slice(0, 1)
+      .map(
+        ({ words, values, after }) =>
+          new Typed({ before: '', words: ['#', ...words], values: ['#', ...values], after }),
+      )
+  return commandsIn(line).map(({ before, words, values, after }) => {
+    if (values[0] === 'sudo' && values.length > 1)
+      return new Typed({ before: `${before}sudo `, words: words.slice(1), values: values.slice(1), after })
+    const isUnsaid = !SHARED.test(values[0] ?? '') && isCommand(values[0] ?? '')
+    return isUnsaid
+      ? new Typed({ before, words: ['kubectl', ...words], values: ['kubectl', ...values], after })
+      : new Typed({ before, words, values, after })
+  })
+}

@@ -1,0 +1,230 @@
+// The word after the verb is not a kind: it is misspelt, or a name, a file, or another verb.
+
+import { text } from '../../../../session/projections/phrases/phrase.ts'
+import type { Text } from '../../../../session/protocol/text.ts'
+import type { Cluster, Thing } from './cluster.ts'
+import { nearestKind, ROLLED_OUT, resourceOf, SCALABLE } from './cluster.ts'
+import type { CommandHint, Typed } from './hint.ts'
+import { AS_MEANT, mended } from './hint.ts'
+
+/** Commands that need a kind before the name, with the kinds that they accept. Undefined: all. */
+const TYPED: Readonly<Record<string, readonly string[] | undefined>> = {
+  ...{ get: undefined, describe: undefined, delete: undefined, edit: undefined, label: undefined },
+  ...{ annotate: undefined, patch: undefined, wait: undefined, explain: undefined },
+  scale: SCALABLE,
+  autoscale: SCALABLE,
+  expose: ['deployments', 'pods', 'replicasets'],
+  taint: ['nodes'],
+  'rollout restart': ROLLED_OUT,
+  'rollout status': ROLLED_OUT,
+  'rollout undo': ROLLED_OUT,
+  'rollout history': ROLLED_OUT,
+  'rollout pause': ROLLED_OUT,
+  'rollout resume': ROLLED_OUT,
+  'set image': ROLLED_OUT,
+  'set env': ROLLED_OUT,
+  'set resources': ROLLED_OUT,
+}
+/** The kinds that a command accepts; undefined: anything may follow. */
+export const kindsFor = (path: string): readonly string[] | undefined =>
+  isTyped(path) ? TYPED[path] : undefined
+export const isTyped = (path: string): boolean => Object.hasOwn(TYPED, path)
+
+/** The label for one of two possible meanings. */
+export const choice = (path: string, { type, name }: Thing): Text =>
+  path === 'delete'
+    ? text(`Delete the ${type} ${name}`, `删除 ${type} ${name}`)
+    : text(`The ${type} ${name}`, `指 ${type} ${name}`)
+
+const NO_KIND = /doesn't have a resource type/
+
+/** The position of a word that should be a kind but is not; null: the line is correct there. */
+function wrongKind(
+  { kubectl, values }: Typed,
+  cluster: Cluster,
+): { readonly at: number; readonly word: string } | null {
+  const [at] = kubectl?.args ?? []
+  if (kubectl === null || at === undefined || !isTyped(kubectl.path)) return null
+  if (kubectl.flags.some(({ spec }) => spec?.name === 'filename')) return null
+  const [types = ''] = (values[at] ?? '').split('/')
+  const word = types
+    .split(',')
+    .find((type) => type !== 'all' && resourceOf(type.split('.')[0] ?? '') === undefined)
+  return word === undefined || word === '' || cluster.defines(word) ? null : { at, word }
+}
+
+const WHY = text(
+  'Several kinds may have things of the same name, so kubectl wants both: the kind, then the name.',
+  '不同种类的资源可以同名，所以 kubectl 两样都要：先写种类，再写名字。',
+)
+
+/** `describe web`, `delete node-1`, `scale web`. */
+const missingKind: CommandHint = {
+  name: 'missing-kind',
+  answer: NO_KIND,
+  find(typed, cluster) {
+    const wrong = wrongKind(typed, cluster)
+    if (wrong === null) return null
+    const { at, word } = wrong
+    const path = typed.kubectl?.path ?? ''
+    const among = TYPED[path]
+    // `delete web web-1`: the line doesn't show which of the two is meant.
+    const next = typed.values[typed.kubectl?.args[1] ?? -1]
+    if (next !== undefined && cluster.named(next).length > 0) return null
+    const exact = cluster.named(word, among)
+    // Users misspell a kind more often than they leave it out.
+    const things = exact.length > 0 || nearestKind(word) !== null ? exact : cluster.meant(word, among)
+    const [thing] = things
+    if (thing === undefined) return null
+    const lines = things.slice(0, 2).map((one) => ({
+      line: withScope(typed, typed.with(at, 1, one.kind, one.name), one, cluster),
+      does: things.length === 1 ? AS_MEANT : choice(path, one),
+    }))
+    return {
+      say:
+        word === thing.name
+          ? text(
+              `${word} is a name. Write \`${thing.kind}\` before it.`,
+              `${word} 是名字，前面要写种类：\`${thing.kind}\`。`,
+            )
+          : text(
+              `That looks like the name of the ${thing.type} ${thing.name}.`,
+              `看起来是指 ${thing.type} ${thing.name}。`,
+            ),
+      why: WHY,
+      lines,
+    }
+  },
+}
+
+/** Adds the namespace of the thing, if the line names none. */
+export const withScope = ({ kubectl }: Typed, line: string, thing: Thing, cluster: Cluster): string => {
+  const isNamed = kubectl?.flags.some(
+    ({ spec }) => spec?.name === 'namespace' || spec?.name === 'all-namespaces',
+  )
+  const scope = isNamed === true ? '' : cluster.scope(thing)
+  return scope === '' ? line : line.replace(/^(\s*(?:sudo )?(?:kubectl|k))\b/, `$1${scope}`)
+}
+
+/** Words in the place of a kind, with the correct line. `…` stands for the words that follow. */
+const NOT_KINDS: Readonly<Record<string, string>> = {
+  logs: 'logs …',
+  log: 'logs …',
+  describe: 'describe …',
+  top: 'top pods',
+  usage: 'top pods',
+  context: 'config get-contexts',
+  contexts: 'config get-contexts',
+  config: 'config view',
+  clusters: 'config get-clusters',
+  cluster: 'cluster-info',
+  version: 'version',
+  resources: 'api-resources',
+  kinds: 'api-resources',
+  images: 'get deployments -o wide',
+  containers: 'get pods …',
+  container: 'get pods …',
+  hosts: 'get nodes …',
+  machines: 'get nodes …',
+  servers: 'get nodes …',
+  workers: 'get nodes …',
+  master: 'get nodes …',
+  apps: 'get deployments …',
+  applications: 'get deployments …',
+  workloads: 'get all …',
+  ips: 'get pods -o wide',
+  ip: 'get pods -o wide',
+  ports: 'get services …',
+  volumes: 'get persistentvolumeclaims …',
+  disks: 'get persistentvolumeclaims …',
+  status: 'get all …',
+  everything: 'get all …',
+  history: 'rollout history …',
+}
+
+const otherWord: CommandHint = {
+  name: 'not-a-kind',
+  answer: NO_KIND,
+  find(typed, cluster) {
+    const wrong = wrongKind(typed, cluster)
+    const word = wrong?.word.toLowerCase() ?? ''
+    if (wrong === null || typed.kubectl?.path !== 'get' || !Object.hasOwn(NOT_KINDS, word)) return null
+    const line = (NOT_KINDS[word] ?? '').replace('…', typed.words.slice(wrong.at + 1).join(' ')).trim()
+    return mended(
+      text(
+        `\`get\` can’t list \`${word}\`. This command shows what you’re looking for.`,
+        `Kubernetes 没有叫 \`${word}\` 的资源。要看它，用这条命令。`,
+      ),
+      text(
+        '`get` lists records of the cluster, and each has a kind. `kubectl api-resources` names them all.',
+        '`get` 列出集群里的记录，每条记录都属于一种资源。`kubectl api-resources` 会列出所有种类。',
+      ),
+      typed.line(['kubectl', ...line.split(' ')]),
+    )
+  },
+}
+
+const misspeltKind: CommandHint = {
+  name: 'misspelt-kind',
+  answer: NO_KIND,
+  find(typed, cluster) {
+    const wrong = wrongKind(typed, cluster)
+    const meant = wrong === null ? null : nearestKind(wrong.word)
+    if (wrong === null || meant === null) return null
+    return mended(
+      text(`The kind is called ${meant}.`, `这种资源叫 ${meant}。`),
+      text(
+        '`kubectl api-resources` lists all kinds, with their short names: `po` for pods, `deploy` for deployments.',
+        '`kubectl api-resources` 会列出所有种类和简称，例如 `po` 是 pods，`deploy` 是 deployments。',
+      ),
+      typed.with(wrong.at, 1, (typed.words[wrong.at] ?? '').replace(wrong.word, meant)),
+    )
+  },
+}
+
+/** `delete web.yaml` */
+const fileAsKind: CommandHint = {
+  name: 'file-without-f',
+  answer: /resource type|Unexpected args|not found/,
+  find(typed) {
+    const { kubectl, values } = typed
+    const at = kubectl?.args.find((one) => /\.(ya?ml|json)$/.test(values[one] ?? ''))
+    const isGiven = kubectl?.flags.some(({ spec }) => spec?.name === 'filename')
+    const takesFiles = kubectl?.command?.flags.some(({ name }) => name === 'filename') === true
+    if (at === undefined || isGiven === true || !takesFiles) return null
+    return mended(
+      text('A file needs `-f` before it.', '文件名前面要加 `-f`。'),
+      text(
+        'Without `-f`, kubectl takes the word for a kind or a name.',
+        '不加 `-f`，kubectl 会把它当成种类或名字。',
+      ),
+      typed.with(at, 0, '-f'),
+    )
+  },
+}
+
+/** No kind is similar, so the list of kinds has to help. */
+const unknownKind: CommandHint = {
+  name: 'unknown-kind',
+  answer: NO_KIND,
+  find(typed, cluster) {
+    const wrong = wrongKind(typed, cluster)
+    if (wrong === null || cluster.named(wrong.word).length > 0) return null
+    return {
+      say: text(
+        `The cluster has no kind \`${wrong.word}\`, and nothing of that name.`,
+        `集群里没有叫 \`${wrong.word}\` 的种类，也没有叫这个名字的资源。`,
+      ),
+      why: WHY,
+      lines: [{ line: 'kubectl api-resources', does: text('List the kinds', '列出所有种类') }],
+    }
+  },
+}
+
+export const KIND_HINTS: readonly CommandHint[] = [
+  fileAsKind,
+  otherWord,
+  missingKind,
+  misspeltKind,
+  unknownKind,
+]

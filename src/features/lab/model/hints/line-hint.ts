@@ -1,0 +1,59 @@
+// Finds the hint for a mistyped line. In an exercise or an incident it corrects only the wording, and leaves the task to the reader.
+
+import { isMessage } from '../../../../kernel/trace.ts'
+import { clusterAt } from '../../../../session/diagnosis/cluster-view.ts'
+import type { Branch } from '../../../../session/history/branch.ts'
+import { printedBy } from '../../../../session/playing/printed-by.ts'
+import type { CommandView } from '../../../../session/projections/stage-view.ts'
+import type { Session } from '../../../../session/session.ts'
+import type { Exercise } from '../../../practice/model/format/exercise.ts'
+import type { Practice } from '../../../practice/model/practice.ts'
+import type { LineHint } from './hint-view.ts'
+import { Cluster, findHint, HINTS, OF_WORDING } from './index.ts'
+
+/** The hint for the newest line at the cursor. Null: there is none. */
+export function lineHint({ branch, length }: Session, practice: Practice | null): LineHint | null {
+  const newest = branch.stage.at(length).terminal.values().at(-1)
+  if (newest === undefined) return null
+  if (practice === null) {
+    // Lessons make some mistakes on purpose.
+    const isScripted = branch.commands.some(({ at, scripted }) => scripted && at === newest.at)
+    return isScripted ? null : hintFor(newest, branch, length)
+  }
+  const cluster = clusterOf(branch, length, [])
+  const hint = hintIn(newest, cluster, OF_WORDING)
+  // Finding the namespace may be the task.
+  const known = wordsIn([...toldBy(practice.exercise, practice.page), newest.line, cluster.namespace])
+  const named = hint?.lines.flatMap(({ line }) => / -n ([\w-]+)/.exec(line)?.[1] ?? []) ?? []
+  return named.every((namespace) => known.has(namespace)) ? hint : null
+}
+
+/** The hint for a command, in the cluster after the first `length` events. */
+export function hintFor(command: CommandView, branch: Branch, length: number): LineHint | null {
+  const event = branch.recording.find(command.seq)
+  const given = event === undefined || isMessage(event) || event.type !== 'command' ? {} : event.command
+  const files = 'files' in given ? Object.keys(given.files as object) : []
+  return hintIn(command, clusterOf(branch, length, files), HINTS)
+}
+
+function clusterOf(branch: Branch, length: number, files: readonly string[]): Cluster {
+  const now = clusterAt(branch, length, 0)
+  const worked = now.stage.terminal.values().flatMap(({ line, exitCode }) => (exitCode === 0 ? [line] : []))
+  return new Cluster(now, files, worked)
+}
+
+function hintIn(command: CommandView, cluster: Cluster, hints: typeof HINTS): LineHint | null {
+  const { seq, line, exitCode } = command
+  if (exitCode === null) return null
+  const said = printedBy(command, 'stderr') || printedBy(command, 'stdout')
+  const found = findHint(line, { said, exitCode }, cluster, hints)
+  if (found === null) return null
+  const lines = found.lines.map((one) => ({ line: one.line, text: one.does }))
+  return { command: seq, kind: found.name, text: found.say, why: found.why, lines }
+}
+
+/** The texts that the reader has been shown. A night's page names the visited Service. */
+const toldBy = ({ night, intro, steps }: Exercise, page: number): readonly string[] =>
+  night === null ? [intro, ...steps.slice(0, Math.max(1, page))].map(({ text }) => text.en) : [night.service]
+
+const wordsIn = (texts: readonly string[]): ReadonlySet<string> => new Set(texts.join(' ').match(/[\w-]+/g))

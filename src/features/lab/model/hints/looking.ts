@@ -1,0 +1,136 @@
+// Verbs for looking at something or connecting to it. A new word goes into its line, a new intention gets an entry.
+import { text } from '../../../../session/projections/phrases/phrase.ts'
+import type { Cluster } from './cluster.ts'
+import { ROLLED_OUT } from './cluster.ts'
+import type { Intent } from './intent.ts'
+import { called, line, podOf, workloadOf } from './intent.ts'
+import { portOf } from './ports.ts'
+import type { Target } from './target.ts'
+
+/** A kind with all words after it, or the thing by its name; undefined: the line has neither. */
+function asTyped({ resource, things, words }: Target, cluster: Cluster): string | undefined {
+  if (resource !== undefined) return words.join(' ')
+  const [thing] = things
+  return thing === undefined ? undefined : `${called(thing)}${cluster.scope(thing)}`
+}
+
+export const LOOKING = {
+  see: {
+    words:
+      'list ls ps see show status view display find search look state check count print give query all container containers',
+    rule: text('In kubectl, the word is `get`.', '在 kubectl 里，查看用 `get`。'),
+    lines: (target, cluster) => [line(`get ${asTyped(target, cluster) ?? 'pods'}`)],
+  },
+  watch: {
+    words: 'watch monitor observe',
+    rule: text('`get` can keep watching, with `-w`.', '`get` 加上 `-w` 就会持续显示变化。'),
+    lines: (target, cluster) => [line(`get ${asTyped(target, cluster) ?? 'pods'} -w`)],
+  },
+  save: {
+    words: 'export save dump backup yaml',
+    rule: text('`get -o yaml` prints the whole record.', '`get -o yaml` 会显示完整的记录。'),
+    lines: (target, cluster) => [line(`get ${asTyped(target, cluster) ?? 'all'} -o yaml`)],
+  },
+  inspect: {
+    words: 'inspect info detail details desc about cat read',
+    rule: text('In kubectl, the word is `describe`.', '在 kubectl 里，看详情用 `describe`。'),
+    lines: (target, cluster) => [line(`describe ${asTyped(target, cluster) ?? 'pods'}`)],
+  },
+  enter: {
+    words: 'ssh login bash sh connect enter shell console terminal into',
+    rule: text(
+      'To look around inside a container, start a shell there with `exec`.',
+      '想进容器里看看，就用 `exec` 在里面打开一个 shell。',
+    ),
+    lines(target, cluster) {
+      const [thing] = target.things
+      if (thing?.resource === 'nodes')
+        return [{ line: `ssh ${thing.name}`, does: text(`Log in to ${thing.name}`, `登录 ${thing.name}`) }]
+      const pod = podOf(target, cluster)
+      if (pod === undefined) return []
+      return [
+        line(
+          `exec -it ${pod.name}${cluster.scope(pod)} -- sh`,
+          text('Open a shell in there', '在里面打开 shell'),
+        ),
+      ]
+    },
+  },
+  logs: {
+    words: 'logs log tail follow journal output',
+    rule: text('In kubectl, the word is `logs`.', '在 kubectl 里，看日志用 `logs`。'),
+    lines(target, cluster) {
+      const pod = podOf(target, cluster)
+      return pod === undefined ? [] : [line(`logs ${pod.name}${cluster.scope(pod)}`)]
+    },
+  },
+  open: {
+    words: 'open publish port forward browse visit',
+    rule: text(
+      'Pods have no door to your computer. `port-forward` opens one, for as long as it runs.',
+      'Pod 没有通到你电脑的入口。`port-forward` 可以临时开一个，命令结束就关闭。',
+    ),
+    lines({ things }, cluster) {
+      const [thing] = things
+      const port = thing === undefined ? undefined : portOf(thing, cluster)
+      if (thing === undefined || port === undefined) return []
+      return [line(`port-forward ${thing.kind}/${thing.name}${cluster.scope(thing)} 8080:${port}`)]
+    },
+  },
+  whoAmI: {
+    words: 'whoami who',
+    rule: text('`auth` knows who you are and what you may do.', '你是谁、能做什么，用 `auth` 查看。'),
+    lines: () => [line('auth whoami')],
+  },
+  measure: {
+    words: 'stats usage metrics htop cpu memory mem',
+    rule: text('In kubectl, the word is `top`.', '在 kubectl 里，看用量用 `top`。'),
+    lines: ({ resource }) => [line(`top ${resource === 'nodes' ? 'nodes' : 'pods'}`)],
+  },
+  images: {
+    words: 'images image',
+    rule: text(
+      'Each node has its own images. `-o wide` shows which ones your Deployments use.',
+      '镜像存在各个节点上。Deployment 用哪个镜像，加上 `-o wide` 就能看到。',
+    ),
+    lines: () => [line('get deployments -o wide')],
+  },
+  volumes: {
+    words: 'volume volumes disk disks',
+    rule: text('Storage is asked for with claims.', '存储要通过持久卷申领（PVC）申请。'),
+    lines: () => [line('get persistentvolumeclaims')],
+  },
+  network: {
+    words: 'network networks',
+    rule: text(
+      'All Pods share one network. Services give them addresses.',
+      '所有 Pod 在同一个网络里，由 Service 提供地址。',
+    ),
+    lines: () => [line('get services')],
+  },
+  moveTo: {
+    words: 'use use-context use-namespace set-namespace switch cd ns kubens',
+    rule: text(
+      'Your default namespace is part of your configuration.',
+      '默认用哪个命名空间，写在你的 kubectl 配置里。',
+    ),
+    lines({ words }, cluster) {
+      const name = words.findLast((word) => cluster.hasNamespace(word))
+      if (name === undefined) return [line('get namespaces')]
+      return [
+        line(
+          `config set-context --current --namespace=${name}`,
+          text(`Work in ${name} from now on`, `以后默认使用 ${name}`),
+        ),
+      ]
+    },
+  },
+  history: {
+    words: 'history versions',
+    rule: text('`rollout` remembers earlier versions.', '历史版本要用 `rollout` 查看。'),
+    lines(target, cluster) {
+      const workload = workloadOf(target, cluster, ROLLED_OUT)
+      return workload === null ? [] : [line(`rollout history ${called(workload)}${cluster.scope(workload)}`)]
+    },
+  },
+} satisfies Readonly<Record<string, Intent>>

@@ -1,0 +1,261 @@
+// Commands for the inside of Pods: logs, exec, port-forward. They need a Pod, or a kind and a name in one word.
+
+import type { Pod } from '../../../../cluster/api/objects.ts'
+import { text } from '../../../../session/projections/phrases/phrase.ts'
+import type { Cluster, Thing } from './cluster.ts'
+import { ROLLED_OUT, resourceOf } from './cluster.ts'
+import type { CommandHint, Finding, Typed } from './hint.ts'
+import { mended, SHELL } from './hint.ts'
+import { nearest } from './near.ts'
+
+const INTO_PODS = /^(logs|exec|attach|port-forward)$/
+const WITH_CONTAINER = /^(logs|exec|attach|cp)$/
+const BY_NAME = /^(logs|exec|attach|port-forward|cordon|uncordon|drain|cp)$/
+
+/** `logs deployment web`, `cordon node node-1`. */
+const kindApart: CommandHint = {
+  name: 'kind-apart',
+  answer: /not found|not supported anymore|at least one command|are required/,
+  find(typed) {
+    const { kubectl, values } = typed
+    const [at = 0, next] = kubectl?.args ?? []
+    const kind = values[at] ?? ''
+    const resource = resourceOf(kind)
+    if (!BY_NAME.test(kubectl?.path ?? '') || next !== at + 1 || resource === undefined) return null
+    const isPlain = resource === 'pods' || resource === 'nodes'
+    const name = values[next] ?? ''
+    return mended(
+      isPlain
+        ? text(`This command wants the name alone.`, '这个命令只写名字，不写种类。')
+        : text(`Here, kind and name are one word, with a slash.`, '在这里，种类和名字要用斜杠连成一个词。'),
+      text(
+        'These commands work on one thing: a Pod by its name, or another kind as `kind/name`.',
+        '这类命令只针对一个对象：Pod 直接写名字，其他资源写成“种类/名字”。',
+      ),
+      typed.with(at, 2, isPlain ? name : `${kind}/${name}`),
+    )
+  },
+}
+
+/** The Pod in the line, or a thing with Pods; null: it doesn't exist. */
+export function thingIn({ kubectl, values }: Typed, cluster: Cluster): Thing | null {
+  if (kubectl?.path === 'cp') {
+    const [, copied = ''] = /(?:^|[ /])([^ /:]+):/.exec(kubectl.args.map((at) => values[at]).join(' ')) ?? []
+    return cluster.named(copied, ['pods'])[0] ?? null
+  }
+  const [type = '', name] = (values[kubectl?.args[0] ?? 0] ?? '').split('/')
+  const resource = name === undefined ? 'pods' : resourceOf(type)
+  return resource === undefined ? null : (cluster.named(name ?? type, [resource])[0] ?? null)
+}
+
+const OF_ONE_POD = text(
+  'Logs, shells and ports belong to a single Pod. With `kind/name`, kubectl takes the first one it finds.',
+  '日志、shell 和端口都属于某一个 Pod。写成“种类/名字”，kubectl 会选用找到的第一个。',
+)
+
+/** No Pod can be meant: nothing has that name, or the thing that has it has no Pods. */
+function withoutPod(
+  name: string,
+  thing: Thing | undefined,
+  namespace: string | undefined,
+  cluster: Cluster,
+): Finding {
+  if (thing === undefined || !ROLLED_OUT.includes(thing.resource))
+    return mended(
+      text(`There’s no Pod ${name}.`, `没有叫 ${name} 的 Pod。`),
+      OF_ONE_POD,
+      `kubectl get pods${namespace === undefined ? '' : ` -n ${namespace}`}`,
+      text('See which Pods there are', '看看有哪些 Pod'),
+    )
+  return mended(
+    text(
+      `${thing.name} is a ${thing.type}, not a Pod, and it has no Pods at the moment.`,
+      `${thing.name} 是 ${thing.type}，不是 Pod，而且现在一个 Pod 也没有。`,
+    ),
+    OF_ONE_POD,
+    `kubectl describe ${thing.kind} ${thing.name}${cluster.scope(thing)}`,
+    text(`Look at ${thing.name}`, `查看 ${thing.name}`),
+  )
+}
+
+/** `logs web`: this is a Deployment, or almost the name of a Pod. */
+const noSuchPod: CommandHint = {
+  name: 'no-such-pod',
+  answer: /not found/,
+  find(typed, cluster, answer) {
+    const { kubectl, values } = typed
+    const [at] = kubectl?.args ?? []
+    const name = (values[at ?? 0] ?? '').split('/').at(-1) ?? ''
+    if (at === undefined || !INTO_PODS.test(kubectl?.path ?? '') || name.includes('$')) return null
+    const there = thingIn(typed, cluster)
+    const flag = kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
+    if (there !== null && (flag?.value ?? cluster.namespace) === there.namespace) return null
+    const [thing] = there === null ? cluster.meant(name) : [there]
+    if (thing === undefined || cluster.podsOf(thing).length === 0)
+      return answer.includes(`pods "${name}" not found`)
+        ? withoutPod(name, thing, flag?.value ?? undefined, cluster)
+        : null
+    const word = thing.resource === 'pods' ? thing.name : `${thing.kind}/${thing.name}`
+    const words = flag === undefined ? typed.words : typed.words.toSpliced(flag.at, flag.end - flag.at + 1)
+    const place = flag !== undefined && flag.at < at ? at - (flag.end - flag.at + 1) : at
+    const scope = cluster.isAtHand(thing) ? [] : ['-n', thing.namespace]
+    return mended(
+      there !== null
+        ? text(
+            `${thing.name} is in the namespace ${thing.namespace}.`,
+            `${thing.name} 在命名空间 ${thing.namespace} 里。`,
+          )
+        : thing.resource === 'pods'
+          ? text(
+              `There’s no Pod ${name}, but there’s ${thing.name}.`,
+              `没有 Pod ${name}，但有 ${thing.name}。`,
+            )
+          : text(
+              `${thing.name} is a ${thing.type}, not a Pod. Write \`${word}\`, and kubectl picks one of its Pods.`,
+              `${thing.name} 是 ${thing.type}，不是 Pod。写成 \`${word}\`，kubectl 会从它的 Pod 里选一个。`,
+            ),
+      OF_ONE_POD,
+      typed.line([...words.slice(0, place), word, ...scope, ...words.slice(place + 1)]),
+    )
+  },
+}
+
+/** `exec web-1 ls`, and `exec -it web-1` without a command. */
+const noDashes: CommandHint = {
+  name: 'exec-dashes',
+  answer: /not supported anymore|at least one command/,
+  find(typed, cluster) {
+    const { kubectl, values } = typed
+    if (kubectl?.path !== 'exec' || kubectl.args.length === 0) return null
+    const called = (values[kubectl.args[0] ?? 0] ?? '').split('/').at(-1) ?? ''
+    if (cluster.meant(called).length === 0) return null
+    const hasCommand = kubectl.rest >= 0 && kubectl.rest < values.length - 1
+    if (hasCommand && kubectl.args.length === 1) return null
+    const why = text(
+      'Everything after `--` belongs to the container. Before it, kubectl would read the flags as its own.',
+      '`--` 后面的内容都交给容器执行；写在前面的参数，kubectl 会当成自己的。',
+    )
+    // `-it` belongs before the Pod.
+    const isOpen = (word: string, at: number): boolean => /^-(it?|ti?)$/.test(word) && at > kubectl.commandAt
+    const own = typed.words.filter((word, at) => at !== kubectl.rest && !isOpen(word, at))
+    const [first = 0, command] = kubectl.args
+    const pod = own.indexOf(typed.words[first] ?? '')
+    const isShell = command === undefined || SHELL.test(values[kubectl.args.at(-1) ?? 0] ?? '')
+    const opened = isShell || typed.words.some(isOpen) ? ['-it'] : []
+    const end = command === undefined ? own.length : own.indexOf(typed.words[command] ?? '', pod + 1)
+    const line = typed.line([
+      ...own.slice(0, pod),
+      ...opened,
+      ...own.slice(pod, end),
+      '--',
+      ...(command === undefined ? ['sh'] : own.slice(end)),
+    ])
+    return command === undefined
+      ? mended(
+          text('What should run in there? A shell, perhaps.', '要在里面执行什么？也许是一个 shell。'),
+          why,
+          line,
+          text('Open a shell in there', '在里面打开 shell'),
+        )
+      : mended(text('The command needs `--` before it.', '要执行的命令前面要加 `--`。'), why, line)
+  },
+}
+
+const containersOf = ({ object }: Thing): readonly string[] =>
+  (object as Pod).spec.containers.map(({ name }) => name)
+
+/** `logs web-1 web`: the Pod has no container with this name. */
+const wrongContainer: CommandHint = {
+  name: 'wrong-container',
+  answer: /container \S+ is not valid|container not found|a container name must be specified|container name/,
+  find(typed, cluster) {
+    const { kubectl, values } = typed
+    const thing = thingIn(typed, cluster)
+    const [pod] = thing === null ? [] : cluster.podsOf(thing)
+    if (kubectl === null || pod === undefined || !WITH_CONTAINER.test(kubectl.path)) return null
+    const names = containersOf(pod)
+    const flag = kubectl.flags.find(({ spec }) => spec?.name === 'container')
+    const second = kubectl.path === 'logs' ? kubectl.args[1] : undefined
+    const typedName = flag?.value ?? (second === undefined ? null : (values[second] ?? null))
+    const meant = nearest(typedName ?? '', names) ?? names[0] ?? ''
+    if (typedName === null || names.includes(typedName)) return null
+    return mended(
+      names.length === 1
+        ? text(`Its container is called ${meant}.`, `里面的容器叫 ${meant}。`)
+        : text(`Its containers are ${names.join(', ')}.`, `里面的容器有 ${names.join('、')}。`),
+      text(
+        'Containers have names of their own, given in the Pod’s record.',
+        '容器有自己的名字，写在 Pod 的记录里。',
+      ),
+      flag === undefined
+        ? typed.with(second ?? 0, 1, '-c', meant)
+        : typed.with(flag.at, flag.end - flag.at + 1, '-c', meant),
+    )
+  },
+}
+
+/** A container that has not started has no log. */
+const notStarted: CommandHint = {
+  name: 'not-started',
+  answer:
+    /is waiting to start|does not have a host assigned|container not found|previous terminated container/,
+  find(typed, cluster, answer) {
+    const thing = thingIn(typed, cluster)
+    if (answer === '' || !INTO_PODS.test(typed.kubectl?.path ?? '') || thing === null) return null
+    if (answer.includes('previous terminated'))
+      return mended(
+        text('It never crashed, so there’s no earlier log.', '它没有崩溃过，所以没有上一次的日志。'),
+        text('`-p` shows the log of the container before this one.', '`-p` 显示的是上一个容器的日志。'),
+        typed.line(typed.words.filter((word) => word !== '-p' && word !== '--previous')),
+      )
+    return mended(
+      text(
+        'Its container hasn’t started yet. The events below its description say why.',
+        '它的容器还没有启动。原因写在描述末尾的事件里。',
+      ),
+      text(
+        'No container, no log. What happened before is told by events.',
+        '容器还没运行，就没有日志。之前发生了什么，要看事件。',
+      ),
+      `kubectl describe ${thing.kind} ${thing.name}${cluster.scope(thing)}`,
+      text('See what it’s waiting for', '看看它在等什么'),
+    )
+  },
+}
+
+const SHELLS = /^(bash|zsh|ash|\/bin\/(bash|zsh|ash))$/
+
+/** `exec web-1 -- bassh` */
+const noProgram: CommandHint = {
+  name: 'no-such-program',
+  answer: /executable file not found|no such file or directory/,
+  find(typed, _cluster, answer) {
+    const { kubectl, values } = typed
+    const at = (kubectl?.rest ?? -1) + 1
+    const name = values[at] ?? ''
+    const meant = SHELLS.test(name)
+      ? 'sh'
+      : nearest(name, ['sh', 'bash', 'ls', 'cat', 'env', 'curl', 'printenv'])
+    if (answer === '' || kubectl?.path !== 'exec' || at === 0 || meant === null) return null
+    return mended(
+      text(
+        `The container has no program \`${name}\`. \`sh\` is nearly always there.`,
+        `容器里没有程序 \`${name}\`。\`sh\` 几乎都有。`,
+      ),
+      text(
+        'A container has only what its image brings, and small images bring little.',
+        '容器里只有镜像自带的程序，小镜像带得很少。',
+      ),
+      typed.with(at, 1, meant === 'bash' ? 'sh' : meant),
+    )
+  },
+}
+
+export const PODS: readonly CommandHint[] = [
+  kindApart,
+  noSuchPod,
+  wrongContainer,
+  noDashes,
+  notStarted,
+  noProgram,
+]

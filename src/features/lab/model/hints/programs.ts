@@ -1,0 +1,210 @@
+// Lines that start with a missing program: a misspelt kubectl, Docker, systemctl, Helm, programs of the nodes.
+
+import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
+import { resourceOf } from './cluster.ts'
+import { compose } from './compose.ts'
+import type { CommandHint } from './hint.ts'
+import { mended } from './hint.ts'
+import { intentOf } from './intents.ts'
+import { nearest } from './near.ts'
+import { targetOf } from './target.ts'
+import { DOCKER_SEES, fromDocker, kubectl, TOOLS } from './tools.ts'
+
+const NO_PROGRAM = /command not found|not found$/
+/** Nicknames of kubectl, and common typing errors. */
+const NICKNAMES = /^(kube|kubernetes|kctl|kcl|kub|oc|k8s|kc|kubecontrol|kube-?ctl|kube?[ctl]{3})$/i
+
+const misspeltKubectl: CommandHint = {
+  name: 'misspelt-kubectl',
+  answer: NO_PROGRAM,
+  find(typed) {
+    const name = (typed.values[0] ?? '').replace(/\.exe$|:$/, '')
+    if (name === 'kubectl' && typed.values[0] === name) return null
+    const joined = /^kubectl([a-z]+)$/.exec(name)?.[1]
+    const isIt = NICKNAMES.test(name) || joined !== undefined || nearest(name, ['kubectl']) !== null
+    if (!isIt || name === 'k' || name === 'kubeadm') return null
+    return mended(
+      text('The program is called `kubectl`.', '这个程序叫 `kubectl`。'),
+      text(
+        'It’s short for “Kubernetes control”. Here, `k` is enough, as on many computers.',
+        '它是 Kubernetes control 的缩写。这里也可以只打 `k`，很多人的电脑上都这样设置。',
+      ),
+      typed.with(0, 1, 'kubectl', ...(joined === undefined ? [] : [joined])),
+    )
+  },
+}
+
+/** `pods`, `restart web`, `delte pod web`. */
+const missingKubectl: CommandHint = {
+  name: 'missing-kubectl',
+  answer: NO_PROGRAM,
+  find(typed, cluster, answer) {
+    // `ssh node-1` belongs to another program, unless bash has answered that there is none.
+    if (answer === '') return null
+    const [first = '', ...rest] = typed.values
+    const isVerb =
+      intentOf(first) !== undefined ||
+      nearest(
+        first,
+        COMMANDS.map(({ name }) => name),
+      ) !== null
+    const { resource, things } = targetOf(rest, cluster)
+    const isMeant =
+      resourceOf(first) !== undefined || (isVerb && (resource !== undefined || things.length > 0))
+    if (!isMeant || typed.kubectl !== null) return null
+    return mended(
+      text('This one is for kubectl, so its name comes first.', '这是给 kubectl 的命令，要以 kubectl 开头。'),
+      text(
+        'bash takes the first word of a line for the name of a program, and there’s none of that name.',
+        'bash 把一行的第一个词当作程序名，而这里没有叫这个名字的程序。',
+      ),
+      typed.with(0, 0, 'kubectl'),
+    )
+  },
+}
+
+const otherTool: CommandHint = {
+  name: 'other-tool',
+  answer: /command not found|Cannot connect to the Docker daemon/,
+  find(typed, cluster, answer) {
+    // An offered line may be for Docker, which this computer has.
+    if (answer === '' && typed.values[0] === 'docker') return null
+    const tool = TOOLS.find(({ names }) => names.split(' ').includes(typed.values[0] ?? ''))
+    return tool === undefined ? null : { say: tool.say, why: tool.why, lines: tool.lines(typed, cluster) }
+  },
+}
+
+/** `docker stop nginx`: that is the image, and Docker has made up a name for its container. */
+const dockerByImage: CommandHint = {
+  name: 'docker-by-image',
+  answer: /No such container/,
+  find(typed, cluster) {
+    const at = typed.values.findIndex((word, index) => index > 1 && !word.startsWith('-'))
+    const [name, ...others] = at < 0 ? [] : cluster.dockerContainersOf(typed.values[at] ?? '')
+    if (typed.values[0] !== 'docker' || name === undefined) return null
+    return mended(
+      text('That’s the image. Its container has a name of its own.', '这是镜像名，容器另有自己的名字。'),
+      text(
+        'Without `--name`, `docker run` makes up a name. `docker ps` lists them.',
+        '不写 `--name` 时，`docker run` 会随机起一个名字，用 `docker ps` 可以看到。',
+      ),
+      others.length === 0 ? typed.with(at, 1, name) : 'docker ps',
+    )
+  },
+}
+
+/** The Docker beside the cluster doesn't contain the Pods. */
+const otherDocker: CommandHint = {
+  name: 'other-docker',
+  answer: /No such container|is not available here|^(CONTAINER ID|REPOSITORY)[^\n]*\n?$/,
+  succeeds: true,
+  find({ values }, cluster, answer) {
+    const { lines } = fromDocker(values.slice(1), cluster)
+    const hasPods = cluster.all('pods').some(({ namespace }) => !namespace.startsWith('kube-'))
+    if (answer === '' || values[0] !== 'docker' || (hasPods && lines.length === 0)) return null
+    return {
+      say: hasPods
+        ? text(
+            'Your Pods aren’t in this Docker. They run in the cluster, and kubectl talks to it.',
+            '你的 Pod 不在这个 Docker 里。它们在集群里运行，要用 kubectl 操作。',
+          )
+        : text(
+            'This Docker is on a machine beside the cluster. kubectl talks to the cluster itself.',
+            '这个 Docker 在集群旁边的另一台机器上。要操作集群，用 kubectl。',
+          ),
+      why: DOCKER_SEES,
+      lines,
+    }
+  },
+}
+
+/** The command worked, but it did not affect the cluster. */
+const besideCluster: CommandHint = {
+  name: 'beside-cluster',
+  answer: /^(?!.*docker: )(?:[0-9a-f]{64}\s*$|.*Downloaded newer image)/s,
+  succeeds: true,
+  find({ values }, cluster, answer) {
+    if (answer === '' || values[0] !== 'docker' || !values.slice(1, 3).includes('run')) return null
+    return {
+      say: text(
+        'This container is on docker-host, a machine beside the cluster. If that machine fails, Docker won’t start it elsewhere. Kubernetes would.',
+        '这个容器在 docker-host 上，这台机器不属于集群。机器坏了，Docker 不会在别处再启动一个，Kubernetes 会。',
+      ),
+      why: DOCKER_SEES,
+      lines: fromDocker(values.slice(1), cluster).lines.map(({ line }) => ({
+        line,
+        does: text('Run it in the cluster, too', '在集群里也运行一个'),
+      })),
+    }
+  },
+}
+
+/** `minikube dashboard`, `kind delete cluster`. */
+const localTool: CommandHint = {
+  name: 'local-cluster',
+  answer: /the simulated cluster stands for yours/,
+  find: ({ values: [tool = '', verb = ''] }) => {
+    if (tool !== 'minikube' && tool !== 'kind') return null
+    const isEnd = /^(stop|delete|pause)$/.test(verb)
+    return {
+      say: isEnd
+        ? text(
+            'This cluster can’t be switched off as a whole. Click a machine to cut its power.',
+            '这个集群不能整个关掉。点一台机器，可以切断它的电源。',
+          )
+        : text(
+            `There’s no \`${tool} ${verb}\` here. kubectl shows what’s in the cluster.`,
+            `这里没有 \`${tool} ${verb}\`。集群里有什么，用 kubectl 查看。`,
+          ),
+      why: text(
+        `${tool} sets up a cluster on your own computer. This page has one running already.`,
+        `${tool} 用来在自己的电脑上搭集群，这个页面里的集群已经在运行。`,
+      ),
+      lines: kubectl(isEnd ? 'get nodes' : 'get all'),
+    }
+  },
+}
+
+const HELP = /^(?:help(?: me)?|帮助|帮帮我|怎么用|怎么办|[?？])[?？!！。]*$/i
+/** A question in plain words. No program begins like that. */
+const QUESTION = /^(?:(?:how|what|why|where|can|please) \w+ |怎么|怎样|如何|为什么|什么是|请问|我想|我要)/i
+
+/** The user doesn't know what to type. */
+const asksForHelp: CommandHint = {
+  name: 'asks-for-help',
+  answer: /./,
+  succeeds: true,
+  find: ({ values }) =>
+    HELP.test(values.join(' ')) || QUESTION.test(values.join(' '))
+      ? {
+          say: text(
+            'This terminal takes commands, and no questions. Those for the cluster begin with `kubectl`.',
+            '这个终端只认命令，不回答问题。操作集群的命令都以 `kubectl` 开头。',
+          ),
+          why: text(
+            'The order is: kubectl, what to do, the kind of thing, its name. `--help` after a command explains it.',
+            '顺序是：kubectl、做什么、哪种资源、叫什么名字。命令后面加 `--help`，就能看到用法。',
+          ),
+          lines: [
+            { line: 'kubectl get all', does: text('See what’s there', '看看现在有什么') },
+            { line: 'kubectl help', does: text('List all commands', '列出所有命令') },
+          ],
+        }
+      : null,
+}
+
+/** These hold on any computer that has kubectl. The others know the programs of the lab's computer. */
+export const OF_KUBECTL: readonly CommandHint[] = [asksForHelp, misspeltKubectl, missingKubectl]
+
+export const PROGRAMS: readonly CommandHint[] = [
+  asksForHelp,
+  misspeltKubectl,
+  compose,
+  otherTool,
+  besideCluster,
+  dockerByImage,
+  otherDocker,
+  localTool,
+  missingKubectl,
+]

@@ -1,0 +1,93 @@
+// A tolerant parser for kubectl lines. Unknown or missing parts don't stop it.
+
+import type { Command } from '../../../../tools/kubectl/command.ts'
+import { findCommand } from '../../../../tools/kubectl/command-line.ts'
+import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
+import type { FlagSpec } from '../../../../tools/kubectl/flags.ts'
+import { GLOBAL_FLAGS } from '../../../../tools/kubectl/flags.ts'
+
+export interface GivenFlag {
+  /** The name in the line, without hyphens and value. */
+  readonly name: string
+  /** Null: the command has no such flag. */
+  readonly spec: FlagSpec | null
+  readonly at: number
+  /** Null: the flag has no value. */
+  readonly value: string | null
+  /** The position of its last word: `at`, or the word after it. */
+  readonly end: number
+}
+
+export interface Reading {
+  /** `create deployment`; empty if the first word is not a command. */
+  readonly path: string
+  readonly command: Command | null
+  /** The position of the command's last word. */
+  readonly commandAt: number
+  /** The positions of all other words that are not flags. */
+  readonly args: readonly number[]
+  readonly flags: readonly GivenFlag[]
+  /** The position of `--`; -1: the line has none. */
+  readonly rest: number
+}
+
+export const takesValue = ({ type, bare }: FlagSpec): boolean => type !== 'bool' && bare === undefined
+
+export const specsOf = ({ command }: Reading): readonly FlagSpec[] => [
+  ...(command?.flags ?? []),
+  ...GLOBAL_FLAGS,
+]
+export const namesOf = (reading: Reading): readonly string[] => specsOf(reading).map(({ name }) => name)
+
+/** @param words start with `kubectl` */
+export function readKubectl(words: readonly string[]): Reading {
+  let command: Command | null = null
+  let commandAt = 0
+  const path: string[] = []
+  const args: number[] = []
+  const flags: GivenFlag[] = []
+  for (let at = 1; at < words.length; at++) {
+    const word = words[at] ?? ''
+    if (word === '--') return { path: path.join(' '), command, commandAt, args, flags, rest: at }
+    if (word.startsWith('-') && word !== '-') {
+      const flag = readFlag(words, at, [...(command?.flags ?? []), ...GLOBAL_FLAGS])
+      flags.push(flag)
+      at = flag.end
+      continue
+    }
+    const among: readonly Command[] = command === null ? COMMANDS : (command.subcommands ?? [])
+    const next: Command | undefined = args.length === 0 ? findCommand(among, word) : undefined
+    if (next === undefined) args.push(at)
+    else {
+      command = next
+      commandAt = at
+      path.push(next.name)
+    }
+  }
+  return { path: path.join(' '), command, commandAt, args, flags, rest: -1 }
+}
+
+function readFlag(words: readonly string[], at: number, specs: readonly FlagSpec[]): GivenFlag {
+  const word = words[at] ?? ''
+  const next = words[at + 1]
+  const given = (name: string, spec: FlagSpec | null, joined: string | null): GivenFlag => {
+    if (joined !== null) return { name, spec, at, value: joined, end: at }
+    if (spec === null || !takesValue(spec) || next === undefined)
+      return { name, spec, at, value: null, end: at }
+    return { name, spec, at, value: next, end: at + 1 }
+  }
+  if (word.startsWith('--')) {
+    const [name = '', ...value] = word.slice(2).split('=')
+    const spec = specs.find((one) => one.name === name) ?? null
+    return given(name, spec, value.length === 0 ? null : value.join('='))
+  }
+  // `-it`, `-n5`: letters without a value, and then one that may take the rest as its value.
+  for (let i = 1; i < word.length; i++) {
+    const spec = specs.find(({ short }) => short === word.charAt(i)) ?? null
+    const tail = word.slice(i + 1)
+    if (spec === null) return given(word.slice(1), null, null)
+    if (spec.type !== 'bool') return given(word.charAt(i), spec, tail === '' ? null : tail.replace(/^=/, ''))
+    if (tail === '') return given(word.charAt(i), spec, null)
+  }
+  return given(word.slice(1), null, null)
+}

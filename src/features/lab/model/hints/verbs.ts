@@ -1,0 +1,243 @@
+// The word after kubectl is not one of its commands.
+
+import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
+import { nearestKind, resourceOf } from './cluster.ts'
+import type { CommandHint, Finding } from './hint.ts'
+import { mended } from './hint.ts'
+import { intentBehind, intentOf, VERBS } from './intents.ts'
+import { isTyped } from './kinds.ts'
+import { nearest } from './near.ts'
+import { targetOf } from './target.ts'
+
+const UNKNOWN = /unknown command "/
+const NAMES = COMMANDS.map(({ name }) => name)
+
+const isKind = (word: string): boolean => resourceOf(word) !== undefined
+
+const POWER = /^(start|stop|restart|reboot|boot|halt|shutdown|poweroff|kill|up|down)$/
+
+const ofMachine = (name: string): Finding =>
+  mended(
+    text(
+      `${name} is a machine, and kubectl can’t switch machines on or off. Its button and its menu in the picture can.`,
+      `${name} 是一台机器，kubectl 不能开关机器。可以用图上它的按钮或右键菜单。`,
+    ),
+    text(
+      'kubectl changes records in the cluster. Switching machines on and off is up to their owner, such as a cloud provider.',
+      'kubectl 只修改集群里的记录。开关机器是机房或云平台的事。',
+    ),
+    'kubectl get nodes',
+    text('See the state of all nodes', '查看所有节点的状态'),
+  )
+
+/** `kubectl stop web`: the command has another name here. */
+const foreignVerb: CommandHint = {
+  name: 'foreign-verb',
+  answer: UNKNOWN,
+  find({ kubectl, values }, cluster) {
+    if (kubectl === null || kubectl.command !== null) return null
+    const at = kubectl.args[0] ?? 0
+    const [verb = '', next = '', ...others] = values.slice(at)
+    if (POWER.test(verb) && cluster.hasMachine(next)) return ofMachine(next)
+    const isName = isKind(next) || cluster.named(next).length > 0
+    const behind = isName ? null : intentBehind(verb, next)
+    const intent = behind ?? intentOf(verb)
+    if (intent === undefined) return null
+    const lines = intent.lines(targetOf(behind === null ? [next, ...others] : others, cluster), cluster)
+    const { en, 'zh-CN': zh } = intent.rule
+    return {
+      say: text(`kubectl has no \`${verb}\`. ${en}`, `kubectl 没有 \`${verb}\`。${zh}`),
+      why: text(
+        'kubectl knows a few dozen verbs, and most of them change or read records. `kubectl help` lists them.',
+        'kubectl 只认识几十个动词，大多用来读取或修改记录。`kubectl help` 会全部列出。',
+      ),
+      lines:
+        lines.length > 0
+          ? lines
+          : [{ line: 'kubectl get all', does: text('See what’s there', '看看现在有什么') }],
+    }
+  },
+}
+
+/** `kubectl pods`, `kubectl pod delete web`: the thing comes first. */
+const nounFirst: CommandHint = {
+  name: 'noun-first',
+  answer: UNKNOWN,
+  find(typed, cluster) {
+    const { kubectl, values } = typed
+    if (kubectl === null || kubectl.command !== null) return null
+    const [at = 0, next = 0] = kubectl.args
+    const noun = values[at] ?? ''
+    if (!isKind(noun)) return null
+    // `deploy nginx` and `ns shop`: both words are also verbs of other tools.
+    const isAlsoVerb = next > 0 && intentOf(noun) !== undefined
+    if (isAlsoVerb && (noun === 'ns' || cluster.named(values[next] ?? '').length === 0)) return null
+    const verb = values[next] ?? ''
+    const isVerb = next > 0 && (NAMES.includes(verb) || intentOf(verb) !== undefined)
+    return mended(
+      text(
+        `The verb comes first: \`${isVerb ? verb : 'get'} ${noun}\`.`,
+        `动词写在前面：\`${isVerb ? verb : 'get'} ${noun}\`。`,
+      ),
+      text(
+        'The order is always the same: what to do, the kind of thing, its name. You’ll need `get`, `describe` and `delete` most.',
+        '顺序总是一样：做什么、哪种资源、叫什么名字。最常用的动词是 `get`、`describe` 和 `delete`。',
+      ),
+      isVerb ? typed.with(at, next - at + 1, verb, noun) : typed.with(at, 0, 'get'),
+    )
+  },
+}
+
+/** `getpods`, `get-pods`, `cluster info`: a missing or an extra space. */
+const joinedVerb: CommandHint = {
+  name: 'space-in-verb',
+  answer: UNKNOWN,
+  find(typed) {
+    const { kubectl, values } = typed
+    if (kubectl === null || kubectl.command !== null) return null
+    const [at = 0, next = 0] = kubectl.args
+    const word = values[at] ?? ''
+    const both = `${word}-${values[next] ?? ''}`
+    const whole = NAMES.find((name) => name === both || name.replace('-', '') === word)
+    const verb = NAMES.find(
+      (name) => word.startsWith(name) && isKind(word.slice(name.length).replace(/^[-_.]/, '')),
+    )
+    if (whole === undefined && verb === undefined) return null
+    const why = text(
+      'Spaces separate words, and hyphens join the parts of one.',
+      '空格把词分开，连字符把一个词的几部分连在一起。',
+    )
+    if (whole !== undefined)
+      return mended(
+        text(`It’s one word: \`${whole}\`.`, `这是一个词：\`${whole}\`。`),
+        why,
+        typed.with(at, whole === both ? next - at + 1 : 1, whole),
+      )
+    const noun = word.slice((verb ?? '').length).replace(/^[-_.]/, '')
+    return mended(
+      text(`There’s a space missing: \`${verb} ${noun}\`.`, `中间少了一个空格：\`${verb} ${noun}\`。`),
+      why,
+      typed.with(at, 1, verb ?? '', noun),
+    )
+  },
+}
+
+/** `execute`, `desc`: only the beginning is correct. */
+const beginningOf = (verb: string): string | null =>
+  NAMES.find(
+    (name) => Math.min(name.length, verb.length) > 3 && (verb.startsWith(name) || name.startsWith(verb)),
+  ) ?? null
+
+const misspeltVerb: CommandHint = {
+  name: 'misspelt-verb',
+  answer: UNKNOWN,
+  find(typed) {
+    const { kubectl, values } = typed
+    if (kubectl === null || kubectl.command !== null) return null
+    const [at = 0] = kubectl.args
+    const verb = values[at] ?? ''
+    const meant =
+      nearest(verb, NAMES) ??
+      beginningOf(verb) ??
+      nearest(verb, VERBS) ??
+      (nearestKind(verb) === null ? null : 'get')
+    if (at === 0 || meant === null) return null
+    const isNoun = meant === 'get' && nearestKind(verb) !== null && nearest(verb, NAMES) === null
+    return mended(
+      isNoun
+        ? text(
+            `kubectl has no command \`${verb}\`. To see things, begin with \`get\`.`,
+            `kubectl 没有命令 \`${verb}\`。要查看资源，以 \`get\` 开头。`,
+          )
+        : text(
+            `kubectl has no \`${verb}\`, but it has \`${meant}\`.`,
+            `kubectl 没有 \`${verb}\`，但有 \`${meant}\`。`,
+          ),
+      text(
+        'kubectl takes its commands letter by letter. The Tab key completes them.',
+        'kubectl 的命令一个字母都不能差。按 Tab 键可以自动补全。',
+      ),
+      isNoun ? typed.with(at, 0, 'get') : typed.with(at, 1, meant),
+    )
+  },
+}
+
+/** `kubectl create-deployment`, `kubectl web`: the line has only a name. */
+const nameOnly: CommandHint = {
+  name: 'name-only',
+  answer: UNKNOWN,
+  find(typed, cluster) {
+    const { kubectl, values } = typed
+    if (kubectl === null || kubectl.command !== null) return null
+    const [at = 0] = kubectl.args
+    const [thing] = at === 0 ? [] : cluster.named(values[at] ?? '')
+    if (thing === undefined) return null
+    return mended(
+      text(
+        `That’s the name of a ${thing.type}. Say first what to do with it.`,
+        `这是一个 ${thing.type} 的名字。要先写对它做什么。`,
+      ),
+      text(
+        'The order is: what to do, the kind of thing, its name.',
+        '顺序是：做什么、哪种资源、叫什么名字。',
+      ),
+      typed.with(at, 1, 'describe', thing.kind, thing.name),
+    )
+  },
+}
+
+/** `kubectl web.yaml` */
+const fileOnly: CommandHint = {
+  name: 'file-only',
+  answer: UNKNOWN,
+  find(typed) {
+    const { kubectl, values } = typed
+    const [at = 0] = kubectl?.args ?? []
+    if (kubectl === null || kubectl.command !== null || !/\.(ya?ml|json)$/.test(values[at] ?? '')) return null
+    return mended(
+      text(
+        'Say what to do with the file. `apply` creates what’s in it.',
+        '要说明对文件做什么。`apply` 会创建里面写的资源。',
+      ),
+      text(
+        'The same line again changes what has changed in the file.',
+        '改了文件再执行一次，集群就会跟着更新。',
+      ),
+      typed.with(at, 0, 'apply', '-f'),
+    )
+  },
+}
+
+/** `create expose web`, `expose create deployment web`: only the second verb counts. */
+const twoVerbs: CommandHint = {
+  name: 'two-verbs',
+  answer: /^error/,
+  find(typed, cluster) {
+    const { kubectl, values } = typed
+    const [at = 0] = kubectl?.args ?? []
+    const second = values[at] ?? ''
+    const isPossible = kubectl?.path === 'create' || isTyped(kubectl?.path ?? '')
+    if (!isPossible || kubectl?.path === 'get' || !NAMES.includes(second) || isKind(second)) return null
+    // `create config` is a ConfigMap.
+    if (second === 'config' || cluster.named(second).length > 0) return null
+    return mended(
+      text(`One verb is enough: \`${second}\`.`, `一个动词就够了：\`${second}\`。`),
+      text(
+        'The order is: what to do, the kind of thing, its name.',
+        '顺序是：做什么、哪种资源、叫什么名字。',
+      ),
+      typed.with(kubectl?.commandAt ?? 1, at - (kubectl?.commandAt ?? 1)),
+    )
+  },
+}
+
+export const VERB_HINTS: readonly CommandHint[] = [
+  fileOnly,
+  twoVerbs,
+  nounFirst,
+  joinedVerb,
+  foreignVerb,
+  misspeltVerb,
+  nameOnly,
+]

@@ -1,0 +1,283 @@
+// Lines about Deployments and other workloads: the number of copies, the port, and the image.
+
+import type { Deployment, Pod } from '../../../../cluster/api/objects.ts'
+import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { SCALABLE, specOf } from './cluster.ts'
+import type { CommandHint } from './hint.ts'
+import { mended } from './hint.ts'
+import { has, thingIn } from './missing.ts'
+import { portFlags, portOf } from './ports.ts'
+
+/** `scale deployment web 3`, `scale deployment web replicas=3` */
+const howMany: CommandHint = {
+  name: 'how-many',
+  answer: /"replicas" not set/,
+  find(typed, cluster) {
+    const { kubectl, values } = typed
+    if (kubectl?.path !== 'scale' || has(typed, 'replicas')) return null
+    const at = kubectl.args.find((one) => /^([\w-]+=)?\+?\d+$/.test(values[one] ?? ''))
+    const thing = thingIn(typed, cluster)
+    const now = thing === undefined ? 1 : (specOf<{ readonly replicas: number }>(thing).replicas ?? 1)
+    const wanted = at === undefined ? String(now + 1) : (/\d+$/.exec(values[at] ?? '')?.[0] ?? '')
+    return mended(
+      text('`--replicas` says how many copies you want.', '要几个副本，用 `--replicas` 说明。'),
+      text(
+        'A bare number could be a name, so kubectl wants the flag.',
+        '单独的数字也可能是名字，所以要写出参数。',
+      ),
+      at === undefined
+        ? typed.line([...typed.words, `--replicas=${wanted}`])
+        : typed.with(at, 1, `--replicas=${wanted}`),
+      text(`Ask for ${wanted}`, `调整到 ${wanted} 个`),
+    )
+  },
+}
+
+/** `expose deployment web 80`: kubectl takes the number for a second name. */
+const portAsName: CommandHint = {
+  name: 'port-as-name',
+  answer: /couldn't find port|not found/,
+  find(typed) {
+    const { kubectl, values } = typed
+    const at = kubectl?.args.find((one, i) => i > 0 && portFlags(values[one] ?? '') !== null)
+    if (kubectl?.path !== 'expose' || at === undefined) return null
+    const flags = has(typed, 'port') ? [] : (portFlags(values[at] ?? '') ?? [])
+    return mended(
+      flags.length === 0
+        ? text(
+            `\`${values[at]}\` is one too many: kubectl takes it for another name.`,
+            `\`${values[at]}\` 是多余的，kubectl 会把它当成另一个名字。`,
+          )
+        : text('The port goes after `--port`.', '端口要写在 `--port` 后面。'),
+      text(
+        'A bare number could be a name, so kubectl wants the flag.',
+        '单独的数字也可能是名字，所以要写出参数。',
+      ),
+      typed.with(at, 1, ...flags),
+    )
+  },
+}
+
+const whichPort: CommandHint = {
+  name: 'which-port',
+  answer: /couldn't find port/,
+  find(typed, cluster) {
+    const thing = thingIn(typed, cluster)
+    if (typed.kubectl?.path !== 'expose' || has(typed, 'port') || thing === undefined) return null
+    const pod = cluster.podsOf(thing)[0]?.object as Pod | undefined
+    if (pod?.spec.containers.some(({ ports = [] }) => ports.length > 0)) return null
+    const port = portOf(thing, cluster) ?? 80
+    return mended(
+      text(
+        `Which port? The containers of ${thing.name} don’t say, so you have to.`,
+        `哪个端口？${thing.name} 的容器没有写明，要由你指定。`,
+      ),
+      text(
+        '`expose` looks for the port in the record of the Pods. If there’s none, `--port` names it.',
+        '`expose` 会读取 Pod 记录里的端口；没有写，就用 `--port` 指定。',
+      ),
+      typed.line([...typed.words, `--port=${port}`]),
+    )
+  },
+}
+
+/** The workload already has a Service. */
+const exposedAlready: CommandHint = {
+  name: 'exposed-already',
+  answer: /services "[^"]*" already exists/,
+  exists: true,
+  find(typed, cluster) {
+    const thing = thingIn(typed, cluster)
+    if (typed.kubectl?.path !== 'expose' || thing === undefined || has(typed, 'name') || !has(typed, 'port'))
+      return null
+    const [service] = cluster.named(thing.name, ['services'])
+    if (service === undefined || service.namespace !== thing.namespace) return null
+    return mended(
+      text(`${thing.name} has a Service already.`, `${thing.name} 已经有 Service 了。`),
+      text(
+        '`expose` gives the Service the same name, and there can be only one of each.',
+        '`expose` 会用同样的名字创建 Service，而同名的 Service 只能有一个。',
+      ),
+      `kubectl get service ${service.name}${cluster.scope(service)}`,
+      text('See its address', '查看它的地址'),
+    )
+  },
+}
+
+const ONLY_NEW = text(
+  '`create` and `run` only make new things, and never change one that exists.',
+  '`create` 和 `run` 只能新建，不会修改已有的对象。',
+)
+const CREATES: Readonly<Record<string, string>> = { 'create deployment': 'deployments', run: 'pods' }
+
+/** `create deployment web` once more, with a corrected image or with another number of copies. */
+const createdAgain: CommandHint = {
+  name: 'created-again',
+  answer: /(deployments.apps|pods) "[^"]*" already exists/,
+  find({ kubectl, values }, cluster) {
+    if (kubectl === null || !Object.hasOwn(CREATES, kubectl.path)) return null
+    const [thing] = cluster.named(values[kubectl.args[0] ?? 0] ?? '', [CREATES[kubectl.path] ?? ''])
+    if (thing === undefined) return null
+    const given = (flag: string) => kubectl.flags.find(({ spec }) => spec?.name === flag)?.value ?? null
+    const [image, number] = [given('image'), given('replicas')]
+    const spec = specOf<Deployment['spec'] & Pod['spec']>(thing)
+    const [container] = (spec.template?.spec ?? spec).containers ?? []
+    const target = `${thing.kind}/${thing.name}${cluster.scope(thing)}`
+    if (number !== null && number !== String(spec.replicas))
+      return mended(
+        text(
+          `${thing.name} exists already. To change its number of copies, use \`scale\`.`,
+          `${thing.name} 已经存在。要改副本数，用 \`scale\`。`,
+        ),
+        ONLY_NEW,
+        `kubectl scale ${target} --replicas=${number}`,
+      )
+    if (container === undefined || image === null || image === container.image) return null
+    return mended(
+      text(
+        `${thing.name} exists already, with the image ${container.image}. To change that, use \`set image\`.`,
+        `${thing.name} 已经存在，镜像是 ${container.image}。要换镜像，用 \`set image\`。`,
+      ),
+      ONLY_NEW,
+      `kubectl set image ${target} ${container.name}=${image}`,
+    )
+  },
+}
+
+/** `scale deployment web`, where web is a Pod from `kubectl run`. */
+const singlePod: CommandHint = {
+  name: 'single-pod',
+  answer: /not found|no objects passed|could not find the requested resource|doesn't have a resource type/,
+  find({ kubectl, values }, cluster) {
+    const number = kubectl?.flags.find(({ spec }) => spec?.name === 'replicas')?.value
+    if (kubectl?.path !== 'scale' || number == null) return null
+    const [pod, ...others] = cluster.named(values[kubectl.args.at(-1) ?? 0]?.split('/').at(-1) ?? '', [
+      ...SCALABLE,
+      'pods',
+    ])
+    if (pod?.resource !== 'pods' || others.length > 0 || pod.object.metadata.ownerReferences !== undefined)
+      return null
+    const [container] = (pod.object as Pod).spec.containers
+    return mended(
+      text(
+        `${pod.name} is a single Pod, and a Pod can’t be scaled. For copies you need a Deployment.`,
+        `${pod.name} 是单独的一个 Pod，不能扩缩。要多个副本，得用 Deployment。`,
+      ),
+      HAS_REPLICAS,
+      `kubectl create deployment ${pod.name}${cluster.scope(pod)} --image=${container?.image} --replicas=${number}`,
+      text('Create a Deployment', '创建一个 Deployment'),
+    )
+  },
+}
+
+const HAS_REPLICAS = text(
+  'A Deployment has a number of replicas, and makes or deletes Pods until it’s right.',
+  'Deployment 里写着副本数，会一直增减 Pod，直到数量相符。',
+)
+
+/** `scale pod web-1`: a single Pod can't be scaled. */
+const notScalable: CommandHint = {
+  name: 'not-scalable',
+  answer: /could not find the requested resource/,
+  find(typed, cluster) {
+    const thing = thingIn(typed, cluster)
+    const number = typed.kubectl?.flags.find(({ spec }) => spec?.name === 'replicas')?.value
+    if (typed.kubectl?.path !== 'scale' || thing?.resource !== 'pods' || number == null) return null
+    const owner = cluster.ownerOf(thing)
+    return {
+      say: text(
+        'A Pod can’t be scaled. How many there are is up to what made it.',
+        'Pod 本身不能扩缩，数量由创建它的资源决定。',
+      ),
+      why: HAS_REPLICAS,
+      lines:
+        owner === null || !SCALABLE.includes(owner.resource)
+          ? []
+          : [
+              {
+                line: `kubectl scale ${owner.kind} ${owner.name}${cluster.scope(owner)} --replicas=${number}`,
+                does: text(`Scale ${owner.name} instead`, `改为扩缩 ${owner.name}`),
+              },
+            ],
+    }
+  },
+}
+
+const IMAGE = /^([\w-]+=)?[a-z][\w./-]*(:[\w.-]+)?$/
+
+/** `set image deployment/web nginx:1.28`: the container is missing, because a Pod can have several. */
+const whichContainer: CommandHint = {
+  name: 'which-container',
+  answer:
+    /unable to find container|not found|separate argument|at least one image|container=image|is required/,
+  find(typed, cluster) {
+    const { kubectl, values } = typed
+    if (kubectl?.path !== 'set image' || kubectl.args.length < 2) return null
+    const at = kubectl.args.at(-1) ?? 0
+    const word = values[at] ?? ''
+    const thing = thingIn(typed, cluster)
+    const names =
+      (thing === undefined
+        ? undefined
+        : (cluster.podsOf(thing)[0]?.object as Pod | undefined)
+      )?.spec.containers.map(({ name }) => name) ?? []
+    const [container, image] = word.includes('=') ? word.split('=') : ['', word]
+    const [name] = names
+    if (
+      thing === undefined ||
+      name === undefined ||
+      names.includes(container ?? '') ||
+      container === '*' ||
+      !IMAGE.test(word)
+    )
+      return null
+    return mended(
+      names.length === 1
+        ? text(
+            `The image belongs to a container, and that one is called ${name}.`,
+            `镜像属于容器，这里的容器叫 ${name}。`,
+          )
+        : text(
+            `The image belongs to a container. There are ${names.join(', ')}.`,
+            `镜像属于容器，这里有 ${names.join('、')}。`,
+          ),
+      text(
+        'A Pod may have several containers, each with an image of its own. So you write `container=image`.',
+        '一个 Pod 可以有多个容器，各用各的镜像，所以要写成“容器=镜像”。',
+      ),
+      typed.with(at, 1, `${name}=${image}`),
+    )
+  },
+}
+
+/** `rollout undo deployment web` without an earlier version. */
+const noHistory: CommandHint = {
+  name: 'no-history',
+  answer: /no (rollout history|last revision) found/,
+  find(typed, cluster) {
+    const thing = thingIn(typed, cluster)
+    if (typed.kubectl?.path !== 'rollout undo' || thing === undefined || cluster.hasHistory(thing))
+      return null
+    return mended(
+      text(
+        `${thing.name} has had one version only, so there’s none to go back to.`,
+        `${thing.name} 只有过一个版本，没有可以退回的。`,
+      ),
+      text('Each change of the Pod template makes a new version.', '每次修改 Pod 模板，都会产生一个新版本。'),
+      `kubectl rollout history ${thing.kind} ${thing.name}${cluster.scope(thing)}`,
+      text('See its versions', '查看历史版本'),
+    )
+  },
+}
+
+export const WORKLOADS: readonly CommandHint[] = [
+  noHistory,
+  howMany,
+  portAsName,
+  whichPort,
+  exposedAlready,
+  createdAgain,
+  singlePod,
+  notScalable,
+  whichContainer,
+]

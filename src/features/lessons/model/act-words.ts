@@ -1,0 +1,24 @@
+// Texts of the lesson's button, which names its effect on the cluster.
+import type { Text } from '../../../session/projections/phrases/phrase.ts'
+
+/** The button's text if the same act affects several machines. */
+export const forMore = (label: Text, target: string, others: readonly string[]): Text =>
+  others.length === 1
+    ? {
+        en: label.en.replace(target, `${target} and ${others[0]}`),
+        'zh-CN': label['zh-CN'].replace(target, `${target} 和 ${others[0]}`),
+      }
+    : {
+        en: label.en.replace(target, `${target} and ${others.length} more`),
+        'zh-CN': label['zh-CN']
+          .replace(target, `${target} 等 ${others.length + 1} 台`)
+          .replace('台 的', '台的'),
+      }
+
+export const ADD_NODE: Text = { en: 'Add a machine', 'zh-CN': '添加一台机器' }
+export const ADD_OLD_NODE: Text = { en: 'Add a machine of 2021', 'zh-CN': '添加一台 2021 年的机器' }
+
+export function visitWords(service: string): Text {
+  const name = service.slice(service.indexOf('/') + 1)
+  return { en: `Let visitors in: requests to ${name}`, 'zh-CN': `放访客进来：向 ${name} 发送请求` }
+}

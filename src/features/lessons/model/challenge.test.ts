@@ -1,0 +1,55 @@
+// A challenge is judged on the branch that the reader makes, also where the simulation had run ahead of him.
+import { expect, test } from 'vitest'
+import { findScenario, loadScenarios } from '../../../session/scenario/scenarios.ts'
+import { Session } from '../../../session/session.ts'
+import { worldFor } from '../../../session/world.ts'
+import { Lesson } from './lesson.ts'
+
+await loadScenarios(['pod-creation'])
+
+test('each act replaces what was simulated ahead, and the verdicts on it', () => {
+  const scenario = findScenario('pod-creation')
+  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const lesson = new Lesson(session)
+  lesson.take('another-node')
+  const outcome = (): string | undefined => lesson.view()?.challenge?.outcome
+  const second = 1_000_000
+  const ahead = 20 * second
+  for (const line of ['cordon node-1', 'delete pod -l app=web']) {
+    session.kubectl(line, {})
+    session.simulate(session.cursor + ahead)
+    expect(outcome()).toBe('open')
+  }
+  // In the future that was simulated web stands on another node; nobody gets there, since somebody acts before.
+  session.kubectl('delete replicaset web', {})
+  session.goTo(session.cursor + ahead)
+  expect(outcome()).toBe('open')
+})
+
+test('a step keeps its tick on a new branch, also after the task is lost, and takes the time that it names', async () => {
+  await loadScenarios(['why-kubernetes'])
+  const scenario = findScenario('why-kubernetes')
+  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const lesson = new Lesson(session)
+  const second = 1_000_000
+  const held = () => lesson.view()?.challenge?.held
+  lesson.take('without-a-loss')
+  session.kubectl('drain node-2', {})
+  session.goTo(session.cursor + 20 * second)
+  expect(held()).toEqual([true, false, true, false])
+  session.fault({ fault: 'host-down', target: 'node-2' })
+  // The fault has made a new branch.
+  expect(held()?.[0]).toBe(true)
+  session.goTo(session.cursor + 58 * second)
+  expect(held()).toEqual([true, true, true, false])
+  session.goTo(session.cursor + 4 * second)
+  expect(lesson.view()?.challenge).toMatchObject({ held: [true, true, true, true], outcome: 'reached' })
+
+  lesson.take('without-a-loss')
+  session.fault({ fault: 'host-down', target: 'node-2' })
+  session.goTo(session.cursor + 10 * second)
+  expect(lesson.view()?.challenge?.outcome).toBe('broken')
+  session.goTo(session.cursor + 390 * second)
+  // The cluster has replaced the lost copy meanwhile.
+  expect(held()?.[2]).toBe(true)
+})

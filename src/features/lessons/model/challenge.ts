@@ -1,0 +1,156 @@
+// A task after a lesson, judged by the cluster's state. The goal is checked after each event, so moments that the user never
+// sees count, too.
+import type { Branch } from '../../../session/history/branch.ts'
+import { holds, resolveNames } from '../../../session/playing/expectations.ts'
+import type { ChallengeView } from '../../../session/protocol/lesson-view.ts'
+import type { Expectation, Scenario } from '../../../session/scenario/scenario.ts'
+import { durationMicros } from '../../../session/scenario/scenario.ts'
+import type { Session } from '../../../session/session.ts'
+
+type Given = Scenario['challenges'][number]
+
+interface Progress {
+  readonly at: number
+  /** For each part of the goal, the time since which it has been so. Null: it isn't. */
+  readonly since: readonly (number | null)[]
+  /** The parts that are reached. */
+  readonly reached: readonly boolean[]
+}
+
+interface Verdict {
+  readonly outcome: 'reached' | 'broken'
+  readonly at: number
+}
+
+const lastsMicros = (part: Given['goal'][number]): number =>
+  'says' in part && part.lasts !== undefined ? durationMicros(part.lasts) : 0
+
+export class Challenge {
+  private readonly session: Session
+  private readonly text: Given
+  private readonly takenAt: number
+  /** The number of events before the task began. */
+  private readonly begun: number
+  private readonly verdicts = new Map<string, Verdict>()
+  /** The changes of the goal's parts, keyed by branch. */
+  private readonly progress = new Map<string, readonly Progress[]>()
+
+  /** The task begins at the cursor. */
+  constructor(session: Session, text: Given) {
+    this.session = session
+    this.text = text
+    this.takenAt = session.cursor
+    this.begun = session.branch.recording.length
+  }
+
+  get id(): string {
+    return this.text.id
+  }
+
+  /** Checks the goal. Call it after each event that may have changed the picture. */
+  judge(branch: Branch): void {
+    // This verdict is from a future that an act of the user has replaced.
+    if ((this.verdicts.get(branch.id)?.at ?? 0) > branch.head) this.verdicts.delete(branch.id)
+    const verdict = this.verdictOn(branch)
+    // After a success, the ticks stay. After a failure, they go on showing the present.
+    if (verdict?.outcome === 'reached') return
+    const at = branch.head
+    const reached = this.note(branch)
+    if (verdict !== undefined) return
+    if (!this.text.keep.every((expectation) => this.holds(expectation, branch)))
+      this.verdicts.set(branch.id, { outcome: 'broken', at })
+    else if (reached.every((holds) => holds) && !this.isLate(branch, at))
+      this.verdicts.set(branch.id, { outcome: 'reached', at })
+  }
+
+  view(): ChallengeView {
+    const { branch, cursor } = this.session
+    const verdict = this.verdictOn(branch)
+    const known = verdict !== undefined && verdict.at <= cursor ? verdict : undefined
+    const { goal, hint } = this.text
+    const stage = branch.stage.at(branch.lengthAt(cursor))
+    const progress = this.progressOn(branch, cursor)
+    const reached = progress?.reached
+    const due = goal.flatMap((one, index) => {
+      const since = progress?.since[index] ?? null
+      return since === null || reached?.[index] === true ? [] : [since + lastsMicros(one)]
+    })
+    return {
+      id: this.text.id,
+      hint: { en: resolveNames(hint.en, stage), 'zh-CN': resolveNames(hint['zh-CN'], stage) },
+      takenAt: this.takenAt,
+      begunAt: this.timedFrom(branch, cursor) ?? null,
+      held: goal.flatMap((one, index) => ('says' in one ? [reached?.[index] === true] : [])),
+      outcome: known?.outcome ?? (this.isLate(branch, cursor) ? 'late' : 'open'),
+      at: known?.at ?? null,
+      dueAt: due.length === 0 ? null : Math.min(...due),
+    }
+  }
+
+  /** Returns undefined until the user gives the command that starts the clock. */
+  private timedFrom(branch: Branch, at: number): number | undefined {
+    const { since } = this.text
+    if (since === undefined) return this.takenAt
+    return branch.commands.findLast(
+      (given) =>
+        given.at >= this.takenAt &&
+        given.at <= at &&
+        given.command.do === 'kubectl' &&
+        given.command.line.includes(since),
+    )?.at
+  }
+
+  private isLate(branch: Branch, at: number): boolean {
+    const { within } = this.text
+    return within !== undefined && at - (this.timedFrom(branch, at) ?? at) > durationMicros(within)
+  }
+
+  /** Checks each part of the goal, and returns which ones are reached. */
+  private note(branch: Branch): readonly boolean[] {
+    const at = branch.head
+    const before = this.progressOn(branch, at)
+    const since: (number | null)[] = []
+    for (const [index, one] of this.text.goal.entries()) {
+      const from = 'says' in one && one.follows ? since.at(-1) : undefined
+      const length = from == null ? this.begun : branch.lengthAt(from)
+      const expectations = 'says' in one ? one.when : [one]
+      const hasStayed = 'says' in one && one.stays && before?.reached[index] === true
+      const isSo =
+        hasStayed ||
+        (from !== null && expectations.every((expectation) => this.holds(expectation, branch, length)))
+      since.push(isSo ? (before?.since[index] ?? at) : null)
+    }
+    const reached = this.text.goal.map((one, index) => {
+      const begun = since[index] ?? null
+      return begun !== null && at - begun >= lastsMicros(one)
+    })
+    if (before?.reached.join() === reached.join() && before.since.join() === since.join()) return reached
+    // An act in the past replaces the future, so what happened in that future does not count.
+    const known = (this.progress.get(branch.id) ?? []).filter((one) => one.at <= at)
+    this.progress.set(branch.id, [...known, { at, since, reached }])
+    return reached
+  }
+
+  /** The latest progress up to a moment. What was so before the fork is so on the new branch, too. */
+  private progressOn(branch: Branch, until: number): Progress | undefined {
+    const own = this.progress.get(branch.id)?.findLast(({ at }) => at <= until)
+    const parent = branch.parent === null ? undefined : this.session.branches.get(branch.parent)
+    return (
+      own ?? (parent === undefined ? undefined : this.progressOn(parent, Math.min(until, branch.forkedAt)))
+    )
+  }
+
+  /** The verdict on a branch. A verdict from before the fork holds on the new branch, too. */
+  private verdictOn(branch: Branch): Verdict | undefined {
+    const own = this.verdicts.get(branch.id)
+    const parent = branch.parent === null ? undefined : this.session.branches.get(branch.parent)
+    const before = own ?? (parent === undefined ? undefined : this.verdictOn(parent))
+    return own ?? (before !== undefined && before.at <= branch.forkedAt ? before : undefined)
+  }
+
+  /** @param chapterLength the number of events that don't count */
+  private holds(expectation: Expectation, branch: Branch, chapterLength = this.begun): boolean {
+    const stage = branch.stage.at(branch.recording.length)
+    return holds(expectation, { branch, stage, chapterLength })
+  }
+}

@@ -1,0 +1,15 @@
+// Validates the reader's answer to a question of the lesson.
+import { CommandError } from '../../../session/outside/command-error.ts'
+import type { Scenario } from '../../../session/scenario/scenario.ts'
+
+/** Throws `CommandError` if the scenario has no such question or option. */
+export function checkAnswer({ chapters }: Scenario, question: string, option: string): void {
+  const asked = chapters.flatMap((chapter) => chapter.questions).find(({ id }) => id === question)
+  if (asked === undefined) throw new CommandError('NoSuchQuestion', `no question "${question}"`)
+  if (!asked.options.some(({ id }) => id === option)) {
+    throw new CommandError(
+      'NoSuchOption',
+      `question "${question}" has the options ${asked.options.map(({ id }) => id).join(', ')}`,
+    )
+  }
+}

@@ -1,0 +1,497 @@
+// The reader's place in a lesson: the present beat, and whether it moves, asks or waits. The lesson moves the session's cursor
+// along the beat's score. The reader's own experiments happen on a separate branch, and the lesson keeps its place.
+import { CommandError } from '../../../session/outside/command-error.ts'
+import { resolveNames } from '../../../session/playing/expectations.ts'
+import type { Act, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
+import type { Chapter, Scenario } from '../../../session/scenario/scenario.ts'
+import { durationMicros } from '../../../session/scenario/scenario.ts'
+import type { Session } from '../../../session/session.ts'
+import { proofOf } from './beat-proof.ts'
+import type { Beat } from './beats.ts'
+import { acts, beatsOf, beginsChapter, looksOf, questionsAfter } from './beats.ts'
+import { Challenge } from './challenge.ts'
+import type { Span } from './legs.ts'
+import { endOf, stepsBy, stepsTo } from './legs.ts'
+import type { Score } from './motion.ts'
+import { momentAt, scoreOf } from './motion.ts'
+import { nextAct } from './next-act.ts'
+import { OPENING } from './opening.ts'
+import { roomNeeded } from './seats.ts'
+
+/** A milestone that isn't reached within this time is never reached. */
+const MOST_AHEAD_MICROS = 900_000_000
+
+/** While the reader reads, the cluster gets at most this long to come to rest and to show the effect on its visitors. */
+const SETTLE_MICROS = 13_000_000
+
+type Phase = LessonView['phase']
+
+/** The reader's position, as a link stores it. */
+export interface LessonPlace {
+  /** The number of the beat, from 1. */
+  readonly beat: number
+  /** The reader was at the end of the lesson, or returns there after his own acts. */
+  readonly over: boolean
+  /** The reader has left the script. */
+  readonly away: boolean
+  /** The moment at which the reader's branch left the script, in microseconds of virtual time. Null: he has no such branch. */
+  readonly left: number | null
+  /** The id of the reader's current task. */
+  readonly challenge: string | null
+}
+
+const STILL: Score = { motion: { millis: 0, legs: [] }, points: [] }
+
+export class Lesson {
+  readonly beats: readonly Beat[]
+  private readonly looks: LessonView['looks']
+  private readonly session: Session
+  /** The branch on which the script runs. */
+  private home: string
+  private index = 0
+  private phase: Phase = 'words'
+  private score: Score = STILL
+  /** Screen milliseconds of the motion that have passed. */
+  millis = 0
+  /** The motion stops for a while, as behind a blank screen. */
+  isHeld = false
+  private readonly answers = new Map<string, string | null>()
+  /** The moment that the words of the current beat describe. */
+  private end: number
+  /** The reader has left the script without a branch of his own. */
+  private left = false
+  private shown: LessonView | null = null
+  private challenge: Challenge | null = null
+  /** The lesson was at its end when the reader began his own acts. He returns there. */
+  private wasOver = false
+
+  constructor(session: Session) {
+    this.session = session
+    this.beats = beatsOf(session.scenario)
+    this.looks = looksOf(session.scenario, this.beats)
+    this.home = session.branch.id
+    this.end = session.cursor
+    session.kept = this.beats.length > 1 ? this.home : null
+  }
+
+  get moving(): boolean {
+    return this.phase === 'moving' && !this.away
+  }
+
+  get away(): boolean {
+    return this.left || this.session.branch.id !== this.home
+  }
+
+  // ── the reader's acts ─────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Continue: each press does one thing. */
+  next(): void {
+    if (this.away) return this.comeBack()
+    this.shown = null
+    switch (this.phase) {
+      case 'moving':
+        return this.finish()
+      case 'question':
+        if (!this.hasAnswered(this.question()?.id ?? '')) this.answers.set(this.question()?.id ?? '', null)
+        if (this.isTried()) return this.goOn()
+        this.phase = 'answer'
+        return
+      case 'words':
+        if (this.question() !== undefined) {
+          this.phase = 'question'
+          return
+        }
+        return this.goOn()
+      case 'answer':
+        return this.goOn()
+      case 'end':
+        return
+    }
+  }
+
+  /** Returns to the previous words or question, without motion. The way forward leads through the question again. */
+  back(): void {
+    if (this.away) return this.comeBack()
+    if (this.phase === 'answer') this.phase = 'question'
+    else if (this.phase === 'question' || this.phase === 'end') this.phase = 'words'
+    else this.standAt(Math.max(0, this.index - 1))
+    for (const { id } of questionsAfter(this.session.scenario, this.beats, this.index))
+      this.answers.delete(id)
+    this.shown = null
+  }
+
+  answer(question: string, option: string): void {
+    this.answers.set(question, option)
+    if (this.phase === 'question' && this.question()?.id === question && !this.isTried())
+      this.phase = 'answer'
+    this.shown = null
+  }
+
+  /** True if the question was answered or skipped, so its answer is no longer a secret. */
+  hasAnswered(question: string): boolean {
+    return this.answers.has(question)
+  }
+
+  /** Goes to a beat and shows its words, without motion. */
+  goTo(beat: number): void {
+    if (!Number.isInteger(beat) || beat < 1 || beat > this.beats.length)
+      throw new CommandError('NoSuchBeat', `there are beats 1 to ${this.beats.length}`)
+    if (this.away) this.comeBack()
+    this.standAt(beat - 1)
+  }
+
+  /** Starts at the beat that ends with this step, for a reader who reached it without the lesson. Returns false if there is none. */
+  enter(step: string): boolean {
+    const index = this.beats.findIndex(({ milestones }) => (milestones.at(-1)?.id ?? OPENING) === step)
+    if (index < 0) return false
+    this.standAt(index)
+    return true
+  }
+
+  /** Follows the cursor to the beat that shows this milestone or chapter. Returns false if there is none. */
+  follow(step: string): boolean {
+    const index = this.beatWith(step)
+    if (index < 0 || this.session.branch.id !== this.home) return false
+    this.left = false
+    this.settle(index, this.session.cursor)
+    return true
+  }
+
+  /** The index of the beat that shows a milestone, or begins a chapter; -1: there is none. */
+  private beatWith(step: string): number {
+    return this.beats.findIndex(
+      ({ chapter, milestones }) => chapter?.id === step || milestones.some(({ id }) => id === step),
+    )
+  }
+
+  /** The reader leaves the script. */
+  leave(): void {
+    if (this.beats.length < 2 || this.left) return
+    if (this.phase === 'moving') this.finish()
+    this.left = true
+    this.shown = null
+  }
+
+  /** Starts a task on a branch of its own, at the lesson's beat that the task builds on. */
+  take(id: string): void {
+    const { session } = this
+    const text = session.scenario.challenges.find((one) => one.id === id)
+    if (text === undefined) throw new CommandError('NoSuchChallenge', `this lesson has no challenge "${id}"`)
+    const wasOver = this.phase === 'end' || this.wasOver
+    this.goTo(1 + this.beats.findIndex(({ milestones }) => milestones.some((one) => one.id === text.from)))
+    this.wasOver = wasOver
+    session.goFree(id)
+    this.begin(text)
+  }
+
+  /** Starts the task at the cursor. */
+  private begin(text: Scenario['challenges'][number]): void {
+    const { session } = this
+    const challenge = new Challenge(session, text)
+    this.challenge = challenge
+    session.watcher = (branch) => challenge.judge(branch)
+    // If a command starts the clock, the user can think before it as long as he likes.
+    const { within, since } = text
+    session.allowed = within === undefined || since !== undefined ? null : durationMicros(within)
+    this.left = true
+    this.shown = null
+  }
+
+  /** Null if the scenario has no lesson. */
+  place(): LessonPlace | null {
+    const { away, challenge } = this
+    if (this.beats.length < 2) return null
+    return {
+      beat: this.index + 1,
+      over: this.phase === 'end' || this.wasOver,
+      away,
+      left: away ? this.session.branch.freeSince : null,
+      challenge: challenge?.id ?? null,
+    }
+  }
+
+  /** Goes to a position from a link. The reader's own commands must be replayed afterwards. */
+  takePlace({ beat, over, away, left, challenge }: LessonPlace): void {
+    const text = this.session.scenario.challenges.find(({ id }) => id === challenge)
+    this.goTo(beat)
+    if (left !== null) this.session.goFreeAt(left, challenge ?? 'kubectl')
+    if (text !== undefined) this.begin(text)
+    this.left = away
+    this.wasOver = over && away
+    if (over && !away) this.phase = 'end'
+    this.shown = null
+  }
+
+  private comeBack(): void {
+    const { session } = this
+    this.challenge = null
+    // The button that held the clock is gone with the reader's own acts.
+    this.isHeld = false
+    session.watcher = null
+    session.allowed = null
+    if (session.branch.id !== this.home) session.switchBranch(this.home)
+    this.left = false
+    if (this.wasOver) {
+      this.wasOver = false
+      this.standAt(this.beats.length - 1)
+      this.phase = 'end'
+    } else session.goTo(this.end)
+    this.shown = null
+  }
+
+  // ── playing ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Advances the motion by `millis` of screen time. */
+  tick(millis: number): void {
+    if (!this.isHeld) this.millis += millis
+    if (this.millis >= this.score.motion.millis) return this.finish()
+    this.session.cursor = this.momentOf(this.millis)
+  }
+
+  /**
+   * Simulates the next beat while the reader reads, so that it starts at once. Does nothing if the beat begins with a command.
+   * Returns true when nothing is left to do.
+   */
+  rehearse(isTired: () => boolean): boolean {
+    const { session, index } = this
+    const next = this.beats[index + 1]
+    if (this.phase === 'moving' || this.away || next === undefined || acts(next)) return true
+    if (session.branch.head >= session.cursor + MOST_AHEAD_MICROS) return true
+    let isStopped = false
+    const stops = (): boolean => (isStopped = isTired())
+    next.milestones.every(({ id }) => session.reach(id, stops) !== undefined)
+    return !isStopped
+  }
+
+  private finish(): void {
+    this.millis = this.score.motion.millis
+    this.phase = 'words'
+    this.session.goTo(this.end)
+    this.shown = null
+  }
+
+  private goOn(): void {
+    if (this.index + 1 >= this.beats.length) {
+      this.phase = 'end'
+      return
+    }
+    this.perform(this.index + 1, this.session.cursor)
+    this.phase = 'moving'
+    this.millis = 0
+    this.session.cursor = this.momentOf(0)
+  }
+
+  /** The shown moment is never before the story's start, even if the motion shows earlier events. */
+  private momentOf(millis: number): number {
+    return Math.max(this.session.start, momentAt(this.score, millis))
+  }
+
+  private standAt(index: number): void {
+    this.perform(index, this.startOf(index))
+    this.settle(index, this.end)
+  }
+
+  private settle(index: number, end: number): void {
+    if (index !== this.index) this.perform(index, this.startOf(index))
+    this.index = index
+    this.end = end
+    this.phase = 'words'
+    this.millis = this.score.motion.millis
+    this.session.goTo(end)
+    this.shown = null
+  }
+
+  /** The end of the previous beat. Simulates all earlier beats in order, because a chapter begins at the end of the beat before it. */
+  private startOf(index: number): number {
+    let { start } = this.session
+    for (const [before, beat] of this.beats.slice(0, index).entries()) {
+      const { until } = this.reach(beat)
+      this.settledAt(before, until)
+      start = Math.max(this.session.start, until)
+    }
+    return start
+  }
+
+  /** Simulates a beat and computes its motion. */
+  private perform(index: number, from: number): void {
+    const beat = this.beats[index]
+    const { session } = this
+    if (beat === undefined || beat.chapter === null) {
+      this.index = index
+      this.score = STILL
+      this.end = session.start
+      return
+    }
+    const { until, targets } = this.reach(beat)
+    const { recording } = session.branch
+    const begun = this.begunAt(beat.chapter)
+    const isFirst = beat.chapter.milestones[0] === beat.milestones[0]
+    // Events from before the story are shown from the cluster's start on.
+    const span: Span = {
+      from:
+        until < session.start
+          ? 0
+          : isFirst && begun !== undefined
+            ? Math.max(from, begun - 1)
+            : Math.min(from, until),
+      until,
+    }
+    const patterns = beat.milestones.flatMap(({ legs }) => legs ?? [])
+    const steps =
+      patterns.length > 0 ? stepsBy(recording, span, patterns) : stepsTo(recording, span, [...targets.keys()])
+    this.index = index
+    this.score = scoreOf(recording, span, steps, {
+      known: beat.milestones.some(({ known }) => known),
+      milestones: targets,
+    })
+    this.end = Math.max(session.start, this.settledAt(index, until))
+  }
+
+  /** The last words of a chapter describe a cluster at rest, if the cluster gets there soon enough. */
+  private settledAt(index: number, until: number): number {
+    const { session, beats } = this
+    const { branch } = session
+    const next = beats[index + 1]
+    if (next !== undefined && !beginsChapter(next)) return until
+    // The reader may have come back from a later chapter, whose commands are in the recording, too.
+    const told = new Set(beats.slice(0, index + 1).map(({ chapter }) => chapter?.id))
+    const running = branch.commands.findLast(
+      ({ command }) => command.do === 'chapter' && told.has(command.chapter),
+    )?.command
+    if (running?.do !== 'chapter') return until
+    const resultAt = (): number | undefined => session.script.resultOf(branch, running.chapter)?.at
+    const limit = until + SETTLE_MICROS
+    while (resultAt() === undefined && branch.head < limit)
+      session.simulate(limit, () => resultAt() !== undefined)
+    const at = resultAt()
+    return at !== undefined && at > until && at <= limit ? at : until
+  }
+
+  /** Simulates until all milestones of a beat have had their effect. Returns that moment, and the events that reached them by `seq`. */
+  private reach({ milestones }: Beat): {
+    readonly until: number
+    readonly targets: ReadonlyMap<number, string>
+  } {
+    const { session } = this
+    const targets = new Map<number, string>()
+    let until = 0
+    for (const { id } of milestones) {
+      const reached = session.reach(id)
+      if (reached === undefined)
+        throw new CommandError('NotReached', `step "${id}" is not reached on this cluster`)
+      targets.set(reached.seq, id)
+      const event = session.branch.recording.find(reached.seq)
+      until = Math.max(until, event === undefined ? reached.at : endOf(event))
+    }
+    while (session.branch.head < until) session.simulate(until)
+    return { until, targets }
+  }
+
+  private begunAt(chapter: Chapter): number | undefined {
+    return this.session.branch.commands.find(
+      ({ command }) => command.do === 'chapter' && command.chapter === chapter.id,
+    )?.at
+  }
+
+  /** The question that stands between this beat and the next. */
+  private question(): Chapter['questions'][number] | undefined {
+    return questionsAfter(this.session.scenario, this.beats, this.index).find(
+      ({ id }) => this.phase !== 'words' || !this.answers.has(id),
+    )
+  }
+
+  /** The next beat begins with an act, so the experiment answers the question, and not the page. */
+  private isTried(): boolean {
+    return this.beats.slice(this.index + 1, this.index + 2).some(acts)
+  }
+
+  /** The question that the present beat has answered, with the reader's guess. */
+  private guess(): LessonView['guess'] {
+    const beat = this.beats[this.index]
+    if (beat === undefined || !acts(beat)) return null
+    const asked = questionsAfter(this.session.scenario, this.beats, this.index - 1)
+    const question = asked.find(({ id }) => this.answers.has(id)) ?? asked.at(-1)
+    if (question === undefined) return null
+    return { question: question.id, option: this.answers.get(question.id) ?? null }
+  }
+
+  // ── the lesson's view ─────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Returns the same object until something changes. Null if the scenario has no lesson. */
+  view(): LessonView | null {
+    if (this.beats.length < 2) return null
+    if (this.shown?.away !== this.away) this.shown = null
+    this.shown ??= this.makeView()
+    const challenge = this.challenge?.view() ?? null
+    const { shown } = this
+    if (
+      shown.challenge?.id !== challenge?.id ||
+      shown.challenge?.outcome !== challenge?.outcome ||
+      shown.challenge?.hint.en !== challenge?.hint.en ||
+      shown.challenge?.held.join() !== challenge?.held.join()
+    )
+      this.shown = { ...shown, challenge }
+    return this.shown
+  }
+
+  private makeView(): LessonView {
+    const { index, phase, score } = this
+    const asked = phase === 'question' || phase === 'answer' ? this.question() : undefined
+    const proof = this.proof(index)
+    // A lesson that begins inside a Pod opens with that picture.
+    const pictured = index === 0 ? this.proof(1) : proof
+    return {
+      beat: index + 1,
+      beats: this.beats.length,
+      phase,
+      motion: score.motion,
+      looks: this.looks,
+      ...roomNeeded(this.session, this.look(), pictured, [...score.points.map(([, at]) => at), this.end]),
+      proof,
+      // Windows on the stage show their output themselves.
+      readsOutput: proof.kind === 'output' || (this.endsWithOutput() && proof.kind !== 'conversations'),
+      question: asked === undefined ? null : { id: asked.id, option: this.answers.get(asked.id) ?? null },
+      guess: phase === 'words' ? this.guess() : null,
+      act: this.isNextAct() ? this.nextAct() : null,
+      away: this.away,
+      challenge: this.challenge?.view() ?? null,
+    }
+  }
+
+  /** True if the next press starts the act. Otherwise it asks a question or shows the answer. */
+  private isNextAct(): boolean {
+    return (
+      this.phase === 'answer' ||
+      (this.phase === 'question' && this.isTried()) ||
+      (this.phase === 'words' && this.question() === undefined)
+    )
+  }
+
+  /** The command or fault with which the next beat begins. */
+  private nextAct(): Act | null {
+    return nextAct(this.session, this.beats[this.index + 1], (text, gone) => this.resolve(text, gone))
+  }
+
+  private look(): readonly string[] {
+    const given = this.looks[this.index] ?? []
+    if (given.length > 0) return given.map((name) => this.resolve(name))
+    return [
+      ...new Set(this.score.motion.legs.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to]))),
+    ]
+  }
+
+  private endsWithOutput(): boolean {
+    const last = this.beats[this.index]?.milestones.at(-1)
+    return last !== undefined && [last.on].flat().some(({ type }) => type === 'output')
+  }
+
+  private proof(index: number): Proof {
+    const given = this.beats[index]?.milestones.findLast(({ proof }) => proof !== undefined)?.proof
+    return proofOf(given, this.score.motion.legs, (text) => this.resolve(text))
+  }
+
+  private resolve(text: string, gone: readonly string[] = []): string {
+    const { branch } = this.session
+    return text.includes('$') ? resolveNames(text, branch.stage.at(branch.lengthAt(this.end)), gone) : text
+  }
+}

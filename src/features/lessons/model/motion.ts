@@ -1,0 +1,253 @@
+// The timing of a beat: each step's time on the screen, and the virtual time for each millisecond. Only one thing moves at a
+// time. A beat takes 2 to 8 seconds, or at most 3 if an earlier lesson has taught it.
+
+import { isRequest } from '../../../cluster/api/messages.ts'
+import type { TrafficAnswer, TrafficRequest } from '../../../cluster/network/traffic.ts'
+import type { Delivery, Message } from '../../../kernel/process.ts'
+import type { RecordedEvent, TraceEvent } from '../../../kernel/trace.ts'
+import { isMessage } from '../../../kernel/trace.ts'
+import { watchLabel } from '../../../session/creation/messages.ts'
+import type { Recording } from '../../../session/history/recording.ts'
+import type { Leg, Motion } from '../../../session/protocol/lesson-view.ts'
+import type { Text } from '../../../session/protocol/text.ts'
+import { decisionView } from '../../../session/showing/decisions.ts'
+import { waitWords } from './leg-words.ts'
+import type { Span, Step } from './legs.ts'
+import { folded } from './legs.ts'
+
+const LEAST_MILLIS = 2_000
+const MOST_MILLIS = 8_000
+const MOST_KNOWN_MILLIS = 3_000
+/** Nobody can follow more steps in a row. */
+const MOST_STEPS = 9
+const MOST_KNOWN_STEPS = 4
+/** A pause before the first step, so the eye finds the place, and one after the last, so it sees the result. */
+const LEAD_MILLIS = 900
+const REST_MILLIS = 450
+/** The pause between two steps, in milliseconds. */
+const BREATH_MILLIS = 120
+const MESSAGE_MILLIS = 850
+const RECEIPT_MILLIS = 550
+/** A wait of some seconds, and the most for a long one: its silence is often the point. */
+const WAIT_MILLIS = 900
+const LONG_WAIT_MILLIS = 2_800
+const LONG_WAIT_MICROS = 40_000_000
+/** The shortest wait that is shown as a step of its own. */
+const WAIT_MICROS = 2_000_000
+
+const WORK_MILLIS: Readonly<Record<string, number>> = { reconcile: 1_100, schedule: 4_200, host: 1_000 }
+
+/** Screen milliseconds and virtual microseconds; both grow, and time is linear between two points. */
+type Point = readonly [millis: number, at: number]
+
+export interface Score {
+  readonly motion: Motion
+  readonly points: readonly Point[]
+}
+
+export interface Tempo {
+  readonly known: boolean
+  /** The milestone that an event reached, by the event's `seq`. */
+  readonly milestones: ReadonlyMap<number, string>
+}
+
+export function scoreOf(
+  recording: Recording,
+  span: Span,
+  steps: readonly Step[],
+  { known, milestones }: Tempo,
+): Score {
+  const shown = fewer(recording, steps, known ? MOST_KNOWN_STEPS : MOST_STEPS)
+  const legs: Leg[] = []
+  // Events from before the story are shown from the first step on.
+  let at = span.from === 0 ? (shown[0]?.from ?? 0) : span.from
+  const points: Point[] = [[0, at]]
+  let millis = LEAD_MILLIS
+  const pass = (to: number): void => {
+    at = Math.min(span.until, Math.max(at, to))
+    points.push([millis, at])
+  }
+  for (const step of shown) {
+    if (step.from - at >= WAIT_MICROS) {
+      const length = waitMillis(step.from - at)
+      legs.push({
+        ...noWays,
+        from: millis,
+        to: millis + length,
+        label: waitWords(step.from - at),
+        kind: 'wait',
+      })
+      pass(at)
+      millis += length
+    }
+    pass(step.from)
+    const length = millisOf(step)
+    const leg = legOf(recording, step, milestones)
+    const isLookBack = span.from === 0 && legs.length === 0
+    legs.push({
+      ...leg,
+      ...(isLookBack ? { label: earlier(leg.label) } : {}),
+      from: millis,
+      to: millis + length,
+    })
+    millis += length
+    pass(step.until)
+    millis += BREATH_MILLIS
+  }
+  millis += REST_MILLIS
+  pass(span.until)
+  return stretched({ motion: { millis, legs }, points }, known ? MOST_KNOWN_MILLIS : MOST_MILLIS)
+}
+
+const waitMillis = (micros: number): number =>
+  WAIT_MILLIS + (LONG_WAIT_MILLIS - WAIT_MILLIS) * Math.min(1, micros / LONG_WAIT_MICROS) ** 2
+
+/** Without this word, a look back at how something came to be would look as if it came once more. */
+const earlier = (label: Text): Text => ({
+  en: `earlier · ${label.en}`,
+  'zh-CN': `回顾 · ${label['zh-CN']}`,
+})
+
+const noWays = { ways: [], count: 0, milestone: null, lost: false, decision: null } as const
+
+/** Reduces the steps to `most`: groups recurring steps, then leaves out the least important. The last step always stays. */
+function fewer(recording: Recording, steps: readonly Step[], most: number): readonly Step[] {
+  const left = [...(steps.length > most ? folded(recording, steps) : steps)]
+  while (left.length > most) {
+    const least = Math.min(...left.slice(0, -1).map(({ weight }) => weight))
+    left.splice(
+      left.findIndex(({ weight }) => weight === least),
+      1,
+    )
+  }
+  return left
+}
+
+function millisOf({ events: [event], weight }: Step): number {
+  if (event === undefined) return 0
+  if (isMessage(event)) return weight <= 2 ? RECEIPT_MILLIS : MESSAGE_MILLIS
+  return WORK_MILLIS[event.type] ?? MESSAGE_MILLIS
+}
+
+type ScheduleEvent = RecordedEvent & { readonly type: 'schedule' }
+
+function legOf(
+  recording: Recording,
+  { events, label, count }: Step,
+  milestones: Tempo['milestones'],
+): Omit<Leg, 'from' | 'to'> {
+  const reached = events.find(({ seq }) => milestones.has(seq))
+  const ways = new Map<string, Leg['ways'][number]>()
+  // The first arrow carries the milestone's number.
+  for (const event of reached === undefined ? events : [reached, ...events]) {
+    const [from, to] = isMessage(event) ? endsOf(recording, event) : [doerOf(event), doerOf(event)]
+    if (ways.has(`${from} ${to}`)) continue
+    const own = from === 'kubectl' || to === 'kubectl' ? commandOf(recording, event) : {}
+    ways.set(`${from} ${to}`, { from, to, seq: event.seq, ...own, ...watchOf(event) })
+  }
+  const [first] = events
+  return {
+    label,
+    ways: [...ways.values()],
+    count,
+    kind: first === undefined || !isMessage(first) ? 'work' : isTraffic(first) ? 'traffic' : 'message',
+    milestone: reached === undefined ? null : (milestones.get(reached.seq) ?? null),
+    lost: events.some(({ seq }) => recording.isLost(seq)),
+    decision: first?.type === 'schedule' && 'decision' in first ? decisionView(first as ScheduleEvent) : null,
+  }
+}
+
+function watchOf(event: TraceEvent): Pick<Leg['ways'][number], 'watchEvent' | 'opensWatch'> {
+  if (isRequest(event)) return event.message.request.query.watch === 'true' ? { opensWatch: true } : {}
+  const watchEvent = isMessage(event) ? watchLabel(event) : undefined
+  return watchEvent === undefined ? {} : { watchEvent }
+}
+
+/** The command that a message of the user's computer belongs to. Each request of a command follows from the answer before it. */
+function commandOf(recording: Recording, message: TraceEvent): { readonly command?: number } {
+  let link: TraceEvent | undefined = message
+  while (link !== undefined && isMessage(link))
+    link = link.type === 'request' ? recording.find(link.cause) : recording.requestOf(link)
+  return link?.type === 'command' ? { command: link.seq } : {}
+}
+
+/** The visitors' name. They have no process of their own: the user's computer sends their requests. */
+const VISITORS = 'visitors'
+
+const isTraffic = ({ type }: TraceEvent): boolean => type === 'traffic-request' || type === 'traffic-answer'
+
+/** The sender and the receiver of a message. A node passes visitors' requests on to its Pods, so the arrow leads to the Pod itself. */
+function endsOf(recording: Recording, event: Delivery): readonly [string, string] {
+  if (!isTraffic(event)) return [event.from, event.to]
+  const first = firstRequestOf(recording, event)
+  const { asker, request } = first?.message ?? {}
+  const pod = asker?.pod ?? ''
+  // It never leaves the Pod.
+  if (pod !== '' && LOCAL.includes(request?.host ?? '')) return [`pods/${pod}`, `pods/${pod}`]
+  const nameOf = (id: string): string =>
+    id === 'kubectl' && isVisit(recording, first)
+      ? VISITORS
+      : pod !== '' && id.endsWith('/containerd')
+        ? `pods/${pod}`
+        : id
+  const [from, to] = [nameOf(event.from), nameOf(event.to)]
+  const { target } = event.message as Message & (TrafficRequest | TrafficAnswer)
+  if (target === null || target.pod === '') return [from, to]
+  const isThere = (process: string): boolean => process.startsWith(`${target.node}/`)
+  if (event.type === 'traffic-request') return isThere(to) ? [from, `pods/${target.pod}`] : [from, to]
+  return isThere(from) ? [`pods/${target.pod}`, to] : [from, to]
+}
+
+const LOCAL: readonly string[] = ['localhost', '127.0.0.1']
+
+type FirstRequest = Delivery & { readonly message: Message & TrafficRequest }
+
+function firstRequestOf(recording: Recording, event: TraceEvent): FirstRequest | undefined {
+  let link: TraceEvent | undefined = event
+  while (link !== undefined && !isFirstRequest(link)) link = recording.find(link.cause)
+  return link
+}
+
+const isFirstRequest = (event: TraceEvent): event is FirstRequest =>
+  event.type === 'traffic-request' &&
+  isMessage(event) &&
+  (event.message as Message & TrafficRequest).visit === 0
+
+/** True if visitors sent the request. A command on the same computer can send one, too. */
+function isVisit(recording: Recording, first: FirstRequest | undefined): boolean {
+  if (first === undefined) return false
+  const asked = recording.find(first.cause)
+  return (
+    asked === undefined ||
+    (!isMessage(asked) && asked.type === 'command' && asked.command.type === 'send-requests')
+  )
+}
+
+/** The process that an event is about. The kernel records the events of hosts and processes. */
+const doerOf = (event: RecordedEvent): string =>
+  (event.type === 'host' || event.type === 'process') && 'target' in event ? event.target : event.process
+
+/** Speeds the whole motion up or slows it down, so it takes between 2 seconds and `most` milliseconds. */
+function stretched({ motion, points }: Score, most: number): Score {
+  const millis = Math.min(most, Math.max(LEAST_MILLIS, motion.millis))
+  const share = millis / motion.millis
+  if (share === 1) return { motion, points }
+  const scale = (value: number): number => Math.round(value * share)
+  return {
+    motion: {
+      millis,
+      legs: motion.legs.map((leg) => ({ ...leg, from: scale(leg.from), to: scale(leg.to) })),
+    },
+    points: points.map(([screen, at]) => [screen * share, at]),
+  }
+}
+
+/** The virtual time that the page shows after this many milliseconds of the motion. */
+export function momentAt({ points }: Score, millis: number): number {
+  const next = points.findIndex(([screen]) => screen > millis)
+  const last = points.at(next < 0 ? -1 : next - 1) ?? [0, 0]
+  const after = points[next]
+  if (after === undefined) return last[1]
+  const [from, at] = last
+  return Math.floor(at + ((after[1] - at) * (millis - from)) / (after[0] - from))
+}

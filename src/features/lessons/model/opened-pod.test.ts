@@ -1,0 +1,34 @@
+// The Pod that a lesson shows from inside: where it is, what its containers share, and who lived when.
+import { beforeAll, expect, test } from 'vitest'
+import { loadScenarios } from '../../../session/scenario/scenarios.ts'
+import { played } from '../../../session/testing/played.ts'
+import { roomNeeded } from './seats.ts'
+
+beforeAll(() => loadScenarios(['pod-inside']))
+
+test('pause lives on while a container has two lives, and both containers have the volume', () => {
+  const { session } = played('pod-inside')
+  session.seek({ step: 'same-address' })
+  const pods = session.branch.stage.at(session.length).pods.values()
+  const { sandboxLife, containers } = pods.find(({ name }) => name === 'bakery')!
+  const [web, writer] = containers
+  expect([sandboxLife.length, web?.lives.length, writer?.lives.length]).toEqual([1, 3, 1])
+  const moments = [...sandboxLife, ...web!.lives]
+  expect(moments).toEqual(moments.toSorted((a, b) => a - b))
+  expect(containers.map(({ mounts }) => mounts)).toEqual([
+    [{ name: 'pages', path: '/usr/share/nginx/html' }],
+    [{ name: 'pages', path: '/pages' }],
+  ])
+})
+
+test('a Pod that goes during a beat is opened on the machine that it had', () => {
+  const { session } = played('pod-inside')
+  const [before, after] = ['too-much', 'pause-ends'].map((step) => {
+    session.seek({ step })
+    return session.cursor
+  })
+  const opened = (...moments: number[]) =>
+    roomNeeded(session, [], { kind: 'pod', pod: 'default/bakery' }, moments).opened
+  expect(opened(before!, after!)).toEqual({ pod: 'default/bakery', node: 'node-1' })
+  expect(opened(0)).toBeNull()
+})

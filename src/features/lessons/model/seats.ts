@@ -1,0 +1,38 @@
+// Places for Pods on each machine, read ahead for a whole beat, so that the stage makes room once and before anything moves.
+import { MOST_CARDS } from '../../../session/history/scale.ts'
+import type { LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
+import type { Session } from '../../../session/session.ts'
+import { ownersIn } from './owners.ts'
+
+/** In a lesson's `look`: its Pods stand beside those that own them. */
+const OWNERS = 'owners'
+
+/** @param moments the times that the beat shows, in microseconds */
+export const roomNeeded = (
+  session: Session,
+  look: readonly string[],
+  proof: Proof,
+  moments: readonly number[],
+): Pick<LessonView, 'look' | 'seats' | 'owners' | 'opened'> => ({
+  look,
+  seats: seatsNeeded(session, moments),
+  owners: look.includes(OWNERS) ? ownersIn(session, moments) : [],
+  opened: proof.kind === 'pod' ? openedIn(session, proof.pod, moments) : null,
+})
+
+/** The Pod may come or go in the beat. */
+function openedIn({ branch }: Session, pod: string, moments: readonly number[]): LessonView['opened'] {
+  for (const at of new Set(moments))
+    for (const { namespace, name, node } of branch.stage.at(branch.lengthAt(at)).pods.values())
+      if (node !== null && `${namespace}/${name}` === pod) return { pod, node }
+  return null
+}
+
+function seatsNeeded({ branch, scenario }: Session, moments: readonly number[]): number {
+  if (scenario.topology.nodes > MOST_CARDS) return 0
+  let most = 0
+  for (const at of new Set(moments))
+    for (const { seat, namespace } of branch.stage.at(branch.lengthAt(at)).pods.values())
+      if (seat !== null && !namespace.startsWith('kube-')) most = Math.max(most, seat + 1)
+  return most
+}

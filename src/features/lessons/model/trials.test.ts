@@ -1,0 +1,39 @@
+// The clusters that a lesson compares beside its own: each runs the command to its end, and the same again gives the same.
+import { expect, test } from 'vitest'
+import type { TrialView } from '../../../session/protocol/views.ts'
+import { findScenario, loadScenarios } from '../../../session/scenario/scenarios.ts'
+import { Session } from '../../../session/session.ts'
+import { openPage } from '../../../session/testing/page.ts'
+import { worldFor } from '../../../session/world.ts'
+import { trialsOf } from './trials.ts'
+
+async function outcome(): Promise<readonly TrialView[]> {
+  await loadScenarios()
+  // The lesson's words are about the figures of its own seed.
+  const scenario = findScenario('etcd-speed')
+  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  for (let asked = 0; asked < 1_000; asked++) {
+    const trials = trialsOf(session)
+    if (trials.every(({ isOver }) => isOver)) return trials
+  }
+  throw new Error('no end after 1,000 questions')
+}
+
+test('more members are not faster, and slow disks take nearly twice as long', async () => {
+  const trials = await outcome()
+  const [three = 0, seven = 0, slow = 0] = trials.map(({ micros }) => micros / 1_000_000)
+  expect(Math.abs(seven - three)).toBeLessThan(0.5)
+  // The Pods start at the same speed on all disks. Only the writes take longer.
+  expect(slow / three).toBeGreaterThan(1.7)
+  expect(slow / three).toBeLessThan(2)
+  for (const { writes } of trials) {
+    expect(writes).toBeGreaterThan(200)
+    expect(writes).toBeLessThan(800)
+  }
+  expect(await outcome()).toEqual(trials)
+})
+
+test('a lesson without trials has none', async () => {
+  const { session } = await openPage('lab')
+  expect(trialsOf(session)).toEqual([])
+})

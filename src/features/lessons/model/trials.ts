@@ -1,0 +1,91 @@
+// Runs one command in several hidden clusters of different sizes. Measures the time until an event happens, and the writes to etcd.
+// Each call does a small part of the work, so that the page never waits long.
+
+import { Kernel } from '../../../kernel/kernel.ts'
+import type { TraceEvent } from '../../../kernel/trace.ts'
+import { isMessage } from '../../../kernel/trace.ts'
+import { perform } from '../../../session/playing/commands.ts'
+import { factsOf } from '../../../session/projections/facts.ts'
+import { matches } from '../../../session/projections/milestones.ts'
+import type { FaultSpec, TrialView } from '../../../session/protocol/views.ts'
+import type { Scenario } from '../../../session/scenario/scenario.ts'
+import { durationMicros } from '../../../session/scenario/scenario.ts'
+import type { Session } from '../../../session/session.ts'
+import { worldFor } from '../../../session/world.ts'
+
+/** Deliveries per call: about 30 ms of work. */
+const PIECE = 4_000
+/** The time limit of a trial, in microseconds of virtual time. */
+const MOST_MICROS = 600_000_000
+
+type Trials = NonNullable<Scenario['trials']>
+
+/** One cluster: it comes to rest, its faults begin, and the command runs until the event happens. */
+class Trial {
+  view: TrialView
+  private kernel: Kernel | null
+  private begun: number | null = null
+  private revision = 0
+  private readonly scenario: Scenario
+  private readonly trials: Trials
+  private readonly cluster: Trials['clusters'][number]
+
+  constructor(scenario: Scenario, seed: number, trials: Trials, cluster: Trials['clusters'][number]) {
+    this.scenario = scenario
+    this.trials = trials
+    this.cluster = cluster
+    this.view = { label: cluster.label, micros: 0, writes: 0, isOver: false }
+    const topology = { ...scenario.topology, etcd: cluster.etcd }
+    const { options, build } = worldFor({ topology, chapters: [] }, seed)
+    this.kernel = new Kernel({ ...options, onEvent: (event) => this.note(event) })
+    build(this.kernel)
+  }
+
+  advance(): void {
+    const { kernel } = this
+    if (kernel === null) return
+    const settled = durationMicros(this.scenario.settle)
+    for (let count = 0; count < PIECE && !this.view.isOver; count++) {
+      if (this.begun === null && kernel.now >= settled) this.begin(kernel)
+      if (!kernel.step() || kernel.now > settled + MOST_MICROS) this.view = { ...this.view, isOver: true }
+    }
+    if (this.view.isOver) this.kernel = null
+  }
+
+  private begin(kernel: Kernel): void {
+    for (const spec of this.cluster.faults)
+      perform(kernel, { do: 'fault', spec: spec as FaultSpec, as: null })
+    this.begun = kernel.now
+    perform(kernel, { do: 'kubectl', line: this.trials.kubectl, files: {} })
+  }
+
+  private note(event: TraceEvent): void {
+    if (this.begun === null || this.view.isOver || isMessage(event) || event.type !== 'storage') return
+    // Each member of etcd reports each write. Count it once.
+    if (event.revision <= this.revision) return
+    this.revision = event.revision
+    this.view = {
+      ...this.view,
+      micros: event.at - this.begun,
+      writes: this.view.writes + 1,
+      isOver: matches(
+        this.trials.until,
+        factsOf(event, () => undefined),
+      ),
+    }
+  }
+}
+
+// cache: the trials of a session. Each call continues them.
+const known = new WeakMap<Session, readonly Trial[]>()
+
+/** The current results of the scenario's trials. Each call does a part of the work. Empty if the scenario has none. */
+export function trialsOf(session: Session): readonly TrialView[] {
+  const { scenario, seed } = session
+  const { trials } = scenario
+  if (trials === undefined) return []
+  const all = known.get(session) ?? trials.clusters.map((one) => new Trial(scenario, seed, trials, one))
+  known.set(session, all)
+  all.find(({ view }) => !view.isOver)?.advance()
+  return all.map(({ view }) => view)
+}

@@ -1,0 +1,276 @@
+// Each task after a lesson can be solved, and none solves itself. There is one solution for each task here.
+import { describe, expect, test } from 'vitest'
+import { findScenario, loadScenarios } from '../../../session/scenario/scenarios.ts'
+import type { Deed } from '../../../session/testing/attempt.ts'
+import { attempt } from '../../../session/testing/attempt.ts'
+import { lessonNames } from '../../../session/testing/lessons.ts'
+import { sampled } from '../../../session/testing/sweep.ts'
+
+await loadScenarios()
+
+const WAYS: Readonly<Record<string, Readonly<Record<string, readonly Deed[]>>>> = {
+  'why-kubernetes': {
+    'five-copies': ['scale deployment shop --replicas=5'],
+    'without-a-loss': ['drain node-2', { wait: '20s' }, { fault: 'host-down', target: 'node-2' }],
+  },
+  'who-is-who': {
+    'find-the-gap': [
+      { fault: 'process-down', target: 'kube-controller-manager-1' },
+      'delete pod -l app=shop',
+      { heal: 'fault-5' },
+    ],
+    headless: [
+      { fault: 'process-down', target: 'kube-scheduler-1' },
+      { fault: 'process-down', target: 'kube-controller-manager-1' },
+      { fault: 'process-down', target: 'kube-apiserver-1' },
+      { wait: '20s' },
+      { heal: 'fault-7' },
+      { heal: 'fault-6' },
+      { heal: 'fault-5' },
+    ],
+  },
+  'pod-creation': {
+    'another-node': ['cordon node-1', 'delete pod -l app=web'],
+    'six-copies': [
+      'set resources rs web --requests=cpu=250m',
+      'delete pod -l app=web',
+      'scale rs web --replicas=6',
+    ],
+  },
+  'pod-inside': {
+    peace: ['set image pod/twins second=redis:8'],
+    visitor: ['run visitor --image=busybox:1.37 --restart=Never -- wget -qO- 10.244.0.2'],
+  },
+  'node-down': {
+    'stay-open': [
+      'scale deployment web --replicas=2',
+      { wait: '10s' },
+      { fault: 'host-down', target: 'node-1' },
+    ],
+    sooner: [{ fault: 'host-down', target: 'node-1' }, { wait: '70s' }, 'delete pod -l app=web --wait=false'],
+  },
+  'rolling-update': {
+    'first-version': ['rollout undo deployment/web --to-revision=1'],
+    'two-at-a-time': [
+      `patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":2}}}}'`,
+      'set image deployment/web nginx=nginx:1.30',
+    ],
+  },
+  'service-requests': {
+    aside: ['label pod -l app=shop --field-selector=spec.nodeName=node-1 app-'],
+    bakery: [
+      'create deployment bakery --image=nginx:1.29 --replicas=2',
+      { wait: '20s' },
+      `patch service shop -p '{"spec":{"selector":{"app":"bakery"}}}'`,
+    ],
+  },
+  'why-this-node': {
+    // One of three solutions. The others are below.
+    'let-it-run': ['scale deployment report --replicas=1'],
+    'photos-move': [
+      'label node node-2 disk=ssd',
+      'label node node-1 disk-',
+      'delete pod -l app=photos --wait=false',
+    ],
+  },
+  'who-keeps-it': {
+    ring: ['create job now --from=cronjob/bell'],
+    night: ['scale statefulset db --replicas=0'],
+  },
+  'inside-a-node': {
+    elsewhere: ['cordon node-1', 'delete pod -l app=shop --wait=false'],
+    'lone-pod': ['delete pod archive', 'run archive --image=busybox:1.37 -- sleep infinity'],
+  },
+  broken: {
+    till: ['create configmap prices --from-literal=bread=3'],
+    bell: [
+      `patch deployment bell -p '{"spec":{"template":{"spec":{"containers":[{"name":"bell","readinessProbe":{"httpGet":{"path":"/"}}}]}}}}'`,
+    ],
+  },
+  'everybody-knows': {
+    deaf: [
+      { fault: 'partition', target: 'node-2' },
+      'delete pod -l app=shop --wait=false',
+      { wait: '10s' },
+      { heal: 'fault-2' },
+    ],
+    slower: ['scale deployment shop --replicas=0'],
+  },
+  'fair-shares': {
+    six: [`patch quota fair --namespace=lab -p '{"spec":{"hard":{"pods":"6"}}}'`],
+    cleaner: [
+      'create role cleaner --verb=delete --resource=pods --namespace=lab',
+      'create rolebinding ann-cleans --role=cleaner --user=ann --namespace=lab',
+      { wait: '1s' },
+      'delete pod -l app=test --namespace=lab --as=ann',
+    ],
+  },
+  'hundred-nodes': {
+    'three-hundred': ['scale deployment web --replicas=300'],
+    'clear-a-node': ['drain node-7'],
+  },
+  'etcd-member-down': {
+    'make-one-lead': [{ fault: 'process-down', target: 'etcd-3' }, { wait: '5s' }, { heal: 'fault-3' }],
+    teach: [{ fault: 'process-down', target: 'etcd-1' }, 'create configmap news', { heal: 'fault-3' }],
+  },
+  'etcd-speed': {
+    'without-the-leader': [
+      { fault: 'disk-slow', target: 'etcd-2', milliseconds: 200 },
+      { fault: 'disk-slow', target: 'etcd-3', milliseconds: 200 },
+      'time kubectl create configmap test',
+    ],
+    'fifty-sooner': [{ heal: 'fault-2' }, 'create deployment shop --image=nginx:1.29 --replicas=50'],
+  },
+  'masters-down': {
+    'choose-leader': [{ heal: 'fault-3' }, { fault: 'host-down', target: 'control-plane-2' }],
+    'without-masters': [
+      'scale deployment shop --replicas=5',
+      { wait: '90s' },
+      { fault: 'host-down', target: 'control-plane-2' },
+    ],
+  },
+  'etcd-majority-down': {
+    'save-it': [
+      { fault: 'process-down', target: 'etcd-2' },
+      { fault: 'process-down', target: 'etcd-3' },
+      { wait: '15s' },
+      { heal: 'fault-3' },
+      { wait: '2s' },
+      'create configmap saved',
+    ],
+    quick: [
+      { fault: 'process-down', target: 'etcd-2' },
+      { fault: 'process-down', target: 'etcd-3' },
+      { wait: '3s' },
+      { heal: 'fault-3' },
+    ],
+  },
+}
+
+/** An event that doesn't happen by itself within a minute never does. */
+const LONG_ENOUGH_MICROS = 60_000_000
+
+const commandsIn = (hint: string): readonly string[] =>
+  [...hint.matchAll(/`((?:time |kubectl |docker )[^`]*)`/g)].map(([, line = '']) => line)
+
+describe.each(sampled(lessonNames(), 4))('%s', (name) => {
+  const scenario = findScenario(name)
+
+  test.each(scenario.challenges.map(({ id }) => id))('%s can be reached', (id) => {
+    expect(attempt(scenario, id, WAYS[name]?.[id] ?? [])).toMatchObject({ outcome: 'reached' })
+  })
+
+  test.each(scenario.challenges.map(({ id }) => id))('%s is not reached by waiting', (id) => {
+    expect(attempt(scenario, id, [], LONG_ENOUGH_MICROS)).not.toMatchObject({ outcome: 'reached' })
+  })
+
+  test.each(scenario.challenges.map(({ id }) => id))('no step of %s ticks itself', (id) => {
+    expect(attempt(scenario, id, [{ wait: '2s' }], 0).held).not.toContain(true)
+  })
+
+  test.each(scenario.challenges.map(({ id }) => id))(
+    'the commands that hint at %s can be run as they stand',
+    (id) => {
+      const { hint } = attempt(scenario, id, [], 0)
+      expect(commandsIn(hint['zh-CN'])).toEqual(commandsIn(hint.en))
+      expect(commandsIn(hint.en).filter((line) => /\$\w+|\b[A-Z]{3,}\b|[<…]/.test(line))).toEqual([])
+    },
+  )
+})
+
+test.each([
+  ['it asks for less', ['set resources deployment shop --requests=cpu=100m']],
+  ['somebody makes room', ['scale deployment report --replicas=1']],
+  ['the closed node is opened', ['taint node node-3 only-']],
+])('a Pod that waits for a node runs when %s', (_, deeds) => {
+  expect(attempt(findScenario('why-this-node'), 'let-it-run', deeds)).toMatchObject({ outcome: 'reached' })
+})
+
+test('the drain that the hint names loses no visitor, at whichever moment', () => {
+  const outcomes = Array.from({ length: 40 }, (_, index) => {
+    const deeds = [
+      ...(index % 2 === 0 ? [] : ['get pods']),
+      { wait: `${100 + index * 337}ms` },
+      'drain node-2',
+      { wait: '5s' },
+    ]
+    return attempt(findScenario('why-kubernetes'), 'without-a-loss', deeds, 0).outcome
+  })
+  expect(new Set(outcomes)).toEqual(new Set(['open']))
+})
+
+test('a step that only needs time says when it is due', () => {
+  const deeds = ['drain node-2', { wait: '20s' }, { fault: 'host-down', target: 'node-2' }]
+  const { dueAt, begunAt } = attempt(findScenario('why-kubernetes'), 'without-a-loss', deeds, 0)
+  expect(Math.round(((dueAt ?? 0) - (begunAt ?? 0)) / 1_000_000)).toBe(81)
+})
+
+test('fifty Pods are late while the disks of etcd are slow', () => {
+  const deeds = ['create deployment shop --image=nginx:1.29 --replicas=50', { wait: '10s' }]
+  expect(attempt(findScenario('etcd-speed'), 'fifty-sooner', deeds)).toMatchObject({ outcome: 'late' })
+})
+
+test('visitors who are led elsewhere count at once', () => {
+  const scenario = findScenario('service-requests')
+  const { begunAt, at, outcome } = attempt(scenario, 'bakery', WAYS['service-requests']?.bakery ?? [])
+  expect(outcome).toBe('reached')
+  // The commands take 22 seconds, and kube-proxy needs one more to write its rules.
+  expect((at ?? 0) - (begunAt ?? 0)).toBeLessThan(24_000_000)
+})
+
+test.each([
+  ['service-requests', 'aside'],
+  ['service-requests', 'bakery'],
+  ['rolling-update', 'first-version'],
+  ['who-is-who', 'headless'],
+  ['why-kubernetes', 'without-a-loss'],
+])('%s, %s: whoever cuts the power loses a visitor, and the task', (name, id) => {
+  const deeds = [{ fault: 'host-down', target: 'node-2' }, { wait: '4s' }] as const
+  expect(attempt(findScenario(name), id, deeds, 0)).toMatchObject({ outcome: 'broken' })
+})
+
+const stopped = (target: string): Deed => ({ fault: 'process-down', target })
+const inTurn = ['kube-scheduler-1', 'kube-controller-manager-1', 'kube-apiserver-1'].flatMap(
+  (target, index) => [stopped(target), { heal: `fault-${5 + index}` }],
+)
+
+test.each<[string, string, string, readonly Deed[]]>([
+  ['fair-shares', 'cleaner', 'another user deletes it', ['delete pod -l app=test --namespace=lab']],
+  [
+    'everybody-knows',
+    'deaf',
+    'the node is back before the deletion',
+    [{ fault: 'partition', target: 'node-2' }, { heal: 'fault-2' }, 'delete pod -l app=shop'],
+  ],
+  ['everybody-knows', 'slower', 'no watch runs', ['\u0003', 'scale deployment shop --replicas=0']],
+  [
+    'who-is-who',
+    'find-the-gap',
+    'the controllers are back before the deletion',
+    [stopped('kube-controller-manager-1'), { heal: 'fault-5' }, 'delete pod -l app=shop'],
+  ],
+  ['who-is-who', 'headless', 'only one is off at a time', inTurn],
+  ['service-requests', 'aside', 'a fourth Pod is only added', ['scale deployment shop --replicas=4']],
+  [
+    'etcd-majority-down',
+    'save-it',
+    'it is saved before the second member stops',
+    [
+      stopped('etcd-1'),
+      { wait: '5s' },
+      'create configmap two',
+      stopped('etcd-2'),
+      { wait: '3s' },
+      { heal: 'fault-3' },
+    ],
+  ],
+  [
+    'etcd-majority-down',
+    'quick',
+    'only the leader stops',
+    [stopped('etcd-1'), { wait: '3s' }, { heal: 'fault-3' }],
+  ],
+  ['who-keeps-it', 'night', 'the Pods are only deleted', ['delete pod -l app=db']],
+])('%s, %s is not reached if %s', (name, id, _case, deeds) => {
+  expect(attempt(findScenario(name), id, deeds, LONG_ENOUGH_MICROS).outcome).toMatch(/^(open|late)$/)
+})

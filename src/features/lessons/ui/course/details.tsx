@@ -1,0 +1,34 @@
+// The inspector on the start page. The clock waits while the reader looks at a thing or a message.
+
+import { useEffect } from 'react'
+import { PanelBody } from '../../../../hosts/page/panel-body.tsx'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { ActRow } from '../../../../ui/map/menu/act-row.tsx'
+import { panels } from '../../../../ui/panels/index.ts'
+import { request } from '../../../../ui/store/host.ts'
+import { select } from '../../../../ui/store/selection.ts'
+
+export function Details() {
+  const { app } = useTexts()
+  const inspector = panels.find(({ place }) => place === 'inspector')
+  useEffect(() => {
+    const close = ({ key }: KeyboardEvent): void => {
+      if (key === 'Escape') select(null)
+    }
+    request('hold', true)
+    document.addEventListener('keydown', close)
+    return () => {
+      request('hold', false)
+      document.removeEventListener('keydown', close)
+    }
+  }, [])
+  return (
+    <aside className="live-details" aria-label={app.inspector}>
+      <button type="button" className="column-back quiet" onClick={() => select(null)}>
+        <span aria-hidden="true">‹</span> {app.backFromLook}
+      </button>
+      <ActRow />
+      <div className="column-look">{inspector === undefined ? null : <PanelBody panel={inspector} />}</div>
+    </aside>
+  )
+}

@@ -1,0 +1,39 @@
+// A line for teachers: present a lesson, read notes in a second window, or embed the page.
+
+import { useState } from 'react'
+import { FrameLine } from '../../../../ui/design/frame-line.tsx'
+import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { addressWith } from '../../../../ui/store/address-with.ts'
+import { lessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import { openNotes } from '../notes/use-notes.ts'
+import { lessons } from './lessons.ts'
+
+export function ForTeachers({ first }: { readonly first: string }) {
+  const texts = useTexts().course
+  const translated = useTranslated()
+  const [lesson, choose] = useState(first)
+  const presented = lessonAddress(lesson, window.location.search, useLanguage(), true)
+  const embedded = new URL(`./?scenario=${lesson}&embed=1`, window.location.href).href
+  const presentWithNotes = (): void => {
+    openNotes()
+    window.location.assign(presented)
+  }
+  return (
+    <section className="course-teachers" aria-label={texts.teachers}>
+      <b aria-hidden="true">{texts.teachers}</b>
+      <select aria-label={texts.lessonToShow} value={lesson} onChange={({ target }) => choose(target.value)}>
+        {lessons.map(({ name, title }, index) => (
+          <option key={name} value={name}>
+            {index + 1} {translated(title)}
+          </option>
+        ))}
+      </select>
+      <a href={presented}>{texts.present}</a>
+      <button type="button" onClick={presentWithNotes}>
+        {texts.presentWithNotes}
+      </button>
+      <a href={addressWith({ results: '1' })}>{texts.readResults}</a>
+      <FrameLine address={embedded} />
+    </section>
+  )
+}

@@ -1,0 +1,135 @@
+// The first screen of the start page: what this is, the button that creates a Pod, and the live Architecture view.
+
+import { lazy, Suspense, useEffect } from 'react'
+import { ArchitectureView } from '../../../../ui/architecture/architecture-view.tsx'
+import { isElecting, lacksMajority } from '../../../../ui/architecture/etcd-state.ts'
+import { creationOf, endLookBack, useCreation } from '../../../../ui/architecture/followed-pod.ts'
+import { Legend } from '../../../../ui/architecture/legend.tsx'
+import { Rail } from '../../../../ui/architecture/rail.tsx'
+import { SaveFigure } from '../../../../ui/architecture/save-figure.tsx'
+import { StepLine } from '../../../../ui/architecture/step-line.tsx'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { request } from '../../../../ui/store/host.ts'
+import { notify } from '../../../../ui/store/notices.ts'
+import { useSelection } from '../../../../ui/store/selection.ts'
+import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import type { View } from '../../../../ui/store/view.ts'
+import { useView } from '../../../../ui/store/view.ts'
+import type { Invitation } from './next-lesson.ts'
+import { createPod, resendFailedCommands, startOver, useStartCluster } from './start-cluster.ts'
+import { StepButtons } from './step-buttons.tsx'
+
+const Details = lazy(() => import('./details.tsx').then((module) => ({ default: module.Details })))
+
+/** With the time of its message, a step takes about four seconds: enough for its line. */
+const REST_MILLIS = 3_000
+
+export function LiveCluster({ invitation }: { readonly invitation: Invitation | null }) {
+  const texts = useTexts().course
+  const hasBegun = useStartCluster(({ sent }) => sent > 0)
+  const isLooking = useSelection(({ selected }) => selected !== null)
+  const state = useView(stateOf)
+  useEffect(resendFailedCommands, [])
+  return (
+    <section className="live">
+      <div className="live-lead">
+        <h1>
+          <WholeWords>{texts.headline}</WholeWords>
+        </h1>
+        <p>{texts.about}</p>
+        <MainButton />
+        {invitation === null ? null : <LessonLink invitation={invitation} />}
+      </div>
+      <div className="live-steps">{hasBegun ? <Steps /> : null}</div>
+      <div className="live-figure">
+        <ArchitectureView restMillis={REST_MILLIS} />
+        <footer>
+          <StepLine idle={texts.idle[state]} ending={texts.trySwitch} />
+          <Legend />
+        </footer>
+      </div>
+      {isLooking ? (
+        <Suspense fallback={null}>
+          <Details />
+        </Suspense>
+      ) : null}
+    </section>
+  )
+}
+
+/** What the line below the figure says before the first Pod. */
+function stateOf({ stage, lost }: View) {
+  const roles = Object.values(stage.hosts).flatMap(({ role, up }) => (up ? [] : [role]))
+  if (lost !== null) return 'lost'
+  if (roles.includes('control-plane')) return 'noMaster'
+  if (lacksMajority(stage)) return 'noMajority'
+  if (isElecting(stage)) return 'electing'
+  return roles.includes('node') ? 'noNode' : roles.includes('etcd') ? 'noMember' : 'well'
+}
+
+/** The one black button. It creates a Pod, and while that is on its way, it stops and starts the clock. */
+function MainButton() {
+  const texts = useTexts().course
+  const isSending = useStartCluster((cluster) => cluster.isSending)
+  const isOnItsWay = useView((view) => {
+    const creation = creationOf(view)
+    return creation !== null && (!creation.isOver || view.clock.now < view.timeline.head)
+  })
+  const isPlaying = useView(({ clock }) => clock.playing)
+  const action = isSending ? 'creating' : !isOnItsWay ? 'create' : isPlaying ? 'pause' : 'goOn'
+  const press = (): void => {
+    // In a narrow window the figure stands below the button.
+    if (action === 'create') document.querySelector('.live-figure')?.scrollIntoView({ block: 'nearest' })
+    if (action === 'create') return void createPod()
+    if (action === 'pause') return request('pause')
+    if (action !== 'goOn') return
+    endLookBack()
+    request('play', {})
+  }
+  return (
+    <button type="button" className="live-go" data-action={action} onClick={press}>
+      <svg viewBox="0 0 20 20" width="18" height="18" aria-hidden="true">
+        <path d={action === 'pause' ? 'M4 3h4v14H4ZM12 3h4v14h-4Z' : 'M4 2.5v15l13-7.5Z'} />
+      </svg>
+      {texts.button[action]}
+    </button>
+  )
+}
+
+function LessonLink({ invitation: { lesson, kind } }: { readonly invitation: Invitation }) {
+  const texts = useTexts().course
+  const translated = useTranslated()
+  const address = useLessonAddress()
+  return (
+    <p className="live-lesson">
+      {kind === 'begin' ? texts.newToThis : null}{' '}
+      <a href={address(lesson.name)}>
+        <WholeWords>{texts.invite[kind](translated(lesson.title))}</WholeWords>
+      </a>
+    </p>
+  )
+}
+
+function Steps() {
+  const texts = useTexts().course
+  const creation = useCreation()
+  const isSending = useStartCluster((cluster) => cluster.isSending)
+  return (
+    <>
+      <Rail />
+      <div className="live-tools">
+        {creation?.isOver === true && creation.stop === null ? <SaveFigure /> : <StepButtons />}
+        <button
+          type="button"
+          className="quiet"
+          disabled={isSending}
+          onClick={() => startOver().catch((error: unknown) => notify(reasonOf(error)))}
+        >
+          {texts.startOver}
+        </button>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,34 @@
+// Chooses the lesson that the start page offers: begin, continue, or start the next lesson.
+
+import type { Progress } from '../../../../ui/store/progress.ts'
+import type { LessonSummary } from './lesson-summary.ts'
+
+export interface Invitation {
+  readonly lesson: LessonSummary
+  /** `again`: the reader has finished all lessons. */
+  readonly kind: 'begin' | 'continue' | 'next' | 'again'
+}
+
+/** The beat to continue at, from 1. A lesson that is new, finished or has changed starts at 1. */
+export function beatReached({ name, beats }: LessonSummary, { lessons }: Progress): number {
+  const { at = '', done = false } = lessons[name] ?? {}
+  return done && at === beats.at(-1) ? 1 : Math.max(1, beats.indexOf(at) + 1)
+}
+
+/** The minutes that remain at this beat, at least 1. */
+export const minutesLeft = (minutes: number, beat: number, beats: number): number =>
+  Math.max(1, Math.round((minutes * (beats - beat + 1)) / beats))
+
+export function invitationOf(lessons: readonly LessonSummary[], progress: Progress): Invitation | null {
+  const isDone = ({ name }: LessonSummary): boolean => progress.lessons[name]?.done === true
+  const isBegun = (lesson: LessonSummary): boolean => beatReached(lesson, progress) > 1
+  const place = lessons.findIndex(({ name }) => name === progress.last)
+  const last = lessons[place]
+  if (last !== undefined && !isDone(last)) return { lesson: last, kind: isBegun(last) ? 'continue' : 'begin' }
+  const open =
+    lessons.slice(place + 1).find((lesson) => !isDone(lesson)) ?? lessons.find((lesson) => !isDone(lesson))
+  if (open !== undefined)
+    return { lesson: open, kind: isBegun(open) ? 'continue' : last === undefined ? 'begin' : 'next' }
+  const first = lessons[0]
+  return first === undefined ? null : { lesson: first, kind: 'again' }
+}

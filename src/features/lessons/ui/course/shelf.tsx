@@ -1,0 +1,59 @@
+// A part of the course: its lessons in their order, with how long each takes, or how far one is.
+
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useProgress } from '../../../../ui/store/progress.ts'
+import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import type { LessonSummary } from './lesson-summary.ts'
+import { beatReached, minutesLeft } from './next-lesson.ts'
+
+interface ShelfProps {
+  readonly title: string
+  readonly lessons: readonly LessonSummary[]
+  /** The number of its first lesson in the whole course. */
+  readonly first: number
+}
+
+export function Shelf({ title, lessons, first }: ShelfProps) {
+  if (lessons.length === 0) return null
+  return (
+    <section className="shelf-part">
+      <h2>{title}</h2>
+      <ol>
+        {lessons.map((lesson, index) => (
+          <LessonOnShelf key={lesson.name} lesson={lesson} number={first + index} />
+        ))}
+      </ol>
+    </section>
+  )
+}
+
+function LessonOnShelf({ lesson, number }: { readonly lesson: LessonSummary; readonly number: number }) {
+  const texts = useTexts().course
+  const translated = useTranslated()
+  const language = useLanguage()
+  const address = useLessonAddress()
+  const progress = useProgress()
+  const beat = beatReached(lesson, progress)
+  const isDone = progress.lessons[lesson.name]?.done === true
+  const count = lesson.beats.length
+  return (
+    <li className="shelf-lesson">
+      <a href={address(lesson.name)} data-done={isDone}>
+        <span className="shelf-number" aria-hidden="true">
+          {number}
+        </span>
+        <strong>
+          <WholeWords>{translated(lesson.title)}</WholeWords>
+        </strong>
+        <span className="shelf-state" data-told={isDone || beat > 1}>
+          {isDone
+            ? texts.done
+            : beat > 1
+              ? texts.left(minutesLeft(lesson.minutes[language], beat, count))
+              : texts.minutes(lesson.minutes[language])}
+        </span>
+      </a>
+    </li>
+  )
+}

@@ -1,0 +1,82 @@
+// The cluster of the start page: that of the lesson on a Pod's creation, without the lesson. It is the real simulation.
+
+import { create } from 'zustand'
+import { START_CLUSTER } from '../../../../hosts/page/page-address.ts'
+import { creationOf, lookBack } from '../../../../ui/architecture/followed-pod.ts'
+import { switchesSettled } from '../../../../ui/architecture/power-switch.tsx'
+import { sendCommand } from '../../../../ui/architecture/step-line.tsx'
+import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { call, request } from '../../../../ui/store/host.ts'
+import { notify } from '../../../../ui/store/notices.ts'
+import { select } from '../../../../ui/store/selection.ts'
+import { showFrame, useView } from '../../../../ui/store/view.ts'
+import freeFrame from '../../scenarios/pod-creation.yaml?free-frame'
+
+/** `sent`: the number of ReplicaSets so far. `isSending`: the button was pressed, and step 1 hasn't begun yet. */
+export const useStartCluster = create(() => ({ sent: 0, isSending: false }))
+
+/** The picture that the build has stored stands until the simulation has made the same one. */
+export function showStoredCluster(): void {
+  if (!useView.getState().opened) showFrame(freeFrame, performance.now())
+}
+
+export async function startOver(): Promise<void> {
+  useStartCluster.setState({ sent: 0 })
+  select(null)
+  await call('open', START_CLUSTER)
+}
+
+/** It asks for half a CPU, so that the scheduler has a node to filter out. */
+const manifestOf = (name: string): string => `apiVersion: apps/v1
+kind: ReplicaSet
+metadata: { name: ${name} }
+spec:
+  replicas: 1
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec:
+      containers:
+        - name: web
+          image: nginx:1.29
+          resources: { requests: { cpu: 500m, memory: 256Mi } }
+`
+
+/** The first press begins with step 0, which needs no simulation. So a press that comes early has something to show. */
+export async function createPod(): Promise<void> {
+  const { sent, isSending } = useStartCluster.getState()
+  if (isSending) return
+  useStartCluster.setState({ sent: sent + 1, isSending: true })
+  select(null)
+  try {
+    await switchesSettled()
+    // A question that needs the code of commands loads it meanwhile, so that step 1 follows step 0 at once.
+    if (sent === 0 && !useView.getState().clock.playing) await Promise.all([lookBack(), call('state')])
+    const name = sent === 0 ? 'web' : `web${sent + 1}`
+    await sendCommand(`create -f ${name}.yaml`, { [`${name}.yaml`]: manifestOf(name) })
+  } catch (error) {
+    notify(reasonOf(error))
+  }
+  useStartCluster.setState({ isSending: false })
+}
+
+/** How long the line says that kubectl has given up. */
+const RESEND_MILLIS = 3_000
+
+/** Sends a command again that gave up while a switch was off, as its user would. Returns the function that ends this. */
+export function resendFailedCommands(): () => void {
+  let timer: number | undefined
+  const failed = () => {
+    const view = useView.getState()
+    const blocker = creationOf(view)?.stop?.blocker
+    return blocker?.kind === 'command' && view.clock.playing ? blocker : null
+  }
+  const resend = async (): Promise<void> => {
+    const command = failed()
+    if (command !== null) await sendCommand(command.line, command.files).catch(() => request('pause'))
+    timer = undefined
+  }
+  return useView.subscribe(() => {
+    if (timer === undefined && failed() !== null) timer = window.setTimeout(resend, RESEND_MILLIS)
+  })
+}

@@ -1,0 +1,59 @@
+// Steps through the start page's Pod by hand, for a reader who wants more time than the playing clock gives.
+
+import { useEffect } from 'react'
+import type { Direction } from '../../../../session/protocol/calls.ts'
+import type { StepId } from '../../../../session/protocol/creation-steps.ts'
+import { isNumbered } from '../../../../session/protocol/creation-steps.ts'
+import { creationOf } from '../../../../ui/architecture/followed-pod.ts'
+import { jumpTo } from '../../../../ui/architecture/rail.tsx'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import type { View } from '../../../../ui/store/view.ts'
+import { useView } from '../../../../ui/store/view.ts'
+
+/** The numbered step before or after the present one. Undefined: there is none, or the loop is stopped. */
+function neighbourOf(view: View, direction: Direction): StepId | undefined {
+  const creation = creationOf(view)
+  const last = creation?.steps.at(-1)
+  if (creation === null || last === undefined) return undefined
+  const place = creation.plan.indexOf(last.id)
+  if (direction === -1) return creation.plan.slice(0, place).findLast(isNumbered)
+  return creation.stop === null ? creation.plan.slice(place + 1).find(isNumbered) : undefined
+}
+
+const KEYS: Readonly<Record<string, Direction>> = { ArrowLeft: -1, ArrowRight: 1 }
+
+function onKey({ key, altKey, metaKey, defaultPrevented, target }: KeyboardEvent): void {
+  const direction = KEYS[key]
+  const isTaken =
+    target instanceof Element && target.closest('input, select, [role="menu"], .live-details') !== null
+  if (direction === undefined || altKey || metaKey || defaultPrevented || isTaken) return
+  const step = neighbourOf(useView.getState(), direction)
+  if (step !== undefined) jumpTo(step)
+}
+
+export function StepButtons() {
+  const texts = useTexts().course
+  const before = useView((view) => neighbourOf(view, -1))
+  const after = useView((view) => neighbourOf(view, 1))
+  useEffect(() => {
+    document.addEventListener('keydown', onKey)
+    return () => document.removeEventListener('keydown', onKey)
+  }, [])
+  const button = (step: StepId | undefined, key: string, label: string) => (
+    <button
+      type="button"
+      className="framed"
+      aria-keyshortcuts={key}
+      disabled={step === undefined}
+      onClick={() => step !== undefined && jumpTo(step)}
+    >
+      {label}
+    </button>
+  )
+  return (
+    <p className="live-step-buttons">
+      {button(before, 'ArrowLeft', texts.stepBack)}
+      {button(after, 'ArrowRight', texts.nextStep)}
+    </p>
+  )
+}

@@ -1,0 +1,65 @@
+// Explains the scheduler's choice to a newcomer: the nodes that fit, and the one with the most room. The inspector shows all
+// plugins and scores.
+
+import type { DecisionView, NodeDecisionView } from '../../../../session/protocol/views.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { select } from '../../../../ui/store/selection.ts'
+
+/** The most rows in which a reader finds the first one. */
+const MOST_ROWS = 6
+const ROOM = 'NodeResourcesFit'
+
+/** The points for free room, from 0 to 100. */
+export const roomOf = ({ scores }: NodeDecisionView): number | null =>
+  scores.find(({ plugin }) => plugin === ROOM)?.normalized ?? null
+
+/** The first reason that a filter gave. */
+export const refusalOf = ({ filters }: NodeDecisionView): string =>
+  filters.find(({ ok }) => !ok)?.reason ?? ''
+
+export function ChoiceTable({ decision }: { readonly decision: DecisionView }) {
+  const texts = useTexts().lesson
+  const nodes = [...decision.nodes]
+    .sort((a, b) => Number(b.node === decision.chosen) - Number(a.node === decision.chosen))
+    .slice(0, MOST_ROWS)
+    .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }))
+  return (
+    <table className="proof proof-choice">
+      <thead>
+        <tr>
+          <th scope="col">{texts.node}</th>
+          <th scope="col">{texts.filter}</th>
+          <th scope="col">{texts.score}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {nodes.map((node) => {
+          const room = roomOf(node)
+          return (
+            <tr key={node.node} data-chosen={node.node === decision.chosen || undefined}>
+              <th scope="row">{node.node}</th>
+              <td>{node.feasible ? `✓ ${texts.fits}` : `✕ ${texts.refusal(refusalOf(node))}`}</td>
+              <td>
+                {room === null ? (
+                  '–'
+                ) : (
+                  <>
+                    <i className="room" aria-hidden="true">
+                      <i style={{ width: `${room}%` }} />
+                    </i>
+                    {Math.round(room)}
+                  </>
+                )}
+              </td>
+            </tr>
+          )
+        })}
+      </tbody>
+      <caption>
+        <button type="button" className="quiet" onClick={() => select({ kind: 'event', seq: decision.seq })}>
+          {texts.allScores}
+        </button>
+      </caption>
+    </table>
+  )
+}

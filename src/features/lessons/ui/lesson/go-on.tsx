@@ -1,0 +1,50 @@
+// The one black button: the next thing to do, named as what it is. Below it the way back, and playing by itself.
+
+import type { LessonView } from '../../../../session/protocol/views.ts'
+import { CommandLine } from '../../../../ui/design/command-line.tsx'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { goBack, goOn, setAutoplay, useAutoplay } from '../../../../ui/store/lesson.ts'
+import { closeTerminal, useMode } from '../../../../ui/store/mode.ts'
+import { terminalLine } from '../../../../ui/store/terminal-line.ts'
+
+export function GoOn({ lesson }: { readonly lesson: LessonView }) {
+  const texts = useTexts().lesson
+  const on = useAutoplay((state) => state.on)
+  const press = (): void => {
+    // A stray letter there would keep the space bar from going on.
+    if (useMode.getState().typing && terminalLine() === 'begun') closeTerminal()
+    void goOn()
+  }
+  return (
+    <footer className="go-on">
+      <button type="button" className="go-on-button" data-phase={lesson.phase} onClick={press}>
+        <Label lesson={lesson} />
+        <kbd>{texts.space}</kbd>
+      </button>
+      <div className="go-on-others">
+        <button type="button" className="quiet" disabled={lesson.beat === 1} onClick={goBack}>
+          <span aria-hidden="true">←</span> {texts.back}
+        </button>
+        <button type="button" className="quiet" aria-pressed={on} onClick={() => setAutoplay(!on)}>
+          <span aria-hidden="true">{on ? '❚❚' : '▷'}</span> {on ? texts.stopPlaying : texts.playByItself}
+        </button>
+      </div>
+    </footer>
+  )
+}
+
+function Label({ lesson }: { readonly lesson: LessonView }) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  const { phase, act, beat, beats } = lesson
+  if (phase === 'moving') return <span>{texts.showEnd}</span>
+  if (phase === 'question' && act === null) return <span>{texts.reveal}</span>
+  if (act !== null)
+    return act.kind === 'kubectl' ? (
+      <CommandLine line={`$ ${translated(act.label)}`} />
+    ) : (
+      <WholeWords>{translated(act.label)}</WholeWords>
+    )
+  return <span>{beat === 1 ? texts.begin : beat === beats ? texts.finish : texts.goOn}</span>
+}

@@ -1,0 +1,146 @@
+// The lesson beside the stage: where it stands, then the words of the beat with what proves them, and one button. While
+// something moves, the column says no more than who does what.
+
+import './lesson.css'
+import type { ReactNode } from 'react'
+import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
+import type { Text } from '../../../../session/protocol/text.ts'
+import type { BeatText, Leg, LessonView } from '../../../../session/protocol/views.ts'
+import { useCreation } from '../../../../ui/architecture/followed-pod.ts'
+import { SaveFigure } from '../../../../ui/architecture/save-figure.tsx'
+import { Prose } from '../../../../ui/design/prose.tsx'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useShownView } from '../../../../ui/store/shown-view.ts'
+import { useView } from '../../../../ui/store/view.ts'
+import { GoOn } from './go-on.tsx'
+import { LessonEnd } from './lesson-end.tsx'
+import { legAt, useMotion } from './motion-clock.ts'
+import { Progress } from './progress.tsx'
+import { ProofView } from './proof-view.tsx'
+import { Guess, Question } from './question.tsx'
+import { useReadingPause } from './use-reading-pause.ts'
+
+export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
+  const scenario = useView((view) => view.scenario)
+  useReadingPause(lesson)
+  if (scenario === null) return null
+  if (lesson.phase === 'end') return <LessonEnd scenario={scenario} />
+  const beat = scenario.beats[lesson.beat - 1]
+  if (beat === undefined) return null
+  return (
+    <div className="lesson" data-phase={lesson.phase}>
+      <Progress scenario={scenario} lesson={lesson} />
+      <div className="lesson-scroll">
+        <Body key={`${lesson.beat} ${lesson.phase}`} scenario={scenario} lesson={lesson} beat={beat} />
+      </div>
+      <GoOn lesson={lesson} />
+    </div>
+  )
+}
+
+interface BodyProps {
+  readonly scenario: ScenarioView
+  readonly lesson: LessonView
+  readonly beat: BeatText
+}
+
+function Body({ scenario, lesson, beat }: BodyProps) {
+  if (lesson.phase === 'moving') {
+    const isFirst = scenario.beats.findIndex(({ chapter }) => chapter === beat.chapter) === lesson.beat - 1
+    const chapter = isFirst ? scenario.chapters.find(({ id }) => id === beat.chapter) : undefined
+    return <Happening lesson={lesson} lead={chapter?.intro} />
+  }
+  const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
+  const question = questions.find(({ id }) => id === lesson.question?.id)
+  if (question !== undefined)
+    return (
+      <Question
+        question={question}
+        option={lesson.question?.option ?? null}
+        isOpen={lesson.phase === 'question'}
+      />
+    )
+  const guessed = questions.find(({ id }) => id === lesson.guess?.question)
+  return (
+    <Words lesson={lesson} beat={beat}>
+      {guessed === undefined || lesson.guess === null ? null : (
+        <Guess question={guessed} option={lesson.guess.option} />
+      )}
+    </Words>
+  )
+}
+
+/** Describes each step while it happens, so that the reader knows where to look. */
+function Happening({ lesson, lead }: { readonly lesson: LessonView; readonly lead: Text | undefined }) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  const now = useMotion(legAt)
+  const { legs } = lesson.motion
+  return (
+    <>
+      {lead === undefined ? null : (
+        <div className="lesson-lead">
+          <Prose source={translated(lead)} />
+        </div>
+      )}
+      <ol className="lesson-happening" aria-live="polite">
+        {legs.slice(0, now === null ? 0 : legs.indexOf(now) + 1).map((leg) => (
+          <li key={leg.from} data-now={leg === now || undefined}>
+            <small>
+              <WholeWords>{wayOf(leg, texts.visitors)}</WholeWords>
+            </small>
+            {leg.decision === null ? translated(leg.label) : texts.compares}
+          </li>
+        ))}
+      </ol>
+    </>
+  )
+}
+
+/** The ends of a message. A request of visitors goes to a machine, and not to the plug-in that made its network. */
+function wayOf({ kind, ways: [way, ...others] }: Leg, visitors: string): string {
+  if (way === undefined) return ''
+  const more = others.length === 0 ? '' : ` +${others.length}`
+  const [from, to] = [way.from, way.to].map((id) =>
+    id === 'visitors'
+      ? visitors
+      : id.replace(/^pods\/[^/]+\//, '').replace(kind === 'traffic' ? /\/cni$/ : '', ''),
+  )
+  return from === to ? `${from}${more}` : `${from} → ${to}${more}`
+}
+
+interface WordsProps extends Omit<BodyProps, 'scenario'> {
+  /** The reader's guess that this beat has answered. */
+  readonly children: ReactNode
+}
+
+function Words({ lesson, beat, children }: WordsProps) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  const more = translated(beat.more)
+  const isReported = useCreation()?.steps.at(-1)?.id === 'report-notify'
+  const isComplete = useShownView() === 'architecture' && isReported
+  return (
+    <article className="lesson-words">
+      <h2>
+        <WholeWords>{translated(beat.title)}</WholeWords>
+      </h2>
+      {children}
+      <div className="lesson-prose" aria-live="polite">
+        <Prose source={translated(beat.words)} />
+      </div>
+      {isComplete ? <SaveFigure /> : null}
+      <ProofView proof={lesson.proof} lesson={lesson} />
+      {more === '' ? null : (
+        <details
+          className="lesson-more"
+          onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
+        >
+          <summary>{texts.more}</summary>
+          <Prose source={more} />
+        </details>
+      )}
+    </article>
+  )
+}

@@ -1,0 +1,81 @@
+// The end of a lesson: what was seen in three sentences, things to try that the cluster judges, and the next lesson.
+
+import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
+import type { ChallengeText } from '../../../../session/protocol/views.ts'
+import { Prose } from '../../../../ui/design/prose.tsx'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { request } from '../../../../ui/store/host.ts'
+import { goBack } from '../../../../ui/store/lesson.ts'
+import { openTerminal } from '../../../../ui/store/mode.ts'
+import { useWon } from '../../../../ui/store/progress.ts'
+import { Advice } from './advice.tsx'
+import { NextLesson } from './next-lesson.tsx'
+
+export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  return (
+    <div className="lesson lesson-end" data-phase="end">
+      <div className="lesson-scroll">
+        <p className="lesson-kicker is-done">
+          <span aria-hidden="true">✓</span> {texts.done}
+        </p>
+        <h2>
+          <WholeWords>{translated(scenario.title)}</WholeWords>
+        </h2>
+        <dl className="recap">
+          {scenario.recap.map(({ lead, text }) => (
+            <div key={lead.en}>
+              <dt>{translated(lead)}</dt>
+              <dd>
+                <Prose source={translated(text)} />
+              </dd>
+            </div>
+          ))}
+        </dl>
+        {scenario.advice === undefined ? null : <Advice advice={scenario.advice} />}
+        {scenario.challenges.length === 0 ? null : (
+          <section className="challenges" aria-label={texts.tryYourself}>
+            <h3>{texts.tryYourself}</h3>
+            {scenario.challenges.map((challenge) => (
+              <Offer key={challenge.id} challenge={challenge} />
+            ))}
+          </section>
+        )}
+      </div>
+      <footer className="go-on">
+        <NextLesson after={scenario.name} />
+        <div className="go-on-others">
+          <button type="button" className="quiet" onClick={goBack}>
+            <span aria-hidden="true">←</span> {texts.back}
+          </button>
+        </div>
+      </footer>
+    </div>
+  )
+}
+
+/** One can type at once. */
+function begin(challenge: string): void {
+  request('challenge', challenge)
+  openTerminal()
+}
+
+function Offer({ challenge }: { readonly challenge: ChallengeText }) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  const isWon = useWon(challenge.id)
+  return (
+    <article data-won={isWon}>
+      <h4>
+        <i aria-hidden="true">{isWon ? '✓' : ''}</i>
+        <WholeWords>{translated(challenge.title)}</WholeWords>
+      </h4>
+      <Prose source={translated(challenge.compare)} />
+      <button type="button" className="framed" onClick={() => begin(challenge.id)}>
+        {isWon ? texts.tryAgain : texts.tryIt}
+      </button>
+    </article>
+  )
+}

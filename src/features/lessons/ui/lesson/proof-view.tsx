@@ -1,0 +1,112 @@
+// The proof under a beat's words: the scheduler's choice, lines of a record or a file, or the members with a copy. The output of
+// kubectl stands below the stage, where it has room.
+
+import type { ReactNode } from 'react'
+import { lazy, Suspense } from 'react'
+import type { LessonView, Proof } from '../../../../session/protocol/views.ts'
+import { inPlace } from '../../../../ui/design/in-place.ts'
+import { ScrollBox } from '../../../../ui/design/scroll-box.tsx'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useMode } from '../../../../ui/store/mode.ts'
+import { useView } from '../../../../ui/store/view.ts'
+import { ChoiceTable } from './choice-table.tsx'
+import type { ExcerptLine } from './excerpt.ts'
+import { excerptOf } from './excerpt.ts'
+import { RecordLines } from './record-lines.tsx'
+
+const VisitsCard = lazy(() =>
+  import('../../../../ui/visits/visits-card.tsx').then((module) => ({ default: module.VisitsCard })),
+)
+
+const Backends = lazy(() => import('./backends.tsx').then((module) => ({ default: module.Backends })))
+
+const NodeDisk = lazy(() =>
+  import('../../../../ui/disk/node-disk.tsx').then((module) => ({ default: module.NodeDisk })),
+)
+
+const Trials = lazy(() => import('./trials.tsx').then((module) => ({ default: module.Trials })))
+
+export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly lesson: LessonView }) {
+  switch (proof.kind) {
+    case 'decision': {
+      const decision = lesson.motion.legs.findLast((leg) => leg.decision !== null)?.decision
+      return decision == null ? null : <ChoiceTable decision={decision} />
+    }
+    case 'object':
+      return <RecordLines recordKey={proof.key} fields={proof.fields} />
+    case 'file':
+      return <FileLines name={proof.name} fields={proof.fields} />
+    case 'members':
+      return <Copies />
+    case 'visits':
+      return (
+        <Suspense fallback={null}>
+          <VisitsCard name={proof.service} isCompared={proof.beside !== undefined} />
+          {proof.beside === undefined ? null : <VisitsCard name={proof.beside} isCompared />}
+        </Suspense>
+      )
+    case 'backends':
+      return (
+        <Suspense fallback={null}>
+          <Backends name={proof.service} />
+        </Suspense>
+      )
+    case 'disk':
+      return (
+        <Suspense fallback={null}>
+          <NodeDisk node={proof.node} />
+        </Suspense>
+      )
+    case 'trials':
+      return (
+        <Suspense fallback={null}>
+          <Trials />
+        </Suspense>
+      )
+    // The stage and the terminal show these.
+    case 'conversations':
+    case 'pod':
+    case 'output':
+    case 'none':
+      return null
+  }
+}
+
+/** A file as it was written, with the lines marked that matter. */
+function FileLines({ name, fields }: { readonly name: string; readonly fields: readonly string[] }) {
+  const scenario = useView((view) => view.scenario)
+  const present = useMode((mode) => mode.present)
+  const file = scenario?.chapters.map(({ files }) => files[name]).find((text) => text !== undefined)
+  if (file === undefined) return null
+  const shown = ({ text, matters }: ExcerptLine): ReactNode => (
+    <span data-now={matters || undefined}>{`${text}\n`}</span>
+  )
+  return (
+    <figure className="proof proof-file">
+      <figcaption>{name}</figcaption>
+      <ScrollBox as="pre">{inPlace(excerptOf(file, fields, present).map(shown))}</ScrollBox>
+    </figure>
+  )
+}
+
+/** The members of etcd that hold the newest write. */
+function Copies() {
+  const texts = useTexts().lesson
+  const { roles } = useTexts().stage
+  const members = useView(({ stage }) => stage.members)
+  const proposals = useView(({ stage }) => stage.proposals)
+  const newest = Object.values(proposals).sort((a, b) => b.index - a.index)[0]
+  return (
+    <table className="proof proof-members">
+      <tbody>
+        {Object.values(members).map(({ id, up, role }) => (
+          <tr key={id}>
+            <th scope="row">{id}</th>
+            <td>{up ? roles[role] : roles.dead}</td>
+            <td>{up && newest?.acknowledged.includes(id) === true ? `✓ ${texts.hasIt}` : '–'}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}

@@ -1,0 +1,114 @@
+// A guess before the answer: it stands where the words will. Nothing of the answer is in the page until one was given, or
+// the reader asked to see it.
+
+import { useState } from 'react'
+import type { QuestionText } from '../../../../session/protocol/scenario.ts'
+import { Prose } from '../../../../ui/design/prose.tsx'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { call } from '../../../../ui/store/host.ts'
+
+interface QuestionProps {
+  readonly question: QuestionText
+  readonly option: string | null
+  readonly isOpen: boolean
+}
+
+export function Question({ question, option, isOpen }: QuestionProps) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  const [error, setError] = useState<string | null>(null)
+  const choose = (chosen: string): void => {
+    call('answer', { question: question.id, option: chosen }).catch((reason: unknown) =>
+      setError(reasonOf(reason)),
+    )
+  }
+  return (
+    <section className="lesson-question" aria-label={texts.guess}>
+      <p className="lesson-kicker">{texts.guess}</p>
+      <h2>
+        <WholeWords>{translated(question.ask).replaceAll('`', '')}</WholeWords>
+      </h2>
+      {isOpen ? (
+        <div className="lesson-options">
+          {question.options.map(({ id, text }, place) => (
+            <button type="button" key={id} aria-pressed={id === option} onClick={() => choose(id)}>
+              <Letter place={place} />
+              <WholeWords>{translated(text)}</WholeWords>
+              {id === option ? <small>{texts.yourGuess}</small> : null}
+            </button>
+          ))}
+        </div>
+      ) : (
+        <Verdicts question={question} option={option} />
+      )}
+      {error === null ? null : <p role="alert">{error}</p>}
+    </section>
+  )
+}
+
+/** In front of a class, options have letters for a show of hands. */
+const Letter = ({ place }: { readonly place: number }) => (
+  <b className="lesson-letter">{String.fromCharCode(65 + place)}</b>
+)
+
+interface GuessProps {
+  readonly question: QuestionText
+  readonly option: string | null
+}
+
+/** The reader's guess, or else the answer, beside the experiment that has shown it. Only a guess gets a mark. */
+export function Guess({ question, option }: GuessProps) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  const place = question.options.findIndex(({ id, right }) => (option === null ? right : id === option))
+  const chosen = question.options[place]
+  if (chosen === undefined) return null
+  return (
+    <div className="lesson-guess" data-right={option === null ? undefined : chosen.right}>
+      {option === null ? (
+        <p>
+          {texts.answerIs} <Letter place={place} /> <strong>{translated(chosen.text)}</strong>
+        </p>
+      ) : (
+        <p>
+          <b aria-hidden="true">{chosen.right ? '✓' : '✕'}</b> {texts.youGuessed(translated(chosen.text))}
+        </p>
+      )}
+      <Prose source={translated(chosen.because)} />
+    </div>
+  )
+}
+
+/**
+ * The right answer and why, and before it what was chosen instead. Where nobody has chosen, as in a class that raised its hands, all
+ * options stay.
+ */
+function Verdicts({ question, option }: Omit<QuestionProps, 'isOpen'>) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  const isClass = option === null
+  const shown = question.options.filter(({ id, right }) => right || isClass || id === option)
+  return (
+    <ul className="lesson-verdicts" aria-live="polite">
+      {(isClass ? shown : [...shown].sort((a, b) => Number(a.right) - Number(b.right))).map(
+        ({ id, text, right, because }) => (
+          <li key={id} data-right={right}>
+            <p>
+              <b aria-hidden="true">{right ? '✓' : '✕'}</b>{' '}
+              <Letter place={question.options.findIndex((one) => one.id === id)} />
+              <strong>
+                <WholeWords>{translated(text)}</WholeWords>
+              </strong>{' '}
+              {right || id === option ? (
+                <small>{id !== option ? texts.theAnswer : right ? texts.right : texts.wrong}</small>
+              ) : null}
+            </p>
+            {right || id === option ? <Prose source={translated(because)} /> : null}
+          </li>
+        ),
+      )}
+    </ul>
+  )
+}

@@ -1,0 +1,28 @@
+// "Autoplay": goes on after the time that somebody needs to read what stands there.
+
+import { useEffect } from 'react'
+import type { LessonView } from '../../../../session/protocol/views.ts'
+import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
+import { goOn, setAutoplay, useAutoplay } from '../../../../ui/store/lesson.ts'
+import { followed, useView } from '../../../../ui/store/view.ts'
+import { readingMillis } from './reading-time.ts'
+
+export function useReadingPause(lesson: LessonView): void {
+  const language = useLanguage()
+  const on = useAutoplay((state) => state.on)
+  const words = useView(({ scenario }) => scenario?.beats[lesson.beat - 1]?.words[language] ?? '')
+  const { phase, proof } = lesson
+  useEffect(() => {
+    if (!on || phase === 'moving' || phase === 'end') return
+    const timer = setTimeout(() => void goOn(), readingMillis(words, language, proof.kind !== 'none'))
+    return () => clearTimeout(timer)
+  }, [on, phase, proof, words, language])
+}
+
+/** It ends with the lesson, and when the reader goes his own way. */
+export function useAutoplayEnds(): void {
+  const ends = useView((view) => (followed(view)?.phase ?? 'end') === 'end')
+  useEffect(() => {
+    if (ends) setAutoplay(false)
+  }, [ends])
+}

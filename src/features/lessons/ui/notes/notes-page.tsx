@@ -1,0 +1,178 @@
+// The teacher's notes: a window next to the presentation that follows and controls it.
+
+import '../../../../ui/design/tokens.css'
+import '../../../../ui/design/base.css'
+import './notes.css'
+import { useEffect, useRef, useState } from 'react'
+import { useDocumentAttributes } from '../../../../hosts/page/document-attributes.ts'
+import type { QuestionText } from '../../../../session/protocol/scenario.ts'
+import { Prose } from '../../../../ui/design/prose.tsx'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { wishOf } from '../../../../ui/keyboard/keys.ts'
+import type { Drive, NotesChannel, Shown } from './notes-channel.ts'
+import { drives, openChannel } from './notes-channel.ts'
+import { notesOf } from './notes-of.ts'
+
+export function NotesPage() {
+  const texts = useTexts().notes
+  const { shown, drive } = useShown()
+  useDocumentAttributes()
+  const notes = shown === null ? null : notesOf(shown)
+  return (
+    <div className="notes">
+      {shown === null || notes === null ? (
+        <main className="notes-empty">
+          <h1>{texts.title}</h1>
+          <p>{texts.waiting}</p>
+        </main>
+      ) : (
+        <Beat shown={shown} />
+      )}
+      <footer>
+        <Clock />
+        <button type="button" className="notes-back" onClick={() => drive('previous-milestone')}>
+          <span aria-hidden="true">←</span> {texts.back}
+        </button>
+        <button type="button" className="notes-next" onClick={() => drive('next-milestone')}>
+          <NextLabel shown={shown} /> <span aria-hidden="true">→</span>
+        </button>
+      </footer>
+    </div>
+  )
+}
+
+/** Follows the presentation. Returns its state, and a function that controls it. The keys of a clicker work here, too. */
+function useShown(): { readonly shown: Shown | null; readonly drive: (drive: Drive) => void } {
+  const [shown, setShown] = useState<Shown | null>(null)
+  const channel = useRef<NotesChannel | null>(null)
+  const drive = (wanted: Drive): void => channel.current?.say({ type: 'drive', drive: wanted })
+  useEffect(() => {
+    const opened = openChannel((message) => {
+      if (message.type === 'shown') setShown(message.shown)
+    })
+    channel.current = opened
+    opened.say({ type: 'hello' })
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const isPress = event.key === ' ' || event.key === 'Enter'
+      if (event.repeat || (isPress && event.target instanceof HTMLButtonElement)) return
+      const wish = asDrive(event)
+      if (wish === undefined) return
+      event.preventDefault()
+      opened.say({ type: 'drive', drive: wish })
+    }
+    document.addEventListener('keydown', onKeyDown)
+    return () => {
+      document.removeEventListener('keydown', onKeyDown)
+      opened.close()
+    }
+  }, [])
+  return { shown, drive }
+}
+
+function asDrive(event: KeyboardEvent): Drive | undefined {
+  const wish = wishOf(event, true)
+  if (wish === 'play-pause' || wish === 'next') return 'next-milestone'
+  if (wish === 'previous') return 'previous-milestone'
+  return drives.find((known) => known === wish)
+}
+
+function Beat({ shown }: { readonly shown: Shown }) {
+  const { notes: texts, lesson: lessonTexts } = useTexts()
+  const translated = useTranslated()
+  const notes = notesOf(shown)
+  if (notes === null) return null
+  const { beat, question, next } = notes
+  const { lesson, scenario } = shown
+  return (
+    <main>
+      <section className="notes-now" aria-live="polite">
+        <p className="notes-place">
+          {[translated(scenario.title), lessonTexts.beatOf(lesson.beat, scenario.beats.length)]
+            .filter((part) => part !== '')
+            .join(' · ')}
+        </p>
+        <h1>
+          <WholeWords>{translated(beat.title)}</WholeWords>
+        </h1>
+        <Prose source={translated(beat.words)} />
+        {translated(beat.more) === '' ? null : (
+          <div className="notes-more">
+            <Prose source={translated(beat.more)} />
+          </div>
+        )}
+        {question === null ? null : <Answer question={question} />}
+      </section>
+      <aside>
+        <h2>{texts.next}</h2>
+        {next === null ? (
+          <p>{texts.end}</p>
+        ) : (
+          <>
+            <h3>
+              <WholeWords>{translated(next.title)}</WholeWords>
+            </h3>
+            <Prose source={translated(next.words)} />
+          </>
+        )}
+      </aside>
+    </main>
+  )
+}
+
+/** Shows the right answer, and explains the wrong ones. The class sees only the question. */
+function Answer({ question }: { readonly question: QuestionText }) {
+  const texts = useTexts().notes
+  const translated = useTranslated()
+  return (
+    <section className="notes-question">
+      <h2>{texts.question}</h2>
+      <h3>
+        <WholeWords>{translated(question.ask).replaceAll('`', '')}</WholeWords>
+      </h3>
+      <ul>
+        {question.options.map(({ id, text, right, because }) => (
+          <li key={id} data-right={right}>
+            <strong>
+              <span aria-hidden="true">{right ? '✓' : '✕'}</span> {translated(text)}
+            </strong>
+            <Prose source={translated(because)} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+/** Names the effect of the next press if it starts a command or shows an answer. */
+function NextLabel({ shown }: { readonly shown: Shown | null }) {
+  const texts = useTexts().notes
+  const translated = useTranslated()
+  const { phase, act } = shown?.lesson ?? { phase: 'words', act: null }
+  if (phase === 'question') return texts.reveal
+  if (phase === 'moving' || act === null) return texts.goOn
+  return act.kind === 'kubectl' ? <code>$ {translated(act.label)}</code> : translated(act.label)
+}
+
+/** The time since the notes were opened. A click restarts it. */
+function Clock() {
+  const texts = useTexts().notes
+  const [begun, setBegun] = useState(() => performance.now())
+  const [now, setNow] = useState(begun)
+  useEffect(() => {
+    const timer = setInterval(() => setNow(performance.now()), 1_000)
+    return () => clearInterval(timer)
+  }, [])
+  const seconds = Math.max(0, Math.floor((now - begun) / 1_000))
+  const shown = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
+  return (
+    <button
+      type="button"
+      className="notes-clock"
+      title={texts.restart}
+      onClick={() => setBegun(performance.now())}
+    >
+      <span className="visually-hidden">{texts.since}</span> {shown}
+    </button>
+  )
+}

@@ -1,0 +1,196 @@
+// Exercises break a manifest of the control plane. The reader finds out what is wrong, and mends it.
+import { beforeAll, expect, test } from 'vitest'
+import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { readExercise } from './format/read-exercise.ts'
+import { exerciseFolder } from './format/testing/exercise-folder.ts'
+import { runExercise } from './run-exercise.ts'
+
+beforeAll(loadTools)
+
+const isScheduled = 'kubectl run web --image=nginx; kubectl wait --for=condition=Ready pod/web --timeout=60s'
+const isControlled = 'kubectl create deployment web --image=nginx; sleep 5; kubectl get pods | grep web-'
+const LAST_LOG = (name: string): string => `crictl logs $(crictl ps -a --name ${name} -q | head -1)`
+
+interface Break {
+  readonly name: string
+  readonly file: string
+  readonly change: readonly [from: string, to: string]
+  /** The reader's command, and its expected output. */
+  readonly look: string
+  readonly sees: string
+  /** Fails until the manifest is mended. */
+  readonly check: string
+}
+
+test.each<Break>([
+  {
+    name: 'a flag that the apiserver doesn’t know',
+    file: 'kube-apiserver',
+    change: ['--authorization-mode', '--authorization-modus'],
+    look: LAST_LOG('kube-apiserver'),
+    sees: 'unknown flag: --authorization-modus',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'an apiserver that looks for etcd at the wrong port',
+    file: 'kube-apiserver',
+    change: ['127.0.0.1:2379', '127.0.0.1:2380'],
+    look: LAST_LOG('kube-apiserver'),
+    sees: 'failed to connect to {Addr: "127.0.0.1:2380"}',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'a certificate that etcd doesn’t find',
+    file: 'etcd',
+    change: ['server.crt', 'sever.crt'],
+    look: LAST_LOG('etcd'),
+    sees: 'open /etc/kubernetes/pki/etcd/sever.crt: no such file or directory',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'an apiserver that serves at another port',
+    file: 'kube-apiserver',
+    change: ['secure-port=6443', 'secure-port=6444'],
+    look: `kubectl get nodes; ${LAST_LOG('kube-apiserver')}`,
+    sees: 'The connection to the server 172.30.1.2:6443 was refused',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'an apiserver with another authority for etcd',
+    file: 'kube-apiserver',
+    change: ['etcd-cafile=/etc/kubernetes/pki/etcd/', 'etcd-cafile=/etc/kubernetes/pki/'],
+    look: LAST_LOG('kube-apiserver'),
+    sees: 'x509: certificate signed by unknown authority',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'an apiserver whose image doesn’t exist',
+    file: 'kube-apiserver',
+    change: ['kube-apiserver:v', 'kube-apiserver:w'],
+    look: 'crictl ps -a --name kube-apiserver; journalctl -u kubelet',
+    sees: 'Back-off pulling image',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'an etcd that doesn’t listen where the apiserver asks',
+    file: 'etcd',
+    change: ['https://127.0.0.1:2379', 'https://127.0.0.1:2390'],
+    // Its liveness probe has to fail eight times before it starts again.
+    look: `sleep 60; ${LAST_LOG('kube-apiserver')}`,
+    sees: 'dial tcp 127.0.0.1:2379: connect: connection refused',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'an etcd with the address of another machine',
+    file: 'etcd',
+    change: ['172.30.1.2:2379', '172.30.1.3:2379'],
+    look: LAST_LOG('etcd'),
+    sees: 'listen tcp 172.30.1.3:2379: bind: cannot assign requested address',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'a scheduler that is probed at another port',
+    file: 'kube-scheduler',
+    change: ['containerPort: 10259', 'containerPort: 10258'],
+    look: 'kubectl describe pods -n kube-system kube-scheduler-controlplane',
+    sees: 'Readiness probe failed: Get "https://127.0.0.1:10258/readyz"',
+    check: 'kubectl wait -n kube-system --for=condition=Ready pod/kube-scheduler-controlplane --timeout=5s',
+  },
+  {
+    name: 'an image that doesn’t exist',
+    file: 'kube-scheduler',
+    change: ['v1.35.0', 'v1.99.0'],
+    look: 'kubectl get pods -n kube-system kube-scheduler-controlplane',
+    sees: 'ImagePull',
+    check: isScheduled,
+  },
+  {
+    name: 'a program that the image doesn’t have',
+    file: 'kube-scheduler',
+    change: ['- kube-scheduler$', '- kube-schedulerr'],
+    look: 'kubectl describe pods -n kube-system kube-scheduler-controlplane',
+    sees: 'exec: "kube-schedulerr": executable file not found',
+    check: isScheduled,
+  },
+  {
+    name: 'a volume that leads to an empty kubeconfig',
+    file: 'kube-controller-manager',
+    change: ['path: /etc/kubernetes/controller-manager.conf', 'path: /etc/kubernetes/controller.conf'],
+    look: 'kubectl logs -n kube-system kube-controller-manager-controlplane',
+    sees: 'no configuration has been provided',
+    check: isControlled,
+  },
+  {
+    name: 'an apiserver that refuses curl while it is down',
+    file: 'kube-apiserver',
+    change: ['--client-ca-file', '--client-ca'],
+    look: 'curl -k https://172.30.1.2:6443/livez',
+    sees: 'curl: (7) Failed to connect',
+    check: 'curl -ksf https://172.30.1.2:6443/livez',
+  },
+  {
+    name: 'a flag that etcd doesn’t know',
+    file: 'etcd',
+    change: ['--data-dir', '--data-folder'],
+    look: LAST_LOG('etcd'),
+    sees: 'flag provided but not defined: -data-folder',
+    check: 'kubectl get nodes',
+  },
+  {
+    name: 'a flag that the controller manager doesn’t know',
+    file: 'kube-controller-manager',
+    change: ['--leader-elect', '--leader-select'],
+    look: LAST_LOG('kube-controller-manager'),
+    sees: 'unknown flag: --leader-select',
+    check: isControlled,
+  },
+  {
+    name: 'a flag that the scheduler doesn’t know',
+    file: 'kube-scheduler',
+    change: ['--leader-elect', '--leader-select'],
+    look: 'tail /var/log/pods/kube-system_kube-scheduler-*/*/*.log',
+    sees: 'unknown flag: --leader-select',
+    check: isScheduled,
+  },
+  {
+    name: 'a scheduler whose kubeconfig is commented out',
+    file: 'kube-scheduler',
+    change: ['- --kubeconfig', '- #--kubeconfig'],
+    look: LAST_LOG('kube-scheduler'),
+    sees: 'no configuration has been provided',
+    check: isScheduled,
+  },
+])('$name', ({ file, change: [from, to], look, sees, check }) => {
+  const edit = (wrong: string, right: string): string =>
+    `sed -i 's|${wrong}|${right}|' /etc/kubernetes/manifests/${file}.yaml`
+  const exercise = exerciseFolder(
+    {
+      details: {
+        intro: { text: 'intro.md', background: 'break.sh' },
+        steps: [{ title: 'Mend it', text: 'step1/text.md', verify: 'step1/verify.sh' }],
+      },
+    },
+    {
+      'intro.md': 'Something is wrong.',
+      'break.sh': `${edit(from, to)}; sleep 40`,
+      'step1/verify.sh': check,
+    },
+  )
+  const mend = edit(to, from.replace('$', ''))
+  const { steps, transcript } = runExercise(readExercise(exercise), [`${look}\n${mend}\n#wait 60`])
+  const said = transcript.map(({ output }) => output).join('')
+  expect(said).toContain(sees)
+  expect(steps).toEqual([{ before: expect.any(Number), after: 0 }])
+  expect(steps[0]?.before).not.toBe(0)
+})
+
+test('a copy that is left beside the manifest runs in its place', () => {
+  const folder = '/etc/kubernetes/manifests'
+  const copy = `${folder}/kube-scheduler.yaml.bak`
+  const edit = `cp ${folder}/kube-scheduler.yaml ${copy}; sed -i s/leader-elect=true/leader-elect=false/ ${folder}/kube-scheduler.yaml`
+  const check = `kubectl get pod -n kube-system kube-scheduler-controlplane -o yaml | grep leader-elect=false`
+  const run = (solution: string) =>
+    runExercise(readExercise(exerciseFolder({}, { 'step1/verify.sh': check })), [solution]).steps[0]?.after
+  expect(run(`${edit}\n#wait 60`)).toBe(1)
+  expect(run(`${edit}\n#wait 60\nrm ${copy}\n#wait 20`)).toBe(0)
+})

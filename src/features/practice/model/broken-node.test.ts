@@ -1,0 +1,111 @@
+// A node is not ready, for one of the usual reasons. The reader finds it from the terminal, and mends it.
+import { beforeAll, expect, test } from 'vitest'
+import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
+
+beforeAll(loadTools)
+
+const CONFIG = '/var/lib/kubelet/config.yaml'
+const FLAGS = '/var/lib/kubelet/kubeadm-flags.env'
+const swap = (one: string, other: string, file: string): string =>
+  `sed -i s#${one}#${other}#g ${file}; systemctl restart kubelet`
+const JOURNAL = 'journalctl -u kubelet'
+
+interface Fault {
+  readonly name: string
+  readonly harm: string
+  readonly look: string
+  readonly sees: string
+  readonly mend: string
+}
+
+test.each<Fault>([
+  {
+    name: 'a stopped kubelet',
+    harm: 'systemctl stop kubelet',
+    look: 'systemctl status kubelet',
+    sees: 'Active: inactive (dead)',
+    mend: 'systemctl start kubelet',
+  },
+  {
+    name: 'a kubelet that does not start with its machine',
+    harm: 'systemctl disable kubelet; reboot',
+    look: 'systemctl is-enabled kubelet',
+    sees: 'disabled',
+    mend: 'systemctl enable --now kubelet',
+  },
+  {
+    name: 'a wrong port in the kubeconfig',
+    harm: swap('6443', '6553', '/etc/kubernetes/kubelet.conf'),
+    look: JOURNAL,
+    sees: 'dial tcp 172.30.1.2:6553: connect: connection refused',
+    mend: swap('6553', '6443', '/etc/kubernetes/kubelet.conf'),
+  },
+  {
+    name: 'a wrong path in the configuration',
+    harm: swap('pki/ca.crt', 'pki/CA.crt', CONFIG),
+    look: JOURNAL,
+    sees: 'unable to load client CA file /etc/kubernetes/pki/CA.crt',
+    mend: swap('pki/CA.crt', 'pki/ca.crt', CONFIG),
+  },
+  {
+    name: 'a wrong socket of the runtime',
+    harm: swap('containerd.sock', 'docker.sock', FLAGS),
+    look: JOURNAL,
+    sees: 'dial unix /run/containerd/docker.sock: connect: no such file or directory',
+    mend: swap('docker.sock', 'containerd.sock', FLAGS),
+  },
+  {
+    name: 'a flag that the kubelet does not know',
+    harm: swap('--container', '--network-plugin=cni\\ --container', FLAGS),
+    look: JOURNAL,
+    sees: 'unknown flag: --network-plugin',
+    mend: swap('--network-plugin=cni', '', FLAGS),
+  },
+  {
+    name: 'a stopped runtime',
+    harm: 'systemctl stop containerd',
+    look: 'crictl ps',
+    sees: 'dial unix /run/containerd/containerd.sock: connect: connection refused',
+    mend: 'systemctl start containerd',
+  },
+  {
+    name: 'no network plugin',
+    harm: 'mv /etc/cni/net.d/10-bridge.conflist /root',
+    look: 'ls /etc/cni/net.d; ssh controlplane kubectl describe node node01',
+    sees: 'Network plugin returns error: cni plugin not initialized',
+    mend: 'mv /root/10-bridge.conflist /etc/cni/net.d',
+  },
+])('$name', ({ harm, look, sees, mend }) => {
+  const terminal = new Terminal(1, { practice: true, kubeadm: true, stacked: true })
+  const on = (line: string, wait = 0): string => {
+    const { stdout, stderr } = terminal.type(`ssh node01 '${line}'`)
+    terminal.run(wait)
+    return stdout + stderr
+  }
+  const isReady = (): boolean => / Ready /.test(terminal.type('kubectl get node node01').stdout)
+  on(harm, 80)
+  expect(isReady()).toBe(false)
+  expect(on(look)).toContain(sees)
+  on(mend, 20)
+  expect(isReady()).toBe(true)
+})
+
+test('a full disk costs Pods, until somebody makes room', () => {
+  const terminal = new Terminal(1, { practice: true, kubeadm: true, stacked: true })
+  const type = (line: string, wait = 0): string => {
+    const { stdout } = terminal.type(line)
+    terminal.run(wait)
+    return stdout
+  }
+  type('kubectl run web --image=nginx', 10)
+  type('ssh node01 fallocate -l 32G /var/log/old.log', 40)
+  expect(type('kubectl describe node node01')).toMatch(/DiskPressure +True/)
+  expect(type('kubectl describe pod web')).toContain('The node was low on resource: ephemeral-storage')
+  expect(type('ssh node01 df -h /')).toMatch(/9\d%/)
+  expect(type('ssh node01 "du -s /var/log/* | sort -n | tail -1"')).toContain('/var/log/old.log')
+  type('ssh node01 rm /var/log/old.log', 330)
+  expect(type('kubectl describe node node01')).toMatch(/DiskPressure +False/)
+  type('kubectl run next --image=nginx', 15)
+  expect(type('kubectl get pod next -o wide')).toMatch(/ Running .* node01 /)
+})

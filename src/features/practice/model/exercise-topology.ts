@@ -1,0 +1,19 @@
+// The cluster that an exercise asks for.
+
+import type { Topology } from '../../../cluster/world.ts'
+import type { Exercise } from './format/exercise.ts'
+
+/** As practice platforms set it up: one control plane with etcd on it, where the reader is root. */
+export function topologyFor({ machines: { cluster, nodes }, night }: Pick<Exercise, 'machines' | 'night'>) {
+  const images = Object.entries(night?.memory ?? {}).map(([image, memory]) => [image, { memory }] as const)
+  return {
+    controlPlanes: 1,
+    etcd: 1,
+    stacked: true,
+    nodes,
+    kubeadm: true,
+    practice: true,
+    ...(cluster === 'k3s' ? { k3s: true } : {}),
+    ...(images.length > 0 ? { images: Object.fromEntries(images) } : {}),
+  } as const satisfies Topology
+}

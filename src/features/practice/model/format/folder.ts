@@ -1,0 +1,52 @@
+// The files of a folder in memory, by their paths below it. A ZIP file, a dropped folder, a directory on a disk and an address all
+// give the same. This file reads the text and the JSON in it.
+import type { ZodMiniType } from 'zod/mini'
+import { LIMITS } from '../../../../session/limits.ts'
+import { hasProtoMember } from '../../../../session/outside/outside.ts'
+import { ExerciseError } from './exercise.ts'
+
+export type Folder = ReadonlyMap<string, string | Uint8Array>
+
+/** Bytes that are no text in UTF-8 become replacement characters. */
+export function textAt(folder: Folder, path: string): string | null {
+  const file = folder.get(path)
+  if (file === undefined) return null
+  const text = typeof file === 'string' ? file : new TextDecoder().decode(file)
+  return text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
+}
+
+/** Throws `ExerciseError` if the file is missing, or if it isn't JSON of this shape. */
+export function readJson<T>(folder: Folder, path: string, schema: ZodMiniType<T>): T {
+  const text = textAt(folder, path)
+  if (text === null) throw new ExerciseError(`${path}: there is no such file`)
+  if (text.length > LIMITS.file) throw new ExerciseError(`${path}: is longer than ${LIMITS.file} characters`)
+  const value = parsed(path, text)
+  if (hasProtoMember(value)) throw new ExerciseError(`${path}: nothing may be named "__proto__"`)
+  const result = schema.safeParse(value)
+  if (result.success) return result.data
+  const problems = result.error.issues.slice(0, MOST_PROBLEMS)
+  throw new ExerciseError(
+    problems.map((issue) => `${path}: ${[...issue.path, issue.message].join(': ')}`).join('\n'),
+  )
+}
+
+const MOST_PROBLEMS = 5
+
+function parsed(path: string, text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch (error) {
+    throw new ExerciseError(`${path}: is no JSON: ${error instanceof Error ? error.message : String(error)}`)
+  }
+}
+
+/** A path as a file of the folder writes it, from the folder itself. Null if it leads out of the folder. */
+export function pathFrom(file: string, written: string): string | null {
+  const parts = written.startsWith('/') ? [] : file.split('/').slice(0, -1)
+  for (const part of written.split('/')) {
+    if (part === '' || part === '.') continue
+    if (part !== '..') parts.push(part)
+    else if (parts.pop() === undefined) return null
+  }
+  return parts.join('/')
+}

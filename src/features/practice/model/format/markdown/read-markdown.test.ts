@@ -1,0 +1,118 @@
+import { describe, expect, it, test } from 'vitest'
+import { LIMITS } from '../../../../../session/limits.ts'
+import type { Block, Inline } from './document.ts'
+import { prepared } from './prepare.ts'
+import { readMarkdown } from './read-markdown.ts'
+
+const read = (...lines: readonly string[]): readonly Block[] =>
+  readMarkdown(lines.join('\n'), 'step1/text.md')
+const text = (words: string): Inline => ({ kind: 'text', text: words })
+/** The inlines of a text with one paragraph. */
+function line(markdown: string): readonly Inline[] {
+  const [block] = read(markdown)
+  return block?.kind === 'paragraph' ? block.content : []
+}
+
+describe('code says what a click does', () => {
+  it.each([
+    ['`ls`', 'copy'],
+    ['`ls`{{copy}}', 'copy'],
+    ['`ls`{{exec}}', 'exec'],
+    ['`ls`{{exec interrupt}}', 'interrupt'],
+    ['`ls`{{execute}}', 'exec'],
+    ['`ls`{{}}', null],
+  ])('%s', (markdown, use) => {
+    expect(line(markdown)).toEqual([{ kind: 'code', text: 'ls', use }])
+  })
+
+  test('also behind a block, with the text after it', () => {
+    expect(read('```bash', 'ls', '```{{exec}}', 'Then go on.')).toEqual([
+      { kind: 'listing', language: 'bash', code: { kind: 'code', text: 'ls', use: 'exec' } },
+      { kind: 'paragraph', content: [text('Then go on.')] },
+    ])
+  })
+
+  test('a longer fence holds a shorter one', () => {
+    expect(read('````', '```{{exec}}', '````{{copy}}')).toMatchObject([
+      { code: { text: '```{{exec}}', use: 'copy' } },
+    ])
+  })
+})
+
+describe('HTML', () => {
+  test('a fold holds Markdown, without empty lines around it', () => {
+    const lines = [
+      '<details><summary>Hint</summary>',
+      '```',
+      'k get po',
+      '```{{exec}}',
+      '</details>',
+      'After it.',
+    ]
+    expect(read(...lines)).toEqual([
+      {
+        kind: 'fold',
+        summary: [text('Hint')],
+        blocks: [{ kind: 'listing', language: '', code: { kind: 'code', text: 'k get po', use: 'exec' } }],
+      },
+      { kind: 'paragraph', content: [text('After it.')] },
+    ])
+  })
+
+  it.each<[string, readonly Inline[]]>([
+    ['a<br>b', [text('a'), { kind: 'break' }, text('b')]],
+    ['<strong>a</strong>', [text('a')]],
+    ['in <namespace>', [text('in '), text('<namespace>')]],
+    ['a<!-- secret -->', [text('a')]],
+    [
+      'a <img src="../a.png" onerror="alert(1)">',
+      [text('a '), { kind: 'picture', path: 'a.png', description: '' }],
+    ],
+  ])('%s', (markdown, inlines) => {
+    expect(line(markdown)).toEqual(inlines)
+  })
+
+  test('a script is text that nobody runs', () => {
+    expect(read('<script>alert(1)</script>')).toEqual([{ kind: 'paragraph', content: [text('alert(1)')] }])
+  })
+})
+
+describe('links', () => {
+  const content = [text('x')]
+  it.each<[string, readonly Inline[]]>([
+    ['[x](https://a.io)', [{ kind: 'link', address: 'https://a.io', content }]],
+    ['[x]({{TRAFFIC_HOST1_80}}/a)', [{ kind: 'port', machine: 1, port: 80, path: '/a', content }]],
+    ['[x]({{TRAFFIC_SELECTOR}})', [{ kind: 'port', machine: 1, port: null, path: '', content }]],
+    ['at {{TRAFFIC_HOST2_80}}', [text('at '), { kind: 'port', machine: 2, port: 80, path: '', content: [] }]],
+    ['[x](javascript:alert(1))', content],
+    ['![x](./a.png)', [{ kind: 'picture', path: 'step1/a.png', description: 'x' }]],
+    ['![x](https://a.io/a.png)', content],
+    ['![x](../../a.png)', content],
+  ])('%s', (markdown, inlines) => {
+    expect(line(markdown)).toEqual(inlines)
+  })
+})
+
+test('lists, tables and quotes keep their parts', () => {
+  expect(read('3. a', '', '| h |', '|---|', '| c |', '', '> q')).toEqual([
+    { kind: 'list', start: 3, items: [[{ kind: 'paragraph', content: [text('a')] }]] },
+    { kind: 'table', head: [[text('h')]], rows: [[[text('c')]]] },
+    { kind: 'quote', blocks: [{ kind: 'paragraph', content: [text('q')] }] },
+  ])
+})
+
+test.each(['> ', '- ', '*a **b ', '[', '<details>', '~~a', '{{TRAFFIC_HOST1_80}}', '[a]('])(
+  'a text that repeats "%s" is read without exhausting the stack',
+  (part) => {
+    expect(() => readMarkdown(part.repeat(LIMITS.exerciseText / part.length), '')).not.toThrow()
+  },
+)
+
+test.each(['> ', '- ', '1. '])('the parser gets at most twenty levels of "%s"', (sign) => {
+  expect(prepared(`${sign.repeat(10_000)}a`)).toBe(`${sign.repeat(20)}a`)
+})
+
+test('lists inside of each other end somewhere', () => {
+  const lines = Array.from({ length: 280 }, (_, depth) => `${'  '.repeat(depth)}- a`)
+  expect(JSON.stringify(read(...lines)).split('"list"').length).toBeLessThan(25)
+})

@@ -1,0 +1,161 @@
+// Reads an exercise from its folder. The format is described in github.com/killercoda/scenario-examples. Everything in a folder comes
+// from strangers, so it is judged here, once.
+import type * as z from 'zod/mini'
+import { LIMITS } from '../../../../session/limits.ts'
+import type { Text } from '../../../../session/protocol/text.ts'
+import { assetsFor, publishedFiles } from './assets.ts'
+import type { Asset, Cause, Exercise, Layout, Machines, Night, Page, Script, Step } from './exercise.ts'
+import { ExerciseError } from './exercise.ts'
+import type { Folder } from './folder.ts'
+import { readJson, textAt } from './folder.ts'
+import type { Index, IndexCause, IndexPage } from './index-schema.ts'
+import { answersSchema, indexSchema, missingSchema } from './index-schema.ts'
+
+export const INDEX = 'index.json'
+
+const LAYOUTS: readonly string[] = ['terminal', 'ide-terminal', 'ide'] satisfies Layout[]
+const PICTURE = /\.(?:png|jpe?g|gif|webp|svg)$/i
+
+/** Throws `ExerciseError`, which names all problems. */
+export function readExercise(folder: Folder): Exercise {
+  checkSize(folder)
+  const index = readJson(folder, INDEX, indexSchema)
+  const { intro, steps = [], finish } = index.details ?? {}
+  const reader = new PageReader(folder)
+  const exercise: Exercise = {
+    title: textOf(index, 'title'),
+    description: textOf(index, 'description'),
+    difficulty: index.difficulty ?? '',
+    time: String(index.time ?? ''),
+    machines: machinesOf(index.backend?.imageid ?? ''),
+    layout: layoutOf(index),
+    intro: reader.page('intro', intro ?? {}),
+    steps: steps.map((step, at) => reader.step(at + 1, step)),
+    finish: reader.page('finish', finish ?? {}),
+    assets: reader.assets(index),
+    pictures: Object.fromEntries(
+      [...folder].flatMap(([path, file]) =>
+        typeof file === 'string' || !PICTURE.test(path) ? [] : [[path, file]],
+      ),
+    ),
+    night: nightOf(index),
+  }
+  if (reader.problems.length > 0) throw new ExerciseError(reader.problems.join('\n'))
+  return exercise
+}
+
+function checkSize(folder: Folder): void {
+  if (folder.size > LIMITS.exerciseFiles)
+    throw new ExerciseError(`the folder has ${folder.size} files, and ${LIMITS.exerciseFiles} is the most`)
+  let size = 0
+  for (const file of folder.values()) size += file.length
+  if (size > LIMITS.exerciseBytes)
+    throw new ExerciseError(`the folder has ${size} bytes, and ${LIMITS.exerciseBytes} is the most`)
+}
+
+const withoutEnding = (path: string): string => path.replace(/\.\w+$/, '')
+
+type Named<Name extends string> = { readonly [Key in Name | `${Name}.zh-CN`]?: string | undefined }
+
+/** A field with its Chinese variant. Without one, both languages have the same text. */
+export function textOf<Name extends string>(from: Named<Name>, name: Name, otherwise = ''): Text {
+  const en = from[name] ?? otherwise
+  return { en, 'zh-CN': from[`${name}.zh-CN`] ?? en }
+}
+
+/** Platforms name a machine's image by what is on it, with the version or the system at the end. */
+function machinesOf(imageid: string): Machines {
+  if (imageid.startsWith('kubernetes-k3s')) return { cluster: 'k3s', nodes: 0 }
+  if (/^(?:ubuntu|debian|docker|linux)/.test(imageid)) return { cluster: 'none', nodes: 0 }
+  // The number counts the control plane, too.
+  const machines = Number(/-([2-5])nodes/.exec(imageid)?.[1] ?? (imageid.includes('cluster') ? 2 : 1))
+  return { cluster: 'kubeadm', nodes: machines - 1 }
+}
+
+function nightOf({ night }: Index): Night | null {
+  if (night === undefined) return null
+  const { service, visitors = {}, memory = {}, litter = '', second } = night
+  return {
+    ...{ service, visitors, memory, litter },
+    causes: [causeOf(night, 0), ...(second === undefined ? [] : [causeOf(second, second.after)])],
+  }
+}
+
+function causeOf(night: IndexCause, after: number): Cause {
+  const { look, shows } = night
+  const texts = { was: textOf(night, 'was'), because: textOf(night, 'because'), clue: textOf(night, 'clue') }
+  return { after, look, shows, ...texts }
+}
+
+function layoutOf(index: Index): Layout {
+  const layout = index.interface?.layout ?? ''
+  return LAYOUTS.includes(layout) ? (layout as Layout) : 'terminal'
+}
+
+/** Reads the pages, and collects the problems. */
+class PageReader {
+  readonly problems: string[] = []
+  private readonly folder: Folder
+
+  constructor(folder: Folder) {
+    this.folder = folder
+  }
+
+  step(number: number, step: IndexPage): Step {
+    const place = `step ${number}`
+    return {
+      ...this.page(place, step),
+      verify: this.script(`${place}, verify`, step.verify),
+      answers: this.beside(step.verify, 'zh-CN', answersSchema),
+      missing: this.beside(step.verify, 'missing', missingSchema),
+      solution: textAt(this.folder, `solution/${number}.sh`),
+    }
+  }
+
+  page(place: string, page: IndexPage): Page {
+    const { text: path = '', background, foreground, courseData, code } = page
+    const scripts = [courseData, background].map((name) => this.script(`${place}, background`, name))
+    return {
+      title: textOf(page, 'title'),
+      text: this.text(place, path),
+      path,
+      background: scripts.filter((script) => script !== null),
+      foreground: this.script(`${place}, foreground`, foreground ?? code),
+    }
+  }
+
+  /** Scripts of authors who declare no assets still look for them beside themselves. */
+  assets({ details }: Index): readonly Asset[] {
+    const wanted = Object.values(details?.assets ?? { all: [{ file: '**', target: '~/assets' }] }).flat()
+    return [...wanted.flatMap((one) => assetsFor(one, this.folder)), ...publishedFiles(this.folder)]
+  }
+
+  private text(place: string, path: string): Text {
+    if (path === '') return { en: '', 'zh-CN': '' }
+    const en = this.file(`${place}, text`, path)
+    const chinese = textAt(this.folder, path.replace(/(\.\w+)?$/, '.zh-CN$1')) ?? en
+    if (Math.max(en.length, chinese.length) > LIMITS.exerciseText)
+      this.problems.push(`${place}, text: is longer than ${LIMITS.exerciseText} characters`)
+    return { en, 'zh-CN': chinese }
+  }
+
+  /** What the author tells of the lines that a script prints. Empty: there is no such file. */
+  private beside<T extends object>(
+    script = '',
+    ending: string,
+    schema: z.ZodMiniType<T>,
+  ): T | Record<string, never> {
+    const path = `${withoutEnding(script)}.${ending}.json`
+    return textAt(this.folder, path) === null ? {} : readJson(this.folder, path, schema)
+  }
+
+  private script(place: string, name: string | undefined): Script | null {
+    return name === undefined || name === '' ? null : { name, text: this.file(place, name) }
+  }
+
+  private file(place: string, written: string): string {
+    const text = textAt(this.folder, written.replace(/^(?:\.?\/)+/, ''))
+    if (text === null) this.problems.push(`${place}: there is no file "${written}"`)
+    return text ?? ''
+  }
+}

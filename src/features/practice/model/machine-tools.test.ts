@@ -1,0 +1,203 @@
+// Tests cron, hosts files, proxies, metrics and other tools as exercises use them.
+import { beforeAll, expect, test } from 'vitest'
+import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
+
+let terminal: Terminal
+beforeAll(async () => {
+  await loadTools()
+  terminal = new Terminal(1, { practice: true, kubeadm: true, stacked: true })
+  terminal.type('ssh controlplane true')
+})
+const on = (line: string): string => {
+  const command = terminal.start(`ssh controlplane '${line}'`)
+  for (let waited = 0; terminal.output(command).exitCode === undefined && waited < 600; waited++)
+    terminal.run(1)
+  const { stdout, stderr } = terminal.output(command)
+  return stdout + stderr
+}
+
+test('cron runs the lines of a table at their minute, until the table is gone', () => {
+  expect(on('crontab -l')).toBe('no crontab for root\n')
+  expect(on('echo "61 * * * * date" | crontab -')).toContain('"-":1: bad minute\n')
+  expect(on('echo "* * * * * date >> /tmp/times" | crontab -; sleep 1; jobs; wait')).toBe('')
+  terminal.run(125)
+  expect(on('cut -d: -f3 /tmp/times')).toMatch(/^00 UTC 2026\n00 UTC 2026\n/)
+  on('crontab -r; sleep 60; rm /tmp/times; sleep 120')
+  expect(on('ls /tmp/times')).toContain('No such file')
+})
+
+test('metrics are there once metrics-server is', () => {
+  expect(on('kubectl top nodes')).toBe('error: Metrics API not available\n')
+  on('kubectl create deployment shop --image=nginx; kubectl set resources deployment shop --requests=cpu=50m')
+  on('kubectl autoscale deployment shop --max=3; sleep 60')
+  expect(on('kubectl get hpa')).toContain('cpu: <unknown>/80%')
+  expect(on('kubectl describe hpa')).toContain(
+    'could not find the requested resource (get pods.metrics.k8s.io)',
+  )
+  expect(on('kubectl get apiservices')).toMatch(/^v1\.apps +Local +True /m)
+  on(
+    'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
+  )
+  on('kubectl rollout status -n kube-system deploy/metrics-server; sleep 35')
+  expect(on('kubectl get hpa')).toMatch(/cpu: \d+%\/80%/)
+  on('kubectl delete hpa,deployment shop')
+  expect(on('kubectl get apiservices')).toMatch(
+    /^v1beta1\.metrics\.k8s\.io +kube-system\/metrics-server +True /m,
+  )
+  expect(on('kubectl top nodes')).toMatch(/^node01 /m)
+  expect(on('kubectl top pods -A')).toMatch(/^kube-system +kube-apiserver-controlplane +\d+m /m)
+  on('kubectl scale -n kube-system deploy/metrics-server --replicas=0; sleep 10')
+  expect(on('kubectl get apiservices')).toContain('False (MissingEndpoints)')
+})
+
+test('a container adds a name to its hosts, and nginx passes requests on to it', () => {
+  on(
+    'kubectl run api --image=httpd; kubectl run web --image=nginx; kubectl wait pod --all --for=condition=Ready',
+  )
+  on(
+    'kubectl exec web -- sh -c "echo $(kubectl get pod api -o jsonpath={.status.podIP}) shop.local >> /etc/hosts"',
+  )
+  expect(on('kubectl exec web -- getent hosts shop.local')).toMatch(/^10\.244\.1\.\d+ +shop\.local\n$/)
+  expect(on('kubectl exec web -- curl -s shop.local')).toContain('It works!')
+  expect(on('kubectl exec api -- tail -1 /etc/hosts')).toMatch(/\tapi\n$/)
+  on(
+    'echo "server { location / { proxy_pass http://api:80; } location /gone { proxy_pass http://gone; } }" > default.conf',
+  )
+  on('kubectl expose pod api --port=80; kubectl create cm conf --from-file=default.conf')
+  const volumes = '"volumes":[{"name":"c","configMap":{"name":"conf"}}]'
+  const mounts = '"volumeMounts":[{"name":"c","mountPath":"/etc/nginx/conf.d"}]'
+  const spec = `{${volumes},"containers":[{"name":"p","image":"nginx",${mounts}}]}`
+  on(
+    `echo "${JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' }, spec: JSON.parse(spec) }).replaceAll('"', '\\"')}" | kubectl apply -f -`,
+  )
+  on('kubectl wait pod/p --for=condition=Ready')
+  const address = '$(kubectl get pod p -o jsonpath={.status.podIP})'
+  expect(on(`curl -s ${address}/`)).toContain('It works!')
+  expect(on(`curl -s ${address}/gone`)).toContain('502 Bad Gateway')
+  expect(on(`bash -c "</dev/tcp/${address}/81"`)).toContain('connect: Connection refused')
+})
+
+test('helm lists packaged charts, and kubeadm refuses an older release', () => {
+  on(
+    'helm create shop; helm package shop; helm package shop --version 0.2.0; helm repo index . --url https://x.io',
+  )
+  expect(on('grep -E "version:|x.io" index.yaml')).toBe(
+    [
+      ...['    - https://x.io/shop-0.2.0.tgz', '    version: 0.2.0'],
+      ...['    - https://x.io/shop-0.1.0.tgz', '    version: 0.1.0', ''],
+    ].join('\n'),
+  )
+  expect(on('kubeadm upgrade apply -y v1.33.0')).toContain('is too low; kubeadm can downgrade only 1 minor')
+  expect(on('kubeadm upgrade apply -y v1.34.0')).toContain(
+    'can only be used to upgrade to Kubernetes version 1.35',
+  )
+})
+
+test('k3s has its metrics from the start', () => {
+  const k3s = new Terminal(1, { practice: true, kubeadm: true, stacked: true, k3s: true })
+  expect(k3s.type('ssh controlplane kubectl top nodes').stdout).toMatch(/^controlplane /m)
+})
+
+test('the commands that are part of a shell need no PATH', () => {
+  expect(on('(PATH=/none; echo a; true && pwd; ls)')).toMatch(/^a\n\/root\n.*ls: command not found\n$/)
+})
+
+test('traceroute shows the way to a Pod, and no answer from a Service', () => {
+  const run = (name: string, node: string): string =>
+    `kubectl run ${name} --image=busybox --overrides="{\\"spec\\":{\\"nodeName\\":\\"${node}\\"}}" -- sleep 999`
+  on(`${run('from', 'node01')}; ${run('near', 'node01')}; ${run('far', 'controlplane')}; sleep 15`)
+  const address = (name: string): string => on(`kubectl get pod ${name} -o jsonpath={.status.podIP}`)
+  const way = (target: string): readonly string[] =>
+    [...on(`kubectl exec from -- traceroute -n -m 3 ${target}`).matchAll(/^ \d {2}(\S+)/gm)].map(
+      ([, hop = '']) => hop,
+    )
+  const gateway = (name: string): string => address(name).replace(/\d+$/, '1')
+  expect(way(address('near'))).toEqual([address('near')])
+  expect(way(address('far'))).toEqual([gateway('from'), gateway('far'), address('far')])
+  expect(way('kubernetes')).toEqual([gateway('from'), '*', '*'])
+  on('kubectl delete pod from near far --now')
+})
+
+test('an object of an add-on says that it has no effect, unless it has one', () => {
+  const create = (group: string, kind: string): string =>
+    on(`echo "{apiVersion: ${group}, kind: ${kind}, metadata: {name: a}, spec: {}}" | kubectl create -f -`)
+  on(
+    'kubectl apply -f https://raw.githubusercontent.com/argoproj/argo-cd/stable/manifests/crds/application-crd.yaml',
+  )
+  expect(create('argoproj.io/v1alpha1', 'Application')).toContain(
+    'Warning: this Application is stored, but has no effect',
+  )
+  on('helm repo add metallb https://metallb.github.io/metallb; helm install lb metallb/metallb')
+  expect(create('metallb.io/v1beta1', 'IPAddressPool')).toBe('ipaddresspool.metallb.io/a created\n')
+  on('helm repo add kyverno https://kyverno.github.io/kyverno; helm install rules kyverno/kyverno')
+  expect(create('kyverno.io/v1', 'Policy')).toContain('no controller acts on kyverno.io')
+})
+
+test('a projected token lies where its Pod wants it, for its audience, and is renewed', () => {
+  const sources =
+    '[{serviceAccountToken: {path: vault, audience: vault, expirationSeconds: 600}}, {configMap: {name: kube-root-ca.crt}}]'
+  const container = '{name: a, image: nginx, volumeMounts: [{name: own, mountPath: /tokens}]}'
+  const spec = `{automountServiceAccountToken: false, containers: [${container}], volumes: [{name: own, projected: {sources: ${sources}}}]}`
+  on(
+    `echo "{apiVersion: v1, kind: Pod, metadata: {name: holder}, spec: ${spec}}" | kubectl apply -f -; sleep 20`,
+  )
+  expect(on('kubectl exec holder -- ls /tokens')).toBe('ca.crt\nvault\n')
+  expect(on('kubectl exec holder -- ls /var/run/secrets')).toContain('No such file')
+  const claims = () =>
+    JSON.parse(
+      Buffer.from(on('kubectl exec holder -- cat /tokens/vault').split('.')[1] ?? '', 'base64url').toString(),
+    )
+  const first = claims()
+  expect(first).toMatchObject({
+    aud: ['vault'],
+    exp: first.iat + 600,
+    sub: 'system:serviceaccount:default:default',
+  })
+  terminal.run(560)
+  expect(claims().exp).toBe(first.exp + 480)
+})
+
+test('kubectl apply warns once of a missing annotation, however often it tries', () => {
+  on(
+    'kubectl create configmap stale; kubectl get configmap stale -o yaml > stale.yaml; kubectl label configmap stale a=b',
+  )
+  const said = on('kubectl apply -f stale.yaml')
+  expect(said).toContain('Conflict')
+  expect(said.match(/Warning/g)).toHaveLength(1)
+})
+
+test('the apiserver answers curl at the address of its machine, by the rights of a token', () => {
+  const ask = (path: string, token = ''): string =>
+    on(
+      `curl -sk ${token && `-H "Authorization: Bearer $(kubectl create token ${token})"`} https://172.30.1.2:6443${path}`,
+    )
+  on(
+    'kubectl create sa reader; kubectl create clusterrolebinding reader --clusterrole=view --serviceaccount=default:reader',
+  )
+  expect(ask('/api/v1/namespaces/kube-system/pods', 'reader')).toContain('"name": "etcd-controlplane"')
+  expect(ask('/api/v1/namespaces/kube-system/pods')).toContain('"code": 403')
+  expect(ask('/livez')).toBe('ok')
+  expect(on('curl -sk https://localhost:6443/api/v1/pods')).toContain('"code": 403')
+})
+
+test('scripts find the network device of practice platforms, and read rules as commands', () => {
+  expect(on('ip -4 addr show enp1s0')).toContain('inet 172.30.1.2/24')
+  expect(on('iptables -t nat -S')).toMatch(
+    /^-P INPUT ACCEPT\n(?:-.*\n)*-A KUBE-SERVICES -d 10\.96\.0\.1\/32 (?:.*\n)(?:-.*\n)*$/,
+  )
+})
+
+test('the charts of others have the labels and values that instructions name', () => {
+  on('helm repo add p https://prometheus-community.github.io/helm-charts')
+  expect(on('helm template p/kube-prometheus-stack')).toMatch(
+    /kind: StatefulSet\n(?:.*\n){4} +app\.kubernetes\.io\/name: prometheus\n/,
+  )
+  const upgrade = (block: string): string =>
+    on(`helm upgrade --install site oci://registry-1.docker.io/bitnamicharts/nginx --set serverBlock="${block}" > /dev/null; sleep 30
+      kubectl logs -l app.kubernetes.io/instance=site`)
+  expect(upgrade('server { root /a; }')).not.toContain('emerg')
+  expect(upgrade('server { roots /a; }')).toContain(
+    'unknown directive "roots" in /opt/bitnami/nginx/conf/server_blocks/server-block.conf:1',
+  )
+})

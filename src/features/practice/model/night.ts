@@ -1,0 +1,178 @@
+// A night on which something breaks while visitors come. It opens when the alarm rings, a minute after the first loss, and is over when
+// everybody has been served for a minute. The losses are counted by the visits themselves.
+
+import type { Branch } from '../../../session/history/branch.ts'
+import type { VisitedService } from '../../../session/projections/visits.ts'
+import type { NightView } from '../../../session/protocol/exercise-view.ts'
+import type { Session } from '../../../session/session.ts'
+import type { Night } from './format/exercise.ts'
+import type { MadeObjects } from './harm.ts'
+import { harmSince, objectsMadeByPeople } from './harm.ts'
+
+const SECOND = 1_000_000
+const PER_SECOND = 4
+/** The visitors that come before it breaks. */
+const QUIET = 40 * SECOND
+/** From the first loss to the alarm. */
+const ALARM = 60 * SECOND
+/** A night that costs nobody anything rings after this time. */
+const PATIENCE = 600 * SECOND
+const LOSING = 10 * SECOND
+/** A second accident needs this time to show its effect. */
+const SETTLING = 15 * SECOND
+/** The seconds for which everybody has to be served. */
+const SERVED = 60
+
+type Phase = 'closed' | 'quiet' | 'broken' | 'unnoticed' | 'open'
+
+export class NightWatch {
+  private readonly session: Session
+  private readonly night: Night
+  private readonly breakIt: () => void
+  /** The time from the first thing that breaks until everything has. */
+  private readonly breaking: number
+  private phase: Phase = 'closed'
+  private brokenAt = 0
+  private firstLoss: number | null = null
+  private alarmAt = 0
+  private lostBefore = 0
+  private before: MadeObjects = new Map()
+  private over: NightView['over'] = null
+  private endsOn: Branch | null = null
+
+  /** @param breakIt starts the scripts that break something */
+  constructor(session: Session, night: Night, breakIt: () => void) {
+    this.session = session
+    this.night = night
+    this.breakIt = breakIt
+    const last = Math.max(...night.causes.map(({ after }) => after))
+    this.breaking = last === 0 ? 0 : last * SECOND + SETTLING
+  }
+
+  get isOpening(): boolean {
+    return this.phase !== 'open'
+  }
+
+  /**
+   * Goes on towards the alarm, after the scripts so far have ended.
+   * @param isTired true when the page wants its next picture
+   */
+  advance(isTired: () => boolean): void {
+    const { session } = this
+    const { branch } = session
+    switch (this.phase) {
+      case 'closed':
+        this.sendVisitors(this.night.visitors.perSecond ?? PER_SECOND)
+        this.brokenAt = branch.head + QUIET
+        this.phase = 'quiet'
+        return
+      case 'quiet':
+        session.simulate(this.brokenAt, isTired)
+        session.goTo(branch.head)
+        if (branch.head < this.brokenAt) return
+        this.lostBefore = this.visited.lost
+        this.phase = 'broken'
+        return this.breakIt()
+      case 'broken': {
+        const { service, visitors } = this.night
+        this.phase = 'unnoticed'
+        if (visitors.crowd === undefined) return
+        session.act({ do: 'stop-requests', service })
+        return this.sendVisitors(visitors.crowd)
+      }
+      case 'unnoticed': {
+        this.firstLoss ??= this.newestLoss
+        const { firstLoss } = this
+        const end = firstLoss === null ? this.brokenAt + PATIENCE : firstLoss + ALARM
+        session.simulate(end, () => isTired() || (firstLoss === null && this.newestLoss !== null))
+        session.goTo(branch.head)
+        if (branch.head < end) return
+        this.alarmAt = branch.head
+        this.before = objectsMadeByPeople(this.objects)
+        this.phase = 'open'
+      }
+    }
+  }
+
+  private sendVisitors(perSecond: number): void {
+    const { service, visitors } = this.night
+    const { doors, https } = visitors
+    const way = { ...(doors === undefined ? {} : { doors }), ...(https === undefined ? {} : { https }) }
+    this.session.act({ do: 'send-requests', service, perSecond, ...way })
+  }
+
+  get view(): NightView | null {
+    if (this.phase !== 'open') return null
+    const { brokenAt, alarmAt } = this
+    const lost = this.visited.lost - this.lostBefore
+    const served = this.servedFor()
+    const { branch, cursor } = this.session
+    // Somebody has gone back to before the end, or acted there.
+    if (this.over !== null && (cursor < this.over.at || branch !== this.endsOn)) this.over = null
+    if (served === SERVED && this.over === null) {
+      this.over = this.judge()
+      this.endsOn = branch
+    }
+    return { brokenAt, alarmAt, lost, served, over: this.over }
+  }
+
+  /** Waits until it's over, or until the next loss. While visitors are lost, it waits for ten seconds. */
+  skipWait(): void {
+    const { session } = this
+    const { branch, cursor } = session
+    const served = this.servedFor()
+    const { lost } = this.visited
+    session.simulate(
+      cursor + (served === 0 ? LOSING : (SERVED - served + 1) * SECOND),
+      () => served > 0 && this.visitedAtHead.lost > lost,
+    )
+    session.goTo(branch.head)
+  }
+
+  private get visited(): VisitedService {
+    return this.visitedAfter(this.session.length)
+  }
+
+  private get visitedAtHead(): VisitedService {
+    return this.visitedAfter(this.session.branch.recording.length)
+  }
+
+  private visitedAfter(length: number): VisitedService {
+    const found = this.session.branch.folds.visits.at(length).services[this.night.service]
+    if (found === undefined) throw new Error('the visitors come before this line')
+    return found
+  }
+
+  private get objects() {
+    return this.session.branch.folds.objects.at(this.session.length)
+  }
+
+  /** Null: nobody was lost since it broke. */
+  private get newestLoss(): number | null {
+    return this.visitedAtHead.lost > this.lostBefore ? this.session.branch.head : null
+  }
+
+  private get lastLoss(): number {
+    return this.visited.seconds.findLast(({ lost }) => lost > 0)?.second ?? 0
+  }
+
+  /** Losses by time-out are known a second late, so the newest second doesn't count. */
+  private servedFor(): number {
+    const newest = Math.floor(this.session.cursor / SECOND) - 1
+    const since = Math.max(this.lastLoss, (this.brokenAt + this.breaking) / SECOND)
+    return Math.max(0, Math.min(SERVED, Math.floor(newest - since)))
+  }
+
+  private judge(): NightView['over'] {
+    const { branch, cursor } = this.session
+    // Objects that the second accident has created since the alarm also count as other people's objects.
+    const broken = branch.lengthAt(Math.max(this.alarmAt, this.brokenAt + this.breaking))
+    const before = new Map([...objectsMadeByPeople(branch.folds.objects.at(broken)), ...this.before])
+    const { litter } = this.night
+    const harm = harmSince(before, this.objects).filter(
+      ({ namespace }) => litter === '' || namespace !== litter,
+    )
+    // Where losses come in waves, the alarm may ring between two.
+    return { at: cursor, mendedAt: Math.max(this.alarmAt, cursor - SERVED * SECOND), harm }
+  }
+}

@@ -1,0 +1,251 @@
+// An exercise in an open session: its pages, their set-up, and their checks. The session records each as a command, so this file keeps
+// nothing that the reader could not go back from.
+
+import { CommandOutput } from '../../../session/playing/command-output.ts'
+import type { SessionCommand } from '../../../session/playing/commands.ts'
+import { CommandError } from '../../../session/playing/commands.ts'
+import type { CheckView, PracticeView } from '../../../session/protocol/exercise-view.ts'
+import type { Text } from '../../../session/protocol/text.ts'
+import type { Scenario } from '../../../session/scenario/scenario.ts'
+import type { Session } from '../../../session/session.ts'
+import type { Heard } from './bench.ts'
+import { Bench, PATIENCE, TOO_LATE } from './bench.ts'
+import { reasonFor } from './check-reason.ts'
+import { topologyFor } from './exercise-topology.ts'
+import { shareDone, translateLines } from './format/answers.ts'
+import type { Exercise } from './format/exercise.ts'
+import { NightWatch } from './night.ts'
+import { commandsFor, openingOf, scriptCommand } from './openings.ts'
+import type { PracticeAct, PracticeRecord } from './record.ts'
+
+/** The most deliveries between two pictures while a page is set up: about 20 ms of work. */
+const PIECE = 1_000
+
+/** The session's scenario for an exercise: a cluster in which everything is allowed. */
+export const scenarioFor = ({ title, description, machines, night }: Exercise): Scenario => ({
+  ...{ name: 'exercise', title, about: description, seed: 1, topology: topologyFor({ machines, night }) },
+  ...{ settle: '60s', prepare: [], chapters: [], recap: [], challenges: [] },
+})
+
+export class Practice {
+  readonly exercise: Exercise
+  /** The open page: 0 is the introduction, and the steps count from 1. */
+  page = 0
+  private readonly session: Session
+  private readonly night: NightWatch | null
+  private setUp: readonly CommandOutput[] = []
+  private begun = 0
+  private end = 0
+  private readyAt: number | null = null
+  /** Commands are the same objects on each branch that has them. */
+  private readonly checked = new WeakMap<
+    SessionCommand,
+    { readonly page: number; readonly result: CheckView }
+  >()
+  /** The reader's acts that run scripts, by their first command. Null: the command belongs to another one's act. */
+  private readonly acts = new WeakMap<SessionCommand, { open: number } | { check: number } | null>()
+
+  constructor(session: Session, exercise: Exercise) {
+    this.session = session
+    this.exercise = exercise
+    this.night =
+      exercise.night === null ? null : new NightWatch(session, exercise.night, () => this.turnTo(1))
+    this.run(openingOf(exercise), null)
+  }
+
+  /** True while the scripts of a page run, and on a night before its alarm. Lines that the reader types have to wait until then. */
+  get isSettingUp(): boolean {
+    return this.isRunning || this.night?.isOpening === true
+  }
+
+  private get isRunning(): boolean {
+    const { branch, cursor } = this.session
+    return (
+      cursor === branch.head &&
+      cursor < this.end &&
+      this.setUp.some((one) => one.isIn(branch.recording) && !one.update())
+    )
+  }
+
+  get view(): PracticeView {
+    const { branch, cursor } = this.session
+    const checks = branch.commands.flatMap(({ command }) => {
+      const known = this.checked.get(command)
+      return known === undefined || known.result.at > cursor ? [] : [[known.page, known.result] as const]
+    })
+    // On a night, the output of the scripts would give the cause away.
+    const says = this.night !== null ? '' : (this.setUp.map(lastLine).findLast((line) => line !== '') ?? '')
+    return {
+      page: this.page,
+      readyAt: this.readyAt ?? this.session.start,
+      setUp: this.isSettingUp ? { micros: cursor - this.begun, says } : null,
+      checks: Object.fromEntries(checks),
+      answers: checks.map(([, result]) => result),
+      night: this.night?.view ?? null,
+    }
+  }
+
+  /** Simulates the next piece of the set-up at full speed, and moves the cursor there. */
+  advance(): void {
+    const { session } = this
+    const most = session.branch.kernel.delivered + PIECE
+    const isTired = (): boolean => session.branch.kernel.delivered >= most
+    if (this.isRunning) {
+      session.simulate(this.end, () => isTired() || this.setUp.every((one) => one.update()))
+      session.goTo(session.branch.head)
+    } else this.night?.advance(isTired)
+    if (!this.isSettingUp) this.readyAt ??= session.cursor
+  }
+
+  /** Throws `CommandError` if there is no such page. The scripts of a page run only the first time. */
+  turnTo(page: number): void {
+    const { intro, steps, finish } = this.exercise
+    const opened = [intro, ...steps, finish][page]
+    if (opened === undefined)
+      throw new CommandError('NoSuchPage', `this exercise has the pages 0 to ${steps.length + 1}`)
+    this.page = page
+    const commands = commandsFor(opened)
+    if (page > 0 && !this.hasRun(commands)) this.run(commands, { open: page })
+  }
+
+  private hasRun([first]: readonly SessionCommand[]): boolean {
+    const { branch, cursor } = this.session
+    const wanted = JSON.stringify(first)
+    return (
+      first === undefined ||
+      branch.commands.some(({ at, command }) => at <= cursor && JSON.stringify(command) === wanted)
+    )
+  }
+
+  private run(commands: readonly SessionCommand[], act: { readonly open: number } | null): void {
+    const { session } = this
+    commands.forEach((command, index) => {
+      this.acts.set(command, index === 0 ? act : null)
+    })
+    const numbers = commands.map((command) => Number(session.act(command)))
+    this.setUp = numbers.map((number) => new CommandOutput(session.branch.recording, number))
+    this.begun = session.cursor
+    this.end = session.cursor + PATIENCE
+  }
+
+  private finishSetUp(): void {
+    while (this.isSettingUp) this.advance()
+  }
+
+  /**
+   * Runs the check of the open page to its end. 0: the step is done.
+   * @param isTrial true to run it on a copy of the cluster, so that it leaves nothing behind
+   */
+  check(isTrial = false): Heard {
+    const step = this.exercise.steps[this.page - 1]
+    const verify = step?.verify ?? null
+    if (step === undefined || verify === null) throw new CommandError('NoCheck', 'nobody checks this page')
+    this.finishSetUp()
+    const { session } = this
+    const command = scriptCommand(verify)
+    if (isTrial) return this.trial(command)
+    this.acts.set(command, { check: this.page })
+    let heard = this.waitFor(Number(session.act(command)))
+    const wait = (heard.exitCode ?? 0) === 0 ? undefined : this.bench().timeUntilYes(command)
+    if (wait !== undefined) {
+      session.goTo(session.cursor + wait)
+      const again = { ...command }
+      this.acts.set(again, null)
+      heard = this.waitFor(Number(session.act(again)))
+    }
+    const exitCode = heard.exitCode ?? TOO_LATE
+    const { stdout, stderr } = heard
+    const reason = exitCode === 0 || exitCode === TOO_LATE ? null : reasonFor(verify, session.branch)
+    const said = stdout + stderr
+    const output = { en: said, 'zh-CN': translateLines(said, step.answers) }
+    const share = exitCode === 0 ? 1 : shareDone(stdout, step.missing)
+    const result = { at: session.cursor, exitCode, share, output, reason }
+    this.checked.set(command, { page: this.page, result })
+    return { stdout, stderr, exitCode }
+  }
+
+  /** Runs a check on a copy of the cluster. */
+  private trial(command: SessionCommand): Heard {
+    const { branch, cursor } = this.session
+    const { world, kernel } = branch.fork('trial', cursor, '')
+    const bench = new Bench({ world, checkpoint: kernel.checkpoint() })
+    // The check of a night brings its own visitors, and a busy shop can't serve both.
+    const { night } = this.exercise
+    if (night !== null) bench.start({ do: 'stop-requests', service: night.service })
+    return bench.wait(bench.start(command))
+  }
+
+  /** The objection of the night's check to a way that has helped for now. Null: it has none. */
+  objection(): Text | null {
+    const [step] = this.exercise.steps
+    if (step === undefined || step.verify === null) return null
+    const { stdout, exitCode } = this.trial(scriptCommand(step.verify))
+    if (exitCode === 0 || exitCode === TOO_LATE) return null
+    return { en: stdout, 'zh-CN': translateLines(stdout, step.answers) }
+  }
+
+  /** A copy of the cluster. */
+  private bench(): Bench {
+    const { world, kernel } = this.session.branch
+    return new Bench({ world, checkpoint: kernel.checkpoint() })
+  }
+
+  /** Goes to the end of the command that runs in the terminal. On a night without one, a minute on, or to the next loss. */
+  skipWait(): void {
+    const { branch, length } = this.session
+    const running = [...branch.stage.at(length).terminal.entries()].findLast(
+      ([, { exitCode }]) => exitCode === null,
+    )
+    if (running !== undefined) this.waitFor(running[1].seq)
+    else this.night?.skipWait()
+  }
+
+  /** The reader's own acts up to the cursor, or to the end of the night. */
+  get record(): PracticeRecord {
+    const { branch, seed } = this.session
+    const night = this.night?.view ?? null
+    const cursor = night?.over?.at ?? this.session.cursor
+    const begun = night?.alarmAt ?? 0
+    const acts = branch.commands.flatMap(({ at, command }): PracticeAct[] => {
+      const act = this.acts.get(command)
+      return at > cursor || at < begun || act === null ? [] : [{ at, ...(act ?? { command }) }]
+    })
+    return { seed, cursor, page: this.page, acts }
+  }
+
+  /**
+   * Does again what somebody did, up to a moment. Throws `CommandError` if the acts don't fit the exercise.
+   * @param until microseconds of virtual time
+   */
+  repeat({ acts, cursor, page }: PracticeRecord, until = cursor): void {
+    const { session } = this
+    this.finishSetUp()
+    for (const act of acts.filter(({ at }) => at <= until)) {
+      if (act.at <= session.cursor)
+        throw new CommandError('BadLink', 'these acts do not fit the exercise that they name')
+      session.goTo(act.at - 1)
+      if ('command' in act) session.act(act.command)
+      else if ('open' in act) this.turnTo(act.open)
+      else {
+        this.page = act.check
+        this.check()
+      }
+    }
+    session.goTo(Math.max(session.cursor, Math.min(until, cursor)))
+    if (until >= cursor) this.page = page ?? this.page
+  }
+
+  /** Simulates until a command is over, and moves the cursor there. */
+  private waitFor(number: number): CommandOutput {
+    const { session } = this
+    const { branch } = session
+    const output = new CommandOutput(branch.recording, number)
+    const end = session.cursor + PATIENCE
+    while (!output.update() && branch.head < end) session.simulate(end, () => output.update())
+    session.goTo(branch.head)
+    return output
+  }
+}
+
+const lastLine = ({ stdout, stderr }: CommandOutput): string =>
+  (stdout + stderr).trimEnd().split('\n').at(-1) ?? ''

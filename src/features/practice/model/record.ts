@@ -1,0 +1,96 @@
+// A record contains a reader's acts in an exercise, as text for a link. It contains no outcomes. The page that opens the link replays
+// the acts, so nobody has to believe a result.
+
+import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
+import * as z from 'zod/mini'
+import { hashString } from '../../../kernel/random.ts'
+import { LIMITS } from '../../../session/limits.ts'
+import { CommandError } from '../../../session/outside/command-error.ts'
+import { hasProtoMember, within } from '../../../session/outside/outside.ts'
+import { BUILD, fromBase64, toBase64 } from '../../../session/outside/share.ts'
+import { readersCommand } from '../../../session/outside/shared-link.ts'
+import type { SessionCommand } from '../../../session/playing/commands.ts'
+import type { Exercise } from './format/exercise.ts'
+
+/** An act at a moment of virtual time, in microseconds. `open` and `check` have the number of a page. */
+export type PracticeAct = { readonly at: number } & (
+  | { readonly command: SessionCommand }
+  | { readonly open: number }
+  | { readonly check: number }
+)
+
+export interface PracticeRecord {
+  readonly seed: number
+  /** The moment at which the reader stopped. */
+  readonly cursor: number
+  /** The page that was open then. Older records don't say it. */
+  readonly page?: number | undefined
+  readonly acts: readonly PracticeAct[]
+}
+
+const at = within(0, LIMITS.linkMicros)
+const page = within(0, LIMITS.exerciseSteps + 1)
+
+const schema = z.strictObject({
+  build: z.int(),
+  scripts: z.int(),
+  seed: within(0, 4294967295),
+  cursor: at,
+  page: z.optional(page),
+  acts: z
+    .array(
+      z.union([
+        z.strictObject({ at, command: readersCommand }),
+        z.strictObject({ at, open: page }),
+        z.strictObject({ at, check: page }),
+      ]),
+    )
+    .check(z.maxLength(LIMITS.linkCommands)),
+})
+
+/** Equal for exercises in which the same acts have the same effects. */
+function hashOf({ machines, assets, intro, steps, finish, night }: Exercise): number {
+  const scripts = [intro, ...steps, finish].map(({ background, foreground }) => [background, foreground])
+  const checks = steps.map(({ verify }) => verify)
+  return hashString(JSON.stringify([machines, assets, scripts, checks, night?.service]))
+}
+
+export function writeRecord(exercise: Exercise, record: PracticeRecord): string {
+  const text = JSON.stringify({ build: BUILD, scripts: hashOf(exercise), ...record })
+  return toBase64(deflateSync(strToU8(text), { level: 9 }))
+}
+
+/** Throws `CommandError` for a text that is damaged, or belongs to another build or exercise. */
+export function readRecord(exercise: Exercise, text: string): PracticeRecord {
+  const { build, scripts, ...record } = parse(text)
+  if (build !== BUILD)
+    throw new CommandError(
+      'OtherBuild',
+      `this was done with build ${build} of Vitrine; this is build ${BUILD}`,
+    )
+  if (scripts !== hashOf(exercise))
+    throw new CommandError('OtherExercise', 'this was done in another version of the exercise')
+  return record as PracticeRecord
+}
+
+/** The lines that were typed. One can read them also where they can't be played again. */
+export const linesIn = (text: string): readonly { readonly at: number; readonly line: string }[] =>
+  parse(text).acts.flatMap((act) =>
+    'command' in act && act.command.do === 'kubectl' ? [{ at: act.at, line: act.command.line }] : [],
+  )
+
+function parse(text: string): z.infer<typeof schema> {
+  const damaged = (why: string): CommandError =>
+    new CommandError('BadLink', `this result is damaged (${why}); ask for it again`)
+  let value: unknown
+  try {
+    // A small text can hold a huge one, and what goes beyond the limit is cut off.
+    value = JSON.parse(strFromU8(inflateSync(fromBase64(text), { out: new Uint8Array(LIMITS.file) })))
+  } catch {
+    throw damaged('it cannot be decoded')
+  }
+  if (hasProtoMember(value)) throw damaged('something in it is named "__proto__"')
+  const result = schema.safeParse(value)
+  if (result.success) return result.data
+  throw damaged(result.error.issues[0]?.path.join('.') ?? 'its shape is wrong')
+}

@@ -1,0 +1,132 @@
+// An administrator saves etcd's data, loses them, and restores them, in each of the usual ways.
+import { beforeAll, expect, test } from 'vitest'
+import { seconds } from '../../../kernel/micros.ts'
+import { Session } from '../../../session/session.ts'
+import { judge } from '../../../session/testing/judged.ts'
+import { worldFor } from '../../../session/world.ts'
+import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
+import { readExercise } from './format/read-exercise.ts'
+import { exerciseFolder } from './format/testing/exercise-folder.ts'
+import { scenarioFor } from './practice.ts'
+
+beforeAll(loadTools)
+
+const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml'
+const PKI = '/etc/kubernetes/pki/etcd'
+const SAVE = `ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --cacert=${PKI}/ca.crt --cert=${PKI}/server.crt --key=${PKI}/server.key snapshot save /opt/backup.db`
+const RESTORE = 'etcdutl snapshot restore /opt/backup.db --data-dir'
+
+class Root extends Terminal {
+  constructor() {
+    super(1, { practice: true, kubeadm: true, stacked: true })
+  }
+
+  root(line: string, andWait = 0): string {
+    const { stdout, stderr } = this.type(`ssh controlplane '${line}'`)
+    this.run(andWait)
+    return stdout + stderr
+  }
+
+  get names(): readonly string[] {
+    return this.root('kubectl get pods -o name').trim().split('\n')
+  }
+}
+
+/** A cluster with a backup that knows `kept`, and not `later`. */
+function withBackup(): Root {
+  const machine = new Root()
+  machine.root('kubectl run kept --image=nginx', 10)
+  expect(machine.root(SAVE)).toContain('Snapshot saved at /opt/backup.db')
+  machine.root('kubectl delete pod kept --now; kubectl run later --image=nginx', 10)
+  expect(machine.names).toEqual(['pod/later'])
+  return machine
+}
+
+test.each([
+  [
+    'the volume leads to the restored directory',
+    `${RESTORE} /var/lib/new; sed -i s,path:./var/lib/etcd$,path:\\ /var/lib/new, ${MANIFEST}`,
+  ],
+  ['volume, mount and flag do', `${RESTORE} /var/lib/new; sed -i s,/var/lib/etcd,/var/lib/new, ${MANIFEST}`],
+  [
+    'the restored directory takes the place of the old one',
+    `mv ${MANIFEST} /root; sleep 15; mv /var/lib/etcd /var/lib/lost; ${RESTORE} /var/lib/etcd; mv /root/etcd.yaml ${MANIFEST}`,
+  ],
+])('%s', (_way, lines) => {
+  const machine = withBackup()
+  machine.root(lines, 40)
+  expect(machine.names).toEqual(['pod/kept'])
+  expect(machine.root('kubectl get pods')).toMatch(/^kept +1\/1 +Running/m)
+  expect(machine.root('ssh node01 crictl ps')).not.toContain('later')
+  // The cluster goes on from there.
+  machine.root('kubectl create deployment web --image=nginx', 10)
+  expect(machine.root('kubectl get deployment web')).toMatch(/^web +1\/1/m)
+})
+
+test('a directory that no volume holds is empty, and the old one still has everything', () => {
+  const machine = withBackup()
+  machine.root(`sed -i s,data-dir=/var/lib/etcd,data-dir=/var/lib/none, ${MANIFEST}`, 40)
+  expect(machine.root('kubectl get nodes')).toBe('No resources found\n')
+  machine.root(`sed -i s,data-dir=/var/lib/none,data-dir=/var/lib/etcd, ${MANIFEST}`, 40)
+  expect(machine.names).toEqual(['pod/later'])
+})
+
+test("etcd's own Pod has its tools", () => {
+  const machine = new Root()
+  const inside = (line: string): string =>
+    machine.root(`kubectl exec -n kube-system etcd-controlplane -- ${line}`)
+  expect(inside('etcdctl member list')).toMatch(
+    /^\w{16}, started, controlplane, https:\/\/172\.30\.1\.2:2380,/,
+  )
+  expect(inside('etcdctl put colour green; etcdctl get colour; etcdctl del colour')).toBe(
+    'OK\ncolour\ngreen\n1\n',
+  )
+  const revision = (): number =>
+    JSON.parse(inside('etcdctl endpoint status -w json'))[0].Status.header.revision
+  const before = revision()
+  expect(inside(`etcdctl compact ${before}`)).toBe(`compacted revision ${before}\n`)
+  expect(inside('etcdctl compact 2')).toContain('required revision has been compacted')
+  expect(inside('etcdctl put /registry/pods/default/a green')).toContain('written by the apiserver')
+  inside('etcdctl snapshot save /tmp/own.db')
+  expect(machine.root('kubectl cp kube-system/etcd-controlplane:/tmp/own.db ./own.db; ls own.db')).toBe(
+    'own.db\n',
+  )
+  // The apiserver hears of it.
+  machine.root('kubectl run web --image=nginx', 5)
+  expect(inside('etcdctl del /registry/pods/default/web')).toBe('1\n')
+  machine.run(5)
+  expect(machine.root('kubectl get pods')).toContain('No resources found')
+  expect(revision()).toBeGreaterThan(before)
+})
+
+test('a file that is no snapshot, and one that was changed, are refused', () => {
+  const machine = withBackup()
+  machine.root('sed s/kept/lost/g /opt/backup.db > /opt/changed.db')
+  for (const file of ['/etc/hostname', '/opt/changed.db'])
+    expect(machine.root(`etcdutl snapshot status ${file}`)).toContain('snapshot file integrity check failed')
+})
+
+test('all promises hold in the history that begins with the backup, and one can go back to before it', () => {
+  const scenario = scenarioFor(readExercise(exerciseFolder()))
+  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1) })
+  const type = (line: string, wait: number): void => {
+    session.act({ do: 'kubectl', line, files: {}, typed: true })
+    session.goTo(session.cursor + seconds(wait))
+  }
+  const pods = (): readonly string[] =>
+    [...session.branch.stage.at(session.length).pods.values()]
+      .filter(({ namespace, recorded }) => namespace === 'default' && recorded)
+      .map(({ name }) => name)
+  session.goTo(seconds(60))
+  type(SAVE, 5)
+  type('kubectl run later --image=nginx', 10)
+  const before = session.cursor
+  type(`${RESTORE} /var/lib/new; sed -i s,/var/lib/etcd,/var/lib/new, ${MANIFEST}`, 40)
+  expect(pods()).toEqual([])
+  type('kubectl run last --image=nginx', 10)
+  expect(pods()).toEqual(['last'])
+  expect(judge(session.branch)).toEqual([])
+  session.goTo(before)
+  expect(pods()).toEqual(['later'])
+})

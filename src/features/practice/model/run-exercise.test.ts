@@ -1,0 +1,107 @@
+import { beforeAll, describe, expect, it, test } from 'vitest'
+import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { readExercise } from './format/read-exercise.ts'
+import { exerciseFolder } from './format/testing/exercise-folder.ts'
+import type { ExerciseResult } from './run-exercise.ts'
+import { runExercise } from './run-exercise.ts'
+
+beforeAll(loadTools)
+
+/** Runs an exercise with one step. */
+function run(
+  check: string,
+  solution: string,
+  index: object = {},
+  files: Readonly<Record<string, string>> = {},
+) {
+  const folder = exerciseFolder(index, { 'step1/verify.sh': check, ...files })
+  return runExercise(readExercise(folder), [solution])
+}
+
+const outputOf = ({ transcript }: ExerciseResult, line: string): string | undefined =>
+  transcript.find((spoken) => spoken.line === line)?.output
+
+describe('an exercise is solved', () => {
+  test('if its check says no before and yes after the solution', () => {
+    const check = 'kubectl get pod web -o jsonpath={.status.phase} | grep Running'
+    expect(run(check, 'k run web --image=nginx')).toMatchObject({
+      ok: true,
+      steps: [{ before: 1, after: 0 }],
+      setup: 0,
+      missing: [],
+    })
+  })
+
+  test('by what a person types, also on another machine and over several lines', () => {
+    const solution = 'ssh node01\necho there > /tmp/mark\nexit\ncat > note <<EOF\nhere\nEOF'
+    const check = '[ "$(ssh node01 cat /tmp/mark)" = there ] && grep -q here /root/note'
+    expect(run(check, solution)).toMatchObject({ ok: true, steps: [{ before: 1, after: 0 }] })
+  })
+
+  test('only if the check says yes', () => {
+    expect(run('exit 3', '')).toMatchObject({ ok: false, steps: [{ before: 3, after: 3 }] })
+  })
+})
+
+describe('a check', () => {
+  test('before the solution changes nothing', () => {
+    const check = 'kubectl create namespace checked'
+    expect(run(check, 'k get namespace')).toMatchObject({ steps: [{ before: 0, after: 0 }] })
+  })
+
+  test('that still runs after ten minutes has failed', () => {
+    expect(run('while true; do sleep 5; done', '')).toMatchObject({ ok: false, steps: [{ after: 124 }] })
+  })
+
+  test('runs beside the terminal, in a shell of its own', () => {
+    expect(run('[ "$PWD $mine" = "/root " ]', 'cd /tmp; mine=1')).toMatchObject({ ok: true })
+  })
+})
+
+describe('the set-up', () => {
+  const scripts = {
+    'a.sh': 'sleep 30; touch /tmp/done',
+    'b.sh': 'while [ ! -f /tmp/done ]; do sleep 1; done; echo ready',
+  }
+
+  test('has ended before anybody types, and its terminal shows what it does', () => {
+    const intro = { background: 'a.sh', foreground: 'b.sh' }
+    const result = run(
+      'ls /tmp/done',
+      'ls /tmp/done',
+      { details: { intro, steps: [{ verify: 'step1/verify.sh' }] } },
+      scripts,
+    )
+    expect(result).toMatchObject({ ok: true, steps: [{ before: 0, after: 0 }] })
+    expect(outputOf(result, scripts['b.sh'])).toBe('ready\n')
+  })
+
+  test('may leave a script behind that never ends', () => {
+    const details = { intro: { background: 'a.sh' }, steps: [{ verify: 'step1/verify.sh' }] }
+    const background = { 'a.sh': 'touch /tmp/now; sleep 1d' }
+    expect(run('test -f /tmp/now', '', { details }, background)).toMatchObject({ ok: true, setup: 0 })
+  })
+
+  test('may put files beside the scripts', () => {
+    const assets = { host01: [{ file: 'lib.sh', target: '/var/run/kc-internal/scenario-service/' }] }
+    const details = { assets, steps: [{ verify: 'step1/verify.sh' }] }
+    const check = 'cd "$(dirname "$0")" && source "$(dirname "$BASH_SOURCE")/lib.sh" && is_there'
+    const files = { 'assets/lib.sh': 'is_there() { true; }' }
+    expect(run(check, '', { details }, files)).toMatchObject({ ok: true })
+  })
+
+  test('brings files with their modes', () => {
+    const assets = { host01: [{ file: 'run.sh', target: '/usr/local/bin', chmod: '+x' }] }
+    const details = { assets, steps: [{ verify: 'step1/verify.sh' }] }
+    expect(
+      run('[ -x /usr/local/bin/run.sh ]', '', { details }, { 'assets/run.sh': 'echo hi' }),
+    ).toMatchObject({ ok: true })
+  })
+})
+
+it.each([
+  ['helmfile sync', 'helmfile'],
+  ['kubectl get gadgets', 'gadgets'],
+])('"%s" asks for something that is not there', (solution, missing) => {
+  expect(run('true', solution).missing).toEqual([missing])
+})

@@ -1,0 +1,155 @@
+// Runs an exercise without anybody watching: its set-up, and for each step the check, the solution as a person would type it, and the
+// check again. Everything is a command of the session, so it does the same as in a page.
+
+import { Kernel } from '../../../kernel/kernel.ts'
+import { seconds } from '../../../kernel/micros.ts'
+import type { SessionCommand } from '../../../session/playing/commands.ts'
+import { worldFor } from '../../../session/world.ts'
+import type { BenchStart } from './bench.ts'
+import { Bench, TOO_LATE } from './bench.ts'
+import { topologyFor } from './exercise-topology.ts'
+import type { Exercise, Step } from './format/exercise.ts'
+import { missingIn } from './missing.ts'
+import { commandsFor, openingOf, scriptCommand } from './openings.ts'
+
+/** The time for a new cluster to come to rest. */
+const SETTLE = seconds(60)
+/** A person reads the answer and types the next line. */
+const TYPING = seconds(2)
+const INTERRUPT = '\u0003'
+
+/** The exit codes of a step's check. Null: the step has none. */
+export interface StepResult {
+  readonly before: number | null
+  readonly after: number | null
+}
+
+export interface ExerciseResult {
+  /** The set-up and all solutions have ended, and all checks say yes. */
+  readonly ok: boolean
+  readonly steps: readonly StepResult[]
+  /** The exit code of the set-up: the first one that is not 0. */
+  readonly setup: number
+  /** Programs and kinds that somebody has asked for, and that do not exist here. */
+  readonly missing: readonly string[]
+  /** Everything that ran, to read. */
+  readonly transcript: readonly Spoken[]
+}
+
+/** A line or the name of a script, with its output. */
+export interface Spoken {
+  readonly line: string
+  readonly output: string
+  readonly exitCode: number
+}
+
+// cache: a cluster that has come to rest, for each topology.
+const started = new Map<string, BenchStart>()
+
+function startFor(exercise: Exercise): BenchStart {
+  const topology = topologyFor(exercise)
+  const key = JSON.stringify(topology)
+  const known = started.get(key)
+  if (known !== undefined) return known
+  const world = worldFor({ topology, chapters: [] }, 1)
+  const kernel = new Kernel(world.options)
+  world.build(kernel)
+  kernel.runUntil(SETTLE)
+  const start = { world, checkpoint: kernel.checkpoint() }
+  started.set(key, start)
+  return start
+}
+
+class Run {
+  readonly transcript: Spoken[] = []
+  private readonly bench: Bench
+
+  constructor(exercise: Exercise) {
+    this.bench = new Bench(startFor(exercise))
+  }
+
+  /** Starts the commands together, and returns their exit codes. */
+  private run(commands: readonly SessionCommand[]): readonly number[] {
+    const { bench } = this
+    const numbers = commands.map((command) => bench.start(command))
+    return commands.map((command, index) => this.end(bench, command, numbers[index] ?? 0))
+  }
+
+  private runOne(command: SessionCommand, bench = this.bench): number {
+    return this.end(bench, command, bench.start(command))
+  }
+
+  private end(bench: Bench, command: SessionCommand, number: number): number {
+    const { stdout, stderr, exitCode } = bench.wait(number)
+    const line = command.do === 'kubectl' ? command.line : command.do === 'script' ? command.name : ''
+    this.transcript.push({ line, output: stdout + stderr, exitCode })
+    return exitCode
+  }
+
+  /**
+   * Runs the scripts of a page. One that still holds the terminal when time is up is interrupted, so that the reader can type. One in
+   * the background goes on beside the reader, and some are made for that: they send requests.
+   */
+  open(commands: readonly SessionCommand[]): readonly number[] {
+    const codes = this.run(commands)
+    return commands.map((command, index) => {
+      const code = codes[index] ?? 0
+      if (code !== TOO_LATE) return code
+      if (command.do === 'script') return 0
+      this.runOne(typed(INTERRUPT))
+      return code
+    })
+  }
+
+  /** On a copy of the cluster, because checks of strangers may create things. */
+  checkBefore({ verify }: Step): number | null {
+    return verify === null ? null : this.runOne(scriptCommand(verify), this.bench.copy())
+  }
+
+  checkAfter({ verify }: Step): number | null {
+    if (verify === null) return null
+    const check = scriptCommand(verify)
+    const code = this.runOne(check)
+    const wait = code === 0 || code === TOO_LATE ? undefined : this.bench.timeUntilYes(check)
+    if (wait === undefined) return code
+    this.bench.pass(wait)
+    return this.runOne(check)
+  }
+
+  /** Returns false if a line has not ended. */
+  type(solution: string): boolean {
+    const lines = solution.trimEnd()
+    // Between others, an empty line may belong to a here-document.
+    for (const line of lines === '' ? [] : lines.split('\n')) {
+      const wait = /^#wait (\d+)\s*$/.exec(line)
+      if (wait !== null) this.bench.pass(seconds(Number(wait[1])))
+      else {
+        this.bench.pass(TYPING)
+        if (this.runOne(typed(line)) === TOO_LATE) return false
+      }
+    }
+    return true
+  }
+}
+
+const typed = (line: string): SessionCommand => ({ do: 'kubectl', line, files: {}, typed: true })
+
+/** @param solutions the lines for each step; null: nobody has solved it */
+export function runExercise(exercise: Exercise, solutions: readonly (string | null)[]): ExerciseResult {
+  const run = new Run(exercise)
+  const codes = [...run.open(openingOf(exercise))]
+  let isTyped = true
+  const steps = exercise.steps.map((step, index) => {
+    codes.push(...run.open(commandsFor(step)))
+    const before = run.checkBefore(step)
+    isTyped = run.type(solutions[index] ?? '') && isTyped
+    return { before, after: run.checkAfter(step) }
+  })
+  return {
+    ok: isTyped && !codes.includes(TOO_LATE) && steps.every(({ after }) => (after ?? 0) === 0),
+    steps,
+    setup: codes.find((code) => code !== 0) ?? 0,
+    missing: missingIn(run.transcript),
+    transcript: run.transcript,
+  }
+}

@@ -1,0 +1,251 @@
+// An exam: tasks from the exercises of the page, each in a frame with a cluster of its own, a clock, and the results.
+
+import '../../../../ui/design/tokens.css'
+import '../../../../ui/design/base.css'
+import '../../../../hosts/page/app.css'
+import '../../../lessons/ui/course/course.css'
+import './exam.css'
+import { useEffect, useState } from 'react'
+import { useDocumentAttributes } from '../../../../hosts/page/document-attributes.ts'
+import { LanguageSwitch, ThemeSwitch } from '../../../../hosts/page/header.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import { OWN } from '../exercise/folders/index.ts'
+import { exercisesIn, useCourse } from '../exercise/use-course.ts'
+import type { Task } from './choose-tasks.ts'
+import { countSecond, finishExam, focusTask, keepExam, openTask, startExam, useExam } from './exam.ts'
+import { examIn, LONG, SHORT, tasksFrom } from './exam-in.ts'
+import { ExamResults, stateOf } from './exam-results.tsx'
+import type { ExamName } from './kept-exam.ts'
+import { isAsked, keptExam } from './kept-exam.ts'
+import type { Track } from './tracks.ts'
+import { tracks } from './tracks.ts'
+
+const addressOf = ({ track, seed, isLong }: ExamName): string => {
+  const address = new URLSearchParams(window.location.search)
+  address.set('exam', track)
+  address.set('seed', String(seed))
+  if (isLong) address.set('tasks', String(LONG.tasks))
+  else address.delete('tasks')
+  return `./?${address}`
+}
+
+const MOST_SEED = 10_000
+
+/** Goes on with the kept exam if the address asks for it. Otherwise the address names a new one. */
+function examHere(): ExamName {
+  const asked = examIn(window.location.search)
+  const kept = keptExam()
+  const [loading] = performance.getEntriesByType('navigation')
+  const isReload = loading instanceof PerformanceNavigationTiming && loading.type !== 'navigate'
+  if (kept?.name != null && isAsked(kept, asked, isReload)) {
+    useExam.setState(kept)
+    return kept.name
+  }
+  return { ...asked, seed: asked.seed ?? Math.floor(Math.random() * MOST_SEED) }
+}
+
+export function ExamPage() {
+  const phase = useExam((exam) => exam.phase)
+  const [name] = useState(examHere)
+  const found = useCourse(OWN)
+  useDocumentAttributes()
+  useEffect(keepExam, [])
+  const all = found !== null && 'course' in found ? exercisesIn(found.course) : []
+  const tasks = tasksFrom(all, name)
+  if (phase === 'before') return <Before name={name} isReady={all.length > 0} />
+  return (
+    <div className="exam">
+      <ExamHeader tasks={tasks} />
+      <OpenTask tasks={tasks} />
+      <ExamResults
+        search={addressOf(name).slice(3)}
+        areas={tracks[name.track]}
+        tasks={tasks}
+        exercises={all}
+      />
+    </div>
+  )
+}
+
+interface BeforeProps {
+  readonly name: ExamName
+  readonly isReady: boolean
+}
+
+function Before({ name, isReady }: BeforeProps) {
+  const texts = usePracticeTexts().exam
+  const { app } = useTexts()
+  const start = useLessonAddress()(null)
+  const [running] = useState(keptExam)
+  const { track, isLong } = name
+  const length = isLong ? LONG : SHORT
+  const other = isLong ? SHORT : LONG
+  const address = addressOf(name)
+  // The tasks may still be on their way.
+  const [isAsked, setAsked] = useState(false)
+  useEffect(() => {
+    if (!isAsked || !isReady) return
+    // A reload finds the same tasks.
+    window.history.replaceState(null, '', address)
+    startExam(name, length.minutes)
+  }, [isAsked, isReady, length, name, address])
+  return (
+    <div className="course exam-before">
+      <header className="course-head">
+        <a href={start}>{app.name}</a>
+        <LanguageSwitch />
+        <ThemeSwitch />
+      </header>
+      <main>
+        <h1>{texts.title}</h1>
+        <nav>
+          {(Object.keys(tracks) as Track[]).map((one) => (
+            <a
+              key={one}
+              href={addressOf({ ...name, track: one })}
+              aria-current={one === track ? 'page' : undefined}
+            >
+              {texts.tracks[one]}
+            </a>
+          ))}
+        </nav>
+        <p>{texts.about}</p>
+        <button
+          type="button"
+          className="course-go"
+          aria-busy={isAsked && !isReady}
+          onClick={() => setAsked(true)}
+        >
+          <span>
+            <strong>{texts.start(length.tasks)}</strong>
+            <small>{texts.lasts(length.minutes)}</small>
+          </span>
+        </button>
+        {running?.name == null || running.phase === 'over' || running.end < Date.now() ? null : (
+          <p>
+            <a href={addressOf(running.name)}>{texts.goOn}</a>
+          </p>
+        )}
+        <p>
+          <a href={addressOf({ ...name, isLong: !isLong })}>
+            {texts.otherLength(other.tasks, other.minutes)}
+          </a>
+        </p>
+        <p>
+          {texts.forClass} <a href={address}>{new URL(address, window.location.href).href}</a>
+        </p>
+      </main>
+    </div>
+  )
+}
+
+function ExamHeader({ tasks }: { readonly tasks: readonly Task[] }) {
+  const texts = usePracticeTexts().exam
+  const { phase, open, begun, results } = useExam()
+  const isOver = phase === 'over'
+  return (
+    <header className="exam-head">
+      <h1>{texts.title}</h1>
+      <nav>
+        {isOver ? (
+          <button
+            type="button"
+            aria-current={open === null ? 'page' : undefined}
+            onClick={() => void openTask(null)}
+          >
+            {texts.results}
+          </button>
+        ) : null}
+        {tasks.map(({ exercise }, index) => (
+          <button
+            key={exercise}
+            type="button"
+            aria-label={texts.task(index + 1)}
+            aria-current={open === index ? 'page' : undefined}
+            data-begun={begun.includes(index)}
+            data-done={results[index] && stateOf(results[index].share)}
+            disabled={phase === 'judging' || (isOver && !begun.includes(index))}
+            onClick={() => void openTask(index)}
+          >
+            {index + 1}
+          </button>
+        ))}
+      </nav>
+      {phase === 'running' ? (
+        <>
+          {open === null ? null : (
+            <span className="exam-worth">{texts.worth(Math.round(tasks[open]?.points ?? 0))}</span>
+          )}
+          <a href={texts.documentation.address} target="_blank" rel="noreferrer noopener">
+            {texts.documentation.title}
+          </a>
+          <TimeLeft tasks={tasks} />
+          <Finish tasks={tasks} />
+        </>
+      ) : null}
+    </header>
+  )
+}
+
+function TimeLeft({ tasks }: { readonly tasks: readonly Task[] }) {
+  const texts = usePracticeTexts().exam
+  const end = useExam((exam) => exam.end)
+  const [now, setNow] = useState(Date.now)
+  useEffect(() => {
+    const timer = setInterval(() => {
+      setNow(Date.now())
+      countSecond(tasks)
+    }, 1_000)
+    return () => clearInterval(timer)
+  }, [tasks])
+  const seconds = Math.max(0, Math.round((end - now) / 1_000))
+  return (
+    <time role="timer" aria-label={texts.left} title={texts.left}>
+      {Math.floor(seconds / 60)}:{String(seconds % 60).padStart(2, '0')}
+    </time>
+  )
+}
+
+/** Asks once more, because it can't be undone. */
+function Finish({ tasks }: { readonly tasks: readonly Task[] }) {
+  const texts = usePracticeTexts().exam
+  const [isAsking, setAsking] = useState(false)
+  return (
+    <button
+      type="button"
+      className="framed"
+      onBlur={() => setAsking(false)}
+      onClick={() => (isAsking ? void finishExam(tasks) : setAsking(true))}
+    >
+      {isAsking ? texts.reallyFinish : texts.finish}
+    </button>
+  )
+}
+
+/** The page of the open task, which begins where it was left. The others are kept as text, since each page needs a cluster's memory. */
+function OpenTask({ tasks }: { readonly tasks: readonly Task[] }) {
+  const { open, phase } = useExam()
+  const task = open === null ? undefined : tasks[open]
+  if (open === null || task === undefined) return null
+  return <TaskPage key={open} index={open} exercise={task.exercise} isQuiet={phase !== 'over'} />
+}
+
+interface TaskPageProps {
+  readonly index: number
+  readonly exercise: string
+  readonly isQuiet: boolean
+}
+
+function TaskPage({ index, exercise, isQuiet }: TaskPageProps) {
+  const texts = usePracticeTexts().exam
+  const lang = useLanguage()
+  // Another address would load the page again.
+  const [address] = useState(() => {
+    const query = new URLSearchParams({ exercises: OWN, exercise, quiet: isQuiet ? '1' : '0', lang })
+    const record = useExam.getState().records[index]
+    return `./?${query}${record === undefined ? '' : `#did=${record}`}`
+  })
+  return <iframe title={texts.task(index + 1)} onLoad={focusTask} src={address} />
+}

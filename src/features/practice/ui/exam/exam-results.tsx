@@ -1,0 +1,137 @@
+// The results of an exam: the points, the weakest area, and for each task the answer of its check.
+
+import type { CourseItem } from '../../../../session/protocol/views.ts'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { HandIn } from '../results/hand-in.tsx'
+import type { Task } from './choose-tasks.ts'
+import { openTask, useExam } from './exam.ts'
+import type { Area } from './tracks.ts'
+
+/** Of 100 points. */
+const ENOUGH = 66
+
+interface ResultsProps {
+  /** The part of the address that names the exam. */
+  readonly search: string
+  readonly areas: readonly Area[]
+  readonly tasks: readonly Task[]
+  readonly exercises: readonly CourseItem[]
+}
+
+/** @param shareOf the part of a task that is done, from 0 to 1. Returns points, of 100 */
+export const pointsOf = (tasks: readonly Pick<Task, 'points'>[], shareOf: (task: number) => number): number =>
+  Math.round(tasks.reduce((sum, { points }, index) => sum + shareOf(index) * points, 0))
+
+export const stateOf = (share: number): 'true' | 'part' | 'false' =>
+  share === 1 ? 'true' : share === 0 ? 'false' : 'part'
+
+export function ExamResults({ search, areas, tasks, exercises }: ResultsProps) {
+  const { exam: texts, results: handIn } = usePracticeTexts()
+  const { phase, open, begun, start, spent, records, results } = useExam()
+  if (phase === 'running' || phase === 'before' || open !== null) return null
+  if (phase === 'judging')
+    return (
+      <main className="exam-results" aria-live="polite">
+        <p>{texts.judging(Math.min(Object.keys(results).length + 1, begun.length), begun.length)}</p>
+      </main>
+    )
+  const points = pointsOf(tasks, (task) => results[task]?.share ?? 0)
+  const seconds = Object.values(spent).reduce((sum, one) => sum + one, 0)
+  return (
+    <main className="exam-results">
+      <h2 data-passed={points >= ENOUGH}>{points >= ENOUGH ? texts.passed : texts.failed}</h2>
+      <p>{texts.points(points)}</p>
+      <Weakest areas={areas} tasks={tasks} />
+      <ol>
+        {tasks.map((task, index) => (
+          <TaskRow
+            key={task.exercise}
+            task={task}
+            index={index}
+            area={areas[task.area]}
+            item={exercises.find(({ path }) => path === task.exercise)}
+          />
+        ))}
+      </ol>
+      <a className="framed" href={`./?exam=${new URLSearchParams(window.location.search).get('exam')}`}>
+        {texts.again}
+      </a>{' '}
+      <HandIn
+        search={search}
+        says={handIn.exam(texts.title, points, Math.ceil(seconds / 60))}
+        begun={start}
+        claims={{ seconds }}
+        records={async () => tasks.map((_, task) => records[task] ?? '')}
+      />
+    </main>
+  )
+}
+
+/** The area with the smallest share of its points. Nothing if all were reached. */
+function Weakest({ areas, tasks }: Pick<ResultsProps, 'areas' | 'tasks'>) {
+  const texts = usePracticeTexts().exam
+  const translated = useTranslated()
+  const { results } = useExam()
+  const shares = areas.map(({ title, weight }, area) => {
+    const reached = tasks.reduce(
+      (sum, task, index) => sum + (task.area === area ? (results[index]?.share ?? 0) * task.points : 0),
+      0,
+    )
+    return { title, share: reached / weight, weight }
+  })
+  // Of several, the one that counts most.
+  const [weakest] = shares.toSorted((a, b) => a.share - b.share || b.weight - a.weight)
+  if (weakest === undefined || weakest.share > 0.99) return null
+  return <p>{texts.weakest(translated(weakest.title))}</p>
+}
+
+interface RowProps {
+  readonly task: Task
+  readonly index: number
+  readonly area: Area | undefined
+  readonly item: CourseItem | undefined
+}
+
+function TaskRow({ task, index, area, item }: RowProps) {
+  const texts = usePracticeTexts().exam
+  const { minutes } = useTexts().course
+  const translated = useTranslated()
+  const { begun, results, spent } = useExam()
+  const result = results[index]
+  const share = result?.share ?? 0
+  const isDone = share === 1
+  const all = Math.round(task.points)
+  return (
+    <li data-done={stateOf(share)}>
+      <div>
+        <strong>
+          <WholeWords>{item === undefined ? texts.task(index + 1) : translated(item.title)}</WholeWords>
+        </strong>
+        <small>{area === undefined ? '' : translated(area.title)}</small>
+      </div>
+      <p>
+        {!begun.includes(index)
+          ? texts.notBegun
+          : result === undefined || translated(result.says).trim() === ''
+            ? isDone
+              ? texts.right
+              : texts.wrong
+            : translated(result.says)}
+      </p>
+      <span>{begun.includes(index) ? minutes(Math.ceil((spent[index] ?? 0) / 60)) : ''}</span>
+      <b>
+        <span aria-hidden="true">{isDone ? '✓' : share === 0 ? '✕' : ''}</span>{' '}
+        {texts.of(Math.round(share * task.points), all)}
+      </b>
+      {begun.includes(index) ? (
+        <button type="button" className="quiet" onClick={() => void openTask(index)}>
+          {texts.lookAt}
+        </button>
+      ) : (
+        <span />
+      )}
+    </li>
+  )
+}

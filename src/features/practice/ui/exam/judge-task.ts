@@ -1,0 +1,36 @@
+// Judges a task of an exam: plays again what was done, in the cluster of the exam's own page, and runs the check there.
+
+import type { Text } from '../../../../session/protocol/text.ts'
+import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { call } from '../../../../ui/store/host.ts'
+import { isShown, useView } from '../../../../ui/store/view.ts'
+import { findExercise, OWN } from '../exercise/folders/index.ts'
+import { outcomeOf } from '../results/outcome.ts'
+
+interface Judged {
+  /** The part of the task that is done, from 0 to 1. */
+  readonly share: number
+  readonly says: Text
+  /** What was done, with the check. */
+  readonly record: string
+}
+
+const nothing = { en: '', 'zh-CN': '' }
+
+export async function judgeTask(exercise: string, record: string): Promise<Judged> {
+  try {
+    const files = await findExercise({ exercises: OWN, exercise })
+    if (files === null || record === '') return { share: 0, says: nothing, record }
+    const text = await call('exercise', files)
+    await call('open', { scenario: 'exercise', exercise: files, shared: record })
+    await call('check', {})
+    await isShown(({ practice }) => (practice?.answers.length ?? 0) > 0)
+    const { practice, clock } = useView.getState()
+    if (practice === null) throw new Error('an open exercise has its state')
+    const { share } = outcomeOf(text, practice, clock.now)
+    return { share, says: practice.answers.at(-1)?.output ?? nothing, record: await call('share') }
+  } catch (error) {
+    const reason = reasonOf(error)
+    return { share: 0, says: { en: reason, 'zh-CN': reason }, record }
+  }
+}

@@ -1,0 +1,53 @@
+// The buttons at the right edge of a command in an exercise. They lead back to the moment before it, and past a wait.
+
+import { useEffect, useState } from 'react'
+import type { CommandView } from '../../../../session/protocol/views.ts'
+import { BEFORE_MICROS } from '../../../../ui/column/moments.ts'
+import { useClock } from '../../../../ui/design/moment.ts'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useIsNight } from '../../../../ui/store/exercise.ts'
+import { request } from '../../../../ui/store/host.ts'
+import { isBusy } from '../../../../ui/store/terminal.ts'
+import { isQuiet } from './quiet.ts'
+
+/** A shorter wait needs no button. */
+const PATIENCE_MILLIS = 3_000
+
+export function BesideCommand({ command }: { readonly command: CommandView }) {
+  const texts = usePracticeTexts().exercise
+  const clock = useClock()
+  const isLong = useIsLong(isBusy(command))
+  const time = clock(command.at)
+  const isNight = useIsNight()
+  return (
+    <span className="beside-command">
+      {isLong ? (
+        <button type="button" onClick={() => request('skipWait')}>
+          {texts.skipWait} <span aria-hidden="true">→</span>
+        </button>
+      ) : null}
+      {isQuiet || isNight ? null : (
+        <button
+          type="button"
+          aria-label={texts.backTo(time)}
+          title={texts.backTo(time)}
+          onClick={() => request('seek', { at: command.at - BEFORE_MICROS })}
+        >
+          <span aria-hidden="true">↶</span> {time}
+        </button>
+      )}
+    </span>
+  )
+}
+
+/** True if the command has been running for a while on the screen. */
+function useIsLong(isRunning: boolean): boolean {
+  const [isLong, setLong] = useState(false)
+  useEffect(() => {
+    setLong(false)
+    if (!isRunning) return
+    const timer = setTimeout(setLong, PATIENCE_MILLIS, true)
+    return () => clearTimeout(timer)
+  }, [isRunning])
+  return isLong
+}

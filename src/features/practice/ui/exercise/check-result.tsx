@@ -1,0 +1,52 @@
+// The answer to "Check": what the script said, what is wrong in the cluster, and the line of the script that decided.
+
+import type { CheckReason, CheckView } from '../../../../session/protocol/views.ts'
+import { isTable } from '../../../../ui/design/printed.ts'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { OwnTroubles, OwnWay } from './own-acts.tsx'
+
+export function CheckResult({ check }: { readonly check: CheckView }) {
+  const texts = usePracticeTexts().exercise
+  const isDone = check.exitCode === 0
+  const output = useTranslated()(check.output).trim()
+  const { reason } = check
+  return (
+    <section className="check-result" data-done={isDone}>
+      <div aria-live="polite">
+        <h2>
+          <span aria-hidden="true">{isDone ? '✓ ' : '✕ '}</span>
+          {isDone ? texts.done : texts.notYet}
+        </h2>
+        {output === '' ? null : isTable(output) ? (
+          <pre>{output}</pre>
+        ) : (
+          <p className="check-says">
+            <WholeWords>{output}</WholeWords>
+          </p>
+        )}
+        {!isDone && output === '' && reason === null ? <p>{texts.silent(check.exitCode)}</p> : null}
+      </div>
+      {isDone ? <OwnWay at={check.at} /> : <OwnTroubles at={check.at} />}
+      {reason === null ? null : <Reason reason={reason} isOpen={output === ''} />}
+    </section>
+  )
+}
+
+/** Folded where the script has words of its own. */
+function Reason({ reason, isOpen }: { readonly reason: CheckReason; readonly isOpen: boolean }) {
+  const texts = usePracticeTexts().exercise
+  return (
+    <details open={isOpen}>
+      <summary>{texts.decided(reason.line)}</summary>
+      <pre>{reason.source}</pre>
+      {reason.command === reason.source ? null : (
+        <>
+          <p>{texts.withValues}</p>
+          <pre>{reason.command}</pre>
+        </>
+      )}
+    </details>
+  )
+}

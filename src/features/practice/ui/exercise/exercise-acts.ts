@@ -1,0 +1,25 @@
+// The reader's acts in an exercise besides typing: to open a page, and to have the work checked.
+
+import { create } from 'zustand'
+import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { call } from '../../../../ui/store/host.ts'
+import { notify } from '../../../../ui/store/notices.ts'
+
+const useCheck = create<{ readonly isRunning: boolean }>(() => ({ isRunning: false }))
+export const useChecking = (): boolean => useCheck(({ isRunning }) => isRunning)
+
+export function openPage(page: number): void {
+  call('turnTo', page).catch((error: unknown) => notify(reasonOf(error)))
+}
+
+export async function checkNow(): Promise<void> {
+  if (useCheck.getState().isRunning) return
+  useCheck.setState({ isRunning: true })
+  try {
+    await call('check', {})
+  } catch (error) {
+    notify(reasonOf(error))
+  } finally {
+    useCheck.setState({ isRunning: false })
+  }
+}

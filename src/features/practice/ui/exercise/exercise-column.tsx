@@ -1,0 +1,294 @@
+// An exercise beside the terminal: where it stands, the task, the result of its check, and one black button.
+
+import '../../../lessons/ui/lesson/lesson.css'
+import './exercise.css'
+import { useEffect, useRef } from 'react'
+import type { CheckView, ExerciseView, PageView, PracticeView } from '../../../../session/protocol/views.ts'
+import { NowHint } from '../../../../ui/column/now-hint.tsx'
+import { useHowLong } from '../../../../ui/design/moment.ts'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useExerciseText } from '../../../../ui/store/exercise.ts'
+import { call } from '../../../../ui/store/host.ts'
+import { useView } from '../../../../ui/store/view.ts'
+import { HandIn } from '../results/hand-in.tsx'
+import { isReplay } from '../results/handed-in.ts'
+import { outcomeOf } from '../results/outcome.ts'
+import { CheckResult } from './check-result.tsx'
+import { Blocks } from './document.tsx'
+import { checkNow, openPage, useChecking } from './exercise-acts.ts'
+import { addressOf } from './folders/index.ts'
+import { helpOpened } from './help-opened.ts'
+import { isQuiet, isTaskOfExam } from './quiet.ts'
+import { SetUpNote } from './set-up-note.tsx'
+import { Solution } from './solution.tsx'
+import { noteSolved, placeOf } from './solved.ts'
+import { useTimeNeeded } from './time-needed.ts'
+import type { Found } from './use-course.ts'
+import { useCourse, useNextExercise } from './use-course.ts'
+import { withoutTitle } from './without-title.ts'
+
+/** The numbers of the pages that have something to read or to do. */
+const pagesOf = ({ pages }: ExerciseView): readonly number[] =>
+  pages.flatMap(({ hasCheck, blocks }, index) => (hasCheck || blocks.en.length > 0 ? [index] : []))
+
+export function ExerciseColumn({ practice: given }: { readonly practice: PracticeView }) {
+  const text = useExerciseText((store) => store.text)
+  if (text === null) return null
+  // An exercise without an introduction opens at its first step, and one can read that before the machines are there.
+  const [first = 0] = pagesOf(text)
+  const practice = { ...given, page: Math.max(given.page, first) }
+  const page = text.pages[practice.page]
+  if (page === undefined) return null
+  const check = practice.checks[practice.page]
+  return (
+    <div className="lesson exercise">
+      <ExerciseProgress text={text} practice={practice} />
+      <Task key={practice.page} page={page} check={check} />
+      {isQuiet ? (
+        <footer className="go-on">
+          <SetUpNote setUp={practice.setUp} />
+        </footer>
+      ) : (
+        <NextAct text={text} practice={practice} page={page} isDone={check?.exitCode === 0} />
+      )}
+    </div>
+  )
+}
+
+interface TaskProps {
+  readonly page: PageView
+  readonly check: CheckView | undefined
+}
+
+function Task({ page, check }: TaskProps) {
+  const translated = useTranslated()
+  const language = useLanguage()
+  // The introduction has no title of its own.
+  const whole = useExerciseText(({ text }) => text?.title)
+  const title = translated(page.title) || (whole === undefined ? '' : translated(whole))
+  const scroller = useRef<HTMLDivElement>(null)
+  const at = check?.at
+  const isFailed = check !== undefined && check.exitCode !== 0
+  // An exam gives no hints, and shows the diagnosis when it is over.
+  const now = isQuiet || !page.hasCheck ? null : <NowHint isOver={isTaskOfExam} />
+  // The verdict stands above the task, so it is seen wherever the reader has scrolled to.
+  useEffect(() => {
+    if (at !== undefined) scroller.current?.scrollTo({ top: 0 })
+  }, [at])
+  return (
+    <div ref={scroller} className="lesson-scroll">
+      {check === undefined ? null : <CheckResult check={check} />}
+      {isFailed ? now : null}
+      <article className="exercise-text">
+        {title === '' ? null : (
+          <h2>
+            <WholeWords>{title}</WholeWords>
+          </h2>
+        )}
+        <Blocks blocks={withoutTitle(page.blocks[language], title)} />
+      </article>
+      {isFailed ? null : now}
+      {page.solution === null || isQuiet ? null : <Solution lines={page.solution} />}
+    </div>
+  )
+}
+
+function ExerciseProgress({
+  text,
+  practice,
+}: {
+  readonly text: ExerciseView
+  readonly practice: PracticeView
+}) {
+  const texts = useTexts()
+  const translated = useTranslated()
+  const { pages, time } = text
+  const marks = pagesOf(text)
+  // A single full bar would look like "done".
+  const hasSteps = marks.length > 1
+  return (
+    <nav className="progress" aria-label={texts.lesson.progress}>
+      <p>
+        <span>{useTimeNeeded()(time)}</span>
+        {hasSteps ? (
+          <span className="progress-count">
+            {texts.lesson.beatOf(marks.indexOf(practice.page) + 1, marks.length)}
+          </span>
+        ) : null}
+      </p>
+      {hasSteps ? (
+        <ol
+          style={
+            { '--row': Math.min(marks.length, 12), '--narrow-row': Math.min(marks.length, 12) } as object
+          }
+        >
+          {marks.map((index) => (
+            <Mark
+              key={index}
+              index={index}
+              title={pages[index] === undefined ? '' : translated(pages[index].title)}
+              practice={practice}
+            />
+          ))}
+        </ol>
+      ) : null}
+    </nav>
+  )
+}
+
+interface MarkProps {
+  readonly index: number
+  readonly title: string
+  readonly practice: PracticeView
+}
+
+function Mark({ index, title, practice: { page, checks } }: MarkProps) {
+  const texts = useTexts().lesson
+  const state = checks[index]?.exitCode === 0 ? 'done' : index === page ? 'now' : 'next'
+  return (
+    <li data-state={state}>
+      <button
+        type="button"
+        aria-label={texts.goTo(index + 1, title)}
+        aria-current={index === page ? 'step' : undefined}
+        title={title}
+        onClick={() => openPage(index)}
+      />
+    </li>
+  )
+}
+
+interface NextActProps {
+  readonly text: ExerciseView
+  readonly practice: PracticeView
+  readonly page: PageView
+  readonly isDone: boolean
+}
+
+function NextAct({ text, practice, page, isDone }: NextActProps) {
+  const texts = usePracticeTexts().exercise
+  const isChecking = useChecking()
+  const pages = pagesOf(text)
+  const next = pages.find((index) => index > practice.page)
+  const previous = pages.findLast((index) => index < practice.page)
+  const waitsForCheck = page.hasCheck && !isDone
+  const exercises = new URLSearchParams(window.location.search).get('exercises')
+  // Read with the first check, so that the next exercise is known with its answer.
+  const found = useCourse(isChecking || isDone ? exercises : null)
+  useCheckKey(waitsForCheck)
+  return (
+    <footer className="go-on">
+      <SetUpNote setUp={practice.setUp} />
+      {waitsForCheck ? (
+        <button
+          type="button"
+          className="go-on-button"
+          aria-keyshortcuts="Control+Enter"
+          aria-disabled={isChecking}
+          onClick={checkNow}
+        >
+          <span>
+            {isChecking
+              ? texts.checking
+              : practice.checks[practice.page] === undefined
+                ? texts.check
+                : texts.checkAgain}
+          </span>
+          <kbd>{texts.checkKey}</kbd>
+        </button>
+      ) : next === undefined ? (
+        // A task of an exam leads nowhere else.
+        isTaskOfExam ? null : (
+          <AfterTheLast
+            found={found}
+            isSolved={text.pages.every(
+              ({ hasCheck }, at) => !hasCheck || practice.checks[at]?.exitCode === 0,
+            )}
+          />
+        )
+      ) : (
+        <button type="button" className="go-on-button" onClick={() => openPage(next)}>
+          <span>{practice.page === 0 ? texts.begin : texts.next}</span>
+        </button>
+      )}
+      <div className="go-on-others">
+        <button
+          type="button"
+          className="quiet"
+          disabled={previous === undefined}
+          onClick={() => openPage(previous ?? 0)}
+        >
+          <span aria-hidden="true">←</span> {texts.previous}
+        </button>
+        {practice.answers.length > 0 && exercises !== null ? (
+          <HandInExercise text={text} practice={practice} />
+        ) : null}
+        {waitsForCheck && next !== undefined ? (
+          <button type="button" className="quiet" onClick={() => openPage(next)}>
+            {texts.leaveOut}
+          </button>
+        ) : null}
+      </div>
+    </footer>
+  )
+}
+
+function HandInExercise({ text, practice }: Pick<NextActProps, 'text' | 'practice'>) {
+  const texts = usePracticeTexts().results
+  const translated = useTranslated()
+  const howLong = useHowLong()
+  const now = useView(({ clock }) => clock.now)
+  const { isSolved, micros } = outcomeOf(text, practice, now)
+  const says = isSolved ? texts.solved : texts.notSolved
+  return (
+    <HandIn
+      says={says(translated(text.title), howLong(micros))}
+      begun={Math.round(performance.timeOrigin)}
+      claims={helpOpened()}
+      records={async () => [await call('share')]}
+    />
+  )
+}
+
+/** The next exercise of the same folder, or else the list from which this one was opened. */
+function AfterTheLast({ found, isSolved }: { readonly found: Found; readonly isSolved: boolean }) {
+  const texts = usePracticeTexts().exercise
+  const translated = useTranslated()
+  const address = new URLSearchParams(window.location.search)
+  const exercises = address.get('exercises')
+  const exercise = address.get('exercise') ?? ''
+  useEffect(() => {
+    if (isSolved && exercises !== null && !isReplay) noteSolved(placeOf(exercises, exercise))
+  }, [isSolved, exercises, exercise])
+  const next = useNextExercise(exercises ?? '', found, exercise)
+  if (exercises === null || next === undefined)
+    return (
+      <a className="go-on-button" href={exercises === null ? './' : addressOf(exercises, null)}>
+        <span>{texts.others}</span>
+      </a>
+    )
+  return (
+    <a className="go-on-button" href={addressOf(exercises, next.path)}>
+      <span>
+        <WholeWords>{texts.nextExercise(translated(next.title))}</WholeWords>
+      </span>
+    </a>
+  )
+}
+
+/** Works wherever the focus is, also in the terminal. */
+function useCheckKey(isOn: boolean): void {
+  useEffect(() => {
+    if (!isOn) return
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (event.key !== 'Enter' || !event.ctrlKey) return
+      event.preventDefault()
+      event.stopPropagation()
+      void checkNow()
+    }
+    document.addEventListener('keydown', onKeyDown, true)
+    return () => document.removeEventListener('keydown', onKeyDown, true)
+  }, [isOn])
+}

@@ -1,0 +1,174 @@
+// The exercises of a folder: the next one to do, and all of them in their order.
+
+import '../../../../ui/design/tokens.css'
+import '../../../../ui/design/base.css'
+import '../../../../hosts/page/app.css'
+import '../../../lessons/ui/course/course.css'
+import './exercises-page.css'
+import { useDocumentAttributes } from '../../../../hosts/page/document-attributes.ts'
+import { LanguageSwitch, ThemeSwitch } from '../../../../hosts/page/header.tsx'
+import { Notices } from '../../../../hosts/page/notices.tsx'
+import type { CourseItem } from '../../../../session/protocol/views.ts'
+import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { addressWith } from '../../../../ui/store/address-with.ts'
+import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import { LEVELS } from '../incident/choose-night.ts'
+import { nextNight, openLevel, useFixed } from '../incident/levels.ts'
+import { addressOfNight } from '../incident/night.ts'
+import { addressOf, nameOf, OWN } from './folders/index.ts'
+import { placeOf, useSolved } from './solved.ts'
+import { useTimeNeeded } from './time-needed.ts'
+import { exercisesIn, useCourse, useNextExercise } from './use-course.ts'
+
+export function ExercisesPage() {
+  const texts = useTexts()
+  const { exercise } = usePracticeTexts()
+  const translated = useTranslated()
+  const start = useLessonAddress()(null)
+  const exercises = new URLSearchParams(window.location.search).get('exercises') ?? ''
+  const found = useCourse(exercises)
+  const next = useNextExercise(exercises, found)
+  useDocumentAttributes()
+  const course = found !== null && 'course' in found ? found.course : null
+  const title = course === null ? '' : translated(course.title)
+  return (
+    <div className="course exercises-page">
+      <header className="course-head">
+        <a href={start}>{texts.app.name}</a>
+        <LanguageSwitch />
+        <ThemeSwitch />
+      </header>
+      <Notices />
+      <main>
+        <h1>
+          <WholeWords>{title === '' ? nameOf(exercises) : title}</WholeWords>
+        </h1>
+        {course === null ? (
+          <p className="exercises-problem">
+            {found !== null && 'problem' in found ? found.problem : exercise.reading}
+          </p>
+        ) : (
+          <>
+            <Lead course={course} exercises={exercises} next={next} />
+            <Items items={course.items ?? [course]} exercises={exercises} />
+            {exercises === OWN ? <Invitations /> : null}
+          </>
+        )}
+      </main>
+    </div>
+  )
+}
+
+function Invitations() {
+  const { exam, night, results } = usePracticeTexts()
+  const fixed = useFixed()
+  return (
+    <>
+      <a className="exam-invitation" href={addressOfNight(nextNight(fixed))}>
+        <strong>{night.invitation}</strong> {night.invitationAbout}
+      </a>
+      <ul className="night-levels">
+        {LEVELS.map((level) => (
+          <li key={level}>
+            {/* A teacher may hand out any level. */}
+            <a
+              href={addressOfNight(nextNight(fixed, level))}
+              data-ahead={level > openLevel(fixed) || undefined}
+            >
+              {night.level(level)}
+            </a>
+          </li>
+        ))}
+      </ul>
+      <a className="exam-invitation" href="./?exam=developer">
+        <strong>{exam.invitation}</strong> {exam.invitationAbout}
+      </a>
+      <a className="exam-invitation" href={addressWith({ results: '1' })}>
+        <strong>{results.read}</strong> {results.readAbout}
+      </a>
+    </>
+  )
+}
+
+interface LeadProps {
+  readonly course: CourseItem
+  readonly exercises: string
+  readonly next: CourseItem | undefined
+}
+
+/** The one black button, beside the number of exercises that are done. */
+function Lead({ course, exercises, next }: LeadProps) {
+  const texts = usePracticeTexts().exercise
+  const invite = useTexts().course.invite
+  const translated = useTranslated()
+  const duration = useTimeNeeded()
+  const solved = useSolved()
+  const all = exercisesIn(course)
+  const done = all.filter(({ path }) => solved.includes(placeOf(exercises, path))).length
+  return (
+    <section className="exercises-lead">
+      <p>
+        {plain(translated(course.description))} {done === 0 ? null : texts.doneOf(done, all.length)}
+      </p>
+      {next === undefined ? null : (
+        <a className="course-go" href={addressOf(exercises, next.path)}>
+          <span>
+            <strong>
+              <WholeWords>
+                {done === 0
+                  ? invite.begin(translated(next.title))
+                  : texts.nextExercise(translated(next.title))}
+              </WholeWords>
+            </strong>
+            <small>{duration(next.time)}</small>
+          </span>
+        </a>
+      )}
+    </section>
+  )
+}
+
+function Items({ items, exercises }: { readonly items: readonly CourseItem[]; readonly exercises: string }) {
+  const translated = useTranslated()
+  return (
+    <ol>
+      {items.map((item) =>
+        item.items === null ? (
+          <Item key={item.path} item={item} exercises={exercises} />
+        ) : (
+          <li key={item.path}>
+            <h2>{translated(item.title)}</h2>
+            <Items items={item.items} exercises={exercises} />
+          </li>
+        ),
+      )}
+    </ol>
+  )
+}
+
+function Item({ item, exercises }: { readonly item: CourseItem; readonly exercises: string }) {
+  const texts = usePracticeTexts().exercise
+  const translated = useTranslated()
+  const duration = useTimeNeeded()
+  const isDone = useSolved().includes(placeOf(exercises, item.path))
+  return (
+    <li>
+      <a href={addressOf(exercises, item.path)} data-done={isDone}>
+        <strong>
+          <WholeWords>{translated(item.title)}</WholeWords>
+        </strong>
+        <small>{isDone ? `✓ ${texts.done}` : duration(item.time)}</small>
+        <span>{plain(translated(item.description))}</span>
+      </a>
+    </li>
+  )
+}
+
+const plain = (source: string): string =>
+  parseLightMarkdown(source)
+    .flat()
+    .map(({ text }) => text)
+    .join('')

@@ -1,0 +1,109 @@
+// The log beside the result of a check. After a "no" it has the newest trouble, and the way back to before the reader's last
+// change. After a "yes" it lists all of the reader's changes.
+
+import { useEffect, useState } from 'react'
+import type { LogLine } from '../../../../session/protocol/views.ts'
+import { lineKey } from '../../../../ui/column/log-rows.ts'
+import { BEFORE_MICROS } from '../../../../ui/column/moments.ts'
+import { useClock } from '../../../../ui/design/moment.ts'
+import { Sentence } from '../../../../ui/design/sentence.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { isOwnAction } from '../../../../ui/keyboard/detour.ts'
+import { call, request } from '../../../../ui/store/host.ts'
+import { isQuiet } from './quiet.ts'
+
+interface Past {
+  readonly lines: readonly LogLine[]
+  readonly hasProblems: boolean
+}
+
+/** @param at the moment of the check, or of the end of a night */
+function usePast(at: number, since = 0): Past {
+  const [past, setPast] = useState<Past>({ lines: [], hasProblems: false })
+  useEffect(() => {
+    let isCurrent = true
+    Promise.all([call('logView'), call('diagnose')]).then(
+      ([view, problems]) => {
+        const lines = view.lines.filter((line) => line.at >= since && line.at <= at)
+        if (isCurrent) setPast({ lines, hasProblems: problems.length > 0 })
+      },
+      // The check stands without them.
+      () => undefined,
+    )
+    return () => {
+      isCurrent = false
+    }
+  }, [at, since])
+  return past
+}
+
+const isChange = (line: LogLine): boolean => isOwnAction(line) && line.action?.isRefused === false
+
+export function OwnTroubles({ at }: { readonly at: number }) {
+  const texts = usePracticeTexts().exercise
+  const translated = useTranslated()
+  const clock = useClock()
+  const { lines, hasProblems } = usePast(at)
+  const change = lines.findLast(isChange)
+  if (change === undefined || isQuiet) return null
+  // Trouble from before the reader's first change is the exercise itself.
+  const since = lines.slice(lines.findIndex(isChange))
+  const trouble = hasProblems
+    ? since.findLast(({ tone, action }) => tone === 'trouble' && action === null)
+    : undefined
+  return (
+    <div className="own-trouble" data-trouble={trouble !== undefined}>
+      <ol className="own-way">
+        {since
+          .filter((line) => line === change || line === trouble)
+          .map((line) => (
+            <LogItem key={lineKey(line)} line={line} />
+          ))}
+      </ol>
+      {trouble?.why == null ? null : (
+        <p>
+          <Sentence text={translated(trouble.why)} />
+        </p>
+      )}
+      <button
+        type="button"
+        className="framed"
+        onClick={() => request('seek', { at: change.at - BEFORE_MICROS })}
+      >
+        <span aria-hidden="true">↶</span> {texts.backTo(clock(change.at))}
+      </button>
+    </div>
+  )
+}
+
+export function OwnWay({ at, since = 0 }: { readonly at: number; readonly since?: number }) {
+  const texts = usePracticeTexts().exercise
+  const actions = usePast(at, since).lines.filter(isOwnAction)
+  if (actions.length === 0) return null
+  return (
+    <>
+      <p>{texts.ownWay}</p>
+      <ol className="own-way">
+        {actions.map((line) => (
+          <LogItem key={lineKey(line)} line={line} />
+        ))}
+      </ol>
+    </>
+  )
+}
+
+function LogItem({ line }: { readonly line: LogLine }) {
+  const actors: Readonly<Record<string, string>> = useTexts().column.actors
+  const translated = useTranslated()
+  const clock = useClock()
+  return (
+    <li>
+      <time>{clock(line.at)}</time>
+      <span>
+        {line.action === null ? <b>{actors[line.actor] ?? line.actor} </b> : null}
+        <Sentence text={translated(line.text)} />
+      </span>
+    </li>
+  )
+}

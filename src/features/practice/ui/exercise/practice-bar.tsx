@@ -1,0 +1,55 @@
+// The line between the map of the cluster and the terminal. It folds the map, and then still tells what runs.
+
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { isSystem } from '../../../../ui/map/pods/system-pods.ts'
+import { useHasNight } from '../../../../ui/store/exercise.ts'
+import { changeSettings, useSettings } from '../../../../ui/store/settings.ts'
+import { useView } from '../../../../ui/store/view.ts'
+
+/** More Pods are only counted. */
+const MOST_SQUARES = 12
+
+export function PracticeBar() {
+  const texts = useTexts()
+  const { exercise, night } = usePracticeTexts()
+  const isNight = useHasNight()
+  const [hide, show] = isNight ? [night.hideStreet, night.showStreet] : [exercise.hideMap, exercise.showMap]
+  const hasMap = useSettings(({ map }) => map)
+  return (
+    <div className="practice-bar">
+      <strong>{texts.kubectl.title}</strong>
+      {hasMap ? null : <Summary />}
+      <button
+        type="button"
+        className="quiet"
+        aria-expanded={hasMap}
+        onClick={() => changeSettings({ map: !hasMap })}
+      >
+        {hasMap ? hide : show}
+        <svg viewBox="0 0 16 16" width="12" height="12" aria-hidden="true">
+          <path d={hasMap ? 'M3 10 8 5 13 10' : 'M3 6 8 11 13 6'} />
+        </svg>
+      </button>
+    </div>
+  )
+}
+
+/** The reader's Pods as small squares: full if ready. */
+function Summary() {
+  const texts = usePracticeTexts().exercise
+  const pods = useView(({ stage }) => stage.pods)
+  const own = Object.values(pods).filter((pod) => !isSystem(pod) && pod.recorded)
+  const ready = own.filter((pod) => pod.ready).length
+  if (own.length === 0) return null
+  return (
+    <span className="practice-summary">
+      <span aria-hidden="true">
+        {own.slice(0, MOST_SQUARES).map(({ uid, ready: isReady }) => (
+          <i key={uid} data-ready={isReady} />
+        ))}
+      </span>
+      {texts.podsReady(ready, own.length)}
+    </span>
+  )
+}

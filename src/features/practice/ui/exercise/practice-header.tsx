@@ -1,0 +1,68 @@
+// The header while somebody practises. The task and the terminal need the attention, so it has little.
+
+import type { ReactNode } from 'react'
+import { useState } from 'react'
+import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useExerciseText, useHasNight } from '../../../../ui/store/exercise.ts'
+import { notify } from '../../../../ui/store/notices.ts'
+import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import { searchOfPage } from '../results/handed-in.ts'
+import { addressOf, isOpened } from './folders/index.ts'
+import { isTaskOfExam } from './quiet.ts'
+
+/** @param children the buttons that every header has */
+export function PracticeHeader({ children }: { readonly children: ReactNode }) {
+  const texts = useTexts()
+  const translated = useTranslated()
+  const title = useExerciseText(({ text }) => text?.title)
+  const isNight = useHasNight()
+  const { night } = usePracticeTexts()
+  const start = useLessonAddress()(null)
+  const exercises = new URLSearchParams(window.location.search).get('exercises')
+  // The exam has a header of its own.
+  if (isTaskOfExam) return null
+  return (
+    <header className="header">
+      <div className="header-where">
+        <a href={start}>{texts.app.name}</a>
+        <span aria-hidden="true">/</span>
+        {exercises === null ? null : (
+          <>
+            <a className="header-list" href={addressOf(exercises, null)}>
+              {texts.app.exercises}
+            </a>
+            <span aria-hidden="true">/</span>
+          </>
+        )}
+        <h1>{isNight ? night.title : title === undefined ? '' : translated(title)}</h1>
+      </div>
+      {isOpened(exercises ?? '') ? null : <CopyLink />}
+      {children}
+    </header>
+  )
+}
+
+/** For a teacher: the address that opens this exercise or night at its start. */
+function CopyLink() {
+  const texts = usePracticeTexts().results
+  const [isCopied, setCopied] = useState(false)
+  const copy = (): void => {
+    navigator.clipboard.writeText(new URL(`./?${searchOfPage()}`, window.location.href).href).then(
+      () => setCopied(true),
+      (error: unknown) => notify(reasonOf(error)),
+    )
+  }
+  return (
+    <button
+      type="button"
+      className="quiet header-link"
+      title={texts.linkAbout}
+      onClick={copy}
+      onBlur={() => setCopied(false)}
+    >
+      {isCopied ? texts.copied : texts.copyLink}
+    </button>
+  )
+}

@@ -1,0 +1,25 @@
+// The author's own way, folded until the reader asks for it.
+
+import { CodeLines } from '../../../../ui/design/prose.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { noteSolution } from './help-opened.ts'
+import { runInTerminal } from './terminal-lines.ts'
+
+export function Solution({ lines }: { readonly lines: string }) {
+  const texts = usePracticeTexts().exercise
+  return (
+    <details className="exercise-solution" onToggle={() => noteSolution(lines)}>
+      <summary>{texts.solution}</summary>
+      <button
+        type="button"
+        className="exercise-listing"
+        data-acts
+        title={texts.run}
+        onClick={() => runInTerminal(lines.trimEnd(), false)}
+      >
+        <CodeLines text={lines.trimEnd()} />
+        <span aria-hidden="true">⏎</span>
+      </button>
+    </details>
+  )
+}

@@ -1,0 +1,45 @@
+// The exercises of a folder, in the order that their author gave them.
+
+import { useEffect, useState } from 'react'
+import type { CourseItem } from '../../../../session/protocol/views.ts'
+import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { call } from '../../../../ui/store/host.ts'
+import { indexesIn } from './folders/folder.ts'
+import { findFolder, nameOf } from './folders/index.ts'
+import { placeOf, useSolved } from './solved.ts'
+
+/** The exercises of the folder, or the reason why there are none. Null: it is being read, or nobody asks. */
+export type Found = { readonly course: CourseItem } | { readonly problem: string } | null
+
+/** @param exercises the place of the folder. Null: nobody asks yet */
+export function useCourse(exercises: string | null): Found {
+  const texts = usePracticeTexts().exercise
+  const [found, setFound] = useState<Found>(null)
+  useEffect(() => {
+    if (exercises === null) return
+    const find = async (): Promise<Found> => {
+      const folder = await findFolder(exercises)
+      if (folder === null) return { problem: texts.notThere(nameOf(exercises)) }
+      const course = await call('course', await indexesIn(folder))
+      return course.items?.length === 0 ? { problem: texts.noExercise } : { course }
+    }
+    find().then(setFound, (error: unknown) => setFound({ problem: reasonOf(error) }))
+  }, [exercises, texts])
+  return found
+}
+
+/** All exercises of a course, also of the courses in it. */
+export const exercisesIn = (item: CourseItem): readonly CourseItem[] =>
+  item.items === null ? [item] : item.items.flatMap(exercisesIn)
+
+/** The first exercise that isn't solved, from this one on and then from the start. Undefined: all are solved. */
+export function useNextExercise(exercises: string, found: Found, after = ''): CourseItem | undefined {
+  const solved = useSolved()
+  if (found === null || 'problem' in found) return undefined
+  const all = exercisesIn(found.course)
+  const at = all.findIndex(({ path }) => path === after) + 1
+  return [...all.slice(at), ...all.slice(0, at)].find(
+    ({ path }) => path !== after && !solved.includes(placeOf(exercises, path)),
+  )
+}

@@ -1,0 +1,17 @@
+// Many authors begin a text with the title that stands above it already.
+
+import type { Block } from '../../../../session/protocol/views.ts'
+
+/** The words of a title in any script, without signs and "Step 1" before them. */
+const plain = (text: string): string =>
+  text
+    .replace(/^[^\p{L}\p{N}]*(?:step \d+[^\p{L}\p{N}]+)?/iu, '')
+    .trim()
+    .toLowerCase()
+
+export function withoutTitle(blocks: readonly Block[], title: string): readonly Block[] {
+  const [first, ...rest] = blocks
+  if (first?.kind !== 'heading' || title === '') return blocks
+  const says = first.content.map((one) => ('text' in one ? one.text : '')).join('')
+  return plain(says) === plain(title) ? rest : blocks
+}

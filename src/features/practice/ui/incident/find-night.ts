@@ -1,0 +1,22 @@
+// Finds the night that the page's address names, among the exercises of the page.
+
+import type { FolderFiles } from '../../../../session/protocol/calls.ts'
+import { readBelow } from '../exercise/folders/folder.ts'
+import { findFolder, OWN } from '../exercise/folders/index.ts'
+import { makeNight } from './make-night.ts'
+import { textOf } from './vary.ts'
+
+const NIGHTS = 'nights'
+/** It lists the nights from easy to hard. */
+const ORDER = `${NIGHTS}/structure.json`
+
+/** Null: the page has no nights. */
+export async function findNight(number: number, level: number): Promise<FolderFiles | null> {
+  const folder = await findFolder(OWN)
+  const order = (await folder?.read([ORDER]))?.[ORDER]
+  if (folder === null || order === undefined) return null
+  return makeNight(JSON.parse(textOf(order)), (path) => readBelow(folder, `${NIGHTS}/${path}`), {
+    level,
+    number,
+  })
+}

@@ -1,0 +1,41 @@
+// The share of visitors who are lost now, as one says it: "1 in 3".
+
+import type { VisitedService } from '../../../../session/protocol/views.ts'
+
+/** Long enough that a share doesn't jump, short enough that a cure is seen at once. */
+const SECONDS = 16
+const SHARES = [
+  [1, 10],
+  [1, 5],
+  [1, 4],
+  [1, 3],
+  [2, 5],
+  [1, 2],
+  [3, 5],
+  [2, 3],
+  [3, 4],
+  [9, 10],
+  [1, 1],
+] as const
+
+/** `some` of `of` visitors leave with nothing. */
+export interface Losses {
+  readonly some: number
+  readonly of: number
+}
+
+/**
+ * Null: everybody is served, or nobody has come.
+ * @param now microseconds of virtual time
+ */
+export function lossesNow({ seconds }: Pick<VisitedService, 'seconds'>, now: number): Losses | null {
+  // A time-out is known a second late.
+  const newest = Math.floor(now / 1_000_000) - 1
+  const present = seconds.filter(({ second }) => second > newest - SECONDS && second <= newest)
+  const lost = present.reduce((sum, one) => sum + one.lost, 0)
+  const all = present.reduce((sum, one) => sum + one.lost + one.ok, 0)
+  if (lost === 0) return null
+  const distanceOf = ([some, of]: readonly [number, number]): number => Math.abs(some / of - lost / all)
+  const [some, of] = SHARES.reduce((best, one) => (distanceOf(one) < distanceOf(best) ? one : best))
+  return some === of && lost < all ? { some: 9, of: 10 } : { some, of }
+}

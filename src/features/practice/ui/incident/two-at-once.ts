@@ -1,0 +1,25 @@
+// Makes one night of two: the second thing breaks two minutes after the first.
+
+import type { FolderFiles } from '../../../../session/protocol/calls.ts'
+import { textOf } from './vary.ts'
+
+const INDEX = 'index.json'
+const ACCIDENT = 'accident.sh'
+const SOLUTION = 'solution/1.sh'
+const SECONDS_BETWEEN = 120
+
+/** Both nights have the same set-up. */
+export function twoAtOnce(first: FolderFiles, second: FolderFiles): FolderFiles {
+  const index = JSON.parse(textOf(first[INDEX]))
+  const { service: _service, ...also } = JSON.parse(textOf(second[INDEX])).night
+  return {
+    ...first,
+    [INDEX]: JSON.stringify({
+      ...index,
+      night: { ...index.night, second: { ...also, after: SECONDS_BETWEEN } },
+    }),
+    // It goes on beside the script, so the alarm rings for the first thing alone.
+    [ACCIDENT]: `(\nsleep ${SECONDS_BETWEEN}\n${textOf(second[ACCIDENT])}\n) &\n${textOf(first[ACCIDENT])}`,
+    [SOLUTION]: textOf(first[SOLUTION]) + textOf(second[SOLUTION]),
+  }
+}

@@ -1,0 +1,22 @@
+// A night that comes again is not the same: other numbers, names and versions stand in its files.
+
+import type { FolderFiles } from '../../../../session/protocol/calls.ts'
+
+/** The words of a night that can change, each with as many others. The first ones belong together, and so do the second ones. */
+export type Varies = Readonly<Record<string, readonly string[]>>
+
+export const textOf = (file: string | Uint8Array | undefined): string =>
+  typeof file === 'string' ? file : new TextDecoder().decode(file)
+
+/** @param draw from 0 to 1 */
+export function vary(files: FolderFiles, varies: Varies, draw: number): FolderFiles {
+  const [others = []] = Object.values(varies)
+  const chosen = Math.floor(draw * (others.length + 1)) - 1
+  const changes = Object.entries(varies).map(([word, all]) => [word, all[chosen] ?? word] as const)
+  return Object.fromEntries(
+    Object.entries(files).map(([path, file]) => [
+      path,
+      changes.reduce((text, [word, other]) => text.replaceAll(word, other), textOf(file)),
+    ]),
+  )
+}

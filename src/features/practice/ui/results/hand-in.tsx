@@ -1,0 +1,98 @@
+// "Copy your result": a student gets a short text for his teacher, and adds his name if he likes.
+
+import './hand-in.css'
+import { useId, useState } from 'react'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
+import { keep, readKept } from '../../../../ui/store/storage.ts'
+import type { HandedIn } from './handed-in.ts'
+import { addressOfResult, isReplay, searchOfPage } from './handed-in.ts'
+
+const NAME = 'vitrine.name'
+
+function nameKept(): string {
+  try {
+    const name: unknown = JSON.parse(readKept(NAME) ?? '""')
+    return typeof name === 'string' ? name : ''
+  } catch {
+    return ''
+  }
+}
+
+/** The reader has just asked for the field. */
+const focusOnce = (field: HTMLInputElement | null): void => field?.focus()
+
+interface HandInProps {
+  /** The part of the address that names what was done. Default: that of the page. */
+  readonly search?: string
+  /** The name of the exercise and its outcome, in a few words. */
+  readonly says: string
+  /** In milliseconds since 1970. */
+  readonly begun: number
+  /** What the student says of his own work. */
+  readonly claims?: Partial<Pick<HandedIn, 'help' | 'sawSolution' | 'seconds'>>
+  readonly records: () => Promise<readonly string[]>
+}
+
+export function HandIn({ says, begun, claims, records, search = searchOfPage() }: HandInProps) {
+  const texts = usePracticeTexts().results
+  const language = useLanguage()
+  const field = useId()
+  const [by, setBy] = useState(nameKept)
+  const [state, setState] = useState<'closed' | 'open' | 'copied'>('closed')
+  if (isReplay) return null
+  const copy = async (): Promise<void> => {
+    keep(NAME, by)
+    const path = addressOfResult({
+      search,
+      by: by.trim(),
+      begun,
+      help: 0,
+      sawSolution: false,
+      seconds: 0,
+      ...claims,
+      records: await records(),
+    })
+    const address = new URL(path, window.location.href).href
+    const time = new Date(begun).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })
+    await navigator.clipboard.writeText(texts.handedIn(by.trim(), says, time, address))
+    setState('copied')
+  }
+  if (state === 'closed')
+    return (
+      <button type="button" className="quiet" onClick={() => setState('open')}>
+        {texts.copy}
+      </button>
+    )
+  return (
+    <form
+      className="hand-in"
+      onSubmit={(event) => {
+        event.preventDefault()
+        copy().catch(() => setState('open'))
+      }}
+    >
+      <label htmlFor={field}>{texts.name}</label>
+      <input
+        id={field}
+        value={by}
+        maxLength={60}
+        autoComplete="name"
+        ref={focusOnce}
+        onChange={({ target }) => {
+          setBy(target.value)
+          setState('open')
+        }}
+      />
+      <button type="submit" className="framed">
+        {state === 'copied' ? texts.copied : texts.copyNow}
+      </button>
+      {/* Both sentences have the same place, so nothing moves when one follows the other. */}
+      <p aria-hidden={state === 'copied'}>
+        <WholeWords>{texts.holds}</WholeWords>
+      </p>
+      <p role="status">{state === 'copied' ? <WholeWords>{texts.paste}</WholeWords> : null}</p>
+    </form>
+  )
+}

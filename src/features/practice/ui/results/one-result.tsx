@@ -1,0 +1,124 @@
+// Shows a student's result: each line and each check with its outcome, and a link that opens the cluster at that moment.
+
+import type { Cause } from '../../../../session/protocol/views.ts'
+import { clockAt } from '../../../../ui/design/format-time.ts'
+import { inPlace } from '../../../../ui/design/in-place.ts'
+import { Sentence } from '../../../../ui/design/sentence.tsx'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { addressWith } from '../../../../ui/store/address-with.ts'
+import type { Done, Played } from './replay.ts'
+
+/** The most lines of an output that are shown. The cluster has all. */
+const MOST_LINES = 6
+
+/** The page of the exercise, at a moment of what was done. */
+const addressAt = ({ search, record }: Done, at: number): string =>
+  `${addressWith({ ...Object.fromEntries(new URLSearchParams(search)), at: `${at}us` })}#did=${record}`
+
+interface OneResultProps {
+  /** The student's name. It may be empty. */
+  readonly by: string
+  /** What this task of an exam is worth. Null: it is no exam. */
+  readonly points: number | null
+  readonly done: Done
+  /** Undefined: it isn't played yet. */
+  readonly played: Played | undefined
+}
+
+interface Act {
+  readonly at: number
+  readonly line: string
+  readonly says: string
+  /** Null: it still ran, or nobody knows. */
+  readonly isDone: boolean | null
+  readonly isCheck: boolean
+}
+
+export function OneResult({ by, points, done, played }: OneResultProps) {
+  const { results: texts, exam, night } = usePracticeTexts()
+  const translated = useTranslated()
+  if (played === undefined) return null
+  const { title, causes, problem, lines, checks, start, end, outcome, harm, objection } = played
+  const acts: readonly Act[] = [
+    ...lines.map(({ at, line, printed, exitCode }) => ({
+      ...{ at, line, says: printed.map(({ text }) => text).join(''), isCheck: false },
+      isDone: exitCode === null ? null : exitCode === 0,
+    })),
+    ...checks.map(({ at, exitCode, output }) => ({
+      ...{ at, line: texts.check, says: translated(output), isCheck: true, isDone: exitCode === 0 },
+    })),
+  ].toSorted((a, b) => a.at - b.at)
+  const row = (act: Act) => (
+    <ActRow act={act} time={clockAt(act.at, start)} address={addressAt(done, act.at)} />
+  )
+  const causeOf = ({ was }: Cause) => (
+    <span>
+      <Sentence text={translated(was)} />
+    </span>
+  )
+  return (
+    <section className="one-result">
+      <h2>
+        {causes.length === 0 ? <WholeWords>{translated(title)}</WholeWords> : inPlace(causes.map(causeOf))}
+      </h2>
+      <p className="result-whose">
+        {by === '' ? texts.unnamed : by}
+        {points === null
+          ? null
+          : ` · ${exam.of(Math.round((outcome?.share ?? 0) * points), Math.round(points))}`}
+      </p>
+      {problem === '' ? null : <p className="result-problem">{texts.unplayable(problem)}</p>}
+      {harm.map(({ kind, name, how }) => (
+        <p key={`${kind}/${name}`} className="result-problem">
+          <Sentence text={night.harm[how](kind, name)} />
+        </p>
+      ))}
+      {objection === null ? null : <p className="result-problem">{translated(objection)}</p>}
+      {acts.length === 0 ? problem === '' && <p>{texts.noLines}</p> : <ol>{inPlace(acts.map(row))}</ol>}
+      {problem === '' ? (
+        <a className="framed" href={addressAt(done, end)} target="_blank" rel="noreferrer">
+          {texts.seeEnd}
+        </a>
+      ) : null}
+    </section>
+  )
+}
+
+interface ActRowProps {
+  readonly act: Act
+  readonly time: string
+  readonly address: string
+}
+
+function ActRow({ act: { line, says, isDone, isCheck }, time, address }: ActRowProps) {
+  const texts = usePracticeTexts().results
+  const printed = says.trimEnd().split('\n')
+  return (
+    <li data-done={isDone} data-check={isCheck}>
+      <a
+        href={address}
+        target="_blank"
+        rel="noreferrer"
+        title={texts.seeFrom(time)}
+        aria-label={texts.seeFrom(time)}
+      >
+        {time}
+      </a>
+      <div>
+        {isCheck ? <strong>{line}</strong> : <code>{line}</code>}
+        {isCheck ? (
+          <p>{says.trim()}</p>
+        ) : says.trim() === '' ? null : (
+          <pre>
+            {printed.slice(0, MOST_LINES).join('\n')}
+            {printed.length > MOST_LINES ? '\n…' : ''}
+          </pre>
+        )}
+      </div>
+      {/* A command that ran without an error may still be the wrong one. Only a check can say yes. */}
+      <span aria-hidden="true">{isDone === false ? '✕' : isCheck ? '✓' : ''}</span>
+    </li>
+  )
+}

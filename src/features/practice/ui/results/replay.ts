@@ -1,0 +1,118 @@
+// Plays again what students did, one after the other, and keeps what came out.
+
+import { useEffect, useState } from 'react'
+import { parseAddress } from '../../../../hosts/page/page-address.ts'
+import type { Text } from '../../../../session/protocol/text.ts'
+import type { Cause, CheckView, CommandView, NightView } from '../../../../session/protocol/views.ts'
+import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { call } from '../../../../ui/store/host.ts'
+import { EDITOR_SIGN } from '../../../../ui/store/terminal.ts'
+import { useView } from '../../../../ui/store/view.ts'
+import { filesFor } from '../exercise/files-for.ts'
+import type { Outcome } from './outcome.ts'
+import { outcomeOf } from './outcome.ts'
+
+/** An exercise or a night, and what somebody did in it. */
+export interface Done {
+  /** The part of the address that names it. */
+  readonly search: string
+  readonly record: string
+}
+
+export type PlayedLine = Pick<CommandView, 'at' | 'line' | 'printed' | 'exitCode'>
+
+export interface Played {
+  readonly title: Text
+  /** Null: it could not be played again. */
+  readonly outcome: Outcome | null
+  /** The reason why not. */
+  readonly problem: string
+  /** The start of the cluster's clock, and the moment at which the student stopped. */
+  readonly start: number
+  readonly end: number
+  readonly lines: readonly PlayedLine[]
+  readonly checks: readonly CheckView[]
+  /** The cause of a night's trouble. */
+  readonly causes: readonly Cause[]
+  /** The objects of others that the student's cure has harmed. */
+  readonly harm: NonNullable<NightView['over']>['harm']
+  /** The objection of the night's check to that cure. Null: it has none. */
+  readonly objection: Text | null
+}
+
+export const keyOf = ({ search, record }: Done): string => `${search}#${record}`
+
+async function play({ search, record }: Done): Promise<Played> {
+  const files = await filesFor(parseAddress(`?${search}`, ''))
+  const text = files === null ? null : await call('exercise', files)
+  const nothing = {
+    outcome: null,
+    start: 0,
+    end: 0,
+    checks: [],
+    harm: [],
+    objection: null,
+    causes: text?.night?.causes ?? [],
+  }
+  const title = text?.title ?? { en: search, 'zh-CN': search }
+  try {
+    if (files === null || text === null) throw new Error(search)
+    await call('open', { scenario: 'exercise', exercise: files, shared: record })
+  } catch (error) {
+    // The lines can still be read.
+    const lines = await call('linesOf', record).catch(() => [])
+    const unknown = lines.map((line) => ({ ...line, printed: [], exitCode: null }))
+    return { ...nothing, title, problem: reasonOf(error), lines: unknown }
+  }
+  const { practice, clock, timeline, stage } = useView.getState()
+  if (practice === null) throw new Error('an open exercise has its state')
+  const over = practice.night?.over ?? null
+  return {
+    ...nothing,
+    harm: over?.harm ?? [],
+    objection: over === null ? null : await call('objection').catch(() => null),
+    title,
+    outcome: outcomeOf(text, practice, clock.now),
+    problem: '',
+    start: timeline.start,
+    end: clock.now,
+    lines: withEdits(Object.values(stage.terminal).filter(({ at }) => at >= practice.readyAt)),
+    checks: practice.answers,
+  }
+}
+
+/** The editor is left by a button. The command that opened it goes on then, so its outcome stands beside that command. */
+export function withEdits(
+  commands: readonly Pick<CommandView, 'at' | 'line' | 'printed' | 'exitCode' | 'sign'>[],
+): readonly PlayedLine[] {
+  const lines: PlayedLine[] = []
+  for (const { at, line, printed, exitCode, sign } of commands) {
+    const opener = sign === EDITOR_SIGN ? lines.pop() : undefined
+    lines.push(
+      opener === undefined
+        ? { at, line, printed, exitCode }
+        : { ...opener, printed: [...opener.printed, ...printed], exitCode },
+    )
+  }
+  return lines
+}
+
+/** The results so far, by `keyOf`. */
+export type AllPlayed = ReadonlyMap<string, Played>
+
+export function useReplays(wanted: readonly Done[]): AllPlayed {
+  const [played, setPlayed] = useState<AllPlayed>(new Map())
+  const next = wanted.map(keyOf).find((key) => !played.has(key))
+  useEffect(() => {
+    if (next === undefined) return
+    const [search = '', record = ''] = next.split('#')
+    let isWanted = true
+    play({ search, record }).then((one) => {
+      if (isWanted) setPlayed((before) => new Map([...before, [next, one]]))
+    })
+    return () => {
+      isWanted = false
+    }
+  }, [next])
+  return played
+}

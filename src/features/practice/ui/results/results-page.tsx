@@ -1,0 +1,258 @@
+// For teachers: results of students, played again. One is read line by line, and several are a table.
+
+import '../../../../ui/design/tokens.css'
+import '../../../../ui/design/base.css'
+import '../../../../hosts/page/app.css'
+import '../../../lessons/ui/course/course.css'
+import './results-page.css'
+import { useId, useState } from 'react'
+import { useDocumentAttributes } from '../../../../hosts/page/document-attributes.ts'
+import { LanguageSwitch, ThemeSwitch } from '../../../../hosts/page/header.tsx'
+import { Notices } from '../../../../hosts/page/notices.tsx'
+import type { Text } from '../../../../session/protocol/text.ts'
+import type { CourseItem } from '../../../../session/protocol/views.ts'
+import { inPlace } from '../../../../ui/design/in-place.ts'
+import { useHowLong } from '../../../../ui/design/moment.ts'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import type { Task } from '../exam/choose-tasks.ts'
+import { examIn, tasksFrom } from '../exam/exam-in.ts'
+import { pointsOf } from '../exam/exam-results.tsx'
+import { OWN } from '../exercise/folders/index.ts'
+import { exercisesIn, useCourse } from '../exercise/use-course.ts'
+import type { HandedIn } from './handed-in.ts'
+import { isReplay, readHandedIn } from './handed-in.ts'
+import { OneResult } from './one-result.tsx'
+import type { AllPlayed, Done } from './replay.ts'
+import { keyOf, useReplays } from './replay.ts'
+
+/** A result with what it's made of: one exercise or night, or the tasks of an exam. */
+interface Result extends HandedIn {
+  readonly parts: readonly (Done & { readonly points: number; readonly title: Text | undefined })[]
+  readonly isExam: boolean
+}
+
+function partsOf(
+  { search, records }: HandedIn,
+  tasks: readonly Task[],
+  exercises: readonly CourseItem[],
+): Result['parts'] {
+  if (tasks.length === 0) return [{ search, record: records[0] ?? '', points: 100, title: undefined }]
+  return tasks.map(({ exercise, points }, index) => ({
+    search: String(new URLSearchParams({ exercises: OWN, exercise })),
+    record: records[index] ?? '',
+    points,
+    title: exercises.find(({ path }) => path === exercise)?.title,
+  }))
+}
+
+function useResults(text: string): readonly Result[] {
+  const given = readHandedIn(text)
+  const isExam = ({ search }: HandedIn): boolean => new URLSearchParams(search).has('exam')
+  const found = useCourse(given.some(isExam) ? OWN : null)
+  const all = found !== null && 'course' in found ? exercisesIn(found.course) : []
+  return given.flatMap((one): readonly Result[] => {
+    if (!isExam(one)) return [{ ...one, isExam: false, parts: partsOf(one, [], []) }]
+    const { track, seed, isLong } = examIn(one.search)
+    const tasks = tasksFrom(all, { track, seed: seed ?? 0, isLong })
+    return tasks.length === 0 ? [] : [{ ...one, isExam: true, parts: partsOf(one, tasks, all) }]
+  })
+}
+
+/** The browser keeps the text with this page of its history, so a reload finds it and no other visitor does. */
+function pastedBefore(): string {
+  const pasted: unknown = history.state?.pasted
+  return typeof pasted === 'string' ? pasted : ''
+}
+
+export function ResultsPage() {
+  const texts = usePracticeTexts().results
+  const { app } = useTexts()
+  const start = useLessonAddress()(null)
+  const field = useId()
+  const [text, setText] = useState(isReplay ? window.location.href : pastedBefore)
+  const [open, setOpen] = useState<number | null>(null)
+  const results = useResults(text)
+  const played = useReplays(results.flatMap(({ parts }) => parts.filter(({ record }) => record !== '')))
+  const shown = results.length === 1 ? results[0] : open === null ? undefined : results[open]
+  useDocumentAttributes()
+  return (
+    <div className="course results-page">
+      <header className="course-head">
+        <a href={start}>{app.name}</a>
+        <LanguageSwitch />
+        <ThemeSwitch />
+      </header>
+      <Notices />
+      <main>
+        <h1>{texts.title}</h1>
+        <label htmlFor={field}>{texts.about}</label>
+        <textarea
+          id={field}
+          rows={results.length === 0 ? 8 : 2}
+          value={text}
+          spellCheck={false}
+          onChange={({ target }) => {
+            setText(target.value)
+            if (!isReplay) history.replaceState({ pasted: target.value }, '')
+            setOpen(null)
+          }}
+        />
+        {results.length === 0 ? (
+          <p role="status">{text.trim() === '' ? '' : texts.none}</p>
+        ) : (
+          <Table results={results} played={played} open={open} choose={setOpen} />
+        )}
+        {shown === undefined ? null : <Parts result={shown} played={played} />}
+      </main>
+    </div>
+  )
+}
+
+/** The student's acts, and the tasks that he left alone. */
+function Parts({
+  result: { parts, by, isExam },
+  played,
+}: {
+  readonly result: Result
+  readonly played: AllPlayed
+}) {
+  const texts = usePracticeTexts().results
+  const translated = useTranslated()
+  const left = parts.flatMap(({ record, title }) => (record === '' && title !== undefined ? [title] : []))
+  return (
+    <>
+      {parts.map((part) => (
+        <OneResult
+          key={part.search}
+          by={by}
+          points={isExam ? part.points : null}
+          done={part}
+          played={played.get(keyOf(part))}
+        />
+      ))}
+      {left.length === 0 ? null : <p>{texts.notOpened(left.map(translated).join(' · '))}</p>}
+    </>
+  )
+}
+
+interface TableProps {
+  readonly results: readonly Result[]
+  readonly played: AllPlayed
+  readonly open: number | null
+  readonly choose: (index: number | null) => void
+}
+
+function Table({ results, played, open, choose }: TableProps) {
+  const texts = usePracticeTexts().results
+  const row = (result: Result, index: number) => (
+    <Row
+      result={result}
+      twin={results.find((other) => other !== result && other.records.join() === result.records.join())}
+      played={played}
+      isOpen={open === index || results.length === 1}
+      choose={results.length === 1 ? null : () => choose(open === index ? null : index)}
+    />
+  )
+  return (
+    <table>
+      <thead>
+        <tr>
+          <th>{texts.student}</th>
+          <th>{texts.task}</th>
+          <th>{texts.outcome}</th>
+          <th>{texts.time}</th>
+          <th>{texts.lost}</th>
+          <th>{texts.lines}</th>
+          <th>{texts.begun}</th>
+        </tr>
+      </thead>
+      <tbody>{inPlace(results.map(row))}</tbody>
+    </table>
+  )
+}
+
+interface RowProps {
+  readonly result: Result
+  readonly played: AllPlayed
+  /** Another result with the same lines at the same microseconds. One of the two is a copy. */
+  readonly twin: Result | undefined
+  readonly isOpen: boolean
+  /** Null: it's the only one, and always open. */
+  readonly choose: (() => void) | null
+}
+
+function Row({ result, twin, played, isOpen, choose }: RowProps) {
+  const texts = usePracticeTexts().results
+  const howLong = useHowLong()
+  const language = useLanguage()
+  const { by, begun, parts } = result
+  const all = parts.flatMap((part) => played.get(keyOf(part)) ?? [])
+  const isPlayed = all.length === parts.filter(({ record }) => record !== '').length
+  const outcomes = all.flatMap(({ outcome }) => outcome ?? [])
+  const lost = outcomes.flatMap((outcome) => outcome.lost ?? [])
+  const name = by === '' ? texts.unnamed : by
+  return (
+    <tr data-open={isOpen}>
+      <th scope="row">
+        {choose === null ? (
+          name
+        ) : (
+          <button type="button" aria-expanded={isOpen} onClick={choose}>
+            {name}
+          </button>
+        )}
+      </th>
+      <td>
+        <TitleOf result={result} played={played} />
+      </td>
+      <td>
+        {isPlayed ? <Verdict result={result} played={played} /> : <em>{texts.playing}</em>}
+        {twin === undefined ? null : <small> {texts.sameAs(twin.by === '' ? texts.unnamed : twin.by)}</small>}
+        {all.some(({ harm, objection }) => harm.length > 0 || objection !== null) ? (
+          <small> {texts.atAPrice}</small>
+        ) : null}
+        {result.sawSolution ? <small> {texts.sawSolution}</small> : null}
+        {result.help > 0 ? <small> {texts.help(result.help)}</small> : null}
+      </td>
+      <td>
+        {isPlayed && outcomes.length > 0
+          ? howLong(result.seconds * 1_000_000 || outcomes.reduce((sum, { micros }) => sum + micros, 0))
+          : ''}
+      </td>
+      <td>{isPlayed && lost.length > 0 ? lost[0] : ''}</td>
+      <td>{isPlayed ? all.reduce((sum, { lines }) => sum + lines.length, 0) : ''}</td>
+      <td>
+        {begun === 0
+          ? ''
+          : new Date(begun).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}
+      </td>
+    </tr>
+  )
+}
+
+function TitleOf({ result: { search, parts, isExam }, played }: Pick<RowProps, 'result' | 'played'>) {
+  const { exam, night } = usePracticeTexts()
+  const translated = useTranslated()
+  const given = new URLSearchParams(search)
+  if (isExam) return exam.tracks[examIn(search).track]
+  if (given.has('night'))
+    return night.place({ level: Number(given.get('level') ?? 1), number: Number(given.get('night')) })
+  const [part] = parts
+  const one = part === undefined ? undefined : played.get(keyOf(part))
+  return one === undefined ? '' : translated(one.title)
+}
+
+function Verdict({ result: { parts, isExam }, played }: Pick<RowProps, 'result' | 'played'>) {
+  const texts = usePracticeTexts().results
+  const outcomes = parts.map((part) => played.get(keyOf(part))?.outcome)
+  if (isExam) return texts.points(pointsOf(parts, (task) => outcomes[task]?.share ?? 0))
+  if (outcomes.includes(null)) return <em>{texts.notPlayed}</em>
+  const isSolved = outcomes.every((outcome) => outcome?.isSolved === true)
+  return (
+    <b data-done={isSolved}>
+      <span aria-hidden="true">{isSolved ? '✓' : '✕'}</span> {isSolved ? texts.isSolved : texts.isNotSolved}
+    </b>
+  )
+}

@@ -1,0 +1,76 @@
+// The exercises of the page. Each accepts its solution and another way, and refuses the usual wrong answers with a sentence about them.
+// `npm test` tries some solutions and some wrong answers, `npm run sweep` tries all.
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { shareDone, translateLines } from '../../features/practice/model/format/answers.ts'
+import type { Exercise } from '../../features/practice/model/format/exercise.ts'
+import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
+import { runExercise } from '../../features/practice/model/run-exercise.ts'
+import { isSweep } from '../../session/testing/sweep.ts'
+import { exercisesIn, readFolder } from './exercise-folders.ts'
+
+const CHINESE = /\p{Script=Han}/u
+
+interface Try {
+  readonly name: string
+  readonly lines: string
+}
+
+/** In `tries/`: `right-*.sh`, and `wrong-*.sh` with a part of the check's answer in their first line. */
+function triesIn(directory: string): readonly Try[] {
+  const folder = join(directory, 'tries')
+  if (!existsSync(folder)) return []
+  return readdirSync(folder).map((name) => ({ name, lines: readFileSync(join(folder, name), 'utf8') }))
+}
+
+/** The exit codes of the last check before and after these lines, its answers, and everything that ran. */
+function answerTo(exercise: Exercise, lines: string) {
+  const last = exercise.steps.at(-1)
+  const { steps, transcript } = runExercise(exercise, [
+    ...exercise.steps.slice(0, -1).map(({ solution }) => solution),
+    lines,
+  ])
+  const log = transcript.map(({ line, output, exitCode }) => `${exitCode} $ ${line}\n${output}`).join('\n')
+  const says = transcript.at(-1)?.output.trim() ?? ''
+  const inChinese = translateLines(says, last?.answers ?? {})
+  const saidFirst = transcript.find(({ line }) => line === last?.verify?.name)?.output ?? ''
+  const shareAtFirst = shareDone(saidFirst, last?.missing ?? {})
+  return { ...steps.at(-1), says, shareAtFirst, inChinese, log }
+}
+
+/** `nights.test.ts` plays the nights, too. */
+const tried = exercisesIn('public/practice').filter(({ name }) => isSweep || !name.startsWith('nights/'))
+
+describe.each(tried.map((one, index) => ({ ...one, index })))('$name', (own) => {
+  const { directory, index } = own
+  const exercise = readExercise(readFolder(directory))
+  const tries = triesIn(directory)
+  const right = [
+    { name: 'solution', lines: exercise.steps.at(-1)?.solution ?? '' },
+    ...tries.filter(({ name }) => name.startsWith('right-')),
+  ]
+  const wrong = tries.filter(({ name }) => name.startsWith('wrong-'))
+
+  test('has two right ways and two wrong ones', () => {
+    expect([right.length >= 2, wrong.length >= 2]).toEqual([true, true])
+  })
+
+  test('has a part of the points only for answers that the check can give', () => {
+    for (const { missing, answers } of exercise.steps)
+      expect(Object.keys(answers)).toEqual(expect.arrayContaining(Object.keys(missing)))
+  })
+
+  test.each(isSweep ? right : right.slice(0, index % 6 === 2 ? 1 : 0))('accepts $name', ({ lines }) => {
+    const { before, after, shareAtFirst, inChinese, log } = answerTo(exercise, lines)
+    expect([before === 0, after, shareAtFirst], log).toEqual([false, 0, 0])
+    expect(inChinese).toMatch(CHINESE)
+  })
+
+  test.each(isSweep ? wrong : wrong.slice(0, index % 9 === 5 ? 1 : 0))('refuses $name', ({ lines }) => {
+    const { after, says, inChinese, log } = answerTo(exercise, lines)
+    expect(after, log).toBe(1)
+    expect(says, log).toContain(/^# (.*)/.exec(lines)?.[1])
+    expect(inChinese).toMatch(CHINESE)
+  })
+})

@@ -1,0 +1,161 @@
+// `vitrine serve`: a cluster that an unmodified kubectl, or any other client, can use.
+
+import { readFileSync } from 'node:fs'
+import { isIP } from 'node:net'
+import { ETCD_SIZES, LIMITS } from '../../session/limits.ts'
+import { CommandError } from '../../session/outside/command-error.ts'
+import { ScenarioError } from '../../session/scenario/scenario-error.ts'
+import type { TlsOptions } from '../server/access/secure.ts'
+import type { RunningServer } from '../server/server.ts'
+import { startServer } from '../server/server.ts'
+import type { Command } from './command.ts'
+import { readArguments, readInteger, UsageError } from './command.ts'
+import { isForeign, removeTemporary, writeKubeconfig } from './kubeconfig.ts'
+import type { Terminal } from './terminal.ts'
+
+const MOST_SPEED = 10_000
+
+export const serve: Command = {
+  name: 'serve',
+  summary: 'runs a cluster and serves the Kubernetes API on 127.0.0.1',
+  help: `Usage: vitrine serve [OPTIONS]
+
+Runs a simulated cluster until it is interrupted, and serves the Kubernetes API on 127.0.0.1. When it is ready it prints one
+line of JSON: {"ready":true,"server":URL,"kubeconfig":FILE,"ui":URL,"control":URL}. Use it with
+
+  kubectl --kubeconfig FILE …
+
+  --scenario S         whose cluster to run; default: lab, which is empty
+  --nodes N            how many nodes it has
+  --control-planes N   1; several are not part of this version yet
+  --etcd N             how many members etcd has: ${ETCD_SIZES.join(', ')}
+  --seed N             the seed of the simulation
+  --speed X            how many times as fast as the wall clock its time goes; default: 1. With 0 it stands, but for what
+                       answers take and what the control API asks for. Above 1 the cluster's clock runs ahead of yours, so a
+                       client that computes an age by its own clock gets a negative one: compare with the header Date of an
+                       answer instead
+  --start-time TIME    what the cluster's clock shows at first, such as 2026-03-29T00:59:00Z; default: the time of your
+                       own clock. With the same time, seed and requests a run repeats itself
+  --images FILE        says what images do that nobody here knows: how long they take, if they end, what they write and answer
+  --port P             of the Kubernetes API; default: a free one
+  --address A          where the API listens, such as 0.0.0.0 for containers and other computers; default: 127.0.0.1
+  --name NAME          a further name or address for its certificate; may be repeated
+  --insecure-http      serves the API over plain HTTP. Who sends no token is the administrator then
+  --kubeconfig FILE    where to write the kubeconfig; default: a temporary file
+
+Exit code: 0 it was interrupted, 1 the simulation failed, 2 the command line is wrong.`,
+  async run(args, terminal) {
+    const { values, positionals } = readArguments(args, {
+      scenario: { type: 'string' },
+      nodes: { type: 'string' },
+      'control-planes': { type: 'string' },
+      etcd: { type: 'string' },
+      seed: { type: 'string' },
+      speed: { type: 'string' },
+      'start-time': { type: 'string' },
+      images: { type: 'string' },
+      port: { type: 'string' },
+      address: { type: 'string' },
+      name: { type: 'string', multiple: true },
+      'insecure-http': { type: 'boolean' },
+      kubeconfig: { type: 'string' },
+    })
+    const [extra] = positionals
+    if (extra !== undefined) throw new UsageError(`unexpected "${extra}"`)
+    const number = (name: 'nodes' | 'seed' | 'port', least: number, most: number): number | undefined =>
+      values[name] === undefined ? undefined : readInteger(`--${name}`, values[name], least, most)
+    if ((values['control-planes'] ?? '1') !== '1')
+      throw new UsageError('--control-planes: several control planes are not part of this version yet')
+    const { kubeconfig } = values
+    if (kubeconfig !== undefined && isForeign(kubeconfig))
+      throw new UsageError(`--kubeconfig ${kubeconfig}: there is a file of somebody else; name another`)
+    const nodes = number('nodes', 1, LIMITS.nodes)
+    const seed = number('seed', 0, 4_294_967_295)
+    const etcd = ETCD_SIZES.find((size) => String(size) === values.etcd)
+    if (values.etcd !== undefined && etcd === undefined)
+      throw new UsageError(`--etcd ${values.etcd}: expected ${ETCD_SIZES.join(', ')}`)
+    const server = await started(terminal, {
+      scenario: values.scenario ?? 'lab',
+      port: number('port', 0, 65_535) ?? 0,
+      speed: readSpeed(values.speed ?? '1'),
+      page: process.env.VITRINE_PAGE ?? null,
+      ...tlsFor(values),
+      ...(values['start-time'] === undefined ? {} : { startTime: values['start-time'] }),
+      ...(values.images === undefined ? {} : { images: textOf(values.images) }),
+      ...(nodes === undefined ? {} : { nodes }),
+      ...(etcd === undefined ? {} : { etcd }),
+      ...(seed === undefined ? {} : { seed }),
+    })
+    await serveUntilInterrupted(server, kubeconfig, terminal)
+    return 0
+  },
+}
+
+function tlsFor(values: {
+  readonly address?: string
+  readonly name?: readonly string[]
+  readonly 'insecure-http'?: boolean
+}): { readonly tls?: TlsOptions } {
+  const { address = '127.0.0.1', name: names = [], 'insecure-http': isInsecure = false } = values
+  if (isIP(address) === 0) throw new UsageError(`--address ${address}: expected an IP address`)
+  const strange = names.find((name) => isIP(name) === 0 && !/^(\*\.)?[\w-]+(\.[\w-]+)*$/.test(name))
+  if (strange !== undefined) throw new UsageError(`--name ${strange}: expected a DNS name or an IP address`)
+  if (!isInsecure) return { tls: { address, names: [...names, address] } }
+  if (values.address !== undefined || values.name !== undefined)
+    throw new UsageError(
+      '--insecure-http: without TLS the API is only for this computer; leave out --address and --name',
+    )
+  return {}
+}
+
+function textOf(file: string): string {
+  try {
+    return readFileSync(file, 'utf8')
+  } catch (error) {
+    throw new UsageError(`--images ${file}: ${error instanceof Error ? error.message : error}`)
+  }
+}
+
+function readSpeed(text: string): number {
+  const speed = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN
+  if (speed <= MOST_SPEED) return speed
+  throw new UsageError(`--speed ${text}: expected a number from 0 to ${MOST_SPEED}`)
+}
+
+async function started(
+  terminal: Terminal,
+  options: Parameters<typeof startServer>[0],
+): Promise<RunningServer> {
+  const onOpening = (share: number): void =>
+    terminal.progress(`the cluster comes up: ${Math.round(share * 100)} %`)
+  try {
+    return await startServer({ ...options, onOpening })
+  } catch (error) {
+    if (error instanceof CommandError || error instanceof ScenarioError) throw new UsageError(error.message)
+    if (!(error instanceof Error && 'code' in error)) throw error
+    throw new UsageError(`--port ${options.port}: ${error.message}`)
+  }
+}
+
+async function serveUntilInterrupted(
+  server: RunningServer,
+  kubeconfig: string | undefined,
+  terminal: Terminal,
+): Promise<void> {
+  const file = writeKubeconfig(kubeconfig, server)
+  const close = (): void => server.close()
+  process.once('SIGINT', close)
+  process.once('SIGTERM', close)
+  // The program that has started this one is gone.
+  process.once('disconnect', close)
+  const { url, control, ui } = server
+  terminal.print(JSON.stringify({ ready: true, server: url, kubeconfig: file, ui, control }))
+  try {
+    await server.closed
+  } finally {
+    process.off('SIGINT', close)
+    process.off('SIGTERM', close)
+    process.off('disconnect', close)
+    if (kubeconfig === undefined) removeTemporary(file)
+  }
+}

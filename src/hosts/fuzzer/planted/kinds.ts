@@ -1,0 +1,147 @@
+// Planted bugs in the controllers of sets, Jobs, budgets, autoscalers, priorities and certificates, and in the masters' leader election.
+import type { PlantedBug } from './planted-bug.ts'
+
+const controllers = 'src/cluster/controllers'
+
+export const kindBugs: readonly PlantedBug[] = [
+  {
+    name: 'stateful-set-keeps-surplus',
+    about: 'A StatefulSet that is scaled down keeps the Pods that are too many.',
+    changes: [
+      {
+        file: `${controllers}/stateful-set/plan.ts`,
+        find: '    else surplus.push({ ordinal, pod })\n',
+        replace: '',
+      },
+    ],
+    checks: ['sets-complete'],
+    profile: 'calm',
+    seeds: 40,
+  },
+  {
+    name: 'daemon-set-looks-once',
+    about: 'A DaemonSet does not replace a Pod that a node has lost.',
+    changes: [
+      {
+        file: `${controllers}/daemon-set/plan.ts`,
+        find: '    if (shouldRun && there.length === 0) create.push(name)\n',
+        replace: '    if (shouldRun && pods.size === 0) create.push(name)\n',
+      },
+    ],
+    checks: ['sets-complete'],
+    profile: 'calm',
+    seeds: 40,
+  },
+  {
+    name: 'job-does-too-much',
+    about: 'A Job keeps as many Pods at work as it may, though less is left to do.',
+    changes: [
+      {
+        file: `${controllers}/job/pods.ts`,
+        find: '? Math.max(0, Math.min(parallelism, completions - succeeded))',
+        replace: '? parallelism * Math.min(1, completions - succeeded)',
+      },
+    ],
+    checks: ['sets-complete'],
+    profile: 'calm',
+    seeds: 30,
+  },
+  {
+    name: 'cron-job-ignores-forbid',
+    about: 'A CronJob starts a Job while the one before is at work, though it must not.',
+    changes: [
+      {
+        file: `${controllers}/cron-job/sync-cron-job.ts`,
+        find: "if (spec.concurrencyPolicy === 'Forbid' && (status.active ?? []).length > 0) {",
+        replace: "if (spec.concurrencyPolicy === 'Forbid' && (status.active ?? []).length > 1) {",
+      },
+    ],
+    checks: ['cron-jobs-apart'],
+    profile: 'calm',
+    seeds: 50,
+  },
+  {
+    name: 'autoscaler-ignores-maximum',
+    about: 'An autoscaler leaves a workload larger than it may be.',
+    changes: [
+      {
+        file: `${controllers}/horizontal-pod-autoscaler/sync-autoscaler.ts`,
+        find: 'const replicas = present > maxReplicas ? maxReplicas : minReplicas',
+        replace: 'const replicas = present > maxReplicas ? present : minReplicas',
+      },
+    ],
+    checks: ['autoscalers-within-limits'],
+    profile: 'calm',
+    seeds: 20,
+  },
+  {
+    name: 'preemption-takes-anybody',
+    about: 'The scheduler ends Pods for another one, whatever their priority.',
+    changes: [
+      {
+        file: 'src/cluster/scheduler/plugins/default-preemption.ts',
+        find: '    if (priorityOf(pod) >= priority) continue\n',
+        replace: '',
+      },
+    ],
+    checks: ['victims-matter-less'],
+    profile: 'calm',
+    seeds: 10,
+  },
+  {
+    name: 'budget-misses-changes',
+    about: 'A PodDisruptionBudget hears of new Pods, and not of what becomes of them.',
+    changes: [
+      {
+        file: `${controllers}/disruption/index.ts`,
+        find: '    for (const budget of tools.list(DISRUPTION_BUDGETS)) {\n',
+        replace: "    for (const budget of type === 'add' ? tools.list(DISRUPTION_BUDGETS) : []) {\n",
+      },
+    ],
+    checks: ['budgets-counted'],
+    profile: 'calm',
+    seeds: 20,
+  },
+  {
+    name: 'certificate-without-approval',
+    about: 'Whoever asks for a certificate gets one.',
+    changes: [
+      {
+        file: `${controllers}/certificates/signer.ts`,
+        find: "  isConditionTrue(status.conditions, 'Approved') &&\n",
+        replace: '',
+      },
+    ],
+    checks: ['certificates-approved'],
+    profile: 'calm',
+    seeds: 20,
+  },
+  {
+    name: 'aggregation-misses-changes',
+    about: 'Roles that are made of others hear of new parts, and not of changed or deleted ones.',
+    changes: [
+      {
+        file: `${controllers}/cluster-role-aggregation.ts`,
+        find: '    for (const role of tools.list(CLUSTER_ROLES))\n',
+        replace: "    for (const role of _change.type === 'add' ? tools.list(CLUSTER_ROLES) : [])\n",
+      },
+    ],
+    checks: ['roles-joined'],
+    profile: 'calm',
+    seeds: 10,
+  },
+  {
+    name: 'masters-all-lead',
+    about: 'A controller manager or scheduler takes the lead though another one holds it.',
+    changes: [
+      {
+        file: 'src/cluster/client/leader-election.ts',
+        find: "  if (holder !== '' && holder !== view.identity && !expired(lease, view, observed))\n    return { held: false, lease }\n",
+        replace: '',
+      },
+    ],
+    checks: ['replicas-not-exceeded'],
+    profile: 'masters',
+    seeds: 5,
+  },
+]

@@ -1,0 +1,55 @@
+// Runs one seed: generates its story and plays it. If a check fails, shrinks the story and explains the violation.
+import type { Violation } from '../../checks/check.ts'
+import { causesOf } from './explain.ts'
+import { generateStory } from './generate.ts'
+import { playStory } from './play.ts'
+import type { Profile } from './profiles.ts'
+import { shrink } from './shrink.ts'
+import type { Story } from './story.ts'
+
+export interface Finding {
+  readonly seed: number
+  /** The violation in the seed's original story. */
+  readonly violation: Violation
+  readonly shrunk: Story
+  /** The violation in the shrunk story. */
+  readonly shown: Violation
+  /** The chain of causes in the shrunk story: one line each, the first cause first. */
+  readonly causes: readonly string[]
+}
+
+export interface SeedResult {
+  readonly seed: number
+  readonly virtualMicros: number
+  /** The time to play the original story, without generating and shrinking. */
+  readonly wallMillis: number
+  readonly finding: Finding | undefined
+}
+
+export interface SeedOptions {
+  readonly profile: Profile
+  readonly durationMicros: number
+  /** 0 reports a violation without shrinking its story. */
+  readonly shrinkTries?: number
+  readonly clock: () => number
+  readonly onProgress?: (what: string) => void
+}
+
+export function runSeed(seed: number, options: SeedOptions): SeedResult {
+  const { profile, durationMicros, clock, onProgress = () => {} } = options
+  const story = generateStory(seed, profile, durationMicros)
+  const start = clock()
+  const { violation, virtualMicros, refused } = playStory(story)
+  const wallMillis = clock() - start
+  const result = { seed, virtualMicros, wallMillis }
+  if (violation === undefined) return { ...result, finding: undefined }
+  // Refused steps had no effect, but would stop a scenario.
+  const done: Story = { ...story, steps: story.steps.filter((_, index) => !refused.includes(index)) }
+  const maxTries = options.shrinkTries
+  const { story: shrunk, violation: shown } = shrink(done, violation, {
+    ...(maxTries === undefined ? {} : { maxTries }),
+    onTry: (tries) => onProgress(`seed ${seed}: ${violation.check} fails; making it small (${tries})`),
+  })
+  const causes = causesOf(shrunk, shown)
+  return { ...result, finding: { seed, violation, shrunk, shown, causes } }
+}

@@ -1,0 +1,13 @@
+// Plays ten minutes of a seed's story and returns the first violation that the checks find.
+import type { Violation } from '../../../checks/check.ts'
+import { generateStory } from '../generate.ts'
+import { playStory } from '../play.ts'
+import { profiles } from '../profiles.ts'
+
+const TEN_MINUTES = 600_000_000
+
+export function violationOf(seed: number, name: string): Violation | undefined {
+  const profile = profiles.get(name)
+  if (profile === undefined) throw new Error(`there is no profile ${name}`)
+  return playStory(generateStory(seed, profile, TEN_MINUTES)).violation
+}

@@ -1,0 +1,209 @@
+// The page: the header, the stage with the last command below it, and a column beside it. The lab has the time bar and the dock there.
+
+import '../../ui/design/tokens.css'
+import '../../ui/design/base.css'
+import './app.css'
+import './present.css'
+import '../../ui/architecture/page-layout.css'
+import { lazy, Suspense, useEffect } from 'react'
+import { useAutoplayEnds } from '../../features/lessons/ui/lesson/use-reading-pause.ts'
+import { openNotes, useNotes } from '../../features/lessons/ui/notes/use-notes.ts'
+import { useIsTold } from '../../features/practice/ui/incident/night.ts'
+import { ArchitectureView } from '../../ui/architecture/architecture-view.tsx'
+import { useIsBand } from '../../ui/architecture/use-is-band.ts'
+import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
+import { fulfil } from '../../ui/keyboard/actions.ts'
+import { shortcut } from '../../ui/keyboard/keys.ts'
+import { useKeys } from '../../ui/keyboard/use-keys.ts'
+import { Stage } from '../../ui/map/stage.tsx'
+import { useHasNight, usePractice } from '../../ui/store/exercise.ts'
+import { openDialog, setPresent, useMode } from '../../ui/store/mode.ts'
+import { useSettings } from '../../ui/store/settings.ts'
+import { useShownView } from '../../ui/store/shown-view.ts'
+import { useIsLab } from '../../ui/store/use-is-lab.ts'
+import { useView } from '../../ui/store/view.ts'
+import { PassedBanner } from '../../ui/timeline/passed-banner.tsx'
+import { Column, PastNotice } from './column.tsx'
+import { DialogPanel } from './dialog-panel.tsx'
+import { useDocumentAttributes } from './document-attributes.ts'
+import { Failure, HostFailed, PageFailed } from './failure.tsx'
+import { Guard } from './guard.tsx'
+import { Header } from './header.tsx'
+import { LastCommand } from './last-command.tsx'
+import { Notices } from './notices.tsx'
+import { PracticeBar } from './practice-parts.ts'
+import { TerminalStrip } from './terminal-strip.tsx'
+import { Transcript } from './transcript.tsx'
+
+const NightPicture = lazy(() =>
+  import('../../features/practice/ui/incident/index.tsx').then((module) => ({
+    default: module.NightPicture,
+  })),
+)
+// A lesson begins without these two. They are fetched right after its first picture.
+const loadTimeline = () => import('../../ui/timeline/timeline.tsx')
+const loadDock = () => import('./dock.tsx')
+const Timeline = lazy(() => loadTimeline().then((module) => ({ default: module.Timeline })))
+const Dock = lazy(() => loadDock().then((module) => ({ default: module.Dock })))
+const SequenceView = lazy(() =>
+  import('../../ui/sequence/sequence-view.tsx').then((module) => ({ default: module.SequenceView })),
+)
+
+/** Outside a lesson, the clock rests this long after each step of the followed Pod. */
+const REST_MILLIS = 900
+/** In front of a class, each step waits for the clicker. */
+const CLASS_REST_MILLIS = 3_600_000
+
+/** A large cluster takes a while to come up. */
+function Waiting() {
+  const texts = useTexts().app
+  const opening = useView((view) => view.opening)
+  return (
+    <p className="waiting">
+      {texts.loading}
+      {opening > 0 ? <progress value={opening} aria-label={texts.loading} /> : null}
+    </p>
+  )
+}
+
+/** The current moment, in the view that is chosen. */
+function Picture() {
+  const view = useShownView()
+  const hasNight = useHasNight()
+  const isAway = useView(({ lesson }) => lesson?.away === true)
+  const restMillis = useIsBand() && isAway ? CLASS_REST_MILLIS : REST_MILLIS
+  if (hasNight)
+    return (
+      <Suspense fallback={null}>
+        <NightPicture />
+      </Suspense>
+    )
+  if (view === 'architecture') return <ArchitectureView restMillis={restMillis} />
+  if (view === 'map') return <Stage />
+  return (
+    <Suspense fallback={null}>
+      <SequenceView />
+    </Suspense>
+  )
+}
+
+/** Without words, which would have to be large. Escape and a key with Alt do the same. */
+function LeavePresent() {
+  const texts = useTexts()
+  return (
+    <div className="leave-present">
+      <button
+        type="button"
+        aria-label={texts.app.endPresent}
+        title={texts.app.endPresent}
+        onClick={() => setPresent(false)}
+      >
+        <svg viewBox="0 0 16 16" width="18" height="18" aria-hidden="true">
+          <path d="M3 3 13 13M13 3 3 13" />
+        </svg>
+      </button>
+      <button
+        type="button"
+        aria-label={texts.notes.open}
+        aria-keyshortcuts={shortcut('notes')}
+        title={`${texts.notes.open} (${shortcut('notes')})`}
+        onClick={openNotes}
+      >
+        <svg viewBox="0 0 16 16" width="18" height="18" aria-hidden="true">
+          <path d="M3 2h10v12H3ZM5.5 5.5h5M5.5 8h5M5.5 10.5h3" />
+        </svg>
+      </button>
+      <button
+        type="button"
+        aria-label={texts.app.share}
+        title={texts.app.share}
+        onClick={() => openDialog('share')}
+      >
+        <svg viewBox="0 0 16 16" width="18" height="18" aria-hidden="true">
+          <path d="M8 10V2M5 4.5 8 1.8 11 4.5M4 7.5H3V14h10V7.5h-1" />
+        </svg>
+      </button>
+    </div>
+  )
+}
+
+/** Names the page where its header is not shown. */
+function Title() {
+  const title = useView(({ scenario }) => scenario?.title)
+  const translated = useTranslated()
+  return title === undefined ? null : <h1 className="visually-hidden">{translated(title)}</h1>
+}
+
+export const App = () => (
+  <Guard fallback={() => <PageFailed />}>
+    <Page />
+  </Guard>
+)
+
+function Page() {
+  const texts = useTexts().app
+  const { present, embed, blank, typing } = useMode()
+  const opened = useView((view) => view.opened)
+  const lost = useView((view) => view.lost)
+  const isAway = useView(({ lesson }) => lesson?.away === true)
+  const teaches = useView(({ lesson }) => lesson !== null)
+  const hasColumn = !embed || teaches
+  const isPractising = usePractice() !== null
+  const hasMap = useSettings(({ map }) => map)
+  const isTold = useIsTold()
+  const isLab = useIsLab() && !isPractising
+  const isTask = useView(({ lesson }) => lesson?.challenge != null)
+  const shown = useShownView()
+  const isBand = useIsBand()
+  // A switch in the figure leaves the lesson, too. The figure keeps its room until the reader asks for the terminal.
+  const isOwnWay = isAway && (isTask || shown !== 'architecture')
+  const hasDock = !embed && !isPractising && (isLab || isOwnWay || typing)
+  useDocumentAttributes()
+  useKeys()
+  useAutoplayEnds()
+  useEffect(() => void Promise.all([loadTimeline(), loadDock()]).catch(() => undefined), [])
+  useEffect(() => {
+    import('../../ui/store/steady-presses.ts').then(({ watchPresses }) => watchPresses())
+  }, [])
+  useNotes(fulfil)
+  if (lost !== null && !opened) return <HostFailed reason={lost} />
+  return (
+    <div className="page">
+      <a className="skip" href="#stage">
+        {texts.skipToStage}
+      </a>
+      {embed ? null : <Header />}
+      <Notices />
+      <Failure />
+      <main
+        className="work"
+        data-view={shown}
+        data-band={isBand}
+        data-tools={isLab || isPractising || typing}
+        data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
+      >
+        <div className="stage-place">
+          {embed || present ? <Title /> : null}
+          {!opened ? <Waiting /> : isPractising && !hasMap && !isTold ? null : <Picture />}
+          {isPractising && !isTold ? (
+            <Suspense fallback={null}>
+              <PracticeBar />
+            </Suspense>
+          ) : null}
+          <PassedBanner />
+          {hasColumn ? null : <PastNotice />}
+          {present ? <LeavePresent /> : null}
+          {embed || isTold || hasDock ? null : isPractising ? <TerminalStrip /> : <LastCommand />}
+        </div>
+        {hasColumn ? <Column /> : null}
+        <Suspense fallback={null}>
+          {isLab || isAway ? <Timeline /> : null}
+          {hasDock ? <Dock hasTools={(isLab || isAway) && !present} /> : null}
+        </Suspense>
+      </main>
+      <Transcript />
+      <DialogPanel />
+      {blank ? <div className="blank" role="status" aria-label={texts.blank} /> : null}
+    </div>
+  )
+}

@@ -1,0 +1,201 @@
+// window.vitrine: the page for scripts and embedding. Each promise resolves when the page shows the result.
+
+import type {
+  CallAnswer,
+  CallArguments,
+  CallName,
+  ClusterState,
+  Direction,
+  OutputView,
+  Position,
+  StepSize,
+} from '../../session/protocol/calls.ts'
+import type {
+  CommandView,
+  FaultSpec,
+  LogEntry,
+  Problem,
+  RowPage,
+  RowQuery,
+  VisitSpec,
+} from '../../session/protocol/views.ts'
+import { CallRefused } from '../../ui/host-connection.ts'
+import { call } from '../../ui/store/host.ts'
+import { goOnAndWait } from '../../ui/store/lesson.ts'
+import { useMode } from '../../ui/store/mode.ts'
+import { select } from '../../ui/store/selection.ts'
+import { isShown, useView } from '../../ui/store/view.ts'
+import { defaultScenario, parseMicros } from './page-address.ts'
+
+export interface VitrineApi {
+  /** Resolves when the scenario is visible. Rejects if the simulation cannot start. */
+  readonly ready: Promise<void>
+  kubectl(line: string, files?: Readonly<Record<string, string>>): Promise<OutputView>
+  step(size?: StepSize, direction?: Direction): Promise<void>
+  /** A position of the protocol, a milestone's id, or microseconds of virtual time; `{at}` also takes "40s", "1m30s". */
+  seek(position: GivenPosition): Promise<void>
+  play(speed?: number): Promise<void>
+  pause(): Promise<void>
+  /** Does the same as Continue. Resolves when the next words are shown. */
+  next(): Promise<void>
+  /** Goes back to the previous words. */
+  back(): Promise<void>
+  /** Types a line into the terminal, like a user. Resolves when the effects were played and the prompt is back. */
+  shell(line: string): Promise<OutputView>
+  fault(spec: FaultSpec): Promise<{ readonly id: string }>
+  heal(id: string): Promise<void>
+  /** Adds a node to the cluster. */
+  addNode(): Promise<{ readonly name: string }>
+  /** Starts visits to a Service: `{service: "default/web", perSecond: 5}`, until `stopRequests("default/web")`. */
+  sendRequests(spec: VisitSpec): Promise<void>
+  stopRequests(service: string): Promise<void>
+  state(): Promise<ClusterState>
+  events(filter?: Partial<RowQuery>): Promise<RowPage>
+  /** What happened up to the cursor, oldest first. */
+  log(): Promise<readonly LogEntry[]>
+  /** What will happen in the next ten minutes if nobody acts. */
+  forecast(): Promise<readonly LogEntry[]>
+  /** What is wrong now: each symptom with its causes, down to the roots. Empty when all is well. */
+  diagnose(): Promise<readonly Problem[]>
+  digest(): Promise<string>
+}
+
+declare global {
+  interface Window {
+    vitrine?: VitrineApi
+  }
+}
+
+/** Waits for two frames. Until the first one React updates the page, and until the second the browser paints it. */
+const painted = (): Promise<void> =>
+  new Promise((resolve) => {
+    // A hidden page has no frames, so its callers would wait forever.
+    if (document.hidden) setTimeout(resolve, 0)
+    else requestAnimationFrame(() => requestAnimationFrame(() => resolve()))
+  })
+
+function checkOpen(): void {
+  if (!useMode.getState().course) return
+  throw new CallRefused({
+    code: 'NotOpen',
+    message: `no scenario is open: open one by its address, such as ?scenario=${defaultScenario}`,
+  })
+}
+
+/** Passes the script's arguments on unchanged, even if there are too many. The host checks them. */
+async function shown<Name extends CallName>(
+  name: Name,
+  ...args: readonly unknown[]
+): Promise<CallAnswer<Name>> {
+  checkOpen()
+  const answer = await call(name, ...(args as CallArguments<Name>))
+  await painted()
+  return answer
+}
+
+const isRecord = (value: unknown): value is object => typeof value === 'object' && value !== null
+
+type GivenPosition = Position | { readonly at: string } | string | number
+
+/** Converts a position for the protocol. An invalid one stays unchanged, so the host can explain the error. */
+function asPosition(position: GivenPosition): Position {
+  if (typeof position === 'number') return { at: position }
+  if (typeof position !== 'string') {
+    if (!isRecord(position) || !('at' in position) || typeof position.at !== 'string')
+      return position as Position
+    return { at: parseMicros(position.at) ?? Number.NaN }
+  }
+  return position === 'start' || position === 'head' ? { end: position } : { step: position }
+}
+
+async function typeLine(line: string): Promise<OutputView> {
+  checkOpen()
+  const { readyLine, runLine } = await import('../../ui/panels/kubectl/terminal.ts')
+  const view = useView.getState()
+  const before = lastCommand()?.seq ?? 0
+  const output = await runLine(line, readyLine(view))
+  // A lesson shows its terminal only to a reader who types.
+  if (output !== null && view.lesson !== null) useMode.setState({ typing: true })
+  // `clear` runs no command, so there is nothing to wait for.
+  if (line.trim() === 'clear') return output ?? lastOutput()
+  await isShown(
+    ({ clock, lesson }) => lesson?.phase !== 'moving' && (!clock.playing || hasPromptSince(before)),
+  )
+  await painted()
+  return output ?? lastOutput()
+}
+
+const lastCommand = (): CommandView | undefined =>
+  Object.values(useView.getState().stage.terminal)
+    .toSorted((a, b) => a.seq - b.seq)
+    .at(-1)
+
+/** True if a command newer than `seq` has ended or waits for input. */
+function hasPromptSince(seq: number): boolean {
+  const last = lastCommand()
+  return last !== undefined && last.seq > seq && (last.exitCode ?? last.prompt ?? last.editor) !== null
+}
+
+/** The output of the newest command in the terminal. */
+function lastOutput(): OutputView {
+  const { printed = [], exitCode = 0 } = lastCommand() ?? {}
+  const textOf = (stream: 'stdout' | 'stderr'): string =>
+    printed.flatMap((piece) => (piece.stream === stream ? [piece.text] : [])).join('')
+  return { stdout: textOf('stdout'), stderr: textOf('stderr'), exitCode }
+}
+
+export function installAutomation(opened: Promise<void>): void {
+  const ready = opened.then(painted)
+  // Callers that await `ready` get the error. Without this line, the browser would also report it as an unhandled rejection.
+  ready.catch(() => undefined)
+  window.vitrine = {
+    ready,
+    kubectl: (line, files, ...more: unknown[]) =>
+      shown('kubectl', files === undefined ? { line } : { line, files }, ...more),
+    step: async (size = 'message', direction = 1, ...more: unknown[]) => {
+      await shown('step', { size, direction }, ...more)
+    },
+    seek: async (position, ...more: unknown[]) => {
+      await shown('seek', asPosition(position), ...more)
+    },
+    play: async (speed, ...more: unknown[]) => {
+      await shown('play', speed === undefined ? {} : { speed }, ...more)
+    },
+    pause: async (...more: unknown[]) => {
+      await shown('pause', ...more)
+    },
+    next: async (...more: unknown[]) => {
+      checkOpen()
+      await goOnAndWait(...(more as CallArguments<'next'>))
+      await painted()
+    },
+    back: async (...more: unknown[]) => {
+      await shown('back', ...more)
+      select(null)
+    },
+    shell: async (line, ...more: unknown[]) => {
+      // The host explains the error if `line` is not a text.
+      return typeof line === 'string' && more.length === 0
+        ? typeLine(line)
+        : shown('kubectl', { line }, ...more)
+    },
+    fault: (...spec: unknown[]) => shown('fault', ...spec),
+    heal: async (...id: unknown[]) => {
+      await shown('heal', ...id)
+    },
+    addNode: (...more: unknown[]) => shown('addNode', ...more),
+    sendRequests: async (...spec: unknown[]) => {
+      await shown('sendRequests', ...spec)
+    },
+    stopRequests: async (...service: unknown[]) => {
+      await shown('stopRequests', ...service)
+    },
+    state: (...more: unknown[]) => shown('state', ...more),
+    events: async (filter = {}, ...more: unknown[]) =>
+      shown('events', isRecord(filter) ? { level: 'story', limit: 200, ...filter } : filter, ...more),
+    log: (...more: unknown[]) => shown('log', ...more),
+    forecast: (...more: unknown[]) => shown('forecast', ...more),
+    diagnose: (...more: unknown[]) => shown('diagnose', ...more),
+    digest: (...more: unknown[]) => shown('digest', ...more),
+  }
+}

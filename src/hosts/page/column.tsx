@@ -1,0 +1,117 @@
+// The column beside the stage. It shows the inside of the selected thing, with a way back. Otherwise it has the lesson, or
+// Now, Log and Next.
+
+import { lazy, Suspense } from 'react'
+import { ChallengeCard } from '../../features/lessons/ui/lesson/challenge-card.tsx'
+import { LessonColumn } from '../../features/lessons/ui/lesson/lesson-column.tsx'
+import { ClickerButton, CreationPanel } from '../../ui/architecture/creation-panel.tsx'
+import { useIsBand } from '../../ui/architecture/use-is-band.ts'
+import { useTexts } from '../../ui/i18n/use-texts.ts'
+import { panels } from '../../ui/panels/index.ts'
+import { useHasNight, usePractice } from '../../ui/store/exercise.ts'
+import { comeBack, useFollowed } from '../../ui/store/lesson.ts'
+import { select, useSelection } from '../../ui/store/selection.ts'
+import { useShownView } from '../../ui/store/shown-view.ts'
+import { isInPast, useView } from '../../ui/store/view.ts'
+import { PanelBody } from './panel-body.tsx'
+import { ExerciseColumn } from './practice-parts.ts'
+import { Resizer } from './resizer.tsx'
+
+// Loaded when the user leaves the lesson.
+const LabColumn = lazy(() =>
+  import('../../ui/column/lab-column.tsx').then((module) => ({ default: module.LabColumn })),
+)
+const Night = lazy(() =>
+  import('../../features/practice/ui/incident/index.tsx').then((module) => ({ default: module.Night })),
+)
+const PastBar = lazy(() =>
+  import('../../ui/timeline/past-bar.tsx').then((module) => ({ default: module.PastBar })),
+)
+const ActRow = lazy(() =>
+  import('../../ui/map/menu/act-row.tsx').then((module) => ({ default: module.ActRow })),
+)
+
+/** An embedded page without a lesson has this alone. */
+export const PastNotice = () =>
+  useView(isInPast) ? (
+    <Suspense fallback={null}>
+      <PastBar />
+    </Suspense>
+  ) : null
+
+export function Column() {
+  const { app } = useTexts()
+  return (
+    <aside className="column" aria-label={app.column}>
+      <PastNotice />
+      <Content />
+      <Resizer place="column" />
+    </aside>
+  )
+}
+
+function Content() {
+  const { app } = useTexts()
+  const lesson = useFollowed()
+  const isLooking = useSelection(({ selected }) => selected !== null)
+  const opened = useView((view) => view.opened)
+  const inspector = panels.find(({ place }) => place === 'inspector')
+  const challenge = useView((view) => view.lesson?.challenge)
+  const practice = usePractice()
+  const hasNight = useHasNight()
+  if (isLooking && inspector !== undefined)
+    return (
+      <>
+        {challenge == null ? null : <ChallengeCard challenge={challenge} />}
+        <button type="button" className="column-back quiet" onClick={() => select(null)}>
+          <span aria-hidden="true">‹</span> {lesson === null ? app.backFromLook : app.backToLesson}
+        </button>
+        <Suspense fallback={null}>
+          <ActRow />
+        </Suspense>
+        <div className="column-look">
+          <PanelBody panel={inspector} />
+        </div>
+      </>
+    )
+  if (hasNight)
+    return (
+      <Suspense fallback={null}>
+        <Night />
+      </Suspense>
+    )
+  if (practice !== null)
+    return (
+      <Suspense fallback={null}>
+        <ExerciseColumn practice={practice} />
+      </Suspense>
+    )
+  if (!opened) return null
+  return lesson === null ? <OwnWay /> : <LessonColumn lesson={lesson} />
+}
+
+/** The column in free play: the user's task, Now, Log and Next, and the way back to the lesson. */
+function OwnWay() {
+  const { app } = useTexts()
+  const lesson = useView((view) => view.lesson)
+  const isArchitecture = useShownView() === 'architecture'
+  const isBand = useIsBand()
+  return (
+    <>
+      {lesson === null ? null : (
+        <button type="button" className="column-back quiet" onClick={comeBack}>
+          <span aria-hidden="true">‹</span> {app.backToLesson}
+        </button>
+      )}
+      {lesson?.challenge == null ? null : <ChallengeCard challenge={lesson.challenge} />}
+      {isArchitecture ? <CreationPanel /> : null}
+      {isBand ? (
+        <ClickerButton />
+      ) : (
+        <Suspense fallback={null}>
+          <LabColumn />
+        </Suspense>
+      )}
+    </>
+  )
+}

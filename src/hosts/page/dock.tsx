@@ -1,0 +1,103 @@
+// The dock below the time bar: the terminal, and beside it one of the tools. It shares the height with the picture.
+
+import './dock.css'
+import type { KeyboardEvent } from 'react'
+import { useTexts } from '../../ui/i18n/use-texts.ts'
+import { panels } from '../../ui/panels/index.ts'
+import { openDrawerTab, useMode } from '../../ui/store/mode.ts'
+import { usePane } from '../../ui/store/pane.ts'
+import { showTools, useSettings } from '../../ui/store/settings.ts'
+import type { Panel } from './panel.ts'
+import { PanelBody } from './panel-body.tsx'
+import { Resizer } from './resizer.tsx'
+import { TerminalStrip } from './terminal-strip.tsx'
+
+const TOOLS = panels.filter(({ place }) => place === 'drawer')
+
+/** @param hasTools false for the terminal alone, as in a lesson */
+export function Dock({ hasTools }: { readonly hasTools: boolean }) {
+  const { app, kubectl } = useTexts()
+  const wanted = useMode((mode) => mode.drawerTab)
+  const isOpened = useSettings(({ tools }) => tools)
+  const isPane = usePane(({ pane }) => pane === 'tools')
+  const open =
+    hasTools && (isOpened || isPane) ? (TOOLS.find(({ id }) => id === wanted) ?? TOOLS[0]) : undefined
+  return (
+    <div className="dock" data-tool={open !== undefined}>
+      <Resizer place={open === undefined ? 'dock' : 'dockWithTool'} />
+      <div className="dock-bar">
+        <b aria-hidden="true">
+          <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true">
+            <path d="M2 3.5 6.5 8 2 12.500M8.500 13H14" />
+          </svg>
+          {kubectl.title}
+        </b>
+      </div>
+      <TerminalStrip />
+      {hasTools ? <ToolTabs open={open} /> : null}
+      {open === undefined ? null : (
+        <section className="drawer" aria-label={app.drawer}>
+          <Resizer place="tool" />
+          <div
+            role="tabpanel"
+            id="drawer-panel"
+            aria-labelledby={`tab-${open.id}`}
+            className="drawer-content"
+          >
+            <PanelBody key={open.id} panel={open} />
+          </div>
+        </section>
+      )}
+    </div>
+  )
+}
+
+/** @param open undefined while no tool is open */
+function ToolTabs({ open }: { readonly open: Panel | undefined }) {
+  const texts = useTexts()
+  const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
+    const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key]
+    if (by === undefined) return
+    event.preventDefault()
+    event.stopPropagation()
+    const from = open === undefined ? 0 : TOOLS.indexOf(open)
+    const next = TOOLS[(from + by + TOOLS.length) % TOOLS.length]
+    if (next === undefined) return
+    openDrawerTab(next.id, { focus: false })
+    event.currentTarget.querySelector<HTMLElement>(`[data-tab="${next.id}"]`)?.focus()
+  }
+  return (
+    <div className="dock-tabs">
+      <div role="tablist" aria-label={texts.app.drawer} onKeyDown={onKeyDown}>
+        {TOOLS.map((tab) => (
+          <button
+            key={tab.id}
+            type="button"
+            role="tab"
+            id={`tab-${tab.id}`}
+            data-tab={tab.id}
+            aria-selected={tab === open}
+            aria-controls={tab === open ? 'drawer-panel' : undefined}
+            tabIndex={tab === (open ?? TOOLS[0]) ? 0 : -1}
+            onClick={() => openDrawerTab(tab.id, { focus: tab.isTypedIn === true })}
+          >
+            {tab.title(texts)}
+          </button>
+        ))}
+      </div>
+      {open === undefined ? null : (
+        <button
+          type="button"
+          className="dock-close"
+          aria-label={texts.app.closeTool}
+          title={texts.app.closeTool}
+          onClick={() => showTools(false)}
+        >
+          <svg viewBox="0 0 16 16" width="12" height="12" aria-hidden="true">
+            <path d="M3 3 13 13M13 3 3 13" />
+          </svg>
+        </button>
+      )}
+    </div>
+  )
+}

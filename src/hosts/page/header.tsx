@@ -1,0 +1,166 @@
+// The header: the title of the scenario, and controls for the view. Rarely used controls are in the lab or behind "?".
+
+import { lazy, Suspense } from 'react'
+import { languages } from '../../ui/i18n/load-texts.ts'
+import { switchLanguage } from '../../ui/i18n/switch-language.ts'
+import { useLanguage, useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
+import { shortcut } from '../../ui/keyboard/keys.ts'
+import { usePractice } from '../../ui/store/exercise.ts'
+import { openDialog, setLab, setPresent, useMode, VIEWS } from '../../ui/store/mode.ts'
+import type { Theme } from '../../ui/store/settings.ts'
+import { changeSettings, useSettings } from '../../ui/store/settings.ts'
+import { chooseView, useShownView } from '../../ui/store/shown-view.ts'
+import { useIsLab } from '../../ui/store/use-is-lab.ts'
+import { useLessonAddress } from '../../ui/store/use-lesson-address.ts'
+import { useView } from '../../ui/store/view.ts'
+import { PracticeHeader } from './practice-parts.ts'
+
+// Only the lab has it.
+const ClusterSize = lazy(() =>
+  import('./cluster-size.tsx').then((module) => ({ default: module.ClusterSize })),
+)
+
+export function Header() {
+  const texts = useTexts().app
+  const translated = useTranslated()
+  const scenario = useView((view) => view.scenario)
+  const { present } = useMode()
+  const teaches = useView(({ lesson }) => lesson !== null)
+  const isLab = useIsLab()
+  const address = useLessonAddress()
+  if (usePractice() !== null)
+    return (
+      <Suspense fallback={<header className="header" />}>
+        <PracticeHeader>
+          <LanguageSwitch />
+          <ThemeSwitch />
+          <HelpButton />
+        </PracticeHeader>
+      </Suspense>
+    )
+  return (
+    <header className="header">
+      <div className="header-where">
+        <a href={address(null)} title={texts.allLessons}>
+          {texts.name}
+        </a>
+        {scenario === null ? null : (
+          <>
+            <span aria-hidden="true">/</span>
+            <h1>{translated(scenario.title)}</h1>
+          </>
+        )}
+      </div>
+      {scenario === null || scenario.chapters.length > 0 || present ? null : (
+        <Suspense fallback={null}>
+          <ClusterSize />
+        </Suspense>
+      )}
+      {scenario === null ? null : <ViewSwitch />}
+      <LanguageSwitch />
+      <ThemeSwitch />
+      {scenario !== null && !present ? (
+        <button type="button" className="quiet" onClick={() => openDialog('share')}>
+          {texts.share}
+        </button>
+      ) : null}
+      <button
+        type="button"
+        className="quiet presenting"
+        aria-pressed={present}
+        aria-keyshortcuts={shortcut('present')}
+        title={shortcut('present')}
+        onClick={() => setPresent(!present)}
+      >
+        {present ? texts.endPresent : texts.present}
+      </button>
+      {teaches && !present ? (
+        <button type="button" className="framed" aria-pressed={isLab} onClick={() => setLab(!isLab)}>
+          {isLab ? texts.lessonOnly : texts.lab}
+        </button>
+      ) : null}
+      <HelpButton />
+    </header>
+  )
+}
+
+function HelpButton() {
+  const texts = useTexts().app
+  return (
+    <button
+      type="button"
+      className="quiet"
+      aria-label={texts.help}
+      title={texts.help}
+      onClick={() => openDialog('help')}
+    >
+      ?
+    </button>
+  )
+}
+
+const VIEW_ICONS = {
+  architecture: 'M2 2h5v4H2ZM9 10h5v4H9ZM4.5 6v6H9',
+  map: 'M2 2.5h12M2 13.5h12M3.5 6h3v4h-3ZM9.5 6h3v4h-3Z',
+  sequence: 'M3 2v12M13 2v12M3 5.5h7M6 10.5h7',
+} as const
+
+function ViewSwitch() {
+  const texts = useTexts().app
+  const view = useShownView()
+  return (
+    <fieldset className="view-switch">
+      <legend className="visually-hidden">{texts.view}</legend>
+      {VIEWS.map((each) => (
+        <button
+          type="button"
+          key={each}
+          aria-pressed={each === view}
+          aria-keyshortcuts={shortcut('switch-view')}
+          title={shortcut('switch-view')}
+          onClick={() => chooseView(each)}
+        >
+          <svg viewBox="0 0 16 16" width="15" height="15" aria-hidden="true">
+            <path d={VIEW_ICONS[each]} />
+          </svg>
+          <span>{texts.views[each]}</span>
+        </button>
+      ))}
+    </fieldset>
+  )
+}
+
+/** The other language, named in itself. */
+export function LanguageSwitch() {
+  const texts = useTexts().app
+  const current = useLanguage()
+  const other = languages.find((language) => language !== current) ?? current
+  return (
+    <button type="button" lang={other} className="quiet" onClick={() => switchLanguage(other)}>
+      {other === 'en' ? texts.english : texts.chinese}
+    </button>
+  )
+}
+
+const nextTheme: Readonly<Record<Theme, Theme>> = { auto: 'light', light: 'dark', dark: 'auto' }
+
+export function ThemeSwitch() {
+  const texts = useTexts().app
+  const theme = useSettings((settings) => settings.theme)
+  const name = { auto: texts.themeAuto, light: texts.themeLight, dark: texts.themeDark }[theme]
+  return (
+    <button
+      type="button"
+      className="quiet theme"
+      aria-label={name}
+      title={name}
+      onClick={() => changeSettings({ theme: nextTheme[theme] })}
+    >
+      <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+        <circle cx="8" cy="8" r="6" />
+        {theme === 'auto' ? <path d="M8 2a6 6 0 0 1 0 12Z" /> : null}
+        {theme === 'dark' ? <circle cx="8" cy="8" r="6" className="full" /> : null}
+      </svg>
+    </button>
+  )
+}

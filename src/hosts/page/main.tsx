@@ -1,0 +1,21 @@
+// The composition root of the page: the interface, and the host that it shows.
+
+import '@fontsource-variable/inter/index.css'
+import '@fontsource-variable/jetbrains-mono/index.css'
+import { StrictMode } from 'react'
+import { createRoot } from 'react-dom/client'
+import { connectWorker } from '../../ui/host-connection.ts'
+import { startPage } from './start-page.ts'
+
+const root = document.getElementById('root')
+if (root === null) throw new Error('index.html has no #root.')
+const startHost = () =>
+  connectWorker(new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' }))
+// Without a top-level await: a chunk that is loaded for the start may import this one.
+startPage(startHost).then((Page) =>
+  createRoot(root).render(
+    <StrictMode>
+      <Page />
+    </StrictMode>,
+  ),
+)

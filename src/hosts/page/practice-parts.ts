@@ -1,0 +1,20 @@
+// The parts that the first picture of an exercise needs. They are fetched while the worker starts.
+
+import { loadable } from '../../ui/design/loadable.tsx'
+
+export const ExerciseColumn = loadable(
+  async () => (await import('../../features/practice/ui/exercise/exercise-column.tsx')).ExerciseColumn,
+)
+export const PracticeBar = loadable(
+  async () => (await import('../../features/practice/ui/exercise/practice-bar.tsx')).PracticeBar,
+)
+export const PracticeHeader = loadable(
+  async () => (await import('../../features/practice/ui/exercise/practice-header.tsx')).PracticeHeader,
+)
+export const KubectlPanel = loadable(
+  async () => (await import('../../ui/panels/kubectl/kubectl-panel.tsx')).KubectlPanel,
+)
+
+/** Never rejects: a part that could not be fetched reports that in its own place. */
+export const loadPracticeParts = (): Promise<unknown> =>
+  Promise.allSettled([ExerciseColumn, KubectlPanel, PracticeHeader, PracticeBar].map((part) => part.load()))

@@ -1,0 +1,135 @@
+import { generateKeyPairSync } from 'node:crypto'
+import { Agent, request } from 'node:https'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { requestText } from '../../../linux/encodings/x509.ts'
+import type { RunningServer } from '../server.ts'
+import { startServer } from '../server.ts'
+import type { Answer } from '../testing/client.ts'
+import { ask } from '../testing/client.ts'
+
+let server: RunningServer
+let ca: string
+let administrator: { readonly ca: string; readonly cert: string; readonly key: string }
+beforeAll(async () => {
+  const tls = { address: '127.0.0.1', names: ['box.example', '192.0.2.7', 'fd00::1:2'] }
+  server = await startServer({ scenario: 'lab', nodes: 1, etcd: 1, port: 0, speed: 0, tls })
+  const { authority, certificate, key } = server.credentials ?? expect.fail('it has no credentials')
+  ca = authority
+  administrator = { ca, cert: certificate, key }
+})
+afterAll(() => server.close())
+
+const core = '/api/v1/namespaces/default'
+const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces/default'
+const WHO = '/apis/authentication.k8s.io/v1/selfsubjectreviews'
+
+/** Asks as the administrator. */
+async function told<T>(path: string, method = 'GET', body?: object): Promise<T> {
+  const answer = await ask(server.url + path, method, { tls: administrator, ...(body && { body }) })
+  expect(answer.status, answer.text).toBeLessThan(300)
+  return JSON.parse(answer.text) as T
+}
+const withToken = (path: string, token: string): Promise<Answer> =>
+  ask(server.url + path, 'GET', { tls: { ca }, headers: { authorization: `Bearer ${token}` } })
+
+test('who shows nothing is anonymous, and may only ask how the server is', async () => {
+  const list = await ask(`${server.url}${core}/pods`, 'GET', { tls: { ca } })
+  expect(list.status).toBe(403)
+  expect(list.text).toContain('User \\"system:anonymous\\" cannot list resource \\"pods\\"')
+  const groups = await ask(`${server.url}/apis`, 'GET', { tls: { ca } })
+  expect(groups.text).toContain('forbidden: User \\"system:anonymous\\" cannot get path \\"/apis\\"')
+  expect((await ask(`${server.url}/readyz`, 'GET', { tls: { ca } })).text).toBe('ok')
+  expect((await ask(`${server.control}/clock`)).status).toBe(200)
+  expect((await ask(`${new URL(server.control).origin}${core}/pods`)).status).toBe(404)
+})
+
+test('the certificate holds for the names that were asked for, and for no others', async () => {
+  const as = (servername: string): Promise<Answer> =>
+    ask(`${server.url}/readyz`, 'GET', { tls: { ca, servername } })
+  expect((await as('box.example')).status).toBe(200)
+  await expect(as('other.example')).rejects.toThrow("Hostname/IP does not match certificate's altnames")
+})
+
+test('the token of a ServiceAccount has its claims, and its Role decides', async () => {
+  const { status } = await told<{ status: { token: string } }>(
+    `${core}/serviceaccounts/default/token`,
+    'POST',
+    { spec: { expirationSeconds: 600 } },
+  )
+  const { token } = status
+  const [head = '', body = '', signature = ''] = token.split('.')
+  const claims = JSON.parse(Buffer.from(body, 'base64url').toString()) as Record<string, unknown>
+  expect(claims).toMatchObject({
+    sub: 'system:serviceaccount:default:default',
+    'kubernetes.io': { namespace: 'default', serviceaccount: { name: 'default', uid: expect.any(String) } },
+  })
+  expect((await withToken(`${core}/pods`, token)).status).toBe(403)
+  const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['list'] }]
+  await told(`${rbac}/roles`, 'POST', { metadata: { name: 'reader' }, rules })
+  await told(`${rbac}/rolebindings`, 'POST', {
+    metadata: { name: 'reader' },
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'reader' },
+    subjects: [{ kind: 'ServiceAccount', name: 'default' }],
+  })
+  expect((await withToken(`${core}/pods`, token)).status).toBe(200)
+  expect((await withToken(`${core}/secrets`, token)).status).toBe(403)
+
+  const other = Buffer.from(JSON.stringify({ ...claims, sub: 'system:serviceaccount:kube-system:x' }))
+  const forged = `${head}.${other.toString('base64url')}.${signature}`
+  expect((await withToken(`${core}/pods`, forged)).status).toBe(401)
+  const review = (asked: string): Promise<{ status: object }> =>
+    told('/apis/authentication.k8s.io/v1/tokenreviews', 'POST', { spec: { token: asked } })
+  expect((await review(token)).status).toMatchObject({ authenticated: true, user: { username: claims.sub } })
+  expect((await review(forged)).status).toEqual({ user: {}, error: 'invalid bearer token' })
+  await ask(`${server.control}/clock`, 'POST', { body: { advance: '10m' } })
+  expect((await withToken(`${core}/pods`, token)).status).toBe(401)
+})
+
+test('objects hold the real authority, and one can sign in with a certificate that it has signed', async () => {
+  const { data } = await told<{ data: object }>(`${core}/configmaps/kube-root-ca.crt`)
+  expect(data).toEqual({ 'ca.crt': ca })
+  const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
+  const subject = [
+    ['CN', 'jane'],
+    ['O', 'dev'],
+  ] as const
+  const asked = requestText(
+    { subject, publicKey: [...publicKey.export({ type: 'spki', format: 'der' })] },
+    '',
+  )
+  const requests = '/apis/certificates.k8s.io/v1/certificatesigningrequests'
+  const request = await told<object>(requests, 'POST', {
+    metadata: { name: 'jane' },
+    spec: {
+      request: Buffer.from(asked).toString('base64'),
+      signerName: 'kubernetes.io/kube-apiserver-client',
+      usages: ['client auth'],
+    },
+  })
+  const conditions = [{ type: 'Approved', status: 'True', reason: 'Known' }]
+  await told(`${requests}/jane/approval`, 'PUT', { ...request, status: { conditions } })
+  await ask(`${server.control}/clock`, 'POST', { body: { advance: '2s' } })
+  const { status } = await told<{ status: { certificate: string } }>(`${requests}/jane`)
+  const cert = Buffer.from(status.certificate, 'base64').toString()
+  const key = String(privateKey.export({ type: 'pkcs8', format: 'pem' }))
+  const who = await ask(server.url + WHO, 'POST', { tls: { ca, cert, key }, body: {} })
+  expect(JSON.parse(who.text)).toMatchObject({
+    status: { userInfo: { username: 'jane', groups: ['dev', 'system:authenticated'] } },
+  })
+})
+
+test('a large request on the connection of a large answer arrives', async () => {
+  const agent = new Agent({ keepAlive: true, maxSockets: 1, ...administrator })
+  const data = { text: 'x'.repeat(300_000) }
+  const put = (index: number): Promise<number> =>
+    new Promise((resolve, reject) => {
+      const headers = { 'content-type': 'application/json' }
+      const path = `${server.url}${core}/configmaps`
+      const sent = request(path, { agent, method: 'POST', headers }, (answer) => {
+        answer.resume().once('end', () => resolve(answer.statusCode ?? 0))
+      })
+      sent.once('error', reject).end(JSON.stringify({ metadata: { name: `large-${index}` }, data }))
+    })
+  for (let index = 0; index < 6; index++) expect(await put(index)).toBe(201)
+  agent.destroy()
+})

@@ -1,0 +1,49 @@
+// Says who sends a request, so that the simulated apiserver can judge his credentials.
+import type { IncomingMessage } from 'node:http'
+import type { TLSSocket } from 'node:tls'
+import { ownerIn } from '../../../cluster/api/account-token.ts'
+import { CLIENT_CERTIFICATE } from '../../../cluster/api/http.ts'
+import { attributesOf, parseCertificate } from '../../../linux/encodings/x509.ts'
+import type { Authority } from './authority.ts'
+
+export const ADMINISTRATOR = 'kubernetes-admin'
+const ANONYMOUS = 'system:anonymous'
+
+export interface Caller {
+  readonly user: string
+  readonly headers: Readonly<Record<string, string>>
+}
+
+export type Identify = (request: IncomingMessage) => Caller
+
+const byToken = (authorization: string): Caller => {
+  const user = ownerIn(authorization.replace(/^Bearer\s+/i, ''))?.user ?? ANONYMOUS
+  return { user, headers: { authorization } }
+}
+
+/** Plain HTTP: a request without credentials comes from the administrator, as it does behind `kubectl proxy`. */
+export const overHttp: Identify = ({ headers: { authorization } }) =>
+  authorization === undefined ? { user: ADMINISTRATOR, headers: {} } : byToken(authorization)
+
+/** @param administrator the certificate in the kubeconfig file, in PEM */
+export function overTls(authority: Authority, administrator: string): Identify {
+  const shown = new WeakMap<object, Caller | null>()
+  const callerOn = (socket: TLSSocket): Caller | null => {
+    const certificate = socket.getPeerX509Certificate()?.toString()
+    if (certificate === undefined) return null
+    if (certificate === administrator) return { user: ADMINISTRATOR, headers: {} }
+    const [user = ANONYMOUS] = attributesOf(parseCertificate(certificate)?.subject ?? [], 'CN')
+    const marked = Buffer.from(authority.markedForCluster(certificate)).toString('base64')
+    return { user, headers: { [CLIENT_CERTIFICATE]: marked } }
+  }
+  return ({ socket, headers: { authorization = '' } }) => {
+    let caller = shown.get(socket)
+    if (caller === undefined) {
+      caller = callerOn(socket as TLSSocket)
+      shown.set(socket, caller)
+    }
+    if (caller !== null) return caller
+    // As upstream, it passes over passwords and all else that is no token.
+    return /^Bearer\s/i.test(authorization) ? byToken(authorization) : { user: ANONYMOUS, headers: {} }
+  }
+}

@@ -1,0 +1,153 @@
+// The clock of a served cluster. Virtual time follows the wall clock at a chosen speed. While the clock is paused, time moves only
+// for requests that wait for an answer, and when a caller asks for a number of seconds. While the cluster waits for a real program, which
+// needs real time, virtual time is never faster than the wall clock.
+import { SimulationFailure } from '../../kernel/simulation-failure.ts'
+import type { Cluster } from './cluster.ts'
+
+/** Milliseconds between two checks of the wall clock: while a client waits for an answer, and otherwise. */
+const BUSY_MILLIS = 1
+const IDLE_MILLIS = 20
+/** The longest delay that is made up for. After a longer one, the cluster continues from its old time. */
+const MOST_BEHIND_MILLIS = 60_000
+/** The simulation works at most this long without a break, so that the server can accept requests. */
+const SLICE_MILLIS = 25
+
+export interface ClockState {
+  /** Microseconds of virtual time. */
+  readonly now: number
+  readonly speed: number
+  readonly paused: boolean
+}
+
+export class ServerClock {
+  private readonly cluster: Cluster
+  /** Called when a bug stops the simulation. */
+  private readonly onFailure: (failure: unknown) => void
+  private speed: number
+  private paused = false
+  private last = performance.now()
+  /** Microseconds of virtual time that the cluster is late. */
+  private behind = 0
+  private timer: ReturnType<typeof setTimeout> | undefined
+  private hasEnded = false
+
+  constructor(cluster: Cluster, speed: number, onFailure: (failure: unknown) => void) {
+    this.cluster = cluster
+    this.speed = speed
+    this.onFailure = onFailure
+    this.schedule()
+  }
+
+  get state(): ClockState {
+    return { now: this.cluster.now, speed: this.speed, paused: this.isStanding }
+  }
+
+  private get isStanding(): boolean {
+    return this.paused || this.speed === 0
+  }
+
+  private get isBusy(): boolean {
+    return this.cluster.isAsked || this.behind > 0
+  }
+
+  setSpeed(speed: number): void {
+    this.catchUp()
+    this.behind = 0
+    this.speed = speed
+    this.paused = false
+    this.schedule()
+  }
+
+  pause(paused: boolean): void {
+    this.catchUp()
+    this.behind = 0
+    this.paused = paused
+    this.schedule()
+  }
+
+  /** Advances virtual time as fast as possible. The server accepts requests meanwhile. */
+  async advance(micros: number): Promise<void> {
+    const target = this.cluster.now + micros
+    let last = performance.now()
+    while (!this.hasEnded && this.cluster.now < target) {
+      const now = performance.now()
+      if (!this.cluster.isCalling) this.move(target)
+      else if (this.isStanding)
+        this.move(Math.min(target, this.cluster.now + Math.round((now - last) * 1_000)))
+      last = now
+      await new Promise((resolve) =>
+        this.cluster.isCalling ? setTimeout(resolve, 1) : setImmediate(resolve),
+      )
+    }
+    this.last = performance.now()
+    this.behind = 0
+  }
+
+  /** Runs an action at the present moment. While the clock is paused, advances time until the answer is there. */
+  act<T>(deed: () => T): T {
+    // A busy clock catches up all the time. If each request waited for a slice of its own, clients would have to take turns.
+    if (!this.isBusy) this.catchUp()
+    const result = this.done(deed)
+    if (this.isStanding) this.guard(() => this.cluster.answerAll())
+    else this.schedule()
+    return result
+  }
+
+  end(): void {
+    this.hasEnded = true
+    clearTimeout(this.timer)
+  }
+
+  private readonly tick = (): void => {
+    this.catchUp()
+    this.schedule()
+  }
+
+  private schedule(): void {
+    clearTimeout(this.timer)
+    if (this.hasEnded || this.isStanding) return
+    this.timer = setTimeout(this.tick, this.isBusy ? BUSY_MILLIS : IDLE_MILLIS)
+  }
+
+  /** Advances virtual time to match the wall clock. */
+  private catchUp(): void {
+    const now = performance.now()
+    const passed = now - this.last
+    this.last = now
+    if (this.isStanding) return
+    const { isCalling } = this.cluster
+    const perMilli = 1_000 * (isCalling ? Math.min(this.speed, 1) : this.speed)
+    const late = isCalling ? 0 : this.behind
+    const target =
+      this.cluster.now + Math.round(Math.min(late + passed * perMilli, MOST_BEHIND_MILLIS * perMilli))
+    this.move(target)
+    this.behind += target - this.cluster.now - late
+  }
+
+  private move(at: number): void {
+    const end = performance.now() + SLICE_MILLIS
+    this.guard(() => this.cluster.moveTo(at, () => performance.now() > end))
+  }
+
+  private guard(work: () => void): void {
+    if (this.hasEnded) return
+    try {
+      this.done(work)
+    } catch (error) {
+      if (!(error instanceof SimulationFailure)) throw error
+    }
+  }
+
+  /** Runs `work`. After a bug of the simulation the clock stops for good. All other errors are for the caller. */
+  private done<T>(work: () => T): T {
+    try {
+      return work()
+    } catch (error) {
+      if (error instanceof SimulationFailure) {
+        this.end()
+        this.onFailure(error)
+      }
+      throw error
+    }
+  }
+}

@@ -1,0 +1,149 @@
+// The control API of a served cluster, for everything that Kubernetes has no API for: the clock, faults, the trace and the digest.
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import * as z from 'zod'
+import { parseDuration } from '../../cluster/api/formats/duration.ts'
+import type { RemoteAnswer } from '../../session/attached/attached-history.ts'
+import { LIMITS } from '../../session/limits.ts'
+import { CommandError } from '../../session/outside/command-error.ts'
+import { hasProtoMember } from '../../session/outside/outside.ts'
+import { readersCommand } from '../../session/outside/shared-link.ts'
+import type { SessionCommand } from '../../session/playing/commands.ts'
+import type { OpenOptions } from '../../session/protocol/calls.ts'
+import type { FaultSpec } from '../../session/protocol/views.ts'
+import { explain } from '../../session/showing/explain.ts'
+import { errorOf } from '../session-host/call-error.ts'
+import type { SessionHost } from '../session-host/session-host.ts'
+import { send } from './answers.ts'
+import type { ServerClock } from './clock.ts'
+import type { Cluster } from './cluster.ts'
+import { sendHistory } from './history-lines.ts'
+import { sendPageFile } from './page-files.ts'
+import { bodyOf } from './request-body.ts'
+import { sendTrace } from './trace-lines.ts'
+
+export interface Controlled {
+  readonly host: SessionHost
+  readonly cluster: Cluster
+  readonly clock: ServerClock
+  /** The options with which the cluster was opened. */
+  readonly options: OpenOptions
+  /** The folder of the built page. Null: there is none. */
+  readonly page: string | null
+}
+
+/** The place of the page below the address of the control API. */
+export const PAGE = '/page/'
+
+/** The body of `POST /clock`. */
+const clockOrder = z.strictObject({
+  advance: z.string().max(32).optional(),
+  speed: z.number().min(0).max(10_000).optional(),
+  pause: z.boolean().optional(),
+})
+
+/** @param path the part of the URL after the address of the control API */
+export async function serveControl(
+  controlled: Controlled,
+  request: IncomingMessage,
+  response: ServerResponse,
+  path: string,
+): Promise<void> {
+  try {
+    const { pathname, searchParams } = new URL(path, 'http://control')
+    if (request.method === 'GET' && pathname === '/trace')
+      return await sendTrace(controlled.host.session, sinceOf(searchParams.get('since')), response)
+    if (request.method === 'GET' && pathname === '/history')
+      return sendHistory(controlled.cluster, controlled.clock, controlled.options, response)
+    if (request.method === 'GET' && pathname.startsWith(PAGE) && controlled.page !== null)
+      return sendPageFile(controlled.page, pathname.slice(PAGE.length), response)
+    if (request.method === 'GET' && pathname === '/explain') {
+      const [kind = '', namespace = '', name = ''] = ['kind', 'namespace', 'name'].map(
+        (member) => searchParams.get(member) ?? '',
+      )
+      const told = explain(controlled.host.session, { kind, namespace, name })
+      return send(response, told === null ? 404 : 200, `${told ?? `there has been no ${kind} ${name}`}\n`)
+    }
+    const answer = await answerTo(controlled, `${request.method} ${pathname}`, () => jsonOf(request))
+    if (answer === undefined)
+      return send(response, 404, { code: 'NotFound', message: `there is no ${request.method} ${pathname}` })
+    send(response, 200, answer)
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error
+    send(response, error.code === 'NoSuchFault' ? 404 : 400, errorOf(error))
+  }
+}
+
+/** Undefined if there is no such path. */
+async function answerTo(
+  { host, clock }: Controlled,
+  order: string,
+  body: () => Promise<unknown>,
+): Promise<unknown> {
+  switch (order) {
+    case 'GET /state':
+      return host.call('state', [])
+    case 'GET /diagnosis':
+      return host.call('diagnose', [])
+    case 'GET /digest':
+      return { now: clock.state.now, digest: host.call('digest', []) }
+    case 'GET /clock':
+      return clock.state
+    case 'POST /clock':
+      return await tellClock(clock, await body())
+    case 'GET /faults':
+      return { catalogue: host.call('catalogue', []), active: host.call('state', []).faults }
+    case 'POST /faults': {
+      // The host checks the body.
+      const spec = (await body()) as FaultSpec
+      return clock.act(() => host.call('fault', [spec]))
+    }
+    case 'POST /acts':
+      return actIn(host, clock, await body())
+  }
+  const [, id] = /^DELETE \/faults\/([^/]+)$/.exec(order) ?? []
+  if (id === undefined) return undefined
+  clock.act(() => host.call('heal', [id]))
+  return { id }
+}
+
+/** An act of somebody at an attached page. */
+function actIn(host: SessionHost, clock: ServerClock, body: unknown): RemoteAnswer {
+  const { success, data } = readersCommand.safeParse(body)
+  if (!success || hasProtoMember(body))
+    throw new CommandError('BadArguments', 'acts: expected a command of a session')
+  return clock.act(() => {
+    const result = host.session.act(data as SessionCommand)
+    return { result, at: host.session.branch.commands.at(-1)?.at ?? 0 }
+  })
+}
+
+async function tellClock(clock: ServerClock, body: unknown): Promise<unknown> {
+  const order = clockOrder.safeParse(body)
+  if (!order.success) {
+    const [issue] = order.error.issues
+    throw new CommandError('BadArguments', `clock: ${issue?.path.join('.') ?? ''} ${issue?.message ?? ''}`)
+  }
+  const { advance, speed, pause } = order.data
+  const micros = advance === undefined ? 0 : parseDuration(advance)
+  if (micros === undefined || micros < 0 || micros > LIMITS.aheadMicros)
+    throw new CommandError('BadArguments', `clock: advance: expected a duration such as 40s, at most 2h`)
+  if (speed !== undefined) clock.setSpeed(speed)
+  if (pause !== undefined) clock.pause(pause)
+  await clock.advance(micros)
+  return clock.state
+}
+
+async function jsonOf(request: IncomingMessage): Promise<unknown> {
+  const body = await bodyOf(request, LIMITS.line)
+  try {
+    return JSON.parse(String(body ?? ''))
+  } catch {
+    throw new CommandError('BadArguments', `expected JSON of at most ${LIMITS.line} bytes`)
+  }
+}
+
+function sinceOf(text: string | null): number {
+  const since = Number(text ?? 0)
+  if (Number.isSafeInteger(since) && since >= 0) return since
+  throw new CommandError('BadArguments', `since: ${JSON.stringify(text)} is not the seq of an event`)
+}

@@ -1,0 +1,44 @@
+// The history of a served cluster for attached pages, a JSON object a line: first how the cluster was opened, and then its commands and
+// how far it is. A page repeats the history with them, so it needs no events.
+import type { ServerResponse } from 'node:http'
+import type { HistoryNews } from '../../session/attached/attached-history.ts'
+import type { StampedCommand } from '../../session/playing/commands.ts'
+import type { OpenOptions } from '../../session/protocol/calls.ts'
+import { endIfUnread } from './answers.ts'
+import type { ServerClock } from './clock.ts'
+import type { Cluster } from './cluster.ts'
+
+/** A command waits at most this long for its line. While the clock has not moved, nothing is sent. */
+const MILLIS_BETWEEN_NEWS = 5
+
+export function sendHistory(
+  { session }: Cluster,
+  clock: ServerClock,
+  options: OpenOptions,
+  response: ServerResponse,
+): void {
+  response.writeHead(200, { 'content-type': 'application/x-ndjson', 'cache-control': 'no-store' })
+  response.write(`${JSON.stringify(options)}\n`)
+  let { length: sent } = session.branch.commands
+  let told = 0
+  const tell = (commands: readonly StampedCommand[]): void => {
+    const { kernel, head } = session.branch
+    const isSettled = (kernel.nextAt() ?? Number.POSITIVE_INFINITY) > head
+    const until = isSettled ? head + 1 : head
+    if (until === told && commands.length === 0) return
+    told = until
+    const { speed, paused } = clock.state
+    const news: HistoryNews = { until, speed: paused ? 0 : speed, commands }
+    response.write(`${JSON.stringify(news)}\n`)
+  }
+  tell(session.deeds)
+  const { writableLength: first } = response
+  const timer = setInterval(() => {
+    const { commands } = session.branch
+    const fresh = commands.slice(sent)
+    sent = commands.length
+    tell(fresh)
+    endIfUnread(response, first)
+  }, MILLIS_BETWEEN_NEWS)
+  response.once('close', () => clearInterval(timer))
+}

@@ -1,0 +1,59 @@
+// The Kubernetes API over HTTP. Each request becomes a command of the session. Its answer is sent when virtual time has reached it.
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Status } from '../../cluster/api/status.ts'
+import { badRequest, requestEntityTooLarge } from '../../cluster/api/status.ts'
+import { formatTime } from '../../linux/encodings/time.ts'
+import { LIMITS } from '../../session/limits.ts'
+import type { Authority } from './access/authority.ts'
+import type { Identify } from './access/callers.ts'
+import { CONTENT_YAML, formatFor, sendStatus, writerFor } from './answers.ts'
+import type { ServerClock } from './clock.ts'
+import type { Cluster } from './cluster.ts'
+import { readRequest } from './read-request.ts'
+import { bodyOf } from './request-body.ts'
+
+const FORMATS = ['application/json', CONTENT_YAML]
+
+export interface Served {
+  readonly cluster: Cluster
+  readonly clock: ServerClock
+  readonly identify: Identify
+  /** Undefined without TLS. */
+  readonly authority: Authority | undefined
+}
+
+export async function serveKubernetes(
+  { cluster, clock, identify, authority }: Served,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const format = formatFor(request.headers.accept, request.url)
+  if (format === null) return sendStatus(response, notAcceptable())
+  const body = await bodyOf(request, LIMITS.body)
+  if (body === null) {
+    response.setHeader('connection', 'close')
+    return sendStatus(
+      response,
+      requestEntityTooLarge(`Request entity too large: limit is ${LIMITS.body}`),
+      format,
+    )
+  }
+  const read = readRequest(request, body, identify(request))
+  if ('status' in read) return sendStatus(response, read, format)
+  // The client has closed the connection meanwhile.
+  if (response.destroyed) return
+  const asked = { ...read, body: authority?.forCluster(read.body ?? '') || read.body }
+  // Clients that keep answers would take old ones for new, as the cluster's clock may be ahead of theirs.
+  response.setHeader('cache-control', 'no-cache, private')
+  response.setHeader('date', new Date(formatTime(clock.state.now)).toUTCString())
+  const id = clock.act(() => cluster.ask(asked, writerFor(request, response, format, authority)))
+  response.once('close', () => {
+    if (cluster.isOpen(id)) clock.act(() => cluster.hangUp(id))
+  })
+}
+
+const notAcceptable = (): Status => ({
+  ...badRequest(`only the following media types are accepted: ${FORMATS.join(', ')}`),
+  reason: 'NotAcceptable',
+  code: 406,
+})

@@ -1,0 +1,47 @@
+// Random requests, ten thousand in the sweep: the server goes on, and so does the cluster behind it.
+import { connect } from 'node:net'
+import { expect, test } from 'vitest'
+import { isSweep } from '../../session/testing/sweep.ts'
+import { startServer } from './server.ts'
+import { read } from './testing/client.ts'
+import { RandomRequests } from './testing/random-requests.ts'
+
+const CONNECTIONS = isSweep ? 500 : 40
+const REQUESTS_EACH = 20
+const AT_ONCE = 10
+
+/** Sends all requests at once, and `last` after the others were answered. Returns the number of answers. */
+function converse(port: number, sent: readonly string[], last: string, isPatient: boolean): Promise<number> {
+  return new Promise((resolve) => {
+    let answers = 0
+    const socket = connect(port, '127.0.0.1')
+    socket.on('error', () => {})
+    socket.on('close', () => resolve(answers))
+    socket.on('data', (data) => {
+      answers += data.toString('latin1').split('HTTP/1.1 ').length - 1
+      // Disconnect in the middle of the answers.
+      if (answers > sent.length || !isPatient) socket.destroy()
+      else if (answers === sent.length) socket.end(last)
+    })
+    socket.write(sent.join(''))
+  })
+}
+
+test('random requests do not stop the server', async () => {
+  const server = await startServer({ scenario: 'lab', nodes: 1, etcd: 1, port: 0, speed: 0 })
+  const { host, port } = new URL(server.url)
+  const random = new RandomRequests(host, 1)
+  let answers = 0
+  const client = async (): Promise<void> => {
+    for (let left = CONNECTIONS / AT_ONCE; left > 0; left--) {
+      const sent = Array.from({ length: REQUESTS_EACH - 1 }, () => random.next())
+      const came = await converse(Number(port), sent, random.last(), random.below(20) > 0)
+      answers += came
+    }
+  }
+  await Promise.all(Array.from({ length: AT_ONCE }, client))
+  expect(answers).toBeGreaterThan(CONNECTIONS * REQUESTS_EACH * 0.8)
+  expect(await read(`${server.url}/api/v1/nodes`)).toMatchObject({ kind: 'NodeList' })
+  server.close()
+  await server.closed
+})

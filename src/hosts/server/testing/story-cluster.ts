@@ -1,0 +1,54 @@
+// The stories of `e2e/clients/stories/` begin in this cluster, both with a real kubectl and in a replay of its requests.
+import { fileURLToPath } from 'node:url'
+import { ask } from './client.ts'
+import type { WebhookProgram } from './webhook-program.ts'
+import { startProgram } from './webhook-program.ts'
+
+/** Time stands, so a story is the same on a busy machine. */
+export const STORY_CLUSTER = {
+  nodes: 2,
+  etcd: 1,
+  seed: 1,
+  speed: 0,
+  startTime: '2031-05-17T02:57:00Z',
+} as const
+
+export const STORY_IMAGES = fileURLToPath(new URL('./images.yaml', import.meta.url))
+
+/** The administrator's way in. All are PEM. */
+export interface Administrator {
+  readonly ca: string
+  readonly cert: string
+  readonly key: string
+}
+
+const inBase64 = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64')
+
+/** Starts the webhooks that stories reach by `$HOOK`, and trust by `$HOOK_CA`. */
+export const startStoryWebhooks = (server: string, tls: Administrator): Promise<WebhookProgram> =>
+  startProgram({
+    '/judge': async ({ name }) =>
+      name === 'bad'
+        ? { allowed: false, status: { code: 403, message: 'bad names are bad' } }
+        : { allowed: true },
+    async '/change'() {
+      // A webhook may itself ask the API while a request waits for it.
+      const { text } = await ask(`${server}/api/v1/namespaces/kube-system`, 'GET', { tls })
+      const seen = (JSON.parse(text) as { status: { phase: string } }).status.phase
+      const patch = inBase64([{ op: 'add', path: '/metadata/labels', value: { seen } }])
+      return { allowed: true, patchType: 'JSONPatch', patch }
+    },
+    '/sleep': () => new Promise(() => {}),
+    // Version 1 has `address: host:port`, and version 2 has both by themselves.
+    async '/convert'({ desiredAPIVersion: apiVersion, objects }) {
+      if (objects.some(({ spec }) => spec.host === 'nowhere'))
+        return { result: { status: 'Failure', message: 'nowhere has no address' } }
+      const convertedObjects = objects.map(({ spec, ...rest }) => {
+        const [host, port] = String(spec.address).split(':')
+        const isFirst = apiVersion.endsWith('/v1')
+        const other = isFirst ? { address: `${spec.host}:${spec.port}` } : { host, port: Number(port) }
+        return { ...rest, apiVersion, spec: other }
+      })
+      return { result: { status: 'Success' }, convertedObjects }
+    },
+  })

@@ -1,0 +1,21 @@
+// The trace of a served cluster, a JSON object a line, as fast as the reader takes it.
+import type { ServerResponse } from 'node:http'
+import { Readable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import { keptFrom } from '../../session/history/kept-events.ts'
+import type { Session } from '../../session/session.ts'
+import { exportedEvent } from '../../session/showing/exported-event.ts'
+
+/** Sends all recorded events with a `seq` above `since`. Rejects if the client disconnects. */
+export async function sendTrace(session: Session, since: number, response: ServerResponse): Promise<void> {
+  response.writeHead(200, { 'content-type': 'application/x-ndjson' })
+  await pipeline(Readable.from(linesOf(session, since)), response)
+}
+
+function* linesOf({ branch, length }: Session, since: number): Generator<string, void> {
+  const { recording } = branch
+  for (let index = keptFrom(recording, length); index < length; index++) {
+    const event = recording.event(index)
+    if (event !== undefined && event.seq > since) yield `${JSON.stringify(exportedEvent(event))}\n`
+  }
+}

@@ -1,0 +1,18 @@
+// Turns what a call has thrown into the error that its caller gets.
+import { ExerciseError } from '../../features/practice/model/format/exercise.ts'
+import { SimulationFailure } from '../../kernel/simulation-failure.ts'
+import { CommandError } from '../../session/outside/command-error.ts'
+import type { CallError } from '../../session/protocol/calls.ts'
+import { ScenarioError } from '../../session/scenario/scenario-error.ts'
+
+/** An error as it travels to the page. */
+export function errorOf(error: unknown): CallError {
+  if (error instanceof CommandError) {
+    const { code, message, texts } = error
+    return texts === undefined ? { code, message } : { code, message, texts }
+  }
+  if (error instanceof ExerciseError) return { code: 'BadExercise', message: error.message }
+  if (error instanceof ScenarioError) return { code: 'BadScenario', message: error.message }
+  if (error instanceof SimulationFailure) return { code: 'Failure', message: error.message }
+  return { code: 'Unexpected', message: error instanceof Error ? error.message : String(error) }
+}

@@ -1,0 +1,59 @@
+// Loads the parts of the session that a lesson can begin without: the log, the sequence, the inspector, exports, the checks, the
+// readers of files and links, and some programs. They arrive after the first picture, or before the first call that needs them.
+
+import { loadTools } from '../../tools/programs/load-tools.ts'
+
+export type Later = Awaited<ReturnType<typeof loadLater>>
+
+export async function loadLater() {
+  const [
+    log,
+    hints,
+    diagnosis,
+    trials,
+    sequence,
+    inspector,
+    state,
+    exports,
+    checks,
+    files,
+    links,
+    replay,
+    calls,
+  ] = await Promise.all([
+    import('../../session/log/index.ts'),
+    import('../../features/lab/model/hints/line-hint.ts'),
+    import('../../session/diagnosis/index.ts'),
+    import('../../features/lessons/model/trials.ts'),
+    import('../../session/sequence/index.ts'),
+    import('../../session/showing/inspect.ts'),
+    import('../../session/showing/cluster-state.ts'),
+    import('../../session/showing/exports.ts'),
+    import('../../session/showing/checks-at.ts'),
+    import('../../session/scenario/scenario-file.ts'),
+    import('../../session/outside/shared-link.ts'),
+    import('../../session/history/replay.ts'),
+    import('../../session/outside/call-schemas.ts'),
+    loadTools(),
+  ])
+  return {
+    log: log.log,
+    forecast: log.forecast,
+    logView: log.logView,
+    replayWithout: log.replayWithout,
+    lineHint: hints.lineHint,
+    diagnose: diagnosis.diagnoseAtCursor,
+    trialsOf: trials.trialsOf,
+    sequenceOf: sequence.sequenceOf,
+    inspect: inspector.inspect,
+    clusterState: state.clusterState,
+    exportAs: exports.exportAs,
+    checkEntries: checks.checkEntries,
+    checksAt: checks.checksAt,
+    parseScenario: files.parseScenario,
+    parseImages: files.parseImages,
+    readShared: links.readShared,
+    restore: replay.restore,
+    checkCall: calls.checkCall,
+  }
+}

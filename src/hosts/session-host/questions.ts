@@ -1,0 +1,28 @@
+// Which calls only ask. After any other call the host sends a frame.
+import type { CallName } from '../../session/protocol/calls.ts'
+
+/** Calls that only read, so no frame follows. They may restore dropped events. `checks` is missing: a frame with the checks follows it. */
+const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
+  'scenarios',
+  'catalogue',
+  'kinds',
+  'state',
+  'events',
+  'inspect',
+  'log',
+  'forecast',
+  'logView',
+  'trials',
+  'diagnose',
+  'sequence',
+  'digest',
+  'share',
+  'export',
+  'course',
+  'exercise',
+  'linesOf',
+  'objection',
+  'hint',
+])
+
+export const isQuestion = (name: string): boolean => QUESTIONS.has(name)

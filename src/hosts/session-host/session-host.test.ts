@@ -1,0 +1,163 @@
+import { expect, test } from 'vitest'
+import type { CallName, Position } from '../../session/protocol/calls.ts'
+import { scenarioView } from '../../session/showing/screen.ts'
+import { errorOf } from './call-error.ts'
+import { SessionHost } from './session-host.ts'
+
+test('a host opens a scenario and answers calls about it', { timeout: 60_000 }, async () => {
+  const host = new SessionHost()
+  const first = { scenario: 'etcd-member-down', seed: 7 }
+  await host.prepare('open', [first])
+  expect(host.call('open', [first])).toMatchObject({ name: 'etcd-member-down', seed: 7 })
+  expect(host.frame()).toMatchObject({ reset: true, clock: { playing: false } })
+  expect(host.call('digest', [])).toMatch(/^[0-9a-f]{8}$/)
+  expect(host.call('kubectl', [{ line: 'get nodes -o name' }])).toEqual({
+    stdout: 'node/node-1\nnode/node-2\n',
+    stderr: '',
+    exitCode: 0,
+  })
+
+  const link = host.call('share', [])
+  const shared = { scenario: 'etcd-member-down', shared: link }
+  await host.prepare('open', [shared])
+  expect(host.call('open', [shared])).toMatchObject({ seed: 7 })
+
+  await host.prepare('scenarios', [])
+  expect(host.call('scenarios', []).map(({ name }) => name)).toContain('node-down')
+})
+
+test.each([
+  ['open', [{ scenario: 'nowhere' }], 'UnknownScenario'],
+  ['open', [{ scenario: 'pod-creation', seed: -1 }], 'BadArguments'],
+  ['open', [{ scenario: 'pod-creation', shared: '%' }], 'BadLink'],
+  ['open', [{ scenario: 'file', file: 'name: [' }], 'BadScenario'],
+  ['open', [], 'BadArguments'],
+  ['digest', [], 'NotOpen'],
+  ['digest', [1], 'BadArguments'],
+  ['fly', [], 'UnknownCall'],
+])('%s %j is refused as %s', async (name, args, code) => {
+  const host = new SessionHost()
+  await host.prepare(name, args)
+  const attempt = (): unknown => host.call(name as CallName, args as never)
+  let refused: unknown
+  try {
+    attempt()
+  } catch (error) {
+    refused = error
+  }
+  expect(errorOf(refused).code).toBe(code)
+})
+
+test('what changes the cluster is played from where it was given, and nothing else is', async () => {
+  const host = new SessionHost()
+  const options = { scenario: 'pod-creation', position: { step: 'satisfied' } }
+  await host.prepare('open', [options])
+  await host.prepare('kubectl', [])
+  host.call('open', [options])
+  const isPlayed = (line: string): boolean => {
+    host.call('kubectl', [{ line, follow: true, typed: true }])
+    const { playing } = host
+    expect(host.session.cursor < host.session.branch.head, line).toBe(playing)
+    host.call('pause', [])
+    host.session.goTo(host.session.branch.head)
+    return playing
+  }
+  const lines = [
+    'kubectl get pods',
+    'kubectl auth can-i create pods',
+    'kubectl run two --image=nginx --dry-run=server',
+    'kubectl run two --image=nginx',
+    'for name in a b; do kubectl create configmap $name; done',
+    'kubectl create configmap a',
+    'kubectl edit configmap a',
+    'q!',
+    'ssh node-1 sudo systemctl stop kubelet',
+  ]
+  expect(lines.filter(isPlayed)).toEqual([
+    'kubectl run two --image=nginx',
+    'for name in a b; do kubectl create configmap $name; done',
+    'ssh node-1 sudo systemctl stop kubelet',
+  ])
+})
+
+test('who asks something while time runs has the answer at once, and time goes on', async () => {
+  const host = new SessionHost()
+  const options = { scenario: 'pod-creation', position: { step: 'satisfied' } }
+  await host.prepare('open', [options])
+  await host.prepare('kubectl', [])
+  host.call('open', [options])
+  host.call('kubectl', [{ line: 'kubectl run two --image=nginx', follow: true }])
+  host.call('kubectl', [{ line: 'kubectl get pods', follow: true }])
+  expect(host.playing).toBe(true)
+  expect(host.session.cursor).toBe(host.session.branch.head)
+  const { cursor } = host.session
+  host.tick(50)
+  expect(host.session.cursor).toBeGreaterThan(cursor)
+})
+
+test('an object that was edited and saved is played', async () => {
+  const host = new SessionHost()
+  const options = { scenario: 'pod-creation', position: { step: 'satisfied' } }
+  await host.prepare('open', [options])
+  await host.prepare('kubectl', [])
+  host.call('open', [options])
+  host.call('kubectl', [{ line: 'kubectl edit rs web', follow: true, typed: true }])
+  const editor = Object.values(host.frame()?.stage.terminal?.set ?? {}).at(-1)?.editor
+  const text = editor?.text.replace('replicas: 1', 'replicas: 2') ?? ''
+  host.call('kubectl', [{ line: 'wq', files: { [editor?.name ?? '']: text }, follow: true, typed: true }])
+  expect(host.playing).toBe(true)
+})
+
+/** The start page and links name the last step of a beat. */
+test.each([
+  ['pod-creation', [4, 19]],
+  ['rolling-update', [3, 7]],
+  ['who-is-who', [14]],
+  ['everybody-knows', [5]],
+] as const)(
+  '%s opened at a step shows what a reader sees who came there by himself',
+  { timeout: 60_000 },
+  async (scenario, numbers) => {
+    const openedAt = async (position?: Position): Promise<SessionHost> => {
+      const host = new SessionHost()
+      const options = { scenario, ...(position === undefined ? {} : { position }) }
+      await host.prepare('open', [options])
+      host.call('open', [options])
+      return host
+    }
+    const reader = await openedAt()
+    const { beats } = scenarioView(reader.session)
+    for (const number of numbers) {
+      while (reader.frame()?.lesson?.beat !== number) {
+        // He reads for a while, and the host uses the time, piece by piece.
+        let asked = 0
+        while (!reader.rehearse(() => ++asked % 500 === 0));
+        reader.call('next', [])
+      }
+      if (reader.playing) reader.call('next', [])
+      const { id, milestones } = beats[number - 1] ?? { id: '', milestones: [] }
+      const step = milestones.at(-1) ?? id
+      const other = await openedAt({ step })
+      expect(other.frame()?.lesson?.beat, step).toBe(number)
+      expect(other.session.cursor, step).toBe(reader.session.cursor)
+      expect(podsOf(other), step).toEqual(podsOf(reader))
+    }
+  },
+)
+
+const podsOf = ({ session }: SessionHost): readonly unknown[] => [
+  ...session.branch.stage.at(session.length).pods.values(),
+]
+
+test('while the words of a beat stand, no time passes for the cluster', async () => {
+  const host = new SessionHost()
+  await host.prepare('open', [{ scenario: 'pod-creation' }])
+  host.call('open', [{ scenario: 'pod-creation' }])
+  host.call('next', [])
+  while (host.playing) host.tick(16)
+  await host.prepare('state', [])
+  const before = host.call('state', [])
+  expect(before.lesson).toMatchObject({ beat: 2, waiting: true })
+  expect(host.tick(25_000)).toBe(false)
+  expect(host.call('state', [])).toEqual(before)
+})

@@ -1,0 +1,474 @@
+// A host of the protocol: answers calls on one session and makes frames. The page's worker and the server wrap it; the
+// only things it does not have are a clock and a wire.
+
+import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import { forgetClusters } from '../../cluster/etcd/mvcc/index.ts'
+import { beginAt } from '../../features/lessons/model/begin-at.ts'
+import { checkAnswer } from '../../features/lessons/model/check-answer.ts'
+import { Lesson } from '../../features/lessons/model/lesson.ts'
+import type * as OpenExercise from '../../features/practice/model/open-exercise.ts'
+import type { Practice } from '../../features/practice/model/practice.ts'
+import { SimulationFailure } from '../../kernel/simulation-failure.ts'
+import { AttachedHistory } from '../../session/attached/attached-history.ts'
+import { catchUp } from '../../session/attached/catch-up.ts'
+import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
+import { ActsElsewhere } from '../../session/attached/remote-cluster.ts'
+import { faultCatalogue } from '../../session/fault-plans.ts'
+import type { Scale } from '../../session/history/scale.ts'
+import type * as PackedLink from '../../session/outside/packed-link.ts'
+import { isPlain } from '../../session/outside/plain-calls.ts'
+import type { GivenTexts, SharedSession } from '../../session/outside/share.ts'
+import { hasPacked, isShort, share } from '../../session/outside/share.ts'
+import { CommandError } from '../../session/playing/commands.ts'
+import { Player } from '../../session/playing/player.ts'
+import { runLine } from '../../session/playing/run-line.ts'
+import type {
+  CallAnswer,
+  CallArguments,
+  CallName,
+  FolderFiles,
+  OpenOptions,
+  Position,
+} from '../../session/protocol/calls.ts'
+import type { ClockMode, Frame } from '../../session/protocol/frame.ts'
+import type { ScenarioView } from '../../session/protocol/scenario.ts'
+import {
+  findScenario,
+  isFromKubeadm,
+  loadScenarios,
+  ownOperations,
+  scenarioSummaries,
+} from '../../session/scenario/scenarios.ts'
+import { beginFor, Session } from '../../session/session.ts'
+import { queryRows } from '../../session/showing/rows.ts'
+import { Screen, scenarioView } from '../../session/showing/screen.ts'
+import { startIn } from '../../session/start-time.ts'
+import { wantedScenario } from '../../session/wanted-scenario.ts'
+import { worldFor } from '../../session/world.ts'
+import { loadToolsFor } from '../../tools/programs/load-tools.ts'
+import type { Later } from './lazy-parts.ts'
+import { loadLater } from './lazy-parts.ts'
+
+const REAL_TIME_FRAME_MILLIS = 80
+
+interface Opened {
+  readonly session: Session
+  readonly player: Player
+  readonly lesson: Lesson
+  readonly screen: Screen
+  readonly texts: GivenTexts
+  /** Null: the user has opened no exercise. */
+  readonly practice: Practice | null
+}
+
+/** A cluster that runs elsewhere, when `open` is about to repeat its history. */
+interface Attached {
+  readonly options: OpenOptions
+  readonly history: AttachedHistory
+}
+
+/** An attached session simulates at most this many events for each piece of news, so that it never holds up the page. */
+const EVENTS_PER_NEWS = 2_000
+
+type Handlers = { readonly [Name in CallName]: (...args: CallArguments<Name>) => CallAnswer<Name> }
+
+export class SessionHost {
+  private readonly onOpening: (share: number) => void
+  private readonly scale: Partial<Scale>
+  private readonly remote: RemoteCluster | null
+  private attached: Attached | null = null
+  private current: Opened | null = null
+  private loaded: Later | null = null
+  private reader: typeof OpenExercise | null = null
+  private packer: typeof PackedLink | null = null
+  private readonly handlers: Handlers = {
+    open: (options) => this.open(options),
+    scenarios: () => scenarioSummaries(),
+    catalogue: () => faultCatalogue(),
+    checks: () => this.later.checkEntries,
+    kinds: () =>
+      KINDS.all.map((one) => ({ kind: one.kind, names: [one.resource, one.singular, ...one.shortNames] })),
+    next: () => this.taught((lesson) => lesson.next()),
+    back: () => this.taught((lesson) => lesson.back()),
+    challenge: (id) => this.taught((lesson) => lesson.take(id)),
+    beat: (number) => this.taught((lesson) => lesson.goTo(number)),
+    play: ({ speed, mode }) => this.done(() => this.byHand.player.play(speed, mode)),
+    replaySlowly: (at) => this.done(() => this.replaySlowly(at)),
+    pause: () => this.done(() => this.opened.player.pause()),
+    hold: (isHeld) =>
+      this.done(() => {
+        this.opened.lesson.isHeld = isHeld
+        this.opened.player.hold(isHeld)
+      }),
+    step: ({ size, direction }) => this.moved((session) => session.step(size, direction)),
+    seek: (position) => this.seek(position),
+    runChapter: () => this.done(() => this.opened.session.runChapter()),
+    answer: ({ question, option }) => this.answer(question, option),
+    kubectl: (options) => runLine(this.acting, options),
+    course: (files) => this.exercises.readCourse(new Map(Object.entries(files))),
+    exercise: (files) =>
+      this.exercises.showExercise(this.exercises.readExercise(new Map(Object.entries(files)))),
+    linesOf: (shared) => this.exercises.linesIn(shared),
+    turnTo: (page) => this.practised((practice) => practice.turnTo(page)) ?? null,
+    check: ({ trial }) => this.practised((practice) => practice.check(trial)),
+    objection: () => this.practice.objection(),
+    hint: () => this.later.lineHint(this.opened.session, this.opened.practice),
+    skipWait: () => this.practised((practice) => practice.skipWait()) ?? null,
+    fault: (spec) => ({ id: this.acting.session.fault(spec) }),
+    heal: (id) => this.done(() => this.acting.session.act({ do: 'heal', id })),
+    addNode: () => ({ name: String(this.acting.session.act({ do: 'add-node' })) }),
+    sendRequests: (spec) => this.done(() => this.acting.session.act({ do: 'send-requests', ...spec })),
+    stopRequests: (service) => this.done(() => this.acting.session.act({ do: 'stop-requests', service })),
+    state: () => this.later.clusterState(this.opened.session, this.opened.lesson.view()),
+    events: (query) => queryRows(this.opened.session, query),
+    focus: (focus) => this.done(() => this.opened.screen.focus(focus)),
+    follow: (options) => this.done(() => this.opened.player.follower.follow(options)),
+    skipRest: () => this.done(() => this.opened.player.pacer.skipRest()),
+    inspect: (subject) => this.later.inspect(this.opened.session, subject),
+    log: () => this.later.log(this.opened.session),
+    forecast: () => this.later.forecast(this.opened.session),
+    logView: () => this.later.logView(this.opened.session),
+    replayWithout: (seq) =>
+      this.moved((session) => this.later.replayWithout(session, seq, this.opened.practice !== null)),
+    diagnose: () => this.later.diagnose(this.opened.session),
+    trials: () => this.later.trialsOf(this.opened.session),
+    sequence: () => this.later.sequenceOf(this.opened.session, this.opened.lesson),
+    digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),
+    switchBranch: (id) => this.moved(() => this.acting.session.switchBranch(id)),
+    share: () => this.checkedLink(),
+    export: (format) => this.later.exportAs(this.opened.session, format),
+  }
+
+  /**
+   * @param onOpening called with the progress towards the first picture, from 0 to 1
+   * @param scale memory limits that replace those of a page
+   * @param remote the way to clusters that run elsewhere; null: `open` refuses `attached`
+   */
+  constructor(
+    onOpening: (share: number) => void = () => {},
+    scale: Partial<Scale> = {},
+    remote: RemoteCluster | null = null,
+  ) {
+    this.onOpening = onOpening
+    this.scale = scale
+    this.remote = remote
+  }
+
+  /** Loads the code and the scenarios for a call. Await it before `call`. The arguments are not checked yet. */
+  async prepare(name: string, args: readonly unknown[]): Promise<void> {
+    if (name === 'scenarios') await loadScenarios()
+    if (!isPlain(name, args)) this.loaded ??= await loadLater()
+    if (name === 'course' || name === 'exercise' || name === 'linesOf' || hasExercise(args))
+      this.reader ??= await import('../../features/practice/model/open-exercise.ts')
+    if (name === 'share' || hasPacked(args[0]))
+      this.packer ??= await import('../../session/outside/packed-link.ts')
+    if (name !== 'open') return
+    const { attached } = (args[0] ?? {}) as Partial<OpenOptions>
+    this.attached = typeof attached === 'string' ? await this.attachTo(attached) : null
+    const scenarios = this.scenariosOf(this.attached?.options ?? args[0])
+    await loadScenarios(scenarios)
+    const operations = scenarios.flatMap(ownOperations)
+    const lines = operations.flatMap((operation) => ('kubectl' in operation ? [operation.kubectl] : []))
+    await loadToolsFor(lines, JSON.stringify(operations), scenarios.some(isFromKubeadm))
+  }
+
+  private async attachTo(address: string): Promise<Attached> {
+    if (this.remote === null)
+      throw new CommandError('BadArguments', 'open: attached: this host has no way there')
+    const history = new AttachedHistory()
+    const options = await this.remote.attach(address, (news) => {
+      if (news !== null) history.hear(news)
+      if (this.current?.session.attached !== history) return
+      if (news === null) this.current.player.end()
+      else this.keepUp(history)
+    })
+    return { options, history }
+  }
+
+  /** Follows the cluster also while the user looks at an earlier moment. */
+  private keepUp({ end }: AttachedHistory): void {
+    let events = 0
+    try {
+      this.session.simulate(end, () => ++events > EVENTS_PER_NEWS)
+    } catch (error) {
+      this.note(error)
+    }
+  }
+
+  /** The names of the scenarios whose files `open` with these (unchecked) options would look up. */
+  private scenariosOf(options: unknown): readonly string[] {
+    const { scenario, shared } = (options ?? {}) as { readonly scenario?: unknown; readonly shared?: unknown }
+    const names = typeof scenario === 'string' ? [scenario] : []
+    try {
+      if (typeof shared === 'string') names.push(this.readLink(shared).scenario)
+    } catch {
+      // A damaged link is refused by `open` itself, with its reason.
+    }
+    return names
+  }
+
+  /** Throws errors that `errorOf` can convert. */
+  call<Name extends CallName>(name: Name, args: CallArguments<Name>): CallAnswer<Name> {
+    if (!isPlain(name, args)) this.later.checkCall(name, args)
+    try {
+      return this.handlers[name](...args)
+    } catch (error) {
+      this.note(error)
+      throw error
+    }
+  }
+
+  /** Like `call`, and an act on a cluster that runs elsewhere waits for its answer. */
+  async ask<Name extends CallName>(name: Name, args: CallArguments<Name>): Promise<CallAnswer<Name>> {
+    try {
+      return this.call(name, args)
+    } catch (error) {
+      if (!(error instanceof ActsElsewhere) || this.remote === null) throw error
+      await this.session.attached?.answered(await this.remote.act(error.command))
+      return this.call(name, args)
+    }
+  }
+
+  /** Screen time went by; true when there is something new to show. */
+  tick(millis: number): boolean {
+    if (this.current === null) return false
+    try {
+      const { lesson, player, practice } = this.current
+      if (practice?.isSettingUp === true) {
+        practice.advance()
+        player.jumped()
+        return true
+      }
+      if (!lesson.moving) return player.tick(millis)
+      lesson.tick(millis)
+      return true
+    } catch (error) {
+      this.note(error)
+      return true
+    }
+  }
+
+  /** Uses a moment in which nothing moves. True when there is nothing left to do. */
+  rehearse(isTired: () => boolean): boolean {
+    return this.current === null || this.playing || this.current.lesson.rehearse(isTired)
+  }
+
+  frame(): Frame | undefined {
+    return this.current?.screen.frame(this.loaded?.checksAt)
+  }
+
+  get playing(): boolean {
+    if (this.current === null) return false
+    const { player, lesson, practice } = this.current
+    return player.playing || lesson.moving || practice?.isSettingUp === true
+  }
+
+  /** The least time between two frames while ticks take longer than the time that they pass, in milliseconds. */
+  get pauseMillis(): number {
+    return this.current?.session.branch.world.scale.pauseMillis ?? 0
+  }
+
+  /** The least time between two frames at any time, in milliseconds. In real time no message is seen, and the page moves the rest. */
+  get frameMillis(): number {
+    const { player, lesson, session } = this.current ?? {}
+    const isRealTime = player?.mode === 'real' && lesson?.moving === false
+    return isRealTime && session?.branch.world.scale.taught === true ? REAL_TIME_FRAME_MILLIS : 0
+  }
+
+  /** For a host whose programs ask for more than the protocol has. */
+  get session(): Session {
+    return this.opened.session
+  }
+
+  private get opened(): Opened {
+    if (this.current === null) throw new CommandError('NotOpen', 'no scenario is open: call open first')
+    return this.current
+  }
+
+  private readLink(text: string): SharedSession {
+    return (hasPacked({ shared: text }) ? this.packer : null)?.readPacked(text) ?? this.later.readShared(text)
+  }
+
+  private get exercises(): typeof OpenExercise {
+    if (this.reader === null) throw new Error('await prepare before this call')
+    return this.reader
+  }
+
+  /** Acts in the exercise. The cluster's time then runs on, at the pace of a real one. */
+  private practised<T>(act: (practice: Practice) => T): T {
+    const result = act(this.practice)
+    const { player } = this.opened
+    player.moved()
+    player.play(1, 'real')
+    return result
+  }
+
+  private get practice(): Practice {
+    const { practice } = this.opened
+    if (practice === null)
+      throw new CommandError('NotOpen', 'no exercise is open: call open with its folder first')
+    return practice
+  }
+
+  private get later(): Later {
+    if (this.loaded === null) throw new Error('await prepare before this call')
+    return this.loaded
+  }
+
+  /** Acting, playing and stepping by hand leave the lesson. The lesson keeps its place. */
+  private get byHand(): Opened {
+    this.opened.lesson.leave()
+    return this.opened
+  }
+
+  /** An action ends a replay first, so it happens in the present and makes no branch. */
+  private get acting(): Opened {
+    const { player } = this.opened
+    player.endReplay()
+    player.catchUp()
+    return this.byHand
+  }
+
+  private replaySlowly(at: number | null): void {
+    if (at === null) this.opened.player.endReplay()
+    else this.byHand.player.beginReplay(at)
+  }
+
+  private taught(act: (lesson: Lesson) => void): null {
+    const { lesson, player } = this.opened
+    player.endReplay()
+    act(lesson)
+    player.moved()
+    return null
+  }
+
+  private seek(position: Position): null {
+    const { session, player, lesson } = this.opened
+    if ('end' in position && position.end === 'head') player.endReplay()
+    const at = player.follower.resolve(position)
+    session.seek(at)
+    if (!('step' in at && lesson.follow(at.step))) lesson.leave()
+    player.sought(position)
+    return null
+  }
+
+  private done(act: () => unknown): null {
+    act()
+    return null
+  }
+
+  private moved(act: (session: Session) => void): null {
+    const { session, player } = this.byHand
+    act(session)
+    player.moved()
+    return null
+  }
+
+  /** Opens a scenario. The old one is only replaced at the end, so a refused link or file changes nothing. */
+  private open(wanted: OpenOptions): ScenarioView {
+    if (wanted.exercise !== undefined) return this.openExercise(wanted, wanted.exercise)
+    const { attached } = this
+    const options = attached?.options ?? wanted
+    const shared = options.shared === undefined ? null : this.readLink(options.shared)
+    const { file, startTime, images: told } = shared ?? options
+    const own =
+      file === undefined ? findScenario(shared?.scenario ?? options.scenario) : this.later.parseScenario(file)
+    const { topology } = own
+    const scenario = wantedScenario(own, {
+      size: { ...options, ...shared },
+      images: told === undefined ? undefined : this.later.parseImages(told),
+      isTimed: startTime !== undefined,
+      // Nobody teaches on a cluster that others use.
+      isFree: attached !== null || options.free === true,
+    })
+    const seed = shared?.seed ?? options.seed ?? scenario.seed
+    forgetClusters()
+    const startsAt = startTime === undefined ? undefined : startIn(startTime)
+    const begin = startsAt === undefined ? undefined : beginFor(scenario, topology.nodes, startsAt)
+    const world = worldFor(scenario, seed, begin)
+    const session = new Session({
+      scenario,
+      seed,
+      world: { ...world, scale: { ...world.scale, ...this.scale } },
+      own: topology,
+      ...(startsAt === undefined ? {} : { startsAt }),
+      onOpening: this.onOpening,
+    })
+    const lesson = new Lesson(session)
+    if (shared !== null) this.later.restore(session, lesson, shared)
+    if (options.position !== undefined) beginAt(options.position, session, lesson)
+    if (attached !== null) catchUp(session, attached.history, this.onOpening)
+    const texts = { file, startTime, images: told }
+    // The start page and an attached page are there to watch messages, so they begin in slow motion, like a lesson.
+    const isLab = own.chapters.length === 0 && attached === null
+    const view = this.show({ session, lesson, texts, practice: null }, isLab ? 'real' : 'teaching')
+    if (attached !== null) this.opened.player.play(1, 'teaching')
+    return view
+  }
+
+  /** Somebody else's acts are played again up to the position, and then time stands. */
+  private openExercise({ shared, seed, position }: OpenOptions, files: FolderFiles): ScenarioView {
+    const exercise = this.exercises.readExercise(new Map(Object.entries(files)))
+    const record = shared === undefined ? null : this.exercises.readRecord(exercise, shared)
+    const scenario = this.exercises.scenarioFor(exercise)
+    const chosen = record?.seed ?? seed ?? scenario.seed
+    forgetClusters()
+    const session = new Session({
+      scenario,
+      seed: chosen,
+      world: worldFor(scenario, chosen),
+      onOpening: this.onOpening,
+    })
+    const practice = new this.exercises.Practice(session, exercise)
+    if (record !== null)
+      practice.repeat(record, position !== undefined && 'at' in position ? position.at : undefined)
+    const view = this.show({ session, lesson: new Lesson(session), texts: {}, practice }, 'real')
+    if (record === null) this.opened.player.play(1, 'real')
+    return view
+  }
+
+  private show(opened: Omit<Opened, 'player' | 'screen'>, mode: ClockMode): ScenarioView {
+    const { session, lesson, practice } = opened
+    const player = new Player(session, mode)
+    this.current = { ...opened, player, screen: new Screen(session, player, lesson, practice) }
+    return scenarioView(session)
+  }
+
+  private get link(): string {
+    const { session, lesson, texts, practice } = this.opened
+    return practice === null
+      ? share(session, lesson.place(), texts)
+      : this.exercises.writeRecord(practice.exercise, practice.record)
+  }
+
+  private checkedLink(): string {
+    const { link, packer } = this
+    const { session } = this.opened
+    return packer === null || isShort(session, link) ? link : packer.packed(session, link)
+  }
+
+  private answer(question: string, option: string): null {
+    const { session, lesson } = this.opened
+    checkAnswer(session.scenario, question, option)
+    lesson.answer(question, option)
+    return null
+  }
+
+  /** A bug of the program stops the session where it is and is shown. */
+  private note(error: unknown): void {
+    if (!(error instanceof SimulationFailure) || this.current === null) return
+    const { player, screen } = this.current
+    player.pause()
+    player.stopped = 'failure'
+    screen.failure = {
+      message: error.message,
+      seed: error.seed,
+      seq: error.seq,
+      process: error.process,
+      link: this.link,
+    }
+  }
+}
+
+const hasExercise = ([options]: readonly unknown[]): boolean =>
+  typeof options === 'object' && options !== null && 'exercise' in options

@@ -1,0 +1,18 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+
+beforeEach(() => {
+  vi.resetModules()
+})
+
+test.each([
+  ['pod-creation', 'kubectl’s first commands'],
+  ['etcd-speed', 'all of kubectl'],
+  ['pod-inside', 'programs of containers'],
+  ['broken', 'kubectl and other programs'],
+])('opening %s loads all that it runs: %s', async (scenario) => {
+  const { SessionHost } = await import('../session-host/session-host.ts')
+  const { playScenario } = await import('../../session/headless.ts')
+  const { findScenario } = await import('../../session/scenario/scenarios.ts')
+  await new SessionHost().prepare('open', [{ scenario }])
+  expect(playScenario(findScenario(scenario)).result.failures).toEqual([])
+})

@@ -1,0 +1,54 @@
+// The way from a page to the cluster that `vitrine serve` runs beside it.
+
+import type { HistoryNews, RemoteAnswer } from '../../session/attached/attached-history.ts'
+import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
+import { CommandError } from '../../session/outside/command-error.ts'
+import type { CallError, OpenOptions } from '../../session/protocol/calls.ts'
+
+export class ServedCluster implements RemoteCluster {
+  private address = ''
+
+  /** @param address the control API of the server */
+  async attach(address: string, told: (news: HistoryNews | null) => void): Promise<OpenOptions> {
+    this.address = address
+    const lines = linesOf(await fetch(`${address}/history`))
+    const { value } = await lines.next()
+    if (value === undefined) throw new CommandError('NotThere', `${address} has no history`)
+    // The commands so far belong to the first picture.
+    const first = await lines.next()
+    if (first.value !== undefined) told(JSON.parse(first.value) as HistoryNews)
+    this.follow(lines, told)
+    return JSON.parse(value) as OpenOptions
+  }
+
+  async act(command: object): Promise<RemoteAnswer> {
+    const response = await fetch(`${this.address}/acts`, { method: 'POST', body: JSON.stringify(command) })
+    const answer: unknown = await response.json()
+    if (response.ok) return answer as RemoteAnswer
+    const { code, message, texts } = answer as CallError
+    throw new CommandError(code, texts ?? message)
+  }
+
+  private async follow(
+    lines: AsyncGenerator<string>,
+    told: (news: HistoryNews | null) => void,
+  ): Promise<void> {
+    try {
+      for await (const line of lines) told(JSON.parse(line) as HistoryNews)
+    } catch {
+      // The server has ended, as at the end of its lines.
+    }
+    told(null)
+  }
+}
+
+async function* linesOf(response: Response): AsyncGenerator<string> {
+  if (!response.ok || response.body === null)
+    throw new CommandError('NotThere', `${response.url}: ${response.status}`)
+  let rest = ''
+  for await (const text of response.body.pipeThrough(new TextDecoderStream())) {
+    const lines = (rest + text).split('\n')
+    rest = lines.pop() ?? ''
+    yield* lines
+  }
+}

@@ -1,0 +1,20 @@
+// The page's worker on the thread of its test. A message is copied on its way, as it is between two threads.
+import { vi } from 'vitest'
+import type { MessageEnd } from '../../../ui/host-connection.ts'
+
+/** Call it once for each test file. Like a real worker, it has a single host, which opens one scenario after the other. */
+export async function startWorker(): Promise<MessageEnd> {
+  const page = new EventTarget()
+  const worker = new EventTarget()
+  const deliver = (to: EventTarget, message: unknown): void => {
+    const data: unknown = structuredClone(message)
+    setImmediate(() => to.dispatchEvent(new MessageEvent('message', { data })))
+  }
+  vi.stubGlobal('postMessage', (message: unknown) => deliver(page, message))
+  vi.stubGlobal('addEventListener', worker.addEventListener.bind(worker))
+  await import('../worker.ts')
+  return {
+    postMessage: (message) => deliver(worker, message),
+    addEventListener: page.addEventListener.bind(page),
+  }
+}

@@ -1,0 +1,177 @@
+// The kernel's view of machines: the hosts that have power, the network between processes, and the levers that faults are
+// composed of. `src/cluster/network` implements `Network`; the kernel only asks it.
+
+import type { Connections } from './connections.ts'
+import type { Delivery, HostName, Message, ProcessId } from './delivery.ts'
+import type { Latency } from './latency.ts'
+import type { Micros } from './micros.ts'
+import type { ProcessDefinition } from './process.ts'
+import type { ImpairmentValue, Slot } from './slot.ts'
+import type { KernelEvent } from './trace.ts'
+
+export interface Host {
+  readonly name: HostName
+  /** The host's role: "control-plane", "etcd", "node", "client". */
+  readonly role: string
+  readonly up: boolean
+  /** The `seq` at which its power was last switched on or off. */
+  readonly since: number
+}
+
+/** One end of a connection. */
+export type Endpoint = Pick<Slot, 'id' | 'host' | 'stream'>
+
+export type Route =
+  | {
+      readonly arrives: true
+      readonly deliveredAt: Micros
+      /** The message may overtake earlier ones. */
+      readonly unordered?: true
+      /** The message arrives a second time at this moment. */
+      readonly againAt?: Micros
+    }
+  /** Lost for good; or, where the transport would send it again, `stranded` until the link heals. */
+  | {
+      readonly arrives: false
+      readonly stranded: boolean
+      readonly reason: 'partition' | 'dropped'
+      /** The lever that lost the message, if its work is done now. */
+      readonly spent?: string
+    }
+
+/** The state is plain data and is checkpointed with everything else. */
+export interface Network<N = unknown> {
+  init(): N
+  /** True if no link has a fault: then every message takes its latency, and `route` isn't called. */
+  isCalm(state: N): boolean
+  /** Between two hosts, for good. */
+  latency(from: HostName, to: HostName): Latency
+  /** Decides when a message sent now arrives, or that it is lost, with draws from the sender's stream. */
+  route(state: N, from: Endpoint, to: Endpoint, message: Message, now: Micros): Route
+  /** True if messages from one host to the other are being lost now. `by` asks about one block alone. */
+  blocked(state: N, from: HostName, to: HostName, by?: string): boolean
+  pull(state: N, lever: LinkLever): void
+}
+
+/** One way between two groups of hosts, by name; `*` is every host. */
+export interface Selection {
+  readonly from: readonly string[]
+  readonly to: readonly string[]
+}
+
+/** Levers on links. What a connection cannot do (lose, repeat, reorder) befalls only messages that have none. */
+export type LinkLever =
+  /** Messages are lost. */
+  | (Selection & { readonly lever: 'block'; readonly id: string })
+  /** Messages take this much longer. */
+  | (Selection & { readonly lever: 'delay'; readonly id: string; readonly extraMicros: number })
+  /** This share of messages is lost; on a connection each loss costs the time to send again. */
+  | (Selection & { readonly lever: 'lose'; readonly id: string; readonly percent: number })
+  /** This share of messages arrives twice. */
+  | (Selection & { readonly lever: 'duplicate'; readonly id: string; readonly percent: number })
+  /** Messages take up to this much longer, each its own time, and overtake each other. */
+  | (Selection & { readonly lever: 'reorder'; readonly id: string; readonly spreadMicros: number })
+  /** The next event of a watch to this process, about this resource (any: ''), is lost. */
+  | { readonly lever: 'swallow'; readonly id: string; readonly to: ProcessId; readonly kind: string }
+  /** Ends the lever with this id. */
+  | { readonly lever: 'unlink'; readonly id: string }
+
+/** All effects that faults can have. Each is data, so that a fault is data, too. */
+export type Lever =
+  | LinkLever
+  /** The process dies. With `restartAfterMicros` its supervisor starts it again. */
+  | {
+      readonly lever: 'crash'
+      readonly process: ProcessId
+      readonly reason: string
+      readonly restartAfterMicros?: number
+    }
+  | { readonly lever: 'start'; readonly process: ProcessId }
+  /** The process stops handling deliveries; they wait until `thaw`. */
+  | { readonly lever: 'freeze'; readonly process: ProcessId }
+  | { readonly lever: 'thaw'; readonly process: ProcessId }
+  /** Every process of the host dies at once and nobody is told. */
+  | { readonly lever: 'power-off'; readonly host: HostName }
+  /** The host boots: its processes start again, from their disks. */
+  | { readonly lever: 'power-on'; readonly host: HostName }
+  /** Empties the disk of a process that is down. */
+  | { readonly lever: 'lose-disk'; readonly process: ProcessId }
+  /** A defect in the process's surroundings until `mend` with the same id; see `Context.impairment`. */
+  | {
+      readonly lever: 'impair'
+      readonly id: string
+      readonly process: ProcessId
+      readonly name: string
+      readonly value: ImpairmentValue
+    }
+  | { readonly lever: 'mend'; readonly id: string; readonly process: ProcessId }
+  /**
+   * Sends this message to a process as if from nobody, if it runs: an event in the part of the world that the process looks
+   * after.
+   */
+  | { readonly lever: 'signal'; readonly process: ProcessId; readonly message: Message }
+  /** Every connection between the groups is reset, and messages on their way there are lost. */
+  | (Selection & { readonly lever: 'cut' })
+  /** The message with this `seq`, still in flight, is lost. */
+  | { readonly lever: 'drop'; readonly message: number }
+  /**
+   * Connections that a block, or a host or server that went down or was frozen at `since`, has kept dead until now are
+   * given up, as HTTP/2 health checks do. The kernel schedules it.
+   */
+  | {
+      readonly lever: 'give-up-dead-connections'
+      readonly because:
+        | { readonly block: string }
+        | { readonly host: HostName; readonly since: number }
+        | { readonly frozen: ProcessId; readonly since: number }
+    }
+
+export interface ActiveFault {
+  readonly id: string
+  readonly fault: string
+  readonly target: string
+  /** The time at which the fault heals by itself; null: somebody has to heal it. */
+  readonly until: Micros | null
+  readonly heal: readonly Lever[]
+}
+
+/** The part of the kernel that levers need. */
+export interface MachineRoom {
+  readonly now: Micros
+  readonly seq: number
+  readonly network: Network
+  readonly networkState: unknown
+  readonly connections: Connections
+  /** The slot, to look at. */
+  slotOf(process: ProcessId): Slot
+  /** The slot, ready to be changed. */
+  change(process: ProcessId): Slot
+  slots(): readonly Slot[]
+  definition(kind: string): ProcessDefinition
+  hostNamed(host: HostName): Host
+  setHostUp(host: HostName, up: boolean): void
+  /** Gives a slot that is down a fresh state from its disk. */
+  initialize(slot: Slot, boot: boolean, cause: number): void
+  record(event: KernelEvent, cause: number): number
+  /** Pulls levers later, for events that take time: a supervisor's restart, the detection of a dead peer. */
+  schedule(levers: readonly Lever[], afterMicros: number, cause: number): void
+  /** True if healing an active fault would pull this lever. Until then, the broken part stays broken. */
+  isHeld(heal: Lever): boolean
+  /** Tells a process that its connection to `peer` is gone, over the link between them or (`locally`) at once. */
+  reset(
+    process: ProcessId,
+    peer: ProcessId,
+    cause: number,
+    options: { readonly upTo: number; readonly locally: boolean },
+  ): void
+  signal(process: ProcessId, message: Message, cause: number): void
+  /** Queues a delivery that has waited in a frozen or busy process. */
+  redeliver(delivery: Delivery): void
+  /** Sends stranded messages again over links that work again. */
+  retransmit(): void
+  /** Drops stranded messages between such hosts. */
+  forgetStranded(isDead: (from: HostName, to: HostName) => boolean): void
+  dropInFlight(message: number, cause: number): void
+  /** Drops messages on their way between such hosts. */
+  loseOnTheWay(isDead: (from: HostName, to: HostName) => boolean, cause: number): void
+}

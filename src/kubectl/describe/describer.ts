@@ -1,6 +1,0 @@
-// The type of a function that prints the details of an object.
-import type { JsonObject } from '../../sim/api/json.ts'
-import type { Task } from '../../sim/kernel/task.ts'
-
-/** Returns the description as text with tabs. The events are added afterwards. */
-export type Describer = (object: JsonObject, nowMicros: number) => string | Task<string>

@@ -1,0 +1,99 @@
+// Runs a program that takes no time: in one step, with all of its input. A program that treats each line by itself runs
+// again whenever lines arrive.
+import type { Task } from '../../kernel/task.ts'
+import { FileFailure } from './files.ts'
+import { ShellError } from './leaving.ts'
+import type { Place, Program, Written } from './program.ts'
+import { Call, InputWanted } from './program.ts'
+import type { Streams } from './streams.ts'
+import { descriptorAt, isInput, streamAt } from './streams.ts'
+import { step } from './system.ts'
+
+/** Writing so many characters costs as much as a command. */
+const TEXT_PER_COMMAND = 1_024
+
+interface Result {
+  readonly written: readonly Written[]
+  /** Null: the program wants its input. */
+  readonly exitCode: number | null
+}
+
+export function* runAtOnce(program: Program, words: readonly string[], place: Place): Task<number> {
+  const { streams, effort } = place
+  const given = yield* textsOf(words, streams)
+  const { stdin, stdout, stderr } = streams
+  const run = function* (input: string | null): Task<number | null> {
+    const { written, exitCode } = yield* step((system) =>
+      resultOf(program, new Call(words, place, system, input, given)),
+    )
+    for (const { out, err } of written) {
+      yield* effort.spend(Math.floor(out.length / TEXT_PER_COMMAND))
+      yield* stderr.write(err)
+      yield* stdout.write(out)
+    }
+    return exitCode
+  }
+  const withoutInput = yield* run(null)
+  if (withoutInput !== null) return withoutInput
+  if (!goesLineByLine(words)) {
+    const isEnough = enoughFor(words)
+    return (yield* run(isEnough === null ? yield* stdin.rest() : yield* stdin.until(isEnough))) ?? 1
+  }
+  // The best exit code counts: 0 if `grep` has found something once.
+  let best: number | null = null
+  for (let text = yield* stdin.lines(); text !== '' || best === null; text = yield* stdin.lines())
+    best = Math.min(best ?? 255, (yield* run(text)) ?? 1)
+  return best
+}
+
+/** The texts of other descriptors that the program reads by their paths, such as `/dev/fd/3`. */
+function* textsOf(words: readonly string[], streams: Streams): Task<ReadonlyMap<string, string>> {
+  const texts = new Map<string, string>()
+  for (const word of words) {
+    const descriptor = descriptorAt(word) ?? 0
+    const stream = descriptor > 2 ? streamAt(streams, descriptor) : undefined
+    if (stream !== undefined && isInput(stream)) texts.set(word, yield* stream.rest())
+  }
+  return texts
+}
+
+function resultOf(program: Program, call: Call): Result {
+  try {
+    const exitCode = program(call)
+    return { written: [...call.passed, { out: call.out, err: call.err }], exitCode }
+  } catch (error) {
+    if (error instanceof InputWanted) return { written: [], exitCode: null }
+    if (error instanceof FileFailure || error instanceof ShellError)
+      return { written: [{ out: '', err: `${call.name}: ${error.message}\n` }], exitCode: 1 }
+    throw error
+  }
+}
+
+/** Options for which a program needs more than one line: a count, a limit, the lines around a match. */
+const LOOKS_FURTHER = /^-[a-zA-Z]*[cqmnsABC]/
+/** Arguments with which these programs remember nothing from one line to the next. */
+const SCRIPTS: Readonly<Record<string, RegExp>> = {
+  awk: /^(?!.*\b(?:BEGIN|END|NR)\b)(?:[^=+-]|[=!<>]=)*$/s,
+  sed: /^(?:s(\W).*\1.*\1[gi]*|\/[^/]*\/d)$/,
+  cat: /^/,
+  cut: /^/,
+  egrep: /^/,
+  grep: /^/,
+  tr: /^/,
+}
+
+/** True if a program gives the same output for a text in pieces as for the whole. */
+function goesLineByLine([name = '', ...args]: readonly string[]): boolean {
+  const script = Object.hasOwn(SCRIPTS, name) ? SCRIPTS[name] : undefined
+  return (
+    script !== undefined &&
+    args.every((word) => (word.startsWith('-') ? !LOOKS_FURTHER.test(word) : script.test(word)))
+  )
+}
+
+/** The function returns true once a program has enough input. `head` doesn't read the rest. Null: the program wants it all. */
+function enoughFor([name, ...args]: readonly string[]): ((text: string) => boolean) | null {
+  const [, unit = 'n', count = '10'] = /^(?:-([nc])? ?(\d+))?$/.exec(args.join(' ')) ?? [undefined, 'all']
+  if (name !== 'head' || unit === 'all') return null
+  return (text) => (unit === 'c' ? text.length : text.split('\n').length - 1) >= Number(count)
+}

@@ -1,0 +1,125 @@
+// `trap`, `kill`, `wait`, `jobs` and `fg`: signals, and what runs in the background.
+import type { Task } from '../../../kernel/task.ts'
+import { runAtOnce } from '../at-once.ts'
+import { Leaving } from '../leaving.ts'
+import { kill as killProgram, processNamed } from '../programs/system.ts'
+import type { ShellContext } from '../shell-context.ts'
+import { SIGNAL_NAMES, signalName, signalNamed, signalNumber } from '../signals.ts'
+import { Captured } from '../streams.ts'
+import type { Signal } from '../system.ts'
+import { step, waitFor } from '../system.ts'
+import { inSingleQuotes } from '../words/quoting.ts'
+import type { Builtins } from './builtin.ts'
+import { complained, placeOf, print } from './builtin.ts'
+
+/** The events of `trap` that are no signals. */
+const EVENTS = ['EXIT', 'ERR', 'DEBUG', 'RETURN']
+
+function* trap(shell: ShellContext, args: readonly string[]): Task<number> {
+  const words = args.filter((word) => word !== '--')
+  const [first = ''] = words
+  if (words.length === 0 || first === '-p') return yield* showTraps(shell, words.slice(1))
+  if (first === '-l') {
+    yield* print(shell, `${SIGNAL_NAMES.map((name, i) => `${i + 1}) SIG${name}`).join(' ')}\n`)
+    return 0
+  }
+  // A single word that is a signal means that it is to do what it usually does.
+  const isReset = first === '-' || /^\d+$/.test(first) || words.length === 1
+  const names = first === '-' || !isReset ? words.slice(1) : words
+  shell.outerTraps = new Map()
+  let exitCode = 0
+  for (const written of names) {
+    const upper = written.toUpperCase()
+    const name = EVENTS.includes(upper) ? upper : signalName(written)
+    if (name === undefined)
+      exitCode = yield* complained(shell, `trap: ${written}: invalid signal specification`)
+    else if (isReset) shell.traps.delete(name)
+    else shell.traps.set(name, first)
+  }
+  const handled = [...shell.traps.keys()].flatMap((name) => signalNamed(name) ?? [])
+  yield* step((system) => system.handle(handled))
+  return exitCode
+}
+
+function* showTraps(shell: ShellContext, names: readonly string[]): Task<number> {
+  const order = (name: string): number => (signalNumber(name) < 0 ? 100 : signalNumber(name))
+  const shown = [...shell.outerTraps, ...shell.traps].filter(
+    ([name]) => names.length === 0 || names.includes(name),
+  )
+  for (const [name, command] of shown.sort(([a], [b]) => order(a) - order(b))) {
+    const isSignal = !EVENTS.includes(name) && shell.dialect === 'bash'
+    yield* print(shell, `trap -- ${inSingleQuotes(command)} ${isSignal ? 'SIG' : ''}${name}\n`)
+  }
+  return 0
+}
+
+/** The program does it, and the shell says what goes wrong. */
+function* killOthers(shell: ShellContext, args: readonly string[]): Task<number> {
+  const place = placeOf(shell)
+  const stderr = new Captured()
+  const exitCode = yield* runAtOnce(killProgram, ['kill', ...args], {
+    ...place,
+    streams: { ...place.streams, stderr },
+  })
+  for (const line of stderr.text.split('\n').slice(0, -1))
+    yield* shell.complain(shell.dialect === 'ash' ? line.replace('kill: ', '') : line)
+  return exitCode
+}
+
+/** A shell that runs inside of another one's process gets its signals here; the system knows the others. */
+function* kill(shell: ShellContext, args: readonly string[]): Task<number> {
+  const own = yield* shell.current('$')
+  const isProcess = (yield* step(({ pid }) => String(pid))) === own
+  if (isProcess || !args.includes(own ?? '')) return yield* killOthers(shell, args)
+  const written = args.find((word) => /^-[A-Z0-9]/.test(word))?.slice(1) ?? args[args.indexOf('-s') + 1]
+  const name: Signal = args.length === 1 ? 'TERM' : (signalNamed(written ?? '') ?? 'TERM')
+  if (written === '0') return 0
+  const command = name === 'KILL' ? undefined : shell.traps.get(name)
+  if (command === undefined) {
+    shell.traps.delete('EXIT')
+    throw new Leaving('exit', 128 + signalNumber(name))
+  }
+  if (command !== '') shell.effort.noteSignal(Number(own), name)
+  return 0
+}
+
+function* wait(shell: ShellContext, args: readonly string[]): Task<number> {
+  const names = args.filter((word) => !/^-[nf]$/.test(word))
+  const named = yield* step(({ processes }) => names.map((word) => processNamed(word, processes)))
+  let status = 0
+  for (const pid of named.length > 0 ? named : [0]) {
+    status = yield* waitFor(pid)
+    // A signal that is handled ends the wait.
+    if (status >= 0) continue
+    yield* shell.runTraps()
+    return 143
+  }
+  return status
+}
+
+function* jobs(shell: ShellContext, args: readonly string[]): Task<number> {
+  const own = yield* step(({ processes }) =>
+    processes.filter(({ job, isDaemon }) => job !== undefined && isDaemon !== true),
+  )
+  const lines = own.map(({ job, pid, command }, i) =>
+    args.includes('-p')
+      ? `${pid}\n`
+      : `[${job}]${i === own.length - 1 ? '+' : '-'}  Running                 ${command.join(' ')} &\n`,
+  )
+  yield* print(shell, lines.join(''))
+  return 0
+}
+
+/** The job that was begun last, or the one that is named, and all that it still does. */
+function* foreground(shell: ShellContext, [written]: readonly string[]): Task<number> {
+  const asked = yield* step(({ processes }) =>
+    processes.findLast(
+      ({ job }) => job !== undefined && (written ?? `%${job}`).replace('%', '') === String(job),
+    ),
+  )
+  if (asked === undefined) return yield* complained(shell, `fg: ${written ?? 'current'}: no such job`)
+  yield* print(shell, `${asked.command.join(' ')}\n`)
+  return yield* waitFor(asked.pid)
+}
+
+export const JOBS: Builtins = { trap, kill, wait, jobs, fg: foreground, bg: () => 0, disown: () => 0 }

@@ -1,0 +1,43 @@
+// Devices. `/dev/zero` and `/dev/urandom` give bytes without an end.
+
+import type { Task } from '../../kernel/task.ts'
+import { textOfBytes } from '../encodings/byte-text.ts'
+import { limited } from './limits.ts'
+import { TextInput } from './streams.ts'
+import { step } from './system.ts'
+
+/** The messages of the kernel, which `dmesg` shows. */
+export const KERNEL_LOG = '/dev/kmsg'
+
+/** The number of bytes for a program that names no number. */
+export const DEVICE_BYTES = 8_192
+
+export const isEndless = (path: string): boolean =>
+  ['/dev/zero', '/dev/urandom', '/dev/random'].includes(path)
+
+export function deviceText(path: string, length: number, random: () => number): string {
+  if (path === '/dev/zero') return '\0'.repeat(length)
+  return textOfBytes(Uint8Array.from({ length }, () => Math.floor(random() * 256)))
+}
+
+/** `< /dev/urandom`: there is always more to read. */
+export class DeviceInput extends TextInput {
+  private readonly path: string
+
+  constructor(path: string) {
+    super('')
+    this.path = path
+  }
+
+  /** Nobody waits for the end that never comes: a program that wants everything gets a lot. */
+  override rest(): Task<string> {
+    return this.until((text) => text.length >= 8 * DEVICE_BYTES)
+  }
+
+  protected override *more(): Task<boolean> {
+    const { path } = this
+    const more = yield* step((system) => deviceText(path, DEVICE_BYTES, () => system.random()))
+    this.left = limited(this.left + more)
+    return true
+  }
+}

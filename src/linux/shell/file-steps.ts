@@ -1,0 +1,19 @@
+// File operations for tasks, each in one step. An error is a result, with the text of errno.
+import type { Task } from '../../kernel/task.ts'
+import { FileFailure, tryFiles } from './files.ts'
+import { step } from './system.ts'
+
+/** The text of a file, or the reason why it can't be read. */
+export const readAt = (path: string): Task<{ readonly text: string } | { readonly problem: string }> =>
+  step(({ files }) => {
+    try {
+      return { text: files.read(path) }
+    } catch (error) {
+      if (error instanceof FileFailure) return { problem: error.message }
+      throw error
+    }
+  })
+
+/** Writes a file. Returns the error; empty: there was none. */
+export const writeAt = (path: string, text: string, append = false): Task<string> =>
+  step(({ files }) => tryFiles(() => files.write(path, text, { append })))

@@ -1,0 +1,414 @@
+// The files that a program sees: those of its image, newer ones on top of them, and mounted volumes. Models an overlay file
+// system with its mounts; leaves out hard links and devices.
+
+import type { Micros } from '../../kernel/micros.ts'
+import type { JsonObject } from '../encodings/json.ts'
+import type { Identity, Owner } from './identity.ts'
+import { mayDo, READ, ROOT as SUPERUSER, WRITE } from './identity.ts'
+
+export type FileEntry =
+  /** `bytes` is the size of a file that is longer than its text. The rest is zeros. */
+  | (Owner & {
+      readonly kind: 'file'
+      readonly text: string
+      readonly bytes?: number
+      /** The zeros were never written, and take no room. */
+      readonly isSparse?: true
+      /** The parsed content of a manifest, for code that can't read YAML. */
+      readonly document?: JsonObject
+      readonly mode: number
+      readonly at: Micros
+    })
+  | (Owner & { readonly kind: 'directory'; readonly mode: number; readonly at: Micros })
+  | { readonly kind: 'link'; readonly target: string; readonly at: Micros }
+  /** The entry exists in the image, and has been removed. */
+  | { readonly kind: 'gone' }
+
+/** Entries by their paths, which begin with a slash and end without one. Entries are frozen. */
+export type FileTree = Map<string, FileEntry>
+
+export interface Mount {
+  /** The path at which the tree is visible. */
+  readonly path: string
+  readonly tree: FileTree
+  /** The part of the tree that is mounted (`subPath`); empty: all of it. */
+  readonly root: string
+  readonly readOnly: boolean
+  /** The file that is mounted, until somebody writes it. */
+  readonly initial?: FileEntry
+  /** `fsGroup`: new files belong to this group. */
+  readonly group?: number
+  /** The device name in the output of `mount` and `df`. */
+  readonly source: string
+}
+
+/** The failure of a system call; `message` is errno's text. */
+export class FileFailure extends Error {}
+
+/** Writes to this file succeed, and nothing is stored. */
+export const SINK = '/dev/null'
+const NOT_FOUND = 'No such file or directory'
+const DENIED = 'Permission denied'
+const MOST_LINKS = 16
+/** The limit for a file, and for every other text of a process, in characters. */
+export const MOST_TEXT = 4_194_304
+/** Entries of one tree, and the characters of all its files. Those of small ones are not counted. */
+const MOST_ENTRIES = 10_000
+const SMALL = 4_096
+const MOST_IN_TREE = 16 * MOST_TEXT
+/** The size in bytes from which a single write or removal matters to the node. */
+const LARGE = 1_000_000
+
+export const joinPath = (directory: string, path: string): string => {
+  const parts: string[] = []
+  for (const part of (path.startsWith('/') ? path : `${directory}/${path}`).split('/')) {
+    if (part === '..') parts.pop()
+    else if (part !== '' && part !== '.') parts.push(part)
+  }
+  return `/${parts.join('/')}`
+}
+
+export const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf('/')))
+export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
+interface Place {
+  readonly tree: FileTree
+  readonly key: string
+  readonly readOnly: boolean
+  /** Null: it is no part of a mount. */
+  readonly mount: Mount | null
+}
+
+/** If another directory is the root, its own files have longer names than the image's. */
+const belowKey = (path: string, { key, mount }: Place): string => (mount?.path === '' ? path : key)
+
+export class Files {
+  private readonly below: ReadonlyMap<string, FileEntry>
+  private readonly own: FileTree
+  private readonly readOnly: boolean
+  readonly mounts: readonly Mount[]
+  private readonly now: Micros
+  private readonly user: Identity
+  /** True if a large amount of data was written or removed. */
+  movedMuch = false
+
+  /**
+   * @param below the image's files, which never change
+   * @param own the files written on top of them
+   * @param mounts the later one counts where two have the same path
+   */
+  constructor(
+    below: ReadonlyMap<string, FileEntry>,
+    own: FileTree,
+    mounts: readonly Mount[],
+    now: Micros,
+    readOnly = false,
+    user = SUPERUSER,
+  ) {
+    this.below = below
+    this.own = own
+    this.mounts = mounts
+    this.now = now
+    this.readOnly = readOnly
+    this.user = user
+  }
+
+  /**
+   * The same with another directory as the root.
+   * @param below other files there, as in an image
+   */
+  rootedAt(path: string, below: ReadonlyMap<string, FileEntry>): Files {
+    const { tree, key, readOnly } = this.placeOf(path)
+    const root = key.replace(/^\/$/, '')
+    const part: Mount = { path: '', tree, root, readOnly, source: 'overlay' }
+    return new Files(below, tree, root === '' ? [] : [part], this.now, readOnly, this.user)
+  }
+
+  /** Follows links; undefined: there is nothing. */
+  find(path: string, followsLast = true): FileEntry | undefined {
+    const real = this.resolve(path, followsLast)
+    return real === undefined ? undefined : this.entryAt(real)
+  }
+
+  isDirectory(path: string): boolean {
+    return this.find(path)?.kind === 'directory'
+  }
+
+  read(path: string): string {
+    const entry = this.find(path)
+    if (entry?.kind !== 'file') throw new FileFailure(entry === undefined ? NOT_FOUND : 'Is a directory')
+    if (!this.may(entry, READ)) throw new FileFailure(DENIED)
+    const zeros = (entry.bytes ?? 0) - entry.text.length
+    // Nobody reads more zeros than that.
+    return zeros > 0 && zeros <= LARGE ? entry.text + '\0'.repeat(zeros) : entry.text
+  }
+
+  /** The names in a directory, in the order of their bytes. */
+  list(path: string): readonly string[] {
+    const directory = this.resolve(path, true)
+    const entry = directory === undefined ? undefined : this.entryAt(directory)
+    if (directory === undefined || entry === undefined) throw new FileFailure(NOT_FOUND)
+    if (entry.kind !== 'directory') throw new FileFailure('Not a directory')
+    const place = this.placeOf(directory)
+    const names = new Set<string>()
+    if (place.tree === this.own) addChildren(names, this.below, belowKey(directory, place))
+    addChildren(names, place.tree, place.key)
+    const prefix = directory === '/' ? '/' : `${directory}/`
+    for (const mount of this.mounts)
+      if (mount.path.startsWith(prefix)) names.add(mount.path.slice(prefix.length).split('/')[0] ?? '')
+    return [...names].filter((name) => this.entryAt(prefix + name) !== undefined).sort(byBytes)
+  }
+
+  write(path: string, text: string, { append = false, mode = 0o644 } = {}): void {
+    const real = this.targetOf(path)
+    if (real === SINK) return
+    const old = this.entryAt(real)
+    if (old?.kind === 'directory') throw new FileFailure('Is a directory')
+    const before = append && old?.kind === 'file' ? old.text : ''
+    // A text above the limit fails as on a full disk.
+    if (before.length + text.length > MOST_TEXT) throw new FileFailure('No space left on device')
+    const kept = old?.kind === 'file' ? old : { mode }
+    const length = append && 'bytes' in kept ? { ...kept, bytes: (kept.bytes ?? 0) + text.length } : {}
+    this.put(real, { ...length, kind: 'file', text: before + text, mode: kept.mode, at: this.now })
+  }
+
+  /** A file of zeros, whose length is all that is kept of it. Whether the disk has room for them, the caller knows. */
+  reserve(path: string, bytes: number, isSparse = false): void {
+    const real = this.targetOf(path)
+    if (real === SINK) return
+    if (this.entryAt(real)?.kind === 'directory') throw new FileFailure('Is a directory')
+    const holes = isSparse ? { isSparse } : {}
+    this.put(real, { ...holes, kind: 'file', text: '', bytes, mode: 0o644, at: this.now })
+  }
+
+  makeDirectory(path: string, mode = 0o755): void {
+    const real = this.targetOf(path)
+    if (this.entryAt(real) !== undefined) throw new FileFailure('File exists')
+    this.put(real, { kind: 'directory', mode, at: this.now })
+  }
+
+  link(path: string, target: string): void {
+    const real = this.targetOf(path, false)
+    if (this.entryAt(real) !== undefined) throw new FileFailure('File exists')
+    this.put(real, { kind: 'link', target, at: this.now })
+  }
+
+  /** Puts an entry in the place of the one that is there. */
+  replace(path: string, entry: FileEntry): void {
+    this.put(this.targetOf(path, false), entry)
+  }
+
+  /** Removes a file, or a directory with all that is in it. */
+  remove(path: string): void {
+    const real = this.resolve(path, false)
+    const entry = real === undefined ? undefined : this.entryAt(real)
+    if (real === undefined || entry === undefined) throw new FileFailure(NOT_FOUND)
+    if (this.mounts.some((mount) => mount.path === real)) throw new FileFailure('Device or resource busy')
+    if (entry.kind === 'directory')
+      for (const name of this.list(real)) this.remove(real === '/' ? `/${name}` : `${real}/${name}`)
+    const place = this.placeOf(real)
+    const { tree, key, readOnly } = place
+    if (readOnly) throw new FileFailure('Read-only file system')
+    this.checkParent(real)
+    this.movedMuch ||= roomOf(entry) >= LARGE
+    if (tree === this.own && this.below.has(belowKey(real, place))) tree.set(key, GONE)
+    else tree.delete(key)
+  }
+
+  /** Sets the owner of a new entry: the user who makes it. */
+  private owned(entry: FileEntry, mount: Mount | null): FileEntry {
+    const { uid, gid } = this.user
+    const group = mount?.group ?? gid
+    if ((uid === 0 && group === 0) || !('mode' in entry)) return entry
+    return { ...entry, uid, gid: group }
+  }
+
+  /**
+   * Adds something that the image surely has, although nobody here knows the image. Returns false for places that programs fill
+   * while they run, and for volumes.
+   */
+  assume(path: string, entry: FileEntry): boolean {
+    const { tree, key, mount } = this.placeOf(path)
+    if (mount !== null || FILLED_LATER.test(path) || tree.size >= MOST_ENTRIES) return false
+    for (let at = parentOf(path); this.entryAt(at) === undefined; at = parentOf(at)) tree.set(at, ROOT)
+    tree.set(key, entry)
+    return true
+  }
+
+  /** The user's permissions for a file. */
+  may(entry: FileEntry, right: number): boolean {
+    return !('mode' in entry) || mayDo(this.user, entry, right)
+  }
+
+  private checkParent(path: string): void {
+    const parent = this.entryAt(parentOf(path))
+    if (parent !== undefined && !this.may(parent, WRITE)) throw new FileFailure(DENIED)
+  }
+
+  private put(path: string, given: FileEntry): void {
+    const { tree, key, readOnly, mount } = this.placeOf(path)
+    if (readOnly) throw new FileFailure('Read-only file system')
+    const old = this.entryAt(path)
+    if (old === undefined) this.checkParent(path)
+    else if (!this.may(old, WRITE)) throw new FileFailure(DENIED)
+    const entry = old === undefined ? this.owned(given, mount) : withOwnerOf(old, given)
+    if ((tree.size >= MOST_ENTRIES && !tree.has(key)) || !hasRoom(tree, key, entry))
+      throw new FileFailure('No space left on device')
+    this.movedMuch ||= roomOf(entry) >= LARGE || roomOf(tree.get(key)) >= LARGE
+    tree.set(key, Object.freeze(entry))
+  }
+
+  /** The real path for a write: links are followed, and the parent directory has to exist. */
+  private targetOf(path: string, followsLast = true): string {
+    const real = this.resolve(path, followsLast)
+    if (real === undefined) throw new FileFailure('Too many levels of symbolic links')
+    const parent = this.entryAt(parentOf(real))
+    if (parent === undefined) throw new FileFailure(NOT_FOUND)
+    if (parent.kind !== 'directory') throw new FileFailure('Not a directory')
+    return real
+  }
+
+  /** The path without links. */
+  realPath(path: string): string {
+    return this.resolve(path, true) ?? path
+  }
+
+  private resolve(path: string, followsLast: boolean): string | undefined {
+    let left = MOST_LINKS
+    let parts = path.split('/').filter((part) => part !== '')
+    let real = ''
+    while (parts.length > 0) {
+      const [part = '', ...rest] = parts
+      const next = `${real}/${part}`
+      const entry = this.entryAt(next)
+      if (entry?.kind === 'link' && (rest.length > 0 || followsLast)) {
+        if (left-- === 0) return undefined
+        parts = joinPath(real, entry.target)
+          .split('/')
+          .filter((name) => name !== '')
+          .concat(rest)
+        real = ''
+      } else {
+        real = next
+        parts = rest
+      }
+    }
+    return real === '' ? '/' : real
+  }
+
+  private entryAt(path: string): FileEntry | undefined {
+    if (path === SINK) return EMPTY
+    const place = this.placeOf(path)
+    const { tree, key, mount } = place
+    const own = tree.get(key)
+    if (own !== undefined) return own.kind === 'gone' ? undefined : own
+    if (mount?.initial !== undefined && path === mount.path) return mount.initial
+    if (key === '/' || key === '') return mount === null ? ROOT : rootOf(mount)
+    return tree === this.own ? (this.below.get(belowKey(path, place)) ?? this.mountPoint(path)) : undefined
+  }
+
+  /** The directories above a mount are there for it. */
+  private mountPoint(path: string): FileEntry | undefined {
+    return this.mounts.some((mount) => mount.path.startsWith(`${path}/`)) ? ROOT : undefined
+  }
+
+  private placeOf(path: string): Place {
+    let found: Mount | undefined
+    for (const mount of this.mounts)
+      if (
+        (path === mount.path || path.startsWith(`${mount.path}/`)) &&
+        (found === undefined || mount.path.length >= found.path.length)
+      )
+        found = mount
+    if (found === undefined) return { tree: this.own, key: path, readOnly: this.readOnly, mount: null }
+    const key = found.root + path.slice(found.path.length)
+    return { tree: found.tree, key, readOnly: found.readOnly, mount: found }
+  }
+}
+
+const FILLED_LATER = /^\/(?:dev|mnt|proc|run|sys|tmp|var\/run)(?:\/|$)/
+const GONE: FileEntry = Object.freeze({ kind: 'gone' })
+const EMPTY: FileEntry = Object.freeze({ kind: 'file', text: '', mode: 0o666, at: 0 as Micros })
+const ROOT: FileEntry = Object.freeze({ kind: 'directory', mode: 0o755, at: 0 as Micros })
+
+/** A file that is written again keeps its owner. */
+function withOwnerOf(old: FileEntry, entry: FileEntry): FileEntry {
+  if (!('mode' in old && 'mode' in entry) || (old.uid === undefined && old.gid === undefined)) return entry
+  const { uid = 0, gid = 0 } = old
+  return { uid, gid, ...entry }
+}
+
+/** A volume is open to everybody. */
+export const rootOf = ({ group, readOnly }: Pick<Mount, 'group' | 'readOnly'>): FileEntry => {
+  if (readOnly) return ROOT
+  return group === undefined ? OPEN : { ...OPEN, mode: 0o2777, gid: group }
+}
+const OPEN = Object.freeze({ kind: 'directory', mode: 0o777, at: 0 as Micros })
+
+function hasRoom(tree: FileTree, key: string, entry: FileEntry): boolean {
+  let sum = sizeOf(entry)
+  if (sum <= SMALL) return true
+  for (const [path, other] of tree) if (path !== key) sum += sizeOf(other)
+  return sum <= MOST_IN_TREE
+}
+
+const sizeOf = (entry: FileEntry): number => (entry.kind === 'file' ? entry.text.length : 0)
+
+/** Runs file operations. Returns the error; empty: there was none. */
+export function tryFiles(act: () => void): string {
+  try {
+    act()
+    return ''
+  } catch (error) {
+    if (error instanceof FileFailure) return error.message
+    throw error
+  }
+}
+
+/** Makes a directory and those above it that are missing. Throws `FileFailure`. */
+export function makePath(files: Files, path: string): void {
+  if (files.isDirectory(path)) return
+  makePath(files, parentOf(path))
+  files.makeDirectory(path)
+}
+
+/** The approximate size on disk in bytes; 0 for other entries than files. */
+export const roomOf = (entry: FileEntry | undefined): number => {
+  if (entry?.kind !== 'file') return 0
+  return entry.isSparse === true ? entry.text.length : (entry.bytes ?? entry.text.length)
+}
+
+/** The size of all files in a tree, in bytes. */
+export function bytesIn(tree: FileTree): number {
+  let sum = 0
+  for (const entry of tree.values()) sum += roomOf(entry)
+  return sum
+}
+
+function addChildren(names: Set<string>, tree: ReadonlyMap<string, FileEntry>, directory: string): void {
+  const prefix = directory === '/' ? '/' : `${directory}/`
+  for (const path of tree.keys())
+    if (path.startsWith(prefix) && path.length > prefix.length)
+      names.add(path.slice(prefix.length).split('/')[0] ?? '')
+}
+
+export const byBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+
+const FOR_ALL: ReadonlySet<string> = new Set(['/tmp', '/var/tmp', '/dev', '/dev/shm'])
+
+/** A tree from files with their texts; the directories above them are made. */
+export function treeOf(texts: Readonly<Record<string, string>>, mode = 0o644, at = 0 as Micros): FileTree {
+  const tree: FileTree = new Map()
+  for (const [path, text] of Object.entries(texts)) {
+    for (let parent = parentOf(path); parent !== '/' && !tree.has(parent); parent = parentOf(parent))
+      tree.set(parent, Object.freeze({ kind: 'directory', mode: FOR_ALL.has(parent) ? 0o777 : 0o755, at }))
+    tree.set(path, Object.freeze(entryOf(path, text, mode, at)))
+  }
+  return tree
+}
+
+/** A path that ends with a slash is an empty directory. */
+const entryOf = (path: string, text: string, mode: number, at: Micros): FileEntry =>
+  path.endsWith('/')
+    ? { kind: 'directory', mode: FOR_ALL.has(path.slice(0, -1)) ? 0o777 : 0o755, at }
+    : { kind: 'file', text, mode, at }

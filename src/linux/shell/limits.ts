@@ -1,0 +1,92 @@
+// The limits of a process: the length of its texts, its depth of calls, and the number of commands before it has to ask for
+// time. A process that reaches a limit ends with a plain message, in every engine at the same point.
+import type { Task } from '../../kernel/task.ts'
+import { MOST_TEXT } from './files.ts'
+import { ShellError } from './leaving.ts'
+import type { Signal } from './system.ts'
+import { work } from './system.ts'
+
+/** Functions, subshells and scripts that run inside each other. */
+const MOST_DEPTH = 100
+/** The number of commands that are paid for together. */
+const COMMANDS_PER_WORK = 50
+/** For one task, which remembers all its commands. Only a loop at the top level goes on in another task. */
+const MOST_COMMANDS = 100_000
+
+/** Ends the whole process, and not only the subshell that came to the limit: it would go on with the next one. */
+export class LimitReached extends ShellError {}
+
+/** The same text, unless it is too long. To be asked while a text grows, and not only when it is done. */
+export function limited(text: string): string {
+  if (text.length <= MOST_TEXT) return text
+  throw new LimitReached(`out of memory: a text has at most ${MOST_TEXT} characters here`)
+}
+
+/** Shared by all shells of one process. */
+export class Effort {
+  private commands = 0
+  private all = 0
+  private readonly outermost: number
+  depth: number
+  /** The number of shells that were begun inside of this process. */
+  private shells = 0
+  /** Signals to those shells that their traps have still to handle. */
+  private signals: readonly { readonly pid: number; readonly signal: Signal }[] = []
+
+  /**
+   * @param depth the number of functions, subshells and processes around it: a process that keeps starting others ends, too
+   */
+  constructor(depth = 0) {
+    this.depth = depth
+    this.outermost = depth
+  }
+
+  /** True if a function, subshell or script of this process is being run. */
+  get isInside(): boolean {
+    return this.depth > this.outermost
+  }
+
+  /** A process id for a shell that runs inside of another one's process. */
+  nextPid(own: number): number {
+    return own + ++this.shells
+  }
+
+  noteSignal(pid: number, signal: Signal): void {
+    this.signals = [...this.signals, { pid, signal }]
+  }
+
+  takeSignals(pid: number | undefined): readonly Signal[] {
+    if (this.signals.length === 0) return []
+    const own = this.signals.filter((one) => one.pid === pid)
+    this.signals = this.signals.filter((one) => one.pid !== pid)
+    return own.map(({ signal }) => signal)
+  }
+
+  *spend(commands: number): Task<void> {
+    this.commands += commands
+    if (this.commands < COMMANDS_PER_WORK) return
+    const spent = this.commands
+    this.commands = 0
+    this.all += spent
+    if (this.all > MOST_COMMANDS) {
+      this.all = 0
+      throw new LimitReached(
+        `too long: at most ${MOST_COMMANDS} commands run here in one go; only a while loop that is inside of nothing has no end`,
+      )
+    }
+    yield* work(spent)
+  }
+
+  *inside<R>(run: () => Task<R>): Task<R> {
+    if (this.depth >= MOST_DEPTH)
+      throw new LimitReached(
+        `too deep: at most ${MOST_DEPTH} functions and subshells run inside each other here`,
+      )
+    this.depth++
+    try {
+      return yield* run()
+    } finally {
+      this.depth--
+    }
+  }
+}

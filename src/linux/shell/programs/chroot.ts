@@ -1,0 +1,49 @@
+// `chroot`: a shell or a command for which another directory is the root, as `kubectl debug` shows the files of a node at /host.
+import type { Effect, Task } from '../../../kernel/task.ts'
+import { treeOf } from '../files.ts'
+import type { LongProgram, Programs } from '../program.ts'
+import { MACHINE_CODE } from '../program.ts'
+import { InteractiveShell } from '../prompt.ts'
+import { OpenInput } from '../streams.ts'
+import type { ProgramEffect, System } from '../system.ts'
+import { step } from '../system.ts'
+import { Variables } from '../variables.ts'
+
+/** The same computer with other files. */
+const rootedAt = (system: System, root: string, { quick, long }: Programs): System => {
+  const names = [...Object.keys(quick), ...Object.keys(long)]
+  const installed = treeOf(Object.fromEntries(names.map((name) => [`/usr/bin/${name}`, MACHINE_CODE])), 0o755)
+  return Object.create(system, { files: { value: system.files.rootedAt(root, installed) } }) as System
+}
+
+/** Runs a task for which a directory is the root. */
+export function* within<R>(root: string, programs: Programs, task: Task<R>): Task<R> {
+  let next = task.next()
+  while (!next.done) {
+    const effect: Effect = next.value
+    const { effect: kind, run } = effect as Extract<ProgramEffect, { effect: 'program-step' }>
+    const answer: unknown =
+      kind === 'program-step' ? yield* step((system) => run(rootedAt(system, root, programs))) : yield effect
+    next = task.next(answer)
+  }
+  return next.value
+}
+
+export const chroot: LongProgram = function* (run) {
+  const { args, streams, environment, dialect, effort, programs } = run
+  const [root = '', ...command] = args
+  const path = root.replace(/(?<=.)\/+$/, '')
+  if (!(yield* step(({ files }) => files.isDirectory(path)))) {
+    yield* streams.stderr.write(
+      `chroot: can't change root directory to '${root}': No such file or directory\n`,
+    )
+    return 1
+  }
+  const isShell = command.length === 0 || /^(?:\/bin\/)?(?:ba)?sh$/.test(command.join(' '))
+  if (!isShell || !(streams.stdin instanceof OpenInput))
+    return yield* within(path, programs, run.run(isShell ? ['sh'] : command))
+  const variables = Variables.from(environment)
+  variables.set('PWD', '/')
+  const setup = { name: 'sh', dialect, effort, programs, streams, variables, parameters: [] }
+  return yield* within(path, programs, new InteractiveShell(setup, streams.stdin).talk())
+}

@@ -1,0 +1,16 @@
+// Lengths of time as `sleep` and `timeout` read them.
+import type { Micros } from '../../../../kernel/micros.ts'
+import { seconds } from '../../../../kernel/micros.ts'
+
+/** Longer than any simulation. A sleep of this length has no end. */
+export const FOREVER = seconds(1e9)
+
+const UNITS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 }
+
+/** `2.5`, `90s`, `5m`, `infinity`; undefined where it is none. */
+export function readDuration(text: string): Micros | undefined {
+  if (/^inf(inity)?$/.test(text)) return FOREVER
+  const [, amount, unit = ''] = /^(\d+(?:\.\d*)?|\.\d+)([smhd]?)$/.exec(text) ?? []
+  if (amount === undefined) return undefined
+  return seconds(Math.min(1e9, Number(amount) * (UNITS[unit] ?? 1)))
+}

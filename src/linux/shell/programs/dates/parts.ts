@@ -1,0 +1,35 @@
+// A moment as a calendar and a clock show it, in UTC.
+
+import type { Micros } from '../../../../kernel/micros.ts'
+import { daysFromCivil, formatTime, VIRTUAL_EPOCH_SECONDS } from '../../../encodings/time.ts'
+
+export const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday']
+export const MONTHS = [
+  ...['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September'],
+  ...['October', 'November', 'December'],
+]
+
+export interface DateParts {
+  readonly year: number
+  readonly month: number
+  readonly day: number
+  readonly secondOfDay: number
+  /** From Sunday, which is 0. */
+  readonly weekday: number
+  /** From 0 on. */
+  readonly dayOfYear: number
+  /** Since 1970. */
+  readonly seconds: number
+}
+
+export function partsOf(at: Micros): DateParts {
+  const text = formatTime(at)
+  const [year = 0, month = 0, day = 0] = text.slice(0, 10).split('-').map(Number)
+  const seconds = Math.floor(at / 1_000_000) + VIRTUAL_EPOCH_SECONDS
+  const days = Math.floor(seconds / 86_400)
+  return {
+    ...{ year, month, day, seconds, secondOfDay: seconds - days * 86_400 },
+    weekday: (((days + 4) % 7) + 7) % 7,
+    dayOfYear: days - daysFromCivil(year, 1, 1),
+  }
+}

@@ -1,0 +1,132 @@
+// Programs that fill a disk and show how full it is. They write zeros, and a file keeps only their number.
+
+import { micros } from '../../../kernel/micros.ts'
+import type { Task } from '../../../kernel/task.ts'
+import { isEndless } from '../devices.ts'
+import { FileFailure, roomOf, SINK } from '../files.ts'
+import { readOptions } from '../options.ts'
+import type { Call, LongProgram, Program, Run } from '../program.ts'
+import { attempt } from '../program.ts'
+import { sleep } from '../system.ts'
+import { FOREVER } from './dates/durations.ts'
+
+const KiB = 1024
+const MiB = 1024 * KiB
+const GiB = 1024 * MiB
+/** The speed of writes to a disk, in bytes a second. */
+const SPEED = 500_000_000
+const FULL = 'No space left on device'
+
+const UNITS: Readonly<Record<string, number>> = {
+  ...{ '': 1, c: 1, w: 2, b: 512, k: KiB, K: KiB, M: MiB, G: GiB, T: 1024 * GiB },
+  ...{ KB: 1e3, kB: 1e3, MB: 1e6, GB: 1e9, KiB, MiB, GiB },
+}
+
+/** `100M`, `1GB`, `512`; NaN: it is no size. */
+function bytesOf(written: string): number {
+  const [, amount = '', unit = ''] = /^(\d+)([a-zA-Z]*)$/.exec(written) ?? []
+  return amount === '' || !Object.hasOwn(UNITS, unit) ? Number.NaN : Number(amount) * (UNITS[unit] ?? 1)
+}
+
+/** Writes zeros until the file has this length, or the disk is full. */
+export function writeZeros({ system: { files, disk } }: Call, path: string, bytes: number): void {
+  const room = disk.free + roomOf(files.find(path))
+  files.reserve(path, Math.min(bytes, room))
+  if (bytes > room) throw new FileFailure(FULL)
+}
+
+const fallocate: Program = (call) => {
+  const options = readOptions(call.args, 'l:o:nxz', { length: 'l' })
+  const bytes = bytesOf(options.get('l') ?? '')
+  const [name] = options.rest
+  if (Number.isNaN(bytes)) return call.fail('no length argument specified')
+  if (name === undefined) return call.fail('no filename specified')
+  // Unlike a program that writes, it gets all or nothing.
+  if (bytes > call.system.disk.free) return call.fail(`fallocate failed: ${FULL}`)
+  return attempt(call, `cannot open ${name}`, () => writeZeros(call, call.path(name), bytes))
+}
+
+const truncate: Program = (call) => {
+  const options = readOptions(call.args, 's:c', { size: 's' })
+  const bytes = bytesOf(options.get('s') ?? '')
+  if (Number.isNaN(bytes)) return call.fail("you must specify either '--size' or '--reference'")
+  const { files } = call.system
+  let exitCode = 0
+  for (const name of options.rest) {
+    const entry = call.find(name)
+    // The file's old text stays up to the new length; any added part is a hole.
+    const text = entry?.kind === 'file' ? entry.text : ''
+    exitCode =
+      attempt(call, `cannot open '${name}' for writing`, () =>
+        text === '' || bytes === 0
+          ? files.reserve(call.path(name), bytes, true)
+          : files.write(call.path(name), text.slice(0, bytes)),
+      ) || exitCode
+  }
+  return exitCode
+}
+
+const asUnits = (bytes: number): string => {
+  const [big, unit] = bytes >= 1e9 ? [bytes / 1e9, 'GB'] : [bytes / 1e6, 'MB']
+  return `${big < 10 ? big.toFixed(1) : Math.round(big)} ${unit}`
+}
+
+/** `dd if=/dev/zero of=/data/big bs=1M count=500`, which takes as long as the disk needs. */
+const dd: LongProgram = function* (run: Run): Task<number> {
+  const options = Object.fromEntries(
+    run.args.map((word) => [word.split('=')[0] ?? '', word.slice(word.indexOf('=') + 1)]),
+  )
+  const { if: from, of: to } = options
+  const block = bytesOf(options.bs ?? '512')
+  const count = bytesOf(options.count ?? '')
+  let copied = 0
+  const exitCode = yield* run.quick((call) => {
+    if (Number.isNaN(block)) return call.fail(`invalid number: '${options.bs}'`)
+    if (from === undefined || !isEndless(from)) {
+      const text = from === undefined ? call.stdin : call.text(from)
+      if (text === null) return 1
+      const part = Number.isNaN(count) ? text : text.slice(0, block * count)
+      copied = part.length
+      if (to !== undefined)
+        return attempt(call, `failed to open '${to}'`, () => call.system.files.write(call.path(to), part))
+      call.out = part
+      return 0
+    }
+    const wanted = Number.isNaN(count) ? Number.POSITIVE_INFINITY : block * count
+    // The zeros on its standard output aren't shown to anybody.
+    if (to === undefined || call.path(to) === SINK) {
+      copied = wanted
+      return 0
+    }
+    copied = Math.min(wanted, call.system.disk.free + roomOf(call.find(to)))
+    return attempt(call, `error writing '${to}'`, () => writeZeros(call, call.path(to), wanted))
+  })
+  if (copied === Number.POSITIVE_INFINITY) yield* sleep(FOREVER)
+  const seconds = copied / SPEED
+  yield* sleep(micros(seconds * 1_000_000))
+  yield* run.quick((call) => {
+    const blocks = `${Math.floor(copied / block)}+${copied % block === 0 ? 0 : 1} records`
+    const time = call.isBusybox ? `${seconds.toFixed(6)} seconds` : `${seconds.toPrecision(3)} s`
+    call.err = `${blocks} in\n${blocks} out\n${copied} bytes (${asUnits(copied)}) copied, ${time}, ${asUnits(SPEED)}/s\n`
+    return 0
+  })
+  return exitCode
+}
+
+const df: Program = (call) => {
+  const isHuman = call.args.some((word) => /^-.*h/.test(word))
+  const { bytes, free, source = 'overlay' } = call.system.disk
+  const amount = (value: number): string =>
+    isHuman ? `${(value / GiB).toFixed(1)}G` : String(Math.floor(value / KiB))
+  const share = `${Math.ceil(((bytes - free) / bytes) * 100)}%`
+  call.out = `Filesystem           ${isHuman ? '     Size      Used' : '1K-blocks      Used'} Available Use% Mounted on\n`
+  const row = (source: string, path: string): string =>
+    `${source.padEnd(20)} ${amount(bytes).padStart(9)} ${amount(bytes - free).padStart(9)} ${amount(free).padStart(9)} ${share.padStart(4)} ${path}\n`
+  call.out += row(source, '/')
+  for (const { source: device, path } of call.system.files.mounts)
+    if (device !== 'cgroup') call.out += row(device, path)
+  return 0
+}
+
+export const DISK_PROGRAMS: Readonly<Record<string, Program>> = { fallocate, truncate, df }
+export const LONG_DISK_PROGRAMS: Readonly<Record<string, LongProgram>> = { dd }

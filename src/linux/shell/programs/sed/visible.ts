@@ -1,0 +1,31 @@
+// A line as sed's `l` and `cat -A` show it, with nothing left that cannot be seen.
+import { bytesOfText } from '../../../encodings/byte-text.ts'
+
+const LETTERS: Readonly<Record<string, string>> = {
+  '\\': '\\\\',
+  '\u0007': '\\a',
+  '\b': '\\b',
+  '\f': '\\f',
+  '\n': '\\n',
+  '\r': '\\r',
+  '\t': '\\t',
+  '\v': '\\v',
+}
+
+/** @param width the longest line, with the backslash at its end; below 2: no line is folded */
+export function visible(text: string, width: number): string {
+  const parts = [...bytesOfText(text)].map((byte) => {
+    const character = String.fromCharCode(byte)
+    if (Object.hasOwn(LETTERS, character)) return LETTERS[character] ?? ''
+    return byte < 32 || byte > 126 ? `\\${byte.toString(8).padStart(3, '0')}` : character
+  })
+  let [result, line] = ['', '']
+  for (const part of parts) {
+    if (width > 1 && line.length + part.length > width - 1) {
+      result += `${line}\\\n`
+      line = ''
+    }
+    line += part
+  }
+  return `${result}${line}$\n`
+}

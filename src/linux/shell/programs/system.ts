@@ -1,0 +1,328 @@
+// Programs that tell of the computer, its processes and its environment.
+import { machineNamed } from '../../../cluster/api/machine-names.ts'
+import { groupName, identityOf, identityText, userName } from '../accounts.ts'
+import { readOptions } from '../options.ts'
+import { readPattern } from '../pattern.ts'
+import type { Call, Program } from '../program.ts'
+import { signalNamed } from '../signals.ts'
+import type { System } from '../system.ts'
+import { strftime } from './dates/strftime.ts'
+
+export const KERNEL = '6.12.57'
+const MiB = 1024 * 1024
+
+const printenv: Program = (call) => {
+  const names = readOptions(call.args, '0').rest
+  if (names.length === 0) for (const [key, value] of call.environment) call.out += `${key}=${value}\n`
+  const values = names.map((name) => call.environment.get(name))
+  for (const value of values) if (value !== undefined) call.out += `${value}\n`
+  return values.includes(undefined) ? 1 : 0
+}
+
+const hostname: Program = (call) => {
+  const { system } = call
+  call.out = `${call.args.includes('-i') || call.args.includes('-I') ? system.address : system.hostname}\n`
+  return 0
+}
+
+const uname: Program = (call) => {
+  const options = readOptions(call.args, 'asnrvmpio')
+  const parts = [
+    ['s', 'Linux'],
+    ['n', call.system.hostname],
+    ['r', KERNEL],
+    ['v', '#1 SMP'],
+    ['m', 'x86_64'],
+    ['o', call.isBusybox ? 'Linux' : 'GNU/Linux'],
+  ] as const
+  const asked = parts.filter(([letter]) => options.has('a') || options.has(letter))
+  call.out = `${(asked.length === 0 ? [parts[0]] : asked).map(([, text]) => text).join(' ')}\n`
+  return 0
+}
+
+const ps: Program = (call) => {
+  const { system } = call
+  const rows = system.processes.map(({ pid, uid = 0, command }) => ({
+    pid: String(pid),
+    user: userName(system.files, uid, system.user).padEnd(8),
+    text: command.join(' '),
+  }))
+  if (call.isBusybox) {
+    call.out = 'PID   USER     TIME  COMMAND\n'
+    for (const { pid, user, text } of rows) call.out += `${pid.padStart(5)} ${user}  0:00 ${text}\n`
+    return 0
+  }
+  const [first = ''] = call.args
+  const time = strftime('%H:%M', system.now)
+  if (/^-?a?u/.test(first)) {
+    call.out = 'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND\n'
+    for (const { pid, user, text } of rows)
+      call.out += `${user} ${pid.padStart(7)}  0.0  0.0   4364  3232 ?        Ss   ${time}   0:00 ${text}\n`
+  } else if (/^-?ax/.test(first)) {
+    call.out = '    PID TTY      STAT   TIME COMMAND\n'
+    for (const { pid, text } of rows) call.out += `${pid.padStart(7)} ?        Ss     0:00 ${text}\n`
+  } else if (/^-\w*f/.test(first)) {
+    call.out = 'UID          PID    PPID  C STIME TTY          TIME CMD\n'
+    for (const { pid, user, text } of rows)
+      call.out += `${user} ${pid.padStart(7)}       0  0 ${time} ?        00:00:00 ${text}\n`
+  } else {
+    call.out = '    PID TTY          TIME CMD\n'
+    for (const { pid, text } of rows)
+      call.out += `${pid.padStart(7)} ?        00:00:00 ${text.split(' ')[0]}\n`
+  }
+  return 0
+}
+
+/** `kill` by number, and `killall` and `pkill` by name. */
+export const kill: Program = (call) => {
+  const written = call.args.find((word) => /^-[A-Z0-9]/.test(word)) ?? '-TERM'
+  const at = call.args.indexOf('-s')
+  const name = at < 0 ? written.slice(1) : (call.args[at + 1] ?? '')
+  const signal = name === '0' ? name : signalNamed(name)
+  if (signal === undefined) return call.fail(`bad signal name '${name}'`)
+  const targets = call.args.filter((word, i) => !word.startsWith('-') && (at < 0 || i !== at + 1))
+  const { system } = call
+  let exitCode = call.name === 'kill' ? 0 : 1
+  for (const target of targets) {
+    const pids =
+      call.name === 'kill'
+        ? [processNamed(target, system.processes)]
+        : system.processes.filter(({ command }) => isNamed(command, target, call)).map(({ pid }) => pid)
+    for (const pid of pids) {
+      if (Number.isNaN(pid) && !call.isBusybox) {
+        exitCode = call.fail(
+          target.startsWith('%')
+            ? `${target}: no such job`
+            : `${target}: arguments must be process or job IDs`,
+        )
+        continue
+      }
+      const isThere =
+        signal === '0' ? system.processes.some((one) => one.pid === pid) : system.signal(pid, signal)
+      if (isThere) exitCode = call.name === 'kill' ? exitCode : 0
+      else
+        exitCode = call.fail(
+          call.isBusybox ? `can't kill pid ${target}: No such process` : `(${target}) - No such process`,
+        )
+    }
+  }
+  return exitCode
+}
+
+/** The number of a process, written as such or as `%1`; NaN: there is none. */
+export const processNamed = (written: string, processes: System['processes']): number =>
+  written.startsWith('%')
+    ? (processes.find(({ job }) => String(job) === written.slice(1))?.pid ?? Number.NaN)
+    : Number(written)
+
+const isNamed = (command: readonly string[], name: string, call: Call): boolean =>
+  call.args.includes('-f') ? command.join(' ').includes(name) : (command[0] ?? '').split('/').at(-1) === name
+
+/** `pgrep` by name, or with `-f` by the whole command. Its own shell is no match. */
+const pgrep: Program = (call) => {
+  const options = readOptions(call.args, 'fxlacnou:')
+  const [pattern = ''] = options.rest
+  const { processes, pid: own } = call.system
+  const expression = readPattern(options.has('x') ? `^(${pattern})$` : pattern, { extended: true })
+  const found = processes.filter(({ pid, command }) => {
+    const name = (command[0] ?? '').split('/').at(-1) ?? ''
+    return pid !== own && expression.find(options.has('f') ? command.join(' ') : name) !== null
+  })
+  const shown = options.has('n') ? found.slice(-1) : options.has('o') ? found.slice(0, 1) : found
+  if (options.has('c')) call.out = `${shown.length}\n`
+  else
+    for (const { pid, command } of shown)
+      call.out += `${pid}${options.has('a') ? ` ${command.join(' ')}` : options.has('l') ? ` ${command[0]?.split('/').at(-1)}` : ''}\n`
+  return found.length > 0 ? 0 : 1
+}
+
+const free: Program = (call) => {
+  const options = readOptions(call.args, 'mhgkb')
+  const unit =
+    options.has('m') || options.has('h') ? MiB : options.has('g') ? MiB * 1024 : options.has('b') ? 1 : 1024
+  const { memory } = call.system
+  const [total = 0, used = 0, cached = 0] = [memory, memory * 0.22, memory * 0.31].map((part) =>
+    Math.floor(part / unit),
+  )
+  const suffix = options.has('h') ? 'Mi' : ''
+  const row = (name: string, values: readonly number[]): string =>
+    `${name.padEnd(8)}${values.map((value) => `${value}${suffix}`.padStart(12)).join('')}\n`
+  call.out = `               total        used        free      shared  buff/cache   available\n${row('Mem:', [total, used, total - used - cached, 0, cached, total - used])}${row('Swap:', [0, 0, 0])}`
+  return 0
+}
+
+const FILE_SYSTEMS: Readonly<Record<string, string>> = { tmpfs: 'tmpfs', cgroup: 'cgroup2' }
+
+const mount: Program = (call) => {
+  if (call.args.length > 0) return call.fail('permission denied (are you root?)')
+  call.out =
+    'overlay on / type overlay (rw,relatime)\nproc on /proc type proc (rw,nosuid,nodev,noexec,relatime)\n'
+  for (const { source, path, readOnly } of call.system.files.mounts)
+    call.out += `${source} on ${path} type ${FILE_SYSTEMS[source] ?? 'ext4'} (${readOnly ? 'ro' : 'rw'},relatime)\n`
+  return 0
+}
+
+/** Exercises name the device that the machines of practice platforms have. */
+const deviceOf = ({ hostname }: Call['system']): string =>
+  machineNamed(hostname)?.naming === 'practice' ? 'enp1s0' : 'eth0'
+
+/** `ip addr`, `ip link` and `ip route`, for all devices or one. Nothing can be changed. */
+const addresses: Program = (call) => {
+  const { address } = call.system
+  const own = deviceOf(call.system)
+  const [object = '', ...rest] = call.args.filter((word) => !word.startsWith('-'))
+  const named = rest.filter((word) => !['show', 'list', 'ls', 'dev', 'default'].includes(word))
+  const isKind = (kind: string): boolean => object !== '' && kind.startsWith(object)
+  if (isKind('route')) {
+    const gateway = address.replace(/\d+$/, '1')
+    call.out = `default via ${gateway} dev ${own}\n`
+    if (!rest.includes('default'))
+      call.out += `${address.replace(/\d+$/, '0')}/24 dev ${own} scope link  src ${address}\n`
+    return 0
+  }
+  if (!isKind('address') && !isKind('link'))
+    return call.fail(
+      object === '' ? 'name an object: addr, link or route' : `"${object}" is not available here`,
+    )
+  const [device = '', ...more] = named
+  if (more.length > 0 || device === 'add' || device === 'set' || device === 'del')
+    return call.fail('the network of this computer cannot be changed by hand')
+  const devices = [
+    [
+      'lo',
+      '1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN',
+      'inet 127.0.0.1/8 scope host lo',
+    ],
+    [
+      own,
+      `2: ${own === 'eth0' ? 'eth0@if7' : own}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450 qdisc noqueue state UP`,
+      `inet ${address}/24 brd ${address.replace(/\d+$/, '255')} scope global ${own}`,
+    ],
+  ] as const
+  const shown = devices.filter(([name]) => device === '' || name === device)
+  if (shown.length === 0) return call.fail(`Device "${device}" does not exist.`)
+  for (const [, link, inet] of shown) call.out += isKind('link') ? `${link}\n` : `${link}\n    ${inet}\n`
+  return 0
+}
+
+const ifconfig: Program = (call) => {
+  const { address } = call.system
+  call.out = `${deviceOf(call.system).padEnd(10)}Link encap:Ethernet\n          inet addr:${address}  Bcast:${address.replace(/\d+$/, '255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1450  Metric:1\n\nlo        Link encap:Local Loopback\n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n`
+  return 0
+}
+
+const which: Program = (call) => {
+  let exitCode = 0
+  const places = (call.environment.get('PATH') ?? '').split(':')
+  for (const name of call.args) {
+    const place = places.find((one) => call.system.files.find(`${one}/${name}`)?.kind === 'file')
+    if (place === undefined) exitCode = 1
+    else call.out += `${place}/${name}\n`
+  }
+  return exitCode
+}
+
+const says =
+  (text: string): Program =>
+  (call) => {
+    call.out = text
+    return 0
+  }
+
+/** The codes of a usual terminal, as scripts ask for them to write in colour. */
+const TERMINAL_CODES: Readonly<Record<string, string>> = {
+  ...{ bold: '\u001b[1m', dim: '\u001b[2m', smul: '\u001b[4m', rmul: '\u001b[24m', rev: '\u001b[7m' },
+  ...{ sgr0: '\u001b(B\u001b[m', clear: '\u001b[H\u001b[2J', cols: '80\n', lines: '24\n', colors: '8\n' },
+}
+
+const tput: Program = (call) => {
+  const [name = '', value = '0'] = call.args
+  const code =
+    name === 'setaf' || name === 'setab'
+      ? `\u001b[${name === 'setaf' ? 3 : 4}${value}m`
+      : Object.hasOwn(TERMINAL_CODES, name)
+        ? TERMINAL_CODES[name]
+        : undefined
+  if (code === undefined) return call.fail(`unknown terminfo capability '${name}'`, 4)
+  call.out = code
+  return 0
+}
+
+const uptime: Program = (call) => {
+  const minutes = Math.floor(call.system.now / 60_000_000)
+  call.out = ` ${strftime('%T', call.system.now)} up ${minutes} min,  load average: 0.08, 0.05, 0.01\n`
+  return 0
+}
+
+export const SYSTEM_PROGRAMS: Readonly<Record<string, Program>> = {
+  printenv,
+  hostname,
+  uname,
+  ps,
+  kill,
+  killall: kill,
+  pgrep,
+  pkill: kill,
+  free,
+  mount,
+  ip: addresses,
+  ifconfig,
+  which,
+  tput,
+  uptime,
+  id(call) {
+    const { files, user } = call.system
+    const options = readOptions(call.args, 'ugGnr', { user: 'u', group: 'g', groups: 'G', name: 'n' })
+    const [asked] = options.rest
+    const who = asked === undefined ? user : identityOf(files, asked)
+    if (who === null)
+      return call.fail(call.isBusybox ? `unknown user ${asked}` : `${call.quoted(asked ?? '')}: no such user`)
+    const isNamed = options.has('n')
+    const group = (id: number): string => (isNamed ? groupName(files, id, who) : String(id))
+    if (options.has('u')) call.out = `${isNamed ? userName(files, who.uid, who) : who.uid}\n`
+    else if (options.has('g')) call.out = `${group(who.gid)}\n`
+    else if (options.has('G')) call.out = `${who.groups.map(group).join(' ')}\n`
+    else call.out = `${identityText(files, who)}\n`
+    return 0
+  },
+  groups(call) {
+    const { files, user } = call.system
+    if (call.args.length === 0) {
+      call.out = `${user.groups.map((id) => groupName(files, id, user)).join(' ')}\n`
+      return 0
+    }
+    let exitCode = 0
+    for (const name of call.args) {
+      const who = identityOf(files, name)
+      if (who === null) exitCode = call.fail(`${call.quoted(name)}: no such user`)
+      else call.out += `${name} : ${who.groups.map((id) => groupName(files, id, who)).join(' ')}\n`
+    }
+    return exitCode
+  },
+  pwd(call) {
+    call.out = `${call.args.includes('-P') ? call.system.files.realPath(call.directory) : call.directory}\n`
+    return 0
+  },
+  whoami(call) {
+    const { uid, name } = call.system.user
+    if (name === undefined)
+      return call.fail(call.isBusybox ? `unknown uid ${uid}` : `cannot find name for user ID ${uid}`)
+    call.out = `${name}\n`
+    return 0
+  },
+  arch: says('x86_64\n'),
+  nproc: says('4\n'),
+  tty: says('/dev/pts/0\n'),
+  sync: says(''),
+  clear: says('\u001b[H\u001b[J'),
+  true: says(''),
+  false: () => 1,
+  pidof(call) {
+    const [name = ''] = call.args
+    const pids = call.system.processes
+      .filter(({ command }) => isNamed(command, name, call))
+      .map(({ pid }) => pid)
+    call.out = pids.length === 0 ? '' : `${pids.join(' ')}\n`
+    return pids.length === 0 ? 1 : 0
+  },
+}

@@ -1,0 +1,150 @@
+// Programs that show each byte of a text: `od`, `xxd` and `hexdump`.
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesOfText, textOfBytes } from '../../../encodings/byte-text.ts'
+import { readOptions } from '../../options.ts'
+import type { Program } from '../../program.ts'
+import { linesOf } from './lines.ts'
+
+const LETTERS: Readonly<Record<number, string>> = {
+  0: '\\0',
+  7: '\\a',
+  8: '\\b',
+  9: '\\t',
+  10: '\\n',
+  11: '\\v',
+  12: '\\f',
+  13: '\\r',
+}
+const printable = (byte: number): string => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.')
+
+/** The format in which `od` prints a unit of some bytes. */
+function unitText(kind: string, size: number, value: number): string {
+  if (kind === 'c')
+    return (
+      LETTERS[value] ??
+      (value >= 32 && value < 127 ? String.fromCharCode(value) : value.toString(8).padStart(3, '0'))
+    ).padStart(3)
+  const base = kind === 'x' ? 16 : kind === 'o' ? 8 : 10
+  const width = kind === 'x' ? size * 2 : kind === 'o' ? Math.ceil((size * 8) / 3) : [0, 3, 5, 0, 10][size]
+  return value.toString(base).padStart(width ?? 3, kind === 'x' || kind === 'o' ? '0' : ' ')
+}
+
+const od: Program = (call) => {
+  const options = readOptions(call.args, 'A:t:N:j:w:vcxbdoa', {
+    'address-radix': 'A',
+    format: 't',
+    'read-bytes': 'N',
+    'skip-bytes': 'j',
+  })
+  const types = options.all('t').flatMap((written) =>
+    [...written.matchAll(/([acdoux])(\d?)(z?)/g)].map(([, kind = 'o', size = '', z = '']) => ({
+      kind: kind === 'a' ? 'c' : kind,
+      size: kind === 'c' || kind === 'a' ? 1 : Number(size || 4),
+      z,
+    })),
+  )
+  const short = { c: ['c', 1], x: ['x', 2], b: ['o', 1], d: ['u', 2], o: ['o', 2] } as const
+  for (const [letter, [kind, size]] of Object.entries(short))
+    if (options.has(letter)) types.push({ kind, size, z: '' })
+  if (types.length === 0) types.push({ kind: 'o', size: 2, z: '' })
+  const texts = call.texts(options.rest)
+  if (texts.includes(null)) return 1
+  const skipped = Number(options.get('j') ?? 0)
+  const bytes = bytesOfText(texts.join(''))
+    .slice(skipped)
+    .slice(0, Number(options.get('N') ?? Infinity))
+  const radix = options.get('A') ?? 'o'
+  const address = (at: number): string =>
+    radix === 'n'
+      ? ''
+      : radix === 'x'
+        ? at.toString(16).padStart(6, '0')
+        : radix === 'd'
+          ? String(at).padStart(7, '0')
+          : at.toString(8).padStart(7, '0')
+  let before = ''
+  let isSame = false
+  for (let at = 0; at < bytes.length; at += 16) {
+    const row = bytes.slice(at, at + 16)
+    const key = row.join(' ')
+    if (key === before && row.length === 16 && !options.has('v')) {
+      if (!isSame) call.out += '*\n'
+      isSame = true
+      continue
+    }
+    before = key
+    isSame = false
+    for (const [i, { kind, size, z }] of types.entries()) {
+      const units: string[] = []
+      for (let unit = 0; unit < row.length; unit += size) {
+        let value = 0
+        for (let byte = size - 1; byte >= 0; byte--) value = value * 256 + (row[unit + byte] ?? 0)
+        units.push(` ${unitText(kind, size, value)}`)
+      }
+      const text = units.join('')
+      const full = (text.length / units.length) * (16 / size)
+      const end = z === '' ? '' : `${' '.repeat(full - text.length)}  >${[...row].map(printable).join('')}<`
+      call.out += `${i === 0 ? address(at + skipped) : ' '.repeat(address(0).length)}${text}${end}\n`
+    }
+  }
+  if (radix !== 'n') call.out += `${address(bytes.length + skipped)}\n`
+  return 0
+}
+
+const xxd: Program = (call) => {
+  const options = readOptions(call.args, 'prl:c:s:ug:i', { plain: 'p', revert: 'r' })
+  const [text = ''] = call.texts(options.rest)
+  if (text === null) return 1
+  if (options.has('r')) {
+    const digits = options.has('p')
+      ? text.replace(/\s/g, '')
+      : linesOf(text)
+          .map((line) => line.replace(/^[0-9a-f]+: /, '').split('  ')[0] ?? '')
+          .join('')
+          .replace(/\s/g, '')
+    call.out = textOfBytes(Uint8Array.from(digits.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16)))
+    return 0
+  }
+  const bytes = bytesOfText(text)
+    .slice(Number(options.get('s') ?? 0))
+    .slice(0, Number(options.get('l') ?? Infinity))
+  const isPlain = options.has('p')
+  const width = Number(options.get('c') ?? (isPlain ? 30 : 16))
+  for (let at = 0; at < bytes.length; at += width) {
+    const row = bytes.slice(at, at + width)
+    if (isPlain) call.out += `${bytesToHex(row)}\n`
+    else {
+      const pairs = (bytesToHex(row).match(/.{1,4}/g) ?? []).join(' ')
+      call.out += `${at.toString(16).padStart(8, '0')}: ${pairs.padEnd(Math.ceil(width / 2) * 5 - 1)}  ${[...row].map(printable).join('')}\n`
+    }
+  }
+  return 0
+}
+
+/** `hexdump -C`; other forms are those of `od -x`. */
+const hexdump: Program = (call) => {
+  const options = readOptions(call.args, 'Cvn:s:x')
+  const [text = ''] = call.texts(options.rest)
+  if (text === null) return 1
+  const bytes = bytesOfText(text).slice(0, Number(options.get('n') ?? Infinity))
+  const width = options.has('C') ? 8 : 7
+  for (let at = 0; at < bytes.length; at += 16) {
+    const row = bytes.slice(at, at + 16)
+    const address = at.toString(16).padStart(width, '0')
+    if (options.has('C')) {
+      const pairs = [...row]
+        .map((byte, i) => (i === 8 ? ' ' : '') + byte.toString(16).padStart(2, '0'))
+        .join(' ')
+      call.out += `${address}  ${pairs.padEnd(48)}  |${[...row].map(printable).join('')}|\n`
+    } else {
+      const words = Array.from({ length: Math.ceil(row.length / 2) }, (_none, i) =>
+        (((row[2 * i + 1] ?? 0) << 8) | (row[2 * i] ?? 0)).toString(16).padStart(4, '0'),
+      )
+      call.out += `${address} ${words.join(' ')}\n`
+    }
+  }
+  if (bytes.length > 0) call.out += `${bytes.length.toString(16).padStart(width, '0')}\n`
+  return 0
+}
+
+export const BYTES: Readonly<Record<string, Program>> = { od, xxd, hexdump, hd: hexdump }

@@ -1,0 +1,169 @@
+// Programs that take time: `sleep`, `watch`, `yes`, `top`, and package managers.
+import { seconds } from '../../../kernel/micros.ts'
+import type { Task } from '../../../kernel/task.ts'
+import { makePath, parentOf } from '../files.ts'
+import { readOptions } from '../options.ts'
+import type { LongProgram, Run } from '../program.ts'
+import { MACHINE_CODE, refused } from '../program.ts'
+import { Captured } from '../streams.ts'
+import { sleep, step } from '../system.ts'
+import { FOREVER, readDuration } from './dates/durations.ts'
+import { strftime } from './dates/strftime.ts'
+import { tail } from './tail.ts'
+
+const sleepFor: LongProgram = function* (run) {
+  if (run.args.length === 0) return yield* refused(run, 'missing operand')
+  let total = 0
+  for (const word of run.args) {
+    const length = readDuration(word)
+    if (length === undefined)
+      return yield* refused(
+        run,
+        (yield* isBusybox()) ? `invalid number '${word}'` : `invalid time interval ‘${word}’`,
+      )
+    total += length
+  }
+  yield* sleep(Math.min(total, FOREVER) as typeof FOREVER)
+  return 0
+}
+
+const isBusybox = (): Task<boolean> => step(({ installed }) => installed.flavour === 'busybox')
+
+const CLEAR_SCREEN = '\u001b[H\u001b[J'
+
+const watch: LongProgram = function* (run) {
+  const at = run.args.findIndex((word, i) => !word.startsWith('-') && run.args[i - 1] !== '-n')
+  const interval = readDuration(readOptions(run.args.slice(0, at), 'n:dt').get('n') ?? '2') ?? seconds(2)
+  const command = run.args.slice(at).join(' ')
+  for (;;) {
+    const captured = new Captured()
+    yield* run.run(['sh', '-c', command], { streams: { ...run.streams, stdout: captured } })
+    const now = yield* step((system) => system.now)
+    const title = `Every ${(interval / 1_000_000).toFixed(1)}s: ${command}`
+    yield* run.streams.stdout.write(
+      `${CLEAR_SCREEN}${title.padEnd(50)}${strftime('%c', now)}\n\n${captured.text}`,
+    )
+    yield* sleep(interval)
+  }
+}
+
+const yes: LongProgram = function* (run) {
+  const line = `${run.args.length === 0 ? 'y' : run.args.join(' ')}\n`
+  for (;;) {
+    yield* run.streams.stdout.write(
+      line.repeat(Math.ceil((run.streams.stdout.capacity ?? 200) / line.length)),
+    )
+    yield* sleep(seconds(0.01))
+  }
+}
+
+const top: LongProgram = function* (run) {
+  const isOnce = /-\w*n ?1\b/.test(run.args.join(' '))
+  const clear = run.args.some((word) => /^-\w*b/.test(word)) ? '' : CLEAR_SCREEN
+  for (;;) {
+    const text = yield* step(({ processes, memory }) => {
+      const rows = processes.map(
+        ({ pid, command }) => `${String(pid).padStart(5)} root      0   0% ${command.join(' ')}\n`,
+      )
+      const free = Math.floor((memory * 0.47) / 1024)
+      return `${clear}Mem: ${Math.floor(memory / 1024) - free}K used, ${free}K free\nCPU:   1% usr   0% sys   0% nic  98% idle\n  PID USER   STAT %CPU COMMAND\n${rows.join('')}`
+    })
+    yield* run.streams.stdout.write(text)
+    if (isOnce) return 0
+    yield* sleep(seconds(5))
+  }
+}
+
+/** A package manager brings programs that are known here. */
+const install: LongProgram = function* (run) {
+  const [verb = '', ...names] = run.args.filter((word) => !word.startsWith('-'))
+  yield* sleep(seconds(verb === 'update' ? 3 : 4))
+  if (verb !== 'install' && verb !== 'add') {
+    yield* run.streams.stdout.write(
+      run.name === 'apk' ? 'OK: 25397 distinct packages available\n' : 'Reading package lists... Done\n',
+    )
+    return 0
+  }
+  for (const name of names) {
+    const brought = PACKAGES[name] ?? [name]
+    const known = brought.filter(
+      (one) => Object.hasOwn(run.programs.quick, one) || Object.hasOwn(run.programs.long, one),
+    )
+    // A package may bring no program that Vitrine has. Its installation goes well all the same.
+    if (known.length === 0 && !PACKAGE_NAME.test(name)) return yield* unknownPackage(run, name)
+    yield* run.streams.stdout.write(run.name === 'apk' ? `Installing ${name}\n` : `Setting up ${name} ...\n`)
+    yield* step(({ files }) => {
+      for (const program of known) files.write(`/usr/bin/${program}`, MACHINE_CODE, { mode: 0o755 })
+    })
+  }
+  return 0
+}
+
+const PACKAGE_NAME = /^[a-z0-9][a-z0-9.+-]+(?::\w+)?(?:=[\w.:~+*-]+)?$/
+
+const PACKAGES: Readonly<Record<string, readonly string[]>> = {
+  procps: ['ps', 'top', 'free', 'kill', 'pgrep', 'pkill', 'uptime', 'watch'],
+  dnsutils: ['nslookup', 'dig', 'host'],
+  'bind9-dnsutils': ['nslookup', 'dig', 'host'],
+  'bind-tools': ['nslookup', 'dig', 'host'],
+  'bind-utils': ['nslookup', 'dig', 'host'],
+  'iputils-ping': ['ping'],
+  iputils: ['ping'],
+  iproute2: ['ip', 'ss'],
+  'net-tools': ['ifconfig', 'netstat'],
+  netcat: ['nc'],
+  'netcat-openbsd': ['nc'],
+  'netcat-traditional': ['nc'],
+  vim: ['vi', 'vim'],
+}
+
+function* unknownPackage(run: Run, name: string): Task<number> {
+  if (run.name === 'apk') {
+    yield* run.streams.stderr.write(
+      `ERROR: unable to select packages:\n  ${name} (no such package):\n    required by: world[${name}]\n`,
+    )
+    return 1
+  }
+  yield* run.streams.stderr.write(`E: Unable to locate package ${name}\n`)
+  return 100
+}
+
+const HELD = '/var/lib/dpkg/held'
+
+/** `apt-mark hold kubelet`: a package that is held stays at its version. */
+const aptMark: LongProgram = function* ({ args, streams }) {
+  const [verb = '', ...names] = args
+  const said = yield* step(({ files }) => {
+    const entry = files.find(HELD)
+    const held = new Set(entry?.kind === 'file' ? entry.text.split('\n').slice(0, -1) : [])
+    if (verb === 'showhold') return [...held]
+    const told = names.map((name) => {
+      const wasHeld = held.delete(name)
+      if (verb !== 'hold') return `Canceled hold on ${name}.`
+      held.add(name)
+      return `${name} ${wasHeld ? 'was already ' : ''}set on hold.`
+    })
+    makePath(files, parentOf(HELD))
+    files.write(HELD, [...held].map((name) => `${name}\n`).join(''))
+    return told
+  })
+  yield* streams.stdout.write(said.map((line) => `${line}\n`).join(''))
+  return 0
+}
+
+export const WAITING_PROGRAMS: Readonly<Record<string, LongProgram>> = {
+  sleep: sleepFor,
+  tail,
+  watch,
+  yes,
+  top,
+  *busybox(run) {
+    return run.args.length === 0 ? 0 : yield* run.run(run.args)
+  },
+  'apt-get': install,
+  apt: install,
+  'apt-mark': aptMark,
+  apk: install,
+  yum: install,
+  dnf: install,
+}

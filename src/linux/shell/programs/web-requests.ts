@@ -1,0 +1,56 @@
+// The parts that `wget` and `curl` share: addresses, headers, and files for the answers.
+
+import type { Task } from '../../../kernel/task.ts'
+import { HTTP_REASONS } from '../../sockets/http-reasons.ts'
+import { joinPath } from '../files.ts'
+import type { Run } from '../program.ts'
+import { attemptAt } from '../program.ts'
+
+/** Some minutes, after which a connection that nobody answers is given up. */
+export const CONNECT_SECONDS = 130
+
+export interface Address {
+  readonly host: string
+  readonly port: number
+  readonly path: string
+  readonly isSecure: boolean
+}
+
+export function readUrl(written: string): Address | null {
+  const [, scheme = 'http', host, port, path = '/'] =
+    /^(?:(https?):\/\/)?(?:[^/@]*@)?(\[[^\]]+\]|[^/:?#]+)(?::(\d+))?([/?][^#]*)?/i.exec(written) ?? []
+  if (host === undefined) return null
+  const isSecure = scheme.toLowerCase() === 'https'
+  return {
+    host: host.replace(/^\[|\]$/g, ''),
+    port: port === undefined ? (isSecure ? 443 : 80) : Number(port),
+    path: path.startsWith('?') ? `/${path}` : path,
+    isSecure,
+  }
+}
+
+export const reasonOf = (status: number): string => HTTP_REASONS[status] ?? 'Unknown'
+
+export function* fail({ name, streams }: Run, message: string, exitCode = 1): Task<number> {
+  yield* streams.stderr.write(`${name}: ${message}\n`)
+  return exitCode
+}
+
+/** `-` is standard output. */
+export function* save(run: Run, name: string, text: string): Task<number> {
+  if (name === '-') {
+    yield* run.streams.stdout.write(text)
+    return 0
+  }
+  const problem = yield* attemptAt(joinPath(run.directory, name), text)
+  return problem === '' ? 0 : yield* fail(run, `can't open '${name}': ${problem}`)
+}
+
+export function headersOf(lines: readonly string[], agent: string): Record<string, string> {
+  const headers: Record<string, string> = { 'user-agent': agent, accept: '*/*' }
+  for (const line of lines) {
+    const colon = line.indexOf(':')
+    if (colon > 0) headers[line.slice(0, colon).toLowerCase()] = line.slice(colon + 1).trim()
+  }
+  return headers
+}

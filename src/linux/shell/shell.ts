@@ -1,0 +1,432 @@
+// A shell: walks the syntax tree of a script. Models bash, and dash and busybox's sh where they differ. Leaves out coprocesses. A
+// script takes no time except where a command waits; the system limits the number of commands that run at once.
+import type { CommandNode, ParsedScript, Pipeline, PipelineNode, Statement } from 'unbash'
+import type { Task } from '../../kernel/task.ts'
+import { runCommand, runWithoutFunctions, runWords } from './commands.ts'
+import { runCompound, runLoop } from './compound.ts'
+import { tryFiles } from './files.ts'
+import { bodyOf } from './functions.ts'
+import { lastCommands, lastOf } from './last-commands.ts'
+import { ExpansionError, Leaving, ShellError } from './leaving.ts'
+import { LimitReached } from './limits.ts'
+import { matchingPaths } from './paths.ts'
+import { runPipeline } from './piping.ts'
+import { readScript } from './reading.ts'
+import { redirected } from './redirection.ts'
+import type { ShellContext } from './shell-context.ts'
+import { ShellState } from './shell-state.ts'
+import type { Source } from './source.ts'
+import { partOf } from './source.ts'
+import type { Streams } from './streams.ts'
+import { BrokenPipe, Captured, TextInput } from './streams.ts'
+import { startProcess, step } from './system.ts'
+import { timed } from './timed.ts'
+import type { Variable } from './variables.ts'
+import { readReference, setReference } from './words/references.ts'
+
+/** The cost of another process, in commands: of the first few, and of the others, so that what keeps starting more is slow. */
+const COMMANDS_PER_PROCESS = { few: 10, many: 100 } as const
+const FEW_PROCESSES = 12
+
+/** A file for `<( )` or `>( )`, which goes with its command. */
+interface PassingFile {
+  readonly path: string
+  /** The script that reads it. */
+  readonly reader?: ParsedScript
+}
+
+export class Shell extends ShellState implements ShellContext {
+  private passing: readonly PassingFile[] = []
+
+  valueAt(reference: string): Task<string | undefined> {
+    return readReference(this, reference)
+  }
+
+  assignTo(reference: string, text: string): Task<void> {
+    return setReference(this, reference, text)
+  }
+
+  *substitute(script: ParsedScript): Task<string> {
+    const text = yield* this.printed(script)
+    // No variable can hold a zero byte.
+    return (text.includes('\0') ? text.replaceAll('\0', '') : text).replace(/\n+$/, '')
+  }
+
+  private *printed(script: ParsedScript): Task<string> {
+    const captured = new Captured()
+    const { status } = this
+    const source = script.source === undefined ? this.source : { ...this.source, text: script.source }
+    this.substituted = yield* this.subshell({ ...this.streams, stdout: captured }, function* (inner) {
+      // bash drops `set -e` here, and the others keep it.
+      if (inner.dialect === 'bash' && !inner.settings.has('inherit_errexit')) inner.options.delete('e')
+      inner.nested++
+      yield* inner.list(script.commands, source)
+    })
+    // In bash, the next word of the same command already sees it.
+    this.status = this.dialect === 'bash' ? this.substituted : status
+    return captured.text
+  }
+
+  *fileFor(script: ParsedScript, isRead: boolean): Task<string> {
+    const path = `/tmp/sh-np.${this.passing.length}`
+    this.passing = [...this.passing, isRead ? { path, reader: script } : { path }]
+    const { status } = this
+    const text = isRead ? '' : yield* this.printed(script)
+    this.status = status
+    const problem = yield* step(({ files }) => tryFiles(() => files.write(path, text)))
+    if (problem !== '') throw new ShellError(`${path}: ${problem}`)
+    return path
+  }
+
+  match(pattern: string): Task<readonly string[]> {
+    const { directory, settings } = this
+    return step(({ files }) => matchingPaths(pattern, directory, files, settings))
+  }
+
+  // ── scripts ───────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Runs a whole script as this process's own, from one of its commands on. The result is the exit code. */
+  *main(script: string, from = 0): Task<number> {
+    return yield* this.guarded(() => this.outermost(script, from))
+  }
+
+  /** Runs one program as this process's own. */
+  *program(words: readonly string[]): Task<number> {
+    this.isLast = true
+    return yield* this.guarded(() => this.run(words))
+  }
+
+  /** A loop that is no part of anything else may go on in another task. */
+  protected *outermost(text: string, from: number): Task<void> {
+    this.source = { text, line: 1 }
+    const { statements, mistake } = readScript(this.source, this.dialect)
+    if (this.options.has('n')) {
+      if (mistake !== null) throw mistake
+      return
+    }
+    this.lasts = lastCommands(statements)
+    let skipsUntil = 0
+    for (const [index, statement] of statements.entries()) {
+      if (index < from || statement.pos < skipsUntil) continue
+      const { command, background } = statement
+      try {
+        if (command.type === 'While' && background !== true && this.isMovable)
+          yield* runLoop(this, command, () => ({
+            ...this.snapshot(text, index),
+            unread: this.streams.stdin.unread,
+          }))
+        else yield* this.statement(statement)
+      } catch (error) {
+        if (!(error instanceof ExpansionError) || this.dialect !== 'bash') throw error
+        yield* this.complain(error.message)
+        this.status = 1
+        // The rest of the line goes with it.
+        const end = text.indexOf('\n', statement.end)
+        skipsUntil = end < 0 ? Infinity : end
+      }
+    }
+    if (mistake !== null) throw mistake
+  }
+
+  *script(text: string, file?: string): Task<void> {
+    const source = file === undefined ? { ...this.source, text, line: this.line } : { text, line: 1, file }
+    const { statements, mistake } = readScript(source, this.dialect)
+    const outer = this.calls
+    if (file !== undefined) this.calls = [{ name: 'source', from: this.line, source }, ...outer]
+    this.nested++
+    try {
+      yield* this.effort.inside(() => this.list(statements, source))
+    } finally {
+      this.nested--
+      this.calls = outer
+    }
+    if (mistake !== null) throw mistake
+  }
+
+  run(words: readonly string[]): Task<void> {
+    return runWords(this, words, this.streams)
+  }
+
+  runWithoutFunctions(words: readonly string[]): Task<void> {
+    return runWithoutFunctions(this, words, this.streams)
+  }
+
+  /** Runs something to its end, or to the point where the shell is left. The result is the exit code. */
+  private *guarded(run: () => Task<void>): Task<number> {
+    try {
+      yield* run()
+      return yield* this.leave(this.status)
+    } catch (error) {
+      if (error instanceof Leaving) {
+        this.hasLeft = error.way === 'exit'
+        return yield* this.leave(error.value)
+      }
+      if (error instanceof BrokenPipe) return 141
+      if (!(error instanceof ShellError)) throw error
+      if (error instanceof LimitReached && this.effort.isInside) throw error
+      yield* this.report(error)
+      return yield* this.leave(this.codeOf(error))
+    }
+  }
+
+  /** Runs the trap for the shell's exit. */
+  private *leave(status: number): Task<number> {
+    const last = this.traps.get('EXIT')
+    this.traps.delete('EXIT')
+    this.status = status
+    if (last === undefined || last === '') return status
+    try {
+      yield* this.script(last)
+    } catch (error) {
+      if (!(error instanceof Leaving)) throw error
+      return error.value
+    }
+    return status
+  }
+
+  /** @param source the text that the positions in the statements count in, where it is another one */
+  *list(statements: readonly Statement[], source = this.source): Task<void> {
+    const outer = this.source
+    this.source = source
+    try {
+      for (const statement of statements) yield* this.statement(statement)
+    } finally {
+      this.source = outer
+    }
+  }
+
+  private *statement({ command, background }: Statement): Task<void> {
+    if (background === true) return yield* this.inBackground(command)
+    if (command.type !== 'AndOr') return yield* this.pipelineOrExit(command)
+    const { commands, operators } = command
+    for (const [index, one] of commands.entries()) {
+      const before = operators[index - 1]
+      if (before !== undefined && (this.status === 0) !== (before === '&&')) continue
+      const isLast = index === commands.length - 1
+      if (isLast) yield* this.pipelineOrExit(one)
+      else yield* this.condition(() => this.pipeline(one))
+    }
+  }
+
+  private *pipelineOrExit(command: PipelineNode): Task<void> {
+    yield* this.pipeline(command)
+    if (this.status === 0 || this.conditions > 0 || !mayEnd(command)) return
+    yield* this.runTrap('ERR')
+    if (this.options.has('e')) throw new Leaving('exit', this.status)
+  }
+
+  /** Runs the command of `trap` for `ERR` or `DEBUG`. Functions have none of their own without `set -E` or `set -T`. */
+  private *runTrap(event: 'ERR' | 'DEBUG'): Task<void> {
+    const command = this.traps.get(event)
+    const isKept = this.locals === null || this.options.has(event === 'ERR' ? 'E' : 'T')
+    if (command === undefined || this.trapped !== null || !isKept) return
+    const { status, source } = this
+    this.trapped = this.place
+    this.source = this.place.source
+    try {
+      yield* this.script(command)
+    } finally {
+      this.trapped = null
+      this.source = source
+    }
+    this.status = status
+  }
+
+  /** Runs a command as a condition: its failure is an answer, not an error. */
+  *condition(run: () => Task<void>): Task<void> {
+    this.conditions++
+    try {
+      yield* run()
+    } finally {
+      this.conditions--
+    }
+  }
+
+  private *inBackground(command: Statement['command']): Task<void> {
+    const script = this.source.text.slice(command.pos, command.end)
+    const environment = [...this.variables.environment()]
+    // A job begins without the traps of its shell, but ignores the same signals.
+    const ignored = [...this.traps].filter(([, command]) => command === '')
+    const snapshot = { ...this.snapshot(script, 0), traps: ignored }
+    const start = {
+      command: [this.name],
+      environment,
+      directory: this.directory,
+      input: null,
+      terminal: false,
+    }
+    const running = yield* step(({ processes }) => processes.length)
+    yield* this.effort.spend(COMMANDS_PER_PROCESS[running < FEW_PROCESSES ? 'few' : 'many'])
+    const pid = yield* startProcess({ ...start, shell: snapshot })
+    if (pid === 0) throw new ShellError("can't fork: Resource temporarily unavailable")
+    if (this.isInteractive && this.dialect === 'bash') yield* this.tellJob(pid)
+    this.background = pid
+    this.status = 0
+  }
+
+  /** A short one may be over by now. */
+  private *tellJob(pid: number): Task<void> {
+    const job = yield* step(({ processes }) => processes.find((one) => one.pid === pid)?.job ?? 1)
+    yield* this.streams.stderr.write(`[${job}] ${pid}\n`)
+  }
+
+  // ── pipelines ─────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  private *pipeline(node: PipelineNode): Task<void> {
+    if (node.type !== 'Pipeline') {
+      yield* this.command(node)
+      this.statuses = [this.status]
+      return
+    }
+    const isTimed = node.prefixes.some(({ type }) => type === 'Time')
+    yield* isTimed ? timed(this.streams, () => this.judged(node), this.get('TIMEFORMAT')) : this.judged(node)
+  }
+
+  /** `!` turns the result around. */
+  private *judged(node: Pipeline): Task<void> {
+    const isNegated = node.prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
+    yield* isNegated ? this.condition(() => this.pipe(node)) : this.pipe(node)
+    if (isNegated) this.status = this.status === 0 ? 1 : 0
+  }
+
+  private *pipe(pipeline: Pipeline): Task<void> {
+    const [only, ...others] = pipeline.commands
+    if (only !== undefined && others.length === 0) {
+      yield* this.command(only)
+      this.statuses = [this.status]
+      return
+    }
+    const statuses = yield* runPipeline(this, pipeline)
+    this.statuses = statuses
+    this.status = statuses.at(-1) ?? 0
+    if (this.options.has('pipefail')) this.status = statuses.findLast((status) => status !== 0) ?? 0
+  }
+
+  /** Runs something in a copy of this shell. The result is its exit code. */
+  *subshell(streams: Streams, run: (inner: Shell) => Task<void>): Task<number> {
+    const inner = new Shell({ ...this.setup(), streams, variables: this.variables.copy() })
+    inner.take(this)
+    inner.outerTraps = new Map([...this.outerTraps, ...this.traps])
+    // Only signals that are ignored stay so.
+    for (const [signal, command] of this.traps) if (command === '') inner.traps.set(signal, command)
+    if (this.options.has('E') && this.traps.has('ERR')) inner.traps.set('ERR', this.traps.get('ERR') ?? '')
+    inner.status = this.status
+    inner.statuses = this.statuses
+    inner.background = this.background
+    inner.conditions = this.conditions
+    inner.source = this.source
+    inner.place = this.place
+    inner.calls = this.calls
+    inner.nested = this.nested
+    inner.locals = this.locals === null ? null : new Map()
+    inner.lasts = this.lasts
+    inner.isLast = this.isLast
+    return yield* this.effort.inside(() => inner.guarded(() => run(inner)))
+  }
+
+  // ── commands ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  *command(node: CommandNode): Task<void> {
+    yield* this.effort.spend(1)
+    this.place = { source: this.source, position: node.pos, node }
+    switch (node.type) {
+      case 'Command':
+        this.isLast = this.lasts.has(node)
+        yield* this.runTrap('DEBUG')
+        yield* runCommand(this, node)
+        if (this.passing.length > 0) yield* this.endPassingFiles()
+        if (this.traps.size > 0) yield* this.runTraps()
+        return
+      case 'Function':
+        this.functions.set(node.name.value, partOf(this.source, node.pos, node.end))
+        this.status = 0
+        return
+      case 'Redirected': {
+        const streams = yield* redirected(this, node.redirects)
+        if (streams === null) return
+        yield* this.withStreams(streams, () => runCompound(this, node.command))
+        if (this.passing.length > 0) yield* this.endPassingFiles()
+        return
+      }
+      case 'Coproc':
+        throw new ShellError('coprocesses are not supported here')
+      default:
+        return yield* runCompound(this, node)
+    }
+  }
+
+  *callFunction(name: string, source: Source, args: readonly string[]): Task<void> {
+    const { parameters, locals, calls, source: before, lasts } = this
+    const own = new Map<string, Variable | undefined>()
+    const body = bodyOf(source)
+    this.parameters = args
+    this.locals = own
+    this.calls = [{ name, from: this.line, source }, ...calls]
+    this.source = source
+    if (this.isLast) this.lasts = lastOf(body)
+    try {
+      yield* this.effort.inside(() => this.command(body))
+    } catch (error) {
+      if (!(error instanceof Leaving) || error.way !== 'return') throw error
+      this.status = error.value
+    } finally {
+      for (const [variable, saved] of own) this.variables.restore(variable, saved)
+      this.parameters = parameters
+      this.locals = locals
+      this.calls = calls
+      this.source = before
+      this.lasts = lasts
+    }
+  }
+
+  *withStreams(streams: Streams, run: () => Task<void>): Task<void> {
+    const outer = this.streams
+    this.streams = streams
+    try {
+      yield* run()
+    } finally {
+      this.streams = outer
+    }
+  }
+
+  /** Runs the scripts of `>( )`, and removes all files that went with the command. */
+  private *endPassingFiles(): Task<void> {
+    const files = this.passing
+    this.passing = []
+    const { status } = this
+    for (const { path, reader } of files) {
+      const text = yield* step((system) => {
+        const entry = system.files.find(path)
+        if (entry !== undefined) system.files.remove(path)
+        return entry?.kind === 'file' ? entry.text : ''
+      })
+      if (reader === undefined) continue
+      const streams = { ...this.streams, stdin: new TextInput(text) }
+      yield* this.subshell(streams, (inner) => inner.list(reader.commands))
+    }
+    this.status = status
+  }
+
+  /** Runs the commands of `trap` for signals that have arrived. */
+  *runTraps(): Task<void> {
+    const arrived = [...(yield* step((system) => system.takeSignals())), ...this.effort.takeSignals(this.pid)]
+    for (const signal of arrived) {
+      const command = this.traps.get(signal)
+      if (command === undefined) continue
+      const { status } = this
+      yield* this.script(command)
+      this.status = status
+    }
+  }
+}
+
+/** False for a command whose failure ends nothing by itself: a loop ends with what failed in it. */
+function mayEnd(node: PipelineNode): boolean {
+  if (node.type === 'Redirected') return mayEnd(node.command)
+  if (node.type === 'Pipeline') {
+    const [only, ...others] = node.commands
+    if (node.prefixes.some(({ type }) => type === 'Negation')) return false
+    return others.length > 0 || only === undefined || mayEnd(only)
+  }
+  return ['Command', 'Subshell', 'TestCommand', 'ArithmeticCommand'].includes(node.type)
+}

@@ -1,0 +1,191 @@
+// The requests that a program can make to its computer, as effects of its task. A request with an immediate answer is a
+// step: a function of the system's state at that moment. A container has a system, and so has the user's computer outside
+// the cluster.
+import type { Micros } from '../../kernel/micros.ts'
+import type { Effect, Task } from '../../kernel/task.ts'
+import { perform } from '../../kernel/task.ts'
+import type { DnsAnswer, DnsQuestion, NetworkAnswer, NetworkRequest } from '../sockets/requests.ts'
+import type { Files } from './files.ts'
+import type { Identity } from './identity.ts'
+import { publishedPage } from './published-page.ts'
+import type { Source } from './source.ts'
+import type { Variable } from './variables.ts'
+
+export type Signal = 'HUP' | 'INT' | 'QUIT' | 'KILL' | 'TERM' | 'USR1' | 'USR2'
+
+export interface ProcessView {
+  readonly pid: number
+  /** The number among the shell's jobs, as in `kill %1`; absent: it isn't a job. */
+  readonly job?: number
+  /** The job that started it has ended, so no shell lists it. */
+  readonly isDaemon?: boolean
+  readonly command: readonly string[]
+  readonly startedAt: Micros
+  /** Absent: root. */
+  readonly uid?: number
+}
+
+/** The maker of the installed tools, whose messages differ. */
+export type Flavour = 'busybox' | 'gnu'
+export type ShellName = 'ash' | 'dash' | 'bash'
+
+/** The tools that are installed. */
+export interface Installation {
+  readonly flavour: Flavour
+  /** The shell that `sh` starts. */
+  readonly sh: ShellName
+  /** True for a user's own image, which may contain unknown programs. */
+  readonly hasOthers?: true
+}
+
+export interface System {
+  readonly now: Micros
+  readonly hostname: string
+  /** The address of the computer; empty: it has none. */
+  readonly address: string
+  readonly installed: Installation
+  readonly files: Files
+  /** The user and groups of the process. */
+  readonly user: Identity
+  /** The pid of this process. */
+  readonly pid: number
+  readonly processes: readonly ProcessView[]
+  /**
+   * The purpose of its programs: `serve` in a container that keeps running, `work` if they should end (a Job, a probe),
+   * `show` if a user looks at their output.
+   */
+  readonly purpose: 'serve' | 'work' | 'show'
+  /** The memory in bytes, as `free` shows it. */
+  readonly memory: number
+  /** The disk with its files: sizes in bytes, and its name if it isn't an overlay. */
+  readonly disk: { readonly bytes: number; readonly free: number; readonly source?: string }
+  random(): number
+  /** To the process's own standard output or error. */
+  write(descriptor: 1 | 2, text: string): void
+  /** False: there is no such process. */
+  signal(pid: number, signal: Signal): boolean
+  /** From now on the process is told of these signals instead of ended by them. */
+  handle(signals: readonly Signal[]): void
+  /** The handled signals that have come since it was asked. */
+  takeSignals(): readonly Signal[]
+}
+
+/** The data with which a process begins. Plain data: it is the argument of the process's task. */
+export interface ProcessStart {
+  readonly command: readonly string[]
+  readonly environment: readonly (readonly [name: string, value: string])[]
+  readonly directory: string
+  /** The standard input: a text, none, or a terminal on which a user types. */
+  readonly input: string | null | 'open'
+  /** True for a process at a terminal: a shell shows its prompt. */
+  readonly terminal: boolean
+  /** A shell that goes on where another task's left off. */
+  readonly shell?: ShellSnapshot
+}
+
+/** A shell between two rounds of its outermost loop. */
+export interface ShellSnapshot {
+  readonly script: string
+  /** The index of the next command in the script. */
+  readonly next: number
+  readonly name: string
+  readonly variables: readonly (readonly [name: string, variable: Variable])[]
+  readonly functions: readonly (readonly [name: string, source: Source])[]
+  readonly traps: readonly (readonly [signal: string, command: string])[]
+  readonly parameters: readonly string[]
+  readonly options: readonly string[]
+  /** The options that `shopt` has switched on. */
+  readonly settings: readonly string[]
+  readonly status: number
+  /** The last process in the background; 0: there was none. */
+  readonly background: number
+  /** Text that has arrived on its standard input but wasn't read. */
+  readonly unread: string
+  /** The number of functions, subshells and processes around it. */
+  readonly depth: number
+}
+
+export interface ProcessEnd {
+  readonly exitCode: number
+  /** Set if the process isn't over: a new task continues it, so that no transcript grows for ever. */
+  readonly next: ProcessStart | null
+}
+
+/** The answer of a program to everybody who connects: the pages in a directory, a text, or the verdicts of webhooks. */
+export type Offer =
+  /** `lists`: it shows the names of the files in a directory without an index page. */
+  | { readonly kind: 'pages'; readonly directory: string; readonly lists?: true }
+  | { readonly kind: 'text'; readonly text: string }
+  /** The responses in AdmissionReviews by their paths, without a uid. */
+  | { readonly kind: 'reviews'; readonly responses: Readonly<Record<string, object>> }
+
+export type ProgramEffect =
+  /** `user`: somebody else than the process's own user acts, by his name. */
+  | { readonly effect: 'program-step'; readonly run: (system: System) => unknown; readonly user?: string }
+  /** Work that takes no time by itself, in commands. The system makes a busy process wait. */
+  | { readonly effect: 'program-work'; readonly commands: number }
+  | { readonly effect: 'program-sleep'; readonly micros: Micros }
+  /** The next text that somebody types or sends; null: there will be none. */
+  | { readonly effect: 'program-input'; readonly prompt: string }
+  /** Begins another process beside this one; 0: there are too many. */
+  | { readonly effect: 'program-start'; readonly process: ProcessStart }
+  /**
+   * Its exit code; of a process that is gone 127. 0 waits for all that this one has begun, -1 for nobody. Ends early, with -1,
+   * when a handled signal comes or the time is over.
+   */
+  | { readonly effect: 'program-wait'; readonly pid: number; readonly most: Micros | null }
+  | { readonly effect: 'program-request'; readonly request: NetworkRequest }
+  | { readonly effect: 'program-resolve'; readonly question: DnsQuestion }
+  /** Begins to serve on a port. False: somebody else does. */
+  | { readonly effect: 'program-listen'; readonly port: number; readonly offer: Offer | null }
+
+const ask = <R>(effect: ProgramEffect): Task<R> => perform<R>(effect satisfies Effect)
+
+/** The user pressed ^C while a command ran. */
+export class Interrupted extends Error {}
+
+/** The character for ^C. A waiting program gets it as its answer. */
+export const INTERRUPT = '\u0003'
+/** The character for ^D: it ends the input of one reader. The terminal stays open. */
+export const END_OF_INPUT = '\u0004'
+
+/** The same for effects that take time, during which the user may press ^C. */
+function* wait<R>(effect: ProgramEffect): Task<R> {
+  const answer = yield* ask<R | typeof INTERRUPT>(effect)
+  if (answer === INTERRUPT) throw new Interrupted()
+  return answer
+}
+
+export const step = <R>(run: (system: System) => R): Task<R> => ask({ effect: 'program-step', run })
+/** Runs a task with the rights of another user of this computer. */
+export function* actingAs<R>(user: string, task: Task<R>): Task<R> {
+  let next = task.next()
+  while (!next.done) {
+    const effect = next.value as ProgramEffect
+    next = task.next(yield effect.effect === 'program-step' ? { user, ...effect } : effect)
+  }
+  return next.value
+}
+
+export const work = (commands: number): Task<void> => wait({ effect: 'program-work', commands })
+export const sleep = (micros: Micros): Task<void> => wait({ effect: 'program-sleep', micros })
+export const readInput = (prompt: string): Task<string | null> => wait({ effect: 'program-input', prompt })
+export const startProcess = (process: ProcessStart): Task<number> => ask({ effect: 'program-start', process })
+export const waitFor = (pid: number, most: Micros | null = null): Task<number> =>
+  wait({ effect: 'program-wait', pid, most })
+
+export function* request(request: NetworkRequest): Task<NetworkAnswer> {
+  const { host, path = '' } = request
+  const body = host.endsWith('.githubusercontent.com')
+    ? yield* step(({ files }) => publishedPage(files, host + path))
+    : null
+  if (body === null) return yield* wait({ effect: 'program-request', request })
+  const headers = { 'content-type': 'text/plain; charset=utf-8' }
+  return { kind: 'answered', status: 200, headers, body, address: '185.199.108.133' }
+}
+
+export const resolveName = (question: DnsQuestion): Task<DnsAnswer> =>
+  wait({ effect: 'program-resolve', question })
+/** @param offer null: the answer is that of the container's image */
+export const listen = (port: number, offer: Offer | null = null): Task<boolean> =>
+  ask({ effect: 'program-listen', port, offer })

@@ -1,0 +1,151 @@
+// A computer for tests of the shell: it runs one process at a time, on a clock of its own.
+import type { Micros } from '../../../kernel/micros.ts'
+import { micros } from '../../../kernel/micros.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../sockets/requests.ts'
+import type { FileTree } from '../files.ts'
+import { Files, treeOf } from '../files.ts'
+import { ROOT } from '../identity.ts'
+import { runProcess } from '../process.ts'
+import type { Programs } from '../program.ts'
+import { MACHINE_CODE } from '../program.ts'
+import { PROGRAMS } from '../programs/index.ts'
+import type { Installation, ProcessStart, ProgramEffect, System } from '../system.ts'
+
+export interface Result {
+  readonly stdout: string
+  readonly stderr: string
+  readonly exitCode: number
+}
+
+const BUSYBOX: Installation = { flavour: 'busybox', sh: 'ash' }
+
+export class Computer {
+  now = 0 as Micros
+  readonly tree: FileTree
+  readonly below = treeOf(
+    {
+      ...Object.fromEntries(
+        [...Object.keys(PROGRAMS.quick), ...Object.keys(PROGRAMS.long), 'sh'].map((name) => [
+          `/bin/${name}`,
+          MACHINE_CODE,
+        ]),
+      ),
+      ...{ '/tmp/': '', '/etc/hostname': 'here\n' },
+    },
+    0o755,
+  )
+  /** The network's answer to a request. */
+  network: (request: NetworkRequest) => NetworkAnswer = () => ({ kind: 'unknown-host' })
+  /** The texts that the user types, piece by piece. */
+  readonly typed: string[] = []
+  private readonly installed: Installation
+  private ended = new Map<number, number>()
+  /** The number of tasks so far. */
+  tasks = 0
+
+  private readonly programs: Programs
+
+  /** @param more programs that it has beside the shell's own */
+  constructor(
+    files: Readonly<Record<string, string>> = {},
+    installed = BUSYBOX,
+    more: Partial<Programs> = {},
+  ) {
+    this.tree = treeOf(files)
+    this.installed = installed
+    this.programs = {
+      quick: { ...PROGRAMS.quick, ...more.quick },
+      long: { ...PROGRAMS.long, ...more.long },
+    }
+    const names = [...Object.keys(more.quick ?? {}), ...Object.keys(more.long ?? {})]
+    const added = treeOf(Object.fromEntries(names.map((name) => [`/bin/${name}`, MACHINE_CODE])), 0o755)
+    for (const [path, entry] of added) this.below.set(path, entry)
+  }
+
+  /** Runs a script with `sh -c`, until it ends or an hour is over. */
+  sh(script: string, environment: Readonly<Record<string, string>> = {}): Result {
+    return this.run({
+      command: ['sh', '-c', script],
+      environment: Object.entries({ PATH: '/bin', HOME: '/root', ...environment }),
+      ...{ directory: '/', input: null, terminal: false },
+    })
+  }
+
+  run(start: ProcessStart): Result {
+    const output = { stdout: '', stderr: '' }
+    const limit = this.now + 3_600_000_000
+    let next: ProcessStart | null = start
+    let exitCode = 0
+    while (next !== null) {
+      this.tasks++
+      const task = runProcess(next, this.programs)
+      let step = task.next()
+      while (!step.done) {
+        if (this.now > limit) return { ...output, exitCode: -1 }
+        step = task.next(this.perform(step.value as ProgramEffect, output))
+      }
+      exitCode = step.value.exitCode
+      next = step.value.next
+    }
+    return { ...output, exitCode }
+  }
+
+  private perform(effect: ProgramEffect, output: { stdout: string; stderr: string }): unknown {
+    switch (effect.effect) {
+      case 'program-step':
+        return effect.run(this.system(output))
+      case 'program-work':
+        this.now = micros(this.now + effect.commands * 1000)
+        return undefined
+      case 'program-sleep':
+        this.now = micros(this.now + effect.micros)
+        return undefined
+      case 'program-input':
+        return this.typed.shift() ?? null
+      case 'program-start': {
+        const pid = 100 + this.ended.size
+        const result = this.run(effect.process)
+        output.stdout += result.stdout
+        output.stderr += result.stderr
+        this.ended.set(pid, result.exitCode)
+        return pid
+      }
+      case 'program-wait':
+        return effect.pid === 0 ? 0 : (this.ended.get(effect.pid) ?? 127)
+      case 'program-request':
+        return this.network(effect.request)
+      case 'program-resolve':
+        return {
+          kind: 'no-such-name',
+          server: '10.96.0.10',
+          name: `${effect.question.name}.default.svc.cluster.local`,
+        }
+      case 'program-listen':
+        return true
+    }
+  }
+
+  private system(output: { stdout: string; stderr: string }): System {
+    return {
+      now: this.now,
+      hostname: 'here',
+      address: '10.244.1.5',
+      installed: this.installed,
+      files: new Files(this.below, this.tree, [], this.now),
+      user: ROOT,
+      pid: 1,
+      processes: [{ pid: 1, command: ['sh'], startedAt: this.now }],
+      purpose: 'show',
+      memory: 512 * 1024 * 1024,
+      disk: { bytes: 10_000_000_000, free: 6_000_000_000 },
+      random: () => 0.5,
+      write(descriptor, text) {
+        if (descriptor === 1) output.stdout += text
+        else output.stderr += text
+      },
+      signal: () => false,
+      handle() {},
+      takeSignals: () => [],
+    }
+  }
+}

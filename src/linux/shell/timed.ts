@@ -1,0 +1,24 @@
+// Runs a command and reports its duration, as bash's `time` does. The simulation does not count the CPU's share.
+import type { Task } from '../../kernel/task.ts'
+import type { Streams } from './streams.ts'
+import { step } from './system.ts'
+
+const USUAL = '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS'
+
+/** @param format `TIMEFORMAT`: `%R` is the time that has passed, `%3lR` the same with minutes and three digits */
+export function* timed<T>({ stderr }: Streams, run: () => Task<T>, format = USUAL): Task<T> {
+  const before = yield* step((system) => system.now)
+  const result = yield* run()
+  const took = ((yield* step((system) => system.now)) - before) / 1_000_000
+  const text = format.replace(
+    /%(?:%|(\d?)(l?)([RUSP]))/g,
+    (_all, digits: string, long: string, kind?: string) => {
+      if (kind === undefined) return '%'
+      const value = kind === 'R' ? took : 0
+      const exact = Math.min(3, Number(digits === '' ? 3 : digits))
+      return long === '' ? value.toFixed(exact) : `${Math.floor(value / 60)}m${(value % 60).toFixed(exact)}s`
+    },
+  )
+  if (text !== '') yield* stderr.write(`${text}\n`)
+  return result
+}

@@ -1,9 +1,0 @@
-// A view is a fold over the events of the trace. Its states are immutable and share all unchanged parts.
-import type { TraceEvent } from '../sim/kernel/trace.ts'
-
-export interface View<S, Shown = S> {
-  readonly initial: S
-  fold(state: S, event: TraceEvent): S
-  /** Turns the state into plain data for the page. Absent: the state is plain already. */
-  show?(state: S): Shown
-}

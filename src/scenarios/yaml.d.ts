@@ -1,5 +1,0 @@
-// The type of an imported data file. scripts/scenario-modules.ts checks and converts the file during the build.
-declare module '*.yaml' {
-  const scenario: import('../session/scenario/scenario.ts').Scenario
-  export default scenario
-}

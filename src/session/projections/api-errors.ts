@@ -1,0 +1,39 @@
+// The errors with which kube-apiserver answers at present, where no record or fault shows the reason.
+import type { ResponseMessage } from '../../cluster/api/messages.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import type { View } from './view.ts'
+
+export interface ApiErrors {
+  /** The clients whose last answer was 401. */
+  readonly unauthorized: readonly string[]
+  /** True if etcd has refused a write for lack of space, and has stored none since. */
+  readonly isEtcdFull: boolean
+  /** The moment at which a fault last ended or a machine came back, in microseconds. Errors before it may be outdated. */
+  readonly repairedAt: number
+}
+
+export const apiErrors: View<ApiErrors> = {
+  initial: { unauthorized: [], isEtcdFull: false, repairedAt: 0 },
+  fold: foldErrors,
+}
+
+function foldErrors(errors: ApiErrors, event: TraceEvent): ApiErrors {
+  if (event.type === 'storage' && !isMessage(event))
+    return errors.isEtcdFull && event.op === 'put' ? { ...errors, isEtcdFull: false } : errors
+  if ((event.type === 'fault' || event.type === 'host') && !isMessage(event)) {
+    const isRepair = event.step === 'healed' || event.step === 'up'
+    return isRepair ? { unauthorized: [], isEtcdFull: false, repairedAt: event.at } : errors
+  }
+  if (event.type !== 'response' || !isMessage(event)) return errors
+  const { status, body } = (event.message as ResponseMessage).response
+  if (status >= 500 && !errors.isEtcdFull && JSON.stringify(body ?? '').includes('database space exceeded'))
+    return { ...errors, isEtcdFull: true }
+  const { unauthorized } = errors
+  if ((status === 401) === unauthorized.includes(event.to)) return errors
+  return {
+    ...errors,
+    unauthorized:
+      status === 401 ? [...unauthorized, event.to] : unauthorized.filter((one) => one !== event.to),
+  }
+}

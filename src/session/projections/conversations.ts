@@ -1,0 +1,90 @@
+// Counts the requests and the answers of each running command, so that a lesson can compare polling with watching.
+import type { ApiMessage } from '../../cluster/api/messages.ts'
+import type { Delivery } from '../../kernel/process.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import type { View } from './view.ts'
+
+/** Times are microseconds. The lists hold the newest moments only. */
+export interface Conversation {
+  /** The `seq` of the command. */
+  readonly command: number
+  /** The objects in all answers and watch events. */
+  readonly objects: number
+  /** Its newest request is a watch. */
+  readonly isWatching: boolean
+  readonly askedAt: readonly number[]
+  /** When a watch brought news. */
+  readonly toldAt: readonly number[]
+  /** The number of its newest request, which answers and watch events repeat. */
+  readonly request: number | null
+  /** The `seq` of the command or of its newest answer. One of these causes its next request. */
+  readonly heard: number
+}
+
+/** The user's computer. */
+const CLIENT = 'kubectl'
+const MOMENTS_KEPT = 100
+/** A command that ends without a word, such as an interrupted one, is forgotten after so many others. */
+const COMMANDS_KEPT = 8
+
+export const conversationsView: View<readonly Conversation[]> = { initial: [], fold }
+
+function fold(all: readonly Conversation[], event: TraceEvent): readonly Conversation[] {
+  if (isMessage(event)) return event.from === CLIENT || event.to === CLIENT ? foldMessage(all, event) : all
+  if (event.type === 'output')
+    return event.exitCode == null && event.prompt == null
+      ? all
+      : all.filter(({ command }) => command !== event.command)
+  if (event.type !== 'command' || event.command.type !== 'kubectl') return all
+  const { seq } = event
+  return [
+    ...all.slice(1 - COMMANDS_KEPT),
+    {
+      command: seq,
+      heard: seq,
+      request: null,
+      isWatching: false,
+
+      objects: 0,
+      askedAt: [],
+      toldAt: [],
+    },
+  ]
+}
+
+function foldMessage(all: readonly Conversation[], event: Delivery): readonly Conversation[] {
+  const message = event.message as ApiMessage
+  const own = all.find(({ heard, request }) =>
+    message.type === 'request' ? heard === event.cause : request === message.id,
+  )
+  if (own === undefined) return all
+  return all.map((one) => (one === own ? { ...own, ...changeOf(own, event, message) } : one))
+}
+
+function changeOf(own: Conversation, { seq, at }: Delivery, message: ApiMessage): Partial<Conversation> {
+  const withNow = (moments: readonly number[]): readonly number[] => [...moments.slice(1 - MOMENTS_KEPT), at]
+  switch (message.type) {
+    case 'request':
+      return {
+        request: message.id,
+        isWatching: ['true', '1'].includes(message.request.query.watch ?? ''),
+        askedAt: withNow(own.askedAt),
+      }
+    case 'response':
+      return { heard: seq, objects: own.objects + objectsIn(message.response.body) }
+    case 'watch':
+      return message.event.type === 'BOOKMARK'
+        ? {}
+        : { objects: own.objects + 1, toldAt: withNow(own.toldAt) }
+    default:
+      return {}
+  }
+}
+
+/** kubectl gets a list as the rows of a table. */
+function objectsIn(body: unknown): number {
+  if (body === undefined || body === null) return 0
+  const { rows, items } = body as { readonly rows?: readonly unknown[]; readonly items?: readonly unknown[] }
+  return (rows ?? items)?.length ?? 1
+}

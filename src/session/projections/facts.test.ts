@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import type { ApiMessage } from '../../cluster/api/messages.ts'
+import { SERVED_KINDS } from '../../cluster/apiserver/served-kinds.ts'
+import type { EtcdOp, EtcdRequest } from '../../cluster/etcd/messages.ts'
+import { micros } from '../../kernel/micros.ts'
+import type { Delivery } from '../../kernel/process.ts'
+import { processId } from '../../kernel/process.ts'
+import { factsOf, parseRegistryKey, registryKeyOf } from './facts.ts'
+
+const [apiserver, etcd] = [processId('kube-apiserver-1'), processId('etcd-1')]
+
+const asked = (request: EtcdOp): Delivery<EtcdRequest> => ({
+  ...{ seq: 1, cause: 0, type: 'etcd-request', process: apiserver, from: apiserver, to: etcd },
+  ...{ at: micros(0), sentAt: micros(0), deliveredAt: micros(1) },
+  message: { type: 'etcd-request', id: 1, request },
+})
+
+test('whatever makes etcd compare and write is a transaction to a pattern, as on the wire of a real cluster', () => {
+  const key = '/registry/pods/default/web'
+  const ops: readonly EtcdOp[] = [
+    { op: 'txn', compare: [], success: [{ op: 'put', key, value: {} }], failure: [] },
+    { op: 'optimistic-put', key, value: {}, expectedRevision: 0 },
+    { op: 'range', key },
+  ]
+  expect(ops.map((op) => factsOf(asked(op), () => undefined).op)).toEqual(['txn', 'txn', 'range'])
+})
+
+test('a body that is sent with a name that is no text has facts all the same', () => {
+  const create = (metadata: unknown): Delivery<ApiMessage> => ({
+    ...asked({ op: 'range', key: '' }),
+    type: 'request',
+    message: {
+      type: 'request',
+      id: 1,
+      user: 'admin',
+      request: { method: 'POST', path: '/api/v1/nodes', query: {}, headers: {}, body: { metadata } },
+    },
+  })
+  const sent = [{ name: 123 }, { name: { toString: 1 } }, null, { generateName: 'web-' }, { name: 'web' }]
+  expect(sent.map((metadata) => factsOf(create(metadata), () => undefined).object)).toEqual([
+    ...['', '', '', 'web-*', 'web'],
+  ])
+})
+
+test('the key of an object of any kind leads to where etcd has it, and back', () => {
+  for (const { prefix, definition } of SERVED_KINDS) {
+    const key = `${prefix}${definition.namespaced ? 'default/' : ''}web`
+    const { resource, object } = parseRegistryKey(key)
+    expect(resource).toBe(definition.resource)
+    expect(registryKeyOf(`${resource}/${object}`)).toBe(key)
+  }
+  const custom = '/registry/serving.example.dev/services/default/web'
+  expect(parseRegistryKey(custom)).toEqual({
+    resource: 'services.serving.example.dev',
+    object: 'default/web',
+  })
+  expect(registryKeyOf('services.serving.example.dev/default/web')).toBe(custom)
+})

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest'
+import type { RecordedEvent } from '../../kernel/trace.ts'
+import type { Leader } from './picture.ts'
+import { emptyStage, foldStage } from './stage.ts'
+
+const START = emptyStage({
+  hosts: [],
+  processes: [
+    { id: 'etcd-1', kind: 'etcd', host: 'master-1' },
+    { id: 'etcd-2', kind: 'etcd', host: 'master-2' },
+    { id: 'kube-apiserver-1', kind: 'kube-apiserver', host: 'master-1' },
+    { id: 'kube-scheduler-1', kind: 'kube-scheduler', host: 'master-1' },
+    { id: 'kube-scheduler-2', kind: 'kube-scheduler', host: 'master-2' },
+  ],
+})
+
+const event = (process: string, type: string, more: object): RecordedEvent =>
+  ({ seq: 1, cause: 0, at: 0, process, target: process, type, ...more }) as RecordedEvent
+
+const raft = (member: string, role: string, term: number, at = 0) =>
+  event(member, 'raft-state', { role, term, at })
+const lease = (process: string, leader: boolean, at = 0) => event(process, 'leadership', { leader, at })
+const process = (target: string, step: string, at: number) => event(target, 'process', { step, at })
+
+const leaderAfter = (kind: string, events: readonly RecordedEvent[]): Leader | undefined =>
+  events.reduce(foldStage, START).leaders.get(kind)
+
+test.each([
+  ['elected', [raft('etcd-1', 'leader', 2)], { id: 'etcd-1', term: 2, lostAt: null }],
+  [
+    'down, until the next one is elected',
+    [raft('etcd-1', 'leader', 2), process('etcd-1', 'down', 5), raft('etcd-2', 'candidate', 3, 6)],
+    { id: 'etcd-1', term: 2, lostAt: 5 },
+  ],
+  [
+    'stepping down',
+    [raft('etcd-1', 'leader', 2), raft('etcd-1', 'follower', 3, 7)],
+    { id: 'etcd-1', term: 2, lostAt: 7 },
+  ],
+  [
+    'of an old term, and no longer heard',
+    [raft('etcd-2', 'leader', 3), raft('etcd-1', 'leader', 2)],
+    { id: 'etcd-2', term: 3, lostAt: null },
+  ],
+])('etcd has a leader: %s', (_, events, leader) => {
+  expect(leaderAfter('etcd', events)).toEqual(leader)
+})
+
+test.each([
+  ['hangs', [process('kube-scheduler-1', 'frozen', 4)], { id: 'kube-scheduler-1', lostAt: 4 }],
+  [
+    'hung for a while',
+    [process('kube-scheduler-1', 'frozen', 4), process('kube-scheduler-1', 'thawed', 6)],
+    { id: 'kube-scheduler-1', lostAt: null },
+  ],
+  ['lost its apiserver', [process('kube-apiserver-1', 'down', 4)], { id: 'kube-scheduler-1', lostAt: 4 }],
+  [
+    'sees another one stop',
+    [process('kube-scheduler-2', 'down', 4)],
+    { id: 'kube-scheduler-1', lostAt: null },
+  ],
+  [
+    'is replaced',
+    [process('kube-scheduler-1', 'down', 4), lease('kube-scheduler-2', true, 20)],
+    { id: 'kube-scheduler-2', lostAt: null },
+  ],
+])('a scheduler that holds the Lease %s', (_, events, leader) => {
+  expect(leaderAfter('kube-scheduler', [lease('kube-scheduler-1', true), ...events])).toMatchObject(leader)
+})

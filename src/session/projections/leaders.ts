@@ -1,0 +1,54 @@
+// The leaders of components of which only one works at a time. The members of etcd elect one for a term, the others compete for a
+// Lease. A leader that is lost stays in the picture until the next one takes over.
+import type { RecordedEvent } from '../../kernel/trace.ts'
+import type { Leader, Picture } from './picture.ts'
+import { change } from './picture.ts'
+import type { MemberView } from './stage-view.ts'
+
+type Recorded<Type extends RecordedEvent['type']> = RecordedEvent & { readonly type: Type }
+
+/** The member of etcd that leads now. While one is cut off, there may be two: the first of them. */
+export const leadingMember = ({ members }: Picture): MemberView | undefined =>
+  members.values().find(({ up, role }) => up && role === 'leader')
+
+const lead = (stage: Picture, kind: string, leader: Leader): Picture =>
+  change(stage, 'leaders', stage.leaders.put(kind, leader))
+
+export function noteElection(
+  stage: Picture,
+  { role, term, process: id, at }: Recorded<'raft-state'>,
+): Picture {
+  const last = stage.leaders.get('etcd')
+  if (role === 'leader')
+    return term > (last?.term ?? 0) ? lead(stage, 'etcd', { id, term, lostAt: null }) : stage
+  const stepsDown = id === last?.id && last.lostAt === null
+  return stepsDown ? lead(stage, 'etcd', { ...last, lostAt: at }) : stage
+}
+
+export function noteLease(stage: Picture, { process: id, leader, at }: Recorded<'leadership'>): Picture {
+  const kind = stage.processes.get(id)?.kind
+  if (kind === undefined) return stage
+  return lead(stage, kind, { id, term: 0, lostAt: leader ? null : (stage.leaders.get(kind)?.lostAt ?? at) })
+}
+
+/** A leader does nothing while it is down or hangs. A leader by Lease also needs the apiserver of its machine. */
+export function noteLoss(stage: Picture, { target, step, at }: Recorded<'process'>): Picture {
+  if (step === 'up') return stage
+  const hit = stage.processes.get(target)
+  return stage.leaders.entries().reduce((next, [kind, leader]) => {
+    const isCutOff =
+      kind !== 'etcd' && hit?.kind === 'kube-apiserver' && hit.host === stage.processes.get(leader.id)?.host
+    if (leader.id !== target && !isCutOff) return next
+    return lead(next, kind, { ...leader, lostAt: step === 'thawed' ? null : (leader.lostAt ?? at) })
+  }, stage)
+}
+
+/** A leader by Lease can do nothing while its machine is cut off. It notices that only ten seconds later. */
+export function noteCutOff(stage: Picture, { fault, target, step, at }: Recorded<'fault'>): Picture {
+  if (fault !== 'partition') return stage
+  return stage.leaders.entries().reduce((next, [kind, leader]) => {
+    const process = stage.processes.get(leader.id)
+    if (kind === 'etcd' || process?.host !== target || process.leader !== true) return next
+    return lead(next, kind, { ...leader, lostAt: step === 'healed' ? null : (leader.lostAt ?? at) })
+  }, stage)
+}

@@ -1,0 +1,23 @@
+// The index of the trace, through which a fold reads earlier events. The session keeps it.
+import type { TraceEvent } from '../../kernel/trace.ts'
+
+export interface TraceLookup {
+  /** The event with this `seq`. Undefined if there is none (timers have no event), or if the recording has dropped it. */
+  find(seq: number): TraceEvent | undefined
+}
+
+/** A lookup that also knows the causes of dropped events. */
+export interface CauseLookup extends TraceLookup {
+  /** The `seq` of the event's cause. 0 if it has none, or if there is no such event. */
+  causeOf(seq: number): number
+}
+
+/** The events from `event` back to its root, `event` first. */
+export function chainOf(lookup: TraceLookup, event: TraceEvent): TraceEvent[] {
+  return [...causesOf(lookup, event)]
+}
+
+/** The same events one by one, for callers that may stop before the root. */
+export function* causesOf(lookup: TraceLookup, event: TraceEvent): Generator<TraceEvent> {
+  for (let at: TraceEvent | undefined = event; at !== undefined; at = lookup.find(at.cause)) yield at
+}

@@ -1,0 +1,193 @@
+// The fold behind the story: it finds the milestones of a scenario in the trace. A milestone is a pattern over the facts of an
+// event. It may require that another milestone's event caused this one.
+
+import type { Delivery } from '../../kernel/process.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { own } from '../../linux/encodings/json.ts'
+import type { Facts } from './facts.ts'
+import { factsOf } from './facts.ts'
+import type { CauseLookup } from './lookup.ts'
+import { causesOf } from './lookup.ts'
+
+/**
+ * Each fact must equal the text, be one of the texts, or match `/a regular expression/`. In a pattern, `$id.fact` stands for a
+ * fact of the event that reached milestone `id`.
+ */
+export type Pattern = Readonly<Record<string, string | readonly string[]>>
+
+export interface MilestonePattern {
+  readonly id: string
+  /** The first matching event reaches the milestone. With several patterns, each needs an event, and the last of these counts. */
+  readonly on: Pattern | readonly Pattern[]
+  /** The milestone whose event must be in the chain of causes. */
+  readonly from?: string | undefined
+  /** The milestone that must come first. For events that no message causes, such as time-outs. */
+  readonly after?: string | undefined
+}
+
+export interface MilestoneReached {
+  readonly id: string
+  readonly at: number
+  readonly seq: number
+}
+
+/** Facts about the event that reached a milestone. Later milestones refer to them, even if the recording has dropped the event. */
+interface Origin {
+  readonly facts: Facts
+  /** Events whose consequences count as consequences of the milestone. */
+  readonly sources: readonly number[]
+}
+
+export interface MilestoneState {
+  readonly reached: readonly MilestoneReached[]
+  /** Keyed by the milestone's id. */
+  readonly origins: ReadonlyMap<string, Origin>
+  /** For milestones with several patterns, by id: the indexes of the patterns that have matched. */
+  readonly partial: ReadonlyMap<string, readonly number[]>
+}
+
+const NONE: ReadonlyMap<string, never> = new Map<string, never>()
+export const noMilestones: MilestoneState = { reached: [], origins: NONE, partial: NONE }
+
+export function matches(pattern: Pattern, facts: Facts): boolean {
+  for (const fact of Object.keys(pattern)) {
+    const wanted = pattern[fact]
+    const found = own(facts, fact)
+    if (found === undefined || wanted === undefined) return false
+    if (typeof wanted === 'string' ? !fits(wanted, found) : !wanted.some((one) => fits(one, found)))
+      return false
+  }
+  return true
+}
+
+const fits = (wanted: string, found: string): boolean =>
+  wanted.length > 1 && wanted.startsWith('/') && wanted.endsWith('/')
+    ? finds(wanted.slice(1, -1), found)
+    : wanted === found
+
+/** Repetition in a pattern can take quadratic time, so such a pattern sees only the beginning of a long text. */
+export const finds = (pattern: string, text: string): boolean =>
+  compiled(pattern).test(/[*+{]/.test(pattern) ? text.slice(0, 4096) : text)
+
+// cache: compiled patterns, at most 1,000.
+const known = new Map<string, RegExp>()
+const MOST_KNOWN = 1_000
+
+function compiled(pattern: string): RegExp {
+  const found = known.get(pattern)
+  if (found !== undefined) return found
+  if (known.size >= MOST_KNOWN) known.clear()
+  const made = new RegExp(pattern)
+  known.set(pattern, made)
+  return made
+}
+
+/** Finds the request that an answer or a watch event is for. */
+export type RequestOf = (event: Delivery) => Delivery | undefined
+
+/** A fold for one list of milestones. */
+export function milestoneFold(
+  patterns: readonly MilestonePattern[],
+  lookup: CauseLookup,
+  requestOf: RequestOf,
+): (state: MilestoneState, event: TraceEvent) => MilestoneState {
+  const alternatives = (milestone: MilestonePattern): readonly Pattern[] =>
+    Array.isArray(milestone.on) ? milestone.on : [milestone.on as Pattern]
+  // cache: the types of events that can reach the next milestones, by those already reached; null: all types. Making facts is
+  // slow, and most events have another type.
+  const awaited = new WeakMap<readonly MilestoneReached[], ReadonlySet<string> | null>()
+  const typesAwaited = (reached: readonly MilestoneReached[]): ReadonlySet<string> | null => {
+    const ids = new Set<string | undefined>(reached.map(({ id }) => id))
+    const open = patterns.filter(({ id }) => !ids.has(id))
+    ids.add(undefined)
+    const next = open.filter(({ from, after }) => ids.has(from) && ids.has(after))
+    const types = next.flatMap(alternatives).flatMap(({ type }) => type ?? '')
+    return types.every(isTypeName) ? new Set(types) : null
+  }
+  return (state, event) => {
+    let types = awaited.get(state.reached)
+    if (types === undefined) {
+      types = typesAwaited(state.reached)
+      awaited.set(state.reached, types)
+    }
+    if (types !== null && !types.has(event.type)) return state
+    const facts = factsOf(event, requestOf)
+    let next = state
+    for (const milestone of patterns) {
+      if (next.reached.some((one) => one.id === milestone.id)) continue
+      if (milestone.after !== undefined && !state.reached.some((one) => one.id === milestone.after)) continue
+      const wanted = alternatives(milestone).map((pattern) => resolved(pattern, state))
+      next = advance(next, milestone, wanted, event, facts, lookup)
+    }
+    return next
+  }
+}
+
+/** False for an empty word, a regular expression and a reference. */
+const isTypeName = (word: string): boolean => /^[a-z]/.test(word)
+
+const REFERENCE = /^\$([a-z0-9.-]+)\.(\w+)$/
+
+/** Replaces references to reached milestones by their facts. A reference to any other milestone stays, and matches nothing. */
+function resolved(pattern: Pattern, { origins }: MilestoneState): Pattern {
+  const values = Object.values(pattern)
+  if (!values.some((value) => typeof value === 'string' && value.startsWith('$'))) return pattern
+  const resolve = (value: string): string => {
+    const [, id, fact = ''] = REFERENCE.exec(value) ?? []
+    return (id === undefined ? undefined : own(origins.get(id)?.facts ?? {}, fact)) ?? value
+  }
+  return Object.fromEntries(
+    Object.entries(pattern).map(([fact, value]) => [
+      fact,
+      typeof value === 'string' ? resolve(value) : value,
+    ]),
+  )
+}
+
+function advance(
+  state: MilestoneState,
+  milestone: MilestonePattern,
+  alternatives: readonly Pattern[],
+  event: TraceEvent,
+  facts: Facts,
+  lookup: CauseLookup,
+): MilestoneState {
+  const { id } = milestone
+  const done = state.partial.get(id) ?? []
+  const index = alternatives.findIndex((pattern, at) => !done.includes(at) && matches(pattern, facts))
+  if (index < 0 || !causedBy(state, milestone, event, lookup)) return state
+  if (done.length + 1 < alternatives.length) {
+    return { ...state, partial: new Map(state.partial).set(id, [...done, index]) }
+  }
+  return {
+    ...state,
+    reached: [...state.reached, { id, at: event.at, seq: event.seq }],
+    origins: new Map(state.origins).set(id, { facts, sources: sourcesOf(event, lookup) }),
+  }
+}
+
+/**
+ * A recorded event is a sibling of the messages that its delivery sent, so its cause counts as a source, too. A write is recorded
+ * by one member of etcd and answered by another, so the request to etcd counts as well. The same holds for a watch event: with
+ * several apiservers, other clients may get it earlier than the one that acts on it.
+ */
+function sourcesOf(event: TraceEvent, lookup: CauseLookup): readonly number[] {
+  const sources = event.cause === 0 ? [event.seq] : [event.seq, event.cause]
+  if (event.type !== 'storage' && event.type !== 'watch') return sources
+  for (const { type, seq } of causesOf(lookup, event)) if (type === 'etcd-request') return [...sources, seq]
+  return sources
+}
+
+function causedBy(
+  { origins }: MilestoneState,
+  { from }: MilestonePattern,
+  event: TraceEvent,
+  lookup: CauseLookup,
+): boolean {
+  if (from === undefined) return true
+  const sources = origins.get(from)?.sources
+  if (sources === undefined) return false
+  const earliest = Math.min(...sources)
+  for (let seq = event.seq; seq >= earliest; seq = lookup.causeOf(seq)) if (sources.includes(seq)) return true
+  return false
+}

@@ -1,0 +1,58 @@
+// Facts about stored objects that milestones can ask for: the state of a Pod, the condition and taints of a node, the progress of
+// a workload.
+
+import type { KubeObject } from '../../cluster/api/objects.ts'
+import { structFields } from '../../cluster/api/schema/schema.ts'
+import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+
+interface Condition {
+  readonly type: string
+  readonly status: string
+}
+
+interface Stored {
+  readonly metadata?: { readonly deletionTimestamp?: string }
+  readonly spec?: {
+    readonly nodeName?: string
+    readonly taints?: readonly { readonly key: string; readonly effect: string }[]
+  }
+  readonly status?: {
+    readonly phase?: string
+    readonly conditions?: readonly Condition[]
+  }
+}
+
+/** The facts of a stored object. Empty for kinds that no scenario needs. */
+export function objectFacts(resource: string, stored: unknown): Readonly<Record<string, string>> {
+  const { metadata, spec, status } = (stored ?? {}) as Stored
+  switch (resource) {
+    case 'pods':
+      return {
+        phase: status?.phase ?? '',
+        ready: readyOf(status?.conditions),
+        node: spec?.nodeName ?? '',
+        deleting: String(metadata?.deletionTimestamp !== undefined),
+      }
+    case 'nodes':
+      return {
+        ready: readyOf(status?.conditions),
+        taints: (spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`).join(' '),
+      }
+    default:
+      return workloadFacts(resource, stored)
+  }
+}
+
+/** The number of Pods that a workload wants, and the numbers in its status. */
+function workloadFacts(resource: string, stored: unknown): Readonly<Record<string, string>> {
+  const kind = KINDS.find(resource)
+  if (kind?.progress === undefined || stored === null || stored === undefined) return {}
+  const { status = {} } = stored as { readonly status?: Readonly<Record<string, unknown>> }
+  const facts: Record<string, string> = { wanted: String(kind.progress(stored as KubeObject).wanted) }
+  for (const [field, type] of structFields(`${kind.kind}Status`) ?? [])
+    if (type.form === 'scalar' && type.scalar === 'int32') facts[field] = String(status[field] ?? 0)
+  return facts
+}
+
+const readyOf = (conditions: readonly Condition[] | undefined): string =>
+  conditions?.find(({ type }) => type === 'Ready')?.status ?? ''

@@ -1,0 +1,114 @@
+// kube-apiserver's judgement of requests in somebody's name (`kubectl --as`): the Role that would allow it, the RoleBinding that gives
+// a Role to that person, and the answer. Roles of the whole cluster are left out.
+import type { ApiMessage } from '../../cluster/api/messages.ts'
+import type { KubeObject } from '../../cluster/api/objects.ts'
+import type { Delivery } from '../../kernel/process.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import { parseApiPath, parseRegistryKey } from './facts.ts'
+import type { View } from './view.ts'
+
+/** The parts of a Role and of a RoleBinding that matter here. */
+interface Role extends KubeObject {
+  readonly rules?: readonly { readonly verbs: readonly string[]; readonly resources?: readonly string[] }[]
+}
+interface RoleBinding extends KubeObject {
+  readonly subjects?: readonly { readonly name: string }[]
+}
+
+interface Asked {
+  /** The number of the request, which its answer repeats. */
+  readonly id: number
+  readonly user: string
+  readonly verb: string
+  readonly resource: string
+  readonly namespace: string
+  /** Null: there is no answer yet, or somebody has changed the rules since. */
+  readonly isAllowed: boolean | null
+}
+
+export interface PermissionsState {
+  /** Keyed by `namespace/name`. */
+  readonly roles: Readonly<Record<string, Role>>
+  readonly bindings: Readonly<Record<string, RoleBinding>>
+  readonly asked: Asked | null
+}
+
+export interface PermissionView extends Omit<Asked, 'id'> {
+  /** A Role of this namespace that allows it. */
+  readonly role: { readonly name: string; readonly verbs: readonly string[] } | null
+  /** A RoleBinding of this namespace that names the user. */
+  readonly binding: string | null
+}
+
+/** Null: nobody has asked for anything in somebody's name. */
+export const permissionsView: View<PermissionsState, PermissionView | null> = {
+  initial: { roles: {}, bindings: {}, asked: null },
+  fold,
+  show,
+}
+
+function fold(state: PermissionsState, event: TraceEvent): PermissionsState {
+  if (isMessage(event)) return foldMessage(state, event)
+  if (event.type !== 'storage') return state
+  const { resource, object } = parseRegistryKey(event.key)
+  const table = resource === 'roles' ? 'roles' : resource === 'rolebindings' ? 'bindings' : null
+  if (table === null || object.startsWith('kube-') || state[table][object] === event.object) return state
+  const { [object]: _old, ...others } = state[table]
+  const asked = state.asked && { ...state.asked, isAllowed: null }
+  return { ...state, asked, [table]: event.op === 'delete' ? others : { ...others, [object]: event.object } }
+}
+
+interface Review {
+  readonly spec?: { readonly resourceAttributes?: Pick<Asked, 'namespace' | 'verb' | 'resource'> }
+  readonly status?: { readonly allowed?: boolean }
+}
+
+function foldMessage(state: PermissionsState, { message }: Delivery): PermissionsState {
+  const { asked } = state
+  const said = message as ApiMessage
+  if (said.type === 'request') {
+    const { headers, method, path, body } = said.request
+    const user = headers['impersonate-user']
+    if (user === undefined) return state
+    const { namespace, resource, name } = parseApiPath(path)
+    const verb = (method === 'GET' && name === '' ? 'list' : VERBS[method]) ?? method.toLowerCase()
+    // `kubectl auth can-i` asks for a judgement alone.
+    const meant = (body as Review | undefined)?.spec?.resourceAttributes ?? { namespace, resource, verb }
+    const { id } = said
+    return {
+      ...state,
+      asked: {
+        id,
+        user,
+        isAllowed: null,
+        ...{ namespace: meant.namespace, resource: meant.resource, verb: meant.verb },
+      },
+    }
+  }
+  if (said.type !== 'response' || asked === null || said.id !== asked.id) return state
+  const { status, body } = said.response
+  const isAllowed = (body as Review | undefined)?.status?.allowed ?? status !== 403
+  return { ...state, asked: { ...asked, isAllowed } }
+}
+
+const VERBS: Readonly<Record<string, string>> = { POST: 'create', PUT: 'update' }
+
+function show({ roles, bindings, asked }: PermissionsState): PermissionView | null {
+  if (asked === null) return null
+  const { id: _id, ...question } = asked
+  const isNear = ([key]: readonly [string, unknown]): boolean => key.startsWith(`${asked.namespace}/`)
+  const has = (list: readonly string[] | undefined, wanted: string): boolean =>
+    list?.some((one) => one === wanted || one === '*') === true
+  const role = Object.entries(roles)
+    .filter(isNear)
+    .flatMap(([, { metadata, rules = [] }]) =>
+      rules
+        .filter(({ verbs, resources }) => has(verbs, asked.verb) && has(resources, asked.resource))
+        .map(({ verbs }) => ({ name: metadata.name, verbs })),
+    )[0]
+  const binding = Object.entries(bindings)
+    .filter(isNear)
+    .find(([, { subjects = [] }]) => subjects.some(({ name }) => name === asked.user))
+  return { ...question, role: role ?? null, binding: binding?.[1].metadata.name ?? null }
+}

@@ -1,0 +1,18 @@
+// Short forms of facts. The stage shows them beside a component while it works.
+import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
+import type { Phrases, Text } from './phrase.ts'
+import { text } from './phrase.ts'
+
+const wantsAndHas = (want: number, have: number): Text =>
+  text(`wants ${want}, has ${have}`, `要 ${want} 个，有 ${have} 个`)
+
+export const GLANCES: Partial<Phrases<ControllerFact>> = {
+  'create-pods': ({ have, want }) => wantsAndHas(want, have),
+  'delete-pods': ({ have, want }) => wantsAndHas(want, have),
+  'report-replicas': ({ have, want }) => wantsAndHas(want, have),
+  'report-rollout': ({ updated, want }) => wantsAndHas(want, updated),
+  'report-ordinals': ({ ready, want }) => wantsAndHas(want, ready),
+  'report-daemon-pods': ({ ready, want }) => wantsAndHas(want, ready),
+  'create-job-pods': ({ succeeded, want }) => wantsAndHas(want, succeeded),
+  'report-job': ({ succeeded, want }) => wantsAndHas(want, succeeded),
+}

@@ -1,0 +1,37 @@
+// The phrase book: words for the facts that controllers record. Each fact has one entry, and all views read it. The labels of the
+// sequence view are in `labels.ts`, because that view is loaded later.
+import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
+import { CLUSTER, DEPENDENTS, NAMESPACES } from './cluster.ts'
+import { GLANCES } from './glances.ts'
+import { NODES } from './nodes.ts'
+import type { Phrases, Text } from './phrase.ts'
+import { text } from './phrase.ts'
+import { STORAGE } from './storage.ts'
+import { JOBS, SCALING, WORKLOADS } from './workloads.ts'
+
+export const PHRASES: Phrases<ControllerFact> = {
+  ...WORKLOADS,
+  ...JOBS,
+  ...SCALING,
+  ...NODES,
+  ...STORAGE,
+  ...NAMESPACES,
+  ...DEPENDENTS,
+  ...CLUSTER,
+}
+
+/** The type of a fact in the trace, which has no types for single facts. */
+interface Recorded {
+  readonly did: string
+}
+
+type Say = (fact: Recorded) => Text
+
+const COMPARES = text('compares', '对比')
+
+/** One line for the stage, for lists of events, and for `summary` in exported traces. */
+export const sentenceOf = (fact: Recorded): Text => (PHRASES[fact.did as ControllerFact['did']] as Say)(fact)
+
+/** A few words for the stage, beside the component while it works. */
+export const glanceOf = (fact: Recorded): Text =>
+  (GLANCES[fact.did as ControllerFact['did']] as Say | undefined)?.(fact) ?? COMPARES

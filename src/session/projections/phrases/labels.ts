@@ -1,0 +1,49 @@
+// Labels of facts in the sequence view. A fact without a label changes only a status, so the view has no row for it.
+import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
+import type { Label, Text } from './phrase.ts'
+import { label, text } from './phrase.ts'
+
+type Labels = {
+  readonly [D in ControllerFact['did']]?: (
+    fact: Extract<ControllerFact, { readonly did: D }>,
+  ) => Label | undefined
+}
+
+interface Counted {
+  readonly have: number
+  readonly want: number
+}
+
+const replicas = ({ have, want }: Counted, common: Text): Label =>
+  label(text(`reconcile: has ${have}, wants ${want}`, `调谐：有 ${have} 要 ${want}`), common)
+
+const load = ({ have, want }: Counted): Label =>
+  label(
+    text(`load: ${have} → ${want} Pods`, `负载：${have} → ${want} 个 Pod`),
+    text('adjust to the load', '随负载调整'),
+  )
+
+const NO_LONGER_NEEDED = label(text('Pod no longer needed', '不再需要这个 Pod'))
+
+const LABELS: Labels = {
+  'create-pods': (fact) => replicas(fact, text('reconcile: Pods missing', '调谐：缺少 Pod')),
+  'delete-pods': (fact) => replicas(fact, text('reconcile: too many Pods', '调谐：Pod 过多')),
+  'create-replica-set': () => label(text('no ReplicaSet for it yet', '调谐：还没有 ReplicaSet')),
+  'scale-replica-set': ({ have, want }) =>
+    label(
+      text(`ReplicaSet: ${have} → ${want}`, `ReplicaSet：${have} → ${want}`),
+      text('move replicas over', '逐步调整副本数'),
+    ),
+  'scale-to-load': load,
+  'scale-into-range': load,
+  'mark-node-unknown': () => label(text('no heartbeat for too long', '太久没有心跳')),
+  'evict-pod': () => label(text('patience is over', '容忍时间已到')),
+  'collect-pod': () => NO_LONGER_NEEDED,
+  'delete-dependent': ({ kind }) => (kind === 'Pod' ? NO_LONGER_NEEDED : undefined),
+}
+
+/** The parameter is wide, because the trace has no types for single facts. */
+export function labelOf(fact: { readonly did: string }): Label | undefined {
+  const make = LABELS[fact.did as ControllerFact['did']] as ((fact: object) => Label | undefined) | undefined
+  return make?.(fact)
+}

@@ -1,0 +1,61 @@
+// Phrases for facts about nodes, and about Pods that have lost their node.
+import type { NodeFact } from '../../../cluster/controllers/shared/controller-facts.ts'
+import type { Phrases, Text } from './phrase.ts'
+import { text } from './phrase.ts'
+
+type Why = Extract<NodeFact, { did: 'collect-pod' }>['why']
+
+const COLLECTED: Readonly<Record<Why, (pod: string) => Text>> = {
+  orphaned: (pod) =>
+    text(`Pod ${pod}: its node no longer exists, so it is deleted`, `Pod ${pod} 所在的节点已不存在：删除它`),
+  'out-of-service': (pod) =>
+    text(
+      `Pod ${pod}: its node is out of service, so it is deleted`,
+      `Pod ${pod} 所在的节点已停止服务：删除它`,
+    ),
+  unscheduled: (pod) =>
+    text(
+      `Pod ${pod}: it is terminating and was never scheduled, so it is deleted`,
+      `Pod ${pod} 正在终止，又从未调度：删除它`,
+    ),
+  terminated: (pod) =>
+    text(`Pod ${pod}: there are too many finished Pods, so it is deleted`, `已结束的 Pod 太多：删除 ${pod}`),
+}
+
+export const NODES: Phrases<NodeFact> = {
+  'assign-pod-cidr': ({ node, podCIDR }) =>
+    text(
+      `node ${node} has no range of Pod addresses: giving it ${podCIDR}`,
+      `节点 ${node} 还没有 Pod 地址段：分给它 ${podCIDR}`,
+    ),
+  'mark-node-unknown': ({ node }) =>
+    text(
+      `node ${node} wasn’t heard of within its grace period: its conditions become Unknown`,
+      `节点 ${node} 在宽限期内没有音讯：把它的状况改为 Unknown`,
+    ),
+  'taint-node': ({ node, taint, ready }) =>
+    ready === 'Unknown'
+      ? text(
+          `node ${node} is unreachable: tainting it ${taint}`,
+          `节点 ${node} 不可达：给它加上污点 ${taint}`,
+        )
+      : text(`node ${node} isn’t ready: tainting it ${taint}`, `节点 ${node} 未就绪：给它加上污点 ${taint}`),
+  'untaint-node': ({ node, allDark }) =>
+    allDark
+      ? text(
+          `no node can be reached: removing the NoExecute taints of ${node}`,
+          `所有节点都不可达：去掉 ${node} 的 NoExecute 污点`,
+        )
+      : text(
+          `node ${node} is ready again: removing the NoExecute taints of ${node}`,
+          `节点 ${node} 恢复就绪：去掉它的 NoExecute 污点`,
+        ),
+  'match-taints-to-conditions': ({ node }) =>
+    text(`noting whether ${node} can take new Pods (its taints)`, `记下 ${node} 能不能接收新 Pod（污点）`),
+  'evict-pod': ({ pod }) =>
+    text(
+      `Pod ${pod} doesn’t tolerate a NoExecute taint of its node any longer: deleting it`,
+      `Pod ${pod} 不再容忍节点的 NoExecute 污点：删除它`,
+    ),
+  'collect-pod': ({ pod, why }) => COLLECTED[why](pod),
+}

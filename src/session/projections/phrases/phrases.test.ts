@@ -1,0 +1,34 @@
+// The compiler checks that every fact has a phrase. These tests check the phrases in both languages.
+import { expect, test } from 'vitest'
+import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
+import { glanceOf, PHRASES, sentenceOf } from './index.ts'
+import { labelOf } from './labels.ts'
+
+/** A fact that has a value for every field that its phrase reads. */
+const complete = (did: string): { readonly did: string } => {
+  const known: Readonly<Record<string, unknown>> = { did, pods: ['web-0'], why: 'orphaned' }
+  return new Proxy({ did }, { get: (_fact, field) => known[String(field)] ?? '7' })
+}
+
+/** Facts without an optional part. Their phrases have other words. */
+const OTHERWISE: readonly ControllerFact[] = [
+  { did: 'report-ordinals', ready: 1, want: 3 },
+  { did: 'create-ordinals', pods: ['db-0', 'db-1', 'db-2', 'db-3'] },
+  { did: 'scale-replica-set', replicaSet: 'web-5d8f', have: 1, want: 2 },
+  { did: 'scale-to-load', target: 'Deployment web', have: 3, want: 2 },
+  { did: 'taint-node', node: 'node-1', taint: 'node.kubernetes.io/unreachable', ready: 'Unknown' },
+  { did: 'untaint-node', node: 'node-1', allDark: false },
+  { did: 'bind-claim', claim: 'default/data', volume: 'disk', named: false },
+  { did: 'create-claim', claim: 'data-db-0' },
+  { did: 'set-claim-owner', claim: 'default/data' },
+]
+
+test.each([...Object.keys(PHRASES).map(complete), ...OTHERWISE])('$did is told in both languages', (fact) => {
+  const { one, common } = labelOf(fact) ?? {}
+  for (const text of [sentenceOf(fact), glanceOf(fact), one, common]) {
+    if (text === undefined) continue
+    expect(text.en).toMatch(/^[^一-鿿]*[a-z]{2}[^一-鿿]*$/)
+    expect(text['zh-CN']).toMatch(/[一-鿿]|^ReplicaSet：/)
+    expect(text.en + text['zh-CN']).not.toMatch(/undefined|object/)
+  }
+})

@@ -1,0 +1,169 @@
+// Phrases for facts about replicas, rollouts, Jobs and scaling.
+import type {
+  JobFact,
+  ScalingFact,
+  WorkloadFact,
+} from '../../../cluster/controllers/shared/controller-facts.ts'
+import type { Phrases, Text } from './phrase.ts'
+import { text } from './phrase.ts'
+
+/** Longer lists show only the number. */
+const MOST_NAMED = 3
+
+const namesOf = (pods: readonly string[]): Text =>
+  pods.length > MOST_NAMED
+    ? text(`${pods.length} Pods`, `${pods.length} 个 Pod`)
+    : text(pods.join(', '), pods.join('、'))
+
+export const WORKLOADS: Phrases<WorkloadFact> = {
+  'create-pods': ({ have, want, more }) =>
+    text(
+      `${have} of ${want} replicas: creating ${more}`,
+      `要 ${want} 个副本，现有 ${have} 个：再创建 ${more} 个`,
+    ),
+  'delete-pods': ({ have, want, fewer }) =>
+    text(
+      `${have} of ${want} replicas: deleting ${fewer}`,
+      `要 ${want} 个副本，现有 ${have} 个：删除 ${fewer} 个`,
+    ),
+  'report-replicas': ({ have, want, ready }) =>
+    text(
+      `noting: ${want} wanted, ${have} made, ${ready} ready`,
+      `记下现状：要 ${want} 个，已建 ${have} 个，就绪 ${ready} 个`,
+    ),
+  'create-replica-set': ({ replicaSet, replicas, want }) =>
+    text(
+      `creating ReplicaSet ${replicaSet} with ${replicas} of ${want} replicas`,
+      `创建 ReplicaSet ${replicaSet}，先给 ${want} 个副本中的 ${replicas} 个`,
+    ),
+  'scale-replica-set': ({ replicaSet, have, want }) =>
+    have < want
+      ? text(
+          `scaling up ${replicaSet} from ${have} to ${want}`,
+          `把 ${replicaSet} 从 ${have} 个扩容到 ${want} 个`,
+        )
+      : text(
+          `scaling down ${replicaSet} from ${have} to ${want}`,
+          `把 ${replicaSet} 从 ${have} 个缩容到 ${want} 个`,
+        ),
+  'annotate-replica-set': ({ replicaSet, want }) =>
+    text(
+      `noting on ${replicaSet} that ${want} replicas are wanted`,
+      `在 ${replicaSet} 上记下：共要 ${want} 个副本`,
+    ),
+  'renumber-replica-set': ({ replicaSet, revision }) =>
+    text(`updating ${replicaSet} to revision ${revision}`, `把 ${replicaSet} 标为修订版本 ${revision}`),
+  'delete-replica-set': ({ replicaSet, revision, limit }) =>
+    text(
+      `deleting ${replicaSet}, of revision ${revision}: the history is longer than ${limit}`,
+      `删除修订版本 ${revision} 的 ${replicaSet}：历史超过 ${limit} 个`,
+    ),
+  'pause-rollout': () => text('the rollout is paused', '上线已暂停'),
+  'resume-rollout': () => text('the rollout is resumed', '上线已恢复'),
+  'report-rollout': ({ updated, want, available }) =>
+    text(
+      `noting: ${want} wanted, ${updated} up to date, ${available} available`,
+      `记下现状：要 ${want} 个，新版 ${updated} 个，可用 ${available} 个`,
+    ),
+  'create-ordinals'({ pods }) {
+    const names = namesOf(pods)
+    return text(`creating ${names.en}`, `创建 ${names['zh-CN']}`)
+  },
+  'delete-ordinals'({ pods }) {
+    const names = namesOf(pods)
+    return text(`deleting ${names.en}`, `删除 ${names['zh-CN']}`)
+  },
+  'report-ordinals'({ ready, want, waitsFor, until }) {
+    const [en, zh] = [`${ready} of ${want} ready`, `${want} 个副本中 ${ready} 个就绪`]
+    if (waitsFor === undefined) return text(`${en}: updating status`, `${zh}：更新状态`)
+    return text(
+      `${en}, waiting until ${waitsFor} is ${until}: updating status`,
+      `${zh}，等 ${waitsFor} ${until === 'gone' ? '删除' : '就绪'}：更新状态`,
+    )
+  },
+  'create-daemon-pods': ({ more }) => text(`${more} nodes need a Pod`, `${more} 个节点还缺 Pod：创建`),
+  'delete-daemon-pods': ({ fewer }) => text(`deleting ${fewer} Pods`, `删除 ${fewer} 个 Pod`),
+  'report-daemon-pods': ({ ready, want }) =>
+    text(
+      `${ready} of ${want} nodes have a ready Pod: updating status`,
+      `${want} 个节点中 ${ready} 个有就绪的 Pod：更新状态`,
+    ),
+  'create-revision': ({ revision }) =>
+    text(`keeping the template as revision ${revision}`, `把模板存为修订版本 ${revision}`),
+  'reuse-revision': ({ name, revision }) =>
+    text(
+      `${name} is the template again: revision ${revision}`,
+      `模板又与 ${name} 相同：标为修订版本 ${revision}`,
+    ),
+  'delete-revision': ({ name }) =>
+    text(`deleting ${name}: the history is too long`, `删除 ${name}：历史版本过多`),
+}
+
+export const JOBS: Phrases<JobFact> = {
+  'create-job-pods': ({ succeeded, want, active, more }) =>
+    text(
+      `${succeeded} of ${want} done, ${active} run: creating ${more}`,
+      `要完成 ${want} 个，已完成 ${succeeded} 个，${active} 个在运行：再创建 ${more} 个`,
+    ),
+  'delete-job-pods': ({ active, want, fewer }) =>
+    text(
+      `${active} Pods run, ${want} are wanted: deleting ${fewer}`,
+      `要 ${want} 个 Pod，${active} 个在运行：删除 ${fewer} 个`,
+    ),
+  'end-job': ({ why, active }) => text(`${why}: deleting ${active} Pods`, `${why}：删除 ${active} 个 Pod`),
+  'report-job': ({ succeeded, want, active }) =>
+    text(
+      `${succeeded} of ${want} done, ${active} run: updating status`,
+      `要完成 ${want} 个，已完成 ${succeeded} 个，${active} 个在运行：更新状态`,
+    ),
+  'release-job-pod': ({ pod }) =>
+    text(
+      `no Job counts ${pod} any more: removing its finalizer`,
+      `已没有 Job 统计 ${pod}：去掉它的 Finalizer`,
+    ),
+  'delete-finished-job': ({ job, seconds }) =>
+    text(`${job} ended ${seconds} s ago: deleting it`, `${job} 已结束 ${seconds} 秒：删除它`),
+  'create-due-job': ({ job, due }) => text(`due at ${due}: creating ${job}`, `${due} 到点：创建 ${job}`),
+  'skip-due-job': () =>
+    text(
+      'the Job before still runs, and there may be only one',
+      '上一个 Job 还在运行，又不许同时运行两个：跳过这次',
+    ),
+  'find-unknown-jobs': ({ count }) =>
+    text(
+      `${count} Jobs run that the status doesn’t name: asking for the newest status`,
+      `${count} 个正在运行的 Job 不在状态里：读取最新状态`,
+    ),
+  'delete-old-jobs': ({ count }) =>
+    text(
+      `${count} more Jobs than are kept have ended: deleting the oldest`,
+      `已结束的 Job 比要保留的多 ${count} 个：删除最早的`,
+    ),
+  'report-jobs': ({ active }) =>
+    text(`${active} Jobs run: updating status`, `${active} 个 Job 在运行：更新状态`),
+}
+
+export const SCALING: Phrases<ScalingFact> = {
+  'measure-load': ({ target }) => text(`how ${target} is doing`, `查看 ${target} 的负载`),
+  'scale-to-load': ({ target, have, want, metric }) =>
+    metric === undefined
+      ? text(
+          `All metrics below target: scaling ${target} from ${have} to ${want}`,
+          `所有指标都低于目标：把 ${target} 从 ${have} 个缩容到 ${want} 个`,
+        )
+      : text(
+          `${metric} above target: scaling ${target} from ${have} to ${want}`,
+          // The metric, such as "cpu resource utilization (percentage of request)", begins with the name of the resource.
+          `${metric.split(' ', 1)} 用量高于目标：把 ${target} 从 ${have} 个扩容到 ${want} 个`,
+        ),
+  'scale-into-range': ({ target, have, want, bound }) =>
+    text(
+      `Current number of replicas ${bound}: scaling ${target} from ${have} to ${want}`,
+      `副本数超出允许范围：把 ${target} 从 ${have} 个调整到 ${want} 个`,
+    ),
+  'report-budget': ({ budget, healthy, allowed }) =>
+    text(
+      `budget ${budget}: ${healthy} Pods are healthy, ${allowed} may be disturbed`,
+      `干扰预算 ${budget}：${healthy} 个 Pod 健康，可以干扰 ${allowed} 个`,
+    ),
+}

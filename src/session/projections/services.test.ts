@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { openPage } from '../testing/page.ts'
+import { servicesView } from './services.ts'
+
+test('a Service has the list on record, and the machines whose rules have not followed it', async () => {
+  const page = await openPage('lab')
+  const services = () => {
+    const { branch, length } = page.session
+    return servicesView.show!(branch.folds.services.at(length))
+  }
+  page.type('kubectl create deployment web --image=nginx:1.29 --replicas=2')
+  page.type('kubectl expose deployment web --port=80')
+  page.wait(20)
+  const before = services()['default/web']
+  expect(before?.listed).toHaveLength(2)
+  expect(before).toEqual({
+    type: 'ClusterIP',
+    listed: before?.listed,
+    led: before?.listed,
+    behind: {},
+    addresses: Object.fromEntries(
+      before?.listed.map((pod) => [pod, expect.stringMatching(/^10[.]244[.]/)]) ?? [],
+    ),
+  })
+
+  page.session.fault({ fault: 'process-down', target: 'node-3/kube-proxy' })
+  page.type('kubectl scale deployment web --replicas=1')
+  page.wait(40)
+  const after = services()['default/web']
+  expect(after?.listed).toHaveLength(1)
+  expect(after?.behind).toEqual({ 'node-3': before?.listed })
+  page.type('kubectl delete service web')
+  expect(services()).not.toHaveProperty('default/web')
+})

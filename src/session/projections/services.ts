@@ -1,0 +1,188 @@
+// Services with their two lists of Pods: the recorded one in the EndpointSlices, and the one that each machine's rules lead to.
+// The two differ until a kube-proxy has followed.
+
+import { SERVICE_NAME_LABEL } from '../../cluster/api/labels.ts'
+import type { EndpointSlice, Service } from '../../cluster/api/objects.ts'
+import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import { parseRegistryKey } from './facts.ts'
+import type { ServiceBackends } from './inspection.ts'
+import type { View } from './view.ts'
+
+/** The part of a kube-proxy's rule that matters here. */
+export interface VirtualServer {
+  /** `namespace/name:port`. */
+  readonly name: string
+  readonly kind: string
+  readonly realServers: readonly { readonly pod: string; readonly address: string; readonly port: number }[]
+}
+
+/** Pods as `namespace/name`. */
+type Pods = readonly string[]
+
+export interface ServiceView {
+  readonly type: string
+  /** Ready Pods of its EndpointSlices. */
+  readonly listed: Pods
+  /** Pods to which some machine with power sends requests. */
+  readonly led: Pods
+  /** The lists of machines that differ from `listed`, by machine. */
+  readonly behind: Readonly<Record<string, Pods>>
+  /** The listed address of each Pod in `listed` or `behind`. */
+  readonly addresses: Readonly<Record<string, string>>
+}
+
+/** Keyed by `namespace/name`. */
+export type ServiceViews = Readonly<Record<string, ServiceView>>
+
+interface Slice {
+  readonly service: string
+  /** The addresses of its ready Pods. */
+  readonly addresses: Readonly<Record<string, string>>
+}
+
+/** Old lists name only the last Pods that left, because rules follow soon. */
+const MOST_OLD = 16
+
+export interface ServicesState {
+  readonly types: Readonly<Record<string, string>>
+  /** Keyed by the slice's `namespace/name`. */
+  readonly slices: Readonly<Record<string, Slice>>
+  /** The addresses of the last Pods that left a slice. */
+  readonly oldAddresses: Readonly<Record<string, string>>
+  /** Keyed by machine, then by Service. The kernel keeps the rules while kube-proxy is down, and loses them with the power. */
+  readonly rules: Readonly<Record<string, Readonly<Record<string, Pods>>>>
+}
+
+export const servicesView: View<ServicesState, ServiceViews> = {
+  initial: { types: {}, slices: {}, rules: {}, oldAddresses: {} },
+  fold: foldServices,
+  show: showServices,
+}
+
+function foldServices(state: ServicesState, event: TraceEvent): ServicesState {
+  if (isMessage(event)) return state
+  switch (event.type) {
+    case 'storage':
+      return foldStorage(state, event)
+    case 'network':
+      return event.rules === undefined
+        ? state
+        : sync(state, event.process, event.rules as readonly VirtualServer[])
+    case 'host':
+      return event.step === 'down' && event.target in state.rules
+        ? { ...state, rules: without(state.rules, event.target) }
+        : state
+    default:
+      return state
+  }
+}
+
+function foldStorage(state: ServicesState, event: RecordedEvent & { type: 'storage' }): ServicesState {
+  const { resource, object: key } = parseRegistryKey(event.key)
+  if (resource === 'services') {
+    const type = event.op === 'put' ? ((event.object as Service).spec.type ?? 'ClusterIP') : null
+    if (type === state.types[key]) return state
+    return { ...state, types: type === null ? without(state.types, key) : { ...state.types, [key]: type } }
+  }
+  if (resource !== 'endpointslices') return state
+  const slices =
+    event.op === 'put' ? { ...state.slices, [key]: sliceOf(event.object) } : without(state.slices, key)
+  return { ...state, slices, oldAddresses: oldAddressesAfter(state, state.slices[key], slices[key]) }
+}
+
+function oldAddressesAfter(
+  { oldAddresses }: ServicesState,
+  before: Slice | undefined,
+  after: Slice | undefined,
+): ServicesState['oldAddresses'] {
+  const gone = Object.entries(before?.addresses ?? {}).filter(([pod]) => after?.addresses[pod] === undefined)
+  return gone.length === 0
+    ? oldAddresses
+    : Object.fromEntries([...Object.entries(oldAddresses), ...gone].slice(-MOST_OLD))
+}
+
+function sliceOf(object: unknown): Slice {
+  const { metadata, endpoints } = object as EndpointSlice
+  const ready = endpoints.flatMap(({ addresses, conditions, targetRef }) =>
+    conditions?.ready === false || targetRef === undefined
+      ? []
+      : [
+          [
+            `${targetRef.namespace ?? metadata.namespace}/${targetRef.name ?? ''}`,
+            addresses[0] ?? '',
+          ] as const,
+        ],
+  )
+  return {
+    service: `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME_LABEL] ?? ''}`,
+    addresses: Object.fromEntries(ready),
+  }
+}
+
+/** A kube-proxy tells the rules of those Services that changed. */
+function sync(state: ServicesState, process: string, servers: readonly VirtualServer[]): ServicesState {
+  const machine = process.slice(0, process.indexOf('/'))
+  const changed: Record<string, Pods> = {}
+  for (const { name, kind, realServers } of servers) {
+    const service = name.split(':')[0] ?? ''
+    if (kind === 'ClusterIP')
+      changed[service] = [
+        ...new Set([...(changed[service] ?? []), ...realServers.map(({ pod }) => pod)]),
+      ].sort()
+  }
+  return { ...state, rules: { ...state.rules, [machine]: { ...state.rules[machine], ...changed } } }
+}
+
+function without<T>(table: Readonly<Record<string, T>>, key: string): Readonly<Record<string, T>> {
+  const { [key]: _, ...others } = table
+  return others
+}
+
+/** Pods on record as ready, by Service. */
+function listsIn({ slices }: ServicesState): ReadonlyMap<string, Pods> {
+  const lists = new Map<string, Pods>()
+  for (const { service, addresses } of Object.values(slices))
+    lists.set(service, [...new Set([...(lists.get(service) ?? []), ...Object.keys(addresses)])].sort())
+  return lists
+}
+
+function showServices(state: ServicesState): ServiceViews {
+  const lists = listsIn(state)
+  return Object.fromEntries(
+    Object.entries(state.types).map(([key, type]) => {
+      const listed = lists.get(key) ?? []
+      const led = new Set<string>()
+      const behind: Record<string, Pods> = {}
+      for (const [machine, { [key]: pods }] of Object.entries(state.rules)) {
+        if (pods === undefined) continue
+        for (const pod of pods) led.add(pod)
+        if (!isSame(listed, pods)) behind[machine] = pods
+      }
+      const named = new Set(Object.values(behind).flat())
+      const addresses = Object.fromEntries([
+        ...Object.entries(state.oldAddresses).filter(([pod]) => named.has(pod)),
+        ...Object.values(state.slices).flatMap((one) =>
+          one.service === key ? Object.entries(one.addresses) : [],
+        ),
+      ])
+      return [key, { type, listed, led: [...led].sort(), behind, addresses }]
+    }),
+  )
+}
+
+/** The lists of one Service in full, for its table: names of Pods without their namespace. */
+export function backendsIn(
+  state: ServicesState,
+  service: string,
+  machines: readonly string[],
+): ServiceBackends {
+  const names = (pods: Pods = []): Pods => pods.map((pod) => pod.slice(pod.indexOf('/') + 1))
+  return {
+    listed: names(listsIn(state).get(service)),
+    rules: machines.map((node) => ({ node, pods: names(state.rules[node]?.[service]) })),
+  }
+}
+
+const isSame = (one: Pods, other: Pods): boolean =>
+  one.length === other.length && one.every((pod, index) => pod === other[index])

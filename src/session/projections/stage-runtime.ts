@@ -1,0 +1,150 @@
+// The fold of the real cluster: containers and Pod networks on the machines. A power cut removes all of them at once, though the
+// record in etcd does not know yet.
+import type { RecordedEvent } from '../../kernel/trace.ts'
+import type { Picture } from './picture.ts'
+import { change } from './picture.ts'
+import { leaveBerth, NO_LIVES, takeBerth } from './stage-storage.ts'
+import type { ContainerView, Lives, PodView } from './stage-view.ts'
+
+type RuntimeEvent = RecordedEvent & { readonly type: 'runtime' }
+
+export function foldRuntime(stage: Picture, event: RuntimeEvent): Picture {
+  const known = stage.pods.get(event.uid)
+  if (known === undefined) return isFirstOfDocker(stage, event) ? addContainer(stage, event) : stage
+  const pod = changed(known, event)
+  if (pod === known) return stage
+  const isKept = pod.isDocker === true && event.step !== 'pod-removed'
+  const gone =
+    !pod.recorded &&
+    !isKept &&
+    pod.sandbox === 'absent' &&
+    pod.containers.every((container) => container.state !== 'running')
+  return gone ? leaveBerth(stage, known) : change(stage, 'pods', stage.pods.put(event.uid, pod))
+}
+
+/** Only Docker makes a sandbox without a record in etcd. */
+const isFirstOfDocker = ({ hosts }: Picture, { step, pod }: RuntimeEvent): boolean =>
+  step === 'sandbox-created' && hosts.get(hostOf(pod))?.role === 'docker'
+
+const hostOf = (pod: string): string => pod.slice(0, pod.indexOf('/'))
+
+/** Adds a container of Docker. The Pod and its only container have the same name. */
+function addContainer(stage: Picture, { uid, pod, seq, at }: RuntimeEvent): Picture {
+  const host = hostOf(pod)
+  const name = pod.slice(host.length + 1)
+  const view: PodView = {
+    ...{
+      uid,
+      namespace: host,
+      name,
+      recorded: false,
+      isDocker: true,
+      node: host,
+      seat: null,
+      phase: '',
+      status: '',
+    },
+    ...{
+      ended: false,
+      ready: false,
+      deleting: false,
+      ip: null,
+      owner: null,
+      requests: { cpu: 0, memory: 0 },
+    },
+    ...{ accepted: true, sandbox: 'created', sandboxIp: null, sandboxLife: [at], seq },
+    containers: [{ name, image: '', state: 'absent', exitCode: null, restarts: 0, lives: NO_LIVES }],
+  }
+  return takeBerth(change(stage, 'pods', stage.pods.put(uid, view)), host, uid)
+}
+
+function changed(pod: PodView, event: RuntimeEvent): PodView {
+  switch (event.step) {
+    case 'pod-accepted':
+      return { ...pod, accepted: true }
+    case 'sandbox-created':
+      return { ...pod, sandbox: 'created', sandboxLife: [event.at] }
+    case 'network-ready':
+      return { ...pod, sandbox: 'networked', sandboxIp: event.ip ?? null }
+    case 'network-removed':
+      return pod.sandbox === 'networked' ? { ...pod, sandbox: 'created', sandboxIp: null } : pod
+    case 'sandbox-stopped':
+      return {
+        ...pod,
+        sandbox: 'absent',
+        sandboxIp: null,
+        sandboxLife: livesAt(pod.sandboxLife, false, event.at),
+      }
+    case 'pod-removed':
+      return bare(pod)
+    case 'pull-started':
+      return withContainers(pod, event, { state: 'pulling' })
+    case 'pull-finished':
+    case 'pull-failed':
+      return withContainers(pod, event, { state: 'absent' }, 'pulling')
+    case 'container-created':
+      return withContainers(pod, event, { state: 'created', exitCode: null })
+    case 'container-started':
+      return withContainers(pod, event, { state: 'running', exitCode: null })
+    case 'container-exited':
+    case 'container-killed':
+      return withContainers(pod, event, { state: 'exited', exitCode: event.exitCode ?? null })
+    default:
+      return pod
+  }
+}
+
+/** The Pod without anything on its node. */
+const bare = (pod: PodView): PodView => ({
+  ...pod,
+  sandbox: 'absent',
+  sandboxIp: null,
+  sandboxLife: NO_LIVES,
+  containers: pod.containers.map((container) => ({
+    ...container,
+    state: 'absent',
+    exitCode: null,
+    lives: NO_LIVES,
+  })),
+})
+
+const LIVES_KEPT = 4
+
+function livesAt(lives: Lives, runs: boolean, at: number): Lives {
+  if (runs === (lives.length % 2 === 1)) return lives
+  return [...lives.slice(runs && lives.length >= 2 * LIVES_KEPT ? 2 : 0), at]
+}
+
+function withContainers(
+  pod: PodView,
+  event: RuntimeEvent,
+  fields: Partial<ContainerView>,
+  only?: ContainerView['state'],
+): PodView {
+  const concerns = (container: ContainerView): boolean =>
+    (event.container === undefined ? container.image === event.image : container.name === event.container) &&
+    (only === undefined || container.state === only)
+  if (!pod.containers.some(concerns)) return pod
+  return {
+    ...pod,
+    containers: pod.containers.map((container) =>
+      concerns(container)
+        ? { ...container, ...fields, lives: livesAt(container.lives, fields.state === 'running', event.at) }
+        : container,
+    ),
+  }
+}
+
+/** Removes the real state of every Pod on a node that lost power. */
+export function loseNode(stage: Picture, node: string): Picture {
+  let next = stage
+  for (const uid of stage.berths.get(node) ?? []) {
+    const pod = next.pods.get(uid)
+    if (pod === undefined) continue
+    next =
+      pod.recorded || pod.isDocker === true
+        ? change(next, 'pods', next.pods.put(uid, bare(pod)))
+        : leaveBerth(next, pod)
+  }
+  return next
+}

@@ -1,0 +1,299 @@
+// The fold of the recorded cluster: it reads only the objects that etcd stores.
+
+import { milliValue, unitValue } from '../../cluster/api/formats/quantity.ts'
+import type { Event, KubeObject, Lease, Node, Pod } from '../../cluster/api/objects.ts'
+import { controllerOf } from '../../cluster/api/owner-references.ts'
+import { podStatus } from '../../cluster/api/pod-cells.ts'
+import { taintText } from '../../cluster/api/selectors/tolerations.ts'
+import { uidOnNode } from '../../cluster/api/static-pods.ts'
+import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import type { RecordedEvent } from '../../kernel/trace.ts'
+import { parseTime } from '../../linux/encodings/time.ts'
+import { parseRegistryKey } from './facts.ts'
+import type { Picture } from './picture.ts'
+import { change } from './picture.ts'
+import type { ContainerView, Lives, NodeView, PodView, WorkloadView } from './stage-view.ts'
+
+type StorageEvent = RecordedEvent & { readonly type: 'storage' }
+
+/** Small records that people write beside workloads. */
+const OWN_RECORDS: ReadonlySet<string> = new Set(['configmaps', 'secrets', 'resourcequotas'])
+
+/** Each namespace gets a ConfigMap with the cluster's certificate, which no user has written. */
+const isOwnRecord = (resource: string, object: string): boolean =>
+  OWN_RECORDS.has(resource) && !object.startsWith('kube-') && !object.endsWith('/kube-root-ca.crt')
+
+export function foldStorage(stage: Picture, event: StorageEvent): Picture {
+  // The other members reach the same revision a little later.
+  if (event.revision < (stage.counters.get('revision') ?? 0)) return stage
+  const next = change(stage, 'counters', stage.counters.put('revision', event.revision))
+  const { resource, object } = parseRegistryKey(event.key)
+  switch (resource) {
+    case 'pods':
+      return foldPod(next, event)
+    case 'nodes':
+      return foldNode(next, event, object)
+    case 'leases':
+      return renew(next, event, object)
+    case 'events':
+      return noteRefusal(next, event)
+    default:
+      return isOnShelf(resource) || isOwnRecord(resource, object)
+        ? foldWorkload(next, event, resource, object)
+        : next
+  }
+}
+
+/** True for resources that `kubectl get all` lists, and for those with a note of their own. */
+function isOnShelf(resource: string): boolean {
+  const kind = KINDS.find(resource)
+  return kind !== undefined && (kind.categories.includes('all') || kind.note !== undefined)
+}
+
+function foldPod(stage: Picture, event: StorageEvent): Picture {
+  const pod = (event.op === 'put' ? event.object : event.previous) as Pod | null
+  if (pod === null) return stage
+  const uid = uidOnNode(pod)
+  const known = stage.pods.get(uid)
+  if (event.op === 'delete') {
+    if (known === undefined) return stage
+    const remains =
+      known.sandbox !== 'absent' || known.containers.some((container) => container.state === 'running')
+    const next = remains
+      ? change(stage, 'pods', stage.pods.put(uid, { ...known, recorded: false, seq: event.seq }))
+      : leaveBerth(stage, known)
+    return occupy(next, known.node, known.requests, -1)
+  }
+  const view = podView(pod, known, event.seq)
+  const put = change(stage, 'pods', stage.pods.put(uid, view))
+  const next = waits(put, uid, view.node === null)
+  return known?.node == null && view.node !== null
+    ? occupy(takeBerth(next, view.node, uid), view.node, view.requests, 1)
+    : next
+}
+
+const waits = (stage: Picture, uid: string, is: boolean): Picture =>
+  stage.waiting.has(uid) === is
+    ? stage
+    : change(stage, 'waiting', is ? stage.waiting.put(uid, true) : stage.waiting.remove(uid))
+
+/** The cluster's own Pods have places of their own, so that they do not move the reader's. */
+const isOfCluster = ({ namespace }: PodView): boolean => namespace.startsWith('kube-')
+
+/** A Pod comes to a machine and gets the lowest place that is free there. */
+export function takeBerth(stage: Picture, node: string, uid: string): Picture {
+  const others = stage.berths.get(node) ?? []
+  const next = change(stage, 'berths', stage.berths.put(node, [...others, uid]))
+  const pod = next.pods.get(uid)
+  if (pod === undefined) return next
+  const taken = new Set(
+    others
+      .map((other) => next.pods.get(other))
+      .map((other) => (other && isOfCluster(other) === isOfCluster(pod) ? other.seat : null)),
+  )
+  let seat = 0
+  while (taken.has(seat)) seat++
+  return change(next, 'pods', next.pods.put(uid, { ...pod, seat }))
+}
+
+/** Removes a Pod of which nothing is left. */
+export function leaveBerth(stage: Picture, { uid, node }: PodView): Picture {
+  const next = waits(change(stage, 'pods', stage.pods.remove(uid)), uid, false)
+  if (node === null) return next
+  const others = (stage.berths.get(node) ?? []).filter((other) => other !== uid)
+  return change(
+    next,
+    'berths',
+    others.length === 0 ? next.berths.remove(node) : next.berths.put(node, others),
+  )
+}
+
+function podView(pod: Pod, known: PodView | undefined, seq: number): PodView {
+  const owner = pod.metadata.ownerReferences?.find((reference) => reference.controller === true)
+  const statuses = pod.status.containerStatuses ?? []
+  const phase = pod.status.phase ?? 'Pending'
+  return {
+    uid: uidOnNode(pod),
+    namespace: pod.metadata.namespace,
+    name: pod.metadata.name,
+    recorded: true,
+    node: pod.spec.nodeName ?? null,
+    seat: known?.seat ?? null,
+    phase,
+    status: podStatus(pod),
+    // A Pod that its node rejected has failed without running.
+    ended: isOver(phase) && statuses.some(({ state }) => state?.terminated !== undefined),
+    ready:
+      pod.status.conditions?.some(
+        (condition) => condition.type === 'Ready' && condition.status === 'True',
+      ) === true,
+    deleting: pod.metadata.deletionTimestamp !== undefined,
+    ip: pod.status.podIP ?? null,
+    owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,
+    requests: known?.requests ?? requestsOf(pod),
+    accepted: known?.accepted ?? false,
+    sandbox: known?.sandbox ?? 'absent',
+    sandboxIp: known?.sandboxIp ?? null,
+    sandboxLife: known?.sandboxLife ?? NO_LIVES,
+    containers: pod.spec.containers.map((container): ContainerView => {
+      const real = known?.containers.find((other) => other.name === container.name)
+      const restarts = statuses.find((status) => status.name === container.name)?.restartCount ?? 0
+      return {
+        state: 'absent',
+        exitCode: null,
+        lives: NO_LIVES,
+        ...(real ?? sharedMounts(pod, container)),
+        name: container.name,
+        image: container.image ?? '',
+        restarts,
+      }
+    }),
+    seq,
+  }
+}
+
+export const NO_LIVES: Lives = []
+
+function sharedMounts(
+  { spec }: Pod,
+  { volumeMounts = [] }: Pod['spec']['containers'][number],
+): Pick<ContainerView, 'mounts'> {
+  const mounts = volumeMounts
+    .filter(({ name }) =>
+      spec.volumes?.some((volume) => volume.name === name && volume.emptyDir !== undefined),
+    )
+    .map(({ name, mountPath }) => ({ name, path: mountPath }))
+  return mounts.length === 0 ? {} : { mounts }
+}
+
+const isOver = (phase: string): boolean => phase === 'Succeeded' || phase === 'Failed'
+
+function requestsOf(pod: Pod): PodView['requests'] {
+  let cpu = 0
+  let memory = 0
+  for (const { resources } of pod.spec.containers) {
+    cpu += milliValue(resources?.requests?.cpu ?? '0')
+    memory += unitValue(resources?.requests?.memory ?? '0')
+  }
+  return { cpu, memory }
+}
+
+/** Adds one Pod to the usage of its node, or takes it away, so that no event needs a look at all Pods. */
+function occupy(
+  stage: Picture,
+  name: string | null,
+  { cpu, memory }: PodView['requests'],
+  sign: 1 | -1,
+): Picture {
+  const node = name === null ? undefined : stage.nodes.get(name)
+  if (node === undefined || (cpu === 0 && memory === 0)) return stage
+  const view = {
+    ...node,
+    cpu: { ...node.cpu, requested: node.cpu.requested + sign * cpu },
+    memory: { ...node.memory, requested: node.memory.requested + sign * memory },
+  }
+  return change(stage, 'nodes', stage.nodes.put(node.name, view))
+}
+
+function foldNode(stage: Picture, event: StorageEvent, name: string): Picture {
+  if (event.op === 'delete') return change(stage, 'nodes', stage.nodes.remove(name))
+  const node = event.object as Node
+  const known = stage.nodes.get(name)
+  const ready = (node.status.conditions?.find((condition) => condition.type === 'Ready')?.status ??
+    'Unknown') as NodeView['ready']
+  const view: NodeView = {
+    name,
+    ready,
+    isNew: ready !== 'True' && known?.isNew !== false,
+    unschedulable: node.spec.unschedulable === true,
+    taints: (node.spec.taints ?? []).map(taintText),
+    takes: takenBy(node),
+    podCIDR: node.spec.podCIDR ?? null,
+    renewedAt: known?.renewedAt ?? null,
+    cpu: {
+      requested: known?.cpu.requested ?? 0,
+      allocatable: milliValue(node.status.allocatable?.cpu ?? '0'),
+    },
+    memory: {
+      requested: known?.memory.requested ?? 0,
+      allocatable: unitValue(node.status.allocatable?.memory ?? '0'),
+    },
+    podCapacity: unitValue(node.status.allocatable?.pods ?? '0'),
+  }
+  return change(stage, 'nodes', stage.nodes.put(name, view))
+}
+
+const NODE_LEASES = 'kube-node-lease/'
+
+/** Each kubelet renews the Lease of its node every 10 s. */
+function renew(stage: Picture, { op, at, object }: StorageEvent, lease: string): Picture {
+  const node = lease.startsWith(NODE_LEASES) ? stage.nodes.get(lease.slice(NODE_LEASES.length)) : undefined
+  if (node === undefined || op === 'delete') return stage
+  // etcd may save a renewal long after its machine has lost power, when it has a majority again.
+  const isLate = stage.hosts.get(node.name)?.up === false
+  const renewedAt = (isLate ? parseTime((object as Lease).spec?.renewTime ?? '') : undefined) ?? at
+  return change(stage, 'nodes', stage.nodes.put(node.name, { ...node, renewedAt: Math.min(at, renewedAt) }))
+}
+
+function takenBy({ spec }: Node): NodeView['takes'] {
+  if (spec.unschedulable === true) return 'none'
+  const keepsAway = (spec.taints ?? []).some(
+    ({ effect }) => effect === 'NoSchedule' || effect === 'NoExecute',
+  )
+  return keepsAway ? 'tolerant' : 'any'
+}
+
+interface WorkloadObject extends KubeObject {
+  readonly spec?: {
+    readonly hard?: { readonly pods?: string }
+    readonly template?: { readonly spec?: { readonly containers?: readonly { readonly image?: string }[] } }
+  }
+}
+
+/** An owner whose Pod was refused records an event. The Pod itself was never recorded. */
+function noteRefusal(stage: Picture, { op, object }: StorageEvent): Picture {
+  if (op === 'delete') return stage
+  const { reason, message, involvedObject: about } = object as Event
+  if (reason !== 'FailedCreate' || message === undefined) return stage
+  const key = `${KINDS.find(about.kind ?? '')?.resource}/${about.namespace}/${about.name}`
+  const workload = stage.workloads.get(key)
+  return workload === undefined
+    ? stage
+    : change(stage, 'workloads', stage.workloads.put(key, { ...workload, refusal: message }))
+}
+
+/** An image without a tag is `latest`. A digest is unreadable. */
+function shortImage(image: string): string | null {
+  if (image === '' || image.includes('@')) return null
+  const short = image.slice(image.lastIndexOf('/') + 1)
+  return short.includes(':') ? short : `${short}:latest`
+}
+
+function foldWorkload(stage: Picture, event: StorageEvent, resource: string, object: string): Picture {
+  const key = `${resource}/${object}`
+  if (event.op === 'delete') return change(stage, 'workloads', stage.workloads.remove(key))
+  const workload = event.object as WorkloadObject
+  const image = workload.spec?.template?.spec?.containers?.[0]?.image ?? ''
+  const owner = controllerOf(workload)
+  const kind = KINDS.find(resource)
+  const note = kind?.note?.(workload)
+  const before = stage.workloads.get(key)
+  const refusal = before?.refusal
+  const mostPods = resource === 'resourcequotas' ? workload.spec?.hard?.pods : undefined
+  const view: WorkloadView = {
+    key,
+    kind: workload.kind,
+    namespace: workload.metadata.namespace ?? '',
+    name: workload.metadata.name,
+    progress: kind?.progress?.(workload) ?? null,
+    ...(note === undefined ? {} : { note }),
+    ...(refusal === undefined ? {} : { refusal }),
+    ...(mostPods === undefined ? {} : { mostPods: unitValue(mostPods) }),
+    image: shortImage(image),
+    owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,
+    deleting: workload.metadata.deletionTimestamp !== undefined,
+    since: before?.since ?? event.seq,
+    seq: event.seq,
+  }
+  return change(stage, 'workloads', stage.workloads.put(key, view))
+}

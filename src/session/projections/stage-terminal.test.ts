@@ -1,0 +1,33 @@
+// The terminal at the cursor has the text of a real screen, and a limited history to scroll back in.
+import { expect, test } from 'vitest'
+import type { RecordedEvent } from '../../kernel/trace.ts'
+import { emptyStage } from './stage.ts'
+import { foldCommand, foldOutput } from './stage-terminal.ts'
+
+const event = <T extends RecordedEvent['type']>(given: object): RecordedEvent & { type: T } =>
+  ({ seq: 1, cause: 0, at: 0, process: 'kubectl', ...given }) as RecordedEvent & { type: T }
+
+function screenAfter(...texts: readonly string[]): string | undefined {
+  const command = { type: 'kubectl', line: 'watch date', typed: true }
+  const begun = foldCommand(
+    emptyStage({ hosts: [], processes: [] }),
+    event<'command'>({ type: 'command', command }),
+  )
+  const output = { type: 'output', command: 1, stderr: '' }
+  return texts
+    .reduce((picture, stdout) => foldOutput(picture, event<'output'>({ ...output, stdout })), begun)
+    .terminal.get('1')
+    ?.printed.map(({ text }) => text)
+    .join('')
+}
+
+test('what clears the screen begins anew', () => {
+  expect(screenAfter('one\n', 'two\u001b[H\u001b[Jthree\n', 'four\n')).toBe('three\nfour\n')
+})
+
+test('of a command that prints for ever the newest lines are kept', () => {
+  const screen = screenAfter(...Array.from({ length: 300 }, (_none, i) => `${`${i}`.repeat(300)}\n`)) ?? ''
+  expect(screen.length).toBeLessThanOrEqual(100_000)
+  expect(screen.startsWith('1')).toBe(true)
+  expect(screen.endsWith('299\n')).toBe(true)
+})

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { emptyStage, foldStage } from './stage.ts'
+
+/** An event has many fields, and the fold reads few. */
+const event = (fields: object): TraceEvent => fields as TraceEvent
+
+const entry = (at: number, process: string, step: string, more: object = {}): TraceEvent =>
+  event({
+    ...{ seq: 1, cause: 0, at, type: 'raft-entry', index: 7, term: 1, proposal: 0, process, step },
+    ...more,
+  })
+
+const append = (at: number, to: string, ...indexes: number[]): TraceEvent => {
+  const data = { op: { op: 'optimistic-put', key: '/registry/configmaps/default/one' } }
+  const entries = indexes.map((index) => ({ index, term: 1, data }))
+  const message = { type: 'raft', message: { type: 'MsgApp', entries } }
+  return event({ seq: 1, cause: 0, type: 'raft', to, deliveredAt: at, message })
+}
+
+const fold = (...events: TraceEvent[]) =>
+  events.reduce(foldStage, emptyStage({ hosts: [], processes: [] })).proposals
+
+test('a member that stored a write is counted, though the leader has not heard of it when it commits', () => {
+  const proposals = fold(
+    entry(0, 'etcd-1', 'proposed'),
+    entry(1, 'etcd-2', 'persisted'),
+    entry(1, 'etcd-3', 'persisted'),
+    entry(2, 'etcd-1', 'committed', { acknowledged: ['etcd-1', 'etcd-3'] }),
+  )
+  expect([...(proposals.get('7')?.acknowledged ?? [])].sort()).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
+  expect(proposals.get('7')?.committedAt).toBe(2)
+})
+
+test('a follower works on a write as soon as it gets it, and tells what it is', () => {
+  const proposals = fold(entry(0, 'etcd-1', 'proposed'), append(4, 'etcd-2', 7))
+  expect(proposals.get('7')).toMatchObject({
+    record: { kind: 'ConfigMap', object: 'default/one' },
+    copies: { 'etcd-1': { since: 0, savedAt: null }, 'etcd-2': { since: 4, savedAt: null } },
+  })
+})
+
+test('a write that waited for a busy disk took only the time that the disk spent on it', () => {
+  const proposals = fold(
+    entry(0, 'etcd-1', 'proposed'),
+    entry(0, 'etcd-1', 'proposed', { index: 8 }),
+    append(1, 'etcd-2', 7),
+    append(2, 'etcd-2', 8),
+    entry(201, 'etcd-2', 'persisted'),
+    entry(203, 'etcd-2', 'persisted', { index: 8 }),
+  )
+  expect(proposals.get('7')?.copies['etcd-2']).toEqual({ since: 1, savedAt: 201 })
+  expect(proposals.get('8')?.copies['etcd-2']).toEqual({ since: 201, savedAt: 203 })
+})

@@ -1,0 +1,101 @@
+// The fold of etcd's newest writes: which member has a write on its disk, how long the disk took, and when the answer could go out.
+
+import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import type { Delivery, Message } from '../../kernel/process.ts'
+import type { RecordedEvent } from '../../kernel/trace.ts'
+import { parseRegistryKey } from './facts.ts'
+import type { Picture } from './picture.ts'
+import { change } from './picture.ts'
+import type { ProposalView } from './stage-view.ts'
+
+type EntryEvent = RecordedEvent & { readonly type: 'raft-entry' }
+
+/** The stage shows only the last few writes. */
+const PROPOSALS_SHOWN = 6
+
+/** A step of an entry's life on one member. */
+export function foldEntry(stage: Picture, event: EntryEvent): Picture {
+  if (event.step === 'proposed') return propose(stage, event)
+  const known = stage.proposals.get(String(event.index))
+  if (known === undefined || event.step === 'applied') return stage
+  const { at, process } = event
+  // The member that commits an entry may not know yet of all members that have it.
+  const acknowledged = [...new Set([...known.acknowledged, ...(event.acknowledged ?? [process])])]
+  return put(
+    stage,
+    event.step === 'committed'
+      ? { ...known, acknowledged, committedAt: at }
+      : { ...known, acknowledged, copies: { ...known.copies, [process]: savedCopy(stage, known, event) } },
+  )
+}
+
+const put = (stage: Picture, proposal: ProposalView): Picture =>
+  change(stage, 'proposals', stage.proposals.put(String(proposal.index), proposal))
+
+function propose(stage: Picture, { at, index, term, process, proposal }: EntryEvent): Picture {
+  const oldest = stage.proposals.keys()[0]
+  const kept =
+    stage.proposals.size >= PROPOSALS_SHOWN && oldest !== undefined
+      ? change(stage, 'proposals', stage.proposals.remove(oldest))
+      : stage
+  return put(kept, {
+    ...{
+      index,
+      term,
+      leader: process,
+      record: null,
+      at,
+      copies: { [process]: { since: at, savedAt: null } },
+    },
+    ...{ acknowledged: [], committedAt: null, proposal },
+  })
+}
+
+/** A disk writes one thing after the other, so it began with this one when it was done with the one before. */
+function savedCopy(
+  { proposals }: Picture,
+  { index, copies }: ProposalView,
+  { at, process }: EntryEvent,
+): ProposalView['copies'][string] {
+  const before = proposals.values().flatMap((one) => {
+    const savedAt = one.index < index ? one.copies[process]?.savedAt : null
+    // The member wrote these entries together, because they became safe at the same moment.
+    return savedAt == null || savedAt === at ? [] : [savedAt]
+  })
+  return { since: Math.max(copies[process]?.since ?? at, ...before), savedAt: at }
+}
+
+/** The part of Raft's MsgApp that tells what a follower has to write. */
+interface Append extends Message {
+  readonly message: {
+    readonly type: string
+    readonly entries?: readonly { readonly index: number; readonly data: unknown }[]
+  }
+}
+
+/** A follower gets entries from the leader. */
+export function foldAppend(stage: Picture, { deliveredAt, to, message }: Delivery): Picture {
+  const { type, entries = [] } = (message as Append).message
+  if (type !== 'MsgApp') return stage
+  let next = stage
+  for (const { index, data } of entries) {
+    const known = next.proposals.get(String(index))
+    if (known === undefined || known.copies[to]?.savedAt != null) continue
+    const copies = { ...known.copies, [to]: { since: deliveredAt, savedAt: null } }
+    next = put(next, { ...known, record: known.record ?? recordOf(data), copies })
+  }
+  return next
+}
+
+interface Written {
+  readonly op: { readonly key?: string; readonly success?: readonly { readonly key?: string }[] }
+}
+
+function recordOf(data: unknown): ProposalView['record'] {
+  const { op } = (data ?? { op: {} }) as Written
+  const key = op.key ?? op.success?.[0]?.key
+  if (key === undefined) return null
+  const { resource, object } = parseRegistryKey(key)
+  const kind = KINDS.find(resource)?.kind
+  return kind === undefined ? null : { kind, object }
+}

@@ -1,0 +1,249 @@
+// The fold behind the stage: it makes the next picture from an event. Pictures are immutable and share all unchanged parts. So a
+// keyframe costs nothing, and two pictures are compared by identity.
+
+import type { AddedNode } from '../../cluster/api/added-node.ts'
+import { isAddedNode } from '../../cluster/api/added-node.ts'
+import type { ApiMessage, StreamMessage } from '../../cluster/api/messages.ts'
+import type { Delivery } from '../../kernel/process.ts'
+import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import { parseApiPath, processKind } from './facts.ts'
+import { noteCutOff, noteElection, noteLease, noteLoss } from './leaders.ts'
+import { sentenceOf } from './phrases/index.ts'
+import type { Text } from './phrases/phrase.ts'
+import { same } from './phrases/phrase.ts'
+import type { Picture } from './picture.ts'
+import { change } from './picture.ts'
+import { foldRuntime, loseNode } from './stage-runtime.ts'
+import { foldStorage } from './stage-storage.ts'
+import { foldCommand, foldOutput } from './stage-terminal.ts'
+import type { OpenRequestView, ProcessView } from './stage-view.ts'
+import { foldAppend, foldEntry } from './stage-writes.ts'
+import { ELECTED, noteWaiting } from './standstill.ts'
+import { Table } from './tables.ts'
+
+export interface StageSeed {
+  readonly hosts: readonly { readonly name: string; readonly role: string }[]
+  readonly processes: readonly { readonly id: string; readonly kind: string; readonly host: string }[]
+}
+
+/** Work on the cluster's own Pods is not interesting to a user who has just opened it. */
+const isSystem = (key: string): boolean => key.startsWith('kube-system/')
+
+/** The picture before the first event: every host and process of the topology, and no records. */
+export function emptyStage(seed: StageSeed): Picture {
+  const byId = <T extends { readonly id: string }>(items: readonly T[]): Table<T> =>
+    Table.of(items.map((item) => [item.id, item]))
+  const hasPeers = seed.processes.filter(({ kind }) => kind === 'kube-apiserver').length > 1
+  const processes = seed.processes.map((process) => ({
+    ...started(process),
+    leader: hasPeers && ELECTED.has(process.kind) ? false : null,
+  }))
+  const members = seed.processes
+    .filter((process) => process.kind === 'etcd')
+    .map(({ id }) => ({
+      id,
+      up: true,
+      role: 'follower' as const,
+      term: 0,
+      vote: '',
+      leader: '',
+      lastIndex: 0,
+      commit: 0,
+      applied: 0,
+    }))
+  return {
+    hosts: Table.of(seed.hosts.map(({ name, role }) => [name, { name, role, up: true }])),
+    processes: byId(processes),
+    members: byId(members),
+    nodes: Table.of(),
+    pods: Table.of(),
+    workloads: Table.of(),
+    watches: Table.of(),
+    requests: Table.of(),
+    proposals: Table.of(),
+    faults: Table.of(),
+    terminal: Table.of(),
+    counters: Table.of(),
+    berths: Table.of(),
+    waiting: Table.of(),
+    leaders: Table.of(),
+  }
+}
+
+const started = ({ id, kind, host }: StageSeed['processes'][number]): ProcessView => ({
+  id,
+  kind,
+  host,
+  up: true,
+  frozen: false,
+  leader: null,
+  waitsFor: null,
+  says: null,
+  saysSeq: 0,
+  saysAt: 0,
+})
+
+export function foldStage(stage: Picture, event: TraceEvent): Picture {
+  return isMessage(event) ? foldMessage(stage, event) : foldRecorded(stage, event)
+}
+
+function foldMessage(stage: Picture, event: Delivery): Picture {
+  const message = event.message as ApiMessage | StreamMessage
+  switch (message.type) {
+    case 'stream': {
+      // A request that became a stream, such as `exec`, is answered when the program ends.
+      const key = `${event.to}/${message.id}`
+      const isOver = (message.exitCode ?? message.error) !== undefined
+      return isOver && stage.requests.get(key)?.server === event.from ? closeOne(stage, key) : stage
+    }
+    case 'request':
+      return openRequest(stage, event, message)
+    case 'response': {
+      const key = `${event.to}/${message.id}`
+      const open = stage.requests.get(key)
+      if (open === undefined) return stage
+      const closed = change(stage, 'requests', stage.requests.remove(key))
+      return open.method === 'WATCH' && message.response.status === 200
+        ? openWatch(closed, key, open)
+        : closed
+    }
+    case 'watch-end':
+      return change(stage, 'watches', stage.watches.remove(`${event.to}/${message.id}`))
+    case 'cancel':
+      return closeOne(stage, `${event.from}/${message.id}`)
+    default:
+      if (event.type === 'raft') return foldAppend(stage, event)
+      return event.type === 'reset' ? closeConnections(stage, event.to, event.from) : stage
+  }
+}
+
+function openRequest(stage: Picture, event: Delivery, message: ApiMessage & { type: 'request' }): Picture {
+  const { method, path, query } = message.request
+  const verb = query.watch === 'true' || query.watch === '1' ? 'WATCH' : method
+  const request = { seq: event.seq, client: event.from, server: event.to, method: verb, path }
+  return change(stage, 'requests', stage.requests.put(`${event.from}/${message.id}`, request))
+}
+
+function openWatch(stage: Picture, key: string, open: OpenRequestView): Picture {
+  const { resource } = parseApiPath(open.path)
+  const watch = { key, client: open.client, server: open.server, resource, since: open.seq }
+  return change(stage, 'watches', stage.watches.put(key, watch))
+}
+
+const closeOne = (stage: Picture, key: string): Picture =>
+  change(change(stage, 'watches', stage.watches.remove(key)), 'requests', stage.requests.remove(key))
+
+function closeConnections(stage: Picture, client: string, server: string): Picture {
+  let next = stage
+  for (const table of ['watches', 'requests'] as const) {
+    for (const [key, line] of next[table].entries()) {
+      const ours =
+        (line.client === client && line.server === server) ||
+        (line.client === server && line.server === client)
+      if (ours) next = closeOne(next, key)
+    }
+  }
+  return next
+}
+
+/** A dead process has no connections, even if its peers have not noticed. */
+function closeAllOf(stage: Picture, process: string): Picture {
+  let next = stage
+  for (const table of ['watches', 'requests'] as const) {
+    for (const [key, line] of next[table].entries()) {
+      if (line.client === process) next = closeOne(next, key)
+    }
+  }
+  return next
+}
+
+function foldRecorded(stage: Picture, event: RecordedEvent): Picture {
+  switch (event.type) {
+    case 'storage':
+      return foldStorage(stage, event)
+    case 'runtime':
+      return foldRuntime(stage, event)
+    case 'raft-state': {
+      const member = stage.members.get(event.process)
+      if (member === undefined) return stage
+      const { role, term, vote, leader, lastIndex, commit, applied } = event
+      const now = { ...member, role, term, vote, leader, lastIndex, commit, applied }
+      return noteElection(change(stage, 'members', stage.members.put(event.process, now)), event)
+    }
+    case 'raft-entry':
+      return foldEntry(stage, event)
+    case 'reconcile':
+      return event.step === 'start' && !isSystem(event.key)
+        ? says(stage, event, sentenceOf(event.fact))
+        : stage
+    case 'schedule':
+      return isSystem(event.pod)
+        ? stage
+        : says(stage, event, same(event.node === null ? event.message : `${event.pod} → ${event.node}`))
+    case 'leadership':
+      return noteLease(noteWaiting(changeProcess(stage, event.process, { leader: event.leader })), event)
+    case 'process': {
+      const next = foldProcess(stage, event)
+      // Nodes have many processes, and none of them can block the control plane.
+      return event.target.includes('/') ? next : noteLoss(noteWaiting(next), event)
+    }
+    case 'host': {
+      const host = stage.hosts.get(event.target)
+      if (host === undefined) return stage
+      const next = change(stage, 'hosts', stage.hosts.put(event.target, { ...host, up: event.step === 'up' }))
+      return event.step === 'down' ? loseNode(next, event.target) : next
+    }
+    case 'command':
+      return isAddedNode(event.command) ? addMachine(stage, event.command) : foldCommand(stage, event)
+    case 'output':
+      return foldOutput(stage, event)
+    case 'fault': {
+      const { id, fault, target, until } = event
+      const faults =
+        event.step === 'healed'
+          ? stage.faults.remove(id)
+          : stage.faults.put(id, { id, fault, target, since: event.at, until })
+      return noteCutOff(change(stage, 'faults', faults), event)
+    }
+    default:
+      return stage
+  }
+}
+
+function addMachine(stage: Picture, { node, processes }: AddedNode): Picture {
+  const hosts = stage.hosts.put(node, { name: node, role: 'node', up: true })
+  const all = processes.reduce(
+    (table, process) => table.put(process.id, started({ ...process, host: node })),
+    stage.processes,
+  )
+  return change(change(stage, 'hosts', hosts), 'processes', all)
+}
+
+const says = (stage: Picture, event: RecordedEvent, text: Text): Picture =>
+  changeProcess(stage, event.process, { says: text, saysSeq: event.seq, saysAt: event.at })
+
+function changeProcess(stage: Picture, id: string, fields: Partial<ProcessView>): Picture {
+  const process = stage.processes.get(id)
+  return process === undefined
+    ? stage
+    : change(stage, 'processes', stage.processes.put(id, { ...process, ...fields }))
+}
+
+/** A stopped member keeps its term, its vote and its log on its disk. */
+const STOPPED = { role: 'follower', leader: '' } as const
+
+function foldProcess(stage: Picture, event: RecordedEvent & { type: 'process' }): Picture {
+  const { target, step } = event
+  if (step === 'frozen' || step === 'thawed')
+    return changeProcess(stage, target, { frozen: step === 'frozen' })
+  const up = step === 'up'
+  const end = up ? {} : { lastEnd: { reason: event.reason, at: event.at } }
+  let next = changeProcess(stage, target, { up, frozen: false, says: null, ...end })
+  if (processKind(target) !== 'etcd' && !up)
+    next = changeProcess(next, target, { leader: next.processes.get(target)?.leader === null ? null : false })
+  const member = next.members.get(target)
+  if (member !== undefined)
+    next = change(next, 'members', next.members.put(target, { ...member, up, ...(up ? {} : STOPPED) }))
+  return up ? next : closeAllOf(next, target)
+}

@@ -1,0 +1,60 @@
+// The traffic of each client of the apiserver: its requests by kind, and the events that it received on watches. It makes
+// list-watch comparable with polling.
+import type { ApiMessage } from '../../cluster/api/messages.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import { parseApiPath } from './facts.ts'
+import { Table } from './tables.ts'
+import type { View } from './view.ts'
+
+export interface ClientTraffic {
+  readonly lists: number
+  readonly gets: number
+  readonly writes: number
+  readonly watches: number
+  /** The number of events received on watches. */
+  readonly events: number
+  /** The number of answers that reported a failure. */
+  readonly failures: number
+}
+
+/** Keyed by the client process's id. A large cluster adds up the clients on nodes as `kind ×number`. */
+export type Traffic = Readonly<Record<string, ClientTraffic>>
+
+export const NOTHING: ClientTraffic = { lists: 0, gets: 0, writes: 0, watches: 0, events: 0, failures: 0 }
+
+export const trafficView: View<Table<ClientTraffic>, Traffic> = {
+  initial: Table.of(),
+  fold: foldTraffic,
+  show: (traffic) => Object.fromEntries(traffic.entries()),
+}
+
+function foldTraffic(traffic: Table<ClientTraffic>, event: TraceEvent): Table<ClientTraffic> {
+  if (!isMessage(event)) return traffic
+  const message = event.message as ApiMessage
+  switch (message.type) {
+    case 'request':
+      return count(traffic, event.from, kindOf(message))
+    case 'watch':
+      return message.event.type === 'BOOKMARK' ? traffic : count(traffic, event.to, 'events')
+    case 'response':
+      return message.response.status >= 400 ? count(traffic, event.to, 'failures') : traffic
+    default:
+      return traffic
+  }
+}
+
+function kindOf({ request }: ApiMessage & { type: 'request' }): keyof ClientTraffic {
+  if (request.method !== 'GET') return 'writes'
+  if (request.query.watch === 'true' || request.query.watch === '1') return 'watches'
+  return parseApiPath(request.path).name === '' ? 'lists' : 'gets'
+}
+
+function count(
+  traffic: Table<ClientTraffic>,
+  client: string,
+  kind: keyof ClientTraffic,
+): Table<ClientTraffic> {
+  const before = traffic.get(client) ?? NOTHING
+  return traffic.put(client, { ...before, [kind]: before[kind] + 1 })
+}

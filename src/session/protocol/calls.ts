@@ -1,0 +1,282 @@
+// The calls from a page to the host that runs its simulation, with their answers. All data can be cloned by `postMessage`.
+// `window.vitrine` and the server offer the same calls.
+
+import type { LineHint } from '../../features/lab/model/hints/hint-view.ts'
+import type { CourseItem } from '../../features/practice/model/format/exercise.ts'
+import type { FollowOptions } from '../creation/creation-view.ts'
+import type { Problem } from '../diagnosis/problem-view.ts'
+import type { LogEntry, LogView } from '../log/log-view.ts'
+import type { FaultSpec } from '../playing/fault-spec.ts'
+import type { FleetFocus } from '../projections/fleet-patch.ts'
+import type { Inspection, Subject } from '../projections/inspection.ts'
+import type { RowPage, RowQuery } from '../projections/row-page.ts'
+import type { VisitSpec } from '../projections/visits.ts'
+import type { SequenceView } from '../sequence/view.ts'
+import type { ExerciseView } from './exercise-view.ts'
+import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
+import type { TrialView } from './lesson-view.ts'
+import type { ScenarioSummary, ScenarioView } from './scenario.ts'
+import type { Text } from './text.ts'
+
+/** The largest manifest or scenario file in a call: bytes in the page, and characters in its host. */
+export const MAX_FILE_MIB = 1
+
+export const MAX_FILE_BYTES = MAX_FILE_MIB * 1024 * 1024
+
+/** The files of a folder, by their paths below it. */
+export type FolderFiles = Readonly<Record<string, string | Uint8Array>>
+
+export type StepSize = 'message' | 'write' | 'chapter' | 'until-quiet'
+
+export type Direction = 1 | -1
+
+/** A moment: a time in microseconds, a milestone or chapter id, a step of the followed Pod, the trace event with a `seq`, or an end. */
+export type Position =
+  /**
+   * `rest`: goes on for up to a second, until everything that belongs to that moment is written. `playsOn`: a running clock keeps
+   * running.
+   */
+  | { readonly at: number; readonly rest?: boolean; readonly playsOn?: boolean }
+  | { readonly step: string }
+  | { readonly seq: number }
+  | { readonly end: 'start' | 'head' }
+
+export interface FaultEntry {
+  readonly name: string
+  readonly title: Text
+  readonly explains: Text
+  /** The fault's name in the menu of a thing: "Cut the power". */
+  readonly act: Text
+  /** The text of a button, with `…` for the target: "Cut the power to …". */
+  readonly does: Text
+  /** The text of the button that heals the fault, with `…` for the target. Null: the fault ends at once. */
+  readonly heals: Text | null
+  /** Possible targets. */
+  readonly targets: readonly ('host' | 'process' | 'node' | 'member' | 'link' | 'pod' | 'message')[]
+  /** The kinds of processes among the targets. Default: all. */
+  readonly kinds?: readonly string[]
+  /** JSON Schema of the fault's parameters, by name. */
+  readonly parameters: Readonly<Record<string, unknown>>
+}
+
+/** A kind with the names that kubectl accepts: `deployments`, `deployment`, `deploy`. */
+export interface KindEntry {
+  readonly kind: string
+  /** The plural comes first. */
+  readonly names: readonly string[]
+}
+
+/** An invariant that must hold in every history. */
+export interface CheckEntry {
+  readonly name: string
+  readonly title: Text
+  readonly explains: Text
+  /** True if the check runs only on a settled cluster, in tests and random testing. The page never runs it. */
+  readonly settles: boolean
+}
+
+export interface OutputView {
+  readonly stdout: string
+  readonly stderr: string
+  /** Null: the command still runs. */
+  readonly exitCode: number | null
+}
+
+/** The answer of `window.vitrine.state()` and `GET /state`. */
+export interface ClusterState {
+  readonly now: number
+  readonly digest: string
+  readonly hosts: readonly { readonly name: string; readonly role: string; readonly up: boolean }[]
+  readonly processes: readonly {
+    readonly id: string
+    readonly kind: string
+    readonly host: string
+    readonly up: boolean
+  }[]
+  readonly etcd: readonly {
+    readonly id: string
+    readonly role: string
+    readonly term: number
+    readonly commit: number
+    readonly applied: number
+    readonly up: boolean
+  }[]
+  readonly nodes: readonly { readonly name: string; readonly ready: boolean; readonly pods: number }[]
+  readonly pods: readonly {
+    readonly namespace: string
+    readonly name: string
+    readonly phase: string
+    readonly node: string | null
+    readonly ip: string | null
+    readonly ready: boolean
+  }[]
+  readonly faults: readonly {
+    readonly id: string
+    readonly fault: string
+    readonly target: string
+    readonly until: number | null
+  }[]
+  readonly milestones: readonly MilestoneReached[]
+  readonly checks: readonly { readonly name: string; readonly ok: boolean }[]
+  /**
+   * The reader's position in the lesson. Null: the scenario has no lesson. `beat` counts from 1. `waiting`: nothing moves, and
+   * the words are shown.
+   */
+  readonly lesson: {
+    readonly scenario: string
+    readonly beat: number
+    readonly beats: number
+    readonly waiting: boolean
+  } | null
+}
+
+export interface OpenOptions {
+  readonly scenario: string
+  readonly seed?: number
+  /** The number of nodes. Default: as in the scenario. */
+  readonly nodes?: number
+  /** The number of members of etcd. Default: as in the scenario. */
+  readonly etcd?: 1 | 3 | 5 | 7
+  /** The number of machines of the control plane. Default: as in the scenario. */
+  readonly masters?: 1 | 2 | 3
+  /** The moment at which the story starts by the cluster's clock, as in RFC 3339. Default: soon after the first of 2026. */
+  readonly startTime?: string
+  /** The text of an `images.yaml`, which says what unknown images do. Default: as in the scenario. */
+  readonly images?: string
+  readonly position?: Position
+  /** True to open the scenario's cluster without its lesson. */
+  readonly free?: true
+  /** A shared session, from the fragment of an address. With `exercise`, what somebody did in it, up to `position`. */
+  readonly shared?: string
+  /** The user's own scenario file, in YAML. */
+  readonly file?: string
+  /** The folder of an exercise: its files, by their paths below it. The scenario is `exercise` then. */
+  readonly exercise?: FolderFiles
+  /** The address of a cluster that `vitrine serve` runs. The other options are those of that cluster then. */
+  readonly attached?: string
+}
+
+/** The arguments and the answer of each call. A rejected call changes nothing, and its error explains the reason. */
+export interface Calls {
+  open(options: OpenOptions): ScenarioView
+  scenarios(): readonly ScenarioSummary[]
+  catalogue(): readonly FaultEntry[]
+  checks(): readonly CheckEntry[]
+  kinds(): readonly KindEntry[]
+  play(options: { readonly speed?: number; readonly mode?: ClockMode }): null
+  pause(): null
+  /**
+   * Plays in slow motion from just before a moment, in microseconds. Null or any action ends the replay: the cursor returns to the
+   * newest moment, and the clock to its earlier state.
+   */
+  replaySlowly(at: number | null): null
+  /** Stops time while the user is about to press a button. Any act ends this. */
+  hold(isHeld: boolean): null
+  step(options: { readonly size: StepSize; readonly direction: Direction }): null
+  seek(position: Position): null
+  /** Continues the lesson like its button: ends a motion, shows an answer, or plays the next beat. */
+  next(): null
+  /** Returns to the previous words, without motion. */
+  back(): null
+  /** Starts one of the lesson's tasks on a branch of its own. */
+  challenge(id: string): null
+  /** Goes to a beat of the lesson, counted from 1, and shows its words. */
+  beat(number: number): null
+  /** Runs the chapter's prepared command. */
+  runChapter(): null
+  answer(options: { readonly question: string; readonly option: string }): null
+  /**
+   * Runs a command line. Simulates until the command has ended, and returns its output. The cursor moves there, too, unless the
+   * clock is running. With `follow`, a command that changes the cluster is played from its start.
+   */
+  kubectl(options: {
+    readonly line: string
+    readonly files?: Readonly<Record<string, string>>
+    readonly follow?: boolean
+    /** True if the line was typed at the terminal. A program that waits for input there gets it. */
+    readonly typed?: boolean
+  }): OutputView
+  /** The exercises of a folder, in their order. It needs only the files named `index.json` and `structure.json`. */
+  course(files: FolderFiles): CourseItem
+  /** The texts of an exercise. One can read them before its cluster has started. */
+  exercise(files: FolderFiles): ExerciseView
+  /** The lines that somebody typed in an exercise, from the fragment of an address. */
+  linesOf(shared: string): readonly { readonly at: number; readonly line: string }[]
+  /** Opens a page of the exercise, and runs its scripts. 0 is the introduction. */
+  turnTo(page: number): null
+  /**
+   * Runs the check of the open page to its end. The step is done if the exit code is 0; 124 means that it took too long. With
+   * `trial`, it runs on a copy of the cluster and leaves nothing behind.
+   */
+  check(options: { readonly trial?: boolean }): OutputView
+  /** A fault of the reader's repair, such as that the next release undoes it. Null: it has none. */
+  objection(): Text | null
+  /** The hint for the newest line, if it was mistyped. In an exercise it corrects only the wording. */
+  hint(): LineHint | null
+  /** Goes to the end of the command that still runs in the terminal. */
+  skipWait(): null
+  fault(spec: FaultSpec): { readonly id: string }
+  heal(id: string): null
+  /** Adds a node to the running cluster. Returns its name. */
+  addNode(): { readonly name: string }
+  /** Starts visits to a Service. `stopRequests` ends them, and takes the Service as `namespace/name`. */
+  sendRequests(spec: VisitSpec): null
+  stopRequests(service: string): null
+  state(): ClusterState
+  events(query: RowQuery): RowPage
+  /** Names the nodes and Pods of a large cluster that frames describe in detail, until the next such call. */
+  focus(focus: FleetFocus): null
+  /** Lets frames describe the creation of a Pod, and paces a playing clock by its steps. Null ends both. */
+  follow(options: FollowOptions | null): null
+  /** Ends the rest after a step of the followed Pod. */
+  skipRest(): null
+  inspect(subject: Subject): Inspection
+  /** What happened on this branch up to the cursor, oldest first. */
+  log(): readonly LogEntry[]
+  /** The entries of the next ten minutes if nobody acts. */
+  forecast(): readonly LogEntry[]
+  /** The log and the forecast as lines. Each call simulates a piece of the future. */
+  logView(): LogView
+  /** Makes a branch that repeats the user's commands, except the action with this log entry. The cursor keeps its time. */
+  replayWithout(seq: number): null
+  /** What is wrong at the cursor: each symptom with its causes. Empty when all is well. */
+  diagnose(): readonly Problem[]
+  /** The current results of the lesson's trials. Each call continues them. */
+  trials(): readonly TrialView[]
+  /** The history up to the cursor, as messages between lanes. */
+  sequence(): SequenceView
+  digest(): string
+  switchBranch(id: string): null
+  /** The session as text for the address's fragment. Of an exercise, it holds the reader's acts alone. */
+  share(): string
+  /** `scenario`: the commands so far as a scenario file. */
+  export(format: 'ndjson' | 'chrome-trace' | 'mermaid' | 'scenario'): string
+}
+
+export type CallName = keyof Calls
+
+export type CallArguments<Name extends CallName> = Parameters<Calls[Name]>
+
+export type CallAnswer<Name extends CallName> = ReturnType<Calls[Name]>
+
+export interface CallMessage<Name extends CallName = CallName> {
+  readonly type: 'call'
+  readonly id: number
+  readonly name: Name
+  readonly arguments: CallArguments<Name>
+}
+
+/** A refused input: the reason, the place, and the way to fix it. */
+export interface CallError {
+  readonly code: string
+  readonly message: string
+  /** The message in the page's languages. Missing if there is no translation. */
+  readonly texts?: Text
+}
+
+export type FromHost =
+  | { readonly type: 'answer'; readonly id: number; readonly answer: unknown }
+  | { readonly type: 'error'; readonly id: number; readonly error: CallError }
+  | { readonly type: 'frame'; readonly frame: Frame }
+  /** Progress towards the first picture, from 0 to 1. A large cluster takes a while. */
+  | { readonly type: 'opening'; readonly share: number }

@@ -1,0 +1,186 @@
+// The data of a lesson for the page: the texts of its beats are sent once, the current position with each frame.
+
+import type { MessageLabel } from '../creation/creation-view.ts'
+import type { DecisionView } from '../projections/inspection.ts'
+import type { OwnerView } from './owner-view.ts'
+
+type Text = Readonly<Record<'zh-CN' | 'en', string>>
+
+/** The proof of a beat, shown under its words. */
+export type Proof =
+  /** The scheduler's table: nodes, whether they fit, and their scores. */
+  | { readonly kind: 'decision' }
+  /** The output of the last command. */
+  | { readonly kind: 'output' }
+  /** Lines of an object as recorded: `resource/namespace/name`, and the relevant paths. Without paths: the changed lines. */
+  | { readonly kind: 'object'; readonly key: string; readonly fields: readonly string[] }
+  /** A file that a command of the lesson names. */
+  | { readonly kind: 'file'; readonly name: string; readonly fields: readonly string[] }
+  /** The members of etcd and their data. */
+  | { readonly kind: 'members' }
+  /** Results of the requests to a Service, `namespace/name`. */
+  | { readonly kind: 'visits'; readonly service: string; readonly beside?: string | undefined }
+  /** The Pods behind a Service, `namespace/name`, from the Service's list and from the rules of each node. */
+  | { readonly kind: 'backends'; readonly service: string }
+  /** Requests and answers of each running command. The stage shows them as windows. */
+  | { readonly kind: 'conversations' }
+  /** The inside of a Pod, `namespace/name`. The stage shows it. */
+  | { readonly kind: 'pod'; readonly pod: string }
+  /** Times of the same command in clusters of other sizes. */
+  | { readonly kind: 'trials' }
+  /** Files on the disk of a node. */
+  | { readonly kind: 'disk'; readonly node: string }
+  | { readonly kind: 'none' }
+
+export interface BeatText {
+  /** The id of its first milestone; `opening` for the first beat. */
+  readonly id: string
+  readonly chapter: string | null
+  /** The milestones that it shows. */
+  readonly milestones: readonly string[]
+  readonly title: Text
+  /** About 40 words, or 80 Chinese characters. Light Markdown. */
+  readonly words: Text
+  /** The text behind "More". Empty: no such button. */
+  readonly more: Text
+  /** True if an earlier lesson has taught this beat. */
+  readonly known: boolean
+  /** The view that shows it, unless the reader has chosen another. */
+  readonly view: 'architecture' | 'map'
+}
+
+/** One step of a beat's motion: messages that travel together, or something that a component does by itself. */
+export interface Leg {
+  /** Screen milliseconds since the motion began. */
+  readonly from: number
+  readonly to: number
+  readonly label: Text
+  /**
+   * Senders and receivers. For a component's own work both are the same. Requests end at a Pod, `pods/namespace/name`, and may
+   * come from `visitors`. `command` is the `seq` of your command, where that sends or gets the message.
+   */
+  readonly ways: readonly {
+    readonly from: string
+    readonly to: string
+    readonly seq: number
+    readonly command?: number
+    readonly watchEvent?: MessageLabel
+    /** True for the request that opens a watch. */
+    readonly opensWatch?: true
+  }[]
+  /** The number of messages of one kind that this leg stands for. */
+  readonly count: number
+  /** `traffic`: messages between Pods and their visitors. `message`: messages of the cluster's components. */
+  readonly kind: 'message' | 'traffic' | 'work' | 'wait'
+  /** The id of the milestone that this leg reaches. */
+  readonly milestone: string | null
+  /** True if the message is lost. */
+  readonly lost: boolean
+  /** The scheduler's choice of a node. */
+  readonly decision: DecisionView | null
+}
+
+export interface Motion {
+  /** Screen milliseconds. */
+  readonly millis: number
+  readonly legs: readonly Leg[]
+}
+
+/** The effect of the next press of Continue on the cluster. */
+export interface Act {
+  /** `own`: the lesson has its own words for it. */
+  readonly kind: 'kubectl' | 'fault' | 'heal' | 'requests' | 'add' | 'own'
+  /** The text of the button: the command line, or "Cut the power to node-2". */
+  readonly label: Text
+}
+
+/** The current result of a trial. */
+export interface TrialView {
+  readonly label: Text
+  /** Virtual microseconds from the command to the newest write, or to the end of a finished trial. */
+  readonly micros: number
+  /** Writes to etcd since the command. */
+  readonly writes: number
+  readonly isOver: boolean
+}
+
+/** Questions about the reader's own case. The points of the answers select one of the texts. */
+export interface AdviceText {
+  readonly title: Text
+  readonly questions: readonly {
+    readonly ask: Text
+    readonly options: readonly { readonly text: Text; readonly points: number }[]
+  }[]
+  /** Sorted by `least`, the smallest sum of points for this text. */
+  readonly answers: readonly { readonly least: number; readonly text: Text }[]
+}
+
+/** A task after the lesson, judged by the cluster's state. */
+export interface ChallengeText {
+  readonly id: string
+  readonly title: Text
+  /** Conditions for the end of the task. Empty: the title names the only one. */
+  readonly steps: readonly Text[]
+  /** The result to beat. */
+  readonly compare: Text
+  /** The page shows this text if a condition that had to hold the whole time fails. */
+  readonly broken: Text | null
+  /** The time limit, in microseconds; null: there is none. */
+  readonly within: number | null
+}
+
+/** The state of a task at the cursor. Times are microseconds of virtual time. */
+export interface ChallengeView {
+  readonly id: string
+  /** A hint with the current names of this cluster, so its commands can be run unchanged. */
+  readonly hint: Text
+  /** The moment at which the reader took the task. What came before is the lesson's. */
+  readonly takenAt: number
+  /** The start of the task's clock. Null: a command starts it. */
+  readonly begunAt: number | null
+  /** For each step: true if it holds. */
+  readonly held: readonly boolean[]
+  /** `broken`: a condition that had to hold the whole time failed. `late`: the time limit has passed. */
+  readonly outcome: 'open' | 'reached' | 'late' | 'broken'
+  /** The moment of the outcome. */
+  readonly at: number | null
+  /** The moment at which a step that only has to last is reached, in microseconds. Null: no step waits for time. */
+  readonly dueAt: number | null
+}
+
+export interface LessonView {
+  /** The number of the beat, from 1. */
+  readonly beat: number
+  readonly beats: number
+  /**
+   * `words`: the words are shown, and nothing moves. `question`: the question waits for a guess. `answer`: the answer is shown.
+   * `end`: the reader has finished the last beat.
+   */
+  readonly phase: 'moving' | 'words' | 'question' | 'answer' | 'end'
+  readonly motion: Motion
+  /** Things that the reader should look at: processes, nodes, `etcd`, `pods/NAMESPACE/NAME`. */
+  readonly look: readonly string[]
+  /** By beat, what its script names. Empty: a beat names nothing. */
+  readonly looks: readonly (readonly string[])[]
+  /** Places that the fullest machine needs in this beat. The stage makes room for them before anything moves. */
+  readonly seats: number
+  /** The owners with their Pods, if the beat is about them. Otherwise empty. */
+  readonly owners: readonly OwnerView[]
+  /** The Pod that the stage shows from inside, `namespace/name`, and its machine. */
+  readonly opened: { readonly pod: string; readonly node: string } | null
+  readonly proof: Proof
+  /** True if the beat explains the output of the last command. */
+  readonly readsOutput: boolean
+  /** The current question, and the chosen option. Null: no question is open. */
+  readonly question: { readonly id: string; readonly option: string | null } | null
+  /**
+   * The question that this beat's experiment has answered, and the reader's guess. Null: there was no question. An option of null:
+   * nobody chose one, as in a class that raised its hands.
+   */
+  readonly guess: { readonly question: string; readonly option: string | null } | null
+  readonly act: Act | null
+  /** True if the reader has left the script. */
+  readonly away: boolean
+  /** The reader's current task. */
+  readonly challenge: ChallengeView | null
+}

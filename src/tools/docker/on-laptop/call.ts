@@ -1,0 +1,28 @@
+// Sends one request to the Docker daemon, and turns an error into the message that the client prints.
+
+import type { DockerCall, DockerMethod, DockerResult } from '../../../cluster/api/docker-engine.ts'
+import type { Task } from '../../../kernel/task.ts'
+import { askDocker } from '../../effects.ts'
+import { CommandFailure } from '../../kubectl/failure.ts'
+
+export const NO_DAEMON =
+  'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n'
+
+/** Returns the result. Throws the daemon's error with the client's wording. */
+export function* call<M extends DockerMethod>(
+  asked: Extract<DockerCall, { method: M }>,
+): Task<Extract<DockerResult<M>, { ok: true }>['value']> {
+  const result = (yield* askDocker(asked)) as DockerResult<M> | null
+  if (result === null) throw new CommandFailure(NO_DAEMON)
+  if (!result.ok) throw new CommandFailure(`Error response from daemon: ${result.error}\n`)
+  return result.value
+}
+
+/** An error that the client itself has found. */
+export const refusal = (message: string): CommandFailure =>
+  new CommandFailure(`docker: ${message}\n\nRun 'docker --help' for more information\n`)
+
+/** Ends the command with the exit code of the program in the container. */
+export function endWith(exitCode: number): void {
+  if (exitCode !== 0) throw new CommandFailure('', exitCode)
+}

@@ -1,0 +1,172 @@
+// Tests `docker` at the terminal against the daemon of the machine beside the cluster.
+import { expect, test } from 'vitest'
+import { machinesOf } from '../../../cluster/faults/shared/machines-of.ts'
+import { hostName } from '../../../kernel/process.ts'
+import { ageOf } from '../../programs/amounts.ts'
+import { Terminal } from '../../terminal/testing/terminal.ts'
+
+const terminalWithDocker = (): Terminal => new Terminal(1, { docker: true })
+const RUN_SHOP = 'docker run -d --name shop --restart=always -p 8080:80 nginx:1.28'
+
+/** The process of the shop ends with an error, as by the fault `container-crash`. */
+function crash(terminal: Terminal, exitCode = 1): void {
+  const pod = machinesOf(terminal.kernel).findPod?.('docker-host/shop')
+  if (pod === undefined) throw new Error('the shop does not run')
+  const ended = { type: 'process-ended', podUid: pod.uid, container: 'shop', exitCode, reason: 'Error' }
+  terminal.kernel.command(pod.runtime, ended as never)
+}
+
+test.each(['docker ps', 'docker exec -it shop sh'])('without a daemon, "%s" says so', (line) => {
+  const { stderr, exitCode } = new Terminal(1).type(line)
+  expect(stderr).toContain('Cannot connect to the Docker daemon')
+  expect(exitCode).toBe(1)
+})
+
+test('a container is run, reached by its port, looked at, stopped, started and removed', () => {
+  const terminal = terminalWithDocker()
+  const type = (line: string): string => terminal.type(line).stdout
+  expect(type(RUN_SHOP)).toMatch(/^[0-9a-f]{64}\n$/)
+  terminal.run(1)
+  expect(type('docker ps')).toMatch(/nginx:1\.28 .* Up 1 second +0\.0\.0\.0:8080->80\/tcp +shop\n$/)
+  expect(type('curl localhost:8080 | grep title')).toContain('Welcome to nginx!')
+  expect(type('curl -s docker-host:8080 | wc -l')).not.toBe('0\n')
+  expect(type('docker logs --tail 1 shop')).toContain('GET / HTTP/1.1')
+  type('docker exec shop sh -c "echo mine > /usr/share/nginx/html/index.html"')
+  expect(type('docker stop shop; docker ps -q; docker start shop')).toBe('shop\nshop\n')
+  terminal.run(1)
+  expect(type('curl localhost:8080')).toBe('mine\n')
+  expect(terminal.type('docker rm shop').stderr).toContain('container is running')
+  expect(terminal.type('docker rm -f "$NOTHING"').stderr).toContain('No such container: ')
+  expect(type('docker rm -f shop; docker ps -aq')).toBe('shop\n')
+  expect(terminal.type('curl localhost:8080').exitCode).toBe(7)
+})
+
+test.each([
+  ['docker run busybox sh -c "echo hi; exit 3"', 'hi\n', 'Unable to find image', 3],
+  ['docker run -e WHO=you busybox sh -c \'echo "$WHO"\'', 'you\n', '', 0],
+  ['docker run --rm hello-world | head -n 2 | tail -n 1', 'Hello from Docker!\n', '', 0],
+  ['docker run nginxx', '', 'pull access denied for nginxx', 125],
+  ['docker run nginx:1.161', '', 'manifest for nginx:1.161 not found', 125],
+  ['docker run nginx nosuch', '', 'executable file not found in $PATH', 125],
+  ['docker run --restart=sometimes nginx', '', "unknown policy 'sometimes'", 125],
+  ['docker logs nobody', '', 'No such container: nobody', 1],
+  ['docker build .', '', '"build" is not available here', 1],
+  ['docker container ls -q | wc -l', '0\n', '', 0],
+])('%s', (line, stdout, stderr, exitCode) => {
+  const told = terminalWithDocker().type(line)
+  expect(told).toMatchObject({ stdout, exitCode })
+  expect(told.stderr).toContain(stderr)
+})
+
+test('names and ports belong to one container', () => {
+  const terminal = terminalWithDocker()
+  terminal.type(RUN_SHOP)
+  expect(terminal.type(RUN_SHOP).stderr).toContain('The container name "/shop" is already in use')
+  expect(terminal.type('docker run -p 8080:80 nginx').stderr).toContain('port is already allocated')
+})
+
+test('what crashes is started again, later and later; what somebody stopped rests', () => {
+  const terminal = terminalWithDocker()
+  const status = (): string => terminal.type('docker ps -a').stdout
+  terminal.type(RUN_SHOP)
+  const waits = [0.1, 0.2, 0.4].map((wait) => {
+    crash(terminal)
+    terminal.run(wait * 0.9)
+    const before = status()
+    terminal.run(wait * 0.2 + 1)
+    return [before.includes('Restarting (1)'), status().includes('Up ')]
+  })
+  expect(waits).toEqual([
+    [true, true],
+    [true, true],
+    [true, true],
+  ])
+  terminal.type('docker stop shop')
+  terminal.run(100)
+  expect(status()).toContain('Exited (0)')
+})
+
+test('after a power cut the machine starts what should run, and nobody serves before', () => {
+  const terminal = terminalWithDocker()
+  terminal.type(RUN_SHOP)
+  expect(
+    terminal.type('docker run -d --name other -p 80:80 httpd; sleep 1; curl localhost').stdout,
+  ).toContain('It works!')
+  terminal.type('docker run -d --name once nginx')
+  const host = hostName('docker-host')
+  const [off, on] = [{ lever: 'power-off', host } as const, { lever: 'power-on', host } as const]
+  const fault = terminal.kernel.inject('host-down', host, [off], [on], null)
+  expect(terminal.type('curl -m 2 docker-host:8080').exitCode).toBe(28)
+  expect(terminal.type('docker ps').stderr).toContain('Cannot connect')
+  terminal.kernel.heal(fault)
+  terminal.run(20)
+  expect(terminal.type('docker ps').stdout).toMatch(/Up .* shop\n$/)
+  expect(terminal.type('docker ps -a').stdout).toMatch(/Exited \(255\).* once\n/)
+})
+
+test.each([
+  [0.5, 'Less than a second'],
+  [59, '59 seconds'],
+  [60, 'About a minute'],
+  [200, '3 minutes'],
+  [4_000, 'About an hour'],
+  [200_000, '2 days'],
+])('%d seconds are worded as %s', (seconds, words) => expect(ageOf(seconds * 1_000_000)).toBe(words))
+
+test('somebody types in a container, in one that runs and in a new one', () => {
+  const terminal = terminalWithDocker()
+  terminal.type('docker run -d --name shop nginx:1.28')
+  terminal.run(1)
+  const say = (lines: readonly string[]) => lines.map((line) => terminal.type(line).stdout)
+  expect(
+    say(['docker exec -it shop bash', 'X=5', 'echo $X; cat /etc/nginx/nginx.conf | wc -l', 'exit']),
+  ).toEqual([
+    expect.stringMatching(/# $/),
+    expect.stringMatching(/# $/),
+    expect.stringMatching(/^5\n\d+\n.*# $/),
+    '',
+  ])
+  expect(terminal.type('docker exec -it nobody sh')).toMatchObject({
+    stderr: 'Error response from daemon: No such container: nobody\n',
+    exitCode: 1,
+  })
+  const [, answer, end] = say(['docker run -it --rm --name box busybox:1.37', 'echo here', 'exit'])
+  expect(answer).toContain('here\n')
+  expect(end).toBe('')
+  terminal.run(2)
+  expect(terminal.type('docker ps -a --format "{{.Names}}"').stdout).toBe('shop\n')
+})
+
+test('a program that needs nobody to type ends by itself, and its output is there', () => {
+  const terminal = terminalWithDocker()
+  expect(terminal.type('docker run -it --rm busybox:1.37 echo hi').stdout).toBe('hi\n')
+  expect(terminal.type('docker run -it --name done busybox:1.37 sh -c "echo no; exit 3"')).toMatchObject({
+    stdout: 'no\n',
+    exitCode: 3,
+  })
+  expect(terminal.type('docker exec -it done sh').stderr).toContain('is not running')
+})
+
+test('--format prints columns by their names, and a wrong template is an error', () => {
+  const terminal = terminalWithDocker()
+  terminal.type('docker run -d --name shop nginx:1.28')
+  expect(terminal.type("docker ps --format 'table {{.Names}}\\t{{.Image}}'").stdout).toBe(
+    'NAMES     IMAGE\nshop      nginx:1.28\n',
+  )
+  expect(terminal.type("docker ps --format '{{'")).toMatchObject({
+    stderr: expect.stringContaining('unclosed action'),
+    exitCode: 1,
+  })
+})
+
+test.each([
+  ['', /Exited \(0\)/],
+  ['--rm ', /^CONTAINER ID.*\n$/],
+])('^C ends the container of `docker run %s`', (flag, listed) => {
+  const terminal = terminalWithDocker()
+  terminal.start(`docker run ${flag}nginx:1.28`)
+  terminal.run(20)
+  terminal.type('\u0003')
+  terminal.run(2)
+  expect(terminal.type('docker ps -a').stdout).toMatch(listed)
+})

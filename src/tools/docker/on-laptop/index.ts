@@ -1,0 +1,140 @@
+// `docker` on the user's computer: a client of the Docker daemon on the machine beside the cluster, if there is one. It has the
+// most common commands. Builds, volumes and networks are left out.
+
+import type { DockerCall } from '../../../cluster/api/docker-engine.ts'
+import type { Task } from '../../../kernel/task.ts'
+import { print, printError } from '../../effects.ts'
+import { CommandFailure } from '../../kubectl/failure.ts'
+import type { FlagSpec, Flags } from '../../kubectl/flags.ts'
+import { firstWord, flag, parseFlags } from '../../kubectl/flags.ts'
+import { call, endWith, refusal } from './call.ts'
+import { listContainers, listImages } from './listings.ts'
+import { follow, RUN_FLAGS, run, typeAt } from './run.ts'
+
+interface Command {
+  readonly flags: readonly FlagSpec[]
+  /** The smallest number of arguments. */
+  readonly least: number
+  /** True if the words after the first argument belong to a program in a container. */
+  readonly isRunner?: true
+  readonly act: (words: readonly string[], flags: Flags) => Task<void>
+}
+
+/** Sends the same request for each container, and prints its name afterwards. */
+const forEach = (one: (container: string, flags: Flags) => DockerCall): Command['act'] =>
+  function* act(words, flags) {
+    for (const word of words) {
+      yield* call(one(word, flags))
+      yield* print(`${word}\n`)
+    }
+  }
+
+const STOP_SECONDS = 10
+const stopSeconds = (flags: Flags): number => flags.number('time') ?? STOP_SECONDS
+const LISTING = [flag('quiet', 'bool', 'q'), flag('format')]
+const STOP = [flag('time', 'number', 't')]
+
+const COMMANDS: ReadonlyMap<string, Command> = new Map(
+  Object.entries<Command>({
+    run: { flags: RUN_FLAGS, least: 1, isRunner: true, act: run },
+    ps: { flags: [flag('all', 'bool', 'a'), ...LISTING], least: 0, act: listContainers },
+    images: { flags: LISTING, least: 0, act: listImages },
+    start: { flags: [], least: 1, act: forEach((container) => ({ method: 'Start', container })) },
+    stop: {
+      flags: STOP,
+      least: 1,
+      act: forEach((container, flags) => ({ method: 'Stop', container, seconds: stopSeconds(flags) })),
+    },
+    kill: { flags: [], least: 1, act: forEach((container) => ({ method: 'Stop', container, seconds: 0 })) },
+    restart: {
+      flags: STOP,
+      least: 1,
+      *act(words, flags) {
+        for (const container of words) {
+          yield* call({ method: 'Stop', container, seconds: stopSeconds(flags) })
+          yield* call({ method: 'Start', container })
+          yield* print(`${container}\n`)
+        }
+      },
+    },
+    rm: {
+      flags: [flag('force', 'bool', 'f'), flag('volumes', 'bool', 'v')],
+      least: 1,
+      act: forEach((container, flags) => ({ method: 'Remove', container, force: flags.bool('force') })),
+    },
+    logs: {
+      flags: [flag('follow', 'bool', 'f'), flag('tail', 'text', 'n'), flag('timestamps', 'bool', 't')],
+      least: 1,
+      *act([container = ''], flags) {
+        const tail = flags.number('tail')
+        const options = { tailLines: tail ?? null, timestamps: flags.bool('timestamps') }
+        if (flags.bool('follow')) yield* follow(container, options)
+        else yield* print((yield* call({ method: 'Logs', container, ...options })).text)
+      },
+    },
+    exec: {
+      flags: [flag('interactive', 'bool', 'i'), flag('tty', 'bool', 't')],
+      least: 2,
+      isRunner: true,
+      *act([container = '', ...command], flags) {
+        if (flags.bool('tty') && flags.bool('interactive')) return endWith(yield* typeAt(container, command))
+        const { stdout, stderr, exitCode } = yield* call({ method: 'Exec', container, command })
+        yield* print(stdout)
+        if (stderr !== '') yield* printError(stderr)
+        endWith(exitCode)
+      },
+    },
+    pull: {
+      flags: [],
+      least: 1,
+      *act([image = '']) {
+        const { name } = yield* call({ method: 'Pull', image })
+        yield* print(`Status: Downloaded newer image for ${name}\n${name}\n`)
+      },
+    },
+    version: {
+      flags: [],
+      least: 0,
+      *act() {
+        yield* call({ method: 'List' })
+        yield* print(
+          'Client: Docker Engine - Community\n Version: 29.1\n\nServer: Docker Engine - Community\n Engine:\n  Version: 29.1\n',
+        )
+      },
+    },
+  }),
+)
+
+/** Returns the exit code. */
+export function* docker(words: readonly string[]): Task<number> {
+  try {
+    const [group = '', second = ''] = words
+    const rest =
+      group === 'container' ? words.slice(1) : group === 'image' ? imageCommand(second, words) : words
+    const [name = '', ...args] = rest
+    const command = COMMANDS.get(name === 'ls' ? 'ps' : name)
+    if (command === undefined) throw refusal(unknown(name))
+    const at = command.isRunner === true ? firstWord(args, command.flags) : -1
+    const own = at < 0 ? args : args.slice(0, at)
+    const { args: left, flags } = parseFlags(`docker ${name}`, own, command.flags)
+    const all = at < 0 ? left : args.slice(at)
+    if (all.length < command.least)
+      throw refusal(
+        `"docker ${name}" requires at least ${command.least} argument${command.least === 1 ? '' : 's'}.`,
+      )
+    yield* command.act(all, flags)
+    return 0
+  } catch (error) {
+    if (!(error instanceof CommandFailure)) throw error
+    yield* printError(error.stderr)
+    return error.exitCode
+  }
+}
+
+const imageCommand = (second: string, words: readonly string[]): readonly string[] =>
+  second === 'ls' ? ['images'] : words.slice(1)
+
+const unknown = (name: string): string => {
+  const problem = name === '' ? 'a command is missing' : `"${name}" is not available here`
+  return `${problem}; there are ${[...COMMANDS.keys()].join(', ')}`
+}

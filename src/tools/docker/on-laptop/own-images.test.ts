@@ -1,0 +1,91 @@
+// Manifests from people's work run, although the catalogue does not know their images, commands and probes.
+import { expect, test } from 'vitest'
+import { Terminal } from '../../terminal/testing/terminal.ts'
+
+const OWN = 'registry.example.com/shop/api:1.2'
+
+const pod = (name: string, container: object, more: object = {}): string =>
+  JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name },
+    spec: { ...more, containers: [{ name: 'app', image: OWN, ...container }] },
+  })
+
+const exec = (...command: string[]): object => ({ exec: { command }, periodSeconds: 5 })
+
+test('own programs serve, and their probes go well', () => {
+  const terminal = new Terminal(1)
+  const pods: Readonly<Record<string, object>> = {
+    npm: { command: ['sh', '-c', 'npm start'] },
+    gunicorn: { command: ['bash', '-c', 'python manage.py migrate && exec gunicorn app.wsgi'] },
+    java: { command: ['sh', '-c'], args: ['./prepare.sh; if [ -f /x ]; then :; else java -jar app.jar; fi'] },
+    node: { image: 'node:24', command: ['sh', '-c', 'npm ci && node server.js'] },
+    flask: { image: 'python:3.13', command: ['python', 'app.py'] },
+    probed: {
+      livenessProbe: exec('/bin/grpc_health_probe', '-addr=:5000'),
+      readinessProbe: exec('sh', '-c', 'curl -s localhost:8080/actuator/health | grep UP'),
+      lifecycle: { postStart: { exec: { command: ['/app/warm-up'] } } },
+    },
+    database: {
+      image: 'mysql:8.4',
+      env: [{ name: 'MYSQL_ROOT_PASSWORD', value: 'secret' }],
+      readinessProbe: exec('sh', '-c', 'mysql -uroot -p$MYSQL_ROOT_PASSWORD -e "SELECT 1"'),
+    },
+  }
+  const file = Object.entries(pods).map(([name, container]) => pod(name, container))
+  terminal.type('kubectl apply -f all.yaml', { 'all.yaml': file.join('\n---\n') })
+  terminal.run(90)
+  const rows = terminal.type('kubectl get pods --no-headers').stdout.trim().split('\n')
+  expect(rows).toHaveLength(Object.keys(pods).length)
+  for (const row of rows) expect(row).toMatch(/ 1\/1 +Running +0 /)
+  expect(terminal.type('kubectl exec npm -- curl -s localhost:3000').stdout).toBe('api:1.2 on npm\n')
+  // A program that the manifest doesn't mention is unknown.
+  expect(terminal.type('kubectl exec npm -- ./migrate').stderr).toContain('no such file or directory')
+})
+
+test('in a Job and before a Pod starts they do their work and end', () => {
+  const terminal = new Terminal(1)
+  const job = {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name: 'migrate' },
+    spec: {
+      template: {
+        spec: {
+          restartPolicy: 'Never',
+          containers: [{ name: 'app', image: OWN, command: ['./migrate', 'up'] }],
+        },
+      },
+    },
+  }
+  const initContainers = [
+    { name: 'wait', image: 'busybox', command: ['sh', '-c', 'until nslookup kubernetes; do sleep 1; done'] },
+    { name: 'schema', image: OWN, command: ['sh', '-c', 'for i in 1 2; do ./migrate $i; done'] },
+    { name: 'plain', image: OWN },
+  ]
+  const files = { 'job.yaml': JSON.stringify(job), 'pod.yaml': pod('web', {}, { initContainers }) }
+  terminal.type('kubectl apply -f job.yaml -f pod.yaml', files)
+  terminal.run(60)
+  expect(terminal.type('kubectl get job migrate --no-headers').stdout).toMatch(/Complete +1\/1/)
+  expect(terminal.type('kubectl get pod web --no-headers').stdout).toMatch(/1\/1 +Running +0 /)
+})
+
+test('the token in a Pod is that of its service account', () => {
+  const terminal = new Terminal(1)
+  const rights = 'create clusterrolebinding viewer --clusterrole=view --serviceaccount=default:reader'
+  for (const line of ['create serviceaccount reader', rights]) terminal.type(`kubectl ${line}`)
+  const curl = { image: 'curlimages/curl', command: ['sleep', 'infinity'] }
+  const files = {
+    'a.yaml': pod('may', curl, { serviceAccountName: 'reader' }),
+    'b.yaml': pod('may-not', curl),
+  }
+  terminal.type('kubectl apply -f a.yaml -f b.yaml', files)
+  terminal.run(20)
+  const ask = (name: string): string =>
+    terminal.type(
+      `kubectl exec ${name} -- sh -c 'curl -sk -H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)" https://kubernetes.default/api/v1/namespaces/default/pods'`,
+    ).stdout
+  expect(ask('may')).toContain('"kind": "PodList"')
+  expect(ask('may-not')).toContain('pods is forbidden: User \\"system:serviceaccount:default:default\\"')
+})

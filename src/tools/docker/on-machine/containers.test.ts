@@ -1,0 +1,101 @@
+// Images that people build on a machine, and containers that they run there without Kubernetes.
+import { beforeAll, expect, test } from 'vitest'
+import { loadTools } from '../../programs/load-tools.ts'
+import { Terminal } from '../../terminal/testing/terminal.ts'
+
+let terminal: Terminal
+const said = (line: string): string => {
+  const { stdout, stderr } = terminal.type(`ssh controlplane '${line}'`)
+  return stderr + stdout
+}
+const write = (path: string, ...lines: readonly string[]): void => {
+  terminal.type(`ssh controlplane "cat > ${path}" <<'END'\n${lines.join('\n')}\nEND`)
+}
+
+beforeAll(async () => {
+  await loadTools()
+  terminal = new Terminal(1, { kubeadm: true, practice: true, stacked: true })
+  said('mkdir -p /root/app')
+  write('/root/app/index.html', 'own page')
+  write('/root/app/Dockerfile', 'FROM nginx:alpine', 'COPY index.html /usr/share/nginx/html/', 'EXPOSE 80')
+})
+
+test('an image is built, saved, and loaded on another machine', () => {
+  expect(said('cd app; podman build -t web:1.0 .')).toContain('Successfully tagged localhost/web:1.0')
+  expect(said('docker images --format "{{.Repository}}:{{.Tag}}"')).toBe('web:1.0\nnginx:alpine\n')
+  said('podman save -o web.tar web:1.0; podman save --format oci-archive -o oci.tar web:1.0')
+  expect(said('tar -tf web.tar')).toMatch(/^manifest\.json$/m)
+  expect(said('tar -tf oci.tar')).toMatch(/^oci-layout$/m)
+  expect(Number(said('stat -c %s web.tar'))).toBeGreaterThan(10_000_000)
+  said('scp oci.tar node01:/tmp/')
+  expect(said('ssh node01 podman load -i /tmp/oci.tar')).toBe('Loaded image: localhost/web:1.0\n')
+  said('ssh node01 podman run -d --name there -p 8080:80 web:1.0')
+  terminal.run(5)
+  expect(said('ssh node01 curl -s localhost:8080')).toBe('own page\n')
+})
+
+test('containers run beside those of Kubernetes, and the kubelet leaves them alone', () => {
+  write(
+    '/root/app/Ticks',
+    'FROM ubuntu:24.04',
+    'WORKDIR /app',
+    'ENV WORD=tick',
+    'RUN pip install nothing',
+    'RUN echo "while true; do echo \\$WORD; sleep 2; done" > run.sh && \\',
+    '    chmod +x run.sh',
+    'CMD ["bash", "/app/run.sh"]',
+  )
+  said('cd app; docker build -t ticks -f Ticks .; docker run -d --name ticks ticks')
+  terminal.run(20)
+  expect(said('docker logs --tail 1 ticks')).toBe('tick\n')
+  expect(said('docker ps --format "{{.Names}}"; crictl pods -q | wc -l')).toMatch(/^ticks\n\d/)
+  said('docker stop ticks')
+  expect(said('docker rm ticks; docker ps -aq')).toBe('ticks\n')
+  expect(said('docker run --rm busybox sh -c "exit 3"; echo $?')).toBe('3\n')
+})
+
+test('mistakes in a Dockerfile end the build', () => {
+  write('/root/app/Wrong', 'FRON nginx')
+  expect(said('docker build -f Wrong app')).toContain('parse error on line 1: unknown instruction: FRON')
+  write('/root/app/Missing', 'FROM nginx', 'COPY none.txt /')
+  expect(said('podman build -f Missing app')).toContain('stat: "/none.txt": no such file or directory')
+  expect(said('podman run no-such-image-anywhere')).toContain('Error: unable to copy from source')
+})
+
+test('the daemon of Docker has a socket for its group, and listens where its unit says', () => {
+  const unit = '/lib/systemd/system/docker.service'
+  const restart = 'systemctl daemon-reload; systemctl restart docker'
+  expect(said('stat -c "%U:%G %a" /var/run/docker.sock')).toBe('root:docker 660\n')
+  expect(said('useradd ann; sudo -u ann docker ps')).toContain('permission denied')
+  expect(said('usermod -aG docker ann; sudo -u ann docker ps')).toContain('CONTAINER ID')
+  expect(said(`sed -i "s|-H fd://|& -H tcp://0.0.0.0:2375|" ${unit}; ss -tlnp`)).not.toContain('2375')
+  expect(said(`${restart}; ss -tlnp`)).toMatch(/\*:2375 .*dockerd/)
+  expect(said(`sed -i "s| -H tcp://[^ ]*||" ${unit}; ${restart}; ss -tlnp`)).not.toContain('2375')
+  const group = `${restart}; stat -c %G /var/run/docker.sock`
+  expect(said(`chown root:root /var/run/docker.sock; ${group}`)).toBe('root\n')
+  expect(said(`systemctl restart docker.socket; ${group}`)).toBe('docker\n')
+  write('/etc/docker/daemon.json', '{"group": "users"}')
+  expect(said(`sed -i "s|fd://|unix:///run/docker.sock|" ${unit}; ${group}`)).toBe('users\n')
+})
+
+test('docker needs its daemon, which its socket starts, and podman needs none', () => {
+  expect(said('systemctl stop docker; systemctl is-active docker')).toBe('inactive\n')
+  expect(said('docker ps -q > /dev/null; systemctl is-active docker')).toBe('active\n')
+  expect(said('systemctl stop docker docker.socket; docker ps')).toContain(
+    'Cannot connect to the Docker daemon',
+  )
+  expect(said('podman ps')).toContain('CONTAINER ID')
+  write('/etc/docker/daemon.json', '{"hosts": ["unix:///run/docker.sock"]}')
+  expect(said('systemctl start docker')).toContain('Job for docker.service failed')
+  expect(said('journalctl -u docker')).toContain(
+    'specified both as a flag and in the configuration file: hosts',
+  )
+  said('mkdir /etc/systemd/system/docker.service.d')
+  write(
+    '/etc/systemd/system/docker.service.d/own.conf',
+    '[Service]',
+    'ExecStart=',
+    'ExecStart=/usr/bin/dockerd',
+  )
+  expect(said('systemctl start docker; docker ps')).toMatch(/^CONTAINER ID/)
+})

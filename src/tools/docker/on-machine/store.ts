@@ -1,0 +1,173 @@
+// The images and containers of `podman` and `docker` on a machine. Both programs share them here, and keep them in files, since podman has no
+// daemon. What a build has added to its base lies in a folder for each image.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { Json } from '../../../linux/encodings/json.ts'
+import { parseJson } from '../../../linux/encodings/json.ts'
+import { makePath } from '../../../linux/shell/files.ts'
+import type { System } from '../../../linux/shell/system.ts'
+import { step } from '../../../linux/shell/system.ts'
+import { CommandFailure } from '../../kubectl/failure.ts'
+import { at, integer, items, members, text } from '../../kubectl/fields.ts'
+
+const STORAGE = '/var/lib/containers/storage'
+const ID_DIGITS = 64
+export const SHOWN_DIGITS = 12
+
+/** The settings that an image has for its programs. The OCI's format gives the names. */
+export interface ImageConfig {
+  readonly Entrypoint?: readonly string[]
+  readonly Cmd?: readonly string[]
+  readonly Env: readonly string[]
+  readonly WorkingDir: string
+  readonly User: string
+  readonly Labels: Readonly<Record<string, string>>
+  readonly ExposedPorts: readonly string[]
+}
+
+export interface LocalImage {
+  /** Without `localhost/` and `docker.io/`, with a tag. */
+  readonly names: readonly string[]
+  readonly id: string
+  /** The published image that it is made of. */
+  readonly base: string
+  readonly createdAt: number
+  readonly sizeBytes: number
+  readonly config: ImageConfig
+  /** True if it was built or loaded here, and pulled from nowhere. */
+  readonly isOwn: boolean
+  /** The instructions that made it. */
+  readonly history: readonly string[]
+}
+
+export interface LocalContainer {
+  readonly id: string
+  readonly sandboxId: string
+  readonly name: string
+  readonly image: string
+  readonly command: readonly string[]
+  readonly createdAt: number
+  readonly address: string
+  readonly ports: readonly { readonly host: number; readonly container: number }[]
+}
+
+interface Records {
+  readonly images: readonly LocalImage[]
+  readonly containers: readonly LocalContainer[]
+}
+
+export const RECORDS_PATH = `${STORAGE}/records.json`
+
+const texts = (value: Json | undefined, ...path: readonly (string | number)[]): readonly string[] =>
+  items(value, ...path).filter((one) => typeof one === 'string')
+
+function configIn(value: Json | undefined): ImageConfig {
+  const given = (name: 'Entrypoint' | 'Cmd'): object =>
+    at(value, name) === undefined ? {} : { [name]: texts(value, name) }
+  return {
+    ...{ ...given('Entrypoint'), ...given('Cmd'), Env: texts(value, 'Env') },
+    ...{ WorkingDir: text(value, 'WorkingDir'), User: text(value, 'User') },
+    Labels: Object.fromEntries(
+      Object.keys(members(value, 'Labels')).map((name) => [name, text(value, 'Labels', name)]),
+    ),
+    ExposedPorts: texts(value, 'ExposedPorts'),
+  }
+}
+
+/** Anybody may write the file or make an archive, so each field is read by itself. */
+export const imageIn = (value: Json | undefined): LocalImage => ({
+  ...{ names: texts(value, 'names'), id: text(value, 'id'), base: text(value, 'base') || 'busybox' },
+  ...{ createdAt: integer(value, 'createdAt'), sizeBytes: integer(value, 'sizeBytes') },
+  ...{ config: configIn(at(value, 'config')), isOwn: at(value, 'isOwn') === true },
+  history: texts(value, 'history'),
+})
+
+const containerIn = (value: Json): LocalContainer => ({
+  ...{ id: text(value, 'id'), sandboxId: text(value, 'sandboxId'), name: text(value, 'name') },
+  ...{ image: text(value, 'image'), command: texts(value, 'command'), address: text(value, 'address') },
+  createdAt: integer(value, 'createdAt'),
+  ports: items(value, 'ports').map((one) => ({
+    host: integer(one, 'host'),
+    container: integer(one, 'container'),
+  })),
+})
+
+export function recordsIn(written: string): Records {
+  const value = parseJson(written)
+  return {
+    images: items(value, 'images').map(imageIn),
+    containers: items(value, 'containers').map(containerIn),
+  }
+}
+
+function recordsOf({ files }: System): Records {
+  const entry = files.find(RECORDS_PATH)
+  return recordsIn(entry?.kind === 'file' ? entry.text : '')
+}
+
+export const records = (): Task<Records> => step(recordsOf)
+
+const change = (next: (before: Records) => Partial<Records>): Task<void> =>
+  step((system) => {
+    const before = recordsOf(system)
+    makePath(system.files, STORAGE)
+    system.files.write(RECORDS_PATH, JSON.stringify({ ...before, ...next(before) }))
+  })
+
+/** `localhost/web`, `docker.io/library/web` and `web:latest` name the same image. */
+export function shortName(written: string): string {
+  const name = written.replace(/^(?:localhost\/(?!.*:\d+\/)|(?:docker\.io\/)(?:library\/)?)/, '')
+  return /:[^/]+$/.test(name) || name.includes('@') ? name : `${name}:latest`
+}
+
+export function* findImage(written: string): Task<LocalImage | undefined> {
+  const { images } = yield* records()
+  const name = shortName(written)
+  const digits = written.replace('sha256:', '')
+  return (
+    images.find(({ names }) => names.includes(name)) ??
+    (/^[\da-f]{3,64}$/.test(digits) ? images.find(({ id }) => id.startsWith(digits)) : undefined)
+  )
+}
+
+/** A name belongs to one image. An image that has lost all its names stays. */
+export const addImage = (image: LocalImage): Task<void> =>
+  change(({ images }) => ({
+    images: [
+      image,
+      ...images
+        .filter(({ id }) => id !== image.id)
+        .map((one) => ({ ...one, names: one.names.filter((name) => !image.names.includes(name)) })),
+    ],
+  }))
+
+export const removeImage = (id: string): Task<void> =>
+  change(({ images }) => ({ images: images.filter((one) => one.id !== id) }))
+
+export const addContainer = (container: LocalContainer): Task<void> =>
+  change(({ containers }) => ({
+    containers: [container, ...containers.filter(({ id }) => id !== container.id)],
+  }))
+
+export const removeContainer = (id: string): Task<void> =>
+  change(({ containers }) => ({ containers: containers.filter((one) => one.id !== id) }))
+
+export function* findContainer(written: string): Task<LocalContainer> {
+  const { containers } = yield* records()
+  const found =
+    containers.find(({ name }) => name === written) ?? containers.find(({ id }) => id.startsWith(written))
+  if (found === undefined || written === '')
+    throw new CommandFailure(
+      `Error: no container with name or ID "${written}" found: no such container\n`,
+      125,
+    )
+  return found
+}
+
+export const newId = (): Task<string> =>
+  step((system) =>
+    Array.from({ length: ID_DIGITS }, () => Math.floor(system.random() * 16).toString(16)).join(''),
+  )
+
+/** The folder with the files that the image adds to its base. */
+export const layerOf = (id: string): string => `${STORAGE}/overlay/${id.slice(0, SHOWN_DIGITS)}`

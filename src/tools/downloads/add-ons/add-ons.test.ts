@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest'
+import { Terminal } from '../../terminal/testing/terminal.ts'
+import { addOnAt } from './index.ts'
+
+const GITHUB = 'https://raw.githubusercontent.com'
+const RELEASES = 'https://github.com'
+
+test.each([
+  [`${GITHUB}/metallb/metallb/v0.14.5/config/manifests/metallb-native.yaml`, 'metallb/speaker:v0.14.5'],
+  [`${RELEASES}/cert-manager/cert-manager/releases/download/v1.14.0/cert-manager.yaml`, 'ClusterIssuer'],
+  [`${GITHUB}/projectcalico/calico/v3.27.4/manifests/calico.yaml`, 'calico/node:v3.27.4'],
+  [`${RELEASES}/flannel-io/flannel/releases/latest/download/kube-flannel.yml`, 'kube-flannel-ds'],
+  [`${GITHUB}/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml`, 'rancher.io/local-path'],
+  [`${RELEASES}/kubernetes-sigs/gateway-api/releases/download/v1.2.0/standard-install.yaml`, 'HTTPRoute'],
+  [`${GITHUB}/argoproj/argo-cd/stable/manifests/install.yaml`, 'argocd-server'],
+])('%s brings %s', (address, part) => {
+  expect(addOnAt(address)).toContain(part)
+})
+
+test('some addresses have the definitions of kinds alone', () => {
+  const kindsAt = (address: string): readonly string[] =>
+    [...(addOnAt(address) ?? '').matchAll(/^ {4}kind: (\w+)$/gm)].map(([, kind = '']) => kind)
+  const releases = `${RELEASES}/cert-manager/cert-manager/releases/download/v1.14.0`
+  expect(kindsAt(`${releases}/cert-manager.crds.yaml`)).toContain('ClusterIssuer')
+  expect(addOnAt(`${releases}/cert-manager.crds.yaml`)).not.toContain('Deployment')
+  expect(kindsAt(`${GITHUB}/argoproj/argo-cd/v2.9.3/manifests/crds/application-crd.yaml`)).toEqual([
+    'Application',
+  ])
+})
+
+test('the fields of a Certificate are explained', () => {
+  const terminal = new Terminal(1)
+  const releases = `${RELEASES}/cert-manager/cert-manager/releases/download/v1.14.0`
+  terminal.type(`kubectl apply -f ${releases}/cert-manager.yaml`)
+  const { stdout } = terminal.type('kubectl explain certificate.spec.subject')
+  expect(stdout).toMatch(/^FIELD: subject <Object>$/m)
+  expect(stdout).toContain(
+    '  countries\t<[]string>\n    Countries to be used on the Certificate.\n\n  localities',
+  )
+})
+
+test('an add-on runs, and its kinds can be used', () => {
+  const terminal = new Terminal(1, { kubeadm: true, practice: true })
+  const operator = `${GITHUB}/projectcalico/calico/v3.27.4/manifests`
+  const type = (line: string): string => terminal.type(line).stdout
+  expect(type(`kubectl create -f ${operator}/tigera-operator.yaml`)).toContain('tigera-operator created')
+  expect(type(`kubectl create -f ${operator}/custom-resources.yaml`)).toContain(
+    'daemonset.apps/calico-node created',
+  )
+  expect(type('kubectl get installation default -o name')).toBe('installation.operator.tigera.io/default\n')
+  expect(type('kubectl rollout status daemonset calico-node -n calico-system --timeout=50s')).toContain(
+    'successfully rolled out',
+  )
+})

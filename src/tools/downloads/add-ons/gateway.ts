@@ -1,0 +1,132 @@
+// The kinds of the Gateway API, and NGINX Gateway Fabric: a controller with its server in one Pod, as up to version 1.6.
+
+import { LATER_TYPE } from '../../../cluster/images/gateway/objects.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { definitions, namespace } from './objects.ts'
+
+const conditionOf = (type: string, name = type): JsonObject => ({
+  ...{ name, type: 'string', jsonPath: `.status.conditions[?(@.type=="${type}")].status` },
+})
+
+const column = (name: string, jsonPath: string): JsonObject => ({ name, jsonPath, type: 'string' })
+
+const AGE: JsonObject = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }
+
+/** The columns that `kubectl get` shows of a kind, by its plural. */
+const COLUMNS: Readonly<Record<string, readonly JsonObject[]>> = {
+  gatewayclasses: [column('Controller', '.spec.controllerName'), conditionOf('Accepted'), AGE],
+  gateways: [
+    ...[column('Class', '.spec.gatewayClassName'), column('Address', '.status.addresses[*].value')],
+    ...[conditionOf('Programmed'), AGE],
+  ],
+  httproutes: [column('Hostnames', '.spec.hostnames'), AGE],
+}
+
+const GROUP = 'gateway.networking.k8s.io'
+
+export const GATEWAY_KINDS: readonly JsonObject[] = [
+  ...definitions(
+    GROUP,
+    'v1',
+    [
+      ...['GatewayClass gatewayclasses*', 'Gateway gateways', 'HTTPRoute httproutes'],
+      ...['GRPCRoute grpcroutes', 'BackendTLSPolicy backendtlspolicies'],
+    ],
+    COLUMNS,
+  ),
+  ...definitions(GROUP, 'v1beta1', ['ReferenceGrant referencegrants'], COLUMNS),
+]
+
+const RBAC = 'rbac.authorization.k8s.io'
+
+interface Installed {
+  readonly name: string
+  readonly namespace: string
+  readonly labels: JsonObject
+  /** The version of the images, without a `v`. */
+  readonly tag: string
+  readonly serviceType: string
+  /** The type that the Service takes with the first Gateway. Absent: it stays as it is. */
+  readonly laterType?: string
+}
+
+/** The objects of NGINX Gateway Fabric, under any names. */
+export function gatewayFabric({
+  name,
+  namespace,
+  labels,
+  tag,
+  serviceType,
+  laterType,
+}: Installed): readonly JsonObject[] {
+  const image = 'ghcr.io/nginx/nginx-gateway-fabric'
+  const volumeMounts = [{ name: 'nginx-conf', mountPath: '/etc/nginx/conf.d' }]
+  const kinds = ['gatewayclasses', 'gateways', 'httproutes']
+  const read = ['get', 'list', 'watch']
+  const metadata = { name, namespace, labels }
+  return [
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
+    {
+      ...{ apiVersion: `${RBAC}/v1`, kind: 'ClusterRole', metadata: { name, labels } },
+      rules: [
+        { apiGroups: [''], resources: ['namespaces', 'secrets', 'services'], verbs: read },
+        { apiGroups: [''], resources: ['services'], verbs: ['patch', 'update'] },
+        { apiGroups: [GROUP], resources: [...kinds, 'referencegrants'], verbs: read },
+        { apiGroups: [GROUP], resources: kinds.map((one) => `${one}/status`), verbs: ['patch', 'update'] },
+      ],
+    },
+    {
+      ...{ apiVersion: `${RBAC}/v1`, kind: 'ClusterRoleBinding', metadata: { name, labels } },
+      roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name },
+      subjects: [{ kind: 'ServiceAccount', name, namespace }],
+    },
+    {
+      ...{ apiVersion: 'v1', kind: 'Service' },
+      metadata:
+        laterType === undefined ? metadata : { ...metadata, annotations: { [LATER_TYPE]: laterType } },
+      spec: {
+        ...{ type: serviceType, selector: labels },
+        ports: [
+          { name: 'http', port: 80, protocol: 'TCP', targetPort: 80 },
+          { name: 'https', port: 443, protocol: 'TCP', targetPort: 443 },
+        ],
+      },
+    },
+    {
+      ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata },
+      spec: {
+        ...{ replicas: 1, selector: { matchLabels: labels } },
+        template: {
+          metadata: { labels },
+          spec: {
+            serviceAccountName: name,
+            containers: [
+              { name: 'nginx-gateway', image: `${image}:${tag}`, volumeMounts },
+              { name: 'nginx', image: `${image}/nginx:${tag}`, volumeMounts },
+            ],
+            volumes: [{ name: 'nginx-conf', emptyDir: {} }],
+          },
+        },
+      },
+    },
+    {
+      ...{ apiVersion: `${GROUP}/v1`, kind: 'GatewayClass', metadata: { name: 'nginx', labels } },
+      spec: { controllerName: 'gateway.nginx.org/nginx-gateway-controller' },
+    },
+  ]
+}
+
+export function nginxGateway(version: string): readonly JsonObject[] {
+  const name = 'nginx-gateway'
+  const labels = { 'app.kubernetes.io/instance': name, 'app.kubernetes.io/name': name }
+  return [
+    namespace(name),
+    ...gatewayFabric({
+      name,
+      namespace: name,
+      labels,
+      tag: version.replace('v', ''),
+      serviceType: 'LoadBalancer',
+    }),
+  ]
+}

@@ -1,0 +1,133 @@
+// Builds the manifests of add-ons from their facts: names, images, ports and kinds.
+
+import { HAS_NO_EFFECT } from '../../../cluster/api/add-ons.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+
+export const namespace = (name: string): JsonObject => ({
+  ...{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
+})
+
+interface Program {
+  readonly kind: 'Deployment' | 'DaemonSet' | 'StatefulSet'
+  readonly namespace?: string
+  readonly name: string
+  readonly image: string
+  /** The name of its container. Default: its own. */
+  readonly container?: string
+  readonly labels?: JsonObject
+  readonly port?: number
+  readonly hostNetwork?: boolean
+}
+
+const placed = (name: string, place?: string): JsonObject => ({
+  name,
+  ...(place === undefined ? {} : { namespace: place }),
+})
+
+/** A workload with one container, and its ServiceAccount. */
+export function program(one: Program): readonly JsonObject[] {
+  const { kind, name, image, container = name, port, hostNetwork } = one
+  const metadata = placed(name, one.namespace)
+  const labels = one.labels ?? { 'app.kubernetes.io/name': name }
+  // An agent of each machine also runs on the control plane.
+  const everywhere = kind === 'DaemonSet' ? { tolerations: [{ operator: 'Exists' }] } : {}
+  const spec = {
+    serviceAccountName: name,
+    ...everywhere,
+    ...(hostNetwork === true ? { hostNetwork } : {}),
+    containers: [
+      {
+        ...{ name: container, image },
+        ...(port === undefined ? {} : { ports: [{ name: 'main', containerPort: port }] }),
+      },
+    ],
+  }
+  return [
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
+    {
+      apiVersion: 'apps/v1',
+      kind,
+      metadata: { ...metadata, labels },
+      spec: {
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec },
+        ...(kind === 'StatefulSet' ? { serviceName: name } : {}),
+      },
+    },
+  ]
+}
+
+/** The Service before a program's port. */
+export function service(
+  name: string,
+  port: number,
+  { labels, ...program }: Pick<Program, 'name' | 'namespace' | 'labels'>,
+): JsonObject {
+  return {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: placed(name, program.namespace),
+    spec: {
+      selector: labels ?? { 'app.kubernetes.io/name': program.name },
+      ports: [{ name: 'main', port, targetPort: 'main' }],
+    },
+  }
+}
+
+/** Kubernetes' own groups take no kinds without it. */
+const APPROVED: JsonObject = {
+  annotations: {
+    'api-approved.kubernetes.io': 'https://github.com/kubernetes-sigs/gateway-api/pull/4530',
+  },
+}
+
+/** The simulation acts on the kinds of these groups. */
+const AT_WORK = ['gateway.networking.k8s.io', 'metallb.io', 'operator.tigera.io']
+
+/** Tells that an add-on's Pods run, but that nobody acts on its objects. Empty: somebody does. */
+export const noticeFor = (group: string, kind: string): string =>
+  AT_WORK.includes(group)
+    ? ''
+    : `this ${kind} is stored, but ${HAS_NO_EFFECT}: no controller acts on ${group}`
+
+/** `Kind plural`, and `*` at its end for a kind without namespaces. */
+export function definitions(
+  group: string,
+  version: string,
+  kinds: readonly string[],
+  /** By the plural. */
+  columns: Readonly<Record<string, readonly JsonObject[]>> = {},
+  /** The fields of `spec` that are described, by the plural. */
+  fields: Readonly<Record<string, JsonObject>> = {},
+): readonly JsonObject[] {
+  return kinds.map((written) => {
+    const [kind = '', plural = '', sign = ''] = written.split(/[ ]|(?=\*)/)
+    const description = noticeFor(group, kind)
+    const schema = {
+      ...(description === '' ? {} : { description }),
+      ...{ type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+      properties: {
+        spec: {
+          ...{ type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+          ...(fields[plural] === undefined ? {} : { properties: fields[plural] }),
+        },
+      },
+    }
+    return {
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: `${plural}.${group}`, ...(group.endsWith('.k8s.io') ? APPROVED : {}) },
+      spec: {
+        ...{ group, scope: sign === '*' ? 'Cluster' : 'Namespaced' },
+        names: { kind, plural, singular: kind.toLowerCase() },
+        versions: [
+          {
+            ...{ name: version, served: true, storage: true, subresources: { status: {} } },
+            schema: { openAPIV3Schema: schema },
+            ...(columns[plural] === undefined ? {} : { additionalPrinterColumns: columns[plural] }),
+          },
+        ],
+      },
+    }
+  })
+}

@@ -1,0 +1,76 @@
+// Pages of the web that the user's computer can read: the manifests of the official documentation, whose kinds, names, images and numbers
+// they have, and add-ons. The paths in `documentation/` are those of the documentation's examples.
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { RELEASE } from '../../cluster/api/release.ts'
+import { own } from '../../linux/encodings/json.ts'
+import { MACHINE_CODE } from '../../linux/shell/program.ts'
+import { packageFileAt } from '../machines/packages/published.ts'
+import { addOnAt } from './add-ons/index.ts'
+import ingressNginx from './add-ons/ingress-nginx.yaml?raw'
+import metricsServer from './add-ons/metrics-server.yaml?raw'
+
+const FOLDER = './documentation/'
+const FILES = import.meta.glob<string>('./documentation/**/*', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
+
+export const EXAMPLES: Readonly<Record<string, string>> = Object.fromEntries(
+  Object.entries(FILES).map(([path, text]) => [path.slice(FOLDER.length), text]),
+)
+
+const PLACES =
+  /^(?:https?:\/\/)?(?:(?:www\.)?(?:k8s|kubernetes)\.io\/examples|raw\.githubusercontent\.com\/kubernetes\/website\/[^/]+\/content\/[^/]+\/examples)\/([^?#]*)/
+const METRICS_PLACES =
+  /^(?:https?:\/\/)?(?:github|raw\.githubusercontent)\.com\/[^?#]*metrics-server[^?#]*\.ya?ml$/
+const INGRESS_PLACES =
+  /^(?:https?:\/\/)?raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/[^/]+\/deploy\/static\/provider\/(\w+)\/[^?#]*deploy\.yaml$/
+
+/** In clusters on the user's own computer, the ports of the machine lead to the controller. */
+const AT_PORTS = [
+  '[{name: http, containerPort: 80}, {name: https, containerPort: 443}]',
+  '[{name: http, containerPort: 80, hostPort: 80}, {name: https, containerPort: 443, hostPort: 443}]',
+] as const
+
+/** The keys of packages' repositories, wherever they are. */
+const KEY_PLACES = /^(?:https?:\/\/)?[\w.-]+\/[^?#]*(?:\.key|\.asc|\/gpg|\/gpgkey|\/GPG-KEY[\w-]*)$/
+const KEY = '-----BEGIN PGP PUBLIC KEY BLOCK-----\nc2ltdWxhdGVk\n-----END PGP PUBLIC KEY BLOCK-----\n'
+const HELM_PLACES = /^(?:https?:\/\/)?raw\.githubusercontent\.com\/helm\/helm\/[^/]+\/scripts\/get-helm[^/]*$/
+const RELEASE_PLACES =
+  /^(?:https?:\/\/)?dl\.k8s\.io\/release\/(?:stable(?:-[\d.]+)?\.txt|v[\d.]+\/bin\/linux\/\w+\/([\w-]+)(\.sha256)?)$/
+
+/** The programs of a release, and the number of the newest one. */
+function releaseFile(address: string): string | undefined {
+  const [found, program, isSum] = RELEASE_PLACES.exec(address) ?? []
+  if (found === undefined) return undefined
+  if (program === undefined) return RELEASE
+  return isSum === undefined ? MACHINE_CODE : bytesToHex(sha256(utf8ToBytes(MACHINE_CODE)))
+}
+
+/** Helm is installed already, and its installer does nothing else in this case. */
+const HELM_INSTALLER = `#!/usr/bin/env bash
+echo "Helm $(helm version --template '{{.Version}}') is already latest"
+`
+
+/**
+ * The page at an address. Null: the address is outside the known sites. Undefined: the documentation has no such example, or it
+ * is missing here.
+ */
+export function exampleAt(address: string): string | undefined | null {
+  // Instructions name different versions, and courses host their own copies.
+  if (METRICS_PLACES.test(address)) return metricsServer
+  if (KEY_PLACES.test(address)) return KEY
+  const released = releaseFile(address)
+  if (released !== undefined) return released
+  if (HELM_PLACES.test(address)) return HELM_INSTALLER
+  const [, provider] = INGRESS_PLACES.exec(address) ?? []
+  if (provider === 'kind')
+    return ingressNginx.replace('type: LoadBalancer', 'type: NodePort').replace(...AT_PORTS)
+  // Clusters in a cloud have a load balancer. Other clusters use a port of each node.
+  if (provider === 'baremetal') return ingressNginx.replace('type: LoadBalancer', 'type: NodePort')
+  if (provider !== undefined) return ingressNginx
+  const [, path] = PLACES.exec(address) ?? []
+  return path === undefined ? (addOnAt(address) ?? packageFileAt(address) ?? null) : own(EXAMPLES, path)
+}

@@ -1,0 +1,88 @@
+// kubeadm runs the components of a cluster in Pods. Users look at these Pods, take a manifest away, and give it back.
+import { expect, test } from 'vitest'
+import { Terminal } from '../terminal/testing/terminal.ts'
+
+const terminal = new Terminal(2, { kubeadm: true })
+const type = (line: string): string => {
+  const { stdout, stderr } = terminal.type(line)
+  return stdout + stderr
+}
+const names = (): readonly string[] =>
+  type('kubectl get pods -n kube-system -o name')
+    .replaceAll(/pod\/|-[a-z0-9]{5}$/gm, '')
+    .trim()
+    .split('\n')
+const MANIFESTS = '/etc/kubernetes/manifests'
+const remove = (name: string): string => type(`ssh control-plane-1 sudo mv ${MANIFESTS}/${name}.yaml /tmp/`)
+const giveBack = (name: string): string => type(`ssh control-plane-1 sudo mv /tmp/${name}.yaml ${MANIFESTS}/`)
+
+test('kube-system has the Pods that every course shows', () => {
+  expect(names()).toEqual([
+    ...['coredns-84cb758f5', 'coredns-84cb758f5'],
+    ...['kube-apiserver-control-plane-1', 'kube-controller-manager-control-plane-1'],
+    ...['kube-proxy', 'kube-proxy', 'kube-proxy'],
+    'kube-scheduler-control-plane-1',
+  ])
+  expect(type('kubectl get pods -A --field-selector=status.phase!=Running')).toContain('No resources found')
+  expect(type('kubectl get nodes')).toMatch(/^control-plane-1 +Ready +control-plane /m)
+})
+
+test('kubectl get cs says how the components are', () => {
+  const said = type('kubectl get cs')
+  expect(said).toContain('Warning: v1 ComponentStatus is deprecated in v1.19+\n')
+  expect(said).toMatch(/^NAME +STATUS +MESSAGE +ERROR\n(?:\S+ +Healthy +ok +\n){3}/)
+})
+
+test('nobody’s Pod goes to the control plane unless it tolerates that', () => {
+  type('kubectl create deployment many --image=nginx --replicas=6')
+  terminal.run(10)
+  expect(type('kubectl get pods -o wide')).not.toContain('control-plane-1')
+  type('kubectl taint node control-plane-1 node-role.kubernetes.io/control-plane-')
+  type('kubectl scale deployment many --replicas=12')
+  terminal.run(10)
+  expect(type('kubectl get pods -o wide')).toContain('control-plane-1')
+  type('kubectl delete deployment many')
+})
+
+test('without its manifest the scheduler is gone, and Pods wait until it is back', () => {
+  remove('kube-scheduler')
+  terminal.run(5)
+  expect(names()).not.toContain('kube-scheduler-control-plane-1')
+  type('kubectl run waits --image=nginx')
+  terminal.run(10)
+  expect(type('kubectl get pod waits')).toContain('Pending')
+  giveBack('kube-scheduler')
+  terminal.run(25)
+  expect(type('kubectl get pod waits')).toContain('Running')
+})
+
+test('the API comes back with its manifest', () => {
+  remove('kube-apiserver')
+  terminal.run(5)
+  expect(type('kubectl get pods')).toContain('was refused')
+  giveBack('kube-apiserver')
+  terminal.run(30)
+  expect(names()).toContain('kube-apiserver-control-plane-1')
+})
+
+test('deleting the copy of a static Pod stops nothing, and deleting a Pod of kube-proxy starts it anew', () => {
+  type('kubectl delete pod -n kube-system kube-apiserver-control-plane-1')
+  type('kubectl delete pod -n kube-system -l k8s-app=kube-proxy')
+  terminal.run(10)
+  expect(names()).toHaveLength(8)
+  expect(type('ssh node-1 ps aux')).toContain('kube-proxy')
+})
+
+test('whoever logs in to the control plane is the administrator there', () => {
+  expect(type('ssh control-plane-1 kubectl get nodes')).toContain('control-plane-1')
+  expect(type('ssh control-plane-1 kubeadm token create --print-join-command')).toMatch(
+    /^kubeadm join 172\.18\.0\.2:6443 /,
+  )
+})
+
+test('its manifest reads as kubeadm writes it', () => {
+  const text = type(`ssh control-plane-1 cat ${MANIFESTS}/kube-scheduler.yaml`)
+  expect(text).toMatch(/^apiVersion: v1\nkind: Pod\n/)
+  expect(text).toContain('    - --leader-elect=true\n')
+  expect(type('ssh control-plane-1 systemctl status kube-scheduler')).toContain('could not be found')
+})

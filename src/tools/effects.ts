@@ -1,0 +1,292 @@
+// The effects of commands besides requests to the API: print, read the clock, follow a watch, use the terminal, and contact machines.
+import type { DockerCall, DockerResult } from '../cluster/api/docker-engine.ts'
+import type { WatchEvent } from '../cluster/api/http.ts'
+import type { StreamMessage } from '../cluster/api/messages.ts'
+import type { ApiResult, FailureStatus } from '../cluster/client/index.ts'
+import type { MachineCall, MachineMethod, MachineResult } from '../cluster/node/machine/machine-calls.ts'
+import type { Effect, Task, Token } from '../kernel/task.ts'
+import { perform } from '../kernel/task.ts'
+import type { ProcessStart, ShellSnapshot } from '../linux/shell/system.ts'
+import type { NetworkAnswer, NetworkRequest } from '../linux/sockets/requests.ts'
+
+export interface PrintEffect extends Effect {
+  readonly effect: 'print'
+  readonly stdout: string
+  readonly stderr: string
+}
+
+export interface NowEffect extends Effect {
+  readonly effect: 'now'
+}
+
+export interface OpenWatchEffect extends Effect {
+  readonly effect: 'open-watch'
+  readonly path: string
+  readonly query: Readonly<Record<string, string>>
+  readonly headers: Readonly<Record<string, string>>
+}
+
+export interface NextEventEffect extends Effect {
+  readonly effect: 'next-event'
+  readonly watch: number
+  /** The end of waiting, in virtual microseconds. Null: no limit. */
+  readonly deadline: number | null
+}
+
+export interface CloseWatchEffect extends Effect {
+  readonly effect: 'close-watch'
+  readonly watch: number
+}
+
+/** Sets the headers for all later requests of this command: another user, or a token. */
+export interface SpeakAsEffect extends Effect {
+  readonly effect: 'speak-as'
+  readonly headers: Readonly<Record<string, string>>
+}
+
+/** Copies a local image to a node's container runtime. */
+export interface ImportImageEffect extends Effect {
+  readonly effect: 'import-image'
+  readonly node: string
+  readonly image: string
+}
+
+/** Sends a request to the Docker daemon on the machine beside the cluster. */
+export interface AskDockerEffect extends Effect {
+  readonly effect: 'ask-docker'
+  readonly call: DockerCall
+}
+
+/** Sends a request to a machine of the cluster. */
+export interface AskMachineEffect extends Effect {
+  readonly effect: 'ask-machine'
+  /** The machine's name. Empty: the machine on which the program runs. */
+  readonly machine: string
+  readonly call: MachineCall
+}
+
+/** Opens a shell on a machine, which gets all typed lines from now on. The result is the shell's exit code. */
+export interface LogInEffect extends Effect {
+  readonly effect: 'log-in'
+  readonly machine: string
+  /** Absent: root. */
+  readonly user?: string
+  readonly shell: ShellSnapshot
+}
+
+/** Starts a background program on a machine, like `&`. */
+export interface StartOnEffect extends Effect {
+  readonly effect: 'start-on'
+  readonly machine: string
+  readonly process: ProcessStart
+}
+
+/** Sends a network request from a machine. */
+export interface AskFromEffect extends Effect {
+  readonly effect: 'ask-from'
+  readonly machine: string
+  readonly request: NetworkRequest
+}
+
+/** Opens a connection to a program in a container. */
+export interface OpenStreamEffect extends Effect {
+  readonly effect: 'open-stream'
+  readonly method: 'GET' | 'POST'
+  readonly path: string
+  readonly query: Readonly<Record<string, string>>
+  readonly body?: unknown
+}
+
+interface OnInterruptEffect extends Effect {
+  readonly effect: 'on-interrupt'
+  readonly call: DockerCall | null
+}
+
+/** Connects the user's terminal to a program in a container of Docker. */
+export interface OpenDockerStreamEffect extends Effect {
+  readonly effect: 'open-docker-stream'
+  readonly container: string
+  /** Empty: connect to the container's main program. */
+  readonly command: readonly string[]
+}
+
+export interface NextPartEffect extends Effect {
+  readonly effect: 'next-part'
+  readonly streams: readonly number[]
+}
+
+export interface SendInputEffect extends Effect {
+  readonly effect: 'send-input'
+  readonly stream: number
+  readonly stdin: string | null
+}
+
+/** Waits for the user to type a line. */
+export interface ReadLineEffect extends Effect {
+  readonly effect: 'read-line'
+  readonly prompt: string
+}
+
+/** Opens an editor for the user, and waits until he closes it. */
+export interface EditTextEffect extends Effect {
+  readonly effect: 'edit-text'
+  /** The editor's own name, such as `vi`. */
+  readonly program: string
+  readonly name: string
+  readonly text: string
+}
+
+/** Opens ports of the user's computer, to which programs there can connect. */
+export interface OpenPortsEffect extends Effect {
+  readonly effect: 'open-ports'
+  readonly ports: readonly number[]
+}
+
+/** A connection from a program on this computer to an open port. The program waits for the answer. */
+export interface LocalConnection {
+  readonly port: number
+  readonly request: NetworkRequest
+  readonly waiter: Token
+}
+
+export interface TakeConnectionEffect extends Effect {
+  readonly effect: 'take-connection'
+}
+
+export interface AnswerConnectionEffect extends Effect {
+  readonly effect: 'answer-connection'
+  readonly waiter: Token
+  readonly answer: NetworkAnswer
+}
+
+/** Sends a request inside of a Pod's network. */
+export interface AskPodEffect extends Effect {
+  readonly effect: 'ask-pod'
+  /** `namespace/name` */
+  readonly pod: string
+  readonly node: string
+  readonly address: string
+  readonly request: NetworkRequest
+}
+
+/** A part of a stream's output. A part with an exit code or an error is the last one. */
+export interface StreamPart extends Omit<StreamMessage, 'type' | 'id' | 'stdin'> {
+  readonly stream: number
+  /** The server's reason for not opening the stream. */
+  readonly refusal?: FailureStatus | null
+}
+
+export type ComputerEffect =
+  | OpenStreamEffect
+  | OpenDockerStreamEffect
+  | OnInterruptEffect
+  | NextPartEffect
+  | SendInputEffect
+  | ReadLineEffect
+  | EditTextEffect
+  | OpenPortsEffect
+  | TakeConnectionEffect
+  | AnswerConnectionEffect
+  | AskPodEffect
+  | PrintEffect
+  | NowEffect
+  | OpenWatchEffect
+  | NextEventEffect
+  | CloseWatchEffect
+  | SpeakAsEffect
+  | ImportImageEffect
+  | AskDockerEffect
+  | AskMachineEffect
+  | LogInEffect
+  | StartOnEffect
+  | AskFromEffect
+
+/** The next event of a watch. END: the server has ended the watch, or is gone. DEADLINE: the deadline has passed. */
+export type NextEvent = WatchEvent | { readonly type: 'END' } | { readonly type: 'DEADLINE' }
+
+const ask = <R>(effect: ComputerEffect): Task<R> => perform<R>(effect)
+
+export const print = (stdout: string): Task<void> => perform(printEffect(stdout, ''))
+export const printError = (stderr: string): Task<void> => perform(printEffect('', stderr))
+const printEffect = (stdout: string, stderr: string): PrintEffect => ({ effect: 'print', stdout, stderr })
+
+/** The virtual time in microseconds. */
+export const now = (): Task<number> => perform<number>({ effect: 'now' })
+
+export function openWatch(
+  path: string,
+  query: Readonly<Record<string, string>>,
+  headers: Readonly<Record<string, string>> = {},
+): Task<ApiResult<number>> {
+  const effect: OpenWatchEffect = { effect: 'open-watch', path, query: { ...query, watch: 'true' }, headers }
+  return perform(effect)
+}
+
+export function nextEvent(watch: number, deadline: number | null): Task<NextEvent> {
+  const effect: NextEventEffect = { effect: 'next-event', watch, deadline }
+  return perform(effect)
+}
+
+export function speakAs(headers: Readonly<Record<string, string>>): Task<void> {
+  const effect: SpeakAsEffect = { effect: 'speak-as', headers }
+  return perform(effect)
+}
+
+export function importImage(node: string, image: string): Task<void> {
+  const effect: ImportImageEffect = { effect: 'import-image', node, image }
+  return perform(effect)
+}
+
+/** The result is null if no daemon answers. */
+export const askDocker = (call: DockerCall): Task<DockerResult | null> => ask({ effect: 'ask-docker', call })
+
+/** The result is null if no answer comes. */
+export const askMachine = <M extends MachineMethod>(
+  machine: string,
+  call: Extract<MachineCall, { method: M }>,
+): Task<MachineResult<M> | 'no-such-machine' | null> => ask({ effect: 'ask-machine', machine, call })
+
+export const logIn = (machine: string, shell: ShellSnapshot, user?: string): Task<number> =>
+  ask({ effect: 'log-in', machine, shell, ...(user === undefined ? {} : { user }) })
+
+/** Returns the stream's number. Its first part says if it could be opened. */
+export const openStream = (stream: Omit<OpenStreamEffect, 'effect'>): Task<number> =>
+  ask({ effect: 'open-stream', ...stream })
+
+/** Names the request that goes to Docker's daemon if the user presses ^C. Null: none. */
+export const onInterrupt = (call: DockerCall | null): Task<void> => ask({ effect: 'on-interrupt', call })
+
+export const openDockerStream = (container: string, command: readonly string[]): Task<number> =>
+  ask({ effect: 'open-docker-stream', container, command })
+
+/** Waits for the next part of any of these streams. */
+export const nextPart = (streams: readonly number[]): Task<StreamPart> =>
+  ask({ effect: 'next-part', streams })
+
+/** @param stdin null closes the input */
+export const sendInput = (stream: number, stdin: string | null): Task<void> =>
+  ask({ effect: 'send-input', stream, stdin })
+
+/** Returns the line with its line feed, or null if the user has closed the input. */
+export const readLine = (prompt: string): Task<string | null> => ask({ effect: 'read-line', prompt })
+
+/** Returns the saved text, or null if the user closed the editor without saving. */
+export const editText = (program: string, name: string, text: string): Task<string | null> =>
+  ask({ effect: 'edit-text', program, name, text })
+
+/** Returns 0 after opening all ports, or the first port that is already in use. */
+export const openPorts = (ports: readonly number[]): Task<number> => ask({ effect: 'open-ports', ports })
+
+/** Waits until a program connects to an open port. */
+export const takeConnection = (): Task<LocalConnection> => ask({ effect: 'take-connection' })
+
+export const answerConnection = (waiter: Token, answer: NetworkAnswer): Task<void> =>
+  ask({ effect: 'answer-connection', waiter, answer })
+
+export const askPod = (question: Omit<AskPodEffect, 'effect'>): Task<NetworkAnswer> =>
+  ask({ effect: 'ask-pod', ...question })
+
+export function closeWatch(watch: number): Task<void> {
+  const effect: CloseWatchEffect = { effect: 'close-watch', watch }
+  return perform(effect)
+}

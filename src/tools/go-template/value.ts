@@ -1,0 +1,98 @@
+// The values of Go templates. JSON numbers are Go's `float64`. Go tells its types of numbers apart: `eq 80.0 80` is an error, and
+// large floats are printed with an exponent.
+
+import { TemplateError } from '../../cluster/api/json-path/template-error.ts'
+import type { Json } from '../../linux/encodings/json.ts'
+import { isJsonArray, own, setMember } from '../../linux/encodings/json.ts'
+import type { Room } from '../kubectl/print/room.ts'
+import { newRoom, STEP, spend } from '../kubectl/print/room.ts'
+
+/** A value that is neither JSON nor an `int64`. */
+export abstract class GoObject {
+  /** The name of its type in error messages, such as `time.Time`. */
+  abstract readonly type: string
+  abstract text(): string
+
+  /** The members of a map that has methods, too. */
+  readonly members: GoMap | undefined = undefined
+}
+
+/** Go's `int`, the type of numbers that are written in a template. `int64` is a bigint here. */
+export class GoInt extends GoObject {
+  readonly type = 'int'
+  readonly value: number
+
+  constructor(value: number) {
+    super()
+    this.value = value
+  }
+
+  text(): string {
+    return String(this.value)
+  }
+}
+
+export interface GoMap {
+  [key: string]: GoValue
+}
+export type GoList = readonly GoValue[]
+
+/** Null is a nil that is stored somewhere. Undefined is no value at all: its fields have no value either, and are no error. */
+export type GoValue = undefined | null | boolean | number | bigint | string | GoObject | GoList | GoMap
+
+export const isGoList = (value: GoValue): value is GoList => Array.isArray(value)
+export const isGoMap = (value: GoValue): value is GoMap =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof GoObject)
+
+/** A number of any type as a JavaScript number. Undefined: the value is no number. */
+export function numberOf(value: GoValue): number | undefined {
+  if (typeof value === 'number') return value
+  if (typeof value === 'bigint') return Number(value)
+  return value instanceof GoInt ? value.value : undefined
+}
+
+export const isTrue = (value: GoValue): boolean => {
+  if (value instanceof GoObject && value.members !== undefined) return isTrue(value.members)
+  if (isGoList(value)) return value.length > 0
+  if (isGoMap(value)) return Object.keys(value).length > 0
+  return value instanceof GoInt ? value.value !== 0 : Boolean(value)
+}
+
+/** The type as Go names it in error messages. */
+export function typeName(value: GoValue): string {
+  if (value === undefined || value === null) return '<nil>'
+  if (value instanceof GoObject) return value.type
+  if (isGoList(value)) return '[]interface {}'
+  if (isGoMap(value)) return 'map[string]interface {}'
+  return { number: 'float64', bigint: 'int64', boolean: 'bool' }[typeof value as string] ?? 'string'
+}
+
+/** Objects of the API have whole numbers as `int64`. Those in values of charts are floats, and need no conversion. */
+export function withIntegers(value: Json): GoValue {
+  if (typeof value === 'number') return Number.isSafeInteger(value) ? BigInt(value) : value
+  if (typeof value !== 'object' || value === null) return value
+  if (isJsonArray(value)) return value.map(withIntegers)
+  const map: GoMap = {}
+  for (const [key, member] of Object.entries(value)) setMember(map, key, withIntegers(member))
+  return map
+}
+
+const DEEPEST = 100
+
+/** Counts a value that somebody walks through. A map can contain itself, or the same list a thousand times. */
+export function enter(room: Room, depth: number): void {
+  spend(room, STEP)
+  if (depth > DEEPEST) throw new TemplateError(`the value is nested deeper than ${DEEPEST} levels`)
+}
+
+/** The value as JSON. What has no value becomes null. */
+export function jsonOf(value: GoValue, room = newRoom(), depth = 0): Json {
+  enter(room, depth)
+  if (value === undefined || value === null) return null
+  if (value instanceof GoObject) return numberOf(value) ?? value.text()
+  if (isGoList(value)) return value.map((item) => jsonOf(item, room, depth + 1))
+  if (!isGoMap(value)) return typeof value === 'bigint' ? Number(value) : value
+  const object: Record<string, Json> = {}
+  for (const key of Object.keys(value)) setMember(object, key, jsonOf(own(value, key), room, depth + 1))
+  return object
+}

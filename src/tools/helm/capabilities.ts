@@ -1,0 +1,30 @@
+// The facts about a cluster that templates can ask for: those of the cluster, or those that Helm assumes without one.
+
+import { RELEASE } from '../../cluster/api/release.ts'
+import type { Task } from '../../kernel/task.ts'
+import { apiVersion } from '../kubectl/objects.ts'
+import { discover, servedVersions } from '../kubectl/resource-types.ts'
+import type { Capabilities } from './chart/objects.ts'
+
+/** The API of the Kubernetes that Helm was built with, by groups. */
+const BUILT_IN = `v1 admissionregistration.k8s.io/v1,v1alpha1,v1beta1 internal.apiserver.k8s.io/v1alpha1 apps/v1,v1beta1,v1beta2
+authentication.k8s.io/v1,v1alpha1,v1beta1 authorization.k8s.io/v1,v1beta1 autoscaling/v1,v2,v2beta1,v2beta2 batch/v1,v1beta1
+certificates.k8s.io/v1,v1beta1,v1alpha1 coordination.k8s.io/v1alpha2,v1beta1,v1 discovery.k8s.io/v1,v1beta1 events.k8s.io/v1,v1beta1
+extensions/v1beta1 flowcontrol.apiserver.k8s.io/v1,v1beta1,v1beta2,v1beta3 networking.k8s.io/v1,v1alpha1,v1beta1
+node.k8s.io/v1,v1alpha1,v1beta1 policy/v1,v1beta1 rbac.authorization.k8s.io/v1,v1beta1,v1alpha1 resource.k8s.io/v1beta1,v1alpha3
+scheduling.k8s.io/v1alpha1,v1beta1,v1 storage.k8s.io/v1,v1beta1,v1alpha1 storagemigration.k8s.io/v1alpha1
+apiextensions.k8s.io/v1beta1,v1`
+
+export const WITHOUT_CLUSTER: Capabilities = {
+  kubeVersion: 'v1.32.0',
+  apiVersions: BUILT_IN.split(/\s+/).flatMap((entry) => {
+    const [group = '', versions] = entry.split('/')
+    return versions === undefined ? [group] : versions.split(',').map((version) => `${group}/${version}`)
+  }),
+}
+
+export function* clusterCapabilities(): Task<Capabilities> {
+  const versions = yield* servedVersions()
+  const kinds = (yield* discover()).map((type) => `${apiVersion(type)}/${type.kind}`)
+  return { kubeVersion: RELEASE, apiVersions: [...versions, ...kinds] }
+}

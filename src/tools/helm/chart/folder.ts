@@ -1,0 +1,46 @@
+// Reads a chart from a folder, without the files that its `.helmignore` names.
+import type { Files } from '../../../linux/shell/files.ts'
+import { baseName } from '../../../linux/shell/files.ts'
+import { globPattern } from '../../../linux/shell/pattern.ts'
+import type { ChartFile } from './chart.ts'
+
+const MOST_FILES = 1_000
+
+export function filesIn(files: Files, folder: string): readonly ChartFile[] {
+  const found: ChartFile[] = []
+  const isIgnored = ignoredBy(textAt(files, `${folder}/.helmignore`))
+  const visit = (name: string): void => {
+    const path = name === '' ? folder : `${folder}/${name}`
+    const entry = files.find(path)
+    if (entry === undefined || found.length >= MOST_FILES) return
+    if (name !== '' && isIgnored(name, entry.kind === 'directory')) return
+    if (entry.kind === 'file') found.push({ name, text: entry.text })
+    else if (entry.kind === 'directory')
+      for (const child of files.list(path)) visit(name === '' ? child : `${name}/${child}`)
+  }
+  visit('')
+  return found
+}
+
+function textAt(files: Files, path: string): string {
+  const entry = files.find(path)
+  return entry?.kind === 'file' ? entry.text : ''
+}
+
+/** Models helm/pkg/ignore: a pattern with a slash is for the whole path, and `!` takes files back. */
+function ignoredBy(text: string): (name: string, isFolder: boolean) => boolean {
+  const rules = ['templates/.?*', ...text.split('\n')]
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('#'))
+    .map((line) => {
+      const written = line.replace(/^!/, '')
+      const pattern = globPattern(written.replace(/^\//, '').replace(/\/$/, ''))
+      const isForPath = written.replace(/\/$/, '').includes('/')
+      return { isNegated: line.startsWith('!'), onlyFolders: written.endsWith('/'), isForPath, pattern }
+    })
+  return (name, isFolder) =>
+    rules.some(({ isNegated, onlyFolders, isForPath, pattern }) => {
+      if (onlyFolders && !isFolder) return false
+      return pattern.fitsWhole(isForPath ? name : baseName(name)) !== isNegated
+    })
+}

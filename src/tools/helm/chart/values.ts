@@ -1,0 +1,63 @@
+// Joins the values of a chart with those that a user sets. Models chartutil/coalesce.go. A null removes a value.
+
+import { own, setMember } from '../../../linux/encodings/json.ts'
+import type { GoMap } from '../../go-template/value.ts'
+import { isGoMap } from '../../go-template/value.ts'
+import { HelmError } from '../errors.ts'
+import { copyOf } from '../functions/collections.ts'
+import type { Chart } from './chart.ts'
+
+export const copied = (map: GoMap): GoMap => copyOf(map) as GoMap
+
+/** The value at a path such as `a.b.c`. */
+export function valueAt(values: GoMap, path: string): ReturnType<typeof copyOf> {
+  let found: ReturnType<typeof copyOf> = values
+  for (const name of path.split('.')) found = isGoMap(found) ? own(found, name) : undefined
+  return found
+}
+
+/**
+ * Adds what is missing in a map from another one.
+ * @param keepsNull true: a null stays, so that it can remove a value later
+ */
+export function addMissing(target: GoMap, source: GoMap, keepsNull: boolean): GoMap {
+  for (const [key, value] of Object.entries(source)) {
+    const there = own(target, key)
+    if (there === undefined) setMember(target, key, value)
+    else if (there === null) {
+      if (!keepsNull) delete target[key]
+    } else if (isGoMap(there) && isGoMap(value)) addMissing(there, value, keepsNull)
+  }
+  return target
+}
+
+/** The values with which a chart and the charts in it are rendered. */
+export function joinedValues(chart: Chart, given: GoMap, keepsNull = false): GoMap {
+  return join(chart, copied(given), keepsNull)
+}
+
+function join(chart: Chart, values: GoMap, keepsNull: boolean): GoMap {
+  const isSubchart = (key: string): boolean => chart.dependencies.some(({ name }) => name === key)
+  for (const [key, value] of Object.entries(copied(chart.values))) {
+    const there = own(values, key)
+    if (there === undefined) setMember(values, key, value)
+    else if (there === null) {
+      if (!keepsNull) delete values[key]
+    } else if (isGoMap(there) && isGoMap(value)) addMissing(there, value, keepsNull || isSubchart(key))
+  }
+  for (const subchart of chart.dependencies) {
+    const inner = own(values, subchart.name) ?? {}
+    if (!isGoMap(inner))
+      throw new HelmError(`type mismatch on ${subchart.name}: %!t(${typeof inner}=${String(inner)})`)
+    shareGlobals(inner, values)
+    setMember(values, subchart.name, join(subchart, inner, keepsNull))
+  }
+  return values
+}
+
+/** Each chart sees the globals of the chart around it. */
+function shareGlobals(inner: GoMap, outer: GoMap): void {
+  const [there, source] = [inner.global ?? {}, outer.global ?? {}]
+  if (!isGoMap(there) || !isGoMap(source)) return
+  inner.global = addMissing(copied(source), there, true)
+}

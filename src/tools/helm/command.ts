@@ -1,0 +1,127 @@
+// The commands of Helm, and the errors with which it refuses a line. Models the parts of cobra that one sees.
+
+import type { Task } from '../../kernel/task.ts'
+import { print } from '../effects.ts'
+import { CommandFailure } from '../kubectl/failure.ts'
+import type { FlagSpec, Flags } from '../kubectl/flags.ts'
+import { firstWord, flag, GLOBAL_FLAGS, parseFlags } from '../kubectl/flags.ts'
+import { HelmError } from './errors.ts'
+
+export interface Invocation {
+  readonly args: readonly string[]
+  readonly flags: Flags
+  /** The namespace of the flag or of the kubeconfig. */
+  readonly namespace: string
+  readonly directory: string
+  readonly environment: ReadonlyMap<string, string>
+  /** The text that was piped in. */
+  readonly stdin: () => Task<string>
+}
+
+export interface Command {
+  readonly name: string
+  readonly aliases?: readonly string[]
+  readonly summary: string
+  /** The arguments, such as `[NAME] [CHART]`. */
+  readonly usage?: string
+  /** The smallest and the largest number of arguments. */
+  readonly counts?: readonly [least: number, most: number]
+  readonly flags?: readonly FlagSpec[]
+  readonly run?: (invocation: Invocation) => Task<void>
+  readonly subcommands?: readonly Command[]
+}
+
+/** Flags that all commands know. Those of kubectl's name are known anyway. */
+const GLOBAL: readonly FlagSpec[] = [
+  ...['kube-context', 'kube-apiserver', 'kube-token', 'kube-as-user', 'registry-config'].map((name) =>
+    flag(name),
+  ),
+  ...['repository-cache', 'repository-config', 'burst-limit', 'qps'].map((name) => flag(name)),
+  flag('debug', 'bool'),
+]
+
+const namedCommand = (commands: readonly Command[], name: string): Command | undefined =>
+  commands.find((command) => command.name === name || command.aliases?.includes(name) === true)
+
+export interface ParsedCommand {
+  readonly command: Command
+  readonly args: readonly string[]
+  readonly flags: Flags
+}
+
+/** Finds the command and reads its flags. Null: help has been printed. */
+export function* parsedCommand(
+  command: Command,
+  words: readonly string[],
+  path = command.name,
+): Task<ParsedCommand | null> {
+  const specs = [...(command.flags ?? []), ...GLOBAL]
+  const at = firstWord(words, [...specs, ...GLOBAL_FLAGS])
+  const inner = namedCommand(command.subcommands ?? [], words[at] ?? '')
+  if (inner !== undefined)
+    return yield* parsedCommand(
+      inner,
+      words.filter((_word, i) => i !== at),
+      `${path} ${inner.name}`,
+    )
+  const { args, flags, rest } = parseFlags(path, words, specs)
+  if (flags.bool('help') || (command.run === undefined && args.length === 0)) {
+    yield* print(helpText(command, path))
+    return null
+  }
+  if (command.run === undefined) throw unknownCommand(command, path, args[0] ?? '')
+  const all = [...args, ...(rest ?? [])]
+  refuseCount(command, path, all.length)
+  return { command, args: all, flags }
+}
+
+function unknownCommand({ subcommands = [] }: Command, path: string, name: string): HelmError {
+  const near = subcommands.filter((one) => name.length > 1 && one.name.startsWith(name))
+  const hint =
+    near.length === 0 ? '' : `\nDid you mean this?\n${near.map((one) => `\t${one.name}\n`).join('')}\n`
+  return new HelmError(
+    `unknown command ${JSON.stringify(name)} for "${path}"\n${hint}Run '${path} --help' for usage.`,
+  )
+}
+
+function refuseCount({ usage = '', counts = [0, 0] }: Command, path: string, count: number): void {
+  const [least, most] = counts
+  if (count >= least && count <= most) return
+  const plural = (number: number): string => `${number} argument${number === 1 ? '' : 's'}`
+  const wanted =
+    least === most
+      ? least === 0
+        ? `accepts no arguments`
+        : `requires ${plural(least)}`
+      : count < least
+        ? `requires at least ${plural(least)}`
+        : `accepts at most ${plural(most)}`
+  throw new HelmError(`"${path}" ${wanted}\n\nUsage:  ${path} ${usage === '' ? '' : `${usage} `}[flags]`)
+}
+
+function helpText({ summary, usage = '', flags = [], subcommands = [] }: Command, path: string): string {
+  const width = Math.max(0, ...subcommands.map(({ name }) => name.length))
+  const commands = subcommands.map((one) => `  ${one.name.padEnd(width)}  ${one.summary}\n`).join('')
+  const options = flags.map(
+    ({ name, short, type }) =>
+      `  ${short === undefined ? '   ' : `-${short},`} --${name}${type === 'bool' ? '' : ` ${type}`}\n`,
+  )
+  return [
+    `\n${summary.charAt(0).toUpperCase()}${summary.slice(1)}.\n\nUsage:\n  ${path} ${subcommands.length > 0 ? '[command]' : `${usage} [flags]`.trim()}\n`,
+    commands === '' ? '' : `\nAvailable Commands:\n${commands}`,
+    options.length === 0 ? '' : `\nFlags:\n${options.join('')}`,
+    subcommands.length === 0
+      ? ''
+      : `\nUse "${path} [command] --help" for more information about a command.\n`,
+  ].join('')
+}
+
+/** The message after `Error: `. Undefined: the error isn't one of the command. */
+export function messageOf(error: unknown): string | undefined {
+  if (error instanceof HelmError) return error.message
+  if (!(error instanceof CommandFailure)) return undefined
+  return error.stderr
+    .replace(/^(?:error: |Error from server[^:]*: )/i, '')
+    .replace(/\nSee '.*$/s, '')
+    .trimEnd()
+}

@@ -1,0 +1,109 @@
+// `helm` on the user's computer: installs charts in the cluster, and helps with charts of one's own. Models Helm 3.17. Left out: plugins,
+// registries, signatures and post-renderers.
+
+import type { Task } from '../../kernel/task.ts'
+import { joinPath } from '../../linux/shell/files.ts'
+import type { LongProgram } from '../../linux/shell/program.ts'
+import { print, printError, speakAs } from '../effects.ts'
+import { flag } from '../kubectl/flags.ts'
+import { accessBy } from '../kubectl/kubeconfig.ts'
+import { printedTo } from '../programs/kubectl-and-editors.ts'
+import { HELM_VERSION } from './chart/objects.ts'
+import type { Command, Invocation, ParsedCommand } from './command.ts'
+import { messageOf, parsedCommand } from './command.ts'
+import { create, dependency, pack, show } from './commands/charts.ts'
+import { lint } from './commands/lint.ts'
+import { get, history, list, status } from './commands/reading.ts'
+import { install, rollback, test, uninstall, upgrade } from './commands/releases.ts'
+import { pull, repo, search } from './commands/repositories.ts'
+import { template } from './commands/template.ts'
+
+const version: Command = {
+  name: 'version',
+  summary: 'print the version of the client',
+  flags: [flag('short', 'bool'), flag('client', 'bool', 'c'), flag('template')],
+  *run({ flags }) {
+    const asked = flags.text('template')
+    yield* print(
+      asked !== ''
+        ? asked.replace(/\{\{\s*\.Version\s*\}\}/g, HELM_VERSION)
+        : flags.bool('short')
+          ? `${HELM_VERSION}+gcc0bbbd\n`
+          : `version.BuildInfo{Version:"${HELM_VERSION}", GitCommit:"cc0bbbd6d6276b83880042c1ecb34087e84d41eb", GitTreeState:"clean", GoVersion:"go1.23.7"}\n`,
+    )
+  },
+}
+
+const env: Command = {
+  name: 'env',
+  summary: 'print the settings of the client',
+  usage: '',
+  counts: [0, 1],
+  *run({ args: [asked], environment, namespace }) {
+    const home = environment.get('HOME') ?? '/root'
+    const settings: Readonly<Record<string, string>> = {
+      ...{
+        HELM_BIN: 'helm',
+        HELM_CACHE_HOME: `${home}/.cache/helm`,
+        HELM_CONFIG_HOME: `${home}/.config/helm`,
+      },
+      ...{ HELM_DATA_HOME: `${home}/.local/share/helm`, HELM_DEBUG: 'false', HELM_MAX_HISTORY: '10' },
+      ...{ HELM_NAMESPACE: namespace, HELM_REPOSITORY_CONFIG: `${home}/.config/helm/repositories.yaml` },
+    }
+    if (asked !== undefined) yield* print(`${settings[asked] ?? ''}\n`)
+    else
+      yield* print(
+        Object.entries(settings)
+          .map(([name, value]) => `${name}=${JSON.stringify(value)}\n`)
+          .join(''),
+      )
+  },
+}
+
+const HELM: Command = {
+  name: 'helm',
+  summary: 'installs and manages programs in a cluster, packed as charts',
+  subcommands: [
+    ...[create, dependency, env, get, history, install, lint, list, pack, pull, repo, rollback, search, show],
+    ...[status, template, test, uninstall, upgrade, version],
+  ],
+}
+
+export const helm: LongProgram = function* ({ args, streams, directory, environment }) {
+  const stdin = (): Task<string> => streams.stdin.rest()
+  return yield* printedTo(streams, run(args, { directory, environment, stdin }))
+}
+
+type Surroundings = Pick<Invocation, 'directory' | 'environment' | 'stdin'>
+
+/** Returns the exit code. */
+function* run(words: readonly string[], surroundings: Surroundings): Task<number> {
+  try {
+    const parsed = yield* parsedCommand(HELM, words)
+    if (parsed === null) return 0
+    const { command, args, flags } = parsed
+    const namespace = yield* connect(parsed, surroundings)
+    yield* command.run?.({ ...surroundings, args, flags, namespace }) ?? []
+    return 0
+  } catch (error) {
+    const message = messageOf(error)
+    if (message === undefined) throw error
+    yield* printError(`Error: ${message}\n`)
+    return 1
+  }
+}
+
+/** Sets the user for all requests. Returns the namespace. */
+function* connect({ flags }: ParsedCommand, { directory, environment }: Surroundings): Task<string> {
+  const named = flags.text('kubeconfig') || (environment.get('KUBECONFIG') ?? '')
+  const usual = `${environment.get('HOME') ?? ''}/.kube/config`
+  const paths = named === '' ? [usual] : named.split(':')
+  const told = (name: string): string =>
+    flags.text(name === 'context' ? 'kube-context' : '') || (name === 'context' ? flags.text('context') : '')
+  const access = yield* accessBy(
+    paths.map((path) => joinPath(directory, path)),
+    told,
+  )
+  yield* speakAs(access.headers)
+  return flags.text('namespace') || (environment.get('HELM_NAMESPACE') ?? access.namespace)
+}

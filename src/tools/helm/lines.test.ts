@@ -1,0 +1,36 @@
+// Runs lines of which the real helm was recorded, in a folder with charts: what it prints, its errors and its exit code.
+import { readFileSync } from 'node:fs'
+import { beforeAll, expect, test } from 'vitest'
+import { loadTools } from '../programs/load-tools.ts'
+import { Terminal } from '../terminal/testing/terminal.ts'
+import { KNOWN_FAILURES } from './testing/known-failures.ts'
+
+interface Recorded {
+  readonly files: Readonly<Record<string, string>>
+  readonly cases: readonly {
+    readonly line: string
+    readonly stdout: string
+    readonly stderr: string
+    readonly exit: number
+  }[]
+}
+
+const { files, cases }: Recorded = JSON.parse(
+  readFileSync(new URL('testdata/lines.json', import.meta.url), 'utf8'),
+)
+const failing = new Set(Object.values(KNOWN_FAILURES).flat())
+let terminal: Terminal
+
+beforeAll(async () => {
+  await loadTools()
+  terminal = new Terminal(0)
+  const charts = Object.entries(files).map(([name, text]) => [`charts/${name}`, text])
+  terminal.type('cd charts', Object.fromEntries(charts))
+})
+
+test.each(cases)('$line', ({ line, stdout, stderr, exit }) => {
+  const output = terminal.type(line)
+  const expected = { stdout, stderr, exitCode: exit }
+  if (failing.has(line)) expect(output).not.toEqual(expected)
+  else expect(output).toEqual(expected)
+})

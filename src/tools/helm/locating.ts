@@ -1,0 +1,52 @@
+// Finds the chart that a line names: a folder, an archive, or a chart of a repository.
+
+import type { Task } from '../../kernel/task.ts'
+import { joinPath } from '../../linux/shell/files.ts'
+import { step } from '../../linux/shell/system.ts'
+import { items, text } from '../kubectl/fields.ts'
+import type { Chart, ChartFile } from './chart/chart.ts'
+import { archivedChart, chartOf } from './chart/chart.ts'
+import { filesIn } from './chart/folder.ts'
+import type { Invocation } from './command.ts'
+import { HelmError } from './errors.ts'
+import { chartInRepository } from './repositories.ts'
+
+/** @throws {HelmError} if there is no such chart */
+export function* locatedChart(invocation: Invocation, reference: string): Task<Chart> {
+  const found = yield* chartAt(joinPath(invocation.directory, reference))
+  if (found !== null) return found
+  if (/^(?:\.|\/)/.test(reference)) throw new HelmError(`path ${JSON.stringify(reference)} not found`)
+  return yield* chartInRepository(invocation, reference)
+}
+
+/** The same, for a chart that can be installed as it is. */
+export function* installableChart(invocation: Invocation, reference: string): Task<Chart> {
+  const chart = yield* locatedChart(invocation, reference)
+  if (chart.metadata.type === 'library') throw new HelmError('library charts are not installable')
+  const missing = missingIn(chart)
+  if (missing.length > 0)
+    throw new HelmError(
+      `An error occurred while checking for chart dependencies. You may need to run \`helm dependency build\` to fetch missing dependencies: ${missingText(missing)}`,
+    )
+  return chart
+}
+
+/** The dependencies of which no chart is there. */
+export const missingIn = (chart: Chart): readonly string[] =>
+  items(chart.metadata, 'dependencies')
+    .map((one) => text(one, 'name'))
+    .filter((name) => !chart.dependencies.some((one) => one.name === name))
+
+export const missingText = (names: readonly string[]): string =>
+  `found in Chart.yaml, but missing in charts/ directory: ${names.join(', ')}`
+
+/** Null: the path leads nowhere. */
+export function* chartAt(path: string): Task<Chart | null> {
+  const found = yield* step(({ files }): readonly ChartFile[] | string | null => {
+    const entry = files.find(path)
+    if (entry?.kind === 'directory') return filesIn(files, path)
+    return entry?.kind === 'file' ? entry.text : null
+  })
+  if (found === null) return null
+  return typeof found === 'string' ? archivedChart(found) : chartOf(found)
+}

@@ -1,0 +1,31 @@
+// Helm's tables, and the same with `-o json` and `-o yaml`.
+
+import type { Json } from '../../linux/encodings/json.ts'
+import type { Flags } from '../kubectl/flags.ts'
+import { flag } from '../kubectl/flags.ts'
+import { toYamlText } from '../kubectl/print/yaml-text.ts'
+import { HelmError } from './errors.ts'
+
+export const OUTPUT = flag('output', 'text', 'o')
+
+/** Null: the user wants a table. */
+export function printedAs(flags: Flags, value: Json): string | null {
+  const format = flags.text('output')
+  if (format === '' || format === 'table') return null
+  if (format === 'json') return `${JSON.stringify(value)}\n`
+  if (format === 'yaml') return toYamlText(value)
+  throw new HelmError(
+    `invalid argument ${JSON.stringify(format)} for "-o, --output" flag: invalid format type`,
+  )
+}
+
+/** A table as Helm prints it: each cell is filled up with spaces, and a tab comes before the next one. A cell may have several lines. */
+export function table(rows: readonly (readonly string[])[]): string {
+  const lines = rows.flatMap((row) => {
+    const cells = row.map((cell) => cell.split('\n'))
+    const height = Math.max(...cells.map(({ length }) => length))
+    return Array.from({ length: height }, (_, i) => cells.map((cell) => cell[i] ?? ''))
+  })
+  const widths = (lines[0] ?? []).map((_cell, i) => Math.max(...lines.map((line) => line[i]?.length ?? 0)))
+  return lines.map((line) => `${line.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join('\t')}\n`).join('')
+}

@@ -1,0 +1,85 @@
+// Releases in a cluster: what `helm` changes there, and what it leaves to others.
+import { beforeAll, expect, test } from 'vitest'
+import { loadTools } from '../programs/load-tools.ts'
+import type { Output } from '../terminal/testing/terminal.ts'
+import { Terminal } from '../terminal/testing/terminal.ts'
+
+let terminal: Terminal
+const type = (line: string): Output => terminal.type(line)
+const read = (line: string): string => type(line).stdout
+
+beforeAll(async () => {
+  await loadTools()
+  terminal = new Terminal(1)
+  type('helm create web')
+})
+
+test('each action is a revision, and a Secret', () => {
+  expect(read('helm install web web --set replicaCount=2 --wait')).toContain(
+    'STATUS: deployed\nREVISION: 1\n',
+  )
+  expect(read('helm upgrade web web --set replicaCount=3')).toContain('has been upgraded')
+  expect(read('helm rollback web')).toBe('Rollback was a success! Happy Helming!\n')
+  expect(read(`helm history web -o json | jq -c '.[] | [.revision, .status, .description]'`)).toBe(
+    '[1,"superseded","Install complete"]\n[2,"superseded","Upgrade complete"]\n[3,"deployed","Rollback to 1"]\n',
+  )
+  expect(read('kubectl get deploy web -o jsonpath={.spec.replicas}')).toBe('2')
+  expect(read('kubectl get secrets -o name')).toBe(
+    [1, 2, 3].map((version) => `secret/sh.helm.release.v1.web.v${version}\n`).join(''),
+  )
+})
+
+test('fields that no revision names stay as others have set them, and the chart wins the rest back', () => {
+  type('kubectl scale deploy web --replicas=5')
+  type(`kubectl patch deploy web -p '{"spec":{"minReadySeconds":1}}'`)
+  expect(read('helm get manifest web')).toContain('replicas: 2')
+  type('helm upgrade web web --reuse-values --set image.tag=1.27')
+  expect(read('kubectl get deploy web -o jsonpath={.spec.replicas}/{.spec.minReadySeconds}')).toBe('2/1')
+  expect(read('helm get values web')).toBe('USER-SUPPLIED VALUES:\nimage:\n  tag: "1.27"\nreplicaCount: 2\n')
+})
+
+test('what somebody else has made is not taken over', () => {
+  type('kubectl create deployment own-web --image=nginx')
+  expect(type('helm install own web')).toMatchObject({
+    stderr: expect.stringContaining(
+      'Deployment "own-web" in namespace "default" exists and cannot be imported',
+    ),
+    exitCode: 1,
+  })
+})
+
+test('a hook that fails ends the installation', () => {
+  const job =
+    'apiVersion: batch/v1\nkind: Job\nmetadata:\n  name: early\n  annotations: {helm.sh/hook: pre-install}\nspec:\n  backoffLimit: 0\n  template:\n    spec: {restartPolicy: Never, containers: [{name: a, image: busybox, command: [sh, -c, exit 1]}]}\n'
+  terminal.type('helm create hooked', { 'hooked/templates/job.yaml': job })
+  expect(type('helm install hooked hooked').stderr).toBe(
+    'Error: INSTALLATION FAILED: failed pre-install: 1 error occurred:\n\t* job early failed: BackoffLimitExceeded\n\n\n',
+  )
+  expect(read('helm -n default list -q --failed')).toBe('hooked\n')
+  expect(read('kubectl get deploy hooked -o name --ignore-not-found')).toBe('')
+})
+
+test('an upgrade that never becomes ready is undone with --atomic', () => {
+  const { stderr } = type('helm upgrade web web --set image.tag=none --atomic --timeout 20s')
+  expect(stderr).toBe(
+    'Error: UPGRADE FAILED: release web failed, and has been rolled back due to atomic being set: context deadline exceeded\n',
+  )
+  expect(read('kubectl get deploy web -o jsonpath={..image}')).toBe('nginx:1.27')
+})
+
+test('nothing is left of a release but its history, if wanted', () => {
+  expect(read('helm uninstall web --keep-history')).toBe('release "web" uninstalled\n')
+  expect(read('kubectl get deploy,svc,sa -l app.kubernetes.io/instance=web -o name')).toBe('')
+  expect(read('helm status web')).toContain('STATUS: uninstalled')
+  expect(read('helm uninstall web')).toBe('release "web" uninstalled\n')
+  expect(type('helm status web').stderr).toBe('Error: release: not found\n')
+})
+
+test('a repository has each release up to the newest one', () => {
+  type('helm repo add argo https://argoproj.github.io/argo-helm')
+  const chartOf = (version: string): string =>
+    read(`helm template cd argo/argo-cd --version ${version} | grep -m1 helm.sh/chart`)
+  expect(chartOf('7.7.5')).toContain('argo-cd-7.7.5')
+  expect(chartOf('1.0.0')).toContain('argo-cd-1.0.0')
+  expect(type('helm template cd argo/argo-cd --version 99.0.0').stderr).toContain('no chart version found')
+})

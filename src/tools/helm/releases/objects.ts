@@ -1,0 +1,171 @@
+// The objects of a release in the cluster: creates, changes and deletes them. Models pkg/kube/client.go.
+
+import { CONTENT_MERGE_PATCH, CONTENT_STRATEGIC_MERGE_PATCH } from '../../../cluster/api/http.ts'
+import { structFields } from '../../../cluster/api/schema/schema.ts'
+import type { FailureStatus } from '../../../cluster/client/index.ts'
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import { threeWayPatch } from '../../kubectl/apply-patch.ts'
+import { json, members, nameOf, namespaceOf, text } from '../../kubectl/fields.ts'
+import type { Target } from '../../kubectl/objects.ts'
+import { createObject, inNamespace, pathOf, write } from '../../kubectl/objects.ts'
+import { typeOfKind } from '../../kubectl/resource-types.ts'
+import { documentsIn } from '../chart/manifests.ts'
+import { HelmError } from '../errors.ts'
+import { yamlIn } from '../functions/encodings.ts'
+import type { Release } from './release.ts'
+
+export interface Resource extends Target {
+  readonly object: JsonObject
+}
+
+const MANAGER = { fieldManager: 'helm' }
+
+type Owner = Pick<Release, 'name' | 'namespace'>
+
+/**
+ * Finds the types of a manifest's objects, and marks the objects as parts of the release.
+ * @throws {HelmError} if the cluster doesn't know a kind
+ */
+export function* resourcesIn(manifest: string, owner: Owner): Task<readonly Resource[]> {
+  const resources: Resource[] = []
+  for (const document of documentsIn(manifest)) {
+    const value = yamlIn(document)
+    if (!isJsonObject(value)) continue
+    const list =
+      value.kind === 'List' && isJsonArray(value.items) ? value.items.filter(isJsonObject) : [value]
+    for (const object of list) resources.push(yield* resourceOf(object, owner))
+  }
+  return resources
+}
+
+function* resourceOf(object: JsonObject, owner: Owner): Task<Resource> {
+  const [version, kind] = [text(object, 'apiVersion'), text(object, 'kind')]
+  const unset = ['apiVersion', 'kind'].filter((field) => text(object, field) === '')
+  if (unset.length > 0)
+    throw new HelmError(
+      `error validating "": error validating data: ${unset.length > 1 ? `[${unset.map((field) => `${field} not set`).join(', ')}]` : `${unset[0]} not set`}`,
+    )
+  const type = yield* typeOfKind(version, kind)
+  if (type === undefined)
+    throw new HelmError(
+      `resource mapping not found for name: "${nameOf(object)}" namespace: "${namespaceOf(object) ?? ''}" from "": no matches for kind "${kind}" in version "${version}"\nensure CRDs are installed first`,
+    )
+  const namespace = type.namespaced ? (namespaceOf(object) ?? owner.namespace) : null
+  return { type, namespace, name: nameOf(object), object: inNamespace(owned(object, owner), namespace) }
+}
+
+const RELEASE_NAME = 'meta.helm.sh/release-name'
+const RELEASE_NAMESPACE = 'meta.helm.sh/release-namespace'
+const MANAGED_BY = 'app.kubernetes.io/managed-by'
+
+function owned(object: JsonObject, { name, namespace }: Owner): JsonObject {
+  const metadata = members(object, 'metadata')
+  return {
+    ...object,
+    metadata: {
+      ...metadata,
+      labels: { ...members(metadata, 'labels'), [MANAGED_BY]: 'Helm' },
+      annotations: {
+        ...members(metadata, 'annotations'),
+        [RELEASE_NAME]: name,
+        [RELEASE_NAMESPACE]: namespace,
+      },
+    },
+  }
+}
+
+const keyOf = ({ type, namespace, name }: Target): string =>
+  `${type.group}/${type.kind}/${namespace ?? ''}/${name}`
+
+/**
+ * Refuses objects that exist and belong to nobody or to another release.
+ * @throws {HelmError}
+ */
+export function* refuseForeign(resources: readonly Resource[], { name, namespace }: Owner): Task<void> {
+  for (const resource of resources) {
+    const found = yield* api.get(resource.type, resource.namespace, resource.name)
+    if (!found.ok) continue
+    const metadata = members(json(found.object), 'metadata')
+    const problems = [
+      ['label', MANAGED_BY, 'Helm', text(metadata, 'labels', MANAGED_BY)],
+      ['annotation', RELEASE_NAME, name, text(metadata, 'annotations', RELEASE_NAME)],
+      ['annotation', RELEASE_NAMESPACE, namespace, text(metadata, 'annotations', RELEASE_NAMESPACE)],
+    ].flatMap(([what, key, wanted, there]) => {
+      if (there === wanted) return []
+      const why =
+        there === ''
+          ? `missing key "${key}": must be set to "${wanted}"`
+          : `key "${key}" must equal "${wanted}": current value is "${there}"`
+      return [`; ${what} validation error: ${why}`]
+    })
+    if (problems.length > 0)
+      throw new HelmError(
+        `${resource.type.kind} "${resource.name}" in namespace "${resource.namespace ?? ''}" exists and cannot be imported into the current release: invalid ownership metadata${problems.join('')}`,
+      )
+  }
+}
+
+/** Several errors in the form of Go's library for them. */
+export const errorList = (errors: readonly string[]): HelmError =>
+  new HelmError(
+    `${errors.length} error${errors.length === 1 ? '' : 's'} occurred:\n${errors.map((one) => `\t* ${one}\n`).join('')}\n`,
+  )
+
+export const messageIn = (status: FailureStatus): string => status.message ?? 'unknown'
+
+/** @throws {HelmError} after trying all of them */
+export function* createAll(resources: readonly Resource[]): Task<void> {
+  const errors: string[] = []
+  for (const resource of resources) {
+    const created = yield* createObject(resource, resource.object, MANAGER)
+    if (!created.ok) errors.push(messageIn(created.status))
+  }
+  if (errors.length > 0) throw errorList(errors)
+}
+
+/**
+ * Changes the objects of one revision into those of another. Fields that neither revision names stay as others have set them.
+ * @throws {HelmError}
+ */
+export function* updateAll(before: readonly Resource[], after: readonly Resource[]): Task<void> {
+  const old = new Map(before.map((resource) => [keyOf(resource), resource]))
+  const errors: string[] = []
+  for (const resource of after) {
+    const found = yield* api.get(resource.type, resource.namespace, resource.name)
+    const result = found.ok
+      ? yield* changed(resource, old.get(keyOf(resource))?.object ?? resource.object, json(found.object))
+      : yield* createObject(resource, resource.object, MANAGER)
+    if (result !== null && !result.ok)
+      errors.push(
+        `${found.ok ? `cannot patch "${resource.name}" with kind ${resource.type.kind}` : 'failed to create resource'}: ${messageIn(result.status)}`,
+      )
+  }
+  if (errors.length > 0) throw new HelmError(errors.join(' && '))
+  const kept = new Set(after.map(keyOf))
+  yield* deleteAll(before.filter((resource) => !kept.has(keyOf(resource)) && !isKept(resource)))
+}
+
+/** Null: there is nothing to change. */
+function* changed(resource: Resource, before: JsonObject, current: JsonObject) {
+  const patch = threeWayPatch(resource.type.kind, before, resource.object, current)
+  if (Object.keys(patch).length === 0) return null
+  const isKnown = structFields(resource.type.kind) !== undefined
+  const content = isKnown ? CONTENT_STRATEGIC_MERGE_PATCH : CONTENT_MERGE_PATCH
+  return yield* write('PATCH', pathOf(resource), patch, MANAGER, content)
+}
+
+/** The object stays when the release goes. */
+export const isKept = ({ object }: Resource): boolean =>
+  text(object, 'metadata', 'annotations', 'helm.sh/resource-policy') === 'keep'
+
+/** Objects that are gone already are no error. */
+export function* deleteAll(
+  resources: readonly Resource[],
+  propagationPolicy: 'Background' | 'Foreground' | 'Orphan' = 'Background',
+): Task<void> {
+  for (const { type, namespace, name } of resources)
+    yield* api.delete(type, namespace, name, { propagationPolicy })
+}

@@ -1,0 +1,84 @@
+// Renders a chart at the terminal: with the cluster's clock, and with answers of the cluster for `lookup`.
+
+import { api } from '../../cluster/client/index.ts'
+import { micros } from '../../kernel/micros.ts'
+import { advanceStream, streamValue } from '../../kernel/random.ts'
+import type { Task } from '../../kernel/task.ts'
+import { step } from '../../linux/shell/system.ts'
+import { now } from '../effects.ts'
+import type { GoMap, GoValue } from '../go-template/value.ts'
+import { withIntegers } from '../go-template/value.ts'
+import { json, text } from '../kubectl/fields.ts'
+import { typeOfKind } from '../kubectl/resource-types.ts'
+import type { Chart } from './chart/chart.ts'
+import { fitsVersion } from './chart/dependencies.ts'
+import type { Manifests } from './chart/manifests.ts'
+import { manifestsIn } from './chart/manifests.ts'
+import type { Capabilities } from './chart/objects.ts'
+import type { ReleaseFacts } from './chart/render.ts'
+import { rendered } from './chart/render.ts'
+import { RenderError } from './errors.ts'
+
+type Question = readonly [apiVersion: string, kind: string, namespace: string, name: string]
+
+/** A template asks for an object that has not been read yet. */
+class Unanswered extends Error {
+  readonly question: Question
+
+  constructor(question: Question) {
+    super('lookup')
+    this.question = question
+  }
+}
+
+export interface Options {
+  readonly capabilities: Capabilities
+  /** True: `lookup` finds the objects of the cluster. */
+  readonly asksCluster: boolean
+}
+
+/** @throws {HelmError} */
+export function* renderedManifests(
+  chart: Chart,
+  values: GoMap,
+  release: ReleaseFacts,
+  { capabilities, asksCluster }: Options,
+): Task<Manifests> {
+  const wanted = text(chart.metadata, 'kubeVersion')
+  if (!fitsVersion(wanted, capabilities.kubeVersion))
+    throw new RenderError(
+      `chart requires kubeVersion: ${wanted} which is incompatible with Kubernetes ${capabilities.kubeVersion}`,
+    )
+  const answers = new Map<string, GoValue>()
+  const seed = yield* step((system) => Math.floor(system.random() * 2 ** 32))
+  const time = micros(yield* now())
+  const lookup = (...question: Question): GoValue => {
+    if (!asksCluster) return {}
+    const answer = answers.get(question.join(' '))
+    if (answer === undefined) throw new Unanswered(question)
+    return answer
+  }
+  for (;;) {
+    let stream = seed
+    const random = (): number => {
+      stream = advanceStream(stream)
+      return streamValue(stream)
+    }
+    try {
+      const world = { now: time, random, isLint: false, lookup }
+      return manifestsIn(rendered(chart, values, release, capabilities, world).files, chart.name)
+    } catch (error) {
+      if (!(error instanceof Unanswered)) throw error
+      answers.set(error.question.join(' '), yield* found(error.question))
+    }
+  }
+}
+
+/** An empty map if there is no such object. */
+function* found([apiVersion, kind, namespace, name]: Question): Task<GoValue> {
+  const type = yield* typeOfKind(apiVersion, kind)
+  if (type === undefined) return {}
+  const scope = type.namespaced && namespace !== '' ? namespace : null
+  const answer = name === '' ? yield* api.list(type, scope, {}) : yield* api.get(type, scope, name)
+  return answer.ok ? withIntegers(json(answer.object)) : {}
+}

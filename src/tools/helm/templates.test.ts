@@ -1,0 +1,87 @@
+// Renders templates of which the real helm was recorded: its text or its error, to the letter. Each template is a file that another
+// one includes, so that an error has two places.
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { isSweep } from '../../session/testing/sweep.ts'
+import { manifestsIn } from './chart/manifests.ts'
+import { HelmError } from './errors.ts'
+import { KNOWN_FAILURES } from './testing/known-failures.ts'
+import { renderFiles } from './testing/rendering.ts'
+
+interface Recorded {
+  /** The chart around each template. */
+  readonly files: Readonly<Record<string, string>>
+  /** The place of the outer template, which errors begin with. Short in the cases: `…`. */
+  readonly outer: string
+  readonly cases: readonly (readonly [template: string, result: string | { readonly error: string }])[]
+}
+
+const dataIn = (file: string) =>
+  JSON.parse(readFileSync(new URL(`testdata/${file}`, import.meta.url), 'utf8'))
+const recorded: Recorded = dataIn('templates.json')
+const lines: { readonly cases: readonly { readonly line: string }[] } = dataIn('lines.json')
+const failing = new Set(Object.values(KNOWN_FAILURES).flat())
+
+function render(template: string): string | { readonly error: string } {
+  try {
+    const { files } = renderFiles({ ...recorded.files, 'templates/_case.tpl': template })
+    return JSON.parse((files.get('shop/templates/all.yaml') ?? '').replace(/^kind: T\nresult: /, ''))
+  } catch (error) {
+    if (!(error instanceof HelmError)) throw error
+    return { error: error.message.replace(recorded.outer, '…') }
+  }
+}
+
+test.each(recorded.cases)('%s', (template, result) => {
+  if (failing.has(template)) expect(render(template)).not.toEqual(result)
+  else expect(render(template)).toEqual(result)
+})
+
+const DOUBLING = Array.from({ length: 60 }, () => '{{ $a = list $a $a }}').join('')
+
+/** Each takes seconds until it asks for too much. */
+const SLOW = [
+  `{{ $a := "aa" }}${'{{ $a = regexReplaceAll "a" $a "aaaaaaaaa" }}'.repeat(20)}`,
+  `{{ $a := "aa" }}${'{{ $a = b64enc $a }}'.repeat(80)}`,
+]
+
+test.each([
+  '{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}',
+  `{{ define "a" }}${'{{ if true }}'.repeat(80)}{{ include "a" . }}${'{{ end }}'.repeat(80)}{{ end }}{{ include "a" . }}`,
+  `{{ define "a" }}{{ ${'('.repeat(80)}include "a" .${')'.repeat(80)} }}{{ end }}{{ include "a" . }}`,
+  '{{ define "a" }}{{ tpl "{{ include `a` . }}" . }}{{ end }}{{ include "a" . }}',
+  '{{ $d := dict }}{{ $_ := set $d "d" $d }}{{ toYaml $d }}',
+  '{{ $d := dict }}{{ $_ := set $d "d" $d }}{{ $d }}',
+  '{{ $d := dict }}{{ $_ := set $d "d" $d }}{{ deepCopy $d }}',
+  `{{ $a := list 1 }}${DOUBLING}{{ toJson $a }}`,
+  `{{ $a := list 1 }}${DOUBLING}{{ $a }}`,
+  `{{ $a := list 1 }}${DOUBLING}{{ $b := $a }}{{ $a = deepCopy $a }}{{ deepEqual $a $b }}`,
+  ...(isSweep ? SLOW : []),
+  '{{ repeat 999999999 "a" }}',
+  '{{ until 999999999 }}',
+  '{{ range untilStep 0 999999999 1 }}{{ end }}',
+  '{{ indent 999999999 "a" }}',
+])('%s asks for too much', (template) => {
+  expect(() => renderFiles({ 'Chart.yaml': 'name: a\nversion: 1.0.0\n', 'templates/a': template })).toThrow(
+    /too |nested|exceeded/,
+  )
+})
+
+test('long texts are searched to their end', () => {
+  const long = (letter: string) => `(repeat 300000 "${letter}")`
+  const template = `{{ snakecase ${long('A')} | len }} {{ semverCompare ${long('1')} "1.0.0" }}`
+  const files = {
+    'Chart.yaml': 'name: a\nversion: 1.0.0\n',
+    'templates/a.yaml': `a: 1${'\n'.repeat(300_000)}b: 2`,
+  }
+  expect(() => renderFiles({ ...files, 'templates/b': template })).toThrow('improper constraint')
+  expect(manifestsIn(renderFiles(files).files, 'a').objects).toHaveLength(1)
+})
+
+test('the list of failures names cases that exist', () => {
+  const known = new Set([
+    ...recorded.cases.map(([template]) => template),
+    ...lines.cases.map(({ line }) => line),
+  ])
+  expect([...failing].filter((one) => !known.has(one))).toEqual([])
+})

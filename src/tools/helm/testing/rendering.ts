@@ -1,0 +1,21 @@
+// Renders charts without a cluster and a computer.
+
+import { micros } from '../../../kernel/micros.ts'
+import type { GoMap } from '../../go-template/value.ts'
+import { chartOf } from '../chart/chart.ts'
+import type { Rendered } from '../chart/render.ts'
+import { rendered } from '../chart/render.ts'
+
+export function renderFiles(files: Readonly<Record<string, string>>, given: GoMap = {}): Rendered {
+  const chart = chartOf(Object.entries(files).map(([name, text]) => ({ name, text })))
+  const release = { name: 'rel', namespace: 'shops', revision: 1, isUpgrade: false }
+  const capabilities = { kubeVersion: 'v1.32.0', apiVersions: ['apps/v1', 'batch/v1', 'policy/v1beta1'] }
+  let seed = 1
+  const random = (): number => {
+    seed = (seed * 48_271) % 2_147_483_647
+    return seed / 2_147_483_647
+  }
+  return rendered(chart, given, release, capabilities, {
+    ...{ now: micros(0), random, isLint: false, lookup: () => ({}) },
+  })
+}

@@ -1,0 +1,59 @@
+// jq itself, compiled to WebAssembly. Its code comes from the package, whose own functions answer later than a program here may.
+import { VIRTUAL_EPOCH_SECONDS } from '../../linux/encodings/time.ts'
+import { FileFailure } from '../../linux/shell/files.ts'
+import type { Program } from '../../linux/shell/program.ts'
+import { runJq } from './runtime.ts'
+
+// cache: code, which is the same whenever it comes.
+let compiled: WebAssembly.Module | null = null
+
+export const hasJqArrived = (): boolean => compiled !== null
+
+export const jqArrives = (module: WebAssembly.Module): void => {
+  compiled = module
+}
+
+/** The number of words that belong to an option, where there are any. */
+const VALUES: Readonly<Record<string, number>> = {
+  ...{ '--arg': 2, '--argjson': 2, '--slurpfile': 2, '--rawfile': 2, '--indent': 1, '-L': 1 },
+  ...{ '-f': 1, '--from-file': 1 },
+}
+
+/** True if the input will be read: no file is named, and `-n` doesn't keep jq from it. */
+function readsInput(args: readonly string[]): boolean {
+  let plain = 0
+  for (let i = 0; i < args.length; i++) {
+    const word = args[i] ?? ''
+    if (/^-[a-zA-Z]*n|^--null-input|^--args|^--jsonargs/.test(word)) return false
+    if (word === '-f' || word === '--from-file') plain++
+    if (Object.hasOwn(VALUES, word)) i += VALUES[word] ?? 0
+    else if (!word.startsWith('-')) plain++
+  }
+  return plain === 1
+}
+
+export const jq: Program = (call) => {
+  if (compiled === null) throw new Error('await loadTools before this line')
+  // It begins anew once its input is there, so it had better ask for that first.
+  if (readsInput(call.args)) call.stdin
+  const { files, now } = call.system
+  const { out, err, exitCode } = runJq(compiled, {
+    args: call.args,
+    environment: call.environment,
+    stdin: () => call.stdin,
+    now: VIRTUAL_EPOCH_SECONDS * 1_000 + now / 1_000,
+    read(path) {
+      if (path === '/dev/stdin') return call.stdin
+      try {
+        return files.read(call.path(path))
+      } catch (error) {
+        if (error instanceof FileFailure) return null
+        throw error
+      }
+    },
+  })
+  // The package was built from sources with a change of its own.
+  call.out = /^(?:-V|--version)$/.test(call.args.join(' ')) ? out.replace('-dirty', '') : out
+  call.err = err
+  return exitCode
+}

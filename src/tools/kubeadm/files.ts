@@ -1,0 +1,91 @@
+// Steps that several phases of kubeadm share: its files, the apiserver's answer, and the errors of its checks.
+
+import { adminConfig } from '../../cluster/api/admin-config.ts'
+import { api } from '../../cluster/client/index.ts'
+import type { Entries } from '../../cluster/node/machine/machine-calls.ts'
+import { seconds } from '../../kernel/micros.ts'
+import type { Task } from '../../kernel/task.ts'
+import { makePath, parentOf } from '../../linux/shell/files.ts'
+import { sleep, step } from '../../linux/shell/system.ts'
+import { CommandFailure } from '../kubectl/failure.ts'
+import { toYamlText } from '../kubectl/print/yaml-text.ts'
+import { answerOf, HERE } from '../machines/ask-here.ts'
+
+export const KUBERNETES = '/etc/kubernetes'
+export const MANIFESTS = `${KUBERNETES}/manifests`
+export const ADMIN_CONF = `${KUBERNETES}/admin.conf`
+export const KUBELET_CONF = `${KUBERNETES}/kubelet.conf`
+const MOST_SECONDS = 240
+
+/** Ends kubeadm with the message that follows a failed phase. */
+export const phaseFailure = (phase: string, message: string): CommandFailure =>
+  new CommandFailure(
+    `error execution phase ${phase}: ${message}\nTo see the stack trace of this error execute with --v=5 or higher\n`,
+  )
+
+export const isThere = (path: string): Task<boolean> => step(({ files }) => files.find(path) !== undefined)
+
+/** Throws the errors that the flag `--ignore-preflight-errors` doesn't name. */
+export function checkAll(args: readonly string[], errors: Readonly<Record<string, string | false>>): void {
+  const ignored = args
+    .flatMap((word, at) =>
+      word === '--ignore-preflight-errors'
+        ? [args[at + 1] ?? '']
+        : [/^--ignore-preflight-errors=(.*)$/.exec(word)?.[1] ?? ''],
+    )
+    .flatMap((names) => names.toLowerCase().split(','))
+  const found = Object.entries(errors).filter(
+    ([name, message]) =>
+      message !== false && !ignored.includes('all') && !ignored.includes(name.toLowerCase()),
+  )
+  if (found.length === 0) return
+  const lines = found.map(([name, message]) => `\t[ERROR ${name}]: ${message}\n`)
+  throw phaseFailure(
+    'preflight',
+    `[preflight] Some fatal errors occurred:\n${lines.join('')}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``,
+  )
+}
+
+/** @param release of the components; undefined: that of the cluster's own */
+export function* writeFiles(files: Entries, release?: string): Task<void> {
+  yield* step((system) => {
+    for (const [path, entry] of files) {
+      if (entry.kind !== 'file') continue
+      const text = entry.document === undefined ? entry.text : toYamlText(entry.document)
+      makePath(system.files, parentOf(path))
+      system.files.write(path, release === undefined ? text : withRelease(text, release), {
+        mode: entry.mode,
+      })
+    }
+  })
+}
+
+/** The manifest with images of another release. etcd has releases of its own. */
+export const withRelease = (manifest: string, release: string): string =>
+  manifest.replace(/(image: registry\.k8s\.io\/kube-[a-z-]+):v[\d.]+/g, `$1:${release}`)
+
+export function* writeAdminConf(server: string): Task<void> {
+  yield* step(({ files }) => files.write(ADMIN_CONF, adminConfig(server), { mode: 0o600 }))
+}
+
+export function* startKubelet(): Task<void> {
+  yield* answerOf(HERE, { method: 'Manage', unit: 'kubelet', order: 'enable' })
+  yield* answerOf(HERE, { method: 'Manage', unit: 'kubelet', order: 'restart' })
+}
+
+/** Asks once a second. Returns false after four minutes. */
+export function* until(isSo: () => Task<boolean>): Task<boolean> {
+  for (let tries = 0; tries < MOST_SECONDS; tries++) {
+    if (yield* isSo()) return true
+    yield* sleep(seconds(1))
+  }
+  return false
+}
+
+/** The apiserver's release; empty: it doesn't answer. */
+export function* serverRelease(): Task<string> {
+  const ready = yield* api.raw({ method: 'GET', path: '/readyz', query: {}, headers: {} })
+  if (!ready.ok) return ''
+  const found = yield* api.raw({ method: 'GET', path: '/version', query: {}, headers: {} })
+  return found.ok ? String((found.object as { readonly gitVersion?: string }).gitVersion) : ''
+}

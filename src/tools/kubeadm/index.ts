@@ -1,0 +1,118 @@
+// `kubeadm` on a machine of the cluster. Leaves out configuration files and further control planes.
+
+import { machineNamed } from '../../cluster/api/machine-names.ts'
+import { componentImage, ETCD_RELEASE } from '../../cluster/api/release.ts'
+import type { Task } from '../../kernel/task.ts'
+import type { LongProgram, Run } from '../../linux/shell/program.ts'
+import { step } from '../../linux/shell/system.ts'
+import { Fatal } from '../crictl/runtime.ts'
+import { releaseHere } from '../kubectl/commands/discovery.ts'
+import { CommandFailure } from '../kubectl/failure.ts'
+import { checkExpiration, renew } from './certs.ts'
+import { ADMIN_CONF, isThere } from './files.ts'
+import { init, join } from './init.ts'
+import { initPhase } from './phases.ts'
+import { reset } from './reset.ts'
+import { createToken, deleteTokens, generateToken, joinCommand, listTokens } from './tokens.ts'
+import { applyUpgrade, plan, upgradeNode } from './upgrade.ts'
+
+type Command = (run: Run, release: string) => Task<number>
+
+/** These need the rights of the administrator, which a node has no file for. */
+const forAdministrators = (command: Command): Command =>
+  function* (run, release) {
+    if (yield* isThere(ADMIN_CONF)) return yield* command(run, release)
+    throw new CommandFailure(
+      `failed to load admin kubeconfig: open ${ADMIN_CONF}: no such file or directory\n`,
+    )
+  }
+
+const notHere = (name: string): CommandFailure =>
+  new CommandFailure(
+    `"kubeadm ${name}" is not available here; there are ${Object.keys(COMMANDS).join(', ')}\n`,
+  )
+
+/** Other clusters have components that no manifest can change. */
+const inPractice = (command: Command): Command =>
+  function* (run, release) {
+    const machine = machineNamed(yield* step(({ hostname }) => hostname))
+    if (machine?.naming !== 'practice') throw notHere(run.args.join(' '))
+    return yield* command(run, release)
+  }
+
+const printing = (answer: (args: readonly string[]) => Task<string>): Command =>
+  function* ({ args, streams }) {
+    yield* streams.stdout.write(yield* answer(args))
+    return 0
+  }
+
+const IMAGES = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy']
+
+const images: Command = function* ({ args, streams }, release) {
+  const all = [
+    ...IMAGES.map((name) => componentImage(name).replace(/:.*/, `:${release}`)),
+    ...['coredns/coredns:v1.13.1', 'pause:3.10', `etcd:${ETCD_RELEASE}-0`].map(
+      (name) => `registry.k8s.io/${name}`,
+    ),
+  ]
+  const said = args.includes('pull') ? all.map((image) => `[config/images] Pulled ${image}`) : all
+  yield* streams.stdout.write(`${said.join('\n')}\n`)
+  return 0
+}
+
+const version: Command = function* ({ args, streams }, release) {
+  const [, minor = ''] = release.split('.')
+  const format = /(?:-o|--output)[= ]?(\w+)/.exec(args.join(' '))?.[1]
+  const told = { major: '1', minor, gitVersion: release, gitTreeState: 'clean', platform: 'linux/amd64' }
+  yield* streams.stdout.write(
+    format === 'short'
+      ? `${release}\n`
+      : format === 'json'
+        ? `${JSON.stringify({ clientVersion: told }, null, 2)}\n`
+        : `kubeadm version: &version.Info{Major:"1", Minor:"${minor}", GitVersion:"${release}", GitTreeState:"clean", Platform:"linux/amd64"}\n`,
+  )
+  return 0
+}
+
+const COMMANDS: Readonly<Record<string, Command>> = {
+  'certs check-expiration': checkExpiration,
+  'certs renew': inPractice(renew),
+  'config images': images,
+  init: inPractice((run, release) => (run.args[1] === 'phase' ? initPhase : init)(run, release)),
+  join: inPractice(join),
+  reset: inPractice(reset),
+  'token create': forAdministrators(
+    printing(function* (args) {
+      const token = yield* createToken(args.slice(2))
+      return `${args.includes('--print-join-command') ? yield* joinCommand(token) : token}\n`
+    }),
+  ),
+  'token delete': forAdministrators(printing(([, , ...names]) => deleteTokens(names))),
+  'token generate': printing(function* () {
+    return `${yield* generateToken()}\n`
+  }),
+  'token list': forAdministrators(printing(listTokens)),
+  'upgrade apply': inPractice(forAdministrators(applyUpgrade)),
+  'upgrade node': upgradeNode,
+  'upgrade plan': inPractice(forAdministrators(plan)),
+  version,
+}
+
+export const kubeadm: LongProgram = function* (run) {
+  const [group = '', verb = ''] = run.args
+  const whole = `${group} ${verb}`
+  const name = Object.hasOwn(COMMANDS, whole) || !Object.hasOwn(COMMANDS, group) ? whole : group
+  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
+  try {
+    if (command === undefined) throw notHere(name.trim())
+    if (run.args.includes('--help') || run.args.includes('-h')) {
+      yield* run.streams.stdout.write(`Usage:\n  kubeadm ${name} [flags]\n`)
+      return 0
+    }
+    return yield* command(run, yield* releaseHere('kubeadm'))
+  } catch (error) {
+    if (!(error instanceof CommandFailure || error instanceof Fatal)) throw error
+    yield* run.streams.stderr.write(error instanceof Fatal ? `${error.message}\n` : error.stderr)
+    return error instanceof Fatal ? 1 : error.exitCode
+  }
+}

@@ -1,0 +1,122 @@
+// Policies and webhooks that a user sets decide about requests, also about those of controllers.
+import { expect, test } from 'vitest'
+import { Terminal } from '../terminal/testing/terminal.ts'
+
+const policy = `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: few}
+spec:
+  matchConstraints:
+    resourceRules:
+    - {apiGroups: [apps], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [deployments, deployments/scale]}
+  validations:
+  - expression: object.spec.replicas <= 5
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: everywhere}
+spec: {policyName: few, validationActions: [Deny]}
+`
+const deployment = (replicas: number): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: ${replicas}
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: nginx}]}
+`
+
+test('a ValidatingAdmissionPolicy refuses in the words of kubectl', () => {
+  const terminal = new Terminal(1)
+  const type = (line: string, files = {}) => terminal.type(`kubectl ${line}`, files)
+  expect(type('apply -f policy.yaml', { 'policy.yaml': policy }).stderr).toBe('')
+  terminal.run(1)
+  const why =
+    "ValidatingAdmissionPolicy 'few' with binding 'everywhere' denied request: failed expression: object.spec.replicas <= 5"
+  expect(type('apply -f web.yaml', { 'web.yaml': deployment(6) }).stderr).toBe(
+    `The deployments "web" is invalid: : ${why}\n`,
+  )
+  expect(type('create deployment web --image=nginx --replicas=6').stderr).toBe(
+    `error: failed to create deployment: deployments.apps "web" is forbidden: ${why}\n`,
+  )
+  expect(type('apply -f web.yaml', { 'web.yaml': deployment(5) }).stdout).toContain('created')
+  expect(type('scale deployment web --replicas=6').stderr).toContain(why)
+  expect(type('get deployment web -o jsonpath={.spec.replicas}').stdout).toBe('5')
+})
+
+const doorman = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: doorman}
+spec:
+  selector: {matchLabels: {app: doorman}}
+  template:
+    metadata: {labels: {app: doorman}}
+    spec: {containers: [{name: doorman, image: example.com/doorman:1, ports: [{containerPort: 8443}]}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: doorman}
+spec: {selector: {app: doorman}, ports: [{port: 443, targetPort: 8443}]}
+`
+const hook = (failurePolicy: string): string => `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: doorman}
+webhooks:
+- name: doorman.example.com
+  rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+  clientConfig: {service: {name: doorman, namespace: default, path: /look}}
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  timeoutSeconds: 2
+  failurePolicy: ${failurePolicy}
+`
+const closed = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: closed}
+spec: {podSelector: {matchLabels: {app: doorman}}, policyTypes: [Ingress]}
+`
+
+test('a webhook whose Pod is gone or out of reach stops new Pods, unless its failures are ignored', () => {
+  const terminal = new Terminal(1)
+  const type = (line: string, files = {}) => terminal.type(`kubectl ${line}`, files)
+  type('apply -f doorman.yaml', { 'doorman.yaml': doorman })
+  expect(type('rollout status deployment/doorman').stdout).toContain('successfully rolled out')
+  type('apply -f hook.yaml', { 'hook.yaml': hook('Fail') })
+  terminal.run(1)
+  expect(type('run one --image=nginx').stdout).toBe('pod/one created\n')
+
+  const failed = (why: string): string =>
+    `Error from server (InternalError): Internal error occurred: failed calling webhook "doorman.example.com": failed to call webhook: Post "https://doorman.default.svc:443/look?timeout=2s": ${why}\n`
+  type('apply -f closed.yaml', { 'closed.yaml': closed })
+  terminal.run(2)
+  expect(type('run two --image=nginx').stderr).toBe(failed('context deadline exceeded'))
+  type('delete networkpolicy closed')
+
+  type('scale deployment doorman --replicas=0')
+  terminal.run(5)
+  const none = 'no endpoints available for service "doorman"'
+  expect(type('run two --image=nginx').stderr).toBe(failed(none))
+  // Not even the doorman can come back.
+  type('scale deployment doorman --replicas=1')
+  terminal.run(5)
+  expect(type('get pods -l app=doorman').stderr).toContain('No resources found')
+  expect(type('get events --field-selector reason=FailedCreate').stdout).toContain(none)
+
+  type('apply -f hook.yaml', { 'hook.yaml': hook('Ignore') })
+  terminal.run(1)
+  expect(type('run two --image=nginx').stdout).toBe('pod/two created\n')
+  expect(type('rollout status deployment/doorman').stdout).toContain('successfully rolled out')
+})
+
+test('without a host that can call it, a webhook beside the cluster refuses connections', () => {
+  const terminal = new Terminal(1)
+  const service = 'service: {name: doorman, namespace: default, path: /look}'
+  const beside = hook('Fail').replace(service, 'url: "https://localhost:9443/look"')
+  terminal.type('kubectl apply -f hook.yaml', { 'hook.yaml': beside })
+  terminal.run(1)
+  expect(terminal.type('kubectl run one --image=nginx').stderr).toContain(
+    'Post "https://localhost:9443/look?timeout=2s": dial tcp 127.0.0.1:9443: connect: connection refused\n',
+  )
+})

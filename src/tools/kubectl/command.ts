@@ -1,0 +1,66 @@
+// The type of a command: its name, its flags, and the task that runs it.
+
+import type { Task } from '../../kernel/task.ts'
+import type { Json, JsonObject } from '../../linux/encodings/json.ts'
+import type { Files } from './files.ts'
+import type { FlagSpec, Flags } from './flags.ts'
+
+/** Parts of kubectl whose code is loaded after it. They are passed in from outside. */
+export interface LaterParts {
+  /** Builds the kustomization of a folder. */
+  readonly buildFolder: (files: Files, folder: string) => readonly JsonObject[]
+  /** Runs `kubectl describe`. */
+  readonly describe: NonNullable<Command['run']>
+  /** Prints the Pod template of a workload. */
+  readonly templateLines: (workload: JsonObject) => string
+  /** Prints rules of roles, a row each. */
+  readonly ruleRows: (rules: readonly Json[]) => readonly string[]
+  /** Runs `kubectl debug`. */
+  readonly debug: NonNullable<Command['run']>
+  /** Finds what a subcommand of `kubectl config` does. */
+  readonly configRun: (subcommand: string) => NonNullable<Command['run']>
+  /** The examples in the help of a command, such as `kubectl run`. Empty if there are none. */
+  readonly examplesText: (command: string) => string
+  /** Compiles a template of Go. It throws if the template is wrong. */
+  readonly goTemplate: (template: string) => (root: Json) => string
+}
+
+export interface Invocation {
+  /** The command without its arguments, such as `kubectl rollout status`. For usage messages. */
+  readonly command: string
+  readonly args: readonly string[]
+  readonly flags: Flags
+  /** The words after `--`. Null: the line has no `--`. */
+  readonly rest: readonly string[] | null
+  readonly files: Files
+  readonly later: LaterParts
+  /** The working directory. */
+  readonly directory: string
+  readonly stdin: string | null
+  /** The program that opens a text for the user, such as `vi`. */
+  readonly editor: string
+  readonly namespace: string
+  /** Absolute paths of the kubeconfig files. */
+  readonly configFiles: readonly string[]
+  /** The text for the change-cause annotation with `--record`; empty without it. */
+  readonly cause: string
+}
+
+export const CHANGE_CAUSE = 'kubernetes.io/change-cause'
+
+/** A patch with the change-cause annotation; empty without `--record`. */
+export const causeNote = ({ cause }: Invocation): JsonObject =>
+  cause === '' ? {} : { metadata: { annotations: { [CHANGE_CAUSE]: cause } } }
+
+export interface Command {
+  readonly name: string
+  readonly aliases?: readonly string[]
+  /** Other words that users may type for this command. */
+  readonly suggestedFor?: readonly string[]
+  /** A description on one line, for `kubectl help`. */
+  readonly summary: string
+  readonly usage: string
+  readonly flags: readonly FlagSpec[]
+  readonly run?: (invocation: Invocation) => Task<void>
+  readonly subcommands?: readonly Command[]
+}

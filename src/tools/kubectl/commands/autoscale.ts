@@ -1,0 +1,101 @@
+// kubectl autoscale: a HorizontalPodAutoscaler for something that can be scaled. Models kubectl/pkg/cmd/autoscale.
+
+import { canonicalQuantity } from '../../../cluster/api/formats/quantity.ts'
+import { apiVersionOf } from '../../../cluster/api/objects.ts'
+import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { printError } from '../../effects.ts'
+import type { Command, Invocation } from '../command.ts'
+import { isClientDryRun } from '../dry-run.ts'
+import { failure } from '../failure.ts'
+import { nameOf } from '../fields.ts'
+import { FILENAME, flag } from '../flags.ts'
+import type { Found } from '../objects.ts'
+import { eachObject } from '../objects.ts'
+import { createOne, GENERATOR_FLAGS } from './create-one.ts'
+
+const DEPRECATED =
+  "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).\n"
+
+export const autoscale: Command = {
+  name: 'autoscale',
+  summary: 'Auto-scale a deployment, replica set, stateful set, or replication controller',
+  usage:
+    'kubectl autoscale (-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu=CPU] [--memory=MEMORY] [options]',
+  flags: [
+    flag('min', 'number'),
+    flag('max', 'number'),
+    flag('cpu'),
+    flag('memory'),
+    flag('cpu-percent', 'number'),
+    flag('name'),
+    ...FILENAME,
+    ...GENERATOR_FLAGS,
+  ],
+  *run(invocation) {
+    const { flags } = invocation
+    if (!flags.has('max')) throw failure('required flag(s) "max" not set')
+    const [min, max] = [flags.number('min') ?? -1, flags.number('max') ?? -1]
+    if (max < 1) throw failure(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
+    if (max < min)
+      throw failure(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`)
+    const metrics = metricsOf(invocation)
+    if (flags.has('cpu-percent')) yield* printError(DEPRECATED)
+    const done = isClientDryRun(invocation) ? 'created' : 'autoscaled'
+    const visit = (found: Found): Task<void> =>
+      createOne(invocation, autoscalerOf(found, invocation, min, max, metrics), {
+        manager: 'kubectl-autoscale',
+        done,
+      })
+    if ((yield* eachObject(invocation, visit)) === 0) throw failure('no objects passed to autoscale')
+  },
+}
+
+function autoscalerOf(
+  { type, object }: Found,
+  { flags }: Invocation,
+  min: number,
+  max: number,
+  metrics: readonly JsonObject[],
+): JsonObject {
+  const { group, version, kind } = type
+  if (KINDS.byKind(group, version, kind)?.scale === undefined)
+    throw failure(`cannot autoscale a ${kind}: could not find scale subresource for ${apiVersionOf(type)}`)
+  const name = nameOf(object)
+  return {
+    apiVersion: 'autoscaling/v2',
+    kind: 'HorizontalPodAutoscaler',
+    metadata: { name: flags.text('name') || name },
+    spec: {
+      maxReplicas: max,
+      ...(metrics.length === 0 ? {} : { metrics }),
+      ...(min > 0 ? { minReplicas: min } : {}),
+      scaleTargetRef: { apiVersion: apiVersionOf(type), kind, name },
+    },
+  }
+}
+
+function metricsOf({ flags }: Invocation): readonly JsonObject[] {
+  const percent = flags.number('cpu-percent') ?? -1
+  if (flags.has('cpu') && percent >= 0) throw failure('--cpu and --cpu-percent cannot be specified together')
+  const cpu = percent >= 0 ? `${percent}%` : flags.text('cpu')
+  return [...metricOf('cpu', cpu, 'm'), ...metricOf('memory', flags.text('memory'), 'Mi')]
+}
+
+/**
+ * The metric for a target such as `70%` of the request, or for an amount per Pod.
+ * @param unit the unit of a number without one
+ */
+function metricOf(name: string, wanted: string, unit: string): readonly JsonObject[] {
+  if (wanted === '') return []
+  const percent = /^(\d+)%$/.exec(wanted)?.[1]
+  const amount = canonicalQuantity(/^\d+$/.test(wanted) ? `${wanted}${unit}` : wanted)
+  if (percent === undefined && amount === undefined)
+    throw failure(`invalid --${name} value: ${wanted}: it is neither a percentage nor a quantity`)
+  const target =
+    percent === undefined
+      ? { averageValue: amount ?? '', type: 'AverageValue' }
+      : { averageUtilization: Number(percent), type: 'Utilization' }
+  return [{ resource: { name, target }, type: 'Resource' }]
+}

@@ -1,0 +1,102 @@
+// kubectl create ingress. Models kubectl/pkg/cmd/create/create_ingress.go.
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import type { Command } from '../command.ts'
+import { failure } from '../failure.ts'
+import { flag } from '../flags.ts'
+import { createOne, GENERATOR_FLAGS, oneName } from './create-one.ts'
+
+const RULE =
+  /^(?<host>[\w*\-.]*)(?<path>\/.*)?=(?<service>[\w-]+):(?<port>[\w-]+)(?<options>(?:,(?:tls)?(?:=[\w-]*)?)*)$/
+
+interface Rule {
+  readonly host: string
+  readonly path: JsonObject
+  /** The Secret with its certificate; empty: the controller's own. Null: without TLS. */
+  readonly secret: string | null
+}
+
+const backendOf = (service: string, port: string): JsonObject => ({
+  service: { name: service, port: /^\d+$/.test(port) ? { number: Number(port) } : { name: port } },
+})
+
+/** `foo.com/path*=svc:8080,tls=secret`; a star at the end means everything below. */
+function ruleOf(written: string): Rule {
+  const { host = '', path = '/', service = '', port = '', options = '' } = RULE.exec(written)?.groups ?? {}
+  if (service === '')
+    throw failure(
+      `rule ${written} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`,
+    )
+  const [, secret = ''] = /,tls(?:=([\w-]*))?/.exec(options) ?? []
+  const isPrefix = path.endsWith('*')
+  return {
+    host,
+    secret: options.includes('tls') ? secret : null,
+    path: {
+      backend: backendOf(service, port),
+      path: isPrefix ? path.slice(0, -1) : path,
+      pathType: isPrefix ? 'Prefix' : 'Exact',
+    },
+  }
+}
+
+export const createIngress: Command = {
+  name: 'ingress',
+  aliases: ['ing'],
+  summary: 'Create an ingress with the specified name',
+  usage: 'kubectl create ingress NAME --rule=host/path=service:port[,tls[=secret]] [options]',
+  flags: [
+    flag('class'),
+    flag('rule', 'list'),
+    flag('default-backend'),
+    flag('annotation', 'list'),
+    ...GENERATOR_FLAGS,
+  ],
+  run(invocation) {
+    const { flags } = invocation
+    const rules = flags.list('rule').map(ruleOf)
+    const backend = flags.text('default-backend').split(':')
+    if (rules.length === 0 && !flags.has('default-backend'))
+      throw failure(
+        'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
+      )
+    const hosts = [...new Set(rules.map(({ host }) => host))]
+    const secured = rules.filter(({ secret }) => secret !== null)
+    const annotations = Object.fromEntries(
+      flags.list('annotation').map((written) => {
+        const [key = '', ...value] = written.split('=')
+        return [key, value.join('=')]
+      }),
+    )
+    const ingress = {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'Ingress',
+      metadata: {
+        name: oneName(invocation),
+        ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
+      },
+      spec: {
+        ...(flags.has('class') ? { ingressClassName: flags.text('class') } : {}),
+        ...(flags.has('default-backend')
+          ? { defaultBackend: backendOf(backend[0] ?? '', backend[1] ?? '') }
+          : {}),
+        ...(secured.length === 0
+          ? {}
+          : {
+              tls: secured.map(({ host, secret }) => ({
+                ...(host === '' ? {} : { hosts: [host] }),
+                ...(secret === null || secret === '' ? {} : { secretName: secret }),
+              })),
+            }),
+        ...(rules.length === 0
+          ? {}
+          : {
+              rules: hosts.map((host) => ({
+                ...(host === '' ? {} : { host }),
+                http: { paths: rules.filter((rule) => rule.host === host).map(({ path }) => path) },
+              })),
+            }),
+      },
+    }
+    return createOne(invocation, ingress, { failed: 'failed to create ingress:' })
+  },
+}

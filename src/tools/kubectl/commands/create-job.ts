@@ -1,0 +1,102 @@
+// kubectl create job and create cronjob. Models kubectl/pkg/cmd/create/create_job.go and create_cronjob.go.
+
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import type { Command, Invocation } from '../command.ts'
+import { apiFailure, failure } from '../failure.ts'
+import { json, members, nameOf, text } from '../fields.ts'
+import { flag } from '../flags.ts'
+import { namedTargets } from '../objects.ts'
+import { createOne, GENERATOR_FLAGS, oneName } from './create-one.ts'
+
+export const createJob: Command = {
+  name: 'job',
+  summary: 'Create a job with the specified name',
+  usage: 'kubectl create job NAME --image=image [--from=cronjob/name] -- [COMMAND] [args...] [options]',
+  flags: [flag('image'), flag('from'), ...GENERATOR_FLAGS],
+  *run(invocation) {
+    const { flags, rest } = invocation
+    const name = oneName(invocation)
+    const [image, from] = [flags.text('image'), flags.text('from')]
+    if ((image === '') === (from === '')) throw failure('either --image or --from must be specified')
+    if (from !== '' && (rest ?? []).length > 0) throw failure('cannot specify --from and command')
+    const job = from === '' ? jobOf(invocation, name) : yield* jobFromCronJob(invocation, name, from)
+    yield* createOne(invocation, job, { failed: 'failed to create job:' })
+  },
+}
+
+export const createCronJob: Command = {
+  name: 'cronjob',
+  aliases: ['cj'],
+  summary: 'Create a cron job with the specified name',
+  usage:
+    "kubectl create cronjob NAME --image=image --schedule='0/5 * * * ?' -- [COMMAND] [args...] [options]",
+  flags: [flag('image'), flag('schedule'), flag('restart'), ...GENERATOR_FLAGS],
+  run(invocation) {
+    const { flags } = invocation
+    const absent = ['image', 'schedule'].filter((name) => !flags.has(name)).map((name) => `"${name}"`)
+    if (absent.length > 0) throw failure(`required flag(s) ${absent.join(', ')} not set`)
+    const name = oneName(invocation)
+    const cronJob = {
+      apiVersion: 'batch/v1',
+      kind: 'CronJob',
+      metadata: { name },
+      spec: {
+        jobTemplate: {
+          metadata: { name },
+          spec: { template: templateOf(invocation, name, flags.text('restart') || 'OnFailure') },
+        },
+        schedule: flags.text('schedule'),
+      },
+    }
+    return createOne(invocation, cronJob, { failed: 'failed to create cronjob:' })
+  },
+}
+
+const jobOf = (invocation: Invocation, name: string): JsonObject => ({
+  apiVersion: 'batch/v1',
+  kind: 'Job',
+  metadata: { name },
+  spec: { template: templateOf(invocation, name, 'Never') },
+})
+
+function templateOf({ flags, rest }: Invocation, name: string, restartPolicy: string): JsonObject {
+  const command = rest === null || rest.length === 0 ? {} : { command: [...rest] }
+  const container = { ...command, image: flags.text('image'), name, resources: {} }
+  return { metadata: {}, spec: { containers: [container], restartPolicy } }
+}
+
+/** The Job that the CronJob would create at its next scheduled time. */
+function* jobFromCronJob(invocation: Invocation, name: string, from: string): Task<JsonObject> {
+  const [target] = yield* namedTargets(invocation, [from])
+  if (target === undefined) throw failure('from must be an existing cronjob')
+  const found = yield* api.get(target.type, target.namespace, target.name)
+  if (!found.ok) throw apiFailure(found.status)
+  const cronJob = json(found.object)
+  if (target.type.kind !== 'CronJob')
+    throw failure(`unknown object type *${target.type.version}.${target.type.kind}`)
+  const template = members(cronJob, 'spec', 'jobTemplate')
+  const { labels } = members(template, 'metadata')
+  const owner = {
+    apiVersion: 'batch/v1',
+    controller: true,
+    kind: 'CronJob',
+    name: nameOf(cronJob),
+    uid: text(cronJob, 'metadata', 'uid'),
+  }
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: {
+      annotations: {
+        'cronjob.kubernetes.io/instantiate': 'manual',
+        ...members(template, 'metadata', 'annotations'),
+      },
+      ...(labels === undefined ? {} : { labels }),
+      name,
+      ownerReferences: [owner],
+    },
+    spec: members(template, 'spec'),
+  }
+}

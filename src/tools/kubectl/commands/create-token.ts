@@ -1,0 +1,36 @@
+// kubectl create token: a token with which one may speak as a service account. Models kubectl/pkg/cmd/create/create_token.go.
+
+import { parseDuration } from '../../../cluster/api/formats/duration.ts'
+import { resourcePath, SERVICE_ACCOUNTS } from '../../../cluster/api/resources.ts'
+import { api } from '../../../cluster/client/index.ts'
+import { print } from '../../effects.ts'
+import type { Command } from '../command.ts'
+import { failure } from '../failure.ts'
+import { json, text } from '../fields.ts'
+import { flag } from '../flags.ts'
+import { oneName } from './create-one.ts'
+
+export const createToken: Command = {
+  name: 'token',
+  summary: 'Request a service account token',
+  usage: 'kubectl create token SERVICE_ACCOUNT_NAME [options]',
+  flags: [flag('duration', 'duration')],
+  *run(invocation) {
+    const { flags, namespace } = invocation
+    const micros = parseDuration(flags.text('duration') || '0s') ?? 0
+    const path = resourcePath(SERVICE_ACCOUNTS, namespace, oneName(invocation), 'token')
+    const answer = yield* api.raw({
+      method: 'POST',
+      path,
+      query: {},
+      headers: { accept: 'application/json', 'content-type': 'application/json' },
+      body: {
+        apiVersion: 'authentication.k8s.io/v1',
+        kind: 'TokenRequest',
+        spec: micros === 0 ? {} : { expirationSeconds: Math.round(micros / 1_000_000) },
+      },
+    })
+    if (!answer.ok) throw failure(`failed to create token: ${answer.status.message ?? ''}`)
+    yield* print(`${text(json(answer.object), 'status', 'token')}\n`)
+  },
+}

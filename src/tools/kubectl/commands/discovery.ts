@@ -1,0 +1,174 @@
+// The commands that describe the server: api-resources, api-versions, version and cluster-info.
+
+import type { KubeList, Service } from '../../../cluster/api/objects.ts'
+import { PACKAGES_PATH, releaseIn } from '../../../cluster/api/packages.ts'
+import { RELEASE } from '../../../cluster/api/release.ts'
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import { step } from '../../../linux/shell/system.ts'
+import { print } from '../../effects.ts'
+import type { Command } from '../command.ts'
+import { apiFailure, failure, usageError } from '../failure.ts'
+import { json, text } from '../fields.ts'
+import { flag } from '../flags.ts'
+import { currentServer } from '../kubeconfig.ts'
+import { apiVersion } from '../objects.ts'
+import { alignTabs, TABLE_TABS } from '../print/tab-writer.ts'
+import { toYamlText } from '../print/yaml-text.ts'
+import type { ResourceType } from '../resource-types.ts'
+import { discover, servedVersions, withGroup } from '../resource-types.ts'
+import { dump } from './cluster-dump.ts'
+
+/** The release of a program on the user's machine. */
+export function* releaseHere(name: string): Task<string> {
+  const entry = yield* step(({ files }) => files.find(PACKAGES_PATH))
+  return releaseIn(entry?.kind === 'file' ? entry.text : undefined, name) ?? RELEASE
+}
+
+const KUSTOMIZE = 'v5.7.1'
+
+/** For `source <(kubectl completion bash)`: the terminal completes names by itself, so the script has nothing to do. */
+export const completion: Command = {
+  name: 'completion',
+  summary: 'Output shell completion code for the specified shell',
+  usage: 'kubectl completion SHELL',
+  flags: [],
+  run({ args: [shell], command }) {
+    if (shell === undefined) throw usageError(command, 'Shell not specified.')
+    return print(`# ${shell}: the Tab key completes names at this terminal without a script.\n`)
+  },
+}
+
+export const apiResources: Command = {
+  name: 'api-resources',
+  summary: 'Print the supported API resources on the server',
+  usage: 'kubectl api-resources [options]',
+  flags: [
+    flag('namespaced', 'bool'),
+    flag('output', 'text', 'o'),
+    flag('no-headers', 'bool'),
+    flag('api-group'),
+    flag('verbs', 'slice'),
+    flag('categories', 'slice'),
+    flag('sort-by'),
+    flag('cached', 'bool'),
+  ],
+  *run({ args, command, flags }) {
+    if (args.length > 0) throw usageError(command, `unexpected arguments: [${args.join(' ')}]`)
+    const output = flags.text('output')
+    if (!['', 'wide', 'name'].includes(output)) throw failure(`--output ${output} is not available here`)
+    const sortBy = flags.text('sort-by')
+    if (!['', 'name', 'kind'].includes(sortBy)) throw failure('--sort-by accepts only name or kind')
+    const has = (list: readonly string[] = [], wanted: readonly string[]): boolean =>
+      wanted.every((one) => list.includes(one))
+    const types = (yield* discover())
+      .filter((type) => !flags.has('namespaced') || type.namespaced === flags.bool('namespaced'))
+      .filter((type) => !flags.has('api-group') || type.group === flags.text('api-group'))
+      .filter(
+        (type) => has(type.verbs, flags.list('verbs')) && has(type.categories, flags.list('categories')),
+      )
+    const key = ({ group, kind, resource }: ResourceType): string =>
+      `${sortBy === 'name' ? '' : sortBy === 'kind' ? kind : group}\0${resource}`
+    const sorted = [...types].sort((a, b) => (key(a) < key(b) ? -1 : 1))
+    if (output === 'name') {
+      yield* print(sorted.map((type) => `${withGroup(type.resource, type.group)}\n`).join(''))
+      return
+    }
+    const wide = output === 'wide'
+    const head = [
+      'NAME',
+      'SHORTNAMES',
+      'APIVERSION',
+      'NAMESPACED',
+      'KIND',
+      ...(wide ? ['VERBS', 'CATEGORIES'] : []),
+    ]
+    const rows = sorted.map((type) => [
+      type.resource,
+      type.shortNames.join(','),
+      apiVersion(type),
+      String(type.namespaced),
+      type.kind,
+      ...(wide ? [(type.verbs ?? []).join(','), type.categories.join(',')] : []),
+    ])
+    const lines = [...(flags.bool('no-headers') ? [] : [head]), ...rows]
+    yield* print(alignTabs(lines.map((cells) => `${cells.join('\t')}\n`).join(''), TABLE_TABS))
+  },
+}
+
+export const apiVersions: Command = {
+  name: 'api-versions',
+  summary: 'Print the supported API versions on the server, in the form of "group/version"',
+  usage: 'kubectl api-versions',
+  flags: [],
+  *run({ args, command }) {
+    if (args.length > 0) throw usageError(command, `unexpected arguments: [${args.join(' ')}]`)
+    const versions = yield* servedVersions()
+    yield* print(
+      versions
+        .toSorted()
+        .map((version) => `${version}\n`)
+        .join(''),
+    )
+  },
+}
+
+export const version: Command = {
+  name: 'version',
+  summary: 'Print the client and server version information',
+  usage: 'kubectl version [options]',
+  flags: [flag('client', 'bool'), flag('output', 'text', 'o')],
+  *run({ args, flags }) {
+    if (args.length > 0) throw failure(`extra arguments: [${args.join(' ')}]`)
+    const output = flags.text('output')
+    if (!['', 'yaml', 'json'].includes(output)) throw failure("--output must be 'yaml' or 'json'")
+    const release = yield* releaseHere('kubectl')
+    const client = {
+      clientVersion: { major: '1', minor: release.split('.')[1] ?? '', gitVersion: release },
+      kustomizeVersion: KUSTOMIZE,
+    }
+    if (output === '') yield* print(`Client Version: ${release}\nKustomize Version: ${KUSTOMIZE}\n`)
+    const result = flags.bool('client')
+      ? null
+      : yield* api.raw({ method: 'GET', path: '/version', query: {}, headers: {} })
+    if (result?.ok === true && output === '')
+      yield* print(`Server Version: ${text(json(result.object), 'gitVersion')}\n`)
+    if (output !== '') {
+      const told = { ...client, ...(result?.ok === true ? { serverVersion: json(result.object) } : {}) }
+      yield* print(
+        `${output === 'yaml' ? toYamlText(told) : `${JSON.stringify(told, null, 2)}\n`}${output === 'yaml' ? '\n' : ''}`,
+      )
+    }
+    if (result?.ok === false) throw apiFailure(result.status)
+  },
+}
+
+const SYSTEM_SERVICES = '/api/v1/namespaces/kube-system/services'
+
+function runningAt(server: string, { metadata, spec }: Service): string {
+  const [port] = spec.ports ?? []
+  const scheme = port?.name === 'https' || port?.port === 443 ? 'https:' : ''
+  const name = `${scheme}${metadata.name}${port?.name === undefined && scheme === '' ? '' : `:${port?.name ?? ''}`}`
+  return `${metadata.labels?.['kubernetes.io/name'] ?? metadata.name} is running at ${server}${SYSTEM_SERVICES}/${name}/proxy\n`
+}
+
+export const clusterInfo: Command = {
+  name: 'cluster-info',
+  summary: 'Display cluster information',
+  usage: 'kubectl cluster-info [SUBCOMMAND]',
+  flags: [],
+  subcommands: [dump],
+  *run({ args, command, configFiles }) {
+    if (args.length > 0) throw usageError(command, `unknown command "${args.join(' ')}"`)
+    const result = yield* api.raw({
+      ...{ method: 'GET', path: SYSTEM_SERVICES, headers: {} },
+      query: { labelSelector: 'kubernetes.io/cluster-service=true' },
+    })
+    if (!result.ok) throw apiFailure(result.status)
+    const server = yield* currentServer(configFiles)
+    const services = (result.object as KubeList<Service>).items.map((one) => runningAt(server, one))
+    yield* print(
+      `Kubernetes control plane is running at ${server}\n${services.join('')}\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n`,
+    )
+  },
+}

@@ -1,0 +1,30 @@
+// A manifest in the user's editor, as `kubectl edit` and `kubectl create --edit` show it.
+
+import type { Task } from '../../../kernel/task.ts'
+import { editText } from '../../effects.ts'
+import { failure } from '../failure.ts'
+import { nameOf } from '../fields.ts'
+import { parseManifests } from '../manifest.ts'
+import type { Manifest } from '../manifest-files.ts'
+import { toYamlText } from '../print/yaml-text.ts'
+
+export const HEADER = `# Change the object below and save it. Lines that begin with '#' are ignored, and an empty file ends the
+# edit. If the cluster refuses the change, this file opens again and tells why.
+#
+`
+
+export const withoutComments = (text: string): string => text.replace(/^#.*\n?/gm, '')
+
+/** `kubectl create --edit`: returns the manifest after the user has edited it. */
+export function* editedManifest({ object, source }: Manifest, editor: string): Task<Manifest> {
+  const saved = yield* editText(
+    editor,
+    `kubectl-edit-${nameOf(object)}.yaml`,
+    `${HEADER}${toYamlText(object)}`,
+  )
+  const edited = withoutComments(saved ?? '')
+  if (edited.trim() === '') throw failure('Edit cancelled, nothing was created.')
+  const read = parseManifests(edited)
+  if ('error' in read) throw failure(`${source}: line ${read.error.line}: ${read.error.message}`)
+  return { object: read.objects[0] ?? object, source }
+}

@@ -1,0 +1,73 @@
+// kubectl exec and attach: a command in a container that runs, and the one that it began with. Models kubectl/pkg/cmd/exec and attach.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { printError } from '../../effects.ts'
+import type { Command, Invocation } from '../command.ts'
+import { failure, usageError } from '../failure.ts'
+import { text } from '../fields.ts'
+import { flag } from '../flags.ts'
+import { containersOf, podsOf } from '../pods-behind.ts'
+import type { Connection } from '../streaming.ts'
+import { connect, failWith } from '../streaming.ts'
+
+const FLAGS = [
+  flag('container', 'text', 'c'),
+  flag('stdin', 'bool', 'i'),
+  flag('tty', 'bool', 't'),
+  flag('quiet', 'bool', 'q'),
+  flag('pod-running-timeout', 'duration'),
+]
+
+function* runningPod(invocation: Invocation, expected: string): Task<JsonObject> {
+  const [pod] = yield* podsOf(invocation, expected)
+  if (pod === undefined) throw failure(expected)
+  const phase = text(pod, 'status', 'phase')
+  if (phase === 'Succeeded' || phase === 'Failed')
+    throw failure(`cannot exec into a container in a completed pod; current phase is ${phase}`)
+  return pod
+}
+
+function* connectionTo(invocation: Invocation, pod: JsonObject): Task<Connection> {
+  const { flags, stdin } = invocation
+  const [container = ''] = yield* containersOf(invocation, pod, flags.text('container'))
+  const isOpen = flags.bool('stdin')
+  const terminal = flags.bool('tty') && stdin === null
+  if (flags.bool('tty') && !terminal)
+    yield* printError('Unable to use a TTY - input is not a terminal or the right kind of file\n')
+  return { pod, container, terminal, input: isOpen ? (stdin ?? 'terminal') : null }
+}
+
+export const exec: Command = {
+  name: 'exec',
+  summary: 'Execute a command in a container',
+  usage: 'kubectl exec (POD | TYPE/NAME) [-c CONTAINER] [flags] -- COMMAND [args...] [options]',
+  flags: FLAGS,
+  *run(invocation) {
+    const { args, command, rest } = invocation
+    if (args.length === 0) throw usageError(command, 'pod, type/name or --filename must be specified')
+    if (args.length > 1 || (rest === null && args.length > 1))
+      throw usageError(
+        command,
+        'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
+      )
+    if (rest === null || rest.length === 0)
+      throw usageError(command, 'you must specify at least one command for the container')
+    const pod = yield* runningPod(invocation, 'pod, type/name or --filename must be specified')
+    failWith(yield* connect('exec', yield* connectionTo(invocation, pod), rest))
+  },
+}
+
+export const attach: Command = {
+  name: 'attach',
+  summary: 'Attach to a running container',
+  usage: 'kubectl attach (POD | TYPE/NAME) -c CONTAINER [options]',
+  flags: FLAGS,
+  *run(invocation) {
+    const pod = yield* runningPod(invocation, 'at least 1 argument is required for attach')
+    const connection = yield* connectionTo(invocation, pod)
+    if (connection.input === 'terminal')
+      yield* printError("If you don't see a command prompt, try pressing enter.\n")
+    failWith(yield* connect('attach', connection))
+  },
+}

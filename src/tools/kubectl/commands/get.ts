@@ -1,0 +1,180 @@
+// kubectl get: tables as the server prints them, or objects in another format. Models kubectl/pkg/cmd/get.
+
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { now, print, printError } from '../../effects.ts'
+import type { Command, Invocation } from '../command.ts'
+import { allOf, apiFailure, CommandFailure, failure } from '../failure.ts'
+import { FILENAME, flag, namesFiles, SELECTOR } from '../flags.ts'
+import { findTargets, scopeOf, typed } from '../objects.ts'
+import { customColumns } from '../print/custom-columns.ts'
+import type { Printer } from '../print/format.ts'
+import { PRINT_FLAGS, printerOf } from '../print/format.ts'
+import { sortedBy } from '../print/sort-by.ts'
+import type { Table } from '../print/table.ts'
+import { appendRows, asTable, printTables } from '../print/table.ts'
+import { findTypes } from '../resource-types.ts'
+import type { Query } from './get-fetch.ts'
+import { fetch, itemsOf, look, TABLE_ACCEPT } from './get-fetch.ts'
+import { watch } from './get-watch.ts'
+
+const OWN_FORMATS = ['wide', 'custom-columns', 'custom-columns-file']
+
+export const get: Command = {
+  name: 'get',
+  suggestedFor: ['list', 'ps'],
+  summary: 'Display one or many resources',
+  usage:
+    'kubectl get [(-o|--output=)json|yaml|name|go-template|jsonpath|custom-columns|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILENAME,
+    SELECTOR,
+    flag('all-namespaces', 'bool', 'A'),
+    flag('field-selector'),
+    flag('show-labels', 'bool'),
+    flag('label-columns', 'slice', 'L'),
+    flag('watch', 'bool', 'w'),
+    flag('watch-only', 'bool'),
+    flag('output-watch-events', 'bool'),
+    flag('no-headers', 'bool'),
+    flag('show-kind', 'bool'),
+    flag('ignore-not-found', 'bool'),
+    flag('sort-by'),
+    flag('chunk-size', 'number'),
+    flag('subresource'),
+    flag('server-print', 'bool'),
+    flag('raw'),
+  ],
+  run: runGet,
+}
+
+function* runGet(invocation: Invocation): Task<void> {
+  const { args, flags } = invocation
+  if (flags.text('raw') !== '') {
+    yield* getRaw(invocation)
+    return
+  }
+  const output = flags.text('output')
+  const watches = flags.bool('watch') || flags.bool('watch-only')
+  if (flags.bool('show-labels') && output !== '' && output !== 'wide')
+    throw failure(`--show-labels option cannot be used with ${output} printer`)
+  if (flags.bool('output-watch-events') && !watches)
+    throw failure('--output-watch-events option can only be used with --watch or --watch-only')
+  if (args.length === 0 && !namesFiles(flags)) throw nothingNamed(invocation)
+  const printer = objectPrinter(invocation)
+  const queries = yield* queriesOf(invocation)
+  if (watches) yield* watch(invocation, queries, printer)
+  else if (printer === null) yield* showTables(invocation, queries)
+  else yield* showObjects(invocation, queries, printer)
+}
+
+const nothingNamed = ({ command }: Invocation): CommandFailure =>
+  new CommandFailure(
+    `You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\nerror: Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).\nSee '${command} -h' for help and examples\n`,
+  )
+
+/** The printer for whole objects. Null: the server prints a table. */
+function objectPrinter(invocation: Invocation): Printer | null {
+  const printer = printerOf(invocation, OWN_FORMATS)
+  return (
+    printer ??
+    (invocation.flags.text('output').startsWith('custom-columns') ? customColumns(invocation) : null)
+  )
+}
+
+/** `--raw /healthz`: prints the server's answer unchanged. */
+function* getRaw({ args, flags }: Invocation): Task<void> {
+  const uri = flags.text('raw')
+  if (args.length > 0) throw failure('arguments may not be passed when --raw is specified')
+  if (flags.has('output')) throw failure('--raw and --output are mutually exclusive')
+  if (!uri.startsWith('/'))
+    throw failure(`--raw must be a valid URL path: parse ${JSON.stringify(uri)}: invalid URI for request`)
+  const [path = '', search = ''] = uri.split('?')
+  const query: Record<string, string> = {}
+  for (const [key, value] of new URLSearchParams(search)) query[key] = value
+  const result = yield* api.raw({ method: 'GET', path, query, headers: { accept: 'application/json' } })
+  if (!result.ok) throw apiFailure(result.status)
+  yield* print(typeof result.object === 'string' ? result.object : `${JSON.stringify(result.object)}\n`)
+}
+
+function* queriesOf(invocation: Invocation): Task<readonly Query[]> {
+  const { args, flags, namespace } = invocation
+  const [first = '', ...names] = args
+  if (namesFiles(flags) || names.length > 0 || first.includes('/')) {
+    if (flags.bool('all-namespaces') && !namesFiles(flags))
+      throw failure('a resource cannot be retrieved by name across all namespaces')
+    return yield* findTargets(invocation)
+  }
+  const types = yield* findTypes(first)
+  return types.map((type) => ({
+    type,
+    namespace: flags.bool('all-namespaces') ? null : scopeOf(type, namespace),
+    name: null,
+  }))
+}
+
+/** Fetches all objects. Returns the errors, so the caller can print the found objects first. */
+function* fetchAll(
+  invocation: Invocation,
+  queries: readonly Query[],
+  accept: string,
+  take: (query: Query, body: JsonObject) => void,
+): Task<readonly CommandFailure[]> {
+  const failures: CommandFailure[] = []
+  for (const query of queries) {
+    const fetched = yield* fetch(invocation, query, accept)
+    if (fetched.ok) take(query, fetched.body)
+    else if (fetched.status.reason !== 'NotFound' || !invocation.flags.bool('ignore-not-found'))
+      failures.push(apiFailure(fetched.status))
+  }
+  return failures
+}
+
+function* showTables(invocation: Invocation, queries: readonly Query[]): Task<void> {
+  const { flags } = invocation
+  const tables: Table[] = []
+  const answered: Query[] = []
+  const nowMicros = yield* now()
+  const failures = yield* fetchAll(invocation, queries, TABLE_ACCEPT, (query, body) => {
+    answered.push(query)
+    const table = asTable(query.type, body, nowMicros)
+    const last = tables.at(-1)
+    // Objects of the same type that were requested by name share a table.
+    if (last?.type.resource === table.type.resource && query.name !== null)
+      tables[tables.length - 1] = appendRows(last, table)
+    else tables.push(table)
+  })
+  const filled = tables
+    .filter((table) => table.rows.length > 0)
+    .map((table) => ({ ...table, rows: sortedBy(table.rows, flags.text('sort-by'), ({ object }) => object) }))
+  if (filled.length > 0) yield* print(printTables(filled, look(invocation, answered)))
+  else if (failures.length === 0 && !flags.bool('ignore-not-found'))
+    yield* printError(`${nothingFound(invocation, queries)}\n`)
+  if (failures.length > 0) throw allOf(failures)
+}
+
+const nothingFound = ({ flags, namespace }: Invocation, queries: readonly Query[]): string =>
+  flags.bool('all-namespaces') || queries.some(({ type }) => !type.namespaced)
+    ? 'No resources found'
+    : `No resources found in ${namespace} namespace.`
+
+function* showObjects(invocation: Invocation, queries: readonly Query[], printer: Printer): Task<void> {
+  const { flags } = invocation
+  const found: JsonObject[] = []
+  const failures = yield* fetchAll(invocation, queries, 'application/json', (query, body) => {
+    // The answer may have another kind, such as Scale.
+    if (query.name !== null) found.push(body.kind === undefined ? typed(query.type, body) : body)
+    else found.push(...itemsOf(query.type, body))
+  })
+  const single = queries.length === 1 && queries[0]?.name != null
+  const objects = sortedBy(found, flags.text('sort-by'), (object) => object)
+  const [first] = objects
+  if (single && first === undefined && failures.length > 0) throw allOf(failures)
+  if (first !== undefined || !flags.bool('ignore-not-found')) {
+    const list = { apiVersion: 'v1', kind: 'List', metadata: { resourceVersion: '' }, items: objects }
+    yield* print(printer(single && first !== undefined ? first : list))
+  }
+  if (failures.length > 0) throw allOf(failures)
+}

@@ -1,0 +1,28 @@
+// The annotation in which `kubectl apply` stores the manifest, to know later which fields it had.
+
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { json, members, text } from '../fields.ts'
+import { inNamespace } from '../objects.ts'
+import { toCompactJson } from '../print/serialize.ts'
+
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
+
+/** Adds the annotation that stores the applied manifest. */
+export function withLastApplied(object: JsonObject, namespace: string | null): JsonObject {
+  const metadata = members(object, 'metadata')
+  const { [LAST_APPLIED]: _before, ...own } = members(metadata, 'annotations')
+  const annotated = (annotations: JsonObject): JsonObject =>
+    inNamespace({ ...object, metadata: { ...metadata, annotations } }, namespace)
+  return annotated({ ...own, [LAST_APPLIED]: `${toCompactJson(annotated(own))}\n` })
+}
+
+/** The manifest that was applied last, from the object's annotation. Empty if there is none. */
+export function lastApplied(current: JsonObject): JsonObject {
+  const annotation = text(members(current, 'metadata', 'annotations'), LAST_APPLIED)
+  if (annotation === '') return {}
+  try {
+    return json(JSON.parse(annotation))
+  } catch {
+    return {}
+  }
+}

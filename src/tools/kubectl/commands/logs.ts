@@ -1,0 +1,105 @@
+// kubectl logs: prints the output of containers. Models kubectl/pkg/cmd/logs.
+
+import { parseDuration } from '../../../cluster/api/formats/duration.ts'
+import { PODS, resourcePath } from '../../../cluster/api/resources.ts'
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import { print } from '../../effects.ts'
+import type { Command, Invocation } from '../command.ts'
+import { apiFailure, failure, usageError } from '../failure.ts'
+import { nameOf, namespaceOf } from '../fields.ts'
+import { flag, SELECTOR } from '../flags.ts'
+import { containersOf, podsOf } from '../pods-behind.ts'
+import { followAll } from '../streaming.ts'
+
+const EXPECTED =
+  "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command"
+
+export const logs: Command = {
+  name: 'logs',
+  aliases: ['log'],
+  summary: 'Print the logs for a container in a pod',
+  usage: 'kubectl logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER] [options]',
+  flags: [
+    flag('container', 'text', 'c'),
+    flag('previous', 'bool', 'p'),
+    flag('follow', 'bool', 'f'),
+    flag('max-log-requests', 'number'),
+    flag('ignore-errors', 'bool'),
+    flag('tail', 'number'),
+    flag('since', 'duration'),
+    flag('timestamps', 'bool'),
+    flag('prefix', 'bool'),
+    flag('all-containers', 'bool'),
+    flag('all-pods', 'bool'),
+    SELECTOR,
+  ],
+  *run(invocation) {
+    const { args, flags, namespace } = invocation
+    const options = optionsOf(invocation)
+    const sources: {
+      readonly path: string
+      readonly query: Record<string, string>
+      readonly prefix: string
+    }[] = []
+    for (const pod of yield* podsOf(invocation, EXPECTED)) {
+      const asked = flags.text('container') || (args[1] ?? '')
+      for (const container of yield* containersOf(invocation, pod, asked)) {
+        const path = resourcePath(PODS, namespaceOf(pod) ?? namespace, nameOf(pod), 'log')
+        const prefix =
+          flags.bool('prefix') || flags.bool('all-pods') ? `[pod/${nameOf(pod)}/${container}] ` : ''
+        sources.push({ path, query: { container, ...options }, prefix })
+      }
+    }
+    if (!flags.bool('follow')) {
+      for (const source of sources) yield* printLog(source)
+      return
+    }
+    const most = flags.number('max-log-requests') ?? 5
+    if (sources.length > most)
+      throw failure(
+        `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${most}, use --max-log-requests to increase the limit`,
+      )
+    yield* followAll(
+      sources.map(({ query, ...source }) => ({ ...source, query: { ...query, follow: 'true' } })),
+      prefixed,
+    )
+  },
+}
+
+const prefixed = (prefix: string, text: string): string =>
+  prefix === '' ? text : text.replace(/^(?=[\s\S])/gm, prefix)
+
+function* printLog({
+  path,
+  query,
+  prefix,
+}: {
+  readonly path: string
+  readonly query: Record<string, string>
+  readonly prefix: string
+}): Task<void> {
+  const result = yield* api.raw({ method: 'GET', path, query, headers: {} })
+  if (!result.ok) throw apiFailure(result.status)
+  if (typeof result.object === 'string' && result.object !== '') yield* print(prefixed(prefix, result.object))
+}
+
+function optionsOf({ args, command, flags }: Invocation): Record<string, string> {
+  if (args.length === 2 && flags.has('container'))
+    throw failure('only one of -c or an inline [CONTAINER] arg is allowed')
+  const named = flags.text('container') || (args[1] ?? '')
+  if (args.length > 2) throw usageError(command, EXPECTED)
+  if (flags.bool('all-containers') && named !== '')
+    throw failure(`--all-containers=true should not be specified with container name ${named}`)
+  const micros = parseDuration(flags.text('since') || '0') ?? 0
+  if (micros < 0) throw failure('--since must be greater than 0')
+  // Without a number of lines, a selector shows the last ten of each container.
+  const tail = flags.number('tail') ?? (flags.has('selector') ? 10 : -1)
+  if (tail < -1) throw failure('--tail must be greater than or equal to -1')
+  return {
+    ...(flags.bool('previous') ? { previous: 'true' } : {}),
+    ...(micros === 0 ? {} : { sinceSeconds: String(Math.round(micros / 1_000_000)) }),
+    ...(tail < 0 ? {} : { tailLines: String(tail) }),
+    ...(flags.bool('timestamps') ? { timestamps: 'true' } : {}),
+  }
+}

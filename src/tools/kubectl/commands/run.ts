@@ -1,0 +1,152 @@
+// kubectl run: one Pod, and with `-it` a connection to it. Models kubectl/pkg/cmd/run.
+
+import { applyMergePatch } from '../../../cluster/api/patches/merge-patch.ts'
+import { applyStrategicMergePatch } from '../../../cluster/api/patches/strategic-merge-patch.ts'
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { isJsonObject, setMember } from '../../../linux/encodings/json.ts'
+import type { Command, Invocation } from '../command.ts'
+import { dryRunOf } from '../dry-run.ts'
+import { failure, usageError, visitAll } from '../failure.ts'
+import { json } from '../fields.ts'
+import { flag } from '../flags.ts'
+import { parseLabels, parsePairs } from '../pairs.ts'
+import { resultOf } from '../print/result.ts'
+import { attachTo } from './attach-to.ts'
+import { GENERATOR_FLAGS, sendOne } from './create-one.ts'
+
+/** Domain, path, tag and digest, each in the grammar of container registries. */
+const IMAGE_NAME =
+  /^(?:[a-zA-Z0-9][a-zA-Z0-9.-]*(?::[0-9]+)?\/)?[a-z0-9]+(?:(?:\.|_|__|-+|\/)[a-z0-9]+)*(?::\w[\w.-]{0,127})?(?:@[A-Za-z][\w+.-]*:[0-9a-fA-F]{32,})?$/
+
+export const run: Command = {
+  name: 'run',
+  summary: 'Run a particular image on the cluster',
+  usage:
+    'kubectl run NAME --image=image [--env="key=value"] [--port=port] [--dry-run=server|client] [--command] -- [COMMAND] [args...] [options]',
+  flags: [
+    flag('image'),
+    flag('restart'),
+    flag('labels', 'text', 'l'),
+    flag('port', 'number'),
+    flag('env', 'list'),
+    flag('annotations', 'list'),
+    flag('command', 'bool'),
+    flag('expose', 'bool'),
+    flag('image-pull-policy'),
+    flag('stdin', 'bool', 'i'),
+    flag('tty', 'bool', 't'),
+    flag('attach', 'bool'),
+    flag('rm', 'bool'),
+    flag('privileged', 'bool'),
+    flag('quiet', 'bool', 'q'),
+    flag('leave-stdin-open', 'bool'),
+    flag('pod-running-timeout', 'duration'),
+    flag('overrides'),
+    flag('override-type'),
+    ...GENERATOR_FLAGS,
+  ],
+  *run(invocation) {
+    const { flags } = invocation
+    const pod = overridden(podOf(invocation), invocation)
+    const show = resultOf(invocation)
+    const manager = 'kubectl-run'
+    const created = yield* sendOne(invocation, pod, { manager })
+    const service = flags.bool('expose') ? [serviceOf(pod, flags.number('port'))] : []
+    // Create the Pod first but report it last, even if its Service fails.
+    yield* visitAll([...service, pod], function* (made) {
+      const isTold = made !== pod || !isAttached(flags) || dryRunOf(invocation) !== 'none'
+      const sent = made === pod ? created : yield* sendOne(invocation, made, { manager })
+      if (isTold) yield* show(sent, 'created')
+    })
+    if (isAttached(flags) && dryRunOf(invocation) === 'none') yield* attachTo(invocation, created)
+  },
+}
+
+function checkFlags({ args, flags, command }: Invocation): void {
+  if (!flags.has('image')) throw failure('required flag(s) "image" not set')
+  if (args.length === 0) throw usageError(command, 'NAME is required for run')
+  const image = flags.text('image')
+  if (image === '') throw failure('--image is required')
+  if (!IMAGE_NAME.test(image)) throw failure(`Invalid image name "${image}": invalid reference format`)
+  if (flags.bool('tty') && !flags.bool('stdin'))
+    throw usageError(command, '-i/--stdin is required for containers with -t/--tty=true')
+  if (flags.bool('expose') && !flags.has('port'))
+    throw usageError(command, '--port must be set when exposing a service')
+  if (flags.bool('rm') && !isAttached(flags))
+    throw usageError(command, '--rm should only be used for attached containers')
+}
+
+const isAttached = (flags: Invocation['flags']): boolean => flags.bool('attach', flags.bool('stdin'))
+
+function podOf(invocation: Invocation): JsonObject {
+  checkFlags(invocation)
+  const { args, command, flags, rest } = invocation
+  const [name = '', ...more] = args
+  const restartPolicy = flags.text('restart') || 'Always'
+  if (!['Always', 'OnFailure', 'Never'].includes(restartPolicy))
+    throw usageError(command, `invalid restart policy: ${restartPolicy}`)
+  const policy = flags.text('image-pull-policy')
+  if (!['', 'Always', 'IfNotPresent', 'Never'].includes(policy))
+    throw usageError(command, `invalid image pull policy: ${policy}`)
+  const labels = flags.text('labels') === '' ? { run: name } : parseLabels(flags.text('labels'))
+  const words = [...more, ...(rest ?? [])]
+  const port = flags.number('port')
+  const env = flags.list('env').map((pair) => {
+    const equals = pair.indexOf('=')
+    if (equals <= 0) throw failure(`invalid env: ${pair}`)
+    return { name: pair.slice(0, equals), value: pair.slice(equals + 1) }
+  })
+  const annotations: Record<string, string> = {}
+  for (const [key, value] of parsePairs(flags.list('annotations'), 'annotation', false).set)
+    setMember(annotations, key, value)
+  const container: JsonObject = {
+    image: flags.text('image'),
+    name,
+    resources: {},
+    ...(words.length === 0 ? {} : { [flags.bool('command') ? 'command' : 'args']: words }),
+    ...(port === undefined ? {} : { ports: [{ containerPort: port }] }),
+    ...(env.length === 0 ? {} : { env }),
+    ...(policy === '' ? {} : { imagePullPolicy: policy }),
+    ...(flags.bool('stdin') ? { stdin: true, stdinOnce: true } : {}),
+    ...(flags.bool('tty') ? { tty: true } : {}),
+    ...(flags.bool('privileged') ? { securityContext: { privileged: true } } : {}),
+  }
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { labels, name, ...(Object.keys(annotations).length === 0 ? {} : { annotations }) },
+    spec: { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy },
+  }
+}
+
+/** `--overrides` has the last word. */
+function overridden(pod: JsonObject, { flags }: Invocation): JsonObject {
+  const written = flags.text('overrides')
+  if (written === '') return pod
+  const isStrategic = flags.text('override-type') === 'strategic'
+  const [patch] = readJson(written)
+  if (!isJsonObject(patch)) throw failure('Invalid JSON Patch: the overrides are no object')
+  if (!isStrategic) return json(applyMergePatch(pod, patch))
+  const result = applyStrategicMergePatch('Pod', pod, patch)
+  if ('error' in result) throw failure(`Invalid JSON Patch: ${result.error}`)
+  return json(result.value)
+}
+
+function readJson(text: string): readonly Json[] {
+  try {
+    return [JSON.parse(text) as Json]
+  } catch {
+    throw failure('Invalid JSON Patch: the overrides cannot be read')
+  }
+}
+
+/** `--expose`: a Service that leads to the Pod by its labels. */
+function serviceOf(pod: JsonObject, port = 0): JsonObject {
+  const { name = '', labels = {} } = pod.metadata as JsonObject
+  return {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name },
+    spec: { ports: [{ port, protocol: 'TCP', targetPort: port }], selector: labels },
+  }
+}

@@ -1,0 +1,125 @@
+// kubectl wait: until a condition holds, a field has a value, or an object is gone. Models kubectl/pkg/cmd/wait.
+
+import { goText } from '../../../cluster/api/formats/go-value.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { now } from '../../effects.ts'
+import type { Command, Invocation } from '../command.ts'
+import { CommandFailure, failure, visitAll } from '../failure.ts'
+import { at, integer, items, text } from '../fields.ts'
+import { FILENAME, flag, SELECTOR } from '../flags.ts'
+import type { Target } from '../objects.ts'
+import { findTargets, typed } from '../objects.ts'
+import { PRINT_FLAGS } from '../print/format.ts'
+import { objectPath } from '../print/json-path.ts'
+import { resultOf } from '../print/result.ts'
+import { withGroup } from '../resource-types.ts'
+import { deadlineOf, waitFor } from '../waiting.ts'
+
+/** True if the object has the wanted state. Null stands for a missing object. */
+type Test = (object: JsonObject | null) => boolean
+
+export const wait: Command = {
+  name: 'wait',
+  suggestedFor: ['list', 'ps'],
+  summary: 'Wait for a specific condition on one or many resources',
+  usage:
+    "kubectl wait ([-f FILENAME] | resource.group/resource.name | resource.group [(-l label | --all)]) [--for=create|--for=delete|--for condition=available|--for=jsonpath='{}'[=value]] [options]",
+  flags: [
+    flag('for'),
+    flag('timeout', 'duration'),
+    flag('field-selector'),
+    flag('all', 'bool'),
+    flag('all-namespaces', 'bool', 'A'),
+    SELECTOR,
+    ...FILENAME,
+    ...PRINT_FLAGS,
+  ],
+  run: runWait,
+}
+
+function testOf(condition: string): Test {
+  const lower = condition.toLowerCase()
+  if (lower === 'delete') return (object) => object === null
+  if (lower === 'create') return (object) => object !== null
+  if (condition.startsWith('condition=')) {
+    const [, name = '', status = 'true'] = /^condition=([^=]*)(?:=(.*))?$/.exec(condition) ?? []
+    return (object) => object !== null && conditionIs(object, name.toLowerCase(), status.toLowerCase())
+  }
+  if (condition.startsWith('jsonpath=')) return pathTest(condition.slice('jsonpath='.length))
+  throw failure(`unrecognized condition: ${JSON.stringify(condition)}`)
+}
+
+/** Parses `{.status.phase}=Running`. A single `=` separates the path and the value. */
+function pathTest(written: string): Test {
+  const [path = '', value, more] = written
+    .replaceAll('==', '\0')
+    .split('=')
+    .map((part) => part.replaceAll('\0', '=='))
+  if (more !== undefined)
+    throw failure(
+      "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
+    )
+  if (path === '' && value === undefined) throw failure('jsonpath expression cannot be empty')
+  const { find } = objectPath(path)
+  const wanted = value?.replace(/^['"]+|['"]+$/g, '')
+  if (wanted === '')
+    throw failure(
+      "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
+    )
+  return (object) => {
+    const [first, second] = object === null ? [] : find(object)
+    if (first === undefined) return false
+    if (second !== undefined) throw failure('given jsonpath expression matches more than one value')
+    if (wanted === undefined) return true
+    if (typeof first === 'object' && first !== null)
+      throw failure('jsonpath leads to a nested object or list which is not supported')
+    return goText(first).trim() === wanted.trim()
+  }
+}
+
+function conditionIs(object: JsonObject, type: string, status: string): boolean {
+  const condition = items(object, 'status', 'conditions').find(
+    (candidate) => text(candidate, 'type').toLowerCase() === type,
+  )
+  const observed = at(condition, 'observedGeneration') ?? at(object, 'status', 'observedGeneration')
+  // The condition describes an older spec.
+  if (typeof observed === 'number' && observed < integer(object, 'metadata', 'generation')) return false
+  return text(condition, 'status').toLowerCase() === status
+}
+
+function* runWait(invocation: Invocation): Task<void> {
+  const { flags } = invocation
+  const show = resultOf(invocation)
+  const condition = flags.text('for')
+  const test = testOf(condition)
+  const mayBeAbsent = ['delete', 'create'].includes(condition.toLowerCase())
+  // A timeout of 0 checks the condition once.
+  const once =
+    flags.has('timeout') && /^[+-]?0/.test(flags.text('timeout')) && !/[1-9]/.test(flags.text('timeout'))
+  const deadline = once ? yield* now() : yield* deadlineOf(flags.text('timeout'), '30s')
+  const targets = yield* findTargets(invocation)
+  if (targets.length === 0 && condition.toLowerCase() !== 'delete')
+    throw failure('no matching resources found')
+  yield* visitAll(targets, function* (target) {
+    let last: JsonObject | null = null
+    const judge = (object: JsonObject | null): boolean => {
+      if (object === null && !mayBeAbsent) throw notFound(target)
+      last = object ?? last
+      return test(object)
+    }
+    if (!(yield* waitFor(target, judge, deadline))) throw gaveUp(target, once)
+    // `--for=delete` prints nothing for an object that never existed.
+    if (last !== null) yield* show(typed(target.type, last), 'condition met')
+  })
+}
+
+const notFound = ({ type, name }: Target): CommandFailure =>
+  new CommandFailure(
+    `Error from server (NotFound): ${withGroup(type.resource, type.group)} "${name}" not found\n`,
+  )
+
+const gaveUp = ({ type, name }: Target, once: boolean): CommandFailure =>
+  failure(
+    `${once ? 'condition not met for' : 'timed out waiting for the condition on'} ${type.resource}/${name}`,
+  )

@@ -1,0 +1,88 @@
+// kubectl debug: a container beside those of a Pod, a copy of a Pod, and a Pod that looks into its node.
+import { beforeAll, describe, expect, test } from 'vitest'
+import { failed, Terminal } from '../terminal/testing/terminal.ts'
+
+const terminal = new Terminal(2)
+const said = (line: string): string => {
+  const { stdout, stderr } = terminal.type(line)
+  return stderr + stdout
+}
+
+beforeAll(() => {
+  terminal.type('kubectl run web --image=nginx:1.28 --labels=app=web')
+  terminal.run(8)
+})
+
+describe('a Pod that runs', () => {
+  test('gets a container that shares its network and sees the processes of its target', () => {
+    const begun = said('kubectl debug -it web --image=busybox --target=web -c look')
+    expect(begun).toMatch(/^If you don't see a command prompt[\s\S]*^Targeting container "web"\./m)
+    expect(said('ps')).toMatch(/^ +1 root +0:00 nginx[\s\S]* sh$/m)
+    expect(said('wget -qO- localhost')).toContain('Welcome to nginx!')
+    expect(said('exit')).toContain("may be reattached using 'kubectl attach web -c look -i -t'")
+  })
+
+  test('tells of it, and goes on', () => {
+    terminal.run(2)
+    expect(said('kubectl describe pod web')).toMatch(
+      /^Ephemeral Containers:\n {2}look:\n[\s\S]*State: +Terminated/m,
+    )
+    expect(said('kubectl get pod web')).toMatch(/^web +1\/1 +Running +0 /m)
+  })
+
+  test('keeps what another one has written', () => {
+    terminal.type('kubectl debug web --image=busybox -c names -- hostname')
+    terminal.run(5)
+    expect(said('kubectl logs web -c names')).toBe('web\n')
+  })
+
+  test('has no second container of the same name, and loses none', () => {
+    expect(said('kubectl debug web --image=busybox -c web')).toContain('Duplicate value: "web"')
+    const patch = `'[{"op":"remove","path":"/spec/ephemeralContainers/0"}]'`
+    expect(said(`kubectl patch pod web --subresource=ephemeralcontainers --type=json -p ${patch}`)).toContain(
+      'existing ephemeral containers "look" may not be removed',
+    )
+  })
+})
+
+describe('a copy', () => {
+  test('has the processes of all its containers in one place, and none of the labels', () => {
+    said('kubectl debug web -it --image=busybox --copy-to=other')
+    expect(said('ps')).toMatch(/\/pause\n[\s\S]*nginx[\s\S]*sh\n/)
+    said('exit')
+    expect(said('kubectl get pod other --show-labels')).toMatch(/^other .* <none>$/m)
+  })
+
+  test('has other images or another command', () => {
+    said('kubectl debug web --copy-to=newer --set-image=*=nginx:1.29')
+    expect(said("kubectl get pod newer -o jsonpath='{.spec.containers[*].image}'")).toBe('nginx:1.29')
+    said('kubectl debug web --copy-to=idle --container=web -- sleep 1d')
+    expect(said("kubectl get pod idle -o jsonpath='{.spec.containers[*].command}'")).toBe('["sleep","1d"]')
+  })
+})
+
+test('a node shows its files', () => {
+  expect(said('kubectl debug node/node-2 -it --image=busybox')).toMatch(
+    /Creating debugging pod node-debugger-node-2-\w{5} with container debugger on node node-2\./,
+  )
+  expect(said('ls /host')).toMatch(/^etc$/m)
+  said('chroot /host')
+  expect(said('ls /etc/kubernetes; grep -c clientCAFile /var/lib/kubelet/config.yaml')).toMatch(
+    /^kubelet\.conf\nmanifests\npki\n1\n/,
+  )
+  said('exit')
+  expect(said('ls -d /host')).toMatch(/^\/host\n/)
+  said('exit')
+})
+
+test.each([
+  ['kubectl debug web', 'error: you must specify --image when not using --copy-to.\n'],
+  ['kubectl debug', 'error: NAME or filename is required for debug\n'],
+  ['kubectl debug nobody --image=busybox', 'Error from server (NotFound): pods "nobody" not found\n'],
+  [
+    'kubectl debug web --copy-to=x --target=web --image=busybox',
+    'error: --target is incompatible with --copy-to. Use --share-processes instead.\n',
+  ],
+])('%s', (line, stderr) => {
+  expect(terminal.type(line)).toEqual(failed(stderr))
+})

@@ -1,0 +1,169 @@
+// `kubectl describe` prints the details of an object of any type. Its code is large, so it arrives after kubectl.
+
+import { goText } from '../../../cluster/api/formats/go-value.ts'
+import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject, own } from '../../../linux/encodings/json.ts'
+import { now, print, printError } from '../../effects.ts'
+import type { Invocation } from '../command.ts'
+import { CommandFailure, failure } from '../failure.ts'
+import { members, nameOf, namespaceOf } from '../fields.ts'
+import { namesFiles } from '../flags.ts'
+import type { Found } from '../objects.ts'
+import { eachObject, findObjects } from '../objects.ts'
+import type { ResourceType } from '../resource-types.ts'
+import { describeBinding, describeRole, describeSigningRequest } from './access.ts'
+import { describeAutoscaler, describeBudget } from './autoscaler.ts'
+import {
+  describeConfigMap,
+  describeNamespace,
+  describePriorityClass,
+  describeSecret,
+  describeServiceAccount,
+} from './configuration.ts'
+import type { Describer } from './describer.ts'
+import { describeCronJob, describeJob } from './jobs.ts'
+import { describeIngress, describeNetworkPolicy } from './networking.ts'
+import { describeNode } from './node.ts'
+import { describePod } from './pod.ts'
+import { describeLimitRange, describeResourceQuota } from './quota.ts'
+import { describeEndpointSlice, describeEndpoints, describeService } from './service.ts'
+import { align, annotationLines, eventLines, labelLines, line } from './sheet.ts'
+import { describeStatefulSet } from './stateful-set.ts'
+import { describeClaim, describeStorageClass, describeVolume } from './storage.ts'
+import { describeDeployment, describeWorkload } from './workloads.ts'
+
+const DESCRIBERS: Readonly<Record<string, Describer>> = {
+  CertificateSigningRequest: describeSigningRequest,
+  ClusterRole: describeRole,
+  ClusterRoleBinding: describeBinding,
+  ConfigMap: describeConfigMap,
+  CronJob: describeCronJob,
+  Deployment: describeDeployment,
+  Endpoints: describeEndpoints,
+  EndpointSlice: describeEndpointSlice,
+  HorizontalPodAutoscaler: describeAutoscaler,
+  Ingress: describeIngress,
+  Job: describeJob,
+  LimitRange: describeLimitRange,
+  Namespace: describeNamespace,
+  NetworkPolicy: describeNetworkPolicy,
+  Node: describeNode,
+  PersistentVolume: describeVolume,
+  PersistentVolumeClaim: describeClaim,
+  Pod: describePod,
+  PodDisruptionBudget: describeBudget,
+  PriorityClass: describePriorityClass,
+  ResourceQuota: describeResourceQuota,
+  Role: describeRole,
+  RoleBinding: describeBinding,
+  Secret: describeSecret,
+  Service: describeService,
+  ServiceAccount: describeServiceAccount,
+  StatefulSet: describeStatefulSet,
+  StorageClass: describeStorageClass,
+}
+
+/** Types without a describer of their own are printed field by field, like upstream's GenericDescriber. */
+const describerOf = ({ group, version, kind }: ResourceType): Describer => {
+  const isWorkload = KINDS.byKind(group, version, kind)?.progress !== undefined
+  return own(DESCRIBERS, kind) ?? (isWorkload ? describeWorkload : describeGeneric)
+}
+
+const WITHOUT_EVENTS = [
+  'NetworkPolicy',
+  'LimitRange',
+  'Namespace',
+  'ResourceQuota',
+  'Secret',
+  'Role',
+  'ClusterRole',
+  'RoleBinding',
+  'ClusterRoleBinding',
+]
+
+/** Runs `kubectl describe`. */
+export function* describe(invocation: Invocation): Task<void> {
+  const { args, flags, namespace } = invocation
+  if (args.length === 0 && !namesFiles(flags))
+    throw failure(
+      'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
+    )
+  let first = true
+  const tell = function* (found: Found): Task<void> {
+    const sheet = yield* sheetOf(invocation, found)
+    yield* print(`${first ? '' : '\n\n'}${sheet}`)
+    first = false
+  }
+  try {
+    if ((yield* eachObject(invocation, tell, args, true)) > 0) return
+  } catch (error) {
+    const [type = '', prefix = '', more] = args
+    const absent = error instanceof CommandFailure && error.stderr.startsWith('Error from server (NotFound)')
+    if (!absent || prefix === '' || more !== undefined) throw error
+    const alike = (yield* findObjects(invocation, [type], true)).filter(({ object }) =>
+      nameOf(object).startsWith(prefix),
+    )
+    if (alike.length === 0) throw error
+    for (const found of alike) yield* print(`${yield* sheetOf(invocation, found)}\n`)
+    return
+  }
+  yield* printError(
+    flags.bool('all-namespaces') ? 'No resources found\n' : `No resources found in ${namespace} namespace.\n`,
+  )
+}
+
+function* sheetOf({ flags }: Invocation, { type, object }: Found): Task<string> {
+  const nowMicros = yield* now()
+  const described = describerOf(type)(object, nowMicros)
+  const sheet = typeof described === 'string' ? described : yield* described
+  const told = flags.bool('show-events', true) && !WITHOUT_EVENTS.includes(type.kind)
+  const events = told ? yield* eventLines(object, nowMicros) : ''
+  // Without events their line belongs to the sheet; a table of events is aligned by itself.
+  return events.startsWith('Events:\t') ? align(sheet + events) : align(sheet) + align(events)
+}
+
+const describeGeneric: Describer = (object) => {
+  const { name: _name, namespace: _namespace, labels, annotations, ...rest } = members(object, 'metadata')
+  const { managedFields: _managedFields, ...metadata } = rest
+  return [
+    line(0, `Name:\t${nameOf(object)}`),
+    line(0, `Namespace:\t${namespaceOf(object) ?? ''}`),
+    labelLines('Labels', isJsonObject(labels) ? labels : {}),
+    annotationLines('Annotations', isJsonObject(annotations) ? annotations : {}),
+    fieldLines({ ...object, metadata }, 0),
+  ].join('')
+}
+
+function fieldLines(fields: JsonObject, level: number): string {
+  return Object.keys(fields)
+    .sort()
+    .map((key) => valueLines(titleOf(key), fields[key] ?? null, level))
+    .join('')
+}
+
+function valueLines(title: string, value: Json, level: number): string {
+  if (isJsonObject(value)) return line(level, `${title}:`) + fieldLines(value, level + 1)
+  if (!isJsonArray(value)) return line(level, `${title}:\t${goText(value)}`)
+  const entries = value.map((item) =>
+    isJsonObject(item) ? fieldLines(item, level + 1) : line(level + 1, goText(item)),
+  )
+  return line(level, `${title}:`) + entries.join('')
+}
+
+const ACRONYMS = ['API', 'URL', 'UID', 'OSB', 'GUID']
+
+/** `leaseDurationSeconds` is told as `Lease Duration Seconds`. */
+function titleOf(key: string): string {
+  if (!/^[\p{L}-]*$/u.test(key)) return key
+  return key
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .replace(/([A-Z])([A-Z][a-z])/g, '$1 $2')
+    .split(' ')
+    .map((word) => {
+      const upper = word.toUpperCase()
+      return ACRONYMS.includes(upper) ? upper : upper.charAt(0) + word.slice(1).toLowerCase()
+    })
+    .join(' ')
+}

@@ -1,0 +1,131 @@
+// kubectl describe of Ingresses and NetworkPolicies. Models the describers of these names.
+
+import type { LabelSelector } from '../../../cluster/api/objects.ts'
+import { SERVICES } from '../../../cluster/api/resources.ts'
+import { formatSelector, selectorFromObject } from '../../../cluster/api/selectors/label-selector.ts'
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { items, json, members, nameOf, namespaceOf, text } from '../fields.ts'
+import type { Describer } from './describer.ts'
+import { endpointsText, slicesOf } from './service.ts'
+import { annotationLines, labelLines, line, longTime, orNone } from './sheet.ts'
+
+/** A backend as text: the Service, its port, and its endpoints. */
+function* backendText(ingress: JsonObject, backend: JsonObject): Task<string> {
+  const name = text(backend, 'service', 'name')
+  if (name === '') return '<default>'
+  const wanted = text(backend, 'service', 'port', 'number') || text(backend, 'service', 'port', 'name')
+  const found = yield* api.get(SERVICES, namespaceOf(ingress), name)
+  if (!found.ok) return `${name}:${wanted} (<error: ${found.status.message}>)`
+  const service = json(found.object)
+  const port = items(service, 'spec', 'ports').find((one) =>
+    [text(one, 'port'), text(one, 'name')].includes(wanted),
+  )
+  return `${name}:${wanted} (${endpointsText(yield* slicesOf(service), text(port, 'name'))})`
+}
+
+export const describeIngress: Describer = function* (ingress) {
+  const usual = yield* backendText(ingress, members(ingress, 'spec', 'defaultBackend'))
+  const rules: string[] = []
+  for (const rule of items(ingress, 'spec', 'rules')) {
+    rules.push(line(1, `${text(rule, 'host') || '*'}\t`))
+    for (const path of items(rule, 'http', 'paths')) {
+      const backend = yield* backendText(ingress, members(path, 'backend'))
+      rules.push(line(2, `\t${text(path, 'path')} \t${backend}`))
+    }
+  }
+  const addresses = items(ingress, 'status', 'loadBalancer', 'ingress').map((one) => text(one, 'ip'))
+  const secrets = items(ingress, 'spec', 'tls').map((tls) =>
+    line(1, `${text(tls, 'secretName')} terminates ${items(tls, 'hosts').join(',')}`),
+  )
+  return [
+    line(0, `Name:\t${nameOf(ingress)}`),
+    labelLines('Labels', members(ingress, 'metadata', 'labels')),
+    line(0, `Namespace:\t${namespaceOf(ingress) ?? ''}`),
+    line(0, `Address:\t${addresses.join(',')}`),
+    line(0, `Ingress Class:\t${orNone(text(ingress, 'spec', 'ingressClassName'))}`),
+    line(0, `Default backend:\t${usual}`),
+    secrets.length === 0 ? '' : line(0, 'TLS:') + secrets.join(''),
+    line(0, 'Rules:'),
+    line(1, 'Host\tPath\tBackends'),
+    line(1, '----\t----\t--------'),
+    rules.length === 0 ? line(1, `*\t*\t${usual}`) : rules.join(''),
+    annotationLines('Annotations', members(ingress, 'metadata', 'annotations')),
+  ].join('')
+}
+
+const selectorOf = (selector: JsonObject): string =>
+  formatSelector(selectorFromObject(selector as LabelSelector)) || '<none>'
+
+function peerLines(peers: readonly Json[], title: 'From' | 'To'): string {
+  if (peers.length === 0)
+    return line(
+      2,
+      `${title}: <any> (traffic not restricted by ${title === 'From' ? 'source' : 'destination'})`,
+    )
+  return peers
+    .map((peer) => {
+      const block = members(peer, 'ipBlock')
+      const selectors = (['namespaceSelector', 'podSelector'] as const).flatMap((field) =>
+        Object.hasOwn(peer as JsonObject, field)
+          ? [
+              line(
+                3,
+                `${field === 'podSelector' ? 'PodSelector' : 'NamespaceSelector'}: ${selectorOf(members(peer, field))}`,
+              ),
+            ]
+          : [],
+      )
+      const addresses =
+        text(block, 'cidr') === ''
+          ? ''
+          : line(3, 'IPBlock:') +
+            line(4, `CIDR: ${text(block, 'cidr')}`) +
+            line(4, `Except: ${items(block, 'except').join(', ')}`)
+      return line(2, `${title}:`) + selectors.join('') + addresses
+    })
+    .join('')
+}
+
+function ruleLines(policy: JsonObject, direction: 'ingress' | 'egress'): string {
+  const isIncoming = direction === 'ingress'
+  const types = items(policy, 'spec', 'policyTypes')
+  if (!types.includes(isIncoming ? 'Ingress' : 'Egress')) return line(1, `Not affecting ${direction} traffic`)
+  const rules = items(policy, 'spec', direction)
+  const title = line(1, `Allowing ${direction} traffic:`)
+  if (rules.length === 0)
+    return title + line(2, `<none> (Selected pods are isolated for ${direction} connectivity)`)
+  return (
+    title +
+    rules
+      .map((rule) => {
+        const ports = items(rule, 'ports')
+        const portLines =
+          ports.length === 0
+            ? line(2, 'To Port: <any> (traffic allowed to all ports)')
+            : ports
+                .map((port) => line(2, `To Port: ${text(port, 'port')}/${text(port, 'protocol') || 'TCP'}`))
+                .join('')
+        return portLines + peerLines(items(rule, isIncoming ? 'from' : 'to'), isIncoming ? 'From' : 'To')
+      })
+      .join(line(2, '----------'))
+  )
+}
+
+export const describeNetworkPolicy: Describer = (policy) => {
+  const selector = selectorOf(members(policy, 'spec', 'podSelector'))
+  const all = '<none> (Allowing the specific traffic to all pods in this namespace)'
+  return [
+    line(0, `Name:\t${nameOf(policy)}`),
+    line(0, `Namespace:\t${namespaceOf(policy) ?? ''}`),
+    line(0, `Created on:\t${longTime(text(policy, 'metadata', 'creationTimestamp'))}`),
+    labelLines('Labels', members(policy, 'metadata', 'labels')),
+    annotationLines('Annotations', members(policy, 'metadata', 'annotations')),
+    line(0, 'Spec:'),
+    line(1, `PodSelector: ${selector === '<none>' ? all : selector}`),
+    ruleLines(policy, 'ingress'),
+    ruleLines(policy, 'egress'),
+    line(1, `Policy Types: ${items(policy, 'spec', 'policyTypes').join(', ')}`),
+  ].join('')
+}

@@ -1,0 +1,122 @@
+// Errors that end a command early, and their wording for answers of the API. Models kubectl/pkg/cmd/util's checkErr.
+import type { FailureStatus } from '../../cluster/client/index.ts'
+import type { Task } from '../../kernel/task.ts'
+
+/** Thrown by a command's task, and caught by `runKubectl`. */
+export class CommandFailure extends Error {
+  override readonly name = 'CommandFailure'
+  readonly stderr: string
+  readonly exitCode: number
+  /** The message if the command reports several errors. */
+  readonly among: string
+
+  constructor(stderr: string, exitCode = 1, among = stderr) {
+    super(stderr)
+    this.stderr = stderr
+    this.exitCode = exitCode
+    this.among = among
+  }
+}
+
+/**
+ * An error that kubectl itself has found, as `error: …`. In a list of several errors the prefix is missing, unless the message
+ * contains it.
+ */
+export const failure = (message: string): CommandFailure =>
+  new CommandFailure(`error: ${message.replace(/^error: /, '')}\n`, 1, `${message}\n`)
+
+export const usageError = (command: string, message: string): CommandFailure =>
+  failure(`${message}\nSee '${command} -h' for help and examples`)
+
+/** An error in the flags of a command. */
+export const usageOfFlags = (command: string, message: string): CommandFailure =>
+  failure(`${message}\nSee '${command} --help' for usage.`)
+
+/** Visits each element in turn. An error doesn't stop the others. All errors are thrown together at the end. */
+export function* visitAll<T>(list: readonly T[], visit: (one: T) => Task<void>): Task<void> {
+  const failures: CommandFailure[] = []
+  for (const one of list) {
+    try {
+      yield* visit(one)
+    } catch (error) {
+      if (!(error instanceof CommandFailure)) throw error
+      failures.push(error)
+    }
+  }
+  if (failures.length > 0) throw allOf(failures)
+}
+
+/** Joins several errors into one, with a line for each. */
+export function allOf(failures: readonly CommandFailure[]): CommandFailure {
+  const [first, second] = failures
+  if (first !== undefined && second === undefined) return first
+  return new CommandFailure(failures.map(({ among }) => among).join(''))
+}
+
+/** An error in the server's answer. `doing` names the failed action: `error when creating "pod.yaml"`. */
+export function apiFailure(status: FailureStatus, doing = ''): CommandFailure {
+  const message = status.message ?? 'unknown'
+  const text = doing === '' ? message : `${doing}: ${message}`
+  const told = apiErrorText(status, text)
+  // In a list of several errors, an invalid object has a single line.
+  const among = status.reason === 'Invalid' ? serverText(status, text) : told
+  return new CommandFailure(`${told}\n`, 1, `${among}\n`)
+}
+
+export interface Selectors {
+  readonly labelSelector?: string
+  readonly fieldSelector?: string
+}
+
+/** Adds the selectors to the error message for a list. Models cli-runtime/pkg/resource/selector.go. */
+export function listFailure(
+  status: FailureStatus,
+  {
+    group,
+    version,
+    resource,
+  }: { readonly group: string; readonly version: string; readonly resource: string },
+  { labelSelector = '', fieldSelector = '' }: Selectors,
+): FailureStatus {
+  if (status.reason !== 'BadRequest' && status.reason !== 'NotFound') return status
+  const what = `"${group}/${version}, Resource=${resource}"`
+  const sought =
+    labelSelector === '' && fieldSelector === ''
+      ? `Unable to list ${what}`
+      : `Unable to find ${what} that match label selector ${JSON.stringify(labelSelector)}, field selector ${JSON.stringify(fieldSelector)}`
+  return { ...status, message: `${sought}: ${status.message ?? ''}` }
+}
+
+const serverText = ({ reason }: FailureStatus, text: string): string =>
+  `Error from server${reason === undefined ? '' : ` (${reason})`}: ${text}`
+
+function apiErrorText(status: FailureStatus, text: string): string {
+  const { message = '' } = status
+  switch (status.reason) {
+    case 'ConnectionRefused': {
+      const address = /https:\/\/([^/"]+)/.exec(message)?.[1] ?? 'apiserver'
+      return `The connection to the server ${address} was refused - did you specify the right host or port?`
+    }
+    case 'ConnectionReset':
+    case 'DialTimeout':
+    case 'ClientTimeout':
+      return `Unable to connect to the server: ${message.replace(/^\w+ "[^"]*": /, '')}`
+    case 'Unauthorized':
+      return `error: You must be logged in to the server (${text})`
+    case 'Invalid':
+      return invalidText(status, message)
+    default:
+      return serverText(status, text)
+  }
+}
+
+function invalidText({ details }: FailureStatus, message: string): string {
+  const { kind = '', name = '', causes = [] } = details ?? {}
+  const about = kind !== '' || name !== ''
+  const head = about ? `The ${kind} "${name}" is invalid` : 'The request is invalid'
+  const lines = [...new Set(causes.map(({ field = '', message: text = '' }) => `${field}: ${text}`))]
+  if (lines.length === 0) return about || message === '' ? head : `${head}: ${message}`
+  return lines.length === 1
+    ? `${head}: ${lines[0]}`
+    : `${head}: \n${lines.map((line) => `* ${line}`).join('\n')}`
+}

@@ -1,0 +1,173 @@
+// `kubectl kustomize` builds the documentation's examples, with the same hashes at the end of names.
+import { expect, test } from 'vitest'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { at, items, nameOf, text } from '../fields.ts'
+import { buildFolder } from './index.ts'
+
+const DEPLOYMENT = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {run: web}}
+  template:
+    metadata: {labels: {run: web}}
+    spec:
+      containers:
+      - name: nginx
+        image: nginx:1.27
+        envFrom: [{configMapRef: {name: settings}}]
+      volumes: [{name: keys, secret: {secretName: keys}}]
+`
+const SERVICE = `apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {run: web}, ports: [{port: 80}]}
+`
+
+const buildAt = (folder: string, files: Readonly<Record<string, string>>): readonly JsonObject[] => {
+  const texts = Object.fromEntries(Object.entries(files).map(([name, text]) => [`/${name}`, text]))
+  return buildFolder({ directory: '/', texts, pages: {} }, folder)
+}
+const build = (kustomization: string, files: Readonly<Record<string, string>> = {}): readonly JsonObject[] =>
+  buildAt('.', { 'kustomization.yaml': kustomization, ...files })
+
+const named = (objects: readonly JsonObject[], kind: string): JsonObject =>
+  objects.find((one) => text(one, 'kind') === kind) ?? {}
+
+test.each([
+  ['configMap', 'example-configmap-1', 'files: [application.properties]', '8mbdf7882g'],
+  ['configMap', 'example-configmap-2', 'literals: [FOO=Bar]', 'g2hdhfc6tk'],
+  ['secret', 'example-secret-1', 'files: [password.txt]', 't2kt65hgtb'],
+  ['secret', 'db-user-pass', 'files: [username.txt, creds/password.txt]', '96mffmfh4k'],
+])('a %s called %s with %s', (kind, name, source, hash) => {
+  const files = {
+    'application.properties': 'FOO=Bar\n',
+    'password.txt': 'username=admin\npassword=secret\n',
+    'username.txt': 'admin',
+    'creds/password.txt': '1f2d1e2e67df',
+  }
+  const [made] = build(`${kind}Generator:\n- name: ${name}\n  ${source}\n`, files)
+  expect(nameOf(made ?? {})).toBe(`${name}-${hash}`)
+})
+
+test('generated names reach those who refer to them', () => {
+  const objects = build(
+    `resources: [web.yaml]
+namePrefix: dev-
+configMapGenerator: [{name: settings, literals: [COLOUR=blue]}]
+secretGenerator: [{name: keys, literals: ["password='secret'"]}]
+`,
+    { 'web.yaml': DEPLOYMENT },
+  )
+  const [settings, keys, web] = objects.map(nameOf)
+  expect([settings, keys, web]).toEqual([
+    expect.stringMatching(/^dev-settings-\w{10}$/),
+    expect.stringMatching(/^dev-keys-\w{10}$/),
+    'dev-web',
+  ])
+  const pod = at(named(objects, 'Deployment'), 'spec', 'template', 'spec')
+  expect(text(pod, 'containers', 0, 'envFrom', 0, 'configMapRef', 'name')).toBe(settings)
+  expect(text(pod, 'volumes', 0, 'secret', 'secretName')).toBe(keys)
+  expect(text(named(objects, 'Secret'), 'data', 'password')).toBe('c2VjcmV0')
+})
+
+test('an overlay changes its base', () => {
+  const files = {
+    'base/kustomization.yaml': 'resources: [web.yaml, service.yaml]\nnamePrefix: my-\n',
+    'base/web.yaml': DEPLOYMENT,
+    'base/service.yaml': SERVICE,
+    'prod/kustomization.yaml': `resources: [../base]
+namespace: shop
+commonLabels: {tier: front}
+images: [{name: nginx, newTag: "1.29"}]
+replicas: [{name: web, count: 5}]
+patches:
+- path: more.yaml
+- target: {kind: Service}
+  patch: |-
+    - {op: replace, path: /spec/ports/0/port, value: 8080}
+`,
+    'prod/more.yaml': `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec: {template: {spec: {containers: [{name: nginx, resources: {limits: {cpu: 500m}}}]}}}
+`,
+  }
+  const objects = buildAt('prod/', files)
+  const [web, service] = [named(objects, 'Deployment'), named(objects, 'Service')]
+  expect(objects.map(nameOf)).toEqual(['my-web', 'my-web'])
+  expect(at(web, 'metadata')).toMatchObject({ namespace: 'shop', labels: { tier: 'front' } })
+  expect(at(web, 'spec')).toMatchObject({
+    replicas: 5,
+    selector: { matchLabels: { run: 'web', tier: 'front' } },
+    template: { metadata: { labels: { run: 'web', tier: 'front' } } },
+  })
+  expect(items(web, 'spec', 'template', 'spec', 'containers')).toMatchObject([
+    { image: 'nginx:1.29', resources: { limits: { cpu: '500m' } }, envFrom: [{}] },
+  ])
+  expect(at(service, 'spec')).toMatchObject({
+    selector: { run: 'web', tier: 'front' },
+    ports: [{ port: 8080 }],
+  })
+})
+
+const REPLICAS = `'[{op: replace, path: /spec/replicas, value: 7}]'`
+
+test('a patch chooses its objects by any label selector', () => {
+  const replicasWith = (selector: string): unknown =>
+    at(
+      named(
+        build(
+          `resources: [below]\npatches:\n- target: {labelSelector: "${selector}"}\n  patch: ${REPLICAS}\n`,
+          {
+            'below/kustomization.yaml': 'resources: [web.yaml]\ncommonLabels: {tier: front}\n',
+            'below/web.yaml': DEPLOYMENT.replace('spec:\n', 'spec:\n  replicas: 1\n'),
+          },
+        ),
+        'Deployment',
+      ),
+      'spec',
+      'replicas',
+    )
+  expect(['tier in (front, back)', 'tier!=back', 'tier'].map(replicasWith)).toEqual([7, 7, 7])
+  expect(['tier=back', '!tier'].map(replicasWith)).toEqual([1, 1])
+})
+
+test('folders that list each other twice are refused, however deep they are', () => {
+  const files = Object.fromEntries(
+    Array.from({ length: 19 }, (_, i) => [
+      `f${i}/kustomization.yaml`,
+      `resources: [../f${i + 1}, ../f${i + 1}]\n`,
+    ]),
+  )
+  expect(() => build('resources: [f0]\n', { ...files, 'f19/kustomization.yaml': 'resources: []\n' })).toThrow(
+    'more than 500 folders',
+  )
+  expect(() => build('resources: [web.yaml, web.yaml]\n', { 'web.yaml': DEPLOYMENT })).toThrow(
+    'may not add resource with an already registered id: Deployment.v1.apps/web.[noNs]',
+  )
+})
+
+test('an object that a patch deletes is left out, and what others need comes first', () => {
+  const files = {
+    'all.yaml': `${DEPLOYMENT}---\n${SERVICE}---\napiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n`,
+  }
+  const kinds = (more: string): readonly string[] =>
+    build(`resources: [all.yaml]\nnameSuffix: "-1"\n${more}`, files).map(
+      (one) => `${text(one, 'kind')} ${nameOf(one)}`,
+    )
+  expect(kinds('')).toEqual(['Namespace shop', 'Service web-1', 'Deployment web-1'])
+  const gone = 'patches: [{patch: "{apiVersion: v1, kind: Service, metadata: {name: web}, $patch: delete}"}]'
+  expect(kinds(gone)).toEqual(['Namespace shop', 'Deployment web-1'])
+})
+
+test.each([
+  [{}, /unable to find one of 'kustomization\.yaml'/],
+  [{ 'kustomization.yaml': 'resources: [gone.yaml]' }, /evalsymlink failure on '\/gone\.yaml'/],
+  [{ 'kustomization.yaml': 'resources: [../.]' }, /cycle detected/],
+  [{ 'kustomization.yaml': 'a: [' }, /invalid Kustomization/],
+])('%j cannot be built', (files, why) => {
+  expect(() => buildAt('.', files as Readonly<Record<string, string>>)).toThrow(
+    expect.objectContaining({ stderr: expect.stringMatching(why) }),
+  )
+})

@@ -1,0 +1,65 @@
+// kustomize renames objects, and updates every reference to the old names. Models kustomize's nameReference
+// transformer, by the members that hold such names.
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import { nameOf, text } from '../fields.ts'
+import type { Resource } from './resource.ts'
+import { kindOf, withMetadata } from './resource.ts'
+
+/** Members that are the name of something of a kind. */
+const NAMES: Readonly<Record<string, string>> = {
+  claimName: 'PersistentVolumeClaim',
+  priorityClassName: 'PriorityClass',
+  secretName: 'Secret',
+  serviceAccountName: 'ServiceAccount',
+  serviceName: 'Service',
+  storageClassName: 'StorageClass',
+}
+/** Members that hold an object with such a name, or a list of them. */
+const HOLDERS: Readonly<Record<string, string>> = {
+  configMap: 'ConfigMap',
+  configMapKeyRef: 'ConfigMap',
+  configMapRef: 'ConfigMap',
+  imagePullSecrets: 'Secret',
+  secret: 'Secret',
+  secretKeyRef: 'Secret',
+  secretRef: 'Secret',
+  service: 'Service',
+}
+/** Members that name the kind, too. */
+const REFERENCES: readonly string[] = ['roleRef', 'scaleTargetRef', 'subjects']
+
+type Renamed = (kind: string, name: string) => string
+
+export function renameAll(
+  resources: readonly Resource[],
+  newName: (resource: Resource) => string,
+): readonly Resource[] {
+  const names = new Map(resources.map((one) => [`${kindOf(one)}/${nameOf(one.object)}`, newName(one)]))
+  const renamed: Renamed = (kind, name) => names.get(`${kind}/${name}`) ?? name
+  return resources.map((one) => {
+    const before = nameOf(one.object)
+    const name = newName(one)
+    const object = follow(one.object, '', renamed) as JsonObject
+    const formerly = name === before ? one.formerly : [...one.formerly, before]
+    return withMetadata({ ...one, object, formerly }, { name })
+  })
+}
+
+function follow(value: Json, member: string, renamed: Renamed): Json {
+  if (isJsonArray(value)) return value.map((item) => follow(item, member, renamed))
+  if (!isJsonObject(value)) {
+    const kind = Object.hasOwn(NAMES, member) ? NAMES[member] : undefined
+    return kind === undefined || typeof value !== 'string' ? value : renamed(kind, value)
+  }
+  const held = Object.hasOwn(HOLDERS, member) ? HOLDERS[member] : undefined
+  const kind = held ?? (REFERENCES.includes(member) ? text(value, 'kind') : undefined)
+  return Object.fromEntries(
+    Object.entries(value).map(([key, inner]) => [
+      key,
+      key === 'name' && kind !== undefined && typeof inner === 'string'
+        ? renamed(kind, inner)
+        : follow(inner, key, renamed),
+    ]),
+  )
+}

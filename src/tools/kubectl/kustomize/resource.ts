@@ -1,0 +1,21 @@
+// An object while kustomize works on it.
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { members, nameOf, text } from '../fields.ts'
+
+export interface Resource {
+  readonly object: JsonObject
+  /** Other names by which patches may know it: those that it had in the layers below. */
+  readonly formerly: readonly string[]
+  /** True if the name gets a hash of the content as a suffix. */
+  readonly hashed: boolean
+}
+
+export const kindOf = ({ object }: Resource): string => text(object, 'kind')
+
+export const isNamed = ({ object, formerly }: Resource, name: string): boolean =>
+  nameOf(object) === name || formerly.includes(name)
+
+export const withMetadata = ({ object, ...others }: Resource, metadata: JsonObject): Resource => ({
+  ...others,
+  object: { ...object, metadata: { ...members(object, 'metadata'), ...metadata } },
+})

@@ -1,0 +1,44 @@
+// `kubectl port-forward`: programs on the user's computer reach a Pod until the command is interrupted.
+import { beforeAll, expect, test } from 'vitest'
+import { Terminal } from '../terminal/testing/terminal.ts'
+
+const terminal = new Terminal(1)
+
+beforeAll(() => {
+  terminal.type('kubectl create deployment web --image=nginx:1.28 --port=80')
+  terminal.type('kubectl expose deployment web --port=8080 --target-port=80')
+  terminal.type('kubectl run last --image=nginx:1.28')
+  terminal.run(5)
+})
+
+const STATUS = 'curl -s -o /dev/null -w "%{http_code}" localhost:4000'
+
+test.each(['deployment/web 4000:80', 'svc/web 4000:8080', 'last 4000:80'])('%s', (target) => {
+  const forward = terminal.start(`kubectl port-forward ${target}`)
+  terminal.run(1)
+  expect(terminal.output(forward).stdout).toContain('Forwarding from 127.0.0.1:4000 -> 80\n')
+  expect(terminal.type(STATUS).stdout).toBe('200')
+  expect(terminal.output(forward).stdout).toContain('Handling connection for 4000\n')
+  terminal.type('\u0003')
+  expect(terminal.output(forward).exitCode).toBe(130)
+  expect(terminal.type(STATUS).exitCode).toBe(7)
+})
+
+test.each([
+  ['svc/web 4000:99', 'Service web does not have a service port 99'],
+  ['last 4000:http', "Pod 'last' does not have a named port 'http'"],
+  ['nobody 4000:80', 'pods "nobody" not found'],
+])('%s is refused', (target, reason) => {
+  expect(terminal.type(`kubectl port-forward ${target}`)).toMatchObject({
+    stderr: expect.stringContaining(reason),
+    exitCode: 1,
+  })
+})
+
+test('ends when its Pod is gone', () => {
+  const forward = terminal.start('kubectl port-forward last 4000:80')
+  terminal.type('kubectl delete pod last --now')
+  expect(terminal.type(STATUS).exitCode).toBe(7)
+  terminal.run(1)
+  expect(terminal.output(forward).stderr).toBe('error: lost connection to pod\n')
+})

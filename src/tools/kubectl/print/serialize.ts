@@ -1,0 +1,29 @@
+// Objects as JSON in kubectl's own layout, with sorted keys.
+import type { Json } from '../../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject, setMember } from '../../../linux/encodings/json.ts'
+
+function sortKeys(value: Json): Json {
+  if (isJsonArray(value)) return value.map(sortKeys)
+  if (!isJsonObject(value)) return value
+  const sorted: Record<string, Json> = {}
+  for (const key of Object.keys(value).sort()) {
+    const member = value[key]
+    if (member !== undefined) setMember(sorted, key, sortKeys(member))
+  }
+  return sorted
+}
+
+/** Go's library writes marks of HTML so that a page could take them in. */
+const escapeHtml = (json: string): string =>
+  json.replace(/[<>&\u2028\u2029]/g, (mark) => `\\u${mark.charCodeAt(0).toString(16).padStart(4, '0')}`)
+
+export const toJsonText = (value: Json): string => `${toJsonLines(value, 4)}\n`
+
+export const toJsonLines = (value: Json, indent: number): string =>
+  escapeHtml(JSON.stringify(sortKeys(value), null, indent))
+
+/** The same as `toCompactJson`, without escapes for pages. */
+export const toRawJson = (value: Json): string => JSON.stringify(sortKeys(value))
+
+/** JSON on one line with sorted keys, for the last-applied annotation. */
+export const toCompactJson = (value: Json): string => escapeHtml(JSON.stringify(sortKeys(value)))

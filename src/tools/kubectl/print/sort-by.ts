@@ -1,0 +1,38 @@
+// `--sort-by`: sorts objects by the value at a path. Models kubectl/pkg/cmd/get/sorter.go. Quantities are compared by their
+// amounts, and numbers in other texts as numbers. Objects without a value come first.
+
+import { compareQuantities, parseQuantity } from '../../../cluster/api/formats/quantity.ts'
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { failure } from '../failure.ts'
+import { objectPath } from './json-path.ts'
+
+export function sortedBy<T>(
+  list: readonly T[],
+  path: string,
+  objectOf: (item: T) => JsonObject,
+): readonly T[] {
+  if (path === '' || list.length === 0) return list
+  const { template, find } = objectPath(path)
+  const keyed = list.map((item) => ({ item, key: find(objectOf(item))[0] }))
+  if (keyed.every(({ key }) => key === undefined))
+    throw failure(`couldn't find any field with path "${template}" in the list of objects`)
+  return keyed.sort((a, b) => compare(a.key, b.key)).map(({ item }) => item)
+}
+
+function compare(a: Json | undefined, b: Json | undefined): number {
+  if (a === undefined || a === null || b === undefined || b === null)
+    return Number(a != null) - Number(b != null)
+  if (typeof a === 'number' && typeof b === 'number') return a - b
+  if (typeof a !== 'string' || typeof b !== 'string') return 0
+  const [x, y] = [parseQuantity(a), parseQuantity(b)]
+  if (!('error' in x) && !('error' in y)) return compareQuantities(x, y)
+  const [left, right] = [naturalKey(a), naturalKey(b)]
+  return left < right ? -1 : left > right ? 1 : 0
+}
+
+/** Texts in the order of these keys have `node-2` before `node-10`, and digits before all else. Models sortorder.NaturalLess. */
+const naturalKey = (text: string): string =>
+  text.replace(/\d+/g, (number) => {
+    const digits = number.replace(/^0+/, '')
+    return `\0${String.fromCharCode(digits.length)}${digits}${String.fromCharCode(number.length)}`
+  })

@@ -1,0 +1,12 @@
+// Errors in Go templates and JSONPath templates.
+import { TemplateError } from '../../../cluster/api/json-path/template-error.ts'
+import { failure } from '../failure.ts'
+
+/** Converts a `TemplateError` to a failure of the command. */
+export function orFailure<T>(act: () => T, wording = (message: string): string => message): T {
+  try {
+    return act()
+  } catch (error) {
+    throw error instanceof TemplateError ? failure(wording(error.message)) : error
+  }
+}

@@ -1,0 +1,173 @@
+// Writes objects as YAML, exactly like kubectl's library: the same quotes, the same line breaks in long texts, and the same
+// order of keys. Models go-yaml v2's encode.go, emitterc.go and sorter.go.
+import { goNumber } from '../../../cluster/api/formats/go-value.ts'
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+
+/** A long text is broken at the first space after this column. */
+const WIDTH = 80
+const STEP = 2
+/** A longer key gets a line of its own. */
+const LONGEST_KEY = 128
+
+export const toYamlText = (value: Json): string => {
+  const lines = block(value, 0)
+  return `${lines ?? inline(value, 0, STEP)}\n`.replace(/\n\n$/, '\n')
+}
+
+/** The lines of a list or object with members. Undefined for values that follow their key on the same line. */
+function block(value: Json, indent: number): string | undefined {
+  if (isJsonArray(value)) {
+    if (value.length === 0) return undefined
+    return joined(
+      value.map((item) => `- ${block(item, indent + STEP) ?? inline(item, indent + STEP, indent + STEP)}`),
+      indent,
+    )
+  }
+  if (!isJsonObject(value)) return undefined
+  const members = keysOf(value).map((key) => member(key, value[key] ?? null, indent))
+  return members.length === 0 ? undefined : joined(members, indent)
+}
+
+/** Joins lines. A text that ends with line breaks already contains the next one. */
+const joined = (parts: readonly string[], indent: number): string => {
+  const margin = ' '.repeat(indent)
+  const next = `\n${margin}`
+  return parts
+    .map((part, i) => (i === 0 ? part : `${parts[i - 1]?.endsWith('\n') === true ? margin : next}${part}`))
+    .join('')
+}
+
+function member(key: string, value: Json, indent: number): string {
+  if (key.length > LONGEST_KEY) {
+    const within = indent + STEP
+    return `? ${scalar(key, 0, null)}\n${' '.repeat(indent)}: ${block(value, within) ?? inline(value, within, within)}`
+  }
+  const name = `${scalar(key, 0, null)}:`
+  // A list is not indented below its key.
+  const within = isJsonArray(value) ? indent : indent + STEP
+  const lines = block(value, within)
+  if (lines !== undefined) return `${name}\n${' '.repeat(within)}${lines}`
+  return `${name} ${inline(value, indent + [...name].length + 1, indent + STEP)}`
+}
+
+function inline(value: Json, column: number, indent: number): string {
+  if (isJsonArray(value)) return '[]'
+  if (isJsonObject(value)) return '{}'
+  if (typeof value === 'string') return scalar(value, column, indent)
+  return typeof value === 'number' ? goNumber(value) : String(value)
+}
+
+/** @param indent indentation of the continuation lines; null for a key, which must stay on one line */
+function scalar(text: string, column: number, indent: number | null): string {
+  const isSpecial = SPECIAL.test(text) || / \n/.test(text)
+  if (text.includes('\n') && indent !== null && !isSpecial && !text.endsWith(' '))
+    return literal(text, indent)
+  if (isSpecial || text.includes('\n') || isOther(text)) return broken(escaped(text), column, indent, '"')
+  if (/^ | $|^(?:---|\.\.\.)|^[#,[\]{}&*!|>'"%@`]|^[?-](?: |$)|:(?: |$)| #/.test(text))
+    return broken(text.replaceAll("'", "''"), column, indent, "'")
+  return broken(text, column, indent, '')
+}
+
+/** Characters that are written as escapes: control characters, and characters of four bytes. */
+const SPECIAL = /[^\n\x20-\x7e\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/
+
+const ESCAPES: Readonly<Record<string, string>> = {
+  '\0': '\\0',
+  '\x07': '\\a',
+  '\b': '\\b',
+  '\t': '\\t',
+  '\n': '\\n',
+  '\v': '\\v',
+  '\f': '\\f',
+  '\r': '\\r',
+  '\x1b': '\\e',
+  '"': '\\"',
+  '\\': '\\\\',
+  '\x85': '\\N',
+}
+
+const escaped = (text: string): string =>
+  [...text].map((char) => ESCAPES[char] ?? (SPECIAL.test(char) ? escapeOf(char) : char)).join('')
+
+function escapeOf(char: string): string {
+  const code = (char.codePointAt(0) ?? 0).toString(16).toUpperCase()
+  if (code.length <= 2) return `\\x${code.padStart(2, '0')}`
+  return code.length <= 4 ? `\\u${code.padStart(4, '0')}` : `\\U${code.padStart(8, '0')}`
+}
+
+function literal(text: string, indent: number): string {
+  const hint = /^[ \n]/.test(text) ? String(STEP) : ''
+  const end = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : ''
+  return `|${hint}${end}\n${text.replace(/^(?=[^\n])/gm, ' '.repeat(indent))}`
+}
+
+/** Breaks a text at single spaces, but never at its first or last character. */
+function broken(text: string, column: number, indent: number | null, quote: string): string {
+  const whole = `${quote}${text}${quote}`
+  if (indent === null || column + whole.length <= WIDTH) return whole
+  const chars = [...text]
+  let result = quote
+  let at = column + quote.length
+  chars.forEach((char, i) => {
+    const isInner = i > 0 && i < chars.length - 1
+    const isAfterSpace = chars[i - 1] === ' '
+    const isBeforeSpace = chars[i + 1] === ' '
+    if (char === ' ' && isInner && !isAfterSpace && at > WIDTH && (quote === '"' || !isBeforeSpace)) {
+      result += `\n${' '.repeat(indent)}${isBeforeSpace ? '\\' : ''}`
+      at = indent + (isBeforeSpace ? 1 : 0)
+    } else {
+      result += char
+      at++
+    }
+  })
+  return result + quote
+}
+
+const WORDS =
+  /^(?:|~|null|Null|NULL|[yYnN]|yes|Yes|YES|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF|[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))$/
+const NUMBER = /^[-+]?(?:0[xX][\da-fA-F]+|0[bB][01]+|0[oO][0-7]+|(?:\.\d+|\d+(?:\.\d*)?)(?:[eE][-+]?\d+)?)$/
+const BASE_60 = /^[-+]?\d[\d_]*(?::[0-5]?\d)+(?:\.[\d_]*)?$/
+const TIME =
+  /^\d{4}-(?:0?[1-9]|1[0-2])-(?:0?[1-9]|[12]\d|3[01])(?:[Tt]\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)| \d\d?:\d\d?:\d\d?(?:\.\d+)?)?$/
+
+/** True if YAML would read the text as another type without quotes. */
+const isOther = (text: string): boolean =>
+  WORDS.test(text) ||
+  BASE_60.test(text) ||
+  TIME.test(text) ||
+  (/^[-+.\d]/.test(text) && NUMBER.test(text.replaceAll('_', '')))
+
+const keysOf = (object: JsonObject): readonly string[] =>
+  Object.keys(object)
+    .filter((key) => object[key] !== undefined)
+    .sort(compareKeys)
+
+const isLetter = (char: string): boolean => /[a-z]/i.test(char) || (char > '\x7f' && /\p{L}/u.test(char))
+const isDigit = (char: string): boolean => /\d/.test(char)
+
+/** True if the digits directly before `end` contain more than zeros. */
+function isWithinNumber(text: string, end: number): boolean {
+  let at = end - 1
+  while (text[at] === '0') at--
+  return /[1-9]/.test(text.charAt(at))
+}
+
+/** Compares digits within keys as numbers. Letters come after all other characters. */
+function compareKeys(a: string, b: string): number {
+  let i = 0
+  while (i < a.length && i < b.length && a[i] === b[i]) i++
+  const [x, y] = [a[i], b[i]]
+  if (x === undefined || y === undefined) return a.length - b.length
+  const [isXLetter, isYLetter] = [isLetter(x), isLetter(y)]
+  if (isXLetter !== isYLetter) return isXLetter ? 1 : -1
+  if (!isXLetter && (isDigit(x) || isDigit(y))) {
+    // A zero in the middle of a number is a digit like any other, not a leading zero.
+    const before = (x === '0' || y === '0') && isWithinNumber(a, i) ? '1' : ''
+    const [left, right] = [a, b].map((key) => /^\d*/.exec(key.slice(i))?.[0] ?? '')
+    const difference = Number(`${before}${left}`) - Number(`${before}${right}`)
+    if (difference !== 0) return difference
+    if (left?.length !== right?.length) return (left?.length ?? 0) - (right?.length ?? 0)
+  }
+  return x < y ? -1 : 1
+}

@@ -1,0 +1,136 @@
+// Finds resource types by any name that a user types. Like kubectl's discovery cache, this file knows the usual kinds. It looks
+// up all other names at the server.
+
+import type { KubeObject } from '../../cluster/api/objects.ts'
+import { parseGroupVersion } from '../../cluster/api/objects.ts'
+import type { ResourceRef } from '../../cluster/api/resources.ts'
+import { FORMER_KINDS, FURTHER_KINDS, KINDS, VIEWS } from '../../cluster/apiserver/kinds/index.ts'
+import { api } from '../../cluster/client/index.ts'
+import type { Task } from '../../kernel/task.ts'
+import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
+import { apiFailure, failure } from './failure.ts'
+import { items, json, text } from './fields.ts'
+
+export interface ResourceType extends ResourceRef<KubeObject> {
+  readonly singular: string
+  readonly shortNames: readonly string[]
+  readonly categories: readonly string[]
+  /** Set only for types from the server's discovery. */
+  readonly verbs?: readonly string[]
+}
+
+/** Plain copies, because requests contain a type, and the requests of a running command are saved. */
+const CACHED: readonly ResourceType[] = [...KINDS.all, ...FURTHER_KINDS, ...VIEWS].map(
+  ({ ref, singular, shortNames, categories }) => ({ ...ref, singular, shortNames, categories }),
+)
+
+/** Kinds of older API versions. kubectl finds them only together with their version. */
+const FORMER: readonly ResourceType[] = FORMER_KINDS.map(({ definition }) => {
+  const { group, version, resource, kind, namespaced, singular, shortNames, categories } = definition
+  return { group, version, resource, kind, namespaced, singular, shortNames, categories }
+})
+
+/** The name of a resource in messages: `deployment.apps`, `pod`. */
+export const qualifiedName = (type: ResourceType): string => withGroup(type.singular, type.group)
+
+/** Joins a name with its group: `deployments.apps`, `ReplicaSet.apps`, `pod`. */
+export const withGroup = (name: string, group: string): string => (group === '' ? name : `${name}.${group}`)
+
+function matches(type: ResourceType, text: string): boolean {
+  const dot = text.indexOf('.')
+  const name = dot < 0 ? text : text.slice(0, dot)
+  const rest = dot < 0 ? '' : text.slice(dot + 1)
+  const inGroup = dot < 0 || rest === type.group || rest === `${type.version}.${type.group}`
+  return inGroup && (name === type.resource || name === type.singular || type.shortNames.includes(name))
+}
+
+/** Finds the types for a name, a list such as `pods,svc`, or a category such as `all`. */
+export function* findTypes(text: string): Task<readonly ResourceType[]> {
+  const found = new Set<ResourceType>()
+  for (const name of new Set(text.toLowerCase().split(','))) {
+    const category = CACHED.filter((type) => type.categories.includes(name))
+    if (category.length > 0) for (const type of category) found.add(type)
+    else found.add(yield* findType(name))
+  }
+  return [...found]
+}
+
+export function* findType(text: string): Task<ResourceType> {
+  const name = text.toLowerCase()
+  const known = [...CACHED, ...FORMER].find((type) => matches(type, name))
+  if (known !== undefined) return known
+  const served = yield* discover()
+  const found = served.find((type) => matches(type, name))
+  if (found === undefined)
+    throw failure(`the server doesn't have a resource type "${text.split('.')[0] ?? ''}"`)
+  return found
+}
+
+/** The resource of a manifest's apiVersion and kind. */
+export function* typeOfKind(apiVersion: string, kind: string): Task<ResourceType | undefined> {
+  const { group, version } = parseGroupVersion(apiVersion)
+  const isIt = (type: ResourceType): boolean =>
+    type.group === group && type.version === version && type.kind === kind
+  const found = [...CACHED, ...FORMER].find(isIt) ?? (yield* discover()).find(isIt)
+  if (found !== undefined || group === '') return found
+  // The server may prefer another version of it.
+  return (yield* resourcesOf(`/apis/${apiVersion}`, group, version)).find(isIt)
+}
+
+/** Asks the server for all its resource types, group by group. One that the preferred version lacks comes from another version. */
+export function* discover(): Task<readonly ResourceType[]> {
+  const core = yield* resourcesOf('/api/v1', '', 'v1')
+  const groups = yield* get('/apis')
+  const found = [...core]
+  const list = isJsonObject(groups) && isJsonArray(groups.groups) ? groups.groups : []
+  for (const entry of list) {
+    if (!isJsonObject(entry) || typeof entry.name !== 'string') continue
+    const preferred = text(json(entry.preferredVersion), 'version') || 'v1'
+    const others = items(entry, 'versions').map((one) => text(one, 'version'))
+    const own: ResourceType[] = []
+    for (const version of new Set([preferred, ...others])) {
+      const served = yield* resourcesOf(`/apis/${entry.name}/${version}`, entry.name, version)
+      own.push(...served.filter(({ resource }) => !own.some((one) => one.resource === resource)))
+    }
+    found.push(...own)
+  }
+  return found
+}
+
+/** All API versions of the server, such as `v1` and `apps/v1`, including older ones. */
+export function* servedVersions(): Task<readonly string[]> {
+  const list = json(yield* get('/apis'))
+  const versions = items(list, 'groups').flatMap((group) => items(group, 'versions'))
+  return ['v1', ...versions.map((version) => text(version, 'groupVersion'))]
+}
+
+function* get(path: string): Task<unknown> {
+  const result = yield* api.raw({ method: 'GET', path, query: {}, headers: { accept: 'application/json' } })
+  if (result.ok) return result.object
+  if (result.status.code === 404) return {}
+  throw apiFailure(result.status)
+}
+
+function* resourcesOf(path: string, group: string, version: string): Task<readonly ResourceType[]> {
+  const body = yield* get(path)
+  const entries = isJsonObject(body) && isJsonArray(body.resources) ? body.resources : []
+  return entries.flatMap((entry) => {
+    if (!isJsonObject(entry) || typeof entry.name !== 'string' || entry.name.includes('/')) return []
+    const strings = (key: string): readonly string[] => {
+      const list = entry[key]
+      return list !== undefined && isJsonArray(list) ? list.filter((item) => typeof item === 'string') : []
+    }
+    const type: ResourceType = {
+      group,
+      version,
+      resource: entry.name,
+      kind: text(entry, 'kind'),
+      namespaced: entry.namespaced === true,
+      singular: text(entry, 'singularName') || text(entry, 'kind').toLowerCase(),
+      shortNames: strings('shortNames'),
+      categories: strings('categories'),
+      verbs: strings('verbs'),
+    }
+    return [type]
+  })
+}

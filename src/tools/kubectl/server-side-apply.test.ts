@@ -1,0 +1,60 @@
+// The managers of fields, as kubectl shows them and as `kubectl apply --server-side` relies on them.
+import { expect, test } from 'vitest'
+import { Terminal } from '../terminal/testing/terminal.ts'
+
+const deployment = (replicas = ''): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  ${replicas}
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: nginx, image: "nginx:1.29"}]}
+`
+const config = (data: string): string =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {${data}}\n`
+
+function boot() {
+  const terminal = new Terminal(1)
+  const type = (line: string, file = '') => terminal.type(`kubectl ${line}`, { 'a.yaml': file })
+  const managers = (object: string): readonly string[] =>
+    type(`get ${object} --show-managed-fields -o yaml`).stdout.match(/(?<=manager: ).*/g) ?? []
+  return { type, managers }
+}
+
+test('replicas that the manifest leaves to others stay as they were scaled', () => {
+  const { type } = boot()
+  type('apply --server-side -f a.yaml', deployment('replicas: 1'))
+  type('scale deployment web --replicas=3')
+  expect(type('apply --server-side -f a.yaml', deployment()).stdout).toBe(
+    'deployment.apps/web serverside-applied\n',
+  )
+  expect(type('get deployment web -o jsonpath={.spec.replicas}').stdout).toBe('3')
+})
+
+test('a field of somebody else is a conflict, with advice', () => {
+  const { type, managers } = boot()
+  type('create configmap c --from-literal=a=1')
+  expect(managers('configmap c')).toEqual(['kubectl-create'])
+  expect(type('get configmap c -o yaml').stdout).not.toContain('managedFields')
+  const { stderr, exitCode } = type('apply --server-side -f a.yaml', config('a: "2"'))
+  expect(exitCode).toBe(1)
+  expect(stderr).toMatch(
+    /^error: Apply failed with 1 conflict: conflict with "kubectl-create" using v1: \.data\.a\nPlease review/,
+  )
+  type('apply --server-side --force-conflicts -f a.yaml', config('a: "2"'))
+  // The map itself is still the creator's.
+  expect(managers('configmap c')).toEqual(['kubectl', 'kubectl-create'])
+  expect(type('get configmap c -o jsonpath={.data.a}').stdout).toBe('2')
+})
+
+test('what was applied without the flag before is handed over, and goes when it is left out', () => {
+  const { type, managers } = boot()
+  type('apply -f a.yaml', config('a: "1", b: "2"'))
+  expect(type('apply --server-side -f a.yaml', config('a: "3"')).stdout).toBe(
+    'configmap/c serverside-applied\n',
+  )
+  expect(type('get configmap c -o jsonpath={.data}').stdout).toBe('{"a":"3"}')
+  expect(managers('configmap c')).toEqual(['kubectl', 'kubectl-last-applied'])
+})

@@ -1,0 +1,73 @@
+// Waits for a state of an object: reads it once, then follows a watch. Opens a new watch when one ends.
+
+import { parseDuration } from '../../cluster/api/formats/duration.ts'
+import { resourcePath } from '../../cluster/api/resources.ts'
+import { api, sleep } from '../../cluster/client/index.ts'
+import type { Task } from '../../kernel/task.ts'
+import type { JsonObject } from '../../linux/encodings/json.ts'
+import { closeWatch, nextEvent, now, openWatch } from '../effects.ts'
+import { apiFailure, failure } from './failure.ts'
+import { json, text } from './fields.ts'
+import type { Target } from './objects.ts'
+
+/** Examines the current object, or null if it was deleted. Returns true to stop waiting. */
+export type Judge = (object: JsonObject | null) => boolean | Task<boolean>
+
+const RETRY_MICROS = 1_000_000
+
+/** The end of a `--timeout` in virtual microseconds. Null for 0, which means no limit. A negative timeout means a week. */
+export function* deadlineOf(timeout: string, missing: string): Task<number | null> {
+  const micros = parseDuration(timeout === '' ? missing : timeout) ?? 0
+  return micros === 0 ? null : (yield* now()) + (micros < 0 ? 7 * 24 * 3_600_000_000 : micros)
+}
+
+/** Returns false if the deadline passes first. Throws if the object can't be read. */
+export function* waitFor(target: Target, judge: Judge, deadline: number | null): Task<boolean> {
+  const { type, namespace, name } = target
+  for (;;) {
+    const found = yield* api.get(type, namespace, name)
+    if (!found.ok && found.status.reason !== 'NotFound') throw apiFailure(found.status)
+    const object = found.ok ? json(found.object) : null
+    if (yield* verdictOf(judge(object))) return true
+    const resourceVersion = text(object ?? {}, 'metadata', 'resourceVersion')
+    const query = {
+      fieldSelector: `metadata.name=${name}`,
+      ...(resourceVersion === '' ? {} : { resourceVersion }),
+    }
+    const opened = yield* openWatch(resourcePath(type, namespace), query)
+    if (!opened.ok) throw apiFailure(opened.status)
+    const verdict = yield* follow(opened.object, judge, deadline)
+    yield* closeWatch(opened.object)
+    if (verdict !== 'ended') return verdict === 'done'
+    yield* sleep(RETRY_MICROS)
+  }
+}
+
+function* verdictOf(verdict: boolean | Task<boolean>): Task<boolean> {
+  return typeof verdict === 'boolean' ? verdict : yield* verdict
+}
+
+function* follow(watch: number, judge: Judge, deadline: number | null): Task<'done' | 'deadline' | 'ended'> {
+  for (;;) {
+    const event = yield* nextEvent(watch, deadline)
+    if (event.type === 'DEADLINE') return 'deadline'
+    if (event.type === 'END' || event.type === 'ERROR') return 'ended'
+    if (event.type === 'BOOKMARK') continue
+    const object = event.type === 'DELETED' ? null : json(event.object)
+    if (yield* verdictOf(judge(object))) return 'done'
+  }
+}
+
+/** True if the object with this uid is gone, even if a new one has the same name. */
+export const isGone =
+  (uid: string): Judge =>
+  (object) =>
+    object === null || (uid !== '' && text(object, 'metadata', 'uid') !== uid)
+
+/** @param answer the server's answer to the deletion */
+export function* untilGone(target: Target, answer: JsonObject, timeout: string): Task<void> {
+  const deadline = yield* deadlineOf(timeout, '0')
+  const uid = text(answer, 'metadata', 'uid') || text(answer, 'details', 'uid')
+  if (!(yield* waitFor(target, isGone(uid), deadline)))
+    throw failure(`timed out waiting for the condition on ${target.type.resource}/${target.name}`)
+}

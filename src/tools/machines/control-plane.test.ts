@@ -1,0 +1,98 @@
+// People type `etcdctl` and `kubeadm` on a machine of the control plane, and read kube-proxy's rules on a node.
+import { expect, test } from 'vitest'
+import { Terminal } from '../terminal/testing/terminal.ts'
+
+const terminal = new Terminal(1)
+const on = (machine: string, line: string): string => {
+  const { stdout, stderr } = terminal.type(`ssh ${machine} '${line}'`)
+  return stderr + stdout
+}
+
+test.each([
+  [
+    'etcd-1',
+    'etcdctl member list',
+    /^\w{16}, started, etcd-1, https:\/\/etcd-1:2380, https:\/\/etcd-1:2379, false\n$/,
+  ],
+  [
+    'etcd-1',
+    'etcdctl endpoint health',
+    /^127\.0\.0\.1:2379 is healthy: successfully committed proposal: took = [\d.]+ms\n$/,
+  ],
+  [
+    'etcd-1',
+    'etcdctl endpoint status -w table',
+    /\| +ENDPOINT +\| +ID +\| VERSION \|[^\n]*\n[^\n]*\n\| 127\.0\.0\.1:2379 \| \w{16} \|.* \| true +\|/,
+  ],
+  ['etcd-1', 'etcdctl get /registry/minions/ --prefix --keys-only', /^\/registry\/minions\/node-1\n\n$/],
+  ['etcd-1', 'etcdctl get /registry/secrets/default/pass | grep -o aHVudGVyMg', /^aHVudGVyMg\n$/],
+  ['control-plane-1', 'etcdctl --endpoints=https://etcd-1:2379 get / --prefix --count-only', /^\d\d\n$/],
+  ['control-plane-1', 'etcdctl endpoint health', /^Error: 127\.0\.0\.1:2379 is unhealthy/],
+  ['control-plane-1', 'kubeadm version -o short', /^v1\.35\.0\n$/],
+  ['control-plane-1', 'kubeadm reset', /is not available here/],
+  ['node-1', 'kubeadm token list', /open \/etc\/kubernetes\/admin\.conf: no such file/],
+  ['node-1', 'ipvsadm -Ln', /^TCP {2}10\.96\.0\.1:443 rr\n {2}-> 172\.18\.0\.2:6443 +Masq {4}1 +0 +0 +$/m],
+])('%s: %s', (machine, line, output) => {
+  terminal.type('kubectl create secret generic pass --from-literal=pass=hunter2')
+  expect(on(machine, line)).toMatch(output)
+})
+
+test('a backup of etcd has all keys, and is restored into a directory of its own', () => {
+  const certificates = '--cacert=/etc/ca.crt --cert=/etc/server.crt --key=/etc/server.key'
+  const save = `ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 ${certificates} snapshot save /opt/backup.db`
+  expect(on('etcd-1', save)).toMatch(
+    /"msg":"saved","path":"\/opt\/backup\.db"}\nSnapshot saved at \/opt\/backup\.db\nServer version 3\.6\.6\n$/,
+  )
+  const keys = on('etcd-1', 'etcdctl get "" --prefix --count-only').trim()
+  expect(on('etcd-1', 'etcdctl snapshot status /opt/backup.db')).toMatch(
+    new RegExp(`^\\w{8}, \\d+, ${keys}, [\\d.]+ kB\\n$`),
+  )
+  const restore = 'etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-backup'
+  expect(on('etcd-1', `${restore} > /dev/null 2>&1; ls /var/lib/etcd-backup/member/snap; ${restore}`)).toBe(
+    'Error: data-dir "/var/lib/etcd-backup" not empty or could not be read\ndb\n',
+  )
+  expect(on('etcd-1', 'etcdctl snapshot status /etc/hostname')).toBe(
+    'Error: snapshot file integrity check failed\n',
+  )
+})
+
+test('a token for joining is a Secret', () => {
+  const join =
+    /^kubeadm join 172\.18\.0\.2:6443 --token (\w{6})\.\w{16} --discovery-token-ca-cert-hash sha256:\w{64} \n$/
+  const [, id = ''] = join.exec(on('control-plane-1', 'kubeadm token create --print-join-command')) ?? []
+  expect(on('control-plane-1', 'kubeadm token list')).toMatch(
+    new RegExp(`^TOKEN +TTL .*\\n${id}\\.\\w{16} +23h `),
+  )
+  expect(terminal.type('kubectl -n kube-system get secrets -o name').stdout).toContain(
+    `secret/bootstrap-token-${id}\n`,
+  )
+})
+
+test('the list of processes has the flags of components, and their ports are open', () => {
+  const own = new Terminal(1, { kubeadm: true, practice: true, stacked: true })
+  const said = (line: string): string => own.type(`ssh controlplane '${line}'`).stdout
+  expect(said('ps aux | grep kube-apiserver')).toContain(' --authorization-mode=Node,RBAC ')
+  const ports = [...said('ss -tuln').matchAll(/:(\d+) /g)].map(([, port]) => Number(port))
+  for (const port of [2379, 2380, 6443, 10250, 10259]) expect(ports).toContain(port)
+  expect(said('netstat -tulpn | grep :2379')).toContain('/etcd')
+  expect(said('lsof -i :6443')).toMatch(/\nkube-apis +\d+ root .* TCP \*:6443 \(LISTEN\)\n$/)
+  expect(said('pgrep -c kube-apiserver; pgrep -f no-such-flag; echo $?')).toBe('1\n1\n')
+})
+
+test('etcd holds Secrets encrypted once the apiserver is told to', () => {
+  const own = new Terminal(0, { kubeadm: true, practice: true, stacked: true })
+  const said = (line: string): string => own.type(`ssh controlplane '${line}'`).stdout
+  const stored = (name: string): string =>
+    said(`etcdctl get /registry/secrets/default/${name} --print-value-only`)
+  own.type('kubectl create secret generic old --from-literal=a=b')
+  const providers = '[{aescbc: {keys: [{name: key1, secret: c2VjcmV0}]}}, {identity: {}}]'
+  said(`echo "resources: [{resources: [secrets], providers: ${providers}}]" > /etc/kubernetes/pki/enc.yaml`)
+  const flag = '--encryption-provider-config=/etc/kubernetes/pki/enc.yaml'
+  said(`sed -i "s|^    - kube-apiserver$|&\\n    - ${flag}|" /etc/kubernetes/manifests/kube-apiserver.yaml`)
+  own.run(60)
+  own.type('kubectl create secret generic new --from-literal=a=b')
+  expect(stored('old')).toMatch(/^\{/)
+  expect(stored('new')).toMatch(/^k8s:enc:aescbc:v1:key1:/)
+  own.type('kubectl get secret old -o json | kubectl replace -f -')
+  expect(stored('old')).toMatch(/^k8s:enc:aescbc:v1:key1:/)
+})

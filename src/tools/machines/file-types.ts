@@ -1,0 +1,72 @@
+// `file`: says what is in a file, by its first bytes. Knows the files of a machine of Kubernetes.
+import type { FileEntry } from '../../linux/shell/files.ts'
+import { readOptions } from '../../linux/shell/options.ts'
+import type { Program } from '../../linux/shell/program.ts'
+import { MACHINE_CODE } from '../../linux/shell/program.ts'
+
+const BEGINNINGS: readonly (readonly [beginning: string, type: string])[] = [
+  [MACHINE_CODE, 'ELF 64-bit LSB executable, x86-64, version 1 (SYSV), statically linked, stripped'],
+  ['\u001f\u008b', 'gzip compressed data'],
+  ['-----BEGIN CERTIFICATE-----', 'PEM certificate'],
+  ['-----BEGIN CERTIFICATE REQUEST-----', 'PEM certificate request'],
+  ['-----BEGIN RSA PRIVATE KEY-----', 'PEM RSA private key'],
+  ['-----BEGIN OPENSSH PRIVATE KEY-----', 'OpenSSH private key'],
+  ['ssh-rsa ', 'OpenSSH RSA public key'],
+]
+/** The place of a mark in archives of tar. */
+const MARK = 257
+
+const SCRIPTS: readonly (readonly [interpreter: RegExp, type: string])[] = [
+  [/^#! ?\S*\/(?:env )?bash\b/, 'Bourne-Again shell script'],
+  [/^#! ?\S*\/(?:env )?(?:da)?sh\b/, 'POSIX shell script'],
+  [/^#! ?\S*\/(?:env )?python3?\b/, 'Python script'],
+]
+
+function isJson(text: string): boolean {
+  if (!/^\s*[[{]/.test(text)) return false
+  try {
+    JSON.parse(text)
+    return true
+  } catch {
+    return false
+  }
+}
+
+function typeOfText(text: string): string {
+  if (text === '') return 'empty'
+  const known = BEGINNINGS.find(([beginning]) => text.startsWith(beginning))
+  if (known !== undefined) return known[1]
+  if (text.startsWith('ustar', MARK)) return 'POSIX tar archive (GNU)'
+  if (isJson(text)) return 'JSON text data'
+  if (text.includes('\0')) return 'data'
+  const letters = /^[\s -~]*$/.test(text) ? 'ASCII text' : 'Unicode text, UTF-8 text'
+  const script = SCRIPTS.find(([interpreter]) => interpreter.test(text))
+  const lines = text.includes('\r\n')
+    ? ', with CRLF line terminators'
+    : text.includes('\n')
+      ? ''
+      : ', with no line terminators'
+  return script === undefined ? `${letters}${lines}` : `${script[1]}, ${letters} executable${lines}`
+}
+
+function typeOf(entry: FileEntry): string {
+  if (entry.kind === 'directory') return 'directory'
+  if (entry.kind === 'link') return `symbolic link to ${entry.target}`
+  return entry.kind === 'file' ? typeOfText(entry.text) : 'empty'
+}
+
+export const file: Program = (call) => {
+  const options = readOptions(call.args, 'bL', { brief: 'b', dereference: 'L' })
+  const names = options.rest
+  if (names.length === 0) {
+    call.err += 'Usage: file [-bL] <filename>...\n'
+    return 1
+  }
+  const width = Math.max(...names.map((name) => name.length)) + 2
+  for (const name of names) {
+    const entry = call.system.files.find(call.path(name), options.has('L'))
+    const type = entry === undefined ? `cannot open \`${name}' (No such file or directory)` : typeOf(entry)
+    call.out += `${options.has('b') ? '' : `${name}:`.padEnd(width)}${type}\n`
+  }
+  return 0
+}

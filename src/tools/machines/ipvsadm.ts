@@ -1,0 +1,57 @@
+// `ipvsadm` and `iptables` print the rules that send requests for a Service to its Pods. kube-proxy writes them, for IPVS or iptables.
+import type { VirtualServer } from '../../cluster/node/proxy/rules.ts'
+import type { LongProgram } from '../../linux/shell/program.ts'
+import { answerOf, HERE } from './ask-here.ts'
+import { chainsText, ruleCommands, savedRules } from './iptables-rules.ts'
+
+function blockOf({
+  protocol,
+  address,
+  port,
+  scheduler,
+  affinitySeconds,
+  realServers,
+}: VirtualServer): string {
+  const flags = affinitySeconds === null ? '' : ` persistent ${affinitySeconds}`
+  const servers = realServers.map(
+    (server) => `  -> ${`${server.address}:${server.port}`.padEnd(29)}Masq    1      0          0         \n`,
+  )
+  return `${protocol}  ${address}:${port} ${scheduler}${flags}\n${servers.join('')}`
+}
+
+const ipvsadm: LongProgram = function* ({ args, streams }) {
+  if (!args.some((word) => /^-\w*[Ll]|^--list$/.test(word))) {
+    yield* streams.stderr.write('the rules belong to kube-proxy here: "ipvsadm -Ln" lists them\n')
+    return 1
+  }
+  const { rules } = yield* answerOf(HERE, { method: 'Rules' })
+  yield* streams.stdout.write(
+    `IP Virtual Server version 1.2.1 (size=4096)\nProt LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n${rules.map(blockOf).join('')}`,
+  )
+  return 0
+}
+
+const iptables: LongProgram = function* ({ name, args, streams }) {
+  const isSaved = name === 'iptables-save' || args.some((word) => /^-\w*S|^--list-rules$/.test(word))
+  const isTable = args.some((word) => /^-\w*L|^--list$/.test(word))
+  // A rule that somebody else adds changes nothing: requests go by the rules of kube-proxy alone.
+  if (!isSaved && !isTable) return 0
+  const { rules } = yield* answerOf(HERE, { method: 'Rules' })
+  if (rules.some(({ scheduler }) => scheduler === 'random')) {
+    const isNat = name === 'iptables-save' || /(?:-t ?|--table[ =])nat\b/.test(args.join(' '))
+    yield* streams.stdout.write(
+      (isTable ? chainsText : name === 'iptables' ? ruleCommands : savedRules)(isNat ? rules : []),
+    )
+    return 0
+  }
+  yield* streams.stderr.write(
+    `${name}: kube-proxy works with IPVS in this cluster: "ipvsadm -Ln" lists its rules\n`,
+  )
+  return 1
+}
+
+export const RULE_PROGRAMS: Readonly<Record<string, LongProgram>> = {
+  ipvsadm,
+  iptables,
+  'iptables-save': iptables,
+}

@@ -1,0 +1,157 @@
+// The services of a machine listen on local ports. `curl` reaches them there, and `ss` and `netstat` list them.
+
+import type { MachineView, Unit } from '../../cluster/node/machine/machine-calls.ts'
+import type { Task } from '../../kernel/task.ts'
+import { baseName } from '../../linux/shell/files.ts'
+import { readOptions } from '../../linux/shell/options.ts'
+import type { LongProgram } from '../../linux/shell/program.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
+import { releaseHere } from '../kubectl/commands/discovery.ts'
+import { answerOf, HERE } from './ask-here.ts'
+import { ownUnits } from './own-units.ts'
+
+const listensAt = ({ ports }: Unit, port: number): boolean => ports.some((one) => Math.abs(one) === port)
+
+/** The answer of a service on the machine. Null if the request is for another target. */
+export function answerHere({ address, units }: MachineView, asked: NetworkRequest): NetworkAnswer | null {
+  const { host, port, protocol, path = '/' } = asked
+  const unit = units.find((one) => listensAt(one, port))
+  if (unit === undefined || !['localhost', '127.0.0.1', address].includes(host)) return null
+  if (unit.state !== 'running') return { kind: 'refused', address: host }
+  const isHealth = /^\/(?:healthz|livez|readyz)\/?(?:\?|$)/.test(path)
+  const [status, body] = protocol !== 'http' ? [0, ''] : isHealth ? [200, 'ok'] : [401, 'Unauthorized\n']
+  return { kind: 'answered', status, headers: {}, body, address: host }
+}
+
+interface Listening {
+  readonly name: string
+  readonly pid: number
+  readonly port: number
+  readonly isLocal: boolean
+}
+
+/** The services of the machine, and the components of the control plane in their containers. */
+function* listening(): Task<readonly Listening[]> {
+  const { units, processes } = yield* answerOf(HERE, { method: 'Look' })
+  const components = processes.map(({ command: [path = ''], pid, ports = [] }) => ({
+    ...{ name: path.slice(path.lastIndexOf('/') + 1), pid, ports },
+  }))
+  const own = (yield* ownUnits(units)).map((unit) => ({ ...unit, name: baseName(unit.command[0] ?? '') }))
+  return [...[...units, ...own].filter(({ state }) => state === 'running'), ...components].flatMap(
+    ({ name, pid, ports }) =>
+      [...new Set(ports)].map((port) => ({ name, pid, port: Math.abs(port), isLocal: port < 0 })),
+  )
+}
+
+const ss: LongProgram = function* ({ args, streams }) {
+  const options = readOptions(args, 'tulnpa4', {
+    tcp: 't',
+    udp: 'u',
+    listening: 'l',
+    numeric: 'n',
+    processes: 'p',
+  })
+  const isMixed = options.has('t') === options.has('u')
+  const kind = isMixed ? 'tcp   ' : ''
+  const rows = (yield* listening()).map(({ name, pid, port, isLocal }) => {
+    const place = `${isLocal ? '127.0.0.1' : '*'}:${port}`.padStart(21)
+    const user = options.has('p') ? ` users:(("${name}",pid=${pid},fd=3))` : ''
+    return `${kind}LISTEN 0      4096  ${place} ${(isLocal ? '0.0.0.0:*' : '*:*').padStart(17)}${user} \n`
+  })
+  const head = `${isMixed ? 'Netid ' : ''}State  Recv-Q Send-Q    Local Address:Port Peer Address:Port Process\n`
+  yield* streams.stdout.write(head + rows.join(''))
+  return 0
+}
+
+const netstat: LongProgram = function* ({ streams }) {
+  const rows = (yield* listening()).map(({ name, pid, port, isLocal }) => {
+    const [kind, place, peer] = isLocal ? ['tcp ', '127.0.0.1', '0.0.0.0:*'] : ['tcp6', '::', ':::*']
+    const own = `${place}:${port}`.padEnd(23)
+    return `${kind}       0      0 ${own} ${peer.padEnd(23)} LISTEN      ${pid}/${name}\n`
+  })
+  const head = `Active Internet connections (only servers)\nProto Recv-Q Send-Q ${'Local Address'.padEnd(23)} ${'Foreign Address'.padEnd(23)} State       PID/Program name\n`
+  yield* streams.stdout.write(head + rows.join(''))
+  return 0
+}
+
+/** `lsof -i :6443`: who listens there. Other questions have no answer here. */
+const lsof: LongProgram = function* ({ args, streams }) {
+  const port = /:(\d+)$/.exec(args.find((word) => word.includes(':')) ?? '')?.[1]
+  const found = (yield* listening()).filter((one) => port === undefined || String(one.port) === port)
+  if (found.length === 0) return 1
+  if (args.includes('-t')) {
+    yield* streams.stdout.write(found.map(({ pid }) => `${pid}\n`).join(''))
+    return 0
+  }
+  const rows = found.map(
+    ({ name, pid, port: own, isLocal }) =>
+      `${name.slice(0, 9).padEnd(9)} ${String(pid).padStart(5)} root    3u  IPv${isLocal ? 4 : 6}  25001      0t0  TCP ${isLocal ? 'localhost' : '*'}:${own} (LISTEN)\n`,
+  )
+  yield* streams.stdout.write(`COMMAND     PID USER   FD   TYPE DEVICE SIZE/OFF NODE NAME\n${rows.join('')}`)
+  return 0
+}
+
+/** `containerd config default`, with the lines that instructions change. */
+const CONTAINERD_CONFIG = `version = 3
+root = '/var/lib/containerd'
+state = '/run/containerd'
+temp = ''
+disabled_plugins = []
+required_plugins = []
+oom_score = 0
+imports = []
+
+[grpc]
+  address = '/run/containerd/containerd.sock'
+
+[plugins]
+  [plugins.'io.containerd.cri.v1.images']
+    snapshotter = 'overlayfs'
+
+    [plugins.'io.containerd.cri.v1.images'.pinned_images]
+      sandbox = 'registry.k8s.io/pause:3.10.1'
+
+    [plugins.'io.containerd.cri.v1.images'.registry]
+      config_path = ''
+
+  [plugins.'io.containerd.cri.v1.runtime']
+    enable_selinux = false
+
+    [plugins.'io.containerd.cri.v1.runtime'.containerd]
+      default_runtime_name = 'runc'
+
+      [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes]
+        [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc]
+          runtime_type = 'io.containerd.runc.v2'
+
+          [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
+            BinaryName = ''
+            SystemdCgroup = false
+
+    [plugins.'io.containerd.cri.v1.runtime'.cni]
+      bin_dirs = ['/opt/cni/bin']
+      conf_dir = '/etc/cni/net.d'
+`
+
+/** `kubelet --version`. These programs do little else here, because systemd starts them. */
+const versionOf: LongProgram = function* ({ name, args, streams }) {
+  if (name === 'containerd' && args[0] === 'config') {
+    yield* streams.stdout.write(CONTAINERD_CONFIG)
+    return 0
+  }
+  const { units } = yield* answerOf(HERE, { method: 'Look' })
+  const unit = units.find((one) => one.name === name)
+  if (unit === undefined || !args.some((word) => word === '--version' || word === '-v')) {
+    yield* streams.stderr.write(`${name}: systemd looks after it: see "systemctl status ${name}"\n`)
+    return 1
+  }
+  const version = name === 'kubelet' ? yield* releaseHere('kubelet') : unit.version
+  yield* streams.stdout.write(
+    name === 'kubelet' ? `Kubernetes ${version}\n` : `${name} github.com/${name}/${name}/v2 v${version}\n`,
+  )
+  return 0
+}
+
+export const SERVER_PROGRAMS: Readonly<Record<string, LongProgram>> = {
+  ...{ lsof, ss, netstat, kubelet: versionOf, containerd: versionOf },
+}

@@ -1,0 +1,212 @@
+// People log in to a machine with `ssh` and type commands that look after a node.
+import { describe, expect, test } from 'vitest'
+import { Kernel } from '../../kernel/kernel.ts'
+import { hostName } from '../../kernel/process.ts'
+import { Terminal } from '../terminal/testing/terminal.ts'
+
+const terminal = new Terminal(2)
+const said = (line: string, on = terminal): string => {
+  const { stdout, stderr } = on.type(line)
+  return stderr + stdout
+}
+
+describe('one command on a machine', () => {
+  test.each([
+    ['ssh node-1 hostname', 'node-1\n'],
+    ['ssh root@node-2 "hostname; whoami"', 'node-2\nroot\n'],
+    ['ssh -o StrictHostKeyChecking=no -i key node01 hostname -I', '172.18.0.12\n'],
+    ['ssh 172.18.0.13 hostname', 'node-2\n'],
+    ['echo "uname -n; pwd" | ssh node-1', 'node-1\n/root\n'],
+    ['ssh node-1 cat /etc/hostname > name; cat name', 'node-1\n'],
+    ['ssh etcd-1 systemctl is-active etcd', 'active\n'],
+    [
+      'ssh node-1 "systemctl list-unit-files --type service | grep kubelet"',
+      /^kubelet\.service +enabled +enabled\n$/,
+    ],
+    [
+      'ssh node-1 "apt-mark hold kubelet kubeadm; apt-mark hold kubelet"',
+      /^kubelet set on hold\.\n.*\n.* already set/,
+    ],
+    ['ssh node-1 "sudo apt-mark unhold kubeadm; apt-mark showhold"', 'Canceled hold on kubeadm.\nkubelet\n'],
+    ['ssh node-1 "echo deb > /etc/apt/sources.list.d/k.list; cat /etc/apt/sources.list.d/k.list"', 'deb\n'],
+    ['ssh control-plane-1 "kubectl get nodes -o name"', 'node/node-1\nnode/node-2\n'],
+    ['ssh node-1 kubectl get nodes', /^The connection to the server localhost:8080 was refused/],
+    ['docker exec kind-worker2 hostname', 'node-2\n'],
+    ['minikube ssh -- hostname', 'node-1\n'],
+    ['ssh node-1 ssh node-2 hostname', 'node-2\n'],
+    ['ssh nobody', 'ssh: Could not resolve hostname nobody: Name or service not known\n'],
+    ['ssh node-1 ls /etc/kubernetes', 'kubelet.conf\nmanifests\npki\n'],
+    ['ssh node-1 df / | tail -n 1', /^\/dev\/sda1 .* \/\n$/],
+    ['ssh node-1 "exit 3"; echo $?', '3\n'],
+    ['ssh node-1 kubelet --version', 'Kubernetes v1.35.0\n'],
+    ['ssh node-1 curl -s http://localhost:10248/healthz', 'ok'],
+    ['ssh control-plane-1 curl -sk https://localhost:6443/livez', 'ok'],
+    [
+      'ssh control-plane-1 "netstat -plnt | grep scheduler"',
+      /^tcp +0 +0 127\.0\.0\.1:10259 .* LISTEN +\d+\/kube-scheduler\n$/,
+    ],
+    ['ssh node-1 "ss -tlnp | grep -c kubelet"', '2\n'],
+    ['echo mine > one; scp one node-1:/tmp/; scp node-1:/tmp/one back; cat back', 'mine\n'],
+    [
+      'mkdir -p own/in; echo a > own/in/a; scp -r -o StrictHostKeyChecking=no own node-1:/tmp/; ssh node-1 cat /tmp/own/in/a',
+      'a\n',
+    ],
+    ['scp /tmp node-1:/tmp/', 'scp: /tmp: not a regular file\n'],
+    ['scp node-1:/nothing .', 'scp: node-1:/nothing: No such file or directory\n'],
+  ])('%s', (line, output) => {
+    if (typeof output === 'string') expect(said(line)).toBe(output)
+    else expect(said(line)).toMatch(output)
+  })
+})
+
+test('a shell on a node keeps its place until somebody leaves it', () => {
+  expect(said('ssh node-1')).toBe('root@node-1:~# ')
+  expect(said('cd /var/lib/kubelet; note=kept')).toBe('root@node-1:/var/lib/kubelet# ')
+  expect(said('ls; echo $note; echo mine > /tmp/mine')).toBe(
+    'config.yaml\nkubeadm-flags.env\npki\nkept\nroot@node-1:/var/lib/kubelet# ',
+  )
+  expect(said('ssh node-2')).toBe('root@node-2:~# ')
+  expect(said('cat /tmp/mine')).toContain('No such file')
+  expect(said('exit')).toBe('logout\nConnection to node-2 closed.\nroot@node-1:/var/lib/kubelet# ')
+  terminal.start('journalctl -f -u kubelet')
+  terminal.run(2)
+  said('\u0003')
+  expect(said('cat /tmp/mine')).toBe('mine\nroot@node-1:/var/lib/kubelet# ')
+  expect(said('sudo -i')).toBe('root@node-1:~# ')
+  expect(said('logout')).toBe('logout\nroot@node-1:/var/lib/kubelet# ')
+  expect(said('\u0004')).toBe('logout\nConnection to node-1 closed.\n')
+  expect(said('pwd')).toBe('/home/learner\n')
+})
+
+test('containers see what is written on their node, and the node shows their processes and logs', () => {
+  const own = new Terminal(1)
+  own.type('kubectl run web --image=nginx:1.28')
+  own.run(8)
+  expect(said('ssh node-1 "ps aux | grep -c [n]ginx; ls /var/log/pods"', own)).toMatch(
+    /^1\ndefault_web_\S+\n$/,
+  )
+  expect(said('ssh node-1 "tail -n 1 /var/log/containers/web_default_*"', own)).toMatch(/Z stdout F .*start/)
+  said('ssh node-1 "mkdir /data; echo here > /data/file"', own)
+  own.type(
+    `kubectl run reader --image=busybox --restart=Never --overrides='{"spec":{"volumes":[{"name":"d","hostPath":{"path":"/data"}}],"containers":[{"name":"reader","image":"busybox","command":["cat","/d/file"],"volumeMounts":[{"name":"d","mountPath":"/d"}]}]}}'`,
+  )
+  own.run(8)
+  expect(said('kubectl logs reader', own)).toBe('here\n')
+})
+
+const statusOf = (node: string, on: Terminal): string | undefined =>
+  new RegExp(`^${node} +(\\S+)`, 'm').exec(said('kubectl get nodes', on))?.[1]
+
+test('a node without its kubelet is NotReady until somebody starts it again', () => {
+  const own = new Terminal(2)
+  said('ssh node-1 systemctl stop kubelet', own)
+  own.run(30)
+  expect(statusOf('node-1', own)).toBe('Ready')
+  own.run(30)
+  expect(statusOf('node-1', own)).toBe('NotReady')
+  const status = own.type('ssh node-1 systemctl status kubelet')
+  expect(status.stdout).toMatch(
+    /^○ kubelet\.service.*\n.*enabled.*\n +Active: inactive \(dead\) since .*; 1min ago\n/,
+  )
+  expect(status.exitCode).toBe(3)
+  expect(said('ssh node-1 "service kubelet start; systemctl is-active kubelet"', own)).toBe('active\n')
+  own.run(15)
+  expect(statusOf('node-1', own)).toBe('Ready')
+})
+
+test('a kubelet that a fault keeps down is mended by hand', () => {
+  const own = new Terminal(1)
+  const kubelet = 'node-1/kubelet' as never
+  const levers = [{ lever: 'crash', process: kubelet, reason: 'killed' }] as const
+  own.kernel.inject('process-down', kubelet, levers, [{ lever: 'start', process: kubelet }], null)
+  own.run(60)
+  expect(said('ssh node-1 "systemctl is-active kubelet; systemctl restart kubelet"', own)).toBe('inactive\n')
+  own.run(15)
+  expect(statusOf('node-1', own)).toBe('Ready')
+  expect(own.kernel.faults).toEqual([])
+})
+
+test.each([
+  [
+    'sed -i s/ca.crt/WRONG.crt/ /var/lib/kubelet/config.yaml',
+    /unable to load client CA file \/etc\/kubernetes\/pki\/WRONG\.crt: open .*: no such file/,
+    'sed -i s/WRONG.crt/ca.crt/ /var/lib/kubelet/config.yaml',
+  ],
+  [
+    'sed -i s,/usr/bin/kubelet,/usr/local/bin/kubelet, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf',
+    /Unable to locate executable '\/usr\/local\/bin\/kubelet'/,
+    'sed -i s,/usr/local/bin/kubelet,/usr/bin/kubelet, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf; systemctl daemon-reload; systemctl restart kubelet',
+  ],
+])('a kubelet with a broken file ends again and again, says why, and comes back: %s', (harm, why, cure) => {
+  const own = new Terminal(1)
+  said('ssh node-1', own)
+  said(harm, own)
+  said('systemctl restart kubelet', own)
+  expect(said('systemctl status kubelet', own)).toContain(
+    'Active: activating (auto-restart) (Result: exit-code)',
+  )
+  own.run(45)
+  expect(said('journalctl -u kubelet --no-pager -n 20', own)).toMatch(why)
+  said(cure, own)
+  own.run(25)
+  expect(said('systemctl is-active kubelet', own)).toMatch(/^active\n/)
+  said('exit', own)
+  expect(statusOf('node-1', own)).toBe('Ready')
+})
+
+test('a machine that is rebooted comes back, and its Pods go on', () => {
+  const own = new Terminal(1)
+  said('kubectl run web --image=nginx', own)
+  own.run(5)
+  said('ssh node-1', own)
+  expect(said('sudo reboot', own)).toBe('client_loop: send disconnect: Broken pipe\n')
+  own.run(1)
+  expect(said('ssh node-1 uptime', own)).toContain('No route to host')
+  own.run(40)
+  expect(said('kubectl get pod web', own)).toMatch(/1\/1 +Running +1 /)
+  expect(said('ssh node-1 systemctl reboot', own)).toBe('Connection to node-1 closed by remote host.\n')
+})
+
+test('a machine without power cannot be reached, and a shell there ends', () => {
+  const own = new Terminal(2)
+  said('ssh node-1', own)
+  const levers = [{ lever: 'power-off', host: hostName('node-1') }] as const
+  own.kernel.inject('host-down', 'node-1', levers, [{ lever: 'power-on', host: hostName('node-1') }], null)
+  expect(said('pwd', own)).toBe('client_loop: send disconnect: Broken pipe\n')
+  expect(said('ssh node-1', own)).toBe('ssh: connect to host node-1 port 22: No route to host\n')
+})
+
+test('a service that is disabled does not begin when the machine boots', () => {
+  const own = new Terminal(1)
+  expect(said('ssh node-1 systemctl disable kubelet', own)).toMatch(/^Removed /)
+  const host = hostName('node-1')
+  const fault = own.kernel.inject(
+    'host-down',
+    host,
+    [{ lever: 'power-off', host }],
+    [{ lever: 'power-on', host }],
+    null,
+  )
+  own.run(5)
+  own.kernel.heal(fault)
+  own.run(5)
+  expect(said('ssh node-1 "systemctl is-active kubelet containerd"', own)).toBe('inactive\nactive\n')
+  expect(said('ssh node-1 "systemctl enable --now kubelet; systemctl is-active kubelet"', own)).toMatch(
+    /active\n$/,
+  )
+})
+
+test('what somebody does on a machine is the same after going back', () => {
+  const own = new Terminal(1)
+  const { kernel, options } = own
+  said('ssh node-1', own)
+  const before = kernel.checkpoint()
+  for (const line of ['echo one > /tmp/one', 'systemctl restart containerd', 'cat /tmp/one']) own.start(line)
+  own.run(1)
+  const during = kernel.checkpoint()
+  own.run(10)
+  const restored = Kernel.restore(options, during)
+  restored.runUntil(kernel.now)
+  expect(restored.digest).toBe(kernel.digest)
+  expect(Kernel.restore(options, before).slots()).toHaveLength(kernel.slots().length)
+})

@@ -1,0 +1,121 @@
+// Runs a shell or a program on a machine of the cluster over SSH. The program runs at the terminal, so kubectl and editors work in it.
+// Its writes go to the machine, and its output comes back.
+
+import type { MachineView } from '../../cluster/node/machine/machine-calls.ts'
+import type { Effect, Task } from '../../kernel/task.ts'
+import { perform } from '../../kernel/task.ts'
+import type { FileEntry, FileTree } from '../../linux/shell/files.ts'
+import { addressIn, byHosts, HOSTS } from '../../linux/shell/hosts-file.ts'
+import type { Streams } from '../../linux/shell/streams.ts'
+import { OpenInput, TextInput } from '../../linux/shell/streams.ts'
+import type { ProgramEffect } from '../../linux/shell/system.ts'
+import { step } from '../../linux/shell/system.ts'
+import type { DnsAnswer, DnsQuestion } from '../../linux/sockets/requests.ts'
+import { toContainer } from '../docker/on-machine/published-ports.ts'
+import type { AskFromEffect, ComputerEffect, StartOnEffect } from '../effects.ts'
+import { answerOf, HERE } from './ask-here.ts'
+import { answerHere } from './local-servers.ts'
+import { MachineSystem } from './machine-system.ts'
+
+/** An effect that is performed at the other end of the login. */
+interface AtHomeEffect extends Effect {
+  readonly effect: 'at-home'
+  readonly inner: Effect
+}
+
+type RemoteEffect = ProgramEffect | ComputerEffect | AtHomeEffect
+
+/** Effects that take no time, so the machine's state is still valid afterwards. */
+const AT_ONCE: ReadonlySet<string> = new Set(['print', 'now', 'speak-as', 'at-home'])
+
+/**
+ * Runs a task on a machine: its effects apply there.
+ * @param installedOn returns the files that the machine has from the start, mainly programs
+ */
+export function* onMachine<R>(
+  machine: string,
+  installedOn: (view: MachineView) => FileTree,
+  task: Task<R>,
+): Task<R> {
+  let view: MachineView | null = null
+  let next = task.next()
+  while (!next.done) {
+    const effect = next.value as RemoteEffect
+    if (effect.effect === 'program-step') {
+      const known: MachineView = view ?? (yield* answerOf(machine, { method: 'Look' }))
+      view = known
+      const { value, changes, signals } = yield* step((terminal) => {
+        const system = new MachineSystem(known, installedOn(known), terminal, effect.user)
+        return { value: effect.run(system), changes: system.changes, signals: system.signals }
+      })
+      if (changes.length > 0) view = yield* answerOf(machine, { method: 'Write', changes })
+      for (const signal of signals) {
+        yield* answerOf(machine, { method: 'Signal', ...signal })
+        view = null
+      }
+      next = task.next(value)
+    } else if (effect.effect === 'program-request') {
+      const now = yield* answerOf(machine, { method: 'Look' })
+      const request = toContainer(now, byHosts(hostsOf(now), effect.request))
+      view = null
+      next = task.next(answerHere(now, request) ?? (yield sentFrom(machine, { ...effect, request })))
+    } else if (effect.effect === 'program-resolve') {
+      const known = addressIn(hostsOf(yield* answerOf(machine, { method: 'Look' })), effect.question.name)
+      view = null
+      next = task.next(known === null ? yield effect : answerFor(effect.question, known))
+    } else {
+      if (!AT_ONCE.has(effect.effect)) view = null
+      next = task.next(yield sentFrom(machine, effect))
+    }
+  }
+  return next.value
+}
+
+/** Somebody's own version of the file replaces the one that the machine has made. */
+const hostsOf = ({ files, given }: MachineView): FileEntry | undefined =>
+  [...files, ...given].find(([path]) => path === HOSTS)?.[1]
+
+const answerFor = ({ name }: DnsQuestion, value: string): DnsAnswer => ({
+  kind: 'records',
+  server: HOSTS,
+  records: [{ name, type: 'A', value }],
+})
+
+/** Adds the machine's name to an effect. */
+function sentFrom(machine: string, effect: Exclude<RemoteEffect, { effect: 'program-step' }>): Effect {
+  switch (effect.effect) {
+    case 'at-home':
+      return effect.inner
+    case 'ask-machine':
+    case 'log-in':
+      return effect.machine === HERE ? { ...effect, ...{ machine } } : effect
+    case 'program-start': {
+      const start: StartOnEffect = { effect: 'start-on', machine, process: effect.process }
+      return start
+    }
+    case 'program-request': {
+      const asked: AskFromEffect = { effect: 'ask-from', machine, request: effect.request }
+      return asked
+    }
+    default:
+      return effect
+  }
+}
+
+function* atHome<R>(task: Task<R>): Task<R> {
+  let next = task.next()
+  while (!next.done) {
+    const effect: AtHomeEffect = { effect: 'at-home', inner: next.value }
+    next = task.next(yield* perform(effect))
+  }
+  return next.value
+}
+
+/** Streams through the SSH connection. Output goes to the other end of the login, where it may be redirected to a file. */
+export function* throughConnection({ stdin, stdout, stderr }: Streams): Task<Streams> {
+  return {
+    stdin: stdin instanceof OpenInput ? stdin : new TextInput(yield* stdin.rest()),
+    stdout: { ...stdout, write: (text) => atHome(stdout.write(text)) },
+    stderr: { ...stderr, write: (text) => atHome(stderr.write(text)) },
+  }
+}

@@ -1,0 +1,100 @@
+// `dpkg` for the packages of Kubernetes, and `gpg --dearmor` for the keys of repositories.
+import type { Task } from '../../../kernel/task.ts'
+import { readAt, writeAt } from '../../../linux/shell/file-steps.ts'
+import { baseName, joinPath } from '../../../linux/shell/files.ts'
+import { readOptions } from '../../../linux/shell/options.ts'
+import type { LongProgram, Run } from '../../../linux/shell/program.ts'
+import { step } from '../../../linux/shell/system.ts'
+import { packageIn, unpackFile } from './published.ts'
+import { installed, note, put, remove } from './record.ts'
+import { KUBERNETES } from './repositories.ts'
+
+const HEAD = `Desired=Unknown/Install/Remove/Purge/Hold
+| Status=Not/Inst/Conf-files/Unpacked/halF-conf/Half-inst/trig-aWait/Trig-pend
+|/ Err?=(none)/Reinst-required (Status,Err: uppercase=bad)
+||/ Name           Version      Architecture Description
++++-==============-============-============-=================================
+`
+
+const dpkg: LongProgram = function* (run) {
+  const { args, streams } = run
+  const [flag = '', ...names] = args
+  const all = yield* installed()
+  switch (flag) {
+    case '--print-architecture':
+      yield* streams.stdout.write('amd64\n')
+      return 0
+    case '-l':
+    case '--list': {
+      const rows = all
+        .filter(({ name }) => names.length === 0 || names.includes(name))
+        .map(
+          ({ name, version, isHeld }) =>
+            `${isHeld ? 'h' : 'i'}i  ${name.padEnd(14)} ${version.padEnd(12)} amd64        Kubernetes: ${name}\n`,
+        )
+      yield* streams.stdout.write(HEAD + rows.join(''))
+      return 0
+    }
+    case '-s':
+    case '--status':
+      for (const name of names) {
+        const found = all.find((one) => one.name === name)
+        if (found === undefined) {
+          yield* streams.stderr.write(
+            `dpkg-query: package '${name}' is not installed and no information is available\n`,
+          )
+          return 1
+        }
+        yield* streams.stdout.write(
+          `Package: ${name}\nStatus: ${found.isHeld ? 'hold' : 'install'} ok installed\nArchitecture: amd64\nVersion: ${found.version}\n`,
+        )
+      }
+      return 0
+    case '-r':
+    case '-P':
+    case '--purge':
+      for (const name of names) yield* remove(name)
+      return 0
+    case '-i':
+    case '--install':
+      return yield* unpack(run, names)
+    default:
+      yield* streams.stderr.write('dpkg: error: need an action option\n')
+      return 2
+  }
+}
+
+/** `kubeadm_1.35.1-1.1_amd64.deb`: the name of the file says what is in it. */
+function* unpack({ streams, directory, run }: Run, paths: readonly string[]): Task<number> {
+  for (const path of paths) {
+    const file = yield* readAt(joinPath(directory, path))
+    const found = 'text' in file ? packageIn(file.text) : null
+    const [, name = found?.name ?? '', version = found?.version ?? ''] =
+      /^([a-z-]+)_([\d.]+-[\d.]+)_\w+\.deb$/.exec(baseName(path)) ?? []
+    if ('problem' in file || (found === null && !KUBERNETES.includes(name))) {
+      const cause = 'problem' in file ? file.problem : 'not a Debian format archive'
+      yield* streams.stderr.write(`dpkg: error: cannot access archive '${path}': ${cause}\n`)
+      return 1
+    }
+    if (found === null) yield* put({ name, version })
+    else yield* note(found)
+    yield* streams.stdout.write(`Unpacking ${name} (${version}) ...\nSetting up ${name} (${version}) ...\n`)
+    if (found !== null) yield* unpackFile(found, run)
+  }
+  return 0
+}
+
+/** A key stays as it is: nothing here is signed. */
+const gpg: LongProgram = function* ({ args, streams, directory }) {
+  const options = readOptions(args, 'o:', { dearmor: 'D', output: 'o', yes: 'y', batch: 'b' })
+  const [path] = options.rest
+  const input = yield* streams.stdin.rest()
+  const text = path === undefined ? input : yield* step(({ files }) => files.read(joinPath(directory, path)))
+  const target = options.get('o')
+  if (target === undefined) yield* streams.stdout.write(text)
+  const problem = target === undefined ? '' : yield* writeAt(joinPath(directory, target), text)
+  if (problem !== '') yield* streams.stderr.write(`gpg: can't create '${target}': ${problem}\n`)
+  return problem === '' ? 0 : 2
+}
+
+export const DPKG_PROGRAMS: Readonly<Record<string, LongProgram>> = { dpkg, gpg }

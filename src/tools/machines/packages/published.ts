@@ -1,0 +1,78 @@
+// Packages that instructions download as a file: the adapter through which a kubelet uses Docker. Its program does nothing here but say its
+// version, and its services run.
+
+import type { Task } from '../../../kernel/task.ts'
+import { writeAt } from '../../../linux/shell/file-steps.ts'
+import { makePath } from '../../../linux/shell/files.ts'
+import type { Run } from '../../../linux/shell/program.ts'
+import { step } from '../../../linux/shell/system.ts'
+
+const MARK = '!<arch>\ndebian-binary\n'
+const PLACE = /\/Mirantis\/cri-dockerd\/releases\/download\/v([\d.]+)\/cri-dockerd_([\w.~+-]+)_amd64\.deb$/
+
+/** The file at a web address. Undefined: none of these packages is there. */
+export function packageFileAt(address: string): string | undefined {
+  const [, , version] = PLACE.exec(address) ?? []
+  return version === undefined
+    ? undefined
+    : `${MARK}Package: cri-dockerd\nVersion: ${version}\nArchitecture: amd64\n`
+}
+
+interface PackageFile {
+  readonly name: string
+  readonly version: string
+}
+
+/** Reads a package from a file's text; the file's name doesn't matter. Null: the text is no package from here. */
+export function packageIn(text: string): PackageFile | null {
+  const [, name, version] = /^Package: (.*)\nVersion: (.*)$/m.exec(text) ?? []
+  return !text.startsWith(MARK) || name === undefined || version === undefined ? null : { name, version }
+}
+
+const SERVICE = `[Unit]
+Description=CRI Interface for Docker Application Container Engine
+Documentation=https://docs.mirantis.com
+After=network-online.target firewalld.service docker.service
+Wants=network-online.target
+Requires=cri-docker.socket
+
+[Service]
+Type=notify
+ExecStart=/usr/bin/cri-dockerd --container-runtime-endpoint fd://
+ExecReload=/bin/kill -s HUP $MAINPID
+TimeoutSec=0
+RestartSec=2
+Restart=always
+
+[Install]
+WantedBy=multi-user.target
+`
+
+const SOCKET = `[Unit]
+Description=CRI Docker Socket for the API
+PartOf=cri-docker.service
+
+[Socket]
+ListenStream=%t/cri-dockerd.sock
+SocketMode=0660
+SocketUser=root
+SocketGroup=docker
+
+[Install]
+WantedBy=sockets.target
+`
+
+const UNITS = '/usr/lib/systemd/system'
+
+/** Brings the files of the package, and starts its services, as Debian's packages do. */
+export function* unpackFile({ version }: PackageFile, run: Run['run']): Task<void> {
+  const release = /^\d+(?:\.\d+){0,2}/.exec(version)?.[0] ?? version
+  const program = `#!/bin/sh\necho "cri-dockerd ${release} (HEAD)"\n`
+  yield* step(({ files }) => {
+    makePath(files, UNITS)
+    files.write('/usr/bin/cri-dockerd', program, { mode: 0o755 })
+  })
+  yield* writeAt(`${UNITS}/cri-docker.service`, SERVICE)
+  yield* writeAt(`${UNITS}/cri-docker.socket`, SOCKET)
+  yield* run(['systemctl', 'enable', '--now', 'cri-docker.socket', 'cri-docker.service'])
+}

@@ -1,0 +1,33 @@
+// The repositories of Kubernetes' packages. Each has one minor release, and a machine names those that it uses in files of apt.
+import type { Files } from '../../../linux/shell/files.ts'
+
+/** The names of all packages there. */
+export const KUBERNETES: readonly string[] = ['kubeadm', 'kubectl', 'kubelet']
+
+const SOURCES = '/etc/apt/sources.list.d'
+export const SOURCE_FILE = `${SOURCES}/kubernetes.list`
+const PLACE = 'https://pkgs.k8s.io/core:/stable:'
+const NEWEST_PATCH = 5
+
+export const sourceLine = (minor: number): string =>
+  `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${PLACE}/v1.${minor}/deb/ /\n`
+
+/** The minor releases whose repositories the machine uses. */
+export function minorsOf(files: Files): readonly number[] {
+  const names = files.find(SOURCES)?.kind === 'directory' ? files.list(SOURCES) : []
+  const lines = names.flatMap((name) => {
+    const entry = files.find(`${SOURCES}/${name}`)
+    return entry?.kind === 'file' ? entry.text.split('\n') : []
+  })
+  const minors = lines.flatMap((line) => {
+    const minor = /^\s*deb\s.*pkgs\.k8s\.io\/core:\/stable:\/v1\.(\d+)\//.exec(line)?.[1]
+    return minor === undefined ? [] : [Number(minor)]
+  })
+  return [...new Set(minors)].sort((a, b) => b - a)
+}
+
+/** Newest first. */
+export const versionsOf = (minor: number): readonly string[] =>
+  Array.from({ length: NEWEST_PATCH + 1 }, (_, older) => `1.${minor}.${NEWEST_PATCH - older}-1.1`)
+
+export const placeOf = (minor: number): string => `${PLACE}/v1.${minor}/deb`

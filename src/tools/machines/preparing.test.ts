@@ -1,0 +1,120 @@
+// Prepares a machine for Kubernetes as people do: with kernel settings, and with a container runtime and its service.
+import { beforeAll, expect, test } from 'vitest'
+import { loadTools } from '../programs/load-tools.ts'
+import { Terminal } from '../terminal/testing/terminal.ts'
+
+let terminal: Terminal
+const said = (line: string): string => {
+  const { stdout, stderr } = terminal.type(`ssh node-1 ${JSON.stringify(line).replaceAll('$', '\\$')}`)
+  return stderr + stdout
+}
+
+beforeAll(async () => {
+  await loadTools()
+  terminal = new Terminal(1)
+})
+
+test('settings of the kernel are files, and a file in /etc sets them', () => {
+  expect(said('sysctl net.ipv4.ip_forward; sysctl -n vm.swappiness')).toBe('net.ipv4.ip_forward = 1\n60\n')
+  expect(said('sysctl -w net.ipv4.ip_forward=0; cat /proc/sys/net/ipv4/ip_forward')).toBe(
+    'net.ipv4.ip_forward = 0\n0\n',
+  )
+  expect(said('echo 1 > /proc/sys/net/ipv4/ip_forward; sysctl -n net.ipv4.ip_forward')).toBe('1\n')
+  said("printf '# Kubernetes\\nnet.ipv6.conf.all.forwarding = 1\\n' > /etc/sysctl.d/k8s.conf")
+  expect(said('sysctl --system')).toBe(
+    '* Applying /etc/sysctl.d/k8s.conf ...\nnet.ipv6.conf.all.forwarding = 1\n',
+  )
+  expect(said('sysctl -n net.ipv6.conf.all.forwarding')).toBe('1\n')
+  expect(said('sysctl net.none')).toBe('sysctl: cannot stat /proc/sys/net/none: No such file or directory\n')
+})
+
+test('modules are loaded and removed', () => {
+  expect(said('modprobe -r overlay; lsmod | grep -c overlay; modprobe overlay; lsmod | grep overlay')).toBe(
+    '0\noverlay               212992  0\n',
+  )
+  expect(said('tput setaf 2; tput cols')).toBe('\u001b[32m80\n')
+  expect(said('modprobe nonsense')).toContain('FATAL: Module nonsense not found')
+  expect(said('swapoff -a && swapon --show && free | grep Swap')).toContain(' 0 ')
+})
+
+test('file says what is in a file', () => {
+  said(
+    "cd /tmp; echo '{}' > a.json; printf '#!/bin/bash\nls\n' > run; printf hi > short; touch none; ln -s run link",
+  )
+  expect(said('cd /tmp; file a.json run short none link gone /tmp')).toBe(`a.json: JSON text data
+run:    Bourne-Again shell script, ASCII text executable
+short:  ASCII text, with no line terminators
+none:   empty
+link:   symbolic link to run
+gone:   cannot open \`gone' (No such file or directory)
+/tmp:   directory
+`)
+  expect(said('file -b /usr/bin/kubectl /etc/hosts')).toMatch(/^ELF 64-bit .*\nASCII text\n$/)
+})
+
+test('accounts are made, changed and locked, also by sudo', () => {
+  said('sudo groupadd ops; sudo useradd -m -u 1500 -G ops ann')
+  expect(said('id ann; sudo -u ann whoami; sudo -u bob whoami')).toBe(
+    'sudo: unknown user bob\nsudo: error initializing audit plugin sudoers_audit\nuid=1500(ann) gid=1500(ann) groups=1500(ann),1000(ops)\nann\n',
+  )
+  said("echo 'ann:secret' | chpasswd; usermod -L ann")
+  expect(said('passwd -S ann')).toMatch(/^ann L 20\d\d-/)
+  said('usermod -U ann; usermod -r -G ops ann')
+  expect(said('passwd -S ann; id -nG ann')).toMatch(/^ann P .*\nann\n$/)
+})
+
+test('a downloaded package brings a program, its service and its socket', () => {
+  const place = 'https://github.com/Mirantis/cri-dockerd/releases/download/v0.3.9'
+  said(`wget -q ${place}/cri-dockerd_0.3.9.3-0.ubuntu-jammy_amd64.deb -O cri.deb`)
+  expect(said('dpkg -i cri.deb')).toContain('Setting up cri-dockerd (0.3.9.3-0.ubuntu-jammy) ...')
+  expect(said('cri-dockerd --version')).toBe('cri-dockerd 0.3.9 (HEAD)\n')
+  expect(said('dpkg -s cri-dockerd | grep Status')).toBe('Status: install ok installed\n')
+  expect(said('systemctl is-active cri-docker; systemctl is-enabled cri-docker.service')).toBe(
+    'active\nenabled\n',
+  )
+  expect(said('test -S /run/cri-dockerd.sock && echo there')).toBe('there\n')
+  said('systemctl disable --now cri-docker')
+  expect(said('systemctl is-active cri-docker; systemctl is-enabled cri-docker')).toBe('inactive\ndisabled\n')
+})
+
+test("somebody's own service runs if its program is there", () => {
+  said(
+    "printf '[Unit]\\nDescription=Our shop\\n[Service]\\nExecStart=/opt/shop\\n[Install]\\nWantedBy=multi-user.target\\n' > /etc/systemd/system/shop.service",
+  )
+  said('systemctl daemon-reload; systemctl enable --now shop')
+  expect(said('systemctl is-active shop')).toBe('activating\n')
+  expect(said('systemctl list-unit-files | grep shop')).toMatch(/^shop\.service +enabled/)
+  said("printf '#!/bin/sh\\nsleep 1d\\n' > /opt/shop; chmod +x /opt/shop; systemctl restart shop")
+  expect(said('systemctl status shop | head -3')).toMatch(
+    /^● shop\.service - Our shop\n.*; enabled; .*\n +Active: active \(running\)/,
+  )
+})
+
+test('profiles of AppArmor are loaded by the names in their files', () => {
+  said("printf 'profile no-writes flags=(attach_disconnected) {\\n  deny /** w,\\n}\\n' > /tmp/profile")
+  expect(said('apparmor_parser -q /tmp/profile; aa-status | grep no-writes')).toBe('   no-writes\n')
+  expect(said('apparmor_parser -R /tmp/profile; aa-status | grep -c no-writes')).toBe('0\n')
+})
+
+test('a plugin of kubectl is any program of that name, and one converts old manifests', () => {
+  const place = 'https://dl.k8s.io/release/v1.35.0/bin/linux/amd64/kubectl-convert'
+  expect(said('kubectl convert --help')).toContain('unknown command "convert"')
+  expect(
+    said(
+      `curl -sLO ${place}; curl -sLO ${place}.sha256; echo "$(cat kubectl-convert.sha256)  kubectl-convert" | sha256sum --check`,
+    ),
+  ).toBe('kubectl-convert: OK\n')
+  said('install -m 0755 kubectl-convert /usr/local/bin/kubectl-convert')
+  const old = {
+    ...{ apiVersion: 'extensions/v1beta1', kind: 'Deployment', metadata: { name: 'web' } },
+    spec: { rollbackTo: { revision: 0 }, template: { metadata: { labels: { app: 'web' } } } },
+  }
+  terminal.type('ssh node-1 "cat > old.yaml" < old.yaml', { 'old.yaml': JSON.stringify(old) })
+  expect(said('kubectl convert -f old.yaml --output-version apps/v1')).toBe(
+    'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  selector:\n    matchLabels:\n      app: web\n  template:\n    metadata:\n      labels:\n        app: web\n',
+  )
+  said(
+    "printf '#!/bin/sh\\necho hello $1\\n' > /usr/local/bin/kubectl-greet; chmod +x /usr/local/bin/kubectl-greet",
+  )
+  expect(said('kubectl greet you')).toBe('hello you\n')
+})

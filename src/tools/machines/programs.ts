@@ -1,0 +1,137 @@
+// The programs of the cluster's machines: the usual Linux programs, kubectl, and the administrator's tools.
+
+import { ADMIN_CONFIG } from '../../cluster/api/admin-config.ts'
+import { machineNamed } from '../../cluster/api/machine-names.ts'
+import { PACKAGES_PATH, packagesIn } from '../../cluster/api/packages.ts'
+import type { MachineView } from '../../cluster/node/machine/machine-calls.ts'
+import type { Task } from '../../kernel/task.ts'
+import type { FileTree } from '../../linux/shell/files.ts'
+import { treeOf } from '../../linux/shell/files.ts'
+import type { LongProgram, Programs } from '../../linux/shell/program.ts'
+import { MACHINE_CODE } from '../../linux/shell/program.ts'
+import { PROGRAMS } from '../../linux/shell/programs/index.ts'
+import { crictl } from '../crictl/index.ts'
+import { DAEMON_FILES } from '../docker/on-machine/daemon.ts'
+import { CONTAINER_TOOLS } from '../docker/on-machine/index.ts'
+import { ETCD_PROGRAMS } from '../etcdctl/index.ts'
+import { git } from '../git/index.ts'
+import { helm } from '../helm/index.ts'
+import { jq } from '../jq/index.ts'
+import { kubeadm } from '../kubeadm/index.ts'
+import { KEY_PROGRAMS } from '../programs/key-programs.ts'
+import { CLIENT_PROGRAMS } from '../programs/kubectl-and-editors.ts'
+import { python } from '../python/index.ts'
+import { yq } from '../yq/index.ts'
+import { ACCOUNT_PROGRAMS } from './accounts.ts'
+import { APPARMOR_FILES, APPARMOR_PROGRAMS } from './apparmor.ts'
+import { ConnectionLost } from './ask-here.ts'
+import { CRON_FILES, CRON_PROGRAMS } from './cron.ts'
+import { file } from './file-types.ts'
+import { RULE_PROGRAMS } from './ipvsadm.ts'
+import { KERNEL_FILES, KERNEL_PROGRAMS } from './kernel-settings.ts'
+import { convert } from './kubectl-convert.ts'
+import { SERVER_PROGRAMS } from './local-servers.ts'
+import { onMachine } from './on-machine.ts'
+import { APT_PROGRAMS } from './packages/apt.ts'
+import { DPKG_PROGRAMS } from './packages/dpkg.ts'
+import { KUBERNETES, SOURCE_FILE, sourceLine } from './packages/repositories.ts'
+import { MICROK8S, SNAP_PROGRAMS } from './snaps.ts'
+import type { Equipment } from './ssh.ts'
+import { NO_CONNECTION, ROOT_PROGRAMS, scpWith, sshWith } from './ssh.ts'
+import { SYSTEMD_PROGRAMS } from './systemctl.ts'
+
+export const SSH_PROGRAMS = {
+  ssh: sshWith(() => EQUIPMENT),
+  scp: scpWith((view) => installedOn(view)),
+} as const satisfies Readonly<Record<string, LongProgram>>
+
+const CONVERT = 'kubectl-convert'
+/** People install these before they can use them. */
+const TO_INSTALL: readonly string[] = [CONVERT, MICROK8S, 'runsc']
+
+const MACHINE_PROGRAMS: Programs = {
+  quick: {
+    ...PROGRAMS.quick,
+    ...KEY_PROGRAMS,
+    ...KERNEL_PROGRAMS,
+    ...APPARMOR_PROGRAMS,
+    ...ACCOUNT_PROGRAMS,
+    file,
+    jq,
+    yq,
+    git,
+    ...SNAP_PROGRAMS.quick,
+  },
+  long: {
+    ...PROGRAMS.long,
+    ...ROOT_PROGRAMS,
+    ...{ ...CLIENT_PROGRAMS, ...SSH_PROGRAMS, ...SYSTEMD_PROGRAMS },
+    ...{ ...ETCD_PROGRAMS, ...RULE_PROGRAMS, ...SERVER_PROGRAMS, ...CRON_PROGRAMS, crictl, helm, kubeadm },
+    ...{ ...APT_PROGRAMS, ...DPKG_PROGRAMS, ...CONTAINER_TOOLS, [CONVERT]: convert },
+    ...{ python, python3: python, ...SNAP_PROGRAMS.long },
+  },
+  written: (words) => (words[0] === 'logout' ? ['exit', ...words.slice(1)] : words),
+}
+
+export const EQUIPMENT: Equipment = { programs: MACHINE_PROGRAMS, installedOn: (view) => installedOn(view) }
+
+const NAMES = [...Object.keys(MACHINE_PROGRAMS.quick), ...Object.keys(MACHINE_PROGRAMS.long)].filter(
+  (name) => !TO_INSTALL.includes(name),
+)
+/** Those that people write into, beside the ones with files. */
+const DIRECTORIES = [
+  ...[
+    '/etc/systemd/system/kubelet.service.d/',
+    '/etc/sysctl.d/',
+    '/etc/modules-load.d/',
+    '/etc/apt/keyrings/',
+    '/usr/share/keyrings/',
+  ],
+  ...['/usr/local/bin/', '/usr/local/sbin/', '/usr/local/lib/', '/usr/local/share/ca-certificates/'],
+  ...['/etc/cron.d/', '/etc/ssl/certs/', '/var/spool/', '/var/tmp/', '/home/'],
+]
+
+const USUAL = treeOf(
+  {
+    ...Object.fromEntries(DIRECTORIES.map((path) => [path, ''])),
+    ...Object.fromEntries(NAMES.map((name) => [`/usr/bin/${name}`, MACHINE_CODE])),
+    ...{ [SOURCE_FILE]: sourceLine(35), '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=\n' },
+    ...KERNEL_FILES,
+    ...APPARMOR_FILES,
+    ...CRON_FILES,
+  },
+  0o755,
+)
+
+const INSTALLED: FileTree = new Map([...USUAL, ...DAEMON_FILES])
+
+/** Files that kubeadm creates for the administrator of the cluster. */
+const OF_ADMINISTRATORS = treeOf({
+  '/etc/kubernetes/admin.conf': ADMIN_CONFIG,
+  '/root/.kube/config': ADMIN_CONFIG,
+})
+
+/** The files that a machine has from the start, without the programs of removed packages. */
+function installedOn({ hostname, role, files }: MachineView): FileTree {
+  // A machine of a practice cluster has the administrator's files on its disk.
+  const isSeat = role === 'control-plane' && machineNamed(hostname)?.naming !== 'practice'
+  const record = files.find(([path]) => path === PACKAGES_PATH)?.[1]
+  if (!isSeat && record === undefined) return INSTALLED
+  const tree = new Map([...INSTALLED, ...(isSeat ? OF_ADMINISTRATORS : [])])
+  const present = packagesIn(record?.kind === 'file' ? record.text : undefined).map(({ name }) => name)
+  for (const name of KUBERNETES) if (!present.includes(name)) tree.delete(`/usr/bin/${name}`)
+  return tree
+}
+
+export function* runOn<R>(
+  machine: string,
+  run: (programs: Programs) => Task<R>,
+  lost: (exitCode: number) => R,
+): Task<R> {
+  try {
+    return yield* onMachine(machine, installedOn, run(MACHINE_PROGRAMS))
+  } catch (error) {
+    if (error instanceof ConnectionLost) return lost(NO_CONNECTION)
+    throw error
+  }
+}

@@ -1,0 +1,31 @@
+// The programs of the user's computer: those of any machine, kubectl, docker, jq, ssh, and the tools for local clusters such as minikube.
+
+import type { Programs } from '../../linux/shell/program.ts'
+import { PROGRAMS } from '../../linux/shell/programs/index.ts'
+import { isCommand } from '../kubectl/command-line.ts'
+import { CLIENT_PROGRAMS } from './kubectl-and-editors.ts'
+import { LATER_PROGRAMS } from './later.ts'
+
+/** Commands that both kubectl and the shell have. The pattern matches lines for kubectl. */
+const SHARED: Readonly<Record<string, RegExp>> = {
+  set: /^set (?:image|env|resources|selector|serviceaccount|subject|sa)\b/,
+  wait: /--for\b/,
+  exec: / -- /,
+  top: /^top (?:no|po)/,
+  cp: /\S:\//,
+  diff: / -f ?/,
+  test: /^$/,
+}
+
+/** `get pods` means `kubectl get pods`. */
+function meansKubectl(words: readonly string[]): boolean {
+  const [name = ''] = words
+  if (Object.hasOwn(SHARED, name)) return SHARED[name]?.test(words.join(' ')) === true
+  return isCommand(name) && !Object.hasOwn(PROGRAMS.quick, name) && !Object.hasOwn(PROGRAMS.long, name)
+}
+
+export const LAPTOP_PROGRAMS: Programs = {
+  quick: { ...PROGRAMS.quick, ...LATER_PROGRAMS.quick },
+  long: { ...PROGRAMS.long, ...CLIENT_PROGRAMS, ...LATER_PROGRAMS.long },
+  written: (words) => (meansKubectl(words) ? ['kubectl', ...words] : words),
+}

@@ -1,0 +1,153 @@
+// kubectl and editors as programs of a shell, on the user's computer and on machines that he has logged in to.
+
+import { machineName, machineNamed } from '../../cluster/api/machine-names.ts'
+import type { Task } from '../../kernel/task.ts'
+import type { Files as FileSystem } from '../../linux/shell/files.ts'
+import { joinPath } from '../../linux/shell/files.ts'
+import type { LongProgram } from '../../linux/shell/program.ts'
+import { attemptAt } from '../../linux/shell/program.ts'
+import { publishedPage } from '../../linux/shell/published-page.ts'
+import type { Streams } from '../../linux/shell/streams.ts'
+import { OpenInput } from '../../linux/shell/streams.ts'
+import { step } from '../../linux/shell/system.ts'
+import { quotedIfNeeded } from '../../linux/shell/words/quoting.ts'
+import type { ComputerEffect } from '../effects.ts'
+import { editText } from '../effects.ts'
+import type { LaterParts } from '../kubectl/command.ts'
+import { isCommand, runKubectl } from '../kubectl/command-line.ts'
+import type { Files } from '../kubectl/files.ts'
+import { pageAt, tools } from './later.ts'
+
+const MAX_WORDS = 1_000
+/** The most files to pass to kubectl. A line usually needs only a few. */
+const MAX_FILES = 200
+
+/** Sends the output of a command to the shell's streams. */
+export function* printedTo<R>(streams: Streams, task: Task<R>): Task<R> {
+  let next = task.next()
+  while (!next.done) {
+    const effect = next.value as ComputerEffect
+    if (effect.effect === 'print') {
+      yield* streams.stdout.write(effect.stdout)
+      yield* streams.stderr.write(effect.stderr)
+      next = task.next(undefined)
+    } else next = task.next(yield effect)
+  }
+  return next.value
+}
+
+/**
+ * Collects the files for a command: first those that the words may name, then the working directory and the home directory. A
+ * kustomization can use files of other folders and pages of the web, too.
+ */
+function filesFor(words: readonly string[], files: FileSystem, directory: string, home: string): Files {
+  const found = new Map<string, string>()
+  const visit = (path: string): void => {
+    const entry = files.find(path)
+    if (found.size >= MAX_FILES) return
+    if (entry?.kind === 'file') found.set(path, entry.text)
+    else if (entry?.kind === 'directory') for (const child of files.list(path)) visit(joinPath(path, child))
+  }
+  const named = words
+    .flatMap((word) => word.split(/^-[a-z]|[=,]/))
+    .filter((part) => part.includes('/'))
+    .map((part) => part.replace(/[^/]*[*?[].*$/, ''))
+  for (const path of [...named, directory, home]) visit(joinPath(directory, path))
+  const addresses = words.filter((word) => /^(?:https?:|github\.com\/)/.test(word))
+  for (const [path, text] of found)
+    if (/\/kustomization(?:\.ya?ml)?$/i.test(path))
+      addresses.push(...(text.match(/(?:https?:\/\/|\bgithub\.com\/)[^\s'"]+/g) ?? []))
+  const pages = addresses.map((address) => [address, publishedPage(files, address) ?? pageAt(address)])
+  return { directory, texts: Object.fromEntries(found), pages: Object.fromEntries(pages) }
+}
+
+/** The words for kubectl itself, without those for a program in a container. */
+const ownWords = (words: readonly string[]): readonly string[] =>
+  words.includes('--') ? words.slice(0, words.indexOf('--')) : words
+
+/** True if the command reads its standard input, as with `-f -` or `exec -i`. Otherwise the input stays with the shell. */
+const readsInput = (words: readonly string[]): boolean =>
+  ownWords(words).some((word) => /^(?:-|.*=-|-f-|--stdin|-[a-z]*i[a-z]*)$/.test(word))
+
+const later: LaterParts = {
+  buildFolder: (files, folder) => tools().kubectl.buildFolder(files, folder),
+  configRun: (subcommand) => tools().kubectl.configRun(subcommand),
+  debug: (invocation) => tools().kubectl.debug(invocation),
+  describe: (invocation) => tools().kubectl.describe(invocation),
+  examplesText: (command) => tools().kubectl.examplesText(command),
+  ruleRows: (rules) => tools().kubectl.ruleRows(rules),
+  templateLines: (workload) => tools().kubectl.templateLines(workload),
+  goTemplate: (template) => tools().kubectl.goTemplate(template),
+}
+
+/**
+ * The line that does the same on etcd's machine, whose directories its container has, as `kubectl exec etcd-controlplane -- etcdctl …`
+ * and `kubectl cp etcd-controlplane:…`. Null: it is another command.
+ */
+function atEtcd(args: readonly string[]): readonly string[] | null {
+  const own = ownWords(args)
+  const words = args.slice(own.length + 1)
+  const [, name = ''] = /(?:^|[ /])etcd-([a-z]\w*)/.exec(own.join(' ')) ?? []
+  const machine = machineNamed(name)
+  if (machine?.naming !== 'practice') return null
+  const copied = own
+    .filter((word) => word.includes(':') || /[./]/.test(word))
+    .map((word) => word.replace(/^.*etcd-/, ''))
+  if (own.includes('cp')) return ['scp', ...copied]
+  return own.includes('exec') && words.some((word) => /\betcd(?:ctl|utl)\b/.test(word))
+    ? ['ssh', machineName(machine), words.map(quotedIfNeeded).join(' ')]
+    : null
+}
+
+/** Any program whose name begins with `kubectl-` is a plugin. */
+const isInstalled = (program: string, path = ''): Task<boolean> =>
+  step(({ files }) => path.split(':').some((folder) => files.find(`${folder}/${program}`) !== undefined))
+
+export const kubectl: LongProgram = function* (run) {
+  const { args, streams, directory, environment } = run
+  const elsewhere = atEtcd(args)
+  if (elsewhere !== null) return yield* run.run(elsewhere)
+  const [verb = '', ...rest] = args
+  const plugin = `kubectl-${verb.replaceAll('-', '_')}`
+  if (/^\w/.test(verb) && !isCommand(verb) && (yield* isInstalled(plugin, environment.get('PATH'))))
+    return yield* run.run([plugin, ...rest])
+  if (args.length > MAX_WORDS) {
+    yield* streams.stderr.write(`a line has at most ${MAX_WORDS} words\n`)
+    return 2
+  }
+  const named = (environment.get('KUBECONFIG') ?? '').split(':').filter((path) => path !== '')
+  const home = environment.get('HOME') ?? ''
+  const usual = `${home}/.kube/config`
+  const configFiles = (named.length === 0 ? [usual] : named).map((path) => joinPath(directory, path))
+  const files = yield* step((system) => filesFor(ownWords(args), system.files, directory, home))
+  const { stdin } = streams
+  const editor = environment.get('KUBE_EDITOR') || environment.get('EDITOR') || 'vi'
+  const text = stdin instanceof OpenInput || !readsInput(args) ? null : yield* stdin.rest()
+  return yield* printedTo(
+    streams,
+    runKubectl({ words: args, files, later, directory, stdin: text, configFiles, editor }),
+  )
+}
+
+/** `vi pod.yaml`: opens the file in an editor, and writes it when the user saves it. */
+const editor: LongProgram = function* ({ name, args, streams, directory }) {
+  const file = args.find((word) => !/^[-+]/.test(word))
+  if (file === undefined) {
+    yield* streams.stderr.write(`${name}: name the file, as in "${name} pod.yaml"\n`)
+    return 1
+  }
+  const path = joinPath(directory, file)
+  const entry = yield* step(({ files }) => files.find(path))
+  if (entry !== undefined && entry.kind !== 'file') {
+    yield* streams.stderr.write(`"${file}" is a directory\n`)
+    return 1
+  }
+  const saved = yield* editText(name, file, entry?.text ?? '')
+  const problem = saved === null ? '' : yield* attemptAt(path, saved)
+  if (problem !== '') yield* streams.stderr.write(`"${file}" E212: Can't open file for writing: ${problem}\n`)
+  return problem === '' ? 0 : 1
+}
+
+export const CLIENT_PROGRAMS: Readonly<Record<string, LongProgram>> = {
+  ...{ kubectl, k: kubectl, vi: editor, vim: editor, nano: editor },
+}

@@ -1,0 +1,82 @@
+// Programs that most lessons don't need. Their code is loaded before any call or scenario that may use them. So the existence
+// of a program never depends on earlier commands.
+
+import type { Task } from '../../kernel/task.ts'
+import type { LongProgram, Program, Programs } from '../../linux/shell/program.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
+import type { LaterParts } from '../kubectl/command.ts'
+import { commandsIn } from '../terminal/first-command.ts'
+
+const QUICK = ['jq', 'openssl', 'ssh-keygen', 'yq'] as const
+const LONG = ['docker', 'helm', 'kind', 'minikube', 'scp', 'ssh'] as const
+
+export interface Tools {
+  readonly quick: Readonly<Record<(typeof QUICK)[number], Program>>
+  readonly long: Readonly<Record<(typeof LONG)[number], LongProgram>>
+  /**
+   * Runs a task on a machine of a login.
+   * @param lost makes the result if the connection breaks, from the exit code
+   */
+  runOn<R>(machine: string, run: (programs: Programs) => Task<R>, lost: (exitCode: number) => R): Task<R>
+  readonly kubectl: LaterParts
+  /** A web page. Null: the network can't reach it. Undefined: the page doesn't exist. */
+  exampleAt(address: string): string | undefined | null
+}
+
+// cache: code, which is the same whenever it comes.
+let arrived: Tools | null = null
+
+export const arrive = (tools: Tools): void => {
+  arrived = tools
+}
+
+/** @throws if `loadTools` has not finished */
+export function tools(): Tools {
+  if (arrived === null) throw new Error('await loadTools before this line')
+  return arrived
+}
+
+export const LATER_PROGRAMS = {
+  quick: Object.fromEntries(
+    QUICK.map((name): [string, Program] => [name, (call) => tools().quick[name](call)]),
+  ),
+  long: Object.fromEntries(
+    LONG.map((name): [string, LongProgram] => [name, (run) => tools().long[name](run)]),
+  ),
+}
+
+const NAMES: ReadonlySet<string> = new Set([
+  ...QUICK,
+  ...LONG,
+  'kustomize',
+  '-k',
+  '--kustomize',
+  'describe',
+  'help',
+  '--help',
+  '-h',
+])
+
+const HAS_EXAMPLES =
+  /^(?:https?:\/\/)?(?:(?:[^/]+\.)?(?:k8s\.io|kubernetes\.io|github\.com|githubusercontent\.com)\/|[\w.-]+\/\S*(?:\.key|\.asc|\/gpg|\/gpgkey|\/GPG-KEY[\w-]*)$)/
+
+/** A page of the web. Null: it cannot be reached. Undefined: it is not found there. */
+export const pageAt = (address: string): string | undefined | null =>
+  HAS_EXAMPLES.test(address) ? tools().exampleAt(address) : null
+
+/** The web's answer to `curl` and `wget`. Null: the address does not exist. */
+export function webPage({ host, path = '/' }: NetworkRequest): NetworkAnswer | null {
+  const page = pageAt(host + path)
+  if (page === null) return null
+  const [status, body] = page === undefined ? [404, 'Not Found\n'] : [200, page]
+  const headers = { 'content-type': 'text/plain' }
+  return { kind: 'answered', status, headers, body, address: '15.197.167.90' }
+}
+
+/** True if one of the lines runs a program whose code may not have arrived. */
+export const needTools = (lines: readonly string[]): boolean =>
+  lines.some((line) =>
+    commandsIn(line).some(({ values }) =>
+      values.some((word) => NAMES.has(word) || word.includes('template') || HAS_EXAMPLES.test(word)),
+    ),
+  )

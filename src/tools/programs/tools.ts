@@ -1,0 +1,72 @@
+// The programs that arrive later (see `later.ts`): docker, ssh, tools for local clusters and keys, the programs of other machines, and
+// pages of the web.
+
+import type { LongProgram } from '../../linux/shell/program.ts'
+import { docker } from '../docker/on-laptop/index.ts'
+import { exampleAt } from '../downloads/index.ts'
+import { helm } from '../helm/index.ts'
+import { jq } from '../jq/index.ts'
+import { configRun } from '../kubectl/commands/config-runs.ts'
+import { runDebug } from '../kubectl/commands/debug-runs.ts'
+import { ruleRows } from '../kubectl/describe/access.ts'
+import { describe } from '../kubectl/describe/index.ts'
+import { templateLines } from '../kubectl/describe/workloads.ts'
+import { examplesText } from '../kubectl/help-examples.ts'
+import { buildFolder } from '../kubectl/kustomize/index.ts'
+import { goTemplate } from '../kubectl/print/go-template.ts'
+import { EQUIPMENT, runOn, SSH_PROGRAMS } from '../machines/programs.ts'
+import { enterNode } from '../machines/ssh.ts'
+import { yq } from '../yq/index.ts'
+import { KEY_PROGRAMS } from './key-programs.ts'
+import { printedTo } from './kubectl-and-editors.ts'
+import type { Tools } from './later.ts'
+import { ingressAddon, localCluster } from './local-clusters.ts'
+
+const clusterTool: LongProgram = function* (run) {
+  const { name, args, streams } = run
+  // minikube brings a kubectl along: `minikube kubectl -- get pods`.
+  if (name === 'minikube' && args[0] === 'kubectl') {
+    const words = args.slice(args[1] === '--' ? 2 : 1)
+    return yield* run.run(['kubectl', ...words])
+  }
+  if (name === 'minikube' && args[0] === 'ssh') {
+    const at = args.findIndex((word) => word === '-n' || word === '--node')
+    const words = args.slice(1).filter((word, i) => !word.startsWith('-') && (at < 0 || i !== at))
+    return yield* enterNode(run, at < 0 ? 'node-1' : (args[at + 1] ?? ''), words, EQUIPMENT)
+  }
+  if (name === 'minikube' && args.join(' ') === 'addons enable ingress') {
+    const told = `echo "* The 'ingress' addon is enabled"`
+    const script = `kubectl apply -f - > /dev/null <<'END' && ${told}\n${yield* ingressAddon()}\nEND\n`
+    return yield* run.run(['sh', '-c', script])
+  }
+  return yield* printedTo(streams, localCluster([name, ...args]))
+}
+
+/** The nodes of kind, which are containers of Docker. */
+const KIND_NODE = /^(?:kind-(?:worker\d*|control-plane)|node-\d+|control-plane-\d+)$/
+
+const dockerClient: LongProgram = function* (run) {
+  const { args, streams } = run
+  const at = args.findIndex((word, i) => i > 0 && !word.startsWith('-'))
+  const container = args[at] ?? ''
+  if (args[0] === 'exec' && KIND_NODE.test(container))
+    return yield* enterNode(run, container, args.slice(at + 1), EQUIPMENT)
+  return yield* printedTo(streams, docker(args))
+}
+
+export const TOOLS: Tools = {
+  quick: { ...KEY_PROGRAMS, jq, yq },
+  long: { ...SSH_PROGRAMS, kind: clusterTool, minikube: clusterTool, docker: dockerClient, helm },
+  kubectl: {
+    buildFolder,
+    configRun,
+    debug: runDebug,
+    describe,
+    examplesText,
+    goTemplate,
+    ruleRows,
+    templateLines,
+  },
+  runOn,
+  exampleAt,
+}

@@ -1,0 +1,92 @@
+// Remembers the requests from the terminal to the Docker daemon and to machines, until they are answered.
+import type {
+  DockerCall,
+  DockerRequestMessage,
+  DockerResultMessage,
+} from '../../../cluster/api/docker-engine.ts'
+import { DOCKER_HOST } from '../../../cluster/api/machine-names.ts'
+import { systemdOf } from '../../../cluster/network/addresses.ts'
+import type {
+  MachineRequestMessage,
+  MachineResultMessage,
+} from '../../../cluster/node/machine/machine-calls.ts'
+import type { Micros } from '../../../kernel/micros.ts'
+import { seconds } from '../../../kernel/micros.ts'
+import type { Context, Message } from '../../../kernel/process.ts'
+import { hostName, processId } from '../../../kernel/process.ts'
+import type { Outcome, Token } from '../../../kernel/task.ts'
+import type { AskMachineEffect } from '../../effects.ts'
+
+export const DOCKER_DAEMON = processId(`${DOCKER_HOST}/dockerd`)
+/** The time limit for a request to the Docker daemon. Its machine may be off. */
+const PATIENCE = seconds(15)
+/** Requests without a time limit, because they wait for a download or a program. */
+const SLOW: ReadonlySet<DockerCall['method']> = new Set(['Create', 'Pull', 'Exec', 'Stop'])
+/** The time limit for a request to a machine. After it, a router reports that the machine can't be reached. */
+const MACHINE_PATIENCE = seconds(3)
+
+export interface DaemonCalls {
+  nextId: number
+  readonly open: Record<number, Token>
+  /** The request that ^C sends for a command, by its task. */
+  readonly onInterrupt: Record<number, DockerCall>
+}
+
+export interface CallLateMessage extends Message {
+  readonly type: 'call-late'
+  readonly id: number
+}
+
+export const daemonCalls = (now: number): DaemonCalls => ({ nextId: now + 1, open: {}, onInterrupt: {} })
+
+/** The result is null if no answer comes. */
+export function askDocker(calls: DaemonCalls, call: DockerCall, token: Token, context: Context): Outcome {
+  if (context.diskOf(DOCKER_DAEMON) === undefined) return { value: null }
+  const patience = SLOW.has(call.method) ? null : PATIENCE
+  const id = enter(calls, token, patience, context)
+  const message: DockerRequestMessage = { type: 'docker', id, call }
+  context.send(DOCKER_DAEMON, message)
+  return 'pending'
+}
+
+/** The result is null if no answer comes, and `no-such-machine` if the name is unknown. */
+export function askMachine(
+  calls: DaemonCalls,
+  { machine, call }: AskMachineEffect,
+  token: Token,
+  context: Context,
+): Outcome {
+  const systemd = systemdOf(machine)
+  if (machine === context.host || !context.activate(systemd, 'systemd', hostName(machine)))
+    return { value: 'no-such-machine' }
+  const id = enter(calls, token, call.method === 'Cri' ? null : MACHINE_PATIENCE, context)
+  const message: MachineRequestMessage = { type: 'machine', id, call }
+  context.send(systemd, message)
+  return 'pending'
+}
+
+/** @param patience time limit; null for none */
+function enter(calls: DaemonCalls, token: Token, patience: Micros | null, context: Context): number {
+  const id = calls.nextId++
+  calls.open[id] = token
+  const late: CallLateMessage = { type: 'call-late', id }
+  if (patience !== null) context.timer(patience, late, { continues: true })
+  return id
+}
+
+export type CallEnd = DockerResultMessage | MachineResultMessage | CallLateMessage
+
+const ENDS: ReadonlySet<string> = new Set(['docker-result', 'machine-result', 'call-late'])
+
+export const isCallEnd = (message: Message): message is CallEnd => ENDS.has(message.type)
+
+/** Passes the answer to the waiting program, if there still is one. */
+export function endCall(
+  { open }: DaemonCalls,
+  message: CallEnd,
+  resolve: (token: Token, value: unknown) => void,
+): void {
+  const token = open[message.id]
+  delete open[message.id]
+  if (token !== undefined) resolve(token, 'result' in message ? message.result : null)
+}

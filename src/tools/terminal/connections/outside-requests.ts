@@ -1,0 +1,132 @@
+// `kubectl proxy`: passes the requests of programs outside the cluster on to the apiserver. The process records each answer as
+// `passed-on` under the `seq` of the command that brought the request; a host reads it there and gives it to the program.
+import type { HttpRequest, HttpResponse } from '../../../cluster/api/http.ts'
+import type {
+  ApiMessage,
+  CancelMessage,
+  RequestMessage,
+  StreamMessage,
+} from '../../../cluster/api/messages.ts'
+import type { Context, Delivery, KernelMessage, Message } from '../../../kernel/process.ts'
+import type { TerminalState } from '../terminal-state.ts'
+import { readBody } from './request-body.ts'
+
+/** A request of a program outside. */
+export interface ProxyMessage extends Omit<HttpRequest, 'body'> {
+  readonly type: 'proxy'
+  /** Whom the apiserver takes the program for. */
+  readonly user: string
+  /** The unchanged body. Null if there is none. */
+  readonly body: string | null
+}
+
+/** The program no longer waits for an answer, or for the rest of a watch. */
+export interface HangUpMessage {
+  readonly type: 'hang-up'
+  /** The `seq` of the command that brought the request. */
+  readonly command: number
+}
+
+/** The program has something for the command that it runs in a container. */
+export interface PassInputMessage {
+  readonly type: 'pass-input'
+  /** The `seq` of the command that brought the request. */
+  readonly command: number
+  /** Null closes the input. */
+  readonly stdin: string | null
+}
+
+/** Paths of the apiserver's proxy. It passes their bodies on as they came. */
+const PROXIED = /^\/api\/v1\/(?:namespaces\/[^/]+\/(?:pods|services)|nodes)\/[^/]+\/proxy(?:\/|$)/
+
+export function passOn(state: TerminalState, message: ProxyMessage, context: Context): void {
+  const { user, method, path, query, headers, body } = message
+  const { client } = state
+  const command = context.cause
+  const isRead = method === 'GET' || method === 'HEAD' || method === 'OPTIONS'
+  const read =
+    isRead || body === null
+      ? null
+      : PROXIED.test(path)
+        ? { value: body }
+        : readBody(body, headers['content-type'] ?? '')
+  if (read !== null && 'status' in read) {
+    const response: HttpResponse = { status: read.code ?? 400, headers: {}, body: read }
+    context.trace({ type: 'passed-on', command, part: 'response', content: response })
+    return
+  }
+  const request: HttpRequest = { method, path, query, headers }
+  const id = client.nextId++
+  const whole = read === null ? request : { ...request, body: read.value }
+  const sent: RequestMessage = { type: 'request', id, user, request: whole }
+  state.proxied[id] = { command, seq: context.send(client.server, sent) }
+}
+
+export function passInput(
+  { proxied, client }: TerminalState,
+  { command, stdin }: PassInputMessage,
+  context: Context,
+): void {
+  for (const [id, { command: own }] of Object.entries(proxied)) {
+    const message: StreamMessage = { type: 'stream', id: Number(id), stdin }
+    if (own === command) context.send(client.server, message as Message)
+  }
+}
+
+export function hangUp(state: TerminalState, { command }: HangUpMessage, context: Context): void {
+  for (const [id, proxied] of Object.entries(state.proxied)) {
+    if (proxied.command !== command) continue
+    delete state.proxied[Number(id)]
+    const message: CancelMessage = { type: 'cancel', id: Number(id) }
+    context.send(state.client.server, message)
+  }
+}
+
+/** True when the delivery belongs to a proxied request and to nothing else. */
+export function handleProxied(state: TerminalState, delivery: Delivery, context: Context): boolean {
+  const message = delivery.message as
+    | ApiMessage
+    | StreamMessage
+    | Extract<KernelMessage, { readonly type: 'reset' }>
+  if (message.type === 'reset') {
+    breakOff(state, message.upTo, context)
+    return false
+  }
+  const proxied = 'id' in message ? state.proxied[message.id] : undefined
+  if (proxied === undefined) return false
+  const { command } = proxied
+  switch (message.type) {
+    case 'response': {
+      const { response } = message
+      context.trace({ type: 'passed-on', command, part: 'response', content: response })
+      // The head of a watch has no body.
+      if (response.status !== 200 || response.body !== null) delete state.proxied[message.id]
+      return true
+    }
+    case 'watch':
+      context.trace({ type: 'passed-on', command, part: 'watch-event', content: message.event })
+      return true
+    case 'stream': {
+      const { type: _type, id, ...content } = message
+      context.trace({ type: 'passed-on', command, part: 'stream', content })
+      if (content.exitCode !== undefined || content.error !== undefined) delete state.proxied[id]
+      return true
+    }
+    case 'watch-end':
+      context.trace({ type: 'passed-on', command, part: 'end', content: null })
+      delete state.proxied[message.id]
+      return true
+    default:
+      return false
+  }
+}
+
+/** Ends all requests on a lost connection to the apiserver. */
+function breakOff(state: TerminalState, upTo: number, context: Context): void {
+  const content = `the connection to ${state.client.server} was refused or lost`
+  for (const [id, { command, seq }] of Object.entries(state.proxied)) {
+    if (seq > upTo) continue
+    delete state.proxied[Number(id)]
+    context.trace({ type: 'passed-on', command, part: 'broken', content })
+  }
+}

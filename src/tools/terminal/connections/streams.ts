@@ -1,0 +1,122 @@
+// The streams of running commands: connections that belong to a program in a container, for `exec`, `attach` and `logs -f`.
+import type { DockerStreamMessage } from '../../../cluster/api/docker-engine.ts'
+import type { HttpRequest } from '../../../cluster/api/http.ts'
+import type {
+  ApiMessage,
+  CancelMessage,
+  RequestMessage,
+  StreamMessage,
+} from '../../../cluster/api/messages.ts'
+import { isStatus } from '../../../cluster/api/status.ts'
+import { connectedServer } from '../../../cluster/client/index.ts'
+import type { Context, Delivery, Message } from '../../../kernel/process.ts'
+import type { Outcome, Token } from '../../../kernel/task.ts'
+import type { OpenDockerStreamEffect, OpenStreamEffect, StreamPart } from '../../effects.ts'
+import type { OpenStream, TerminalState } from '../terminal-state.ts'
+import { DOCKER_DAEMON } from './daemon-calls.ts'
+
+type Resolve = (token: Token, value: unknown) => void
+
+export function openStream(
+  state: TerminalState,
+  { method, path, query, body }: OpenStreamEffect,
+  token: Token,
+  context: Context,
+): Outcome {
+  const { client } = state
+  const id = client.nextId++
+  const headers = { 'user-agent': client.options.userAgent, connection: 'upgrade', upgrade: 'websocket' }
+  const request: HttpRequest = { method, path, query, headers, ...(body === undefined ? {} : { body }) }
+  const message: RequestMessage = { type: 'request', id, user: client.user, request }
+  const server = connectedServer(client, context)
+  const seq = context.send(server, message)
+  state.connections[id] = { id, server, task: token.task, seq, waiting: null, parts: [] }
+  return { value: id }
+}
+
+export function openDockerStream(
+  { client, connections }: TerminalState,
+  { container, command }: OpenDockerStreamEffect,
+  token: Token,
+  context: Context,
+): number {
+  const id = client.nextId++
+  const message: DockerStreamMessage = { type: 'docker-stream', id, container, command }
+  const seq = context.send(DOCKER_DAEMON, message as Message)
+  connections[id] = { id, server: DOCKER_DAEMON, task: token.task, seq, waiting: null, parts: [] }
+  return id
+}
+
+/** The next part of any of the streams. */
+export function nextPart(state: TerminalState, ids: readonly number[], token: Token): Outcome {
+  for (const id of ids) {
+    const part = state.connections[id]?.parts.shift()
+    if (part !== undefined) return { value: part }
+  }
+  for (const id of ids) {
+    const stream = state.connections[id]
+    if (stream !== undefined) stream.waiting = token
+  }
+  return 'pending'
+}
+
+export function sendInput(
+  { connections }: TerminalState,
+  id: number,
+  stdin: string | null,
+  context: Context,
+): void {
+  const stream = connections[id]
+  if (stream === undefined) return
+  const message: StreamMessage = { type: 'stream', id, stdin }
+  context.send(stream.server, message as Message)
+}
+
+/** Ends the streams of a command. Those that are over are forgotten. */
+export function closeStreamsOf(state: TerminalState, task: number, context: Context): void {
+  for (const { id, server, task: owner, isOver } of Object.values(state.connections)) {
+    if (owner !== task) continue
+    delete state.connections[id]
+    const message: CancelMessage = { type: 'cancel', id }
+    if (isOver !== true) context.send(server, message)
+  }
+}
+
+/** True when the delivery belongs to a command's stream and to nothing else. */
+export function handleStream(state: TerminalState, delivery: Delivery, resolve: Resolve): boolean {
+  const message = delivery.message as
+    | ApiMessage
+    | StreamMessage
+    | { readonly type: 'reset'; readonly peer: string; readonly upTo: number }
+  if (message.type === 'reset') {
+    for (const stream of Object.values(state.connections))
+      if (stream.server === message.peer && stream.seq <= message.upTo)
+        deliver(state, stream, { stream: stream.id, error: 'error reading from error stream: EOF' }, resolve)
+    return false
+  }
+  if (message.type !== 'stream' && message.type !== 'response') return false
+  const stream = state.connections[message.id]
+  if (stream === undefined) return message.type === 'stream'
+  const { id } = stream
+  if (message.type === 'stream') {
+    const { type: _type, ...part } = message
+    deliver(state, stream, { ...part, stream: id }, resolve)
+    return true
+  }
+  const { status, body } = message.response
+  const refusal = isStatus(body) ? body : null
+  deliver(state, stream, { stream: id, refusal, error: `the server answered ${status}` }, resolve)
+  return true
+}
+
+function deliver(state: TerminalState, stream: OpenStream, part: StreamPart, resolve: Resolve): void {
+  if (part.exitCode !== undefined || part.error !== undefined) stream.isOver = true
+  const token = stream.waiting
+  if (token === null) {
+    stream.parts.push(part)
+    return
+  }
+  for (const other of Object.values(state.connections))
+    if (other.waiting !== null && other.waiting.task === token.task) other.waiting = null
+  resolve(token, part)
+}

@@ -1,0 +1,153 @@
+// The watches of running commands. The client library supports watches only for informers, but a command reads its watch event
+// by event. The ids come from the client's transport, so both can share a connection.
+import type { HttpRequest } from '../../../cluster/api/http.ts'
+import type { ApiMessage, CancelMessage, RequestMessage } from '../../../cluster/api/messages.ts'
+import { isStatus } from '../../../cluster/api/status.ts'
+import type { ApiResult, FailureStatus } from '../../../cluster/client/index.ts'
+import { connectedServer } from '../../../cluster/client/index.ts'
+import { micros } from '../../../kernel/micros.ts'
+import type { Context, Delivery } from '../../../kernel/process.ts'
+import type { Outcome, Token } from '../../../kernel/task.ts'
+import type { NextEvent, NextEventEffect, OpenWatchEffect } from '../../effects.ts'
+import type { OpenWatch, TerminalState } from '../terminal-state.ts'
+
+/** A timer for the end of waiting for the next event. */
+export interface DeadlineMessage {
+  readonly type: 'watch-deadline'
+  readonly watch: number
+  readonly token: Token
+}
+
+type Resolve = (token: Token, value: unknown) => void
+
+const gone = (message: string): FailureStatus => ({
+  kind: 'Status',
+  apiVersion: 'v1',
+  metadata: {},
+  status: 'Failure',
+  message,
+  reason: 'ConnectionReset',
+  code: 0,
+})
+
+export function openWatch(
+  state: TerminalState,
+  effect: OpenWatchEffect,
+  token: Token,
+  context: Context,
+): Outcome {
+  const { client } = state
+  const id = client.nextId++
+  const { user, options } = client
+  const headers = { 'user-agent': options.userAgent, ...effect.headers }
+  const request: HttpRequest = { method: 'GET', path: effect.path, query: effect.query, headers }
+  const message: RequestMessage = { type: 'request', id, user, request }
+  const server = connectedServer(client, context)
+  const seq = context.send(server, message)
+  state.watches[id] = { id, server, task: token.task, seq, opening: token, waiting: null, events: [] }
+  return 'pending'
+}
+
+export function nextEvent(
+  state: TerminalState,
+  effect: NextEventEffect,
+  token: Token,
+  context: Context,
+): Outcome {
+  const watch = state.watches[effect.watch]
+  if (watch === undefined) return { value: { type: 'END' } }
+  const event = watch.events.shift()
+  if (event !== undefined) return { value: event }
+  if (effect.deadline !== null) {
+    if (effect.deadline <= context.now) return { value: { type: 'DEADLINE' } }
+    const message: DeadlineMessage = { type: 'watch-deadline', watch: watch.id, token }
+    context.timer(micros(effect.deadline - context.now), message, { continues: true })
+  }
+  watch.waiting = token
+  return 'pending'
+}
+
+export function closeWatch(state: TerminalState, id: number, context: Context): void {
+  const watch = state.watches[id]
+  if (watch === undefined) return
+  delete state.watches[id]
+  const message: CancelMessage = { type: 'cancel', id }
+  context.send(watch.server, message)
+}
+
+export function closeWatchesOf(state: TerminalState, task: number, context: Context): void {
+  for (const watch of Object.values(state.watches))
+    if (watch.task === task) closeWatch(state, watch.id, context)
+}
+
+/** Returns true if the delivery belongs only to a command's watch. */
+export function handleWatch(state: TerminalState, delivery: Delivery, resolve: Resolve): boolean {
+  const message = delivery.message as
+    | ApiMessage
+    | DeadlineMessage
+    | { type: 'reset'; peer: string; upTo: number }
+  switch (message.type) {
+    case 'response': {
+      const watch = state.watches[message.id]
+      if (watch === undefined) return false
+      const { status, body } = message.response
+      if (status === 200) return opened(watch, { ok: true, object: watch.id }, resolve)
+      delete state.watches[watch.id]
+      const failed = isStatus(body) ? body : gone(`the server answered ${status}`)
+      return opened(watch, { ok: false, status: failed }, resolve)
+    }
+    case 'watch': {
+      const watch = state.watches[message.id]
+      if (watch === undefined) return false
+      deliver(watch, message.event, resolve)
+      return true
+    }
+    case 'watch-end':
+      if (state.watches[message.id] === undefined) return false
+      end(state, message.id, resolve)
+      return true
+    case 'reset':
+      for (const watch of Object.values(state.watches))
+        if (watch.server === message.peer && watch.seq <= message.upTo) end(state, watch.id, resolve)
+      return false
+    case 'watch-deadline': {
+      const watch = state.watches[message.watch]
+      const { token } = message
+      if (watch?.waiting === null || watch?.waiting.task !== token.task) return true
+      watch.waiting = null
+      resolve(token, { type: 'DEADLINE' })
+      return true
+    }
+    default:
+      return false
+  }
+}
+
+function opened(watch: OpenWatch, result: ApiResult<number>, resolve: Resolve): true {
+  const token = watch.opening
+  watch.opening = null
+  if (token !== null) resolve(token, result)
+  return true
+}
+
+function deliver(watch: OpenWatch, event: NextEvent, resolve: Resolve): void {
+  const token = watch.waiting
+  if (token === null) {
+    watch.events.push(event)
+    return
+  }
+  watch.waiting = null
+  resolve(token, event)
+}
+
+function end(state: TerminalState, id: number, resolve: Resolve): void {
+  const watch = state.watches[id]
+  if (watch === undefined) return
+  if (watch.opening !== null) {
+    delete state.watches[id]
+    opened(watch, { ok: false, status: gone('http2: client connection lost') }, resolve)
+    return
+  }
+  // The command first reads all earlier events. END is always the last one.
+  deliver(watch, { type: 'END' }, resolve)
+}

@@ -1,0 +1,58 @@
+// Commands that wait for input: a program for a line, an editor for the changed text.
+import type { Context } from '../../kernel/process.ts'
+import type { Outcome, Token } from '../../kernel/task.ts'
+import type { EditTextEffect } from '../effects.ts'
+import type { LineMessage, OpenText, TerminalState } from './terminal-state.ts'
+
+/** End of transmission, the character for ^D. */
+const END = '\u0004'
+
+/** The prompt of an editor. Like vi, it reads a command such as `:wq`. */
+const COLON = ':'
+
+/** @param command the `seq` of the line that shows the command's output */
+export function waitForLine(
+  state: TerminalState,
+  prompt: string,
+  token: Token,
+  command: number,
+  context: Context,
+): Outcome {
+  state.inputs[token.task] = Object.freeze({ token, prompt, editor: null })
+  context.trace({ type: 'output', command, stdout: '', stderr: '', prompt })
+  return 'pending'
+}
+
+export function waitForText(
+  state: TerminalState,
+  { program, name, text }: EditTextEffect,
+  token: Token,
+  command: number,
+  context: Context,
+): Outcome {
+  const editor: OpenText = Object.freeze({ program, name, text })
+  state.inputs[token.task] = Object.freeze({ token, prompt: COLON, editor })
+  context.trace({ type: 'output', command, stdout: '', stderr: '', prompt: COLON, editor })
+  return 'pending'
+}
+
+/** The text that the user has saved. Null: he has closed the editor without saving. */
+function textFrom({ name, text }: OpenText, { line, files }: LineMessage): string | null {
+  const isSaved = /^:?(?:wq?a?|x)!?$/.test(line.trim())
+  return isSaved ? (files[name] ?? text) : null
+}
+
+export interface Heard {
+  readonly token: Token
+  readonly value: string | null
+}
+
+/** Passes a typed line to the command that began to wait last. Returns null if none waits. */
+export function hearInput(state: TerminalState, message: LineMessage): Heard | null {
+  const [id, input] = Object.entries(state.inputs).at(-1) ?? []
+  if (id === undefined || input === undefined) return null
+  delete state.inputs[id]
+  const { token, editor } = input
+  const line = message.line === END ? null : `${message.line}\n`
+  return { token, value: editor === null ? line : textFrom(editor, message) }
+}

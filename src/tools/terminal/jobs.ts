@@ -1,0 +1,109 @@
+// Background jobs of the terminal. `&` or a program starts a job; `jobs` lists it, `wait` waits for it, `kill` ends it.
+
+import type { Micros } from '../../kernel/micros.ts'
+import type { Context } from '../../kernel/process.ts'
+import type { Outcome, TaskState, TaskTable, Token } from '../../kernel/task.ts'
+import type { ProcessStart, ProcessView } from '../../linux/shell/system.ts'
+import type { CommandLine } from './line.ts'
+import { newShell } from './new-shell.ts'
+
+/** A command that waits for a job. With `pid` 0 it waits for all jobs that it has started. */
+interface Waiting {
+  readonly token: Token
+  readonly pid: number
+  readonly parent: number
+}
+
+export interface Jobs {
+  waiting: readonly Waiting[]
+  /** The exit codes of the last jobs. */
+  ended: readonly (readonly [pid: number, exitCode: number])[]
+}
+
+/** A timer for the end of waiting for a job. */
+export interface WaitOverMessage {
+  readonly type: 'wait-over'
+  readonly waiting: Waiting
+}
+
+const MOST_ENDED = 100
+/** The answer to `program-wait` after its time limit. */
+const TOO_LATE = -1
+const UNKNOWN = 127
+
+type Resolve = (token: Token, value: unknown) => void
+
+/** The running jobs. The process id of a job is the id of its task. */
+export const runningJobs = ({ running }: TaskTable): readonly (ProcessView & { readonly parent: number })[] =>
+  [...running.values()].flatMap(({ id, args }) => {
+    const { job, shell } = args[0] as CommandLine
+    if (job === undefined) return []
+    const { number, parent, startedAt } = job
+    const isDaemon = parent !== 0 && !running.has(parent)
+    return [{ pid: id, job: number, parent, isDaemon, command: [shell.script], startedAt }]
+  })
+
+/** The command line for a job. A job that a program has started gets a new shell with the program's environment. */
+export function lineOfJob(
+  { command, shell, environment, directory }: ProcessStart,
+  tasks: TaskTable,
+  parent: TaskState,
+  now: Micros,
+): CommandLine {
+  const numbers = runningJobs(tasks).map(({ job = 0 }) => job)
+  const script = command.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ')
+  return {
+    ...{ stdin: '', isBackground: true },
+    shell: shell ?? { ...newShell({ ...Object.fromEntries(environment), PWD: directory }), script },
+    job: { number: Math.max(0, ...numbers) + 1, parent: jobOf(parent), startedAt: now },
+  }
+}
+
+const jobOf = ({ id, args }: TaskState): number => ((args[0] as CommandLine).job === undefined ? 0 : id)
+
+const isOver = ({ pid, parent }: Waiting, tasks: TaskTable): boolean =>
+  !runningJobs(tasks).some((one) => (pid === 0 ? one.parent === parent : one.pid === pid))
+
+const codeOf = ({ ended }: Jobs, pid: number): number =>
+  pid === 0 ? 0 : (ended.findLast(([one]) => one === pid)?.[1] ?? UNKNOWN)
+
+export function waitForJob(
+  jobs: Jobs,
+  tasks: TaskTable,
+  { pid, most }: { readonly pid: number; readonly most: Micros | null },
+  token: Token,
+  context: Context,
+): Outcome {
+  const task = tasks.running.get(token.task)
+  const waiting: Waiting = { token, pid, parent: task === undefined ? 0 : jobOf(task) }
+  if (isOver(waiting, tasks)) return { value: codeOf(jobs, pid) }
+  jobs.waiting = [...jobs.waiting, waiting]
+  const over: WaitOverMessage = { type: 'wait-over', waiting }
+  if (most !== null) context.timer(most, over, { continues: true })
+  return 'pending'
+}
+
+export function stopWaiting(
+  jobs: Jobs,
+  { waiting: { token, pid } }: WaitOverMessage,
+  resolve: Resolve,
+): void {
+  const isIt = (one: Waiting): boolean => one.token.task === token.task && one.pid === pid
+  if (!jobs.waiting.some(isIt)) return
+  jobs.waiting = jobs.waiting.filter((one) => !isIt(one))
+  resolve(token, TOO_LATE)
+}
+
+/** @param tasks the running tasks, without the one that has ended */
+export function jobEnded(
+  jobs: Jobs,
+  tasks: TaskTable,
+  pid: number,
+  exitCode: number,
+  resolve: Resolve,
+): void {
+  jobs.ended = [...jobs.ended, [pid, exitCode] as const].slice(-MOST_ENDED)
+  const heard = jobs.waiting.filter((one) => isOver(one, tasks))
+  jobs.waiting = jobs.waiting.filter((one) => !heard.includes(one))
+  for (const one of heard) resolve(one.token, codeOf(jobs, one.pid))
+}

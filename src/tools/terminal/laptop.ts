@@ -1,0 +1,219 @@
+// The user's own computer for a shell: its files, which stay from line to line, and the effects of its programs.
+
+import { ADMIN_CONFIG } from '../../cluster/api/admin-config.ts'
+import { CLUSTER_CERTIFICATE, CLUSTER_KEY } from '../../cluster/api/cluster-authority.ts'
+import { assert } from '../../kernel/assert.ts'
+import type { Micros } from '../../kernel/micros.ts'
+import { deepFreeze } from '../../kernel/plain-data.ts'
+import type { Context } from '../../kernel/process.ts'
+import type { Outcome, Token } from '../../kernel/task.ts'
+import { setMember } from '../../linux/encodings/json.ts'
+import type { FileTree } from '../../linux/shell/files.ts'
+import { Files, treeOf } from '../../linux/shell/files.ts'
+import { byHosts, HOSTS } from '../../linux/shell/hosts-file.ts'
+import type { Identity } from '../../linux/shell/identity.ts'
+import { MACHINE_CODE } from '../../linux/shell/program.ts'
+import { PROGRAMS } from '../../linux/shell/programs/index.ts'
+import type { Installation, ProgramEffect, ShellSnapshot, System } from '../../linux/shell/system.ts'
+import { publicAddress } from '../../linux/sockets/internet.ts'
+import type { DnsAnswer, DnsQuestion, NetworkRequest } from '../../linux/sockets/requests.ts'
+import { LATER_PROGRAMS } from '../programs/later.ts'
+import type { Jobs } from './jobs.ts'
+import type { GivenFile } from './line.ts'
+import { newShell, ROOT_SHELL } from './new-shell.ts'
+
+const HOME = '/home/learner'
+/** Folders in which minikube and kubeadm store the certificate authority of the cluster. */
+const AUTHORITIES = [`${HOME}/.minikube`, '/etc/kubernetes/pki']
+const MEMORY = 16_000_000_000
+const DISK: System['disk'] = Object.freeze({ bytes: 500_000_000_000, free: 320_000_000_000 })
+
+/** The state that stays from one line to the next. */
+export interface LaptopState {
+  readonly files: FileTree
+  /** The files that came with command lines, unchanged. */
+  readonly given: Record<string, string>
+  readonly jobs: Jobs
+  /** Variables, functions and the working directory. */
+  shell: ShellSnapshot
+  /** Shells on other machines, each opened from the one before it. The last one gets the typed lines. */
+  logins: readonly Login[]
+}
+
+export interface Login {
+  readonly machine: string
+  /** Absent: root. */
+  readonly user?: string
+  readonly shell: ShellSnapshot
+  /** The program that waits for the end of the login. Null: the user sits at this machine, so the login has no end. */
+  readonly waiter: Token | null
+}
+
+/** Directories that every computer has. */
+const USUAL = [
+  '/etc/',
+  '/media/',
+  '/mnt/',
+  '/opt/',
+  '/root/',
+  '/srv/',
+  '/tmp/',
+  '/usr/local/bin/',
+  '/var/log/',
+]
+
+const VARIABLES = {
+  PATH: '/usr/local/bin:/usr/bin:/bin',
+  HOME,
+  USER: 'learner',
+  PWD: HOME,
+  SHELL: '/bin/bash',
+  LANG: 'C.UTF-8',
+}
+
+/** @param seat the machine at which the user sits; undefined: at this computer */
+export const laptopState = (seat?: string): LaptopState => ({
+  files: treeOf({
+    [`${HOME}/.kube/config`]: ADMIN_CONFIG,
+    ...Object.fromEntries(USUAL.map((path) => [path, ''])),
+    [HOSTS]: '127.0.0.1\tlocalhost\n',
+    ...Object.fromEntries(
+      AUTHORITIES.flatMap((folder) => [
+        [`${folder}/ca.crt`, CLUSTER_CERTIFICATE],
+        [`${folder}/ca.key`, CLUSTER_KEY],
+      ]),
+    ),
+  }),
+  given: {},
+  jobs: { waiting: [], ended: [] },
+  shell: newShell(VARIABLES),
+  logins: seat === undefined ? [] : [Object.freeze({ machine: seat, shell: ROOT_SHELL, waiter: null })],
+})
+
+/**
+ * Returns the files of a command line that are to be written. A file that was changed since the last line is only overwritten if
+ * the new text is different from the last one.
+ */
+export function newlyGiven(
+  { given }: LaptopState,
+  files: Readonly<Record<string, string>>,
+): readonly GivenFile[] {
+  const changed = Object.entries(files).filter(
+    ([name, text]) => !Object.hasOwn(given, name) || given[name] !== text,
+  )
+  for (const [name, text] of changed) setMember(given, name, text)
+  return changed.map(([path, text]) => ({ path, text, mode: '' }))
+}
+
+const OWN_PROGRAMS = ['kubectl', 'k', 'vi', 'vim', 'nano']
+
+const PLACES = Object.freeze({ kind: 'link', target: 'usr/bin', at: 0 as Micros })
+
+const INSTALLED: FileTree = treeOf(
+  Object.fromEntries(
+    [PROGRAMS, LATER_PROGRAMS]
+      .flatMap(({ quick, long }) => [...Object.keys(quick), ...Object.keys(long)])
+      .concat(OWN_PROGRAMS)
+      .map((name) => [`/usr/bin/${name}`, MACHINE_CODE]),
+  ),
+  0o755,
+).set('/bin', PLACES)
+
+const TOOLS: Installation = Object.freeze({ flavour: 'gnu', sh: 'bash' })
+
+const laptopFiles = ({ files }: LaptopState, now: Micros): Files => new Files(INSTALLED, files, [], now)
+
+/** Replaces the host of a request by its address in /etc/hosts, if there is one. */
+export const byOwnNames = (laptop: LaptopState, asked: NetworkRequest, now: Micros): NetworkRequest =>
+  byHosts(laptopFiles(laptop, now).find(HOSTS), asked)
+
+/** A timer for the end of a program's sleep. */
+export interface WakeMessage {
+  readonly type: 'program-wakes'
+  readonly token: Token
+}
+
+/** The jobs of the terminal's shell, and a function that ends one. */
+interface Processes {
+  readonly running: System['processes']
+  readonly kill: (pid: number) => unknown
+}
+
+/** @param write adds a program's output to the line */
+export function performProgram(
+  laptop: LaptopState,
+  effect: ProgramEffect,
+  token: Token,
+  context: Context,
+  processes: Processes,
+  write: System['write'],
+): Outcome {
+  switch (effect.effect) {
+    case 'program-step':
+      return { value: deepFreeze(effect.run(systemOf(laptop, context, processes, write))) }
+    case 'program-work':
+    case 'program-sleep': {
+      const wait = effect.effect === 'program-sleep' ? effect.micros : effect.commands * 1_000
+      const wakes: WakeMessage = { type: 'program-wakes', token }
+      context.timer(wait as Micros, wakes, { continues: true })
+      return 'pending'
+    }
+    case 'program-listen':
+      return { value: true }
+    case 'program-resolve':
+      return { value: resolvedOutside(effect.question) }
+    case 'program-start':
+    case 'program-wait':
+    case 'program-input':
+    case 'program-request':
+      assert(false, 'jobs, the terminal and the network are no part of the computer')
+  }
+}
+
+/** The user. `sudo` needs no password on his own computer. */
+const LEARNER: Identity = Object.freeze({
+  uid: 1000,
+  gid: 1000,
+  groups: Object.freeze([1000]),
+  name: 'learner',
+})
+
+/** The process id of the terminal's shell. All jobs have smaller ones. */
+const SHELL = 1_000_000
+
+const systemOf = (
+  laptop: LaptopState,
+  context: Context,
+  { running, kill }: Processes,
+  write: System['write'],
+): System => ({
+  now: context.clock,
+  hostname: 'laptop',
+  address: '192.168.1.20',
+  installed: TOOLS,
+  files: laptopFiles(laptop, context.clock),
+  user: LEARNER,
+  pid: SHELL,
+  processes: [{ pid: SHELL, command: ['bash'], startedAt: 0 as Micros }, ...running],
+  purpose: 'show',
+  memory: MEMORY,
+  disk: DISK,
+  random: () => context.random(),
+  write,
+  signal(pid, signal) {
+    const isThere = running.some((one) => one.pid === pid)
+    if (isThere) kill(pid)
+    // An interactive shell ignores most signals. KILL is refused here, so the terminal never ends.
+    return isThere || (pid === SHELL && signal !== 'KILL')
+  },
+  handle() {},
+  takeSignals: () => [],
+})
+
+/** Outside the cluster, nobody knows its names. */
+function resolvedOutside({ name, type }: DnsQuestion): DnsAnswer {
+  const value = type === 'A' ? publicAddress(name) : undefined
+  const server = '127.0.0.53'
+  if (value === undefined) return { kind: 'no-such-name', server, name }
+  return { kind: 'records', server, records: [{ name, type, value }] }
+}

@@ -1,0 +1,121 @@
+// Runs one line of the terminal on the user's computer in bash. The shell's changes are kept for the next line.
+
+import type { Micros } from '../../kernel/micros.ts'
+import type { Task } from '../../kernel/task.ts'
+import { joinPath, makePath, parentOf, tryFiles } from '../../linux/shell/files.ts'
+import { Effort } from '../../linux/shell/limits.ts'
+import { Moved } from '../../linux/shell/moving.ts'
+import type { Programs } from '../../linux/shell/program.ts'
+import { completed } from '../../linux/shell/prompt.ts'
+import { Shell } from '../../linux/shell/shell.ts'
+import type { Streams } from '../../linux/shell/streams.ts'
+import { BrokenPipe, OpenInput, ownOutput, TextInput } from '../../linux/shell/streams.ts'
+import type { ShellSnapshot } from '../../linux/shell/system.ts'
+import { actingAs, step } from '../../linux/shell/system.ts'
+import { noteTyped } from '../../linux/shell/typed-lines.ts'
+import { Variables } from '../../linux/shell/variables.ts'
+import { LAPTOP_PROGRAMS } from '../programs/index.ts'
+import { tools } from '../programs/later.ts'
+
+/** A background job of the terminal. */
+interface Job {
+  /** The number in `kill %1`. */
+  readonly number: number
+  /** The task id of the job that started it. 0: the user did, at the terminal. */
+  readonly parent: number
+  readonly startedAt: Micros
+}
+
+/** A file that comes with a line. */
+export interface GivenFile {
+  /** From the home directory, or absolute. */
+  readonly path: string
+  readonly text: string
+  /** The argument for `chmod`. Empty: the file has the usual mode. */
+  readonly mode: string
+}
+
+export interface CommandLine {
+  readonly stdin: string | null
+  /** True if a user typed the line. If it is incomplete, the shell asks him for the rest. */
+  readonly isTyped?: boolean
+  /** The state of the shell, with the line as its script. */
+  readonly shell: ShellSnapshot
+  /** True for a background job. It doesn't change the shell for the next line. */
+  readonly isBackground?: boolean
+  readonly job?: Job
+  /** The machine to run on. Default: the user's computer. */
+  readonly machine?: string
+  /** The user who acts there. Default: root. */
+  readonly user?: string
+  /** Files to write first. */
+  readonly files?: readonly GivenFile[]
+  /** True for a line that runs beside what the user types. It doesn't change his shell for the next line. */
+  readonly isBeside?: boolean
+}
+
+export interface LineEnd {
+  readonly exitCode: number
+  readonly shell: ShellSnapshot
+  /** True if another task continues the line with this shell. */
+  readonly goesOn: boolean
+  /** True after `exit`, or if the connection to the machine was lost. */
+  readonly hasLeft: boolean
+}
+
+/** Lines that were copied from a web page can contain other spaces than the normal one. A shell would not split words there. */
+const withPlainSpaces = (text: string): string => text.replace(/[\u00a0\u2002-\u200a\u202f]/g, ' ')
+
+export function* runLine(line: CommandLine): Task<LineEnd> {
+  const { machine, shell, user } = line
+  if (machine === undefined) return yield* runHere(line, LAPTOP_PROGRAMS)
+  const lost = (exitCode: number): LineEnd => ({ exitCode, shell, goesOn: false, hasLeft: true })
+  const run = (programs: Programs): Task<LineEnd> =>
+    user === undefined ? runHere(line, programs) : actingAs(user, runHere(line, programs))
+  return yield* tools().runOn(machine, run, lost)
+}
+
+/** Writes files, and makes their directories. */
+function* putFiles(files: readonly GivenFile[], shell: Shell): Task<void> {
+  const home = shell.get('HOME') ?? '/'
+  const problems = yield* step((system) =>
+    files.map(({ path, text }) => {
+      const place = joinPath(home, path)
+      const problem = tryFiles(() => {
+        makePath(system.files, parentOf(place))
+        system.files.write(place, text)
+      })
+      return problem === '' ? '' : `${path}: ${problem}\n`
+    }),
+  )
+  yield* shell.streams.stderr.write(problems.join(''))
+  for (const { path, mode } of files) if (mode !== '') yield* shell.run(['chmod', mode, joinPath(home, path)])
+}
+
+function* runHere(
+  { stdin: given, isTyped = false, isBeside = false, shell: before, files }: CommandLine,
+  programs: Programs,
+): Task<LineEnd> {
+  const { script: typed, next, name, parameters, unread } = before
+  const script = isTyped ? withPlainSpaces(typed) : typed
+  const stdin = given === null ? new OpenInput(unread) : new TextInput(given)
+  const streams: Streams = { stdin, stdout: ownOutput(1), stderr: ownOutput(2) }
+  const setup = { name, parameters, streams, variables: new Variables(before.variables) }
+  const shell = new Shell({
+    ...setup,
+    ...{ dialect: 'bash', programs, isInteractive: !isBeside, isMovable: given === null || isBeside },
+    effort: new Effort(before.depth),
+  })
+  shell.resume(before)
+  if (files !== undefined) yield* putFiles(files, shell)
+  if (isTyped && next === 0) noteTyped(shell.variables, script)
+  try {
+    const whole = isTyped && stdin instanceof OpenInput ? yield* completed(`${script}\n`, stdin) : script
+    const exitCode = yield* shell.main(whole, next)
+    return { exitCode, shell: shell.snapshot('', 0), goesOn: false, hasLeft: shell.hasLeft }
+  } catch (error) {
+    if (error instanceof Moved) return { exitCode: 0, shell: error.snapshot, goesOn: true, hasLeft: false }
+    if (error instanceof BrokenPipe) return { exitCode: 141, shell: before, goesOn: false, hasLeft: false }
+    throw error
+  }
+}

@@ -1,0 +1,32 @@
+// A shell in which nothing has been typed yet.
+import { deepFreeze } from '../../kernel/plain-data.ts'
+import type { ShellSnapshot } from '../../linux/shell/system.ts'
+import { Variables } from '../../linux/shell/variables.ts'
+
+/** @param environment environment variables */
+export const newShell = (environment: Readonly<Record<string, string>>): ShellSnapshot =>
+  deepFreeze({
+    ...{
+      script: '',
+      next: 0,
+      name: 'bash',
+      functions: [],
+      traps: [],
+      parameters: [],
+      options: [],
+      settings: [],
+    },
+    ...{ status: 0, background: 0, unread: '', depth: 0 },
+    variables: Variables.from(Object.entries(environment)).entries(),
+  })
+
+/** The shell of root on a machine of the cluster. */
+export const ROOT_SHELL: ShellSnapshot = newShell({
+  PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+  HOME: '/root',
+  USER: 'root',
+  LOGNAME: 'root',
+  PWD: '/root',
+  SHELL: '/bin/bash',
+  LANG: 'C.UTF-8',
+})

@@ -1,0 +1,59 @@
+// Runs what real shells and tools were recorded to do: each case is a script in a directory of its own, with its output and
+// exit code. `bash` and `dash` run on the user's computer, and `busybox` as in a container with its tools.
+import { readdirSync, readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { Computer } from '../../linux/shell/testing/computer.ts'
+import { KNOWN_FAILURES } from './testing/known-failures.ts'
+import { Terminal } from './testing/terminal.ts'
+
+interface Recorded {
+  /** `topic/name` */
+  readonly id: string
+  readonly shell: 'bash' | 'sh'
+  /** Absent for `sh`: dash. */
+  readonly as?: 'busybox'
+  readonly script: string
+  /** Files beside the script. */
+  readonly files?: Readonly<Record<string, string>>
+  readonly stdin?: string
+  readonly stdout: string
+  /** Absent: it does not count. */
+  readonly stderr?: string
+  readonly exit: number
+}
+
+const FOLDER = new URL('../../linux/shell/testdata/recorded/', import.meta.url)
+const cases = readdirSync(FOLDER).flatMap(
+  (name) => JSON.parse(readFileSync(new URL(name, FOLDER), 'utf8')) as Recorded[],
+)
+const failing = new Set(Object.values(KNOWN_FAILURES).flat())
+const terminal = new Terminal(0)
+
+function run({ shell, as, script, files, stdin = '' }: Recorded, index: number) {
+  const given = { 'script.sh': script, ...files }
+  const inFolder = (folder: string) =>
+    Object.fromEntries(Object.entries(given).map(([name, text]) => [`${folder}/${name}`, text]))
+  if (as === 'busybox')
+    return new Computer(inFolder('/case')).run({
+      command: ['sh', 'script.sh'],
+      environment: Object.entries({ PATH: '/bin', HOME: '/case' }),
+      ...{ directory: '/case', input: stdin, terminal: false },
+    })
+  const folder = `case-${index}`
+  const program = shell === 'bash' ? 'bash' : 'dash'
+  return terminal.type(`cd ~/${folder}; HOME=$PWD ${program} script.sh`, inFolder(folder), stdin)
+}
+
+test.each(cases.map((one, index) => ({ ...one, index })))('$id', (one) => {
+  const { stdout, stderr, exitCode } = run(one, one.index)
+  const actual = { stdout, exit: exitCode, ...(one.stderr === undefined ? {} : { stderr }) }
+  const { stdout: out, stderr: err, exit } = one
+  const expected = { stdout: out, exit, ...(err === undefined ? {} : { stderr: err }) }
+  if (failing.has(one.id)) expect(actual).not.toEqual(expected)
+  else expect(actual).toEqual(expected)
+})
+
+test('the list of failures names cases that exist', () => {
+  const ids = new Set(cases.map(({ id }) => id))
+  expect([...failing].filter((id) => !ids.has(id))).toEqual([])
+})

@@ -1,7 +1,0 @@
-// Asks the browser to keep the whole page for times without a network (src/offline/service-worker.ts).
-
-/** Some browsers refuse this, for example in private windows or over plain http. The page then needs a network. */
-export function keepForOffline(): void {
-  const container = navigator.serviceWorker as ServiceWorkerContainer | undefined
-  if (import.meta.env.PROD) container?.register('./service-worker.js').catch(() => {})
-}

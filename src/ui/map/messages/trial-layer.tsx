@@ -1,0 +1,111 @@
+// The scheduler's choice in the picture: its reasons hang over each machine, one after the other. Where machines are drawn to scale, the
+// Pod is tried in each of them: where it has no room it sticks out on the right. All of it is read from the recorded decision.
+
+import { useCallback } from 'react'
+import { refusalOf } from '../../../features/lessons/ui/lesson/choice-table.tsx'
+import { useMotion } from '../../../features/lessons/ui/lesson/motion-clock.ts'
+import type { DecisionView, Leg, NodeDecisionView, PodView } from '../../../session/protocol/views.ts'
+import { useTexts } from '../../i18n/use-texts.ts'
+import { useFollowed } from '../../store/lesson.ts'
+import { useView } from '../../store/view.ts'
+import type { Rect } from '../places/geometry.ts'
+import type { Layout } from '../places/scene.ts'
+import { LEAST_TO_SCALE, placePods, widthOf } from '../pods/pod-places.ts'
+import { namesOf } from '../pods/pods.tsx'
+
+/** With more machines, nobody reads the reasons. */
+const MOST_NODES = 6
+
+export function TrialLayer({ layout }: { readonly layout: Layout }) {
+  const legs = useFollowed()?.motion.legs ?? []
+  const leg = legs.findLast(({ decision, milestone }) => decision !== null && milestone !== null)
+  const pods = useView(({ stage }) => stage.pods)
+  const decision = leg?.decision
+  if (leg === undefined || decision == null || layout.fleet !== null || decision.nodes.length > MOST_NODES)
+    return null
+  const pod = Object.values(pods).find(({ namespace, name }) => `${namespace}/${name}` === decision.pod)
+  return pod === undefined ? null : (
+    <Trial key={leg.from} leg={leg} decision={decision} pod={pod} layout={layout} />
+  )
+}
+
+interface TrialProps {
+  readonly leg: Leg
+  readonly decision: DecisionView
+  readonly pod: PodView
+  readonly layout: Layout
+}
+
+function Trial({ leg, decision, pod, layout }: TrialProps) {
+  const texts = useTexts().stage
+  const lesson = useTexts().lesson
+  const nodes = [...decision.nodes].sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }))
+  const { from, to } = leg
+  const count = nodes.length
+  /** -1 before the trial begins, then the index of the tried machine, and their number after the decision. */
+  const step = useMotion(
+    useCallback(
+      (millis: number) =>
+        millis < from ? -1 : Math.min(count, Math.floor(((millis - from) / (to - from)) * (count + 1))),
+      [from, to, count],
+    ),
+  )
+  const ghostIn = useGhosts(pod, layout)
+  if (step < 0) return null
+  const isDecided = step >= nodes.length
+  const hasChoice = nodes.filter(({ feasible }) => feasible).length > 1
+  const verdictOn = (node: NodeDecisionView, isChosen: boolean): string =>
+    node.feasible
+      ? `✓ ${isChosen && hasChoice ? texts.mostRoom : lesson.fits}`
+      : `✕ ${lesson.refusal(refusalOf(node))}`
+  return (
+    <div className="trials" aria-hidden="true">
+      {nodes.slice(0, step + 1).map((node, index) => {
+        const card = layout.nodes[node.node]
+        if (card === undefined) return null
+        const isChosen = isDecided && node.node === decision.chosen
+        const isHere = !isDecided ? index === step : isChosen && pod.node === null
+        const ghost = isHere ? ghostIn(node.node) : null
+        return (
+          <div key={node.node}>
+            <small
+              className={`trial-verdict${isChosen ? ' is-chosen' : node.feasible ? '' : ' is-refused'}`}
+              style={{ left: card.x, top: layout.line.y + layout.line.height + 4, width: card.width }}
+            >
+              <span>{verdictOn(node, isChosen)}</span>
+            </small>
+            {ghost === null ? null : (
+              <span
+                className={`trial${ghost.x + ghost.width > card.x + card.width - 6 ? ' is-over' : ''}`}
+                style={{ left: ghost.x, top: ghost.y, width: ghost.width, height: ghost.height }}
+              >
+                <b>{namesOf(pod)[0]}</b>
+              </span>
+            )}
+          </div>
+        )
+      })}
+    </div>
+  )
+}
+
+/** The room that the Pod would take on a machine, right of its other Pods. Null: widths mean nothing here. */
+function useGhosts(pod: PodView, layout: Layout): (node: string) => Rect | null {
+  const pods = useView(({ stage }) => stage.pods)
+  const nodes = useView(({ stage }) => stage.nodes)
+  return (node) => {
+    const berth = layout.berths[node]
+    if (!layout.isToScale || berth === undefined) return null
+    const others = Object.fromEntries(Object.entries(pods).filter(([uid]) => uid !== pod.uid))
+    const { places } = placePods(layout, others, nodes)
+    const x = Math.max(
+      berth.x,
+      ...Object.values(others).flatMap((one) => {
+        const rect = one.node === node ? places.get(one.uid)?.rect : undefined
+        return rect === undefined ? [] : [rect.x + rect.width + 4]
+      }),
+    )
+    const width = widthOf(berth, pod.requests.cpu, nodes[node]?.cpu.allocatable ?? 0) - 4
+    return { x, y: berth.y, width: Math.max(LEAST_TO_SCALE, width), height: berth.height }
+  }
+}

@@ -1,0 +1,54 @@
+// The component that has the attention now, the only one in the colour of the present. In a lesson it holds the message that the beat follows.
+// Otherwise it is the place of the newest event at the cursor.
+
+import { create } from 'zustand'
+import type { Text } from '../../session/protocol/text.ts'
+import type { Leg, StageView } from '../../session/protocol/views.ts'
+import { useFollowed } from '../store/lesson.ts'
+import { followed, useView } from '../store/view.ts'
+
+interface Holders {
+  readonly ids: readonly string[]
+  /** The number of finished legs of the motion. */
+  readonly legs: number
+}
+
+const useHolders = create<Holders>(() => ({ ids: [], legs: 0 }))
+
+export function setHolders(ids: readonly string[], legs: number): void {
+  const known = useHolders.getState()
+  const isSame = known.ids.length === ids.length && ids.every((id, index) => id === known.ids[index])
+  if (!isSame || known.legs !== legs) useHolders.setState({ ids: isSame ? known.ids : ids, legs })
+}
+
+export function useIsNow(id: string): boolean {
+  const isHolder = useHolders(({ ids }) => ids.includes(id))
+  const isTaught = useFollowed() !== null
+  const isNewest = useView(({ current, stage }) => {
+    const row = current.at(-1)
+    // The balancer's events are recorded outside the cluster, but they aren't the reader's.
+    if (row?.type === 'network' && row.process === 'kubectl') return false
+    // A stopped program receives no messages, so it doesn't light up.
+    return row !== undefined && (row.to ?? row.process) === id && stage.processes[id]?.up !== false
+  })
+  return isTaught ? isHolder : isNewest
+}
+
+/** The few words of the motion for a component that works alone in this beat. */
+export function useWorkSaid(id: string): Text | null {
+  const over = useHolders(({ legs }) => legs)
+  const isOwn = ({ kind, ways }: Leg): boolean => kind === 'work' && ways.some(({ from }) => from === id)
+  return useFollowed()?.motion.legs.slice(0, over).findLast(isOwn)?.label ?? null
+}
+
+/** True if the members' copies matter now: in a lesson that shows how etcd makes them, and in free play. */
+export const useShowsCopies = (): boolean =>
+  useView((view) => {
+    const lesson = followed(view)
+    const copies = ({ ways }: Leg): boolean =>
+      ways.some(({ from, to }) => from !== to && isPair(view.stage, from, to))
+    return lesson === null || lesson.motion.legs.some(copies)
+  })
+
+const isPair = ({ members }: StageView, from: string, to: string): boolean =>
+  members[from] !== undefined && members[to] !== undefined

@@ -1,0 +1,89 @@
+// Ways of visitors and of requests between Pods: along the upper edge of a Service's line, and up a lane to the port of a Pod. They have
+// nothing to do with the control plane, and never cross it.
+
+import type { StageView } from '../../../session/protocol/views.ts'
+import { rememberLast } from '../../store/remember-last.ts'
+import type { View } from '../../store/view.ts'
+import type { Path, Point } from '../places/geometry.ts'
+import { pathOf } from '../places/geometry.ts'
+import { corners } from '../places/routes.ts'
+import type { Layout } from '../places/scene.ts'
+import { placePods } from '../pods/pod-places.ts'
+
+/** Half the distance between the requests and the answers, which pass each other at a door. */
+export const HALF_DOOR = 22
+/** Below the port, so that a visitor covers no name. */
+const UNDER_PORT = 12
+
+/**
+ * The name under which visits are counted. Docker's visitors ask its machine, and their Service is named after it.
+ * @param name of a Service, or of Docker's machine
+ */
+export function visitedName({ views, stage }: Pick<View, 'views' | 'stage'>, name: string): string {
+  if (stage.hosts[name]?.role !== 'docker') return name
+  return Object.keys(views.visits?.services ?? {}).find((one) => one.startsWith(`${name}/`)) ?? name
+}
+
+/** Ports by `namespace/name` of their Pods. */
+export const portsOf = rememberLast(
+  (layout: Layout, pods: StageView['pods'], nodes: StageView['nodes']): ReadonlyMap<string, Point> => {
+    const { places } = placePods(layout, pods, nodes)
+    return new Map(
+      Object.values(pods).flatMap(({ uid, namespace, name }) => {
+        const place = places.get(uid)
+        return place === undefined ? [] : [[`${namespace}/${name}`, place.port] as const]
+      }),
+    )
+  },
+)
+
+/**
+ * The height at which requests turn towards their machine: the upper edge of the open Service's line.
+ * @param name of the Service, or of Docker's machine, which has no such line
+ */
+export function crossingOf({ bands, nodes }: Layout, name: string | null = null): number {
+  const [band] = Object.values(bands)
+  const own = name === null ? undefined : nodes[name]
+  if (own !== undefined) return own.y + own.height + 16
+  if (band !== undefined) return band.y - 2
+  return Math.max(0, ...Object.values(nodes).map(({ y, height }) => y + height)) + 14
+}
+
+/**
+ * The way of one visitor from the street to a Pod's port.
+ * @param name of what he visits: see `crossingOf`
+ * @param side 1: on his way in; -1: on his way out
+ */
+export function wayToPort(layout: Layout, name: string, port: Point, side: 1 | -1): Path | null {
+  const street = layout.streets[name]
+  if (street === undefined) return null
+  const x = street.door + side * HALF_DOOR
+  const y = crossingOf(layout, name)
+  return pathOf(
+    corners([
+      { x, y: street.y },
+      { x, y },
+      { x: port.x, y },
+      { x: port.x, y: port.y + UNDER_PORT },
+    ]),
+  )
+}
+
+/** The way of a message of a lesson between visitors, machines and Pods. Null: one of them is not on the stage. */
+export function trafficRoute(layout: Layout, stage: StageView, from: string, to: string): Path | null {
+  const [a, b] = [endOf(layout, stage, from), endOf(layout, stage, to)]
+  if (a === null || b === null) return null
+  const y = crossingOf(layout)
+  const curves = corners([a, { x: a.x, y }, { x: b.x, y }, b])
+  return curves.length === 0 ? null : pathOf(curves)
+}
+
+function endOf(layout: Layout, stage: StageView, id: string): Point | null {
+  if (id.startsWith('pods/')) return portsOf(layout, stage.pods, stage.nodes).get(id.slice(5)) ?? null
+  const machine = layout.nodes[id.split('/')[0] ?? '']
+  if (machine !== undefined) return { x: machine.x + machine.width / 2, y: crossingOf(layout) }
+  const [street] = Object.values(layout.streets)
+  return street === undefined
+    ? { x: layout.width / 2, y: Math.min(layout.height - 10, crossingOf(layout) + 60) }
+    : { x: street.door, y: street.y }
+}
