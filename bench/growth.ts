@@ -6,11 +6,11 @@ import { Trial } from '../src/cluster/apiserver/testing/trial-apiserver.ts'
 import { readMarkdown } from '../src/features/practice/model/format/markdown/read-markdown.ts'
 import type { Json } from '../src/linux/encodings/json.ts'
 import { LIMITS } from '../src/session/limits.ts'
+import { goTemplate } from '../src/tools/go-template/json-template.ts'
 import { manifestsIn } from '../src/tools/helm/chart/manifests.ts'
 import { renderFiles } from '../src/tools/helm/testing/rendering.ts'
-import { goTemplate } from '../src/tools/kubectl/print/go-template.ts'
 import { jsonPath } from '../src/tools/kubectl/print/json-path.ts'
-import { toYamlText } from '../src/tools/kubectl/print/yaml-text.ts'
+import { toYamlText } from '../src/tools/shared/print/yaml-text.ts'
 import { cpuOf } from './measure.ts'
 
 /** The large input is this many times the small one. */

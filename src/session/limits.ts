@@ -1,5 +1,5 @@
 // Size limits for all outside input: calls, links and scenario files. docs/ARCHITECTURE.md lists them for readers. The limits
-// for YAML are in src/tools/kubectl/bounded-yaml.ts.
+// for YAML are in src/tools/shared/bounded-yaml.ts.
 import { MAX_FILE_BYTES } from './protocol/calls.ts'
 
 const HOUR_MICROS = 3_600_000_000

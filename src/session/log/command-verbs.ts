@@ -1,7 +1,7 @@
 // Reads from a typed line whether it is meant to change something.
 
-import { firstWord, GLOBAL_FLAGS } from '../../tools/kubectl/flags.ts'
-import { commandsIn, firstCommand } from '../../tools/terminal/first-command.ts'
+import { commandsIn, firstCommand } from '../../tools/shared/first-command.ts'
+import { firstWord, GLOBAL_FLAGS } from '../../tools/shared/flags.ts'
 
 function verbIn(typed: readonly string[]): string {
   const words = typed[0] === 'kubectl' || typed[0] === 'k' ? typed.slice(1) : typed

@@ -8,7 +8,7 @@ import type {
   PodSandboxStatus,
 } from '../../cluster/node/runtime/cri.ts'
 import type { Task } from '../../kernel/task.ts'
-import { answerOf, HERE } from '../machines/ask-here.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
 
 const ENDPOINT = 'unix:///run/containerd/containerd.sock'
 const SHORT = 13

@@ -4,8 +4,8 @@ import type { ContainerStatus } from '../../cluster/node/runtime/cri.ts'
 import type { Task } from '../../kernel/task.ts'
 import type { Options } from '../../linux/shell/options.ts'
 import { step } from '../../linux/shell/system.ts'
-import { alignTabs } from '../kubectl/print/tab-writer.ts'
-import { ageOf, sizeText } from '../programs/amounts.ts'
+import { ageOf, sizeText } from '../shared/print/amounts.ts'
+import { alignTabs } from '../shared/print/tab-writer.ts'
 import { containers, cri, Fatal, sandboxes, shortId } from './runtime.ts'
 
 type Rows = readonly (readonly string[])[]

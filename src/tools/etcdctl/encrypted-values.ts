@@ -6,9 +6,9 @@ import type { KeyValue } from '../../cluster/etcd/messages.ts'
 import type { Task } from '../../kernel/task.ts'
 import type { Json } from '../../linux/encodings/json.ts'
 import { readAt } from '../../linux/shell/file-steps.ts'
-import { readYaml, YamlRefusal } from '../kubectl/bounded-yaml.ts'
-import { items, members, text } from '../kubectl/fields.ts'
-import { answerOf, HERE } from '../machines/ask-here.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
+import { readYaml, YamlRefusal } from '../shared/bounded-yaml.ts'
+import { items, members, text } from '../shared/fields.ts'
 
 const FLAG = '--encryption-provider-config='
 

@@ -18,10 +18,10 @@ import type { Options } from '../../linux/shell/options.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
 import { step } from '../../linux/shell/system.ts'
-import { answerOf, HERE } from '../machines/ask-here.ts'
-import { gridTable } from '../machines/grid-table.ts'
-import { sizeText } from '../programs/amounts.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
+import { sizeText } from '../shared/print/amounts.ts'
 import { encryptedResources, storedText } from './encrypted-values.ts'
+import { gridTable } from './grid-table.ts'
 
 const LOCAL = '127.0.0.1:2379'
 

@@ -1,5 +1,5 @@
 // The type of functions in Go templates. Each names the types of its arguments, because Go refuses others.
-import type { Room } from '../kubectl/print/room.ts'
+import type { Room } from '../shared/print/room.ts'
 import type { GoMap, GoObject, GoValue } from './value.ts'
 import { numberOf, typeName } from './value.ts'
 

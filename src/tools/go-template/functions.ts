@@ -1,6 +1,6 @@
 // The functions that all Go templates have. Models text/template/funcs.go. Left out: call and slice.
 import { TemplateError } from '../../cluster/api/json-path/template-error.ts'
-import { spend } from '../kubectl/print/room.ts'
+import { spend } from '../shared/print/room.ts'
 import type { GoFunction } from './function.ts'
 import { takes, takesMany } from './function.ts'
 import { goText, sprint, sprintf } from './text.ts'

@@ -1,7 +1,7 @@
 // Values as text, as Go's package fmt prints them: `%v` and the other verbs of printf.
 import { floatText, withLongExponent } from '../../cluster/api/formats/go-value.ts'
-import type { Room } from '../kubectl/print/room.ts'
-import { STEP, spend } from '../kubectl/print/room.ts'
+import type { Room } from '../shared/print/room.ts'
+import { STEP, spend } from '../shared/print/room.ts'
 import type { GoValue } from './value.ts'
 import { enter, GoInt, GoObject, isGoList, isGoMap, numberOf, typeName } from './value.ts'
 

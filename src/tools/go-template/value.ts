@@ -4,8 +4,8 @@
 import { TemplateError } from '../../cluster/api/json-path/template-error.ts'
 import type { Json } from '../../linux/encodings/json.ts'
 import { isJsonArray, own, setMember } from '../../linux/encodings/json.ts'
-import type { Room } from '../kubectl/print/room.ts'
-import { newRoom, STEP, spend } from '../kubectl/print/room.ts'
+import type { Room } from '../shared/print/room.ts'
+import { newRoom, STEP, spend } from '../shared/print/room.ts'
 
 /** A value that is neither JSON nor an `int64`. */
 export abstract class GoObject {

@@ -1,10 +1,10 @@
 // The commands of Helm, and the errors with which it refuses a line. Models the parts of cobra that one sees.
 
 import type { Task } from '../../kernel/task.ts'
-import { print } from '../effects.ts'
-import { CommandFailure } from '../kubectl/failure.ts'
-import type { FlagSpec, Flags } from '../kubectl/flags.ts'
-import { firstWord, flag, GLOBAL_FLAGS, parseFlags } from '../kubectl/flags.ts'
+import { print } from '../shared/effects.ts'
+import { CommandFailure } from '../shared/failure.ts'
+import type { FlagSpec, Flags } from '../shared/flags.ts'
+import { firstWord, flag, GLOBAL_FLAGS, parseFlags } from '../shared/flags.ts'
 import { HelmError } from './errors.ts'
 
 export interface Invocation {

@@ -3,7 +3,7 @@
 import type { Task } from '../../kernel/task.ts'
 import { joinPath } from '../../linux/shell/files.ts'
 import { step } from '../../linux/shell/system.ts'
-import { items, text } from '../kubectl/fields.ts'
+import { items, text } from '../shared/fields.ts'
 import type { Chart, ChartFile } from './chart/chart.ts'
 import { archivedChart, chartOf } from './chart/chart.ts'
 import { filesIn } from './chart/folder.ts'

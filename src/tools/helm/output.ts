@@ -1,9 +1,9 @@
 // Helm's tables, and the same with `-o json` and `-o yaml`.
 
 import type { Json } from '../../linux/encodings/json.ts'
-import type { Flags } from '../kubectl/flags.ts'
-import { flag } from '../kubectl/flags.ts'
-import { toYamlText } from '../kubectl/print/yaml-text.ts'
+import type { Flags } from '../shared/flags.ts'
+import { flag } from '../shared/flags.ts'
+import { toYamlText } from '../shared/print/yaml-text.ts'
 import { HelmError } from './errors.ts'
 
 export const OUTPUT = flag('output', 'text', 'o')

@@ -8,8 +8,8 @@ import type { Run } from '../../linux/shell/program.ts'
 import { strftime } from '../../linux/shell/programs/dates/strftime.ts'
 import type { System } from '../../linux/shell/system.ts'
 import { step } from '../../linux/shell/system.ts'
-import { alignTabs } from '../kubectl/print/tab-writer.ts'
-import { answerOf, HERE } from '../machines/ask-here.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
+import { alignTabs } from '../shared/print/tab-writer.ts'
 import { KUBERNETES, phaseFailure, writeFiles } from './files.ts'
 
 /** By the names that kubeadm has for them; those of kubeconfigs end in `.conf`. */

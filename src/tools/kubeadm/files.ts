@@ -7,9 +7,9 @@ import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
 import { makePath, parentOf } from '../../linux/shell/files.ts'
 import { sleep, step } from '../../linux/shell/system.ts'
-import { CommandFailure } from '../kubectl/failure.ts'
-import { toYamlText } from '../kubectl/print/yaml-text.ts'
-import { answerOf, HERE } from '../machines/ask-here.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
+import { CommandFailure } from '../shared/failure.ts'
+import { toYamlText } from '../shared/print/yaml-text.ts'
 
 export const KUBERNETES = '/etc/kubernetes'
 export const MANIFESTS = `${KUBERNETES}/manifests`

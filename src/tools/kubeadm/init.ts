@@ -6,8 +6,8 @@ import { api } from '../../cluster/client/index.ts'
 import type { Task } from '../../kernel/task.ts'
 import { decodeBase64 } from '../../linux/encodings/base64.ts'
 import type { Run } from '../../linux/shell/program.ts'
-import { json, text } from '../kubectl/fields.ts'
-import { answerOf, HERE } from '../machines/ask-here.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
+import { json, text } from '../shared/fields.ts'
 import {
   checkAll,
   isThere,

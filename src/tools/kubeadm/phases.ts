@@ -2,8 +2,8 @@
 
 import type { Task } from '../../kernel/task.ts'
 import type { Run } from '../../linux/shell/program.ts'
-import { CommandFailure } from '../kubectl/failure.ts'
-import { answerOf, HERE } from '../machines/ask-here.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
+import { CommandFailure } from '../shared/failure.ts'
 import {
   ADMIN_CONF,
   isThere,

@@ -3,7 +3,7 @@ import type { Task } from '../../kernel/task.ts'
 import type { Run } from '../../linux/shell/program.ts'
 import { step } from '../../linux/shell/system.ts'
 import { cri, sandboxes } from '../crictl/runtime.ts'
-import { answerOf, HERE } from '../machines/ask-here.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
 import { ADMIN_CONF, isThere, KUBELET_CONF, KUBERNETES, MANIFESTS } from './files.ts'
 
 const ETCD = '/var/lib/etcd'

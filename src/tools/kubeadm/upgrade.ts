@@ -8,9 +8,9 @@ import { api } from '../../cluster/client/index.ts'
 import type { Task } from '../../kernel/task.ts'
 import type { Run } from '../../linux/shell/program.ts'
 import { step } from '../../linux/shell/system.ts'
-import { json, text } from '../kubectl/fields.ts'
-import { alignTabs } from '../kubectl/print/tab-writer.ts'
-import { minorsOf, versionsOf } from '../machines/packages/repositories.ts'
+import { minorsOf, versionsOf } from '../packages/repositories.ts'
+import { json, text } from '../shared/fields.ts'
+import { alignTabs } from '../shared/print/tab-writer.ts'
 import { MANIFESTS, phaseFailure, serverRelease, until, withRelease } from './files.ts'
 
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']

@@ -7,7 +7,7 @@ import type { FieldType } from '../../cluster/api/schema/schema.ts'
 import { structFields } from '../../cluster/api/schema/schema.ts'
 import type { Json, JsonObject } from '../../linux/encodings/json.ts'
 import { deepEqual, isJsonArray, isJsonObject, own, setMember } from '../../linux/encodings/json.ts'
-import { json } from './fields.ts'
+import { json } from '../shared/fields.ts'
 
 /** An empty object: there is nothing to do. `typeName` is the Go name of the kind. */
 export function threeWayPatch(

@@ -2,8 +2,8 @@
 
 import type { Task } from '../../kernel/task.ts'
 import type { Json, JsonObject } from '../../linux/encodings/json.ts'
-import type { Files } from './files.ts'
-import type { FlagSpec, Flags } from './flags.ts'
+import type { FlagSpec, Flags } from '../shared/flags.ts'
+import type { Files } from './manifests/files.ts'
 
 /** Parts of kubectl whose code is loaded after it. They are passed in from outside. */
 export interface LaterParts {

@@ -1,6 +1,7 @@
 // `--dry-run` and other flags that change the query of a write. Models kubectl/pkg/cmd/util's GetDryRunStrategy and GetValidationDirective.
+
+import { failure } from '../shared/failure.ts'
 import type { Invocation } from './command.ts'
-import { failure } from './failure.ts'
 
 export type DryRun = 'none' | 'client' | 'server'
 

@@ -4,7 +4,7 @@
 import { storedQuantity } from '../../cluster/api/formats/quantity.ts'
 import type { JsonObject } from '../../linux/encodings/json.ts'
 import { setMember } from '../../linux/encodings/json.ts'
-import { failure } from './failure.ts'
+import { failure } from '../shared/failure.ts'
 
 export interface Pairs {
   readonly set: ReadonlyMap<string, string>

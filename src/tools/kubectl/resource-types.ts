@@ -8,8 +8,8 @@ import { FORMER_KINDS, FURTHER_KINDS, KINDS, VIEWS } from '../../cluster/apiserv
 import { api } from '../../cluster/client/index.ts'
 import type { Task } from '../../kernel/task.ts'
 import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
-import { apiFailure, failure } from './failure.ts'
-import { items, json, text } from './fields.ts'
+import { apiFailure, failure } from '../shared/failure.ts'
+import { items, json, text } from '../shared/fields.ts'
 
 export interface ResourceType extends ResourceRef<KubeObject> {
   readonly singular: string

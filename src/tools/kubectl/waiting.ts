@@ -5,9 +5,9 @@ import { resourcePath } from '../../cluster/api/resources.ts'
 import { api, sleep } from '../../cluster/client/index.ts'
 import type { Task } from '../../kernel/task.ts'
 import type { JsonObject } from '../../linux/encodings/json.ts'
-import { closeWatch, nextEvent, now, openWatch } from '../effects.ts'
-import { apiFailure, failure } from './failure.ts'
-import { json, text } from './fields.ts'
+import { closeWatch, nextEvent, now, openWatch } from '../shared/effects.ts'
+import { apiFailure, failure } from '../shared/failure.ts'
+import { json, text } from '../shared/fields.ts'
 import type { Target } from './objects.ts'
 
 /** Examines the current object, or null if it was deleted. Returns true to stop waiting. */

@@ -1,7 +1,7 @@
 // `ipvsadm` and `iptables` print the rules that send requests for a Service to its Pods. kube-proxy writes them, for IPVS or iptables.
 import type { VirtualServer } from '../../cluster/node/proxy/rules.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
-import { answerOf, HERE } from './ask-here.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
 import { chainsText, ruleCommands, savedRules } from './iptables-rules.ts'
 
 function blockOf({

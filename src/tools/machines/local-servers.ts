@@ -7,7 +7,7 @@ import { readOptions } from '../../linux/shell/options.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
 import { releaseHere } from '../kubectl/commands/discovery.ts'
-import { answerOf, HERE } from './ask-here.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
 import { ownUnits } from './own-units.ts'
 
 const listensAt = ({ ports }: Unit, port: number): boolean => ports.some((one) => Math.abs(one) === port)

@@ -8,7 +8,7 @@ import type { LongProgram, Run } from '../../linux/shell/program.ts'
 import { journalLine } from '../../linux/shell/programs/dates/journal-line.ts'
 import { strftime } from '../../linux/shell/programs/dates/strftime.ts'
 import { sleep, step } from '../../linux/shell/system.ts'
-import { answerOf, ConnectionLost, HERE } from './ask-here.ts'
+import { answerOf, ConnectionLost, HERE } from '../shared/ask-machine.ts'
 import { fullName, manageOwn, ownUnits, unitPath } from './own-units.ts'
 
 const NO_SUCH_UNIT = 4

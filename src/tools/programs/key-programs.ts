@@ -1,7 +1,7 @@
 // The programs that make keys and certificates, which the user's computer and the cluster's machines have.
 import type { Program } from '../../linux/shell/program.ts'
 import { openssl } from '../openssl/index.ts'
-import { sshKeygen } from './ssh-keygen.ts'
+import { sshKeygen } from '../ssh/ssh-keygen.ts'
 
 export const KEY_PROGRAMS = { openssl, 'ssh-keygen': sshKeygen } as const satisfies Readonly<
   Record<string, Program>

@@ -9,7 +9,7 @@ import type { AllEffect, Effect, Task } from '../../kernel/task.ts'
 import { parseJson } from '../../linux/encodings/json.ts'
 import type { LongProgram, Run } from '../../linux/shell/program.ts'
 import { request, sleep, step } from '../../linux/shell/system.ts'
-import type { ComputerEffect } from '../effects.ts'
+import type { ComputerEffect } from '../shared/effects.ts'
 import { kubectl } from './kubectl-and-editors.ts'
 
 const SERVER = { host: 'kubernetes.default.svc', port: 443, protocol: 'http' } as const

@@ -5,7 +5,7 @@ import type { Task } from '../../kernel/task.ts'
 import type { LongProgram, Program, Programs } from '../../linux/shell/program.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { LaterParts } from '../kubectl/command.ts'
-import { commandsIn } from '../terminal/first-command.ts'
+import { commandsIn } from '../shared/first-command.ts'
 
 const QUICK = ['jq', 'openssl', 'ssh-keygen', 'yq'] as const
 const LONG = ['docker', 'helm', 'kind', 'minikube', 'scp', 'ssh'] as const

@@ -5,7 +5,7 @@ import { rulePartsArrive } from '../../cluster/apiserver/rule-parts.ts'
 import { machinePartsArrive } from '../../cluster/node/machine-parts.ts'
 import { mayRunLater, programsArrive } from '../../linux/shell/programs/later.ts'
 import { commandsArrive, isFirst } from '../kubectl/commands/later.ts'
-import { commandsIn } from '../terminal/first-command.ts'
+import { commandsIn } from '../shared/first-command.ts'
 import { arrive, needTools } from './later.ts'
 
 const loadShellPrograms = async (): Promise<void> =>

@@ -1,7 +1,7 @@
 // Commands that wait for input: a program for a line, an editor for the changed text.
 import type { Context } from '../../kernel/process.ts'
 import type { Outcome, Token } from '../../kernel/task.ts'
-import type { EditTextEffect } from '../effects.ts'
+import type { EditTextEffect } from '../shared/effects.ts'
 import type { LineMessage, OpenText, TerminalState } from './terminal-state.ts'
 
 /** End of transmission, the character for ^D. */

@@ -4,8 +4,8 @@ import type { Micros } from '../../kernel/micros.ts'
 import type { Context } from '../../kernel/process.ts'
 import type { Outcome, TaskState, TaskTable, Token } from '../../kernel/task.ts'
 import type { ProcessStart, ProcessView } from '../../linux/shell/system.ts'
+import { newShell } from '../shared/new-shell.ts'
 import type { CommandLine } from './line.ts'
-import { newShell } from './new-shell.ts'
 
 /** A command that waits for a job. With `pid` 0 it waits for all jobs that it has started. */
 interface Waiting {

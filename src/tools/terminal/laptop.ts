@@ -18,9 +18,9 @@ import type { Installation, ProgramEffect, ShellSnapshot, System } from '../../l
 import { publicAddress } from '../../linux/sockets/internet.ts'
 import type { DnsAnswer, DnsQuestion, NetworkRequest } from '../../linux/sockets/requests.ts'
 import { LATER_PROGRAMS } from '../programs/later.ts'
+import { newShell, ROOT_SHELL } from '../shared/new-shell.ts'
 import type { Jobs } from './jobs.ts'
 import type { GivenFile } from './line.ts'
-import { newShell, ROOT_SHELL } from './new-shell.ts'
 
 const HOME = '/home/learner'
 /** Folders in which minikube and kubeadm store the certificate authority of the cluster. */

@@ -6,10 +6,10 @@ import { ask, askFromOutside } from '../../cluster/network/asking.ts'
 import type { Context } from '../../kernel/process.ts'
 import type { Outcome, TaskState, Token } from '../../kernel/task.ts'
 import { Variables } from '../../linux/shell/variables.ts'
-import type { AskFromEffect, LogInEffect } from '../effects.ts'
+import type { AskFromEffect, LogInEffect } from '../shared/effects.ts'
+import { ROOT_SHELL } from '../shared/new-shell.ts'
 import type { Login } from './laptop.ts'
 import type { CommandLine, LineEnd } from './line.ts'
-import { ROOT_SHELL } from './new-shell.ts'
 import type { TerminalState } from './terminal-state.ts'
 
 /** @param command the `seq` of the line that shows the program's output */

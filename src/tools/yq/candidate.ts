@@ -1,7 +1,7 @@
 // One result of a part of an expression: a node, and its place, so that it can be changed there.
 import type { Node } from 'yaml'
 import { isMap, isSeq, Scalar, YAMLMap, YAMLSeq } from 'yaml'
-import type { YamlTree } from '../kubectl/bounded-yaml.ts'
+import type { YamlTree } from '../shared/bounded-yaml.ts'
 import { followed, isTrueNode, memberOf, put, remove, textOf } from './nodes.ts'
 
 export interface Source {

@@ -3,7 +3,7 @@ import type { Node, ScalarTag, SchemaOptions, Tags } from 'yaml'
 import { isAlias, isMap, isScalar, isSeq, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml'
 import type { Json } from '../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
-import type { YamlTree } from '../kubectl/bounded-yaml.ts'
+import type { YamlTree } from '../shared/bounded-yaml.ts'
 
 /** The tag of a key without a value. */
 const NOTHING: ScalarTag = {

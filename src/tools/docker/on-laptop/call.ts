@@ -2,8 +2,8 @@
 
 import type { DockerCall, DockerMethod, DockerResult } from '../../../cluster/api/docker-engine.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { askDocker } from '../../effects.ts'
-import { CommandFailure } from '../../kubectl/failure.ts'
+import { askDocker } from '../../shared/effects.ts'
+import { CommandFailure } from '../../shared/failure.ts'
 
 export const NO_DAEMON =
   'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n'

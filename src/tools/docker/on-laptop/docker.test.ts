@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { machinesOf } from '../../../cluster/faults/shared/machines-of.ts'
 import { hostName } from '../../../kernel/process.ts'
-import { ageOf } from '../../programs/amounts.ts'
+import { ageOf } from '../../shared/print/amounts.ts'
 import { Terminal } from '../../terminal/testing/terminal.ts'
 
 const terminalWithDocker = (): Terminal => new Terminal(1, { docker: true })

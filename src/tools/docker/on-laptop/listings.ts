@@ -2,13 +2,13 @@
 
 import type { DockerContainer } from '../../../cluster/api/docker-engine.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { now, print } from '../../effects.ts'
-import type { Flags } from '../../kubectl/flags.ts'
-import { goTemplate } from '../../kubectl/print/go-template.ts'
-import type { TabOptions } from '../../kubectl/print/tab-writer.ts'
-import { alignTabs } from '../../kubectl/print/tab-writer.ts'
-import { orFailure } from '../../kubectl/print/template-error.ts'
-import { ageOf, sizeText } from '../../programs/amounts.ts'
+import { goTemplate } from '../../go-template/json-template.ts'
+import { now, print } from '../../shared/effects.ts'
+import type { Flags } from '../../shared/flags.ts'
+import { ageOf, sizeText } from '../../shared/print/amounts.ts'
+import type { TabOptions } from '../../shared/print/tab-writer.ts'
+import { alignTabs } from '../../shared/print/tab-writer.ts'
+import { orFailure } from '../../shared/print/template-error.ts'
 import { call } from './call.ts'
 
 const TABS: TabOptions = { minWidth: 10, padding: 3 }

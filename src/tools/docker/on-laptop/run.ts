@@ -7,11 +7,11 @@ import type {
 } from '../../../cluster/api/docker-engine.ts'
 import { sleep } from '../../../cluster/client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { onInterrupt, openDockerStream, print, printError } from '../../effects.ts'
-import { CommandFailure } from '../../kubectl/failure.ts'
-import type { Flags } from '../../kubectl/flags.ts'
-import { flag } from '../../kubectl/flags.ts'
-import { show, talk } from '../../kubectl/streaming.ts'
+import { onInterrupt, openDockerStream, print, printError } from '../../shared/effects.ts'
+import { CommandFailure } from '../../shared/failure.ts'
+import type { Flags } from '../../shared/flags.ts'
+import { flag } from '../../shared/flags.ts'
+import { show, talk } from '../../shared/streaming.ts'
 import { call, endWith } from './call.ts'
 
 export const RUN_FLAGS = [

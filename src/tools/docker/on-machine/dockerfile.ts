@@ -1,7 +1,7 @@
 // Reads a Dockerfile. Leaves out heredocs and the directives of its first lines.
 
 import { parseJson } from '../../../linux/encodings/json.ts'
-import { CommandFailure } from '../../kubectl/failure.ts'
+import { CommandFailure } from '../../shared/failure.ts'
 
 export interface Instruction {
   readonly name: string

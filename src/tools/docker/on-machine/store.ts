@@ -7,8 +7,8 @@ import { parseJson } from '../../../linux/encodings/json.ts'
 import { makePath } from '../../../linux/shell/files.ts'
 import type { System } from '../../../linux/shell/system.ts'
 import { step } from '../../../linux/shell/system.ts'
-import { CommandFailure } from '../../kubectl/failure.ts'
-import { at, integer, items, members, text } from '../../kubectl/fields.ts'
+import { CommandFailure } from '../../shared/failure.ts'
+import { at, integer, items, members, text } from '../../shared/fields.ts'
 
 const STORAGE = '/var/lib/containers/storage'
 const ID_DIGITS = 64

@@ -2,8 +2,8 @@
 // an add-on accept any fields.
 
 import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { text } from '../../kubectl/fields.ts'
-import { toYamlText } from '../../kubectl/print/yaml-text.ts'
+import { text } from '../../shared/fields.ts'
+import { toYamlText } from '../../shared/print/yaml-text.ts'
 import { CERTIFICATE_FIELDS } from './certificate-fields.ts'
 import { GATEWAY_KINDS, nginxGateway } from './gateway.ts'
 import { definitions, namespace, program, service } from './objects.ts'

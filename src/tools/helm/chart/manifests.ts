@@ -4,8 +4,8 @@
 import type { Json } from '../../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
 import { byBytes } from '../../../linux/shell/files.ts'
-import { YamlRefusal } from '../../kubectl/bounded-yaml.ts'
-import { members, text } from '../../kubectl/fields.ts'
+import { YamlRefusal } from '../../shared/bounded-yaml.ts'
+import { members, text } from '../../shared/fields.ts'
 import { RenderError } from '../errors.ts'
 import { yamlIn, yamlProblem } from '../functions/encodings.ts'
 

@@ -5,7 +5,7 @@ import { deepEqual, isJsonArray, isJsonObject, own, parseJson } from '../../../l
 import { PatternError, readPattern } from '../../../linux/shell/pattern.ts'
 import type { GoMap } from '../../go-template/value.ts'
 import { isGoMap, jsonOf } from '../../go-template/value.ts'
-import { at, items, members } from '../../kubectl/fields.ts'
+import { at, items, members } from '../../shared/fields.ts'
 import { HelmError } from '../errors.ts'
 import type { Chart } from './chart.ts'
 

@@ -1,8 +1,8 @@
 // `helm template`: renders a chart without a cluster.
 
 import type { Task } from '../../../kernel/task.ts'
-import { print } from '../../effects.ts'
-import { flag } from '../../kubectl/flags.ts'
+import { print } from '../../shared/effects.ts'
+import { flag } from '../../shared/flags.ts'
 import { WITHOUT_CLUSTER } from '../capabilities.ts'
 import { crdsIn } from '../chart/crds.ts'
 import type { Manifest } from '../chart/manifests.ts'

@@ -7,8 +7,8 @@ import { takes, takesMany } from '../../go-template/function.ts'
 import { goText } from '../../go-template/text.ts'
 import type { GoList, GoMap, GoValue } from '../../go-template/value.ts'
 import { enter, GoInt, GoObject, isGoList, isGoMap, isTrue, typeName } from '../../go-template/value.ts'
-import type { Room } from '../../kubectl/print/room.ts'
-import { newRoom } from '../../kubectl/print/room.ts'
+import type { Room } from '../../shared/print/room.ts'
+import { newRoom } from '../../shared/print/room.ts'
 import { integer } from './numbers.ts'
 
 /** `reflect.DeepEqual`: numbers of different types are never equal. */

@@ -10,11 +10,11 @@ import type { GoFunction } from '../../go-template/function.ts'
 import { takes } from '../../go-template/function.ts'
 import type { GoValue } from '../../go-template/value.ts'
 import { isGoList, isGoMap, jsonOf } from '../../go-template/value.ts'
-import { readYaml, YamlRefusal } from '../../kubectl/bounded-yaml.ts'
-import type { Room } from '../../kubectl/print/room.ts'
-import { spend, spendOn } from '../../kubectl/print/room.ts'
-import { toCompactJson, toJsonLines, toRawJson } from '../../kubectl/print/serialize.ts'
-import { toYamlText } from '../../kubectl/print/yaml-text.ts'
+import { readYaml, YamlRefusal } from '../../shared/bounded-yaml.ts'
+import type { Room } from '../../shared/print/room.ts'
+import { spend, spendOn } from '../../shared/print/room.ts'
+import { toCompactJson, toJsonLines, toRawJson } from '../../shared/print/serialize.ts'
+import { toYamlText } from '../../shared/print/yaml-text.ts'
 
 export const yamlOf = (value: GoValue, room: Room): string => {
   const json = jsonOf(value, room)

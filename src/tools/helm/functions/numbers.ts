@@ -6,7 +6,7 @@ import type { GoFunction } from '../../go-template/function.ts'
 import { takes, takesMany } from '../../go-template/function.ts'
 import type { GoValue } from '../../go-template/value.ts'
 import { GoInt, numberOf } from '../../go-template/value.ts'
-import { spend } from '../../kubectl/print/room.ts'
+import { spend } from '../../shared/print/room.ts'
 
 export function integer(value: GoValue): bigint {
   if (typeof value === 'bigint') return value

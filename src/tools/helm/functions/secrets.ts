@@ -9,9 +9,9 @@ import type { GoFunction } from '../../go-template/function.ts'
 import { takes } from '../../go-template/function.ts'
 import type { GoValue } from '../../go-template/value.ts'
 import { GoInt, isGoList } from '../../go-template/value.ts'
-import type { Room } from '../../kubectl/print/room.ts'
-import { spend } from '../../kubectl/print/room.ts'
 import { randomPem } from '../../openssl/words.ts'
+import type { Room } from '../../shared/print/room.ts'
+import { spend } from '../../shared/print/room.ts'
 
 const LOWER = 'abcdefghijklmnopqrstuvwxyz'
 const LETTERS = LOWER + LOWER.toUpperCase()

@@ -8,8 +8,8 @@ import { takes, takesMany } from '../../go-template/function.ts'
 import { goText, quoted } from '../../go-template/text.ts'
 import type { GoList, GoMap, GoValue } from '../../go-template/value.ts'
 import { isGoList } from '../../go-template/value.ts'
-import type { Room } from '../../kubectl/print/room.ts'
-import { spend } from '../../kubectl/print/room.ts'
+import type { Room } from '../../shared/print/room.ts'
+import { spend } from '../../shared/print/room.ts'
 
 const isSet = (value: GoValue): boolean => value !== undefined && value !== null
 

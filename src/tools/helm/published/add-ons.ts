@@ -1,7 +1,7 @@
 // Charts that give a cluster a function: ingress controllers, certificates, metrics, delivery from Git, and a program to try things with.
 
 import { gatewayFabric } from '../../downloads/add-ons/gateway.ts'
-import { toYamlText } from '../../kubectl/print/yaml-text.ts'
+import { toYamlText } from '../../shared/print/yaml-text.ts'
 import type { PublishedChart } from './parts.ts'
 import { definition, plain, service, workload } from './parts.ts'
 

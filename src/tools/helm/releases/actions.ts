@@ -1,10 +1,10 @@
 // Installs, upgrades, rolls back and uninstalls releases. Each action makes a new revision. Models pkg/action.
 
 import type { Task } from '../../../kernel/task.ts'
-import { now } from '../../effects.ts'
 import type { GoMap } from '../../go-template/value.ts'
 import { createObject } from '../../kubectl/objects.ts'
 import { findType } from '../../kubectl/resource-types.ts'
+import { now } from '../../shared/effects.ts'
 import { clusterCapabilities } from '../capabilities.ts'
 import type { Chart } from '../chart/chart.ts'
 import { crdsIn } from '../chart/crds.ts'

@@ -2,8 +2,8 @@
 
 import { micros } from '../../../kernel/micros.ts'
 import { jsonOf } from '../../go-template/value.ts'
-import { text } from '../../kubectl/fields.ts'
-import { toYamlText } from '../../kubectl/print/yaml-text.ts'
+import { text } from '../../shared/fields.ts'
+import { toYamlText } from '../../shared/print/yaml-text.ts'
 import { chartOf } from '../chart/chart.ts'
 import { joinedValues } from '../chart/values.ts'
 import { goTime } from '../functions/dates.ts'

@@ -1,9 +1,9 @@
 // kubectl certificate: approves or denies requests for certificates. Models kubectl/pkg/cmd/certificates.
 import type { Task } from '../../../kernel/task.ts'
+import { apiFailure, failure } from '../../shared/failure.ts'
+import { items, members, nameOf, text } from '../../shared/fields.ts'
+import { FILENAME, flag } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
-import { apiFailure, failure } from '../failure.ts'
-import { items, members, nameOf, text } from '../fields.ts'
-import { FILENAME, flag } from '../flags.ts'
 import type { Found } from '../objects.ts'
 import { eachObject, pathOf, targetOfFound, write } from '../objects.ts'
 import { PRINT_FLAGS } from '../print/format.ts'

@@ -6,10 +6,12 @@ import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonObject } from '../../../linux/encodings/json.ts'
 import { joinPath } from '../../../linux/shell/files.ts'
 import { step } from '../../../linux/shell/system.ts'
-import { print } from '../../effects.ts'
+import { print } from '../../shared/effects.ts'
+import { failure, usageError } from '../../shared/failure.ts'
+import { items, members, text } from '../../shared/fields.ts'
+import { alignTabs, TABLE_TABS } from '../../shared/print/tab-writer.ts'
+import { toYamlText } from '../../shared/print/yaml-text.ts'
 import type { Command, Invocation } from '../command.ts'
-import { failure, usageError } from '../failure.ts'
-import { items, members, text } from '../fields.ts'
 import type { Section } from '../kubeconfig.ts'
 import {
   currentContext,
@@ -21,8 +23,6 @@ import {
   writeConfig,
 } from '../kubeconfig.ts'
 import { printerOf } from '../print/format.ts'
-import { alignTabs, TABLE_TABS } from '../print/tab-writer.ts'
-import { toYamlText } from '../print/yaml-text.ts'
 
 const SECRETS = ['certificate-authority-data', 'client-certificate-data', 'client-key-data']
 

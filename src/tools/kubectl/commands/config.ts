@@ -1,7 +1,7 @@
 // kubectl config: its subcommands and their flags. `config-runs.ts` has what they do; its code arrives later.
 
+import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'
-import { flag } from '../flags.ts'
 import { PRINT_FLAGS } from '../print/format.ts'
 
 const subcommand = (

@@ -3,9 +3,9 @@
 
 import type { Task } from '../../../kernel/task.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { failure } from '../../shared/failure.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
-import { failure } from '../failure.ts'
-import { flag } from '../flags.ts'
 import { parsePairs } from '../pairs.ts'
 import { findType } from '../resource-types.ts'
 import { createOne, GENERATOR_FLAGS, oneName } from './create-one.ts'

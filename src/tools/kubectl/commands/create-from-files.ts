@@ -1,12 +1,12 @@
 // `kubectl create -f`, without the subcommands of `create`.
 
 import type { Task } from '../../../kernel/task.ts'
+import { apiFailure, failure, usageError, visitAll } from '../../shared/failure.ts'
+import { json } from '../../shared/fields.ts'
+import { FILENAME, flag } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
 import { isClientDryRun, sentQuery } from '../dry-run.ts'
-import { apiFailure, failure, usageError, visitAll } from '../failure.ts'
-import { json } from '../fields.ts'
-import { FILENAME, flag } from '../flags.ts'
-import { readManifests } from '../manifest-files.ts'
+import { readManifests } from '../manifests/manifest-files.ts'
 import { createObject, inNamespace, targetOf, typed } from '../objects.ts'
 import { resultOf } from '../print/result.ts'
 import { GENERATOR_FLAGS } from './create-one.ts'

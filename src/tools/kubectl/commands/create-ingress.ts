@@ -1,8 +1,8 @@
 // kubectl create ingress. Models kubectl/pkg/cmd/create/create_ingress.go.
 import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { failure } from '../../shared/failure.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'
-import { failure } from '../failure.ts'
-import { flag } from '../flags.ts'
 import { createOne, GENERATOR_FLAGS, oneName } from './create-one.ts'
 
 const RULE =

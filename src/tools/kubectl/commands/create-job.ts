@@ -3,10 +3,10 @@
 import { api } from '../../../cluster/client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { apiFailure, failure } from '../../shared/failure.ts'
+import { json, members, nameOf, text } from '../../shared/fields.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
-import { apiFailure, failure } from '../failure.ts'
-import { json, members, nameOf, text } from '../fields.ts'
-import { flag } from '../flags.ts'
 import { namedTargets } from '../objects.ts'
 import { createOne, GENERATOR_FLAGS, oneName } from './create-one.ts'
 

@@ -1,6 +1,7 @@
 // kubectl create priorityclass. Models kubectl/pkg/cmd/create/create_priorityclass.go.
+
+import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'
-import { flag } from '../flags.ts'
 import { createOne, GENERATOR_FLAGS, oneName } from './create-one.ts'
 
 export const createPriorityClass: Command = {

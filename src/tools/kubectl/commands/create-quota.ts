@@ -1,7 +1,8 @@
 // kubectl create quota. Models kubectl/pkg/cmd/create/create_quota.go.
+
+import { failure } from '../../shared/failure.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'
-import { failure } from '../failure.ts'
-import { flag } from '../flags.ts'
 import { amountsOf } from '../pairs.ts'
 import { createOne, GENERATOR_FLAGS, oneName } from './create-one.ts'
 

@@ -1,10 +1,10 @@
 // kubectl create secret: from texts and files, for a certificate, or for an image registry. Models kubectl/pkg/cmd/create.
 import { encodeBase64 } from '../../../linux/encodings/base64.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { failure } from '../../shared/failure.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
-import { failure } from '../failure.ts'
-import { fileAt } from '../files.ts'
-import { flag } from '../flags.ts'
+import { fileAt } from '../manifests/files.ts'
 import { DATA_FLAGS, secretOf } from './create-data.ts'
 import { createOne, GENERATOR_FLAGS, oneName } from './create-one.ts'
 

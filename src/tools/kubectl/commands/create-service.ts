@@ -2,9 +2,9 @@
 
 import { isValidPortName, isValidPortNumber } from '../../../cluster/api/formats/name-formats.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { failure } from '../../shared/failure.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
-import { failure } from '../failure.ts'
-import { flag } from '../flags.ts'
 import { createOne, GENERATOR_FLAGS, oneName } from './create-one.ts'
 
 const kind = (type: string, summary: string, more: Command['flags']): Command => ({

@@ -3,11 +3,11 @@
 import { parseDuration } from '../../../cluster/api/formats/duration.ts'
 import { resourcePath, SERVICE_ACCOUNTS } from '../../../cluster/api/resources.ts'
 import { api } from '../../../cluster/client/index.ts'
-import { print } from '../../effects.ts'
+import { print } from '../../shared/effects.ts'
+import { failure } from '../../shared/failure.ts'
+import { json, text } from '../../shared/fields.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'
-import { failure } from '../failure.ts'
-import { json, text } from '../fields.ts'
-import { flag } from '../flags.ts'
 import { oneName } from './create-one.ts'
 
 export const createToken: Command = {

@@ -1,8 +1,8 @@
 // kubectl create: from a file, or of the words of the command line. Models kubectl/pkg/cmd/create.
 import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { failure } from '../../shared/failure.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
-import { failure } from '../failure.ts'
-import { flag } from '../flags.ts'
 import { createAccess } from './create-access.ts'
 import { configMapOf, DATA_FLAGS } from './create-data.ts'
 import { createDisruptionBudget } from './create-disruption-budget.ts'

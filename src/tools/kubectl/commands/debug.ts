@@ -1,7 +1,7 @@
 // kubectl debug: its flags. `debug-runs.ts` has what it does; its code arrives later.
 
+import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'
-import { flag } from '../flags.ts'
 
 const KEEPING = ['labels', 'annotations', 'liveness', 'readiness', 'startup', 'init-containers']
 

@@ -1,7 +1,7 @@
 // kubectl describe: prints the details of an object, and its Events. The code for that arrives later, from `describe/index.ts`.
 
+import { FILENAME, flag, SELECTOR } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'
-import { FILENAME, flag, SELECTOR } from '../flags.ts'
 
 export const describe: Command = {
   name: 'describe',

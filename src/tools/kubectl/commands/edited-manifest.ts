@@ -1,12 +1,12 @@
 // A manifest in the user's editor, as `kubectl edit` and `kubectl create --edit` show it.
 
 import type { Task } from '../../../kernel/task.ts'
-import { editText } from '../../effects.ts'
-import { failure } from '../failure.ts'
-import { nameOf } from '../fields.ts'
-import { parseManifests } from '../manifest.ts'
-import type { Manifest } from '../manifest-files.ts'
-import { toYamlText } from '../print/yaml-text.ts'
+import { editText } from '../../shared/effects.ts'
+import { failure } from '../../shared/failure.ts'
+import { nameOf } from '../../shared/fields.ts'
+import { toYamlText } from '../../shared/print/yaml-text.ts'
+import { parseManifests } from '../manifests/manifest.ts'
+import type { Manifest } from '../manifests/manifest-files.ts'
 
 export const HEADER = `# Change the object below and save it. Lines that begin with '#' are ignored, and an empty file ends the
 # edit. If the cluster refuses the change, this file opens again and tells why.

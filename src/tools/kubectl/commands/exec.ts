@@ -2,14 +2,14 @@
 
 import type { Task } from '../../../kernel/task.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { printError } from '../../effects.ts'
+import { printError } from '../../shared/effects.ts'
+import { failure, usageError } from '../../shared/failure.ts'
+import { text } from '../../shared/fields.ts'
+import { flag } from '../../shared/flags.ts'
+import type { Connection } from '../../shared/streaming.ts'
+import { connect, failWith } from '../../shared/streaming.ts'
 import type { Command, Invocation } from '../command.ts'
-import { failure, usageError } from '../failure.ts'
-import { text } from '../fields.ts'
-import { flag } from '../flags.ts'
-import { containersOf, podsOf } from '../pods-behind.ts'
-import type { Connection } from '../streaming.ts'
-import { connect, failWith } from '../streaming.ts'
+import { containersOf, podsOf } from '../workloads/pods-behind.ts'
 
 const FLAGS = [
   flag('container', 'text', 'c'),

@@ -4,13 +4,13 @@ import { textOfField } from '../../../cluster/api/schema/field-texts.ts'
 import type { FieldType } from '../../../cluster/api/schema/schema.ts'
 import { goTypeName, structFields } from '../../../cluster/api/schema/schema.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { print } from '../../effects.ts'
+import { print } from '../../shared/effects.ts'
+import { CommandFailure, failure } from '../../shared/failure.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'
-import { explainCustom, wrapped } from '../explain-custom.ts'
-import { CommandFailure, failure } from '../failure.ts'
-import { flag } from '../flags.ts'
 import type { ResourceType } from '../resource-types.ts'
 import { findType } from '../resource-types.ts'
+import { explainCustom, wrapped } from './explain-custom.ts'
 
 export const explain: Command = {
   name: 'explain',

@@ -2,10 +2,10 @@
 
 import type { Task } from '../../../kernel/task.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import { failure } from '../../shared/failure.ts'
+import { chosenLabels, items, members, nameOf, text } from '../../shared/fields.ts'
+import { FILENAME, flag } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
-import { failure } from '../failure.ts'
-import { chosenLabels, items, members, nameOf, text } from '../fields.ts'
-import { FILENAME, flag } from '../flags.ts'
 import type { Found } from '../objects.ts'
 import { eachObject } from '../objects.ts'
 import { parseLabels } from '../pairs.ts'

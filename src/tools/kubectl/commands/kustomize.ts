@@ -1,9 +1,9 @@
 // kubectl kustomize: prints the objects that `kubectl apply -k` would apply. Models kubectl/pkg/cmd/kustomize.
 
-import { print } from '../../effects.ts'
+import { print } from '../../shared/effects.ts'
+import { failure } from '../../shared/failure.ts'
+import { toYamlText } from '../../shared/print/yaml-text.ts'
 import type { Command } from '../command.ts'
-import { failure } from '../failure.ts'
-import { toYamlText } from '../print/yaml-text.ts'
 
 export const kustomize: Command = {
   name: 'kustomize',

@@ -1,9 +1,9 @@
 // The annotation in which `kubectl apply` stores the manifest, to know later which fields it had.
 
 import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { json, members, text } from '../fields.ts'
+import { json, members, text } from '../../shared/fields.ts'
+import { toCompactJson } from '../../shared/print/serialize.ts'
 import { inNamespace } from '../objects.ts'
-import { toCompactJson } from '../print/serialize.ts'
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 

@@ -5,13 +5,20 @@ import { PODS } from '../../../cluster/api/resources.ts'
 import { api } from '../../../cluster/client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { answerConnection, askPod, openPorts, print, printError, takeConnection } from '../../effects.ts'
+import {
+  answerConnection,
+  askPod,
+  openPorts,
+  print,
+  printError,
+  takeConnection,
+} from '../../shared/effects.ts'
+import { apiFailure, failure, usageError } from '../../shared/failure.ts'
+import { integer, items, json, nameOf, namespaceOf, text } from '../../shared/fields.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
-import { apiFailure, failure, usageError } from '../failure.ts'
-import { integer, items, json, nameOf, namespaceOf, text } from '../fields.ts'
-import { flag } from '../flags.ts'
 import { namedTargets } from '../objects.ts'
-import { podsOf } from '../pods-behind.ts'
+import { podsOf } from '../workloads/pods-behind.ts'
 
 interface Forward {
   readonly local: number

@@ -5,11 +5,11 @@ import { PODS } from '../../../cluster/api/resources.ts'
 import { api } from '../../../cluster/client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
-import { answerConnection, askPod, openPorts, print, takeConnection } from '../../effects.ts'
+import { answerConnection, askPod, openPorts, print, takeConnection } from '../../shared/effects.ts'
+import { failure } from '../../shared/failure.ts'
+import { integer, items, json, text } from '../../shared/fields.ts'
+import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'
-import { failure } from '../failure.ts'
-import { integer, items, json, text } from '../fields.ts'
-import { flag } from '../flags.ts'
 
 const PORT = 8001
 

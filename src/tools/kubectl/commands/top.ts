@@ -11,13 +11,13 @@ import { api, hasMetrics, measure, summaryOf } from '../../../cluster/client/ind
 import type { Task } from '../../../kernel/task.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { step } from '../../../linux/shell/system.ts'
-import { print, printError } from '../../effects.ts'
+import { print, printError } from '../../shared/effects.ts'
+import { apiFailure, failure } from '../../shared/failure.ts'
+import { byText, items, json, nameOf, namespaceOf, text } from '../../shared/fields.ts'
+import { flag, SELECTOR } from '../../shared/flags.ts'
+import { alignTabs, TABLE_TABS } from '../../shared/print/tab-writer.ts'
 import type { Command, Invocation } from '../command.ts'
-import { apiFailure, failure } from '../failure.ts'
-import { byText, items, json, nameOf, namespaceOf, text } from '../fields.ts'
-import { flag, SELECTOR } from '../flags.ts'
 import { selectorsOf } from '../objects.ts'
-import { alignTabs, TABLE_TABS } from '../print/tab-writer.ts'
 
 const MEBI = 1024 * 1024
 const NOTHING: Usage = { cpu: 0, memory: 0 }

@@ -6,7 +6,7 @@ import { signingState } from '../../../cluster/apiserver/kinds/index.ts'
 import { decodeBase64 } from '../../../linux/encodings/base64.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { attributesOf, parseRequest } from '../../../linux/encodings/x509.ts'
-import { compareTexts, integer, items, members, text } from '../fields.ts'
+import { compareTexts, integer, items, members, text } from '../../shared/fields.ts'
 import type { Describer } from './describer.ts'
 import { line, longTime, metadataLines } from './sheet.ts'
 

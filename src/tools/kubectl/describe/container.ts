@@ -2,7 +2,7 @@
 
 import { milliValue, unitValue } from '../../../cluster/api/formats/quantity.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { at, byText, integer, items, members, text } from '../fields.ts'
+import { at, byText, integer, items, members, text } from '../../shared/fields.ts'
 import { amountLines, line, longTime, orNone } from './sheet.ts'
 
 /** The containers of a Pod, with their statuses. */

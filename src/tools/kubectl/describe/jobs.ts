@@ -2,7 +2,7 @@
 import { formatAge } from '../../../cluster/api/formats/duration.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
-import { at, integer, items, members, text } from '../fields.ts'
+import { at, integer, items, members, text } from '../../shared/fields.ts'
 import type { Describer } from './describer.ts'
 import {
   annotationLines,

@@ -6,7 +6,7 @@ import { formatSelector, selectorFromObject } from '../../../cluster/api/selecto
 import { api } from '../../../cluster/client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { items, json, members, nameOf, namespaceOf, text } from '../fields.ts'
+import { items, json, members, nameOf, namespaceOf, text } from '../../shared/fields.ts'
 import type { Describer } from './describer.ts'
 import { endpointsText, slicesOf } from './service.ts'
 import { annotationLines, labelLines, line, longTime, orNone } from './sheet.ts'

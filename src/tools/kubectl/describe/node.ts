@@ -7,7 +7,7 @@ import { LEASES, PODS } from '../../../cluster/api/resources.ts'
 import { api } from '../../../cluster/client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { at, byText, items, json, members, nameOf, namespaceOf, text } from '../fields.ts'
+import { at, byText, items, json, members, nameOf, namespaceOf, text } from '../../shared/fields.ts'
 import { since } from '../print/event-age.ts'
 import type { Describer } from './describer.ts'
 import {

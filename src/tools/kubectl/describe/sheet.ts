@@ -7,10 +7,10 @@ import { api } from '../../../cluster/client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
+import { byText, controllerIn, json, members, nameOf, namespaceOf, text } from '../../shared/fields.ts'
+import { alignTabs, DESCRIBE_TABS } from '../../shared/print/tab-writer.ts'
 import { LAST_APPLIED } from '../commands/last-applied.ts'
-import { byText, controllerIn, json, members, nameOf, namespaceOf, text } from '../fields.ts'
 import { eventAge } from '../print/event-age.ts'
-import { alignTabs, DESCRIBE_TABS } from '../print/tab-writer.ts'
 
 export const line = (level: number, content: string): string => `${'  '.repeat(level)}${content}\n`
 

@@ -1,6 +1,6 @@
 // kubectl describe of a StatefulSet. Models StatefulSetDescriber.
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { items, members, nameOf, namespaceOf, text } from '../fields.ts'
+import { items, members, nameOf, namespaceOf, text } from '../../shared/fields.ts'
 import type { Describer } from './describer.ts'
 import { annotationLines, labelLines, line, longTime } from './sheet.ts'
 import { podsLine, selectorOf, templateLines } from './workloads.ts'

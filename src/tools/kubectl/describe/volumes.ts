@@ -1,7 +1,7 @@
 // Volumes in the descriptions of Pods and Pod templates. Models describeVolumes of kubectl/pkg/describe. Among the types with
 // external storage, only claims are described in detail.
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { at, items, text } from '../fields.ts'
+import { at, items, text } from '../../shared/fields.ts'
 import { line } from './sheet.ts'
 
 /** @param level 1 for a template, whose names are indented by one more space */

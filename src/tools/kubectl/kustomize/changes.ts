@@ -9,8 +9,8 @@ import { parseLabelSelector, selectorMatches } from '../../../cluster/api/select
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
-import { failure } from '../failure.ts'
-import { at, members, nameOf, text } from '../fields.ts'
+import { failure } from '../../shared/failure.ts'
+import { at, members, nameOf, text } from '../../shared/fields.ts'
 import type { Resource } from './resource.ts'
 import { isNamed, kindOf, withMetadata } from './resource.ts'
 

@@ -2,7 +2,7 @@
 // transformer, by the members that hold such names.
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
-import { nameOf, text } from '../fields.ts'
+import { nameOf, text } from '../../shared/fields.ts'
 import type { Resource } from './resource.ts'
 import { kindOf, withMetadata } from './resource.ts'
 

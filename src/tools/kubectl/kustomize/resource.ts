@@ -1,6 +1,6 @@
 // An object while kustomize works on it.
 import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { members, nameOf, text } from '../fields.ts'
+import { members, nameOf, text } from '../../shared/fields.ts'
 
 export interface Resource {
   readonly object: JsonObject

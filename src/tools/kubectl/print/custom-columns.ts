@@ -4,15 +4,15 @@
 import { goText } from '../../../cluster/api/formats/go-value.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonObject } from '../../../linux/encodings/json.ts'
+import { failure } from '../../shared/failure.ts'
+import { items } from '../../shared/fields.ts'
+import { newRoom, spendOn } from '../../shared/print/room.ts'
+import { alignTabs, TABLE_TABS } from '../../shared/print/tab-writer.ts'
 import type { Invocation } from '../command.ts'
-import { failure } from '../failure.ts'
-import { items } from '../fields.ts'
-import { fileAt } from '../files.ts'
+import { fileAt } from '../manifests/files.ts'
 import type { Printer } from './format.ts'
 import type { ObjectPath } from './json-path.ts'
 import { objectPath } from './json-path.ts'
-import { newRoom, spendOn } from './room.ts'
-import { alignTabs, TABLE_TABS } from './tab-writer.ts'
 
 interface Column {
   readonly header: string

@@ -2,7 +2,7 @@
 import { formatAge } from '../../../cluster/api/formats/duration.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
-import { integer, text } from '../fields.ts'
+import { integer, text } from '../../shared/fields.ts'
 
 export function since(time: string, nowMicros: number): string {
   const micros = parseTime(time)

@@ -6,11 +6,11 @@ import { findIn } from '../../../cluster/api/json-path/find.ts'
 import type { Node } from '../../../cluster/api/json-path/parser.ts'
 import { parseTemplate } from '../../../cluster/api/json-path/parser.ts'
 import type { Json } from '../../../linux/encodings/json.ts'
-import { failure } from '../failure.ts'
-import type { Room } from './room.ts'
-import { newRoom, spend, spendOn } from './room.ts'
-import { toCompactJson, toJsonText } from './serialize.ts'
-import { orFailure } from './template-error.ts'
+import { failure } from '../../shared/failure.ts'
+import type { Room } from '../../shared/print/room.ts'
+import { newRoom, spend, spendOn } from '../../shared/print/room.ts'
+import { toCompactJson, toJsonText } from '../../shared/print/serialize.ts'
+import { orFailure } from '../../shared/print/template-error.ts'
 
 /**
  * Parses a template. Returns a function that prints an object. Throws `TemplateError` if the template is invalid; the function

@@ -1,11 +1,11 @@
 // The layouts of text: tabs, JSONPath, YAML and JSON.
 import { expect, test } from 'vitest'
 import type { Json } from '../../../linux/encodings/json.ts'
+import { toJsonText } from '../../shared/print/serialize.ts'
+import { alignTabs, DESCRIBE_TABS, TABLE_TABS } from '../../shared/print/tab-writer.ts'
+import { toYamlText } from '../../shared/print/yaml-text.ts'
 import { jsonPath } from './json-path.ts'
-import { toJsonText } from './serialize.ts'
 import { sortedBy } from './sort-by.ts'
-import { alignTabs, DESCRIBE_TABS, TABLE_TABS } from './tab-writer.ts'
-import { toYamlText } from './yaml-text.ts'
 
 test.each([
   [

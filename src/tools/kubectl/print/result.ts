@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../kernel/task.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { print } from '../../effects.ts'
+import { print } from '../../shared/effects.ts'
 import type { Invocation } from '../command.ts'
 import { dryRunSuffix } from '../dry-run.ts'
 import { kindName, printerOf } from './format.ts'

@@ -3,7 +3,7 @@
 
 import { compareQuantities, parseQuantity } from '../../../cluster/api/formats/quantity.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { failure } from '../failure.ts'
+import { failure } from '../../shared/failure.ts'
 import { objectPath } from './json-path.ts'
 
 export function sortedBy<T>(

@@ -6,10 +6,10 @@ import { goText } from '../../../cluster/api/formats/go-value.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
-import { items, members, text } from '../fields.ts'
+import { items, members, text } from '../../shared/fields.ts'
+import { alignTabs, TABLE_TABS } from '../../shared/print/tab-writer.ts'
 import type { ResourceType } from '../resource-types.ts'
 import { qualifiedName } from '../resource-types.ts'
-import { alignTabs, TABLE_TABS } from './tab-writer.ts'
 
 interface Column {
   readonly name: string

@@ -1,7 +1,7 @@
 // `yaml`, which is PyYAML. It reads what kubectl reads.
 
 import type { Task } from '../../../kernel/task.ts'
-import { readYaml, YamlRefusal } from '../../kubectl/bounded-yaml.ts'
+import { readYaml, YamlRefusal } from '../../shared/bounded-yaml.ts'
 import type { Machine } from '../machine.ts'
 import { fromBytes } from '../methods.ts'
 import { floatText } from '../text.ts'

@@ -15,7 +15,7 @@ import { seconds } from '../../../kernel/micros.ts'
 import type { Context, Message } from '../../../kernel/process.ts'
 import { hostName, processId } from '../../../kernel/process.ts'
 import type { Outcome, Token } from '../../../kernel/task.ts'
-import type { AskMachineEffect } from '../../effects.ts'
+import type { AskMachineEffect } from '../../shared/effects.ts'
 
 export const DOCKER_DAEMON = processId(`${DOCKER_HOST}/dockerd`)
 /** The time limit for a request to the Docker daemon. Its machine may be off. */

@@ -7,7 +7,7 @@ import { ask } from '../../../cluster/network/asking.ts'
 import type { Context } from '../../../kernel/process.ts'
 import type { Outcome, TaskState, Token } from '../../../kernel/task.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
-import type { AskPodEffect, LocalConnection, OpenPortsEffect } from '../../effects.ts'
+import type { AskPodEffect, LocalConnection, OpenPortsEffect } from '../../shared/effects.ts'
 import type { CommandLine } from '../line.ts'
 import type { OpenPort, TerminalState } from '../terminal-state.ts'
 

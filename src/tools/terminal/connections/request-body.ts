@@ -9,7 +9,7 @@ import {
 } from '../../../cluster/api/http.ts'
 import type { Status } from '../../../cluster/api/status.ts'
 import { badRequest, unsupportedMediaType } from '../../../cluster/api/status.ts'
-import { readYaml, unfitAsJson, YamlRefusal } from '../../kubectl/bounded-yaml.ts'
+import { readYaml, unfitAsJson, YamlRefusal } from '../../shared/bounded-yaml.ts'
 
 const CONTENT_YAML = 'application/yaml'
 const JSON_TYPES: readonly string[] = [

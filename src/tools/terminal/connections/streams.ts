@@ -11,7 +11,7 @@ import { isStatus } from '../../../cluster/api/status.ts'
 import { connectedServer } from '../../../cluster/client/index.ts'
 import type { Context, Delivery, Message } from '../../../kernel/process.ts'
 import type { Outcome, Token } from '../../../kernel/task.ts'
-import type { OpenDockerStreamEffect, OpenStreamEffect, StreamPart } from '../../effects.ts'
+import type { OpenDockerStreamEffect, OpenStreamEffect, StreamPart } from '../../shared/effects.ts'
 import type { OpenStream, TerminalState } from '../terminal-state.ts'
 import { DOCKER_DAEMON } from './daemon-calls.ts'
 

@@ -8,7 +8,7 @@ import { connectedServer } from '../../../cluster/client/index.ts'
 import { micros } from '../../../kernel/micros.ts'
 import type { Context, Delivery } from '../../../kernel/process.ts'
 import type { Outcome, Token } from '../../../kernel/task.ts'
-import type { NextEvent, NextEventEffect, OpenWatchEffect } from '../../effects.ts'
+import type { NextEvent, NextEventEffect, OpenWatchEffect } from '../../shared/effects.ts'
 import type { OpenWatch, TerminalState } from '../terminal-state.ts'
 
 /** A timer for the end of waiting for the next event. */

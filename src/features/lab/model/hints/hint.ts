@@ -2,7 +2,7 @@
 
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Text } from '../../../../session/protocol/text.ts'
-import type { WrittenCommand } from '../../../../tools/terminal/first-command.ts'
+import type { WrittenCommand } from '../../../../tools/shared/first-command.ts'
 import type { Cluster } from './cluster.ts'
 import type { Reading } from './reading.ts'
 import { readKubectl } from './reading.ts'

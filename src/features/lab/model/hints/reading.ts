@@ -3,8 +3,8 @@
 import type { Command } from '../../../../tools/kubectl/command.ts'
 import { findCommand } from '../../../../tools/kubectl/command-line.ts'
 import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
-import type { FlagSpec } from '../../../../tools/kubectl/flags.ts'
-import { GLOBAL_FLAGS } from '../../../../tools/kubectl/flags.ts'
+import type { FlagSpec } from '../../../../tools/shared/flags.ts'
+import { GLOBAL_FLAGS } from '../../../../tools/shared/flags.ts'
 
 export interface GivenFlag {
   /** The name in the line, without hyphens and value. */

@@ -10,8 +10,8 @@ import { Files } from '../../linux/shell/files.ts'
 import type { Identity } from '../../linux/shell/identity.ts'
 import { ROOT } from '../../linux/shell/identity.ts'
 import type { Installation, ProcessView, Signal, System } from '../../linux/shell/system.ts'
-import { readYaml, YamlRefusal } from '../kubectl/bounded-yaml.ts'
-import { toYamlText } from '../kubectl/print/yaml-text.ts'
+import { readYaml, YamlRefusal } from '../shared/bounded-yaml.ts'
+import { toYamlText } from '../shared/print/yaml-text.ts'
 
 /** Files, and which of them were changed. */
 class Recorded extends Map<string, FileEntry> {

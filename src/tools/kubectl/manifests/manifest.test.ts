@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { YAML_LIMITS } from './bounded-yaml.ts'
+import { YAML_LIMITS } from '../../shared/bounded-yaml.ts'
 import { parseManifests } from './manifest.ts'
 
 const head = 'apiVersion: v1\nkind: ConfigMap\n'

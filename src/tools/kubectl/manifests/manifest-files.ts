@@ -1,11 +1,11 @@
 // The manifests that `-f` names, from files, folders and the input. Models the paths of cli-runtime/pkg/resource/builder.go.
 
-import type { JsonObject } from '../../linux/encodings/json.ts'
-import { YAML_LIMITS } from './bounded-yaml.ts'
-import type { Invocation } from './command.ts'
-import { CHANGE_CAUSE } from './command.ts'
-import { failure } from './failure.ts'
-import { members } from './fields.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { YAML_LIMITS } from '../../shared/bounded-yaml.ts'
+import { failure } from '../../shared/failure.ts'
+import { members } from '../../shared/fields.ts'
+import type { Invocation } from '../command.ts'
+import { CHANGE_CAUSE } from '../command.ts'
 import type { Files } from './files.ts'
 import { fileAt, filesIn, pathsFitting } from './files.ts'
 import { MAX_OBJECTS, parseManifests } from './manifest.ts'

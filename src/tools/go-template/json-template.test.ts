@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { goTemplate } from './go-template.ts'
+import { goTemplate } from './json-template.ts'
 
 const root = {
   items: [

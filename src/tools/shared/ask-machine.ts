@@ -2,7 +2,7 @@
 
 import type { MachineCall, MachineMethod, MachineResult } from '../../cluster/node/machine/machine-calls.ts'
 import type { Task } from '../../kernel/task.ts'
-import { askMachine } from '../effects.ts'
+import { askMachine } from './effects.ts'
 
 /** The name that a program uses for its own machine. */
 export const HERE = ''

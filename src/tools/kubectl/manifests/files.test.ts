@@ -1,6 +1,6 @@
 // kubectl finds the files that a line names, wherever they lie and wherever the line is typed.
 import { expect, test } from 'vitest'
-import { Terminal } from '../terminal/testing/terminal.ts'
+import { Terminal } from '../../terminal/testing/terminal.ts'
 
 const terminal = new Terminal(0)
 terminal.type(`mkdir -p ~/app/base ~/app/prod /srv/one

@@ -6,10 +6,10 @@ import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
 import { readAt } from '../../linux/shell/file-steps.ts'
 import { joinPath } from '../../linux/shell/files.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
-import { readYaml, YamlRefusal } from '../kubectl/bounded-yaml.ts'
-import { members, text } from '../kubectl/fields.ts'
-import { flag, parseFlags } from '../kubectl/flags.ts'
-import { toYamlText } from '../kubectl/print/yaml-text.ts'
+import { readYaml, YamlRefusal } from '../shared/bounded-yaml.ts'
+import { members, text } from '../shared/fields.ts'
+import { flag, parseFlags } from '../shared/flags.ts'
+import { toYamlText } from '../shared/print/yaml-text.ts'
 
 const FLAGS = [
   flag('filename', 'slice', 'f'),

@@ -1,12 +1,12 @@
 // `kubectl explain` for a custom resource prints the fields of its schema, with the author's descriptions.
 
-import { api } from '../../cluster/client/index.ts'
-import type { Task } from '../../kernel/task.ts'
-import type { Json } from '../../linux/encodings/json.ts'
-import { own } from '../../linux/encodings/json.ts'
-import { apiFailure, failure } from './failure.ts'
-import { at, items, json, members, text } from './fields.ts'
-import type { ResourceType } from './resource-types.ts'
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { Json } from '../../../linux/encodings/json.ts'
+import { own } from '../../../linux/encodings/json.ts'
+import { apiFailure, failure } from '../../shared/failure.ts'
+import { at, items, json, members, text } from '../../shared/fields.ts'
+import type { ResourceType } from '../resource-types.ts'
 
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
 

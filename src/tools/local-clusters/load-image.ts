@@ -4,8 +4,8 @@
 import { NODES } from '../../cluster/api/resources.ts'
 import { api, sleep } from '../../cluster/client/index.ts'
 import type { Task } from '../../kernel/task.ts'
-import { importImage, print, printError } from '../effects.ts'
-import { apiFailure, failure } from '../kubectl/failure.ts'
+import { importImage, print, printError } from '../shared/effects.ts'
+import { apiFailure, failure } from '../shared/failure.ts'
 
 const TOOLS: readonly (readonly string[])[] = [
   ['kind', 'load', 'docker-image'],

@@ -1,12 +1,12 @@
 // Reads and changes dpkg's record, and brings or removes the programs of a package.
-import type { Package } from '../../../cluster/api/packages.ts'
-import { PACKAGES_PATH, packagesIn, packagesText } from '../../../cluster/api/packages.ts'
-import type { Task } from '../../../kernel/task.ts'
-import { makePath, parentOf } from '../../../linux/shell/files.ts'
-import { MACHINE_CODE } from '../../../linux/shell/program.ts'
-import type { System } from '../../../linux/shell/system.ts'
-import { step } from '../../../linux/shell/system.ts'
-import { answerOf, HERE } from '../ask-here.ts'
+import type { Package } from '../../cluster/api/packages.ts'
+import { PACKAGES_PATH, packagesIn, packagesText } from '../../cluster/api/packages.ts'
+import type { Task } from '../../kernel/task.ts'
+import { makePath, parentOf } from '../../linux/shell/files.ts'
+import { MACHINE_CODE } from '../../linux/shell/program.ts'
+import type { System } from '../../linux/shell/system.ts'
+import { step } from '../../linux/shell/system.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
 
 export function installedOn({ files }: System): readonly Package[] {
   const entry = files.find(PACKAGES_PATH)

@@ -1,15 +1,15 @@
 // Prints objects with `-o go-template='{{range .items}}{{.metadata.name}}{{"\n"}}{{end}}'`.
 
-import { TemplateError } from '../../../cluster/api/json-path/template-error.ts'
-import { decodeBase64 } from '../../../linux/encodings/base64.ts'
-import type { Json } from '../../../linux/encodings/json.ts'
-import { Templates } from '../../go-template/execution.ts'
-import type { GoFunction } from '../../go-template/function.ts'
-import { takes, takesMany } from '../../go-template/function.ts'
-import { BUILT_IN, indexed } from '../../go-template/functions.ts'
-import type { GoValue } from '../../go-template/value.ts'
-import { withIntegers } from '../../go-template/value.ts'
-import { newRoom } from './room.ts'
+import { TemplateError } from '../../cluster/api/json-path/template-error.ts'
+import { decodeBase64 } from '../../linux/encodings/base64.ts'
+import type { Json } from '../../linux/encodings/json.ts'
+import { newRoom } from '../shared/print/room.ts'
+import { Templates } from './execution.ts'
+import type { GoFunction } from './function.ts'
+import { takes, takesMany } from './function.ts'
+import { BUILT_IN, indexed } from './functions.ts'
+import type { GoValue } from './value.ts'
+import { withIntegers } from './value.ts'
 
 function exists(args: readonly GoValue[]): boolean {
   try {

@@ -1,7 +1,7 @@
 // The files for a command line, by relative or absolute path: `web.yaml`, `../base` or `/tmp/web.yaml`.
-import { own } from '../../linux/encodings/json.ts'
-import { joinPath } from '../../linux/shell/files.ts'
-import { globPattern } from '../../linux/shell/pattern.ts'
+import { own } from '../../../linux/encodings/json.ts'
+import { joinPath } from '../../../linux/shell/files.ts'
+import { globPattern } from '../../../linux/shell/pattern.ts'
 
 export interface Files {
   /** The working directory. */

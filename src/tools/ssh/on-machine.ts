@@ -12,9 +12,9 @@ import type { ProgramEffect } from '../../linux/shell/system.ts'
 import { step } from '../../linux/shell/system.ts'
 import type { DnsAnswer, DnsQuestion } from '../../linux/sockets/requests.ts'
 import { toContainer } from '../docker/on-machine/published-ports.ts'
-import type { AskFromEffect, ComputerEffect, StartOnEffect } from '../effects.ts'
-import { answerOf, HERE } from './ask-here.ts'
-import { answerHere } from './local-servers.ts'
+import { answerHere } from '../machines/local-servers.ts'
+import { answerOf, HERE } from '../shared/ask-machine.ts'
+import type { AskFromEffect, ComputerEffect, StartOnEffect } from '../shared/effects.ts'
 import { MachineSystem } from './machine-system.ts'
 
 /** An effect that is performed at the other end of the login. */

@@ -1,17 +1,17 @@
 // Finds earlier templates of a workload. A Deployment keeps them in its ReplicaSets, other workloads in ControllerRevisions.
 // Models polymorphichelpers' history.go.
 
-import type { KubeObject, LabelSelector } from '../../cluster/api/objects.ts'
-import { formatSelector, selectorFromObject } from '../../cluster/api/selectors/label-selector.ts'
-import type { Rollout } from '../../cluster/apiserver/kinds/index.ts'
-import { CONTROLLER_REVISIONS } from '../../cluster/apiserver/kinds/index.ts'
-import { api } from '../../cluster/client/index.ts'
-import type { Task } from '../../kernel/task.ts'
-import type { JsonObject } from '../../linux/encodings/json.ts'
-import { apiFailure } from './failure.ts'
-import { at, controllerIn, integer, json, members, namespaceOf, text } from './fields.ts'
-import type { Found } from './objects.ts'
-import { typed } from './objects.ts'
+import type { KubeObject, LabelSelector } from '../../../cluster/api/objects.ts'
+import { formatSelector, selectorFromObject } from '../../../cluster/api/selectors/label-selector.ts'
+import type { Rollout } from '../../../cluster/apiserver/kinds/index.ts'
+import { CONTROLLER_REVISIONS } from '../../../cluster/apiserver/kinds/index.ts'
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { apiFailure } from '../../shared/failure.ts'
+import { at, controllerIn, integer, json, members, namespaceOf, text } from '../../shared/fields.ts'
+import type { Found } from '../objects.ts'
+import { typed } from '../objects.ts'
 import { replicaSetsOf } from './replica-sets.ts'
 
 /** The annotation with the revision's number, on a Deployment and its ReplicaSets. */

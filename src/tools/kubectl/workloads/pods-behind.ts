@@ -1,13 +1,12 @@
 // Finds the Pods and containers for `logs`, `exec` and `attach`, which accept a Pod, a workload or a Service. Models
 // polymorphichelpers and podcmd of kubectl/pkg/cmd/util.
 
-import { PODS } from '../../cluster/api/resources.ts'
-import { api } from '../../cluster/client/index.ts'
-import type { Task } from '../../kernel/task.ts'
-import type { JsonObject } from '../../linux/encodings/json.ts'
-import { printError } from '../effects.ts'
-import type { Invocation } from './command.ts'
-import { apiFailure, failure, usageError } from './failure.ts'
+import { PODS } from '../../../cluster/api/resources.ts'
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { printError } from '../../shared/effects.ts'
+import { apiFailure, failure, usageError } from '../../shared/failure.ts'
 import {
   byText,
   chosenLabels,
@@ -18,9 +17,10 @@ import {
   nameOf,
   namespaceOf,
   text,
-} from './fields.ts'
-import type { Target } from './objects.ts'
-import { namedTargets } from './objects.ts'
+} from '../../shared/fields.ts'
+import type { Invocation } from '../command.ts'
+import type { Target } from '../objects.ts'
+import { namedTargets } from '../objects.ts'
 
 /**
  * The Pods for the first argument, usually one.

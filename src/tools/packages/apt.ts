@@ -1,10 +1,10 @@
 // `apt`, `apt-get`, `apt-cache` and `apt-mark` on a machine, for the packages of Kubernetes with their versions. Other packages come as
 // they do in containers.
-import { seconds } from '../../../kernel/micros.ts'
-import type { Task } from '../../../kernel/task.ts'
-import type { LongProgram, Run } from '../../../linux/shell/program.ts'
-import { PROGRAMS } from '../../../linux/shell/programs/index.ts'
-import { sleep, step } from '../../../linux/shell/system.ts'
+import { seconds } from '../../kernel/micros.ts'
+import type { Task } from '../../kernel/task.ts'
+import type { LongProgram, Run } from '../../linux/shell/program.ts'
+import { PROGRAMS } from '../../linux/shell/programs/index.ts'
+import { sleep, step } from '../../linux/shell/system.ts'
 import { installed, installedOn, put, remove, writeRecord } from './record.ts'
 import { KUBERNETES, minorsOf, placeOf, versionsOf } from './repositories.ts'
 

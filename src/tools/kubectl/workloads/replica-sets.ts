@@ -1,15 +1,15 @@
 // The ReplicaSets of a Deployment, and which of them has its present template. Models kubectl/pkg/util/deployment.
 
-import type { LabelSelector } from '../../cluster/api/objects.ts'
-import { REPLICA_SETS } from '../../cluster/api/resources.ts'
-import { formatSelector, selectorFromObject } from '../../cluster/api/selectors/label-selector.ts'
-import type { ApiResult } from '../../cluster/client/index.ts'
-import { api } from '../../cluster/client/index.ts'
-import type { Task } from '../../kernel/task.ts'
-import type { JsonObject } from '../../linux/encodings/json.ts'
-import { deepEqual } from '../../linux/encodings/json.ts'
-import { at, byText, controllerIn, json, members, namespaceOf, text } from './fields.ts'
-import { typed } from './objects.ts'
+import type { LabelSelector } from '../../../cluster/api/objects.ts'
+import { REPLICA_SETS } from '../../../cluster/api/resources.ts'
+import { formatSelector, selectorFromObject } from '../../../cluster/api/selectors/label-selector.ts'
+import type { ApiResult } from '../../../cluster/client/index.ts'
+import { api } from '../../../cluster/client/index.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { deepEqual } from '../../../linux/encodings/json.ts'
+import { at, byText, controllerIn, json, members, namespaceOf, text } from '../../shared/fields.ts'
+import { typed } from '../objects.ts'
 
 /** Oldest first. */
 export function* replicaSetsOf(deployment: JsonObject): Task<ApiResult<readonly JsonObject[]>> {

@@ -1,13 +1,13 @@
 // The effects of commands besides requests to the API: print, read the clock, follow a watch, use the terminal, and contact machines.
-import type { DockerCall, DockerResult } from '../cluster/api/docker-engine.ts'
-import type { WatchEvent } from '../cluster/api/http.ts'
-import type { StreamMessage } from '../cluster/api/messages.ts'
-import type { ApiResult, FailureStatus } from '../cluster/client/index.ts'
-import type { MachineCall, MachineMethod, MachineResult } from '../cluster/node/machine/machine-calls.ts'
-import type { Effect, Task, Token } from '../kernel/task.ts'
-import { perform } from '../kernel/task.ts'
-import type { ProcessStart, ShellSnapshot } from '../linux/shell/system.ts'
-import type { NetworkAnswer, NetworkRequest } from '../linux/sockets/requests.ts'
+import type { DockerCall, DockerResult } from '../../cluster/api/docker-engine.ts'
+import type { WatchEvent } from '../../cluster/api/http.ts'
+import type { StreamMessage } from '../../cluster/api/messages.ts'
+import type { ApiResult, FailureStatus } from '../../cluster/client/index.ts'
+import type { MachineCall, MachineMethod, MachineResult } from '../../cluster/node/machine/machine-calls.ts'
+import type { Effect, Task, Token } from '../../kernel/task.ts'
+import { perform } from '../../kernel/task.ts'
+import type { ProcessStart, ShellSnapshot } from '../../linux/shell/system.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
 
 export interface PrintEffect extends Effect {
   readonly effect: 'print'

@@ -1,8 +1,8 @@
 // Parses manifests from YAML or JSON: one or several documents, and the items of Lists. The YAML reader limits the size and
 // depth of the text. Pure, and used by every part that reads manifests.
-import type { JsonObject } from '../../linux/encodings/json.ts'
-import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
-import { readYaml, YamlRefusal } from './bounded-yaml.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import { readYaml, YamlRefusal } from '../../shared/bounded-yaml.ts'
 
 export interface ManifestError {
   /** `syntax`: the text is no valid YAML. `object`: a document is no Kubernetes object. */

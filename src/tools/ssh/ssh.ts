@@ -15,9 +15,9 @@ import { OpenInput } from '../../linux/shell/streams.ts'
 import type { ShellSnapshot } from '../../linux/shell/system.ts'
 import { actingAs, step } from '../../linux/shell/system.ts'
 import { Variables } from '../../linux/shell/variables.ts'
-import { askMachine, logIn } from '../effects.ts'
-import { newShell, ROOT_SHELL } from '../terminal/new-shell.ts'
-import { ConnectionLost, HERE } from './ask-here.ts'
+import { ConnectionLost, HERE } from '../shared/ask-machine.ts'
+import { askMachine, logIn } from '../shared/effects.ts'
+import { newShell, ROOT_SHELL } from '../shared/new-shell.ts'
 import { onMachine, throughConnection } from './on-machine.ts'
 
 /** The exit code for an error of `ssh` itself. */
