@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { cowMap } from '../kernel/cow-map.ts'
+import { cowMap } from '../kernel/collections/cow-map.ts'
 import { apiQuiet } from './api-quiet.ts'
 import { desiredState } from './desired-state.ts'
 import { endpointsAgree } from './endpoints-agree.ts'

@@ -2,7 +2,7 @@
 // write, and in the end every member must have everything.
 
 import type { EtcdResponse, KeyValue, OpResult } from '../cluster/etcd/messages.ts'
-import type { CowMap } from '../kernel/cow-map.ts'
+import type { CowMap } from '../kernel/collections/cow-map.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
 import { isMessage } from '../kernel/trace.ts'
 import { deepEqual } from '../linux/encodings/json.ts'

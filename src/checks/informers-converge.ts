@@ -2,7 +2,7 @@
 // An informer that lost a watch event to the fault for that is skipped until it lists again.
 import type { RequestMessage } from '../cluster/api/messages.ts'
 import type { KubeObject } from '../cluster/api/objects.ts'
-import type { CowMap } from '../kernel/cow-map.ts'
+import type { CowMap } from '../kernel/collections/cow-map.ts'
 import type { Delivery } from '../kernel/delivery.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
 import { isMessage } from '../kernel/trace.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { cowMap, isCowMap, orderedCowMap } from './collections/cow-map.ts'
+import { IdMap } from './collections/id-map.ts'
 import { clonePlain, snapshot } from './copies.ts'
-import { cowMap, isCowMap, orderedCowMap } from './cow-map.ts'
-import { IdMap } from './id-map.ts'
 import { deepFreeze } from './plain-data.ts'
 import { advanceStream, streamValue } from './random.ts'
 

@@ -1,9 +1,9 @@
 // Copies of plain data: frozen values are shared, all others are copied. A copy for a checkpoint also shares all unchanged
 // parts with the previous one, so that many checkpoints of a large cluster, in which most objects rest most of the time,
 // cost little more than one.
-import type { CowMap } from './cow-map.ts'
-import { isCowMap } from './cow-map.ts'
-import { IdMap } from './id-map.ts'
+import type { CowMap } from './collections/cow-map.ts'
+import { isCowMap } from './collections/cow-map.ts'
+import { IdMap } from './collections/id-map.ts'
 
 /** An ordinary member, even if it is called `__proto__`. */
 const PLAIN = { enumerable: true, configurable: true, writable: true } as const

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { cowMap } from './collections/cow-map.ts'
 import { clonePlain } from './copies.ts'
-import { cowMap } from './cow-map.ts'
 import { deepFreeze, hashPlain, PlainHasher } from './plain-data.ts'
 
 const pod = (image: string): object => ({

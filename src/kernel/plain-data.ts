@@ -1,8 +1,8 @@
 // Freezing and hashing of plain data. One rule serves both, and copies, too (`copies.ts`): a frozen value is immutable all
 // the way down, so it is shared instead of copied, never frozen again, and hashed only once if it is big.
 import { assert } from './assert.ts'
-import { isCowMap } from './cow-map.ts'
-import { IdMap } from './id-map.ts'
+import { isCowMap } from './collections/cow-map.ts'
+import { IdMap } from './collections/id-map.ts'
 import { hashString } from './random.ts'
 
 /**

@@ -1,8 +1,9 @@
 // A process's place in the kernel: its state, and the kernel's own data about it. Slots are shared with checkpoints and
 // copied before they change.
+
+import type { CowMap } from './collections/cow-map.ts'
+import { cowMap } from './collections/cow-map.ts'
 import { clonePlain, snapshot } from './copies.ts'
-import type { CowMap } from './cow-map.ts'
-import { cowMap } from './cow-map.ts'
 import type { Delivery, HostName, ProcessId } from './delivery.ts'
 import type { Latency } from './latency.ts'
 import type { Micros } from './micros.ts'

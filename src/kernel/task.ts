@@ -2,7 +2,7 @@
 // effects. A task knows only its arguments and the results of its yields; that list, the transcript, is its whole state, so
 // a checkpoint keeps the transcript and a restore plays it back into a fresh generator.
 import { assert } from './assert.ts'
-import { IdMap } from './id-map.ts'
+import { IdMap } from './collections/id-map.ts'
 import type { Context } from './process.ts'
 
 /** A request to the runtime, as data. */

@@ -1,9 +1,9 @@
 // Schedules bookmarks and ends of open watches: one heap and one timer for all of them. Models cacher.go's
 // watcherBookmarkTimeBuckets. An entry whose watch has ended meanwhile is skipped when it comes up.
 
-import type { CowMap } from '../../kernel/cow-map.ts'
-import { cowMap } from '../../kernel/cow-map.ts'
-import { addToHeap, takeFromHeap } from '../../kernel/heap.ts'
+import type { CowMap } from '../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../kernel/collections/cow-map.ts'
+import { addToHeap, takeFromHeap } from '../../kernel/collections/heap.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import type { Context } from '../../kernel/process.ts'
 import type { WatchEndMessage } from '../api/messages.ts'

@@ -1,6 +1,6 @@
 // The kinds of the registry with their prefix in etcd and the field by which their watchers are indexed.
 
-import { remembering } from '../../kernel/remembering.ts'
+import { remembering } from '../../kernel/collections/remembering.ts'
 import type { KubeObject } from '../api/objects.ts'
 import { resourceText } from '../api/status.ts'
 import { STORAGE_PATHS } from '../api/storage-paths.ts'

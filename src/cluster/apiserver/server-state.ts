@@ -1,7 +1,7 @@
 // The apiserver's state: plain data, lost in a crash. Everything that must last is in etcd.
 
-import type { CowMap } from '../../kernel/cow-map.ts'
-import { cowMap } from '../../kernel/cow-map.ts'
+import type { CowMap } from '../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../kernel/collections/cow-map.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import type { ProcessId } from '../../kernel/process.ts'
 import type { TaskTable } from '../../kernel/task.ts'

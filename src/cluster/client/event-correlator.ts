@@ -2,8 +2,8 @@
 // client-go/tools/record/events_cache.go (EventAggregator, eventLogger, spam filter); its LRU caches are two generations of
 // a table here.
 
-import type { CowMap } from '../../kernel/cow-map.ts'
-import { cowMap } from '../../kernel/cow-map.ts'
+import type { CowMap } from '../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../kernel/collections/cow-map.ts'
 import { extended } from '../../linux/encodings/json.ts'
 import type { Draft, Event } from '../api/objects.ts'
 

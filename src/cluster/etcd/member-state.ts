@@ -1,5 +1,5 @@
 // The state of an etcd member: its Raft, the store that committed entries make, its clients' open business, its disk.
-import { IdMap } from '../../kernel/id-map.ts'
+import { IdMap } from '../../kernel/collections/id-map.ts'
 import type { ProcessId, StartConditions } from '../../kernel/process.ts'
 import type { EtcdOp, KeyValue, MaintenanceOp, MemberOp, RangeOp, TxnOp } from './messages.ts'
 import type { Lessor, Store, WatchHub } from './mvcc/index.ts'

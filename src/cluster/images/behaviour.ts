@@ -3,7 +3,7 @@
 // own server, the runtime runs it as a program.
 
 import { deepFreeze } from '../../kernel/plain-data.ts'
-import type { Files } from '../../linux/shell/files.ts'
+import type { Files } from '../../linux/files/files.ts'
 import { parseDuration } from '../api/formats/duration.ts'
 import { canonicalQuantity, milliValue, unitValue } from '../api/formats/quantity.ts'
 import type { Container, Labels } from '../api/objects.ts'

@@ -1,8 +1,9 @@
 // Known images: their layers, the ports they serve and the resources they use. An image that isn't listed has a size that
 // follows from its name, serves the ports that its container declares, and runs for ever.
+
+import { remembering } from '../../kernel/collections/remembering.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import { hashString } from '../../kernel/random.ts'
-import { remembering } from '../../kernel/remembering.ts'
 import { fullImageName, parseImage } from './image-reference.ts'
 
 export interface ImageLayer {

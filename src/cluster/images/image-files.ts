@@ -1,10 +1,10 @@
 // The files in an image: its programs, its usual directories, and the files that people look at or change. One tree for each
 // kind of image, which all its containers share.
 
+import { remembering } from '../../kernel/collections/remembering.ts'
 import { seconds } from '../../kernel/micros.ts'
-import { remembering } from '../../kernel/remembering.ts'
-import type { FileEntry, FileTree } from '../../linux/shell/files.ts'
-import { treeOf } from '../../linux/shell/files.ts'
+import type { FileEntry, FileTree } from '../../linux/files/files.ts'
+import { treeOf } from '../../linux/files/files.ts'
 import { MACHINE_CODE } from '../../linux/shell/program.ts'
 import type { Installation } from '../../linux/shell/system.ts'
 import { SERVER_BLOCKS } from '../api/add-ons.ts'

@@ -1,6 +1,6 @@
 // Parses and completes an image's name, as containerd's reference parser does: `nginx` is `docker.io/library/nginx:latest`.
 // Models github.com/distribution/reference.
-import { remembering } from '../../kernel/remembering.ts'
+import { remembering } from '../../kernel/collections/remembering.ts'
 
 export interface ImageReference {
   readonly registry: string

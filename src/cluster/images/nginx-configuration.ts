@@ -1,7 +1,7 @@
 // The configuration of an nginx: the ports of its servers, and for a path the text, the directory or the other server that answers.
 // Leaves out rewrites, weights, and variables other than a few about the request.
-import type { Files } from '../../linux/shell/files.ts'
-import { joinPath } from '../../linux/shell/files.ts'
+import type { Files } from '../../linux/files/files.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import { matchingPaths } from '../../linux/shell/paths.ts'
 import { PatternError, readPattern } from '../../linux/shell/pattern.ts'
 

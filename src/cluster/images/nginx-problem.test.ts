@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Micros } from '../../kernel/micros.ts'
-import { Files, treeOf } from '../../linux/shell/files.ts'
+import { Files, treeOf } from '../../linux/files/files.ts'
 import { imageFiles } from './image-files.ts'
 import { isUsualNginx, nginxProblem } from './nginx-problem.ts'
 

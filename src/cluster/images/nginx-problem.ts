@@ -1,6 +1,6 @@
 // Why nginx refuses its configuration, in its words. Models ngx_conf_parse: braces, semicolons and the names of directives. Leaves out
 // their arguments and places, and knows only the first word of each name.
-import type { Files } from '../../linux/shell/files.ts'
+import type { Files } from '../../linux/files/files.ts'
 import { parseImage } from './image-reference.ts'
 import { includedBy, MAIN, MOST_DEPTH, WORDS } from './nginx-configuration.ts'
 

@@ -1,7 +1,7 @@
 // The servers of images as programs: started by a shell in a container, or asked by users for their version or help.
 import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
-import { joinPath } from '../../linux/shell/files.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import type { LongProgram, Programs, Run } from '../../linux/shell/program.ts'
 import { PROGRAMS } from '../../linux/shell/programs/index.ts'
 import type { Offer } from '../../linux/shell/system.ts'

@@ -2,8 +2,8 @@
 // that sample applications of tutorials show about themselves.
 
 import { isJsonObject, own, parseJson } from '../../linux/encodings/json.ts'
-import type { Files } from '../../linux/shell/files.ts'
-import { joinPath } from '../../linux/shell/files.ts'
+import type { Files } from '../../linux/files/files.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import type { Offer } from '../../linux/shell/system.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import { parseImage } from './image-reference.ts'

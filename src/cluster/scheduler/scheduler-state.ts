@@ -1,7 +1,7 @@
 // The scheduler's state, its client of the apiserver, and what it watches.
 
 import type { Address } from '../../kernel/address.ts'
-import type { CowMap } from '../../kernel/cow-map.ts'
+import type { CowMap } from '../../kernel/collections/cow-map.ts'
 import type { TaskTable } from '../../kernel/task.ts'
 import type { KubeObject, Pod } from '../api/objects.ts'
 import type { ResourceRef } from '../api/resources.ts'

@@ -3,7 +3,7 @@
 // extenders. A scheduler that loses its Lease starts over, where the real one exits and is restarted.
 
 import { assert } from '../../kernel/assert.ts'
-import { cowMap } from '../../kernel/cow-map.ts'
+import { cowMap } from '../../kernel/collections/cow-map.ts'
 import type { Context, Delivery, Message, ProcessDefinition } from '../../kernel/process.ts'
 import type { TaskState } from '../../kernel/task.ts'
 import { TaskRunner, taskTable } from '../../kernel/task.ts'

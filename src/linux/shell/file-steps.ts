@@ -1,6 +1,6 @@
 // File operations for tasks, each in one step. An error is a result, with the text of errno.
 import type { Task } from '../../kernel/task.ts'
-import { FileFailure, tryFiles } from './files.ts'
+import { FileFailure, tryFiles } from '../files/files.ts'
 import { step } from './system.ts'
 
 /** The text of a file, or the reason why it can't be read. */

@@ -1,8 +1,8 @@
 // Finds the program for a command's name, and reads scripts.
 import type { Task } from '../../kernel/task.ts'
+import type { Files } from '../files/files.ts'
+import { baseName, joinPath } from '../files/files.ts'
 import { readAt } from './file-steps.ts'
-import type { Files } from './files.ts'
-import { baseName, joinPath } from './files.ts'
 import { MACHINE_CODE } from './program.ts'
 
 /** The directories that are searched for programs when `PATH` isn't set. */

@@ -1,6 +1,6 @@
 // File names for a pattern such as `/etc/*.conf`, in their order.
-import type { Files } from './files.ts'
-import { byBytes, FileFailure, joinPath } from './files.ts'
+import type { Files } from '../files/files.ts'
+import { byBytes, FileFailure, joinPath } from '../files/files.ts'
 import { globPattern } from './pattern.ts'
 
 const isPattern = (part: string): boolean => /(?<!\\)(?:\\\\)*[*?[(]/.test(part)

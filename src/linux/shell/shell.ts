@@ -2,9 +2,9 @@
 // script takes no time except where a command waits; the system limits the number of commands that run at once.
 import type { CommandNode, ParsedScript, Pipeline, PipelineNode, Statement } from 'unbash'
 import type { Task } from '../../kernel/task.ts'
+import { tryFiles } from '../files/files.ts'
 import { runCommand, runWithoutFunctions, runWords } from './commands.ts'
 import { runCompound, runLoop } from './compound.ts'
-import { tryFiles } from './files.ts'
 import { bodyOf } from './functions.ts'
 import { lastCommands, lastOf } from './last-commands.ts'
 import { ExpansionError, Leaving, ShellError } from './leaving.ts'

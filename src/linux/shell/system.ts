@@ -4,10 +4,10 @@
 import type { Micros } from '../../kernel/micros.ts'
 import type { Effect, Task } from '../../kernel/task.ts'
 import { perform } from '../../kernel/task.ts'
+import type { Files } from '../files/files.ts'
+import type { Identity } from '../files/identity.ts'
+import { publishedPage } from '../files/published-page.ts'
 import type { DnsAnswer, DnsQuestion, NetworkAnswer, NetworkRequest } from '../sockets/requests.ts'
-import type { Files } from './files.ts'
-import type { Identity } from './identity.ts'
-import { publishedPage } from './published-page.ts'
 import type { Source } from './source.ts'
 import type { Variable } from './variables.ts'
 

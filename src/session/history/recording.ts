@@ -2,8 +2,8 @@
 // dropped segment are simulated again when somebody needs them.
 
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
-import type { CowMap } from '../../kernel/cow-map.ts'
-import { cowMap } from '../../kernel/cow-map.ts'
+import type { CowMap } from '../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../kernel/collections/cow-map.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'

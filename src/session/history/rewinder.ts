@@ -1,7 +1,7 @@
 // Simulates the events of a dropped segment again. The simulation is deterministic, so an earlier checkpoint and the user's
 // commands are enough.
 import { assert } from '../../kernel/assert.ts'
-import type { CowMap } from '../../kernel/cow-map.ts'
+import type { CowMap } from '../../kernel/collections/cow-map.ts'
 import { Kernel } from '../../kernel/kernel.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'

@@ -1,7 +1,7 @@
 // The events of a segment, and the pairs of requests and answers.
 import type { ApiMessage, RequestMessage } from '../../cluster/api/messages.ts'
 import type { CriRequestMessage } from '../../cluster/node/runtime/cri.ts'
-import type { CowMap } from '../../kernel/cow-map.ts'
+import type { CowMap } from '../../kernel/collections/cow-map.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 

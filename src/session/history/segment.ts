@@ -3,7 +3,7 @@
 
 import { assert } from '../../kernel/assert.ts'
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
-import type { CowMap } from '../../kernel/cow-map.ts'
+import type { CowMap } from '../../kernel/collections/cow-map.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { TeachingMark } from '../playing/teaching-time.ts'
 import type { Standing } from '../projections/levels.ts'

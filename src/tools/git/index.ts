@@ -1,5 +1,5 @@
 // `git` with repositories on the same computer. Leaves out rebasing, submodules and pagers.
-import { FileFailure, joinPath } from '../../linux/shell/files.ts'
+import { FileFailure, joinPath } from '../../linux/files/files.ts'
 import { PatternError } from '../../linux/shell/pattern.ts'
 import type { Program } from '../../linux/shell/program.ts'
 import { cherryPick, clone, fetch, merge, pull, push, remote, revert } from './joining.ts'

@@ -1,6 +1,6 @@
 // Commands that bring histories together: `merge`, `cherry-pick`, `revert`, `clone`, `fetch`, `pull`, `push`. Only repositories on the
 // same computer can be reached.
-import { joinPath } from '../../linux/shell/files.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import { strftime } from '../../linux/shell/programs/dates/strftime.ts'
 import { changesOf, mergeTexts, statistics, summary } from './changes.ts'
 import type { Tree } from './repository.ts'

@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../kernel/micros.ts'
 import { VIRTUAL_EPOCH_SECONDS } from '../../linux/encodings/time.ts'
-import { joinPath } from '../../linux/shell/files.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import { strftime } from '../../linux/shell/programs/dates/strftime.ts'
 import { changesOf, many, patchText, statistics, withRenames } from './changes.ts'
 import type { Commit, Repository } from './repository.ts'

@@ -1,8 +1,8 @@
 // Reads and writes the files of a repository: `HEAD`, references, the index and the objects, under their real names in `.git`. Objects
 // are not compressed, and a tree lists all files below it.
 import type { Micros } from '../../kernel/micros.ts'
-import type { Files } from '../../linux/shell/files.ts'
-import { joinPath, makePath, parentOf, tryFiles } from '../../linux/shell/files.ts'
+import type { Files } from '../../linux/files/files.ts'
+import { joinPath, makePath, parentOf, tryFiles } from '../../linux/files/files.ts'
 import type { Pattern } from '../../linux/shell/pattern.ts'
 import { readPattern } from '../../linux/shell/pattern.ts'
 import { sumOf } from '../../linux/shell/programs/text/checksums.ts'

@@ -1,5 +1,5 @@
 // Commands that keep changes, or take them back: `add`, `commit`, `reset`, `restore`, `checkout`, `stash`.
-import { joinPath, makePath } from '../../linux/shell/files.ts'
+import { joinPath, makePath } from '../../linux/files/files.ts'
 import { changesOf, summary, withRenames } from './changes.ts'
 import type { Blob, Tree } from './repository.ts'
 import { Fatal, Repository, subjectOf, textOfTree } from './repository.ts'

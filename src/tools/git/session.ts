@@ -1,5 +1,5 @@
 // One run of git, with its directory, its author and its settings.
-import { FileFailure, joinPath } from '../../linux/shell/files.ts'
+import { FileFailure, joinPath } from '../../linux/files/files.ts'
 import type { Options } from '../../linux/shell/options.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import { globPattern } from '../../linux/shell/pattern.ts'

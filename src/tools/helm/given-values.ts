@@ -2,7 +2,7 @@
 
 import type { Task } from '../../kernel/task.ts'
 import { own, parseJson, setMember } from '../../linux/encodings/json.ts'
-import { joinPath } from '../../linux/shell/files.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import { step } from '../../linux/shell/system.ts'
 import type { GoMap, GoValue } from '../go-template/value.ts'
 import { isGoMap } from '../go-template/value.ts'

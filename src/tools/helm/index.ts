@@ -2,7 +2,7 @@
 // registries, signatures and post-renderers.
 
 import type { Task } from '../../kernel/task.ts'
-import { joinPath } from '../../linux/shell/files.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
 import { accessBy } from '../kubectl/kubeconfig.ts'
 import { printedTo } from '../programs/kubectl-and-editors.ts'

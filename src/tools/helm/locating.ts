@@ -1,7 +1,7 @@
 // Finds the chart that a line names: a folder, an archive, or a chart of a repository.
 
 import type { Task } from '../../kernel/task.ts'
-import { joinPath } from '../../linux/shell/files.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import { step } from '../../linux/shell/system.ts'
 import { items, text } from '../shared/fields.ts'
 import type { Chart, ChartFile } from './chart/chart.ts'

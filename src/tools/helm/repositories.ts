@@ -1,7 +1,7 @@
 // Repositories of charts that a user has added. Their list is a file, as the real one is.
 
 import type { Task } from '../../kernel/task.ts'
-import { joinPath, makePath, parentOf } from '../../linux/shell/files.ts'
+import { joinPath, makePath, parentOf } from '../../linux/files/files.ts'
 import { step } from '../../linux/shell/system.ts'
 import { items, text } from '../shared/fields.ts'
 import type { FlagSpec } from '../shared/flags.ts'

@@ -1,6 +1,6 @@
 // jq itself, compiled to WebAssembly. Its code comes from the package, whose own functions answer later than a program here may.
 import { VIRTUAL_EPOCH_SECONDS } from '../../linux/encodings/time.ts'
-import { FileFailure } from '../../linux/shell/files.ts'
+import { FileFailure } from '../../linux/files/files.ts'
 import type { Program } from '../../linux/shell/program.ts'
 import { runJq } from './runtime.ts'
 

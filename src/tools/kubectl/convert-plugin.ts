@@ -3,8 +3,8 @@
 
 import type { Json, JsonObject } from '../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import { readAt } from '../../linux/shell/file-steps.ts'
-import { joinPath } from '../../linux/shell/files.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
 import { readYaml, YamlRefusal } from '../shared/bounded-yaml.ts'
 import { members, text } from '../shared/fields.ts'

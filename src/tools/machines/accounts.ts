@@ -2,7 +2,7 @@
 // the programs of shadow-utils say. Leaves out questions at the terminal, and rules for passwords.
 import { encodeBytes } from '../../linux/encodings/base64.ts'
 import { formatTime, VIRTUAL_EPOCH_SECONDS } from '../../linux/encodings/time.ts'
-import type { Group, User } from '../../linux/shell/accounts.ts'
+import type { Group, User } from '../../linux/files/accounts.ts'
 import {
   GROUPS_PATH,
   groupsOn,
@@ -11,8 +11,8 @@ import {
   USERS_PATH,
   usersOn,
   userText,
-} from '../../linux/shell/accounts.ts'
-import { makePath } from '../../linux/shell/files.ts'
+} from '../../linux/files/accounts.ts'
+import { makePath } from '../../linux/files/files.ts'
 import type { Options } from '../../linux/shell/options.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import type { Call, Program } from '../../linux/shell/program.ts'

@@ -1,5 +1,5 @@
 // `apparmor_parser` and `aa-status` on a machine: they load profiles into the kernel and list them. Leaves out what the profiles forbid.
-import { makePath } from '../../linux/shell/files.ts'
+import { makePath } from '../../linux/files/files.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import type { Call, Program } from '../../linux/shell/program.ts'
 

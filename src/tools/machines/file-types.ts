@@ -1,5 +1,5 @@
 // `file`: says what is in a file, by its first bytes. Knows the files of a machine of Kubernetes.
-import type { FileEntry } from '../../linux/shell/files.ts'
+import type { FileEntry } from '../../linux/files/files.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import type { Program } from '../../linux/shell/program.ts'
 import { MACHINE_CODE } from '../../linux/shell/program.ts'

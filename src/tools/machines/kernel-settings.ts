@@ -1,7 +1,7 @@
 // The settings and modules of a machine's kernel: `sysctl`, `modprobe`, `lsmod` and `swapoff`, with their files in `/proc`. Leaves out what
 // the settings do, and that a reboot takes back what no file in `/etc` says.
-import type { Files } from '../../linux/shell/files.ts'
-import { baseName, FileFailure } from '../../linux/shell/files.ts'
+import type { Files } from '../../linux/files/files.ts'
+import { baseName, FileFailure } from '../../linux/files/files.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import type { Call, Program } from '../../linux/shell/program.ts'
 import { KERNEL } from '../../linux/shell/programs/system.ts'

@@ -2,7 +2,7 @@
 
 import type { MachineView, Unit } from '../../cluster/node/machine/machine-calls.ts'
 import type { Task } from '../../kernel/task.ts'
-import { baseName } from '../../linux/shell/files.ts'
+import { baseName } from '../../linux/files/files.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'

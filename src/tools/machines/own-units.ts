@@ -4,9 +4,9 @@
 import type { Unit, UnitOrder } from '../../cluster/node/machine/machine-calls.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
-import { groupsOn, usersOn } from '../../linux/shell/accounts.ts'
-import type { Files } from '../../linux/shell/files.ts'
-import { makePath, parentOf } from '../../linux/shell/files.ts'
+import { groupsOn, usersOn } from '../../linux/files/accounts.ts'
+import type { Files } from '../../linux/files/files.ts'
+import { makePath, parentOf } from '../../linux/files/files.ts'
 import { step } from '../../linux/shell/system.ts'
 import { DOCKER_SOCKET, DOCKERD, daemonStart } from '../docker/on-machine/daemon.ts'
 

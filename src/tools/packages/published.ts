@@ -2,8 +2,8 @@
 // version, and its services run.
 
 import type { Task } from '../../kernel/task.ts'
+import { makePath } from '../../linux/files/files.ts'
 import { writeAt } from '../../linux/shell/file-steps.ts'
-import { makePath } from '../../linux/shell/files.ts'
 import type { Run } from '../../linux/shell/program.ts'
 import { step } from '../../linux/shell/system.ts'
 

@@ -2,7 +2,7 @@
 import type { Package } from '../../cluster/api/packages.ts'
 import { PACKAGES_PATH, packagesIn, packagesText } from '../../cluster/api/packages.ts'
 import type { Task } from '../../kernel/task.ts'
-import { makePath, parentOf } from '../../linux/shell/files.ts'
+import { makePath, parentOf } from '../../linux/files/files.ts'
 import { MACHINE_CODE } from '../../linux/shell/program.ts'
 import type { System } from '../../linux/shell/system.ts'
 import { step } from '../../linux/shell/system.ts'

@@ -1,5 +1,5 @@
 // The repositories of Kubernetes' packages. Each has one minor release, and a machine names those that it uses in files of apt.
-import type { Files } from '../../linux/shell/files.ts'
+import type { Files } from '../../linux/files/files.ts'
 
 /** The names of all packages there. */
 export const KUBERNETES: readonly string[] = ['kubeadm', 'kubectl', 'kubelet']

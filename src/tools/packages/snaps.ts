@@ -1,7 +1,7 @@
 // `snap`, and MicroK8s, which people install with it. The cluster of the machine then answers as MicroK8s' own.
 import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
-import { makePath, tryFiles } from '../../linux/shell/files.ts'
+import { makePath, tryFiles } from '../../linux/files/files.ts'
 import type { LongProgram, Program, Run } from '../../linux/shell/program.ts'
 import { MACHINE_CODE } from '../../linux/shell/program.ts'
 import { TextInput } from '../../linux/shell/streams.ts'

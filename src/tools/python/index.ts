@@ -1,8 +1,8 @@
 // `python3`, as far as scripts use it: the language without `async` and `match`, and the modules in `library/`. An interpreter of
 // its own, because a program may wait for other commands, must end when it has no end, and may reach nothing but its computer.
 import type { Task } from '../../kernel/task.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import { readAt } from '../../linux/shell/file-steps.ts'
-import { joinPath } from '../../linux/shell/files.ts'
 import type { LongProgram, Run } from '../../linux/shell/program.ts'
 import { builtinsOf } from './builtins.ts'
 import { library } from './library/index.ts'

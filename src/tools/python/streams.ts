@@ -1,7 +1,7 @@
 // Files as a program in Python sees them, and its standard input and output.
 import type { Task } from '../../kernel/task.ts'
+import { joinPath } from '../../linux/files/files.ts'
 import { readAt, writeAt } from '../../linux/shell/file-steps.ts'
-import { joinPath } from '../../linux/shell/files.ts'
 import { attemptAt } from '../../linux/shell/program.ts'
 import type { Input, Output } from '../../linux/shell/streams.ts'
 import { TextInput } from '../../linux/shell/streams.ts'

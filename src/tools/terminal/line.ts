@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
-import { joinPath, makePath, parentOf, tryFiles } from '../../linux/shell/files.ts'
+import { joinPath, makePath, parentOf, tryFiles } from '../../linux/files/files.ts'
 import { Effort } from '../../linux/shell/limits.ts'
 import { Moved } from '../../linux/shell/moving.ts'
 import type { Programs } from '../../linux/shell/program.ts'

@@ -11,7 +11,7 @@ import type { Context, Delivery, Message, ProcessDefinition } from '../../kernel
 import { processId } from '../../kernel/process.ts'
 import type { Effect, Outcome, Task, TaskState, Token } from '../../kernel/task.ts'
 import { TaskRunner, taskTable } from '../../kernel/task.ts'
-import { baseName } from '../../linux/shell/files.ts'
+import { baseName } from '../../linux/files/files.ts'
 import type { ProcessStart, ProgramEffect } from '../../linux/shell/system.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../linux/shell/system.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'

@@ -1,6 +1,6 @@
 // `yq`, the one of Mike Farah, which reads and changes YAML: `yq '.spec.replicas' web.yaml`, `yq -i '.spec.replicas = 3' web.yaml`.
 import { isScalar, Scalar } from 'yaml'
-import { FileFailure } from '../../linux/shell/files.ts'
+import { FileFailure } from '../../linux/files/files.ts'
 import type { Options } from '../../linux/shell/options.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import type { Call, Program } from '../../linux/shell/program.ts'

@@ -1,6 +1,6 @@
 // Time zones by name, since the simulation has no Date: the offset from UTC at a moment. Knows today's rules only, which
 // hold for every moment that can be simulated.
-import { remembering } from '../../../kernel/remembering.ts'
+import { remembering } from '../../../kernel/collections/remembering.ts'
 import {
   civilFromDays,
   daysFromCivil,

@@ -1,7 +1,7 @@
 // CustomResourceDefinitions add kinds. The id of such a kind holds its whole description, so that a waiting request can
 // be restored without anything else. Models the handler of apiextensions-apiserver.
 
-import { remembering } from '../../../kernel/remembering.ts'
+import { remembering } from '../../../kernel/collections/remembering.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { asJson, extended, own, semanticEqual, withoutMember } from '../../../linux/encodings/json.ts'
 import { HAS_NO_EFFECT } from '../../api/add-ons.ts'

@@ -2,7 +2,7 @@
 // cluster that nobody asks has none of them in etcd. Models kube-apiserver's bootstrap of flow control and of ServiceCIDRs,
 // the IPAddresses of its allocator, the kubelet's CSINode, and the endpoints controller.
 
-import { prefixEnd } from '../../../kernel/cow-map.ts'
+import { prefixEnd } from '../../../kernel/collections/cow-map.ts'
 import type { Context } from '../../../kernel/process.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { own } from '../../../linux/encodings/json.ts'

@@ -1,7 +1,7 @@
 // Records who manages the fields that a write changes. Models apimachinery/pkg/util/managedfields for all writes but server-side
 // apply. Objects that are alike share their sets of fields.
 
-import { remembering } from '../../../kernel/remembering.ts'
+import { remembering } from '../../../kernel/collections/remembering.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { asJson, isJsonObject } from '../../../linux/encodings/json.ts'
 import type { FieldSet } from '../../api/managed-fields/field-set.ts'

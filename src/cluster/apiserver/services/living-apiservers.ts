@@ -1,7 +1,7 @@
 // Tracks the living apiservers: each has a key in etcd that expires unless it is renewed, and keeps the endpoints of the
 // Service `kubernetes` equal to these keys. Models controlplane/reconcilers/lease.go; a single apiserver writes no key.
 
-import { prefixEnd } from '../../../kernel/cow-map.ts'
+import { prefixEnd } from '../../../kernel/collections/cow-map.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { EndpointSlice, KubeObject } from '../../api/objects.ts'

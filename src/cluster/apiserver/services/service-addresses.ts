@@ -2,8 +2,8 @@
 // requests are added. Models kubernetes/pkg/registry/core/service (alloc.go, ipallocator, portallocator) for IPv4 without
 // IPAddress objects; `allocations.ts` keeps several apiservers from giving out one address twice.
 
-import type { CowMap } from '../../../kernel/cow-map.ts'
-import { cowMap } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../../kernel/collections/cow-map.ts'
 import type { KubeObject, Service, ServicePort } from '../../api/objects.ts'
 import { FieldPath, invalid } from '../../api/schema/field-errors.ts'
 import type { Status } from '../../api/status.ts'

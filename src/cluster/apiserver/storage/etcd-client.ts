@@ -2,7 +2,7 @@
 // Models etcd's clientv3 as the apiserver uses it. Departures: it stays on one member instead of spreading its calls,
 // gives up a silent member after 8 s instead of 40 s, and tells its caller when trying a transaction again is safe.
 
-import { IdMap } from '../../../kernel/id-map.ts'
+import { IdMap } from '../../../kernel/collections/id-map.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import { milliseconds } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'

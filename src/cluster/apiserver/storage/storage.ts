@@ -3,7 +3,7 @@
 // next one, and recognised if it had been applied; the real client reports the error. A repeated creation has another uid,
 // as when a real client sends it again: the first object may be deleted by then.
 
-import { prefixEnd } from '../../../kernel/cow-map.ts'
+import { prefixEnd } from '../../../kernel/collections/cow-map.ts'
 import { milliseconds } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Context } from '../../../kernel/process.ts'

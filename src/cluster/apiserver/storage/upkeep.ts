@@ -1,7 +1,7 @@
 // Background work of the apiserver: it fills its watch caches, creates the system's own objects and compacts etcd. Models
 // cacher.go's reflector, controlplane/controller/systemnamespaces and kubernetesservice, and storage/etcd3/compact.go.
 
-import { prefixEnd } from '../../../kernel/cow-map.ts'
+import { prefixEnd } from '../../../kernel/collections/cow-map.ts'
 import { micros, milliseconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'

@@ -1,7 +1,7 @@
 // Keeps the watch caches equal to etcd: a list at the start, then a watch that moves to another member when its own is
 // gone, and a new list when the watch's place was compacted away. Models the reflector inside cacher.go.
 
-import { prefixEnd } from '../../../kernel/cow-map.ts'
+import { prefixEnd } from '../../../kernel/collections/cow-map.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import { micros, milliseconds } from '../../../kernel/micros.ts'
 import type { Context } from '../../../kernel/process.ts'

@@ -1,8 +1,8 @@
 // One kind's watch cache: its objects as of a revision, and its recent events, so that reads and watches need not go to
 // etcd. Models apiserver/pkg/storage/cacher (watchCache); it keeps no B-tree snapshots of the past.
 
-import type { CowMap } from '../../../kernel/cow-map.ts'
-import { cowMap } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../../kernel/collections/cow-map.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import { milliseconds } from '../../../kernel/micros.ts'
 import type { ProcessId } from '../../../kernel/process.ts'

@@ -1,8 +1,8 @@
 // An apiserver for tests of clients: objects in memory, answers at once, and commands that make it fail. It has neither
 // validation nor defaults, and no etcd.
 
-import type { CowMap } from '../../../kernel/cow-map.ts'
-import { cowMap, prefixEnd } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import { cowMap, prefixEnd } from '../../../kernel/collections/cow-map.ts'
 import { micros } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Context, Delivery, ProcessDefinition, ProcessId } from '../../../kernel/process.ts'

@@ -2,7 +2,7 @@
 // to drive Pods away. Models pkg/controller/nodelifecycle; leaves out label reconciliation and the marking of Pods that
 // are bound to a node which is already not ready.
 
-import type { CowMap } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import type { Node, Pod } from '../../api/objects.ts'

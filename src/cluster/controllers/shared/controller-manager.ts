@@ -4,10 +4,10 @@
 
 import type { Address } from '../../../kernel/address.ts'
 import { assert } from '../../../kernel/assert.ts'
-import { IdMap } from '../../../kernel/id-map.ts'
+import { IdMap } from '../../../kernel/collections/id-map.ts'
+import { remembering } from '../../../kernel/collections/remembering.ts'
 import { micros } from '../../../kernel/micros.ts'
 import type { Context, Delivery, KernelMessage, ProcessDefinition } from '../../../kernel/process.ts'
-import { remembering } from '../../../kernel/remembering.ts'
 import type { Effect, Outcome, TaskState, TaskTable } from '../../../kernel/task.ts'
 import { TaskRunner, taskTable } from '../../../kernel/task.ts'
 import type { KubeObject } from '../../api/objects.ts'

@@ -1,7 +1,7 @@
 // The interface of controllers: the kinds that one watches, the keys that a change enqueues, and the sync of one key. The
 // runtime does the rest: informers, queues, workers, retries, traces.
 
-import type { CowMap } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { KubeObject, ObjectKey } from '../../api/objects.ts'
 import { RELEASE } from '../../api/release.ts'

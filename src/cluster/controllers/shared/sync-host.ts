@@ -1,7 +1,7 @@
 // Answers the effects of syncs from the controller's own state and the shared caches.
 
-import type { CowMap } from '../../../kernel/cow-map.ts'
-import { cowMap, prefixEnd } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import { cowMap, prefixEnd } from '../../../kernel/collections/cow-map.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Context } from '../../../kernel/process.ts'
 import type { Effect, Outcome } from '../../../kernel/task.ts'

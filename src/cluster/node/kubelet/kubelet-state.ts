@@ -1,7 +1,7 @@
 // A kubelet's state: the node it speaks for, and a worker for each Pod that was bound to it.
 
 import type { Address } from '../../../kernel/address.ts'
-import type { IdMap } from '../../../kernel/id-map.ts'
+import type { IdMap } from '../../../kernel/collections/id-map.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import type { ProcessId } from '../../../kernel/process.ts'
 import type { TaskTable, Token } from '../../../kernel/task.ts'

@@ -2,7 +2,7 @@
 // Lease of the Node, Pod workers, probes, status reports, garbage collection. Leaves out the
 // kubelet's own HTTP API but for logs, device plugins, and the removal of images while the disk is not full.
 
-import { IdMap } from '../../../kernel/id-map.ts'
+import { IdMap } from '../../../kernel/collections/id-map.ts'
 import { milliseconds } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Context, Delivery, Message, ProcessDefinition, ProcessId } from '../../../kernel/process.ts'

@@ -3,7 +3,7 @@
 import { micros } from '../../../kernel/micros.ts'
 import type { Context } from '../../../kernel/process.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
-import type { FileEntry } from '../../../linux/shell/files.ts'
+import type { FileEntry } from '../../../linux/files/files.ts'
 import { adminConfig } from '../../api/admin-config.ts'
 import { dataFileText, FIRST_DATA } from '../../api/etcd-data-file.ts'
 import { machineNamed } from '../../api/machine-names.ts'

@@ -1,7 +1,7 @@
 // Decides whether a kubelet can start. It reads its files once, and exits when one is wrong. Models the checks of cmd/kubelet for the
 // files that learners break and repair.
 
-import type { FileTree } from '../../../linux/shell/files.ts'
+import type { FileTree } from '../../../linux/files/files.ts'
 import { KUBELET_CONFIG_PATH } from '../../api/kubelet-config.ts'
 import { KUBELET_KUBECONFIG_PATH } from '../runtime/programs/node-texts.ts'
 

@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../../kernel/micros.ts'
 import type { ProcessChange } from '../../../kernel/slot.ts'
-import type { FileEntry } from '../../../linux/shell/files.ts'
+import type { FileEntry } from '../../../linux/files/files.ts'
 import type { ProcessView, Signal } from '../../../linux/shell/system.ts'
 import type { EtcdOp, EtcdResponse } from '../../etcd/messages.ts'
 import type { VirtualServer } from '../proxy/rules.ts'

@@ -3,9 +3,9 @@
 
 import type { Context } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
+import type { FileTree } from '../../../linux/files/files.ts'
+import { treeOf } from '../../../linux/files/files.ts'
 import { KERNEL_LOG } from '../../../linux/shell/devices.ts'
-import type { FileTree } from '../../../linux/shell/files.ts'
-import { treeOf } from '../../../linux/shell/files.ts'
 import { journalLine } from '../../../linux/shell/programs/dates/journal-line.ts'
 import { addressOfMachine, machineName, machineNamed, SCRIPTS } from '../../api/machine-names.ts'
 import { mastersThere, nodesThere } from '../../network/addresses.ts'

@@ -1,7 +1,7 @@
 // The state of a machine's systemd. It is created at the first login.
 import type { Micros } from '../../../kernel/micros.ts'
 import type { ProcessId } from '../../../kernel/process.ts'
-import type { FileEntry } from '../../../linux/shell/files.ts'
+import type { FileEntry } from '../../../linux/files/files.ts'
 import type { MachineMethod } from './machine-calls.ts'
 
 export interface Failure {

@@ -1,6 +1,6 @@
 // The kernel of a machine keeps its rules while kube-proxy, or Docker, is down. They decide where a packet goes.
 
-import type { CowMap } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
 import type { Context } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
 import { addressOfMachine, DOCKER_HOST } from '../../api/machine-names.ts'

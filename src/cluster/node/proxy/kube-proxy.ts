@@ -3,8 +3,8 @@
 // the kernel's: they go on working while the process is down, and vanish with the power.
 
 import type { Address } from '../../../kernel/address.ts'
-import type { CowMap } from '../../../kernel/cow-map.ts'
-import { cowMap } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../../kernel/collections/cow-map.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'

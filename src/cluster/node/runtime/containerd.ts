@@ -2,12 +2,12 @@
 // shims that outlive the daemon, images with shared layers, CNI for each sandbox, a stream of container events.
 // Leaves out snapshots, leases, and image garbage (the kubelet's work).
 
-import { IdMap } from '../../../kernel/id-map.ts'
+import { IdMap } from '../../../kernel/collections/id-map.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Context, Delivery, Message, ProcessDefinition, ProcessId } from '../../../kernel/process.ts'
 import type { TaskState } from '../../../kernel/task.ts'
 import { TaskRunner, taskTable } from '../../../kernel/task.ts'
-import { parentOf } from '../../../linux/shell/files.ts'
+import { parentOf } from '../../../linux/files/files.ts'
 import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
 import { fullImageName } from '../../images/index.ts'
 import type { CniResult, CniResultMessage } from '../cni/messages.ts'

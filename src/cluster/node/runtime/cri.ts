@@ -2,7 +2,7 @@
 // container events. Shapes follow cri-api's runtime/v1, cut down to the parts that the simulation needs.
 
 import type { Micros } from '../../../kernel/micros.ts'
-import type { Identity } from '../../../linux/shell/identity.ts'
+import type { Identity } from '../../../linux/files/identity.ts'
 import type { Labels } from '../../api/objects.ts'
 
 export interface PodSandboxMetadata {

@@ -3,7 +3,7 @@
 
 import type { Context, Delivery } from '../../../kernel/process.ts'
 import type { Token } from '../../../kernel/task.ts'
-import { byHosts } from '../../../linux/shell/hosts-file.ts'
+import { byHosts } from '../../../linux/files/hosts-file.ts'
 import type { ProgramEffect } from '../../../linux/shell/system.ts'
 import type { DnsAnswer, NetworkAnswer } from '../../../linux/sockets/requests.ts'
 import { addressOfMachine } from '../../api/machine-names.ts'

@@ -1,8 +1,8 @@
 // The state of a node's containerd: its current work, and the disk that outlives it.
-import type { IdMap } from '../../../kernel/id-map.ts'
+import type { IdMap } from '../../../kernel/collections/id-map.ts'
 import type { ProcessId } from '../../../kernel/process.ts'
 import type { TaskTable, Token } from '../../../kernel/task.ts'
-import type { FileEntry } from '../../../linux/shell/files.ts'
+import type { FileEntry } from '../../../linux/files/files.ts'
 import type { ToldImages } from '../../images/index.ts'
 import type { Asking } from '../../network/asking.ts'
 import type { Streams } from '../../network/visitors.ts'

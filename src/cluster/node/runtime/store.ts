@@ -1,8 +1,9 @@
 // Containerd's records of sandboxes, containers and images. All of them are on disk: containers run under their shims and
 // outlive the daemon; a power cut ends them, and leaves the images and the records.
+
+import { remembering } from '../../../kernel/collections/remembering.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
-import { remembering } from '../../../kernel/remembering.ts'
 import type { Behaviour } from '../../images/index.ts'
 import { digestOf, fullImageName, imageBytes, imageLayers, imageRepository } from '../../images/index.ts'
 import type {

@@ -3,8 +3,8 @@
 // default has no expiry. Left out: the interleaving of zones in the order of nodes.
 
 import { assert } from '../../../kernel/assert.ts'
-import type { CowMap } from '../../../kernel/cow-map.ts'
-import { cowMap } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../../kernel/collections/cow-map.ts'
 import { deepEqual } from '../../../linux/encodings/json.ts'
 import type { Node, Pod } from '../../api/objects.ts'
 import type { NodeInfo, SchedulableNode } from '../framework/node-info.ts'

@@ -3,8 +3,8 @@
 // attempt, because here an attempt decides at one moment; nominated Pods.
 
 import { assert } from '../../../kernel/assert.ts'
-import type { CowMap } from '../../../kernel/cow-map.ts'
-import { cowMap, orderedCowMap } from '../../../kernel/cow-map.ts'
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import { cowMap, orderedCowMap } from '../../../kernel/collections/cow-map.ts'
 import type { Pod } from '../../api/objects.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import { podInfo } from '../framework/pod-info.ts'

@@ -1,6 +1,6 @@
 // `cd`, `pwd`, and the directories that `pushd` remembers.
 import type { Task } from '../../../kernel/task.ts'
-import { joinPath } from '../files.ts'
+import { joinPath } from '../../files/files.ts'
 import type { ShellContext } from '../shell-context.ts'
 import { step } from '../system.ts'
 import { listOf } from '../words/arrays.ts'

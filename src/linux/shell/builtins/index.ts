@@ -1,11 +1,11 @@
 // The commands that a shell carries out itself, since they change it. `echo` and its like are programs here, too.
 import type { Micros } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
+import type { FileEntry } from '../../files/files.ts'
+import { joinPath } from '../../files/files.ts'
 import { runAtOnce } from '../at-once.ts'
 import { ofShell } from '../conditions/test-expression.ts'
 import { isTrue } from '../conditions/test-words.ts'
-import type { FileEntry } from '../files.ts'
-import { joinPath } from '../files.ts'
 import { DEFAULT_PATH, findProgram, scriptAt } from '../finding.ts'
 import { ExpansionError, Leaving, ShellError } from '../leaving.ts'
 import { printfProgram } from '../programs/printf.ts'

@@ -1,8 +1,8 @@
 // The operators of `test`, `[ ]` and `[[ ]]` that look at files, texts and numbers.
-import type { FileEntry } from '../files.ts'
-import { joinPath } from '../files.ts'
-import type { Owner } from '../identity.ts'
-import { READ, WRITE } from '../identity.ts'
+import type { FileEntry } from '../../files/files.ts'
+import { joinPath } from '../../files/files.ts'
+import type { Owner } from '../../files/identity.ts'
+import { READ, WRITE } from '../../files/identity.ts'
 import { ShellError } from '../leaving.ts'
 import type { System } from '../system.ts'
 

@@ -1,9 +1,9 @@
 // `curl`: sends requests, and prints the answers in its own words. It accepts all options of the real one that exercises use.
 import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
+import { joinPath } from '../../files/files.ts'
 import type { Distrust, NetworkAnswer, NetworkRequest } from '../../sockets/requests.ts'
 import { goingTo } from '../../sockets/requests.ts'
-import { joinPath } from '../files.ts'
 import type { Options } from '../options.ts'
 import { readOptions } from '../options.ts'
 import type { LongProgram, Run } from '../program.ts'

@@ -2,8 +2,8 @@
 
 import { micros } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
+import { FileFailure, roomOf, SINK } from '../../files/files.ts'
 import { isEndless } from '../devices.ts'
-import { FileFailure, roomOf, SINK } from '../files.ts'
 import { readOptions } from '../options.ts'
 import type { Call, LongProgram, Program, Run } from '../program.ts'
 import { attempt } from '../program.ts'

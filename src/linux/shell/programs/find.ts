@@ -1,9 +1,9 @@
 // `find`: walks through directories, and tests each entry by an expression with its actions.
 import type { Micros } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
-import type { FileEntry } from '../files.ts'
-import { baseName, FileFailure, joinPath } from '../files.ts'
-import { mayDo, READ, WRITE } from '../identity.ts'
+import type { FileEntry } from '../../files/files.ts'
+import { baseName, FileFailure, joinPath } from '../../files/files.ts'
+import { mayDo, READ, WRITE } from '../../files/identity.ts'
 import type { Pattern } from '../pattern.ts'
 import { globPattern, readPattern } from '../pattern.ts'
 import type { LongProgram, Run } from '../program.ts'

@@ -1,6 +1,6 @@
 // Programs that tell of the computer, its processes and its environment.
 import { machineNamed } from '../../../cluster/api/machine-names.ts'
-import { groupName, identityOf, identityText, userName } from '../accounts.ts'
+import { groupName, identityOf, identityText, userName } from '../../files/accounts.ts'
 import { readOptions } from '../options.ts'
 import { readPattern } from '../pattern.ts'
 import type { Call, Program } from '../program.ts'

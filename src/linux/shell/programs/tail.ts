@@ -1,7 +1,7 @@
 // `tail`, which can wait for more: `-f` looks again every second, and `-F` also for a file that isn't there yet.
 import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { joinPath } from '../files.ts'
+import { joinPath } from '../../files/files.ts'
 import type { LongProgram } from '../program.ts'
 import { failed } from '../program.ts'
 import type { System } from '../system.ts'

@@ -4,8 +4,8 @@ import type { Micros } from '../../../kernel/micros.ts'
 import { micros } from '../../../kernel/micros.ts'
 import { bytesOfText, textOfBytes } from '../../encodings/byte-text.ts'
 import { VIRTUAL_EPOCH_SECONDS } from '../../encodings/time.ts'
-import type { FileEntry, Files } from '../files.ts'
-import { FileFailure, joinPath, makePath, parentOf } from '../files.ts'
+import type { FileEntry, Files } from '../../files/files.ts'
+import { FileFailure, joinPath, makePath, parentOf } from '../../files/files.ts'
 
 const BLOCK = 512
 /** An archive ends with two empty blocks, and is as long as a whole record. */

@@ -1,6 +1,6 @@
 // `tar`. Leaves out owners, devices and incremental archives.
 import { textOfBytes } from '../../encodings/byte-text.ts'
-import { baseName, joinPath } from '../files.ts'
+import { baseName, joinPath } from '../../files/files.ts'
 import { readOptions } from '../options.ts'
 import { globPattern } from '../pattern.ts'
 import type { Call, Program } from '../program.ts'

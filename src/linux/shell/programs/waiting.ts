@@ -1,7 +1,7 @@
 // Programs that take time: `sleep`, `watch`, `yes`, `top`, and package managers.
 import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { makePath, parentOf } from '../files.ts'
+import { makePath, parentOf } from '../../files/files.ts'
 import { readOptions } from '../options.ts'
 import type { LongProgram, Run } from '../program.ts'
 import { MACHINE_CODE, refused } from '../program.ts'

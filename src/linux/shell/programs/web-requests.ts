@@ -1,8 +1,8 @@
 // The parts that `wget` and `curl` share: addresses, headers, and files for the answers.
 
 import type { Task } from '../../../kernel/task.ts'
+import { joinPath } from '../../files/files.ts'
 import { HTTP_REASONS } from '../../sockets/http-reasons.ts'
-import { joinPath } from '../files.ts'
 import type { Run } from '../program.ts'
 import { attemptAt } from '../program.ts'
 

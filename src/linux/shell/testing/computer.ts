@@ -1,10 +1,10 @@
 // A computer for tests of the shell: it runs one process at a time, on a clock of its own.
 import type { Micros } from '../../../kernel/micros.ts'
 import { micros } from '../../../kernel/micros.ts'
+import type { FileTree } from '../../files/files.ts'
+import { Files, treeOf } from '../../files/files.ts'
+import { ROOT } from '../../files/identity.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../sockets/requests.ts'
-import type { FileTree } from '../files.ts'
-import { Files, treeOf } from '../files.ts'
-import { ROOT } from '../identity.ts'
 import { runProcess } from '../process.ts'
 import type { Programs } from '../program.ts'
 import { MACHINE_CODE } from '../program.ts'

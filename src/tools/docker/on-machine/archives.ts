@@ -3,8 +3,8 @@
 
 import type { Task } from '../../../kernel/task.ts'
 import { parseJson } from '../../../linux/encodings/json.ts'
+import { joinPath, makePath, parentOf } from '../../../linux/files/files.ts'
 import { readAt } from '../../../linux/shell/file-steps.ts'
-import { joinPath, makePath, parentOf } from '../../../linux/shell/files.ts'
 import type { Run } from '../../../linux/shell/program.ts'
 import { step } from '../../../linux/shell/system.ts'
 import { CommandFailure } from '../../shared/failure.ts'

@@ -2,7 +2,7 @@
 // out networks, named volumes and compose.
 
 import type { Task } from '../../../kernel/task.ts'
-import { WRITE } from '../../../linux/shell/identity.ts'
+import { WRITE } from '../../../linux/files/identity.ts'
 import type { LongProgram, Run } from '../../../linux/shell/program.ts'
 import { step } from '../../../linux/shell/system.ts'
 import { manageOwn, ownUnits } from '../../machines/own-units.ts'

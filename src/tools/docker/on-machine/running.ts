@@ -10,7 +10,7 @@ import type {
 } from '../../../cluster/node/runtime/cri.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { joinPath } from '../../../linux/shell/files.ts'
+import { joinPath } from '../../../linux/files/files.ts'
 import type { Run } from '../../../linux/shell/program.ts'
 import { sleep, step } from '../../../linux/shell/system.ts'
 import { answerOf, HERE } from '../../shared/ask-machine.ts'

@@ -4,7 +4,7 @@
 import type { Task } from '../../../kernel/task.ts'
 import type { Json } from '../../../linux/encodings/json.ts'
 import { parseJson } from '../../../linux/encodings/json.ts'
-import { makePath } from '../../../linux/shell/files.ts'
+import { makePath } from '../../../linux/files/files.ts'
 import type { System } from '../../../linux/shell/system.ts'
 import { step } from '../../../linux/shell/system.ts'
 import { CommandFailure } from '../../shared/failure.ts'

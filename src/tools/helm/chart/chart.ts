@@ -3,7 +3,7 @@
 import { textOfBytes } from '../../../linux/encodings/byte-text.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonObject } from '../../../linux/encodings/json.ts'
-import { byBytes } from '../../../linux/shell/files.ts'
+import { byBytes } from '../../../linux/files/files.ts'
 import { membersOf } from '../../../linux/shell/programs/tar-format.ts'
 import { uncompressed } from '../../../linux/shell/programs/text/gzip.ts'
 import type { GoMap } from '../../go-template/value.ts'

@@ -1,6 +1,6 @@
 // Reads a chart from a folder, without the files that its `.helmignore` names.
-import type { Files } from '../../../linux/shell/files.ts'
-import { baseName } from '../../../linux/shell/files.ts'
+import type { Files } from '../../../linux/files/files.ts'
+import { baseName } from '../../../linux/files/files.ts'
 import { globPattern } from '../../../linux/shell/pattern.ts'
 import type { ChartFile } from './chart.ts'
 

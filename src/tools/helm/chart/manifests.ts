@@ -3,7 +3,7 @@
 
 import type { Json } from '../../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
-import { byBytes } from '../../../linux/shell/files.ts'
+import { byBytes } from '../../../linux/files/files.ts'
 import { YamlRefusal } from '../../shared/bounded-yaml.ts'
 import { members, text } from '../../shared/fields.ts'
 import { RenderError } from '../errors.ts'

@@ -2,7 +2,7 @@
 
 import { encodeBase64 } from '../../../linux/encodings/base64.ts'
 import { own, setMember } from '../../../linux/encodings/json.ts'
-import { baseName } from '../../../linux/shell/files.ts'
+import { baseName } from '../../../linux/files/files.ts'
 import { literally, readPattern } from '../../../linux/shell/pattern.ts'
 import { GoStruct } from '../../go-template/execution.ts'
 import { takes } from '../../go-template/function.ts'

@@ -2,7 +2,7 @@
 
 import { TemplateError } from '../../../cluster/api/json-path/template-error.ts'
 import { own, setMember } from '../../../linux/encodings/json.ts'
-import { baseName, byBytes } from '../../../linux/shell/files.ts'
+import { baseName, byBytes } from '../../../linux/files/files.ts'
 import { Templates } from '../../go-template/execution.ts'
 import type { GoMap } from '../../go-template/value.ts'
 import { GoInt, isGoMap } from '../../go-template/value.ts'

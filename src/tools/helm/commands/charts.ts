@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../kernel/task.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { joinPath, makePath, parentOf } from '../../../linux/shell/files.ts'
+import { joinPath, makePath, parentOf } from '../../../linux/files/files.ts'
 import { archived, packed } from '../../../linux/shell/programs/tar-format.ts'
 import { compressed } from '../../../linux/shell/programs/text/gzip.ts'
 import { step } from '../../../linux/shell/system.ts'

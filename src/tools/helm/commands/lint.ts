@@ -2,7 +2,7 @@
 
 import { isDNS1123Subdomain } from '../../../cluster/api/formats/name-formats.ts'
 import { micros } from '../../../kernel/micros.ts'
-import { joinPath } from '../../../linux/shell/files.ts'
+import { joinPath } from '../../../linux/files/files.ts'
 import { step } from '../../../linux/shell/system.ts'
 import type { GoMap } from '../../go-template/value.ts'
 import { YamlRefusal } from '../../shared/bounded-yaml.ts'

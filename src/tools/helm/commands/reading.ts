@@ -3,7 +3,7 @@
 import type { Task } from '../../../kernel/task.ts'
 import type { Json } from '../../../linux/encodings/json.ts'
 import { formatMicroTime } from '../../../linux/encodings/time.ts'
-import { byBytes } from '../../../linux/shell/files.ts'
+import { byBytes } from '../../../linux/files/files.ts'
 import { PatternError, readPattern } from '../../../linux/shell/pattern.ts'
 import { jsonOf } from '../../go-template/value.ts'
 import { print } from '../../shared/effects.ts'

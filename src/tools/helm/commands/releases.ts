@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../kernel/task.ts'
 import { VIRTUAL_EPOCH_SECONDS } from '../../../linux/encodings/time.ts'
-import { baseName } from '../../../linux/shell/files.ts'
+import { baseName } from '../../../linux/files/files.ts'
 import { now, print } from '../../shared/effects.ts'
 import type { FlagSpec, Flags } from '../../shared/flags.ts'
 import { flag } from '../../shared/flags.ts'

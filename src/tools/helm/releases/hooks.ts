@@ -1,6 +1,6 @@
 // Runs the hooks of a release: objects that are created before or after an action, and have to end well. Models pkg/action/hooks.go.
 import type { Task } from '../../../kernel/task.ts'
-import { byBytes } from '../../../linux/shell/files.ts'
+import { byBytes } from '../../../linux/files/files.ts'
 import { now } from '../../shared/effects.ts'
 import { HelmError } from '../errors.ts'
 import { createAll, deleteAll, resourcesIn } from './objects.ts'

@@ -2,7 +2,7 @@
 // components, replacements, Helm charts and plugins. A remote base has no kustomization: its address is that of its finished objects.
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonObject, own } from '../../../linux/encodings/json.ts'
-import { joinPath } from '../../../linux/shell/files.ts'
+import { joinPath } from '../../../linux/files/files.ts'
 import { readYaml, YamlRefusal } from '../../shared/bounded-yaml.ts'
 import { failure } from '../../shared/failure.ts'
 import { at, compareTexts, items, members, nameOf, namespaceOf, text } from '../../shared/fields.ts'

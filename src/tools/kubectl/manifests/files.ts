@@ -1,6 +1,6 @@
 // The files for a command line, by relative or absolute path: `web.yaml`, `../base` or `/tmp/web.yaml`.
 import { own } from '../../../linux/encodings/json.ts'
-import { joinPath } from '../../../linux/shell/files.ts'
+import { joinPath } from '../../../linux/files/files.ts'
 import { globPattern } from '../../../linux/shell/pattern.ts'
 
 export interface Files {

@@ -1,7 +1,7 @@
 // Finds the user and groups of a container in its security context and in its Pod's. Models verifyRunAsNonRoot and
 // determineEffectiveSecurityContext of pkg/securitycontext.
 
-import type { Identity } from '../../../../linux/shell/identity.ts'
+import type { Identity } from '../../../../linux/files/identity.ts'
 import type { Container, Pod } from '../../../api/objects.ts'
 import { runsAsRoot } from '../../../images/index.ts'
 

@@ -2,7 +2,7 @@
 // the configmap, secret, projected and downwardapi plugins of pkg/volume, and makeMounts of pkg/kubelet.
 
 import { parseTime } from '../../../../linux/encodings/time.ts'
-import { joinPath } from '../../../../linux/shell/files.ts'
+import { joinPath } from '../../../../linux/files/files.ts'
 import { AUDIENCE, boundToken } from '../../../api/account-token.ts'
 import type { Container, Labels, Pod, Volume } from '../../../api/objects.ts'
 import { isAccount } from '../../../api/service-account.ts'

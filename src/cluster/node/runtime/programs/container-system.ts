@@ -3,8 +3,7 @@
 import { assert } from '../../../../kernel/assert.ts'
 import type { Micros } from '../../../../kernel/micros.ts'
 import type { Context } from '../../../../kernel/process.ts'
-import { KERNEL_LOG } from '../../../../linux/shell/devices.ts'
-import type { FileEntry, FileTree, Mount } from '../../../../linux/shell/files.ts'
+import type { FileEntry, FileTree, Mount } from '../../../../linux/files/files.ts'
 import {
   Files,
   joinPath,
@@ -13,10 +12,11 @@ import {
   rootOf,
   treeOf,
   tryFiles,
-} from '../../../../linux/shell/files.ts'
-import { HOSTS } from '../../../../linux/shell/hosts-file.ts'
-import type { Identity } from '../../../../linux/shell/identity.ts'
-import { ROOT } from '../../../../linux/shell/identity.ts'
+} from '../../../../linux/files/files.ts'
+import { HOSTS } from '../../../../linux/files/hosts-file.ts'
+import type { Identity } from '../../../../linux/files/identity.ts'
+import { ROOT } from '../../../../linux/files/identity.ts'
+import { KERNEL_LOG } from '../../../../linux/shell/devices.ts'
 import type { Installation, ProcessView, Signal, System } from '../../../../linux/shell/system.ts'
 import { AUDIENCE, boundToken } from '../../../api/account-token.ts'
 import { CLUSTER_CERTIFICATE } from '../../../api/cluster-authority.ts'

@@ -2,7 +2,7 @@
 // here, where the real one reads the file system.
 import type { Context } from '../../../../kernel/process.ts'
 import type { DiskPart } from '../../../../kernel/trace.ts'
-import { bytesIn } from '../../../../linux/shell/files.ts'
+import { bytesIn } from '../../../../linux/files/files.ts'
 import type { DiskUse } from '../../disk.ts'
 import { bytesOfImages, DISK_BYTES, freeBeside, sumOf } from '../../disk.ts'
 import { identityOf } from '../records.ts'

@@ -3,7 +3,7 @@
 
 import { micros, seconds } from '../../../../kernel/micros.ts'
 import type { Context, Delivery, Message, ProcessId } from '../../../../kernel/process.ts'
-import { treeOf } from '../../../../linux/shell/files.ts'
+import { treeOf } from '../../../../linux/files/files.ts'
 import type { CancelMessage, StreamMessage } from '../../../api/messages.ts'
 import type { LogEntry, LogOptions } from '../../../images/index.ts'
 import { isKnownImage, logText, newestOf, startEntries } from '../../../images/index.ts'

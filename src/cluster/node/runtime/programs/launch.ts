@@ -2,7 +2,7 @@
 // all.
 import { micros } from '../../../../kernel/micros.ts'
 import type { Context } from '../../../../kernel/process.ts'
-import type { FileEntry } from '../../../../linux/shell/files.ts'
+import type { FileEntry } from '../../../../linux/files/files.ts'
 import type { Found } from '../../../../linux/shell/finding.ts'
 import { DEFAULT_PATH, findProgram } from '../../../../linux/shell/finding.ts'
 import { MACHINE_CODE } from '../../../../linux/shell/program.ts'

@@ -1,8 +1,8 @@
 // The files that an exercise copies to its machine. A pattern may name several: `*` stands for a part of a name, and `**` for any
 // number of folders.
-import { baseName } from '../../../../linux/shell/files.ts'
+import { baseName } from '../../../../linux/files/files.ts'
+import { publishedPath } from '../../../../linux/files/published-page.ts'
 import { globPattern } from '../../../../linux/shell/pattern.ts'
-import { publishedPath } from '../../../../linux/shell/published-page.ts'
 import type { Asset } from './exercise.ts'
 import type { Folder } from './folder.ts'
 import { textAt } from './folder.ts'

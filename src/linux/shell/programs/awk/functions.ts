@@ -2,7 +2,7 @@
 
 import { micros } from '../../../../kernel/micros.ts'
 import { VIRTUAL_EPOCH_SECONDS } from '../../../encodings/time.ts'
-import { byBytes } from '../../files.ts'
+import { byBytes } from '../../../files/files.ts'
 import { limited } from '../../limits.ts'
 import { strftime } from '../dates/strftime.ts'
 import { readWrittenDate } from '../dates/written-date.ts'

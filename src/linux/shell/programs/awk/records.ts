@@ -1,5 +1,5 @@
 // Records and fields: how awk takes its input apart.
-import { remembering } from '../../../../kernel/remembering.ts'
+import { remembering } from '../../../../kernel/collections/remembering.ts'
 import type { Pattern } from '../../pattern.ts'
 import { readPattern } from '../../pattern.ts'
 

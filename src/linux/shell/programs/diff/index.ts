@@ -1,5 +1,5 @@
 // `diff`: the differences between two files, or between all files of two directories.
-import { joinPath } from '../../files.ts'
+import { joinPath } from '../../../files/files.ts'
 import type { Options } from '../../options.ts'
 import { readOptions } from '../../options.ts'
 import type { Call, Program } from '../../program.ts'

@@ -1,7 +1,7 @@
 // Programs that make, copy, move and remove files and directories.
 import type { Micros } from '../../../../kernel/micros.ts'
-import type { FileEntry } from '../../files.ts'
-import { baseName, FileFailure, joinPath, parentOf } from '../../files.ts'
+import type { FileEntry } from '../../../files/files.ts'
+import { baseName, FileFailure, joinPath, parentOf } from '../../../files/files.ts'
 import type { Options } from '../../options.ts'
 import { readOptions } from '../../options.ts'
 import type { Call, Program } from '../../program.ts'

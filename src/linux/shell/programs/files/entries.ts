@@ -1,7 +1,7 @@
 // The properties of an entry that programs print: its size, its rights, its owner.
 import { bytesOfText } from '../../../encodings/byte-text.ts'
-import { groupName, userName } from '../../accounts.ts'
-import type { FileEntry } from '../../files.ts'
+import { groupName, userName } from '../../../files/accounts.ts'
+import type { FileEntry } from '../../../files/files.ts'
 import type { Call } from '../../program.ts'
 import { MACHINE_CODE } from '../../program.ts'
 

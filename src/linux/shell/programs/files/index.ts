@@ -1,5 +1,5 @@
 // Most programs whose matter is files and directories.
-import { baseName, parentOf } from '../../files.ts'
+import { baseName, parentOf } from '../../../files/files.ts'
 import { readOptions } from '../../options.ts'
 import type { Program } from '../../program.ts'
 import { diff } from '../diff/index.ts'

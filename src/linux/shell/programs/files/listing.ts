@@ -1,8 +1,8 @@
 // `ls`, `stat` and `du`.
 import type { Micros } from '../../../../kernel/micros.ts'
 import { seconds } from '../../../../kernel/micros.ts'
-import type { FileEntry } from '../../files.ts'
-import { joinPath } from '../../files.ts'
+import type { FileEntry } from '../../../files/files.ts'
+import { joinPath } from '../../../files/files.ts'
 import type { Options } from '../../options.ts'
 import { readOptions } from '../../options.ts'
 import type { Call, Program } from '../../program.ts'

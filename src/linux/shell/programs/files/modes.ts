@@ -1,7 +1,7 @@
 // `chmod` and `chown`.
-import { groupsOn, usersOn } from '../../accounts.ts'
-import type { FileEntry } from '../../files.ts'
-import { FileFailure, joinPath } from '../../files.ts'
+import { groupsOn, usersOn } from '../../../files/accounts.ts'
+import type { FileEntry } from '../../../files/files.ts'
+import { FileFailure, joinPath } from '../../../files/files.ts'
 import { readOptions } from '../../options.ts'
 import type { Call, Program } from '../../program.ts'
 import { attempt } from '../../program.ts'

@@ -1,5 +1,5 @@
 // Programs that take lines apart into columns, and put columns together.
-import { byBytes } from '../../files.ts'
+import { byBytes } from '../../../files/files.ts'
 import { readOptions } from '../../options.ts'
 import type { Program } from '../../program.ts'
 import { unescaped } from '../escapes.ts'

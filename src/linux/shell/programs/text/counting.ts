@@ -1,6 +1,6 @@
 // Programs that count: `wc`, `seq`, `expr`, `numfmt`, `factor`.
 import { bytesOfText } from '../../../encodings/byte-text.ts'
-import { byBytes } from '../../files.ts'
+import { byBytes } from '../../../files/files.ts'
 import { readOptions } from '../../options.ts'
 import { PatternError, readPattern } from '../../pattern.ts'
 import type { Program } from '../../program.ts'

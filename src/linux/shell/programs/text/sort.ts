@@ -1,5 +1,5 @@
 // `sort`, with all that its keys can say.
-import { byBytes } from '../../files.ts'
+import { byBytes } from '../../../files/files.ts'
 import type { Options } from '../../options.ts'
 import { readOptions } from '../../options.ts'
 import type { Program } from '../../program.ts'

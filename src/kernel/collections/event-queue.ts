@@ -1,8 +1,8 @@
 // The one queue of the simulation, in the order of (deliveredAt, seq). Entries are immutable. In a large cluster, nearly all
 // entries are timers of some seconds, while messages arrive within a millisecond. So only deliveries of the current time
 // slice are in a heap, which stays small; the rest is in later slices, in no order.
-import { assert } from './assert.ts'
-import type { Delivery } from './delivery.ts'
+import { assert } from '../assert.ts'
+import type { Delivery } from '../delivery.ts'
 import { DueHeap, UNKNOWN_PLACE } from './due-heap.ts'
 
 /** The length of a slice in microseconds of virtual time. */

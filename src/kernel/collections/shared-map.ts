@@ -2,7 +2,7 @@
 // in the same order, they share all of it, and so do copies. The newest version is a table that is changed in place. Older
 // versions only know the later changes, until somebody wants a copy of one: then it gets a table of its own.
 import type BTree from 'sorted-btree'
-import { assert } from './assert.ts'
+import { assert } from '../assert.ts'
 import { CowMap, keyTree } from './cow-map.ts'
 import type { Keyed, Table } from './hash-table.ts'
 import {

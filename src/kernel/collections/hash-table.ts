@@ -1,7 +1,7 @@
 // A hash table of values that hold their own keys, in chunks that copies share until one of them changes a chunk. A lookup
 // touches as few places in memory as possible: in a large cluster, nearly each of them costs a cache miss.
-import { assert } from './assert.ts'
-import { hashString } from './random.ts'
+import { assert } from '../assert.ts'
+import { hashString } from '../random.ts'
 
 /** A value that holds its own key. */
 export interface Keyed {

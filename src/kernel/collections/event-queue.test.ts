@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Delivery } from './delivery.ts'
-import { processId } from './delivery.ts'
+import type { Delivery } from '../delivery.ts'
+import { processId } from '../delivery.ts'
+import { micros } from '../micros.ts'
+import { advanceStream, streamValue } from '../random.ts'
 import { UNKNOWN_PLACE } from './due-heap.ts'
 import { EventQueue } from './event-queue.ts'
-import { micros } from './micros.ts'
-import { advanceStream, streamValue } from './random.ts'
 
 const a = processId('a')
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { advanceStream, streamValue } from '../random.ts'
 import type { CowMap } from './cow-map.ts'
 import { cowMap, orderedCowMap } from './cow-map.ts'
-import { advanceStream, streamValue } from './random.ts'
 
 const byKey = ([a]: [string, number], [b]: [string, number]): number => (a < b ? -1 : 1)
 

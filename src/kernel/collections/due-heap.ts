@@ -1,6 +1,6 @@
 // The deliveries that are due soon, as a heap ordered by (deliveredAt, seq). The times have an array of their own, with the
 // four children of an entry side by side, because a comparison costs mostly the fetch from memory.
-import type { Delivery } from './delivery.ts'
+import type { Delivery } from '../delivery.ts'
 
 const CHILDREN = 4
 const ROOM_AT_FIRST = 1_024

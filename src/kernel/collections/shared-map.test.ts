@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { advanceStream, hashString, streamValue } from './random.ts'
+import { advanceStream, hashString, streamValue } from '../random.ts'
 import type { SharedMap } from './shared-map.ts'
 import { forgetSharedMaps, sharedMap } from './shared-map.ts'
 

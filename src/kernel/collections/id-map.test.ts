@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { clonePlain } from './copies.ts'
+import { clonePlain } from '../copies.ts'
+import { hashPlain } from '../plain-data.ts'
+import { advanceStream, streamValue } from '../random.ts'
 import { IdMap } from './id-map.ts'
-import { hashPlain } from './plain-data.ts'
-import { advanceStream, streamValue } from './random.ts'
 
 test('does what a Map does, in the order of its keys', () => {
   let stream = 7

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { advanceStream, streamValue } from '../random.ts'
 import { addToHeap, takeFromHeap } from './heap.ts'
-import { advanceStream, streamValue } from './random.ts'
 
 const isBefore = (item: number, other: number): boolean => item < other
 
