@@ -1,6 +1,6 @@
 // A wrong input leads to a clear message, and changes nothing.
 
-import { BUILD } from '../src/session/outside/share.ts'
+import { BUILD } from '../src/session/share-links/write-link.ts'
 import { expect, test } from './vitrine-page.ts'
 
 const addresses: readonly {

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { beatsOf } from '../src/features/lessons/model/beats.ts'
-import { parseScenario } from '../src/session/scenario/scenario-file.ts'
+import { parseScenario } from '../src/session/scenarios/scenario-file.ts'
 
 const folder = 'src/features/lessons/scenarios'
 

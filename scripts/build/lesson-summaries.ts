@@ -4,7 +4,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Plugin } from 'vite'
 import type { LessonSummary } from '../../src/features/lessons/ui/course/lesson-summary.ts'
-import type { Scenario } from '../../src/session/scenario/scenario.ts'
+import type { Scenario } from '../../src/session/scenarios/scenario.ts'
 import { lessonBeats, readingTime, scenarioReader } from './page-sources.ts'
 
 /** The average motion of a beat before its words. */

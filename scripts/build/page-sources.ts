@@ -5,8 +5,8 @@ import { tsImport } from 'tsx/esm/api'
 import { runnerImport } from 'vite'
 import type * as beats from '../../src/features/lessons/model/beats.ts'
 import type { readingMillis } from '../../src/features/lessons/ui/lesson/reading-time.ts'
-import type { parseScenario } from '../../src/session/scenario/scenario-file.ts'
-import type { firstFrame } from '../../src/session/showing/first-frame.ts'
+import type { firstFrame } from '../../src/hosts/session-host/first-frame.ts'
+import type { parseScenario } from '../../src/session/scenarios/scenario-file.ts'
 import type * as commands from '../../src/tools/kubectl/commands/index.ts'
 
 // cache: each import would run the modules again.
@@ -19,11 +19,11 @@ function load<Module>(path: string): Promise<Module> {
 }
 
 export const scenarioReader = (): Promise<{ readonly parseScenario: typeof parseScenario }> =>
-  load('../../src/session/scenario/scenario-file.ts')
+  load('../../src/session/scenarios/scenario-file.ts')
 
 /** Vite itself loads this one: the user's programs read files as texts (`?raw`), which Node.js can't. */
 export const camera = async (): Promise<{ readonly firstFrame: typeof firstFrame }> => {
-  const path = fileURLToPath(new URL('../../src/session/showing/first-frame.ts', import.meta.url))
+  const path = fileURLToPath(new URL('../../src/hosts/session-host/first-frame.ts', import.meta.url))
   const known = loaded.get(path) ?? runnerImport(path, { configFile: false, logLevel: 'error' })
   loaded.set(path, known)
   const { module } = (await known) as { readonly module: { readonly firstFrame: typeof firstFrame } }

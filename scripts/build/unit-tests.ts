@@ -5,8 +5,8 @@ export const ISOLATED = ['src/{ui,features/*/ui,hosts/page,hosts/worker}/**/*.te
 
 /** These mock or reset modules, or load what a plugin makes of every lesson. They always run from their sources. */
 export const NEVER_COMPILED = [
-  'src/session/clusters/added-kind.test.ts',
-  'src/session/first-frames.test.ts',
+  'src/session/cluster-tests/added-kind.test.ts',
+  'src/hosts/session-host/first-frames.test.ts',
   'src/hosts/worker/lesson-code.test.ts',
 ]
 
@@ -18,7 +18,7 @@ export const ONLY_SWEPT = [
   'src/hosts/fuzzer/found-seeds.test.ts',
   'src/features/lessons/scenarios/challenges.test.ts',
   'src/hosts/server/slow-readers.test.ts',
-  'src/session/clusters/{checked,stateful-sets,survival}.test.ts',
+  'src/session/cluster-tests/{checked,stateful-sets,survival}.test.ts',
   'src/session/history/ring.test.ts',
   'src/cluster/apiserver/requests/any-field.test.ts',
   'src/cluster/node/every-message.test.ts',

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { findScenario, loadScenarios, scenarioNames } from '../../src/session/scenario/scenarios.ts'
+import {
+  findScenario,
+  loadScenarios,
+  scenarioNames,
+} from '../../src/hosts/session-host/built-in-scenarios.ts'
 import { root } from '../run/install.mjs'
 import type { PageText } from './page-texts.ts'
 import { readPageTexts } from './page-texts.ts'
@@ -31,7 +35,7 @@ test('texts are found in catalogues, calls and objects of both languages', () =>
     texts.filter((one) => one.where.startsWith(folder) && one.language === language).length
   for (const folder of [
     'src/ui/i18n/',
-    'src/session/catalogue/',
+    'src/session/texts/',
     'src/features/lab/model/hints/',
     'src/features/lessons/model/',
     'src/cluster/faults/',

@@ -12,7 +12,7 @@ import { terminalProcess } from '../tools/terminal/terminal-process.ts'
 import type { BranchWorld } from './history/branch.ts'
 import { remake } from './history/rewinder.ts'
 import { apiQpsFor, scaleOf } from './history/scale.ts'
-import type { Scenario } from './scenario/scenario.ts'
+import type { Scenario } from './scenarios/scenario.ts'
 
 /** The host of the user's own computer. */
 const LAPTOP = 'laptop'

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { loadScenarios } from '../../session/scenario/scenarios.ts'
+import { loadScenarios } from '../session-host/built-in-scenarios.ts'
 import { endWhenUnread, terminalOf } from './terminal.ts'
 import { vitrine } from './testing/vitrine.ts'
 

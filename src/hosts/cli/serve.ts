@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
-import { ETCD_SIZES, LIMITS } from '../../session/limits.ts'
-import { CommandError } from '../../session/outside/command-error.ts'
-import { ScenarioError } from '../../session/scenario/scenario-error.ts'
+import { CommandError } from '../../session/commands/command-error.ts'
+import { ETCD_SIZES, LIMITS } from '../../session/input/limits.ts'
+import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
 import type { TlsOptions } from '../server/access/secure.ts'
 import type { RunningServer } from '../server/server.ts'
 import { startServer } from '../server/server.ts'

@@ -6,7 +6,7 @@ import { Kernel } from '../../kernel/kernel.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import { SimulationFailure } from '../../kernel/simulation-failure.ts'
 import type { LocalEvent, TraceEvent } from '../../kernel/trace.ts'
-import { CommandError, perform } from '../../session/playing/commands.ts'
+import { CommandError, perform } from '../../session/commands/commands.ts'
 import { worldFor } from '../../session/world.ts'
 import type { Deed, Story } from './story.ts'
 

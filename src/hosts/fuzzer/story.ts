@@ -3,7 +3,7 @@
 
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
-import type { Operation, Scenario } from '../../session/scenario/scenario.ts'
+import type { Operation, Scenario } from '../../session/scenarios/scenario.ts'
 
 export interface Topology {
   readonly controlPlanes: number

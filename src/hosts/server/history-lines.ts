@@ -2,7 +2,7 @@
 // how far it is. A page repeats the history with them, so it needs no events.
 import type { ServerResponse } from 'node:http'
 import type { HistoryNews } from '../../session/attached/attached-history.ts'
-import type { StampedCommand } from '../../session/playing/commands.ts'
+import type { StampedCommand } from '../../session/commands/commands.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
 import { endIfUnread } from './answers.ts'
 import type { ServerClock } from './clock.ts'

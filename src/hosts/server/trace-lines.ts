@@ -2,9 +2,9 @@
 import type { ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
+import { exportedEvent } from '../../session/exports/exported-event.ts'
 import { keptFrom } from '../../session/history/kept-events.ts'
 import type { Session } from '../../session/session.ts'
-import { exportedEvent } from '../../session/showing/exported-event.ts'
 
 /** Sends all recorded events with a `seq` above `since`. Rejects if the client disconnects. */
 export async function sendTrace(session: Session, since: number, response: ServerResponse): Promise<void> {

@@ -1,9 +1,9 @@
 // Turns what a call has thrown into the error that its caller gets.
 import { ExerciseError } from '../../features/practice/model/format/exercise.ts'
 import { SimulationFailure } from '../../kernel/simulation-failure.ts'
-import { CommandError } from '../../session/outside/command-error.ts'
+import { CommandError } from '../../session/commands/command-error.ts'
 import type { CallError } from '../../session/protocol/calls.ts'
-import { ScenarioError } from '../../session/scenario/scenario-error.ts'
+import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
 
 /** An error as it travels to the page. */
 export function errorOf(error: unknown): CallError {

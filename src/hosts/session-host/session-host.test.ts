@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { CallName, Position } from '../../session/protocol/calls.ts'
-import { scenarioView } from '../../session/showing/screen.ts'
 import { errorOf } from './call-error.ts'
+import { scenarioView } from './screen.ts'
 import { SessionHost } from './session-host.ts'
 
 test('a host opens a scenario and answers calls about it', { timeout: 60_000 }, async () => {

@@ -13,15 +13,13 @@ import { AttachedHistory } from '../../session/attached/attached-history.ts'
 import { catchUp } from '../../session/attached/catch-up.ts'
 import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
 import { ActsElsewhere } from '../../session/attached/remote-cluster.ts'
-import { faultCatalogue } from '../../session/fault-plans.ts'
+import { CommandError } from '../../session/commands/commands.ts'
+import { faultCatalogue } from '../../session/commands/fault-plans.ts'
 import type { Scale } from '../../session/history/scale.ts'
-import type * as PackedLink from '../../session/outside/packed-link.ts'
-import { isPlain } from '../../session/outside/plain-calls.ts'
-import type { GivenTexts, SharedSession } from '../../session/outside/share.ts'
-import { hasPacked, isShort, share } from '../../session/outside/share.ts'
-import { CommandError } from '../../session/playing/commands.ts'
-import { Player } from '../../session/playing/player.ts'
-import { runLine } from '../../session/playing/run-line.ts'
+import { isPlain } from '../../session/input/plain-calls.ts'
+import { queryRows } from '../../session/inspector/rows.ts'
+import { Player } from '../../session/playback/player.ts'
+import { runLine } from '../../session/playback/run-line.ts'
 import type {
   CallAnswer,
   CallArguments,
@@ -32,22 +30,24 @@ import type {
 } from '../../session/protocol/calls.ts'
 import type { ClockMode, Frame } from '../../session/protocol/frame.ts'
 import type { ScenarioView } from '../../session/protocol/scenario.ts'
+import { startIn } from '../../session/scenarios/start-time.ts'
+import { wantedScenario } from '../../session/scenarios/wanted-scenario.ts'
+import { beginFor, Session } from '../../session/session.ts'
+import type * as PackedLink from '../../session/share-links/packed-link.ts'
+import type { GivenTexts, SharedSession } from '../../session/share-links/write-link.ts'
+import { hasPacked, isShort, share } from '../../session/share-links/write-link.ts'
+import { worldFor } from '../../session/world.ts'
+import { loadToolsFor } from '../../tools/programs/load-tools.ts'
 import {
   findScenario,
   isFromKubeadm,
   loadScenarios,
   ownOperations,
   scenarioSummaries,
-} from '../../session/scenario/scenarios.ts'
-import { beginFor, Session } from '../../session/session.ts'
-import { queryRows } from '../../session/showing/rows.ts'
-import { Screen, scenarioView } from '../../session/showing/screen.ts'
-import { startIn } from '../../session/start-time.ts'
-import { wantedScenario } from '../../session/wanted-scenario.ts'
-import { worldFor } from '../../session/world.ts'
-import { loadToolsFor } from '../../tools/programs/load-tools.ts'
+} from './built-in-scenarios.ts'
 import type { Later } from './lazy-parts.ts'
 import { loadLater } from './lazy-parts.ts'
+import { Screen, scenarioView } from './screen.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
 
@@ -161,7 +161,7 @@ export class SessionHost {
     if (name === 'course' || name === 'exercise' || name === 'linesOf' || hasExercise(args))
       this.reader ??= await import('../../features/practice/model/open-exercise.ts')
     if (name === 'share' || hasPacked(args[0]))
-      this.packer ??= await import('../../session/outside/packed-link.ts')
+      this.packer ??= await import('../../session/share-links/packed-link.ts')
     if (name !== 'open') return
     const { attached } = (args[0] ?? {}) as Partial<OpenOptions>
     this.attached = typeof attached === 'string' ? await this.attachTo(attached) : null

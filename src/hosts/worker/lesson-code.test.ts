@@ -11,8 +11,8 @@ test.each([
   ['broken', 'kubectl and other programs'],
 ])('opening %s loads all that it runs: %s', async (scenario) => {
   const { SessionHost } = await import('../session-host/session-host.ts')
-  const { playScenario } = await import('../../session/headless.ts')
-  const { findScenario } = await import('../../session/scenario/scenarios.ts')
+  const { playScenario } = await import('../../session/scenarios/headless.ts')
+  const { findScenario } = await import('../session-host/built-in-scenarios.ts')
   await new SessionHost().prepare('open', [{ scenario }])
   expect(playScenario(findScenario(scenario)).result.failures).toEqual([])
 })

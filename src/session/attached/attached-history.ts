@@ -1,6 +1,6 @@
 // The history of a cluster that runs elsewhere, as far as it is known here. An attached session repeats it command by command, so it has
 // the same events and the same digest, and it never simulates beyond what is known.
-import type { StampedCommand } from '../playing/commands.ts'
+import type { StampedCommand } from '../commands/commands.ts'
 
 /** The cluster sends this to its attached pages, many times a second. */
 export interface HistoryNews {

@@ -1,6 +1,6 @@
 // The way to a cluster that runs elsewhere. The host of an attached session has it, and knows no wire.
 
-import type { SessionCommand } from '../playing/commands.ts'
+import type { SessionCommand } from '../commands/commands.ts'
 import type { OpenOptions } from '../protocol/calls.ts'
 import type { HistoryNews, RemoteAnswer } from './attached-history.ts'
 

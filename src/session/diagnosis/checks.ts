@@ -1,8 +1,8 @@
 // The checks: each looks for one kind of symptom, and asks `causes/` for its reasons. Their order is the order on the page.
 
 import type { KubeObject, Node, Pod, Service } from '../../cluster/api/objects.ts'
-import { notes } from '../catalogue/problems/notes.ts'
 import type { RequestPath } from '../projections/request-paths.ts'
+import { notes } from '../texts/diagnosis/notes.ts'
 import type { Autoscaler, Ingress } from './causes/answers.ts'
 import { whyIngressFails } from './causes/answers.ts'
 import {

@@ -1,8 +1,8 @@
 // The diagnosis: a pure function from the present to trees of problems. The checks find symptoms and causes. This file merges what is
 // equal, leaves out what says nothing new, numbers the roots, and adds the words.
-import { allOf } from '../catalogue/problems/fixes.ts'
-import { wordsOf } from '../catalogue/problems/index.ts'
-import { whoOf } from '../catalogue/who.ts'
+import { allOf } from '../texts/diagnosis/fixes.ts'
+import { wordsOf } from '../texts/diagnosis/index.ts'
+import { whoOf } from '../texts/who.ts'
 import { whyServiceFails } from './causes/services.ts'
 import { FURTHER_CHECKS, otherFaults, USER_CHECKS } from './checks.ts'
 import { Cluster } from './cluster.ts'

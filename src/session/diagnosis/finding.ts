@@ -1,5 +1,5 @@
 // A problem as checks find it: a kind and its facts, without words, numbers or merging.
-import type { ProblemArgs, ProblemKind, RootKind } from '../catalogue/problems/index.ts'
+import type { ProblemArgs, ProblemKind, RootKind } from '../texts/diagnosis/index.ts'
 import type { Fix, ProblemNote } from './problem-view.ts'
 
 export interface Finding {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { TEACHING_START } from '../playing/teaching-time.ts'
+import { TEACHING_START } from '../playback/teaching-time.ts'
 import { bareCheckpoint } from '../testing/bare-checkpoint.ts'
 import { sampled } from '../testing/sweep.ts'
 import { thinCheckpoints } from './checkpoints.ts'

@@ -2,6 +2,7 @@
 // changes of the other.
 
 import { beforeAll, expect, test } from 'vitest'
+import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
 import { cowMap, isCowMap } from '../../kernel/collections/cow-map.ts'
 import { IdMap } from '../../kernel/collections/id-map.ts'
@@ -10,9 +11,8 @@ import { sharedMap } from '../../kernel/collections/shared-map.ts'
 import { Kernel } from '../../kernel/kernel.ts'
 import type { KernelOptions } from '../../kernel/kernel-options.ts'
 import { fingerprint } from '../../kernel/testing/fingerprint.ts'
-import type { StampedCommand } from '../playing/commands.ts'
-import { perform } from '../playing/commands.ts'
-import { findScenario, loadScenarios } from '../scenario/scenarios.ts'
+import type { StampedCommand } from '../commands/commands.ts'
+import { perform } from '../commands/commands.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'
 

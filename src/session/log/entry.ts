@@ -1,8 +1,8 @@
-// The entries of the log as data. `catalogue/log/` turns them into sentences.
+// The entries of the log as data. `texts/log/` turns them into sentences.
 import type { TraceEvent } from '../../kernel/trace.ts'
-import type { FactEntry, FactKind } from '../catalogue/log/index.ts'
-import type { Args } from '../catalogue/log/wording.ts'
 import type { ClusterView } from '../diagnosis/cluster-view.ts'
+import type { FactEntry, FactKind } from '../texts/log/index.ts'
+import type { Args } from '../texts/log/wording.ts'
 import type { ActionEntry } from './action.ts'
 
 /** Something that happened in the cluster. */

@@ -1,13 +1,13 @@
 // Things to try in the cluster as it is now. Fixes come from the diagnosis.
 
 import { imageProfile } from '../../cluster/images/index.ts'
-import { usualPort } from '../../features/lab/model/hints/usual-port.ts'
-import { EXPERIMENTS } from '../catalogue/log/experiments.ts'
+import { usualPort } from '../../cluster/images/usual-port.ts'
 import type { ClusterSnapshot } from '../diagnosis/cluster-view.ts'
 import { namespaceFlag } from '../diagnosis/subject.ts'
 import { leadingMember } from '../projections/leaders.ts'
 import type { WorkloadView } from '../projections/stage-view.ts'
 import { missingIn } from '../projections/standstill.ts'
+import { EXPERIMENTS } from '../texts/log/experiments.ts'
 import type { Experiment } from './log-view.ts'
 import { isSystem } from './rules/change.ts'
 

@@ -2,10 +2,10 @@
 // events. It leaves no branch or recording behind. Its events have the same numbers as the later real ones.
 import { Kernel } from '../../kernel/kernel.ts'
 import type { Micros } from '../../kernel/micros.ts'
-import type { FactEntry } from '../catalogue/log/index.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import type { Branch } from '../history/branch.ts'
 import type { Session } from '../session.ts'
+import type { FactEntry } from '../texts/log/index.ts'
 import { entriesUpTo } from './branch-log.ts'
 import type { Entry } from './entry.ts'
 import { isAction } from './entry.ts'

@@ -1,8 +1,8 @@
 // Merges entries into the lines of the column: "started 3 Pods". A line can grow, but its entries never change.
-import { actionLine } from '../catalogue/log/actions.ts'
-import type { FactEntry } from '../catalogue/log/index.ts'
-import { factLine, mergeOf } from '../catalogue/log/index.ts'
-import type { Tense } from '../catalogue/log/wording.ts'
+import { actionLine } from '../texts/log/actions.ts'
+import type { FactEntry } from '../texts/log/index.ts'
+import { factLine, mergeOf } from '../texts/log/index.ts'
+import type { Tense } from '../texts/log/wording.ts'
 import type { ActionEntry } from './action.ts'
 import type { Entry } from './entry.ts'
 import { isAction } from './entry.ts'

@@ -1,6 +1,6 @@
 // The log and the forecast as the page and scripts get them.
 
-import type { FaultSpec } from '../playing/fault-spec.ts'
+import type { FaultSpec } from '../commands/fault-spec.ts'
 import type { Text } from '../protocol/text.ts'
 
 /** One thing that a component or the user did. Later events never change an entry. */

@@ -1,12 +1,11 @@
 // The calls from a page to the host that runs its simulation, with their answers. All data can be cloned by `postMessage`.
 // `window.vitrine` and the server offer the same calls.
 
-import type { LineHint } from '../../features/lab/model/hints/hint-view.ts'
 import type { CourseItem } from '../../features/practice/model/format/exercise.ts'
-import type { FollowOptions } from '../creation/creation-view.ts'
+import type { FaultSpec } from '../commands/fault-spec.ts'
 import type { Problem } from '../diagnosis/problem-view.ts'
 import type { LogEntry, LogView } from '../log/log-view.ts'
-import type { FaultSpec } from '../playing/fault-spec.ts'
+import type { FollowOptions } from '../pod-creation/creation-view.ts'
 import type { FleetFocus } from '../projections/fleet-patch.ts'
 import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
@@ -14,6 +13,7 @@ import type { VisitSpec } from '../projections/visits.ts'
 import type { SequenceView } from '../sequence/view.ts'
 import type { ExerciseView } from './exercise-view.ts'
 import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
+import type { LineHint } from './hint-view.ts'
 import type { TrialView } from './lesson-view.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
 import type { Text } from './text.ts'

@@ -1,7 +1,7 @@
 // The data of an exercise that a page gets: its texts as blocks, and nothing of its scripts.
 
 import type { Exercise } from '../../features/practice/model/format/exercise.ts'
-import type { Block } from '../../features/practice/model/format/markdown/document.ts'
+import type { Block } from './markdown-document.ts'
 import type { Language, Text } from './text.ts'
 
 export interface ExerciseView

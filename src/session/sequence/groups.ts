@@ -1,13 +1,13 @@
 // The groups of the sequence view: the chapters of a lesson, and the user's acts between them.
 
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { faultHeading } from '../fault-words.ts'
+import type { SessionCommand } from '../commands/commands.ts'
+import { asTyped } from '../commands/typed-line.ts'
 import type { Branch } from '../history/branch.ts'
-import { asTyped } from '../outside/typed-line.ts'
-import type { SessionCommand } from '../playing/commands.ts'
 import { same, text } from '../projections/phrases/phrase.ts'
 import type { Text } from '../protocol/text.ts'
 import type { Session } from '../session.ts'
+import { faultHeading } from '../texts/fault-words.ts'
 import type { SequenceGroup } from './view.ts'
 
 interface Boundary extends SequenceGroup {

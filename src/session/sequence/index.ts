@@ -2,9 +2,9 @@
 
 import type { Branch } from '../history/branch.ts'
 import { keptFrom } from '../history/kept-events.ts'
-import type { Milestone } from '../scenario/scenario.ts'
+import { milestonesBySeq } from '../inspector/milestone-names.ts'
+import type { Milestone } from '../scenarios/scenario.ts'
 import type { Session } from '../session.ts'
-import { milestonesBySeq } from '../showing/milestone-names.ts'
 import type { Marks } from './fold.ts'
 import { SequenceFold } from './fold.ts'
 import { boundariesOf, groupAt } from './groups.ts'

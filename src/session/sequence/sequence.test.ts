@@ -1,8 +1,8 @@
 // The sequence view of whole stories: the visible steps with their senders and receivers, and the hidden steps.
 
 import { beforeAll, describe, expect, test } from 'vitest'
+import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
-import { loadScenarios } from '../scenario/scenarios.ts'
 import type { Session } from '../session.ts'
 import { played } from '../testing/played.ts'
 import { sequenceOf } from './index.ts'

@@ -1,10 +1,10 @@
 // Labels of the sequence view, short and in both languages. The labels for controllers' work are in the phrase book.
 
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
-import { POWER } from '../../features/lessons/model/leg-words.ts'
-import { faultTitle } from '../fault-words.ts'
+import { POWER } from '../projections/leg-words.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
 import { label, same, text } from '../projections/phrases/phrase.ts'
+import { faultTitle } from '../texts/fault-words.ts'
 
 const article = (kind: string): string => (/^[AEIO]/.test(kind) ? 'an' : 'a')
 

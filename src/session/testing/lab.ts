@@ -3,7 +3,7 @@
 import { encodeBase64 } from '../../linux/encodings/base64.ts'
 import { publicKeyOf, requestText } from '../../linux/encodings/x509.ts'
 import type { FaultSpec } from '../protocol/views.ts'
-import type { Scenario } from '../scenario/scenario.ts'
+import type { Scenario } from '../scenarios/scenario.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'
 

@@ -1,7 +1,8 @@
 // A session with a terminal, for tests of the data at the cursor.
+
+import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import type { Picture } from '../projections/picture.ts'
-import type { Scenario } from '../scenario/scenario.ts'
-import { findScenario, loadScenarios } from '../scenario/scenarios.ts'
+import type { Scenario } from '../scenarios/scenario.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'
 

@@ -1,7 +1,8 @@
 // Stories that several files of tests look at: each is played once for a thread (vitest.config.ts lets files share modules).
-import type { HeadlessRun } from '../headless.ts'
-import { playScenario } from '../headless.ts'
-import { findScenario } from '../scenario/scenarios.ts'
+
+import { findScenario } from '../../hosts/session-host/built-in-scenarios.ts'
+import type { HeadlessRun } from '../scenarios/headless.ts'
+import { playScenario } from '../scenarios/headless.ts'
 
 // cache: by the name of the scenario.
 const runs = new Map<string, HeadlessRun>()

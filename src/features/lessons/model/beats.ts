@@ -1,7 +1,7 @@
 // A lesson's beats, from its scenario: an opening, then one for each milestone, or for several that are shown together.
 import { ROUNDS } from '../../../session/protocol/creation-steps.ts'
 import type { BeatText } from '../../../session/protocol/lesson-view.ts'
-import type { Chapter, Milestone, Scenario } from '../../../session/scenario/scenario.ts'
+import type { Chapter, Milestone, Scenario } from '../../../session/scenarios/scenario.ts'
 import { OPENING } from './opening.ts'
 
 export interface Beat {

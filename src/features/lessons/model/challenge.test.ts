@@ -1,6 +1,6 @@
 // A challenge is judged on the branch that the reader makes, also where the simulation had run ahead of him.
 import { expect, test } from 'vitest'
-import { findScenario, loadScenarios } from '../../../session/scenario/scenarios.ts'
+import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { Session } from '../../../session/session.ts'
 import { worldFor } from '../../../session/world.ts'
 import { Lesson } from './lesson.ts'

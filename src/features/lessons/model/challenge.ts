@@ -1,10 +1,10 @@
 // A task after a lesson, judged by the cluster's state. The goal is checked after each event, so moments that the user never
 // sees count, too.
 import type { Branch } from '../../../session/history/branch.ts'
-import { holds, resolveNames } from '../../../session/playing/expectations.ts'
 import type { ChallengeView } from '../../../session/protocol/lesson-view.ts'
-import type { Expectation, Scenario } from '../../../session/scenario/scenario.ts'
-import { durationMicros } from '../../../session/scenario/scenario.ts'
+import { holds, resolveNames } from '../../../session/scenarios/expectations.ts'
+import type { Expectation, Scenario } from '../../../session/scenarios/scenario.ts'
+import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 
 type Given = Scenario['challenges'][number]

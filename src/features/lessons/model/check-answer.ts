@@ -1,6 +1,6 @@
 // Validates the reader's answer to a question of the lesson.
-import { CommandError } from '../../../session/outside/command-error.ts'
-import type { Scenario } from '../../../session/scenario/scenario.ts'
+import { CommandError } from '../../../session/commands/command-error.ts'
+import type { Scenario } from '../../../session/scenarios/scenario.ts'
 
 /** Throws `CommandError` if the scenario has no such question or option. */
 export function checkAnswer({ chapters }: Scenario, question: string, option: string): void {

@@ -7,12 +7,12 @@ import { isMessage } from '../../../kernel/trace.ts'
 import type { Recording } from '../../../session/history/recording.ts'
 import type { Facts } from '../../../session/projections/facts.ts'
 import { factsOf, processKind } from '../../../session/projections/facts.ts'
+import { legWords } from '../../../session/projections/leg-words.ts'
 import { causesOf } from '../../../session/projections/lookup.ts'
 import type { Pattern } from '../../../session/projections/milestones.ts'
 import { matches } from '../../../session/projections/milestones.ts'
 import type { Leg } from '../../../session/protocol/lesson-view.ts'
 import { weightOf } from './leg-weights.ts'
-import { legWords } from './leg-words.ts'
 
 /** Virtual time after `from`, up to and including `until`, in microseconds. */
 export interface Span {

@@ -1,10 +1,10 @@
 // The reader's place in a lesson: the present beat, and whether it moves, asks or waits. The lesson moves the session's cursor
 // along the beat's score. The reader's own experiments happen on a separate branch, and the lesson keeps its place.
-import { CommandError } from '../../../session/outside/command-error.ts'
-import { resolveNames } from '../../../session/playing/expectations.ts'
+import { CommandError } from '../../../session/commands/command-error.ts'
 import type { Act, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
-import type { Chapter, Scenario } from '../../../session/scenario/scenario.ts'
-import { durationMicros } from '../../../session/scenario/scenario.ts'
+import { resolveNames } from '../../../session/scenarios/expectations.ts'
+import type { Chapter, Scenario } from '../../../session/scenarios/scenario.ts'
+import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import { proofOf } from './beat-proof.ts'
 import type { Beat } from './beats.ts'

@@ -1,11 +1,11 @@
 // Finds the command or fault that begins the next beat of a lesson. The black button shows its name.
 
-import { faultButton, faultDeed, faultTitle } from '../../../session/fault-words.ts'
-import { asTyped } from '../../../session/outside/typed-line.ts'
+import { asTyped } from '../../../session/commands/typed-line.ts'
 import { same } from '../../../session/projections/phrases/phrase.ts'
 import type { Act } from '../../../session/protocol/lesson-view.ts'
-import type { Operation } from '../../../session/scenario/scenario.ts'
+import type { Operation } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
+import { faultButton, faultDeed, faultTitle } from '../../../session/texts/fault-words.ts'
 import { ADD_NODE, ADD_OLD_NODE, forMore, visitWords } from './act-words.ts'
 import type { Beat } from './beats.ts'
 

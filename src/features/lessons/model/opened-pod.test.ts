@@ -1,6 +1,6 @@
 // The Pod that a lesson shows from inside: where it is, what its containers share, and who lived when.
 import { beforeAll, expect, test } from 'vitest'
-import { loadScenarios } from '../../../session/scenario/scenarios.ts'
+import { loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { played } from '../../../session/testing/played.ts'
 import { roomNeeded } from './seats.ts'
 

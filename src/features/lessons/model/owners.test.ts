@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest'
-import { loadScenarios } from '../../../session/scenario/scenarios.ts'
+import { loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { played } from '../../../session/testing/played.ts'
 import { ownersIn } from './owners.ts'
 

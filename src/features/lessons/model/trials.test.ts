@@ -1,7 +1,7 @@
 // The clusters that a lesson compares beside its own: each runs the command to its end, and the same again gives the same.
 import { expect, test } from 'vitest'
+import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import type { TrialView } from '../../../session/protocol/views.ts'
-import { findScenario, loadScenarios } from '../../../session/scenario/scenarios.ts'
 import { Session } from '../../../session/session.ts'
 import { openPage } from '../../../session/testing/page.ts'
 import { worldFor } from '../../../session/world.ts'

@@ -1,10 +1,10 @@
 // Each task after a lesson can be solved, and none solves itself. There is one solution for each task here.
 import { describe, expect, test } from 'vitest'
-import { findScenario, loadScenarios } from '../../../session/scenario/scenarios.ts'
-import type { Deed } from '../../../session/testing/attempt.ts'
-import { attempt } from '../../../session/testing/attempt.ts'
-import { lessonNames } from '../../../session/testing/lessons.ts'
+import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { sampled } from '../../../session/testing/sweep.ts'
+import type { Deed } from '../model/testing/attempt.ts'
+import { attempt } from '../model/testing/attempt.ts'
+import { lessonNames } from '../model/testing/lesson-names.ts'
 
 await loadScenarios()
 

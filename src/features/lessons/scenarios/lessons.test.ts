@@ -1,16 +1,16 @@
 // Plays every lesson like a reader who only presses Continue. Each beat moves for a few seconds, looks at something on the
 // stage, and describes it in a few words.
 import { describe, expect, test } from 'vitest'
+import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import type { BeatText, LessonView } from '../../../session/protocol/lesson-view.ts'
-import type { Scenario } from '../../../session/scenario/scenario.ts'
-import { findScenario, loadScenarios } from '../../../session/scenario/scenarios.ts'
+import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import { Session } from '../../../session/session.ts'
-import { lessonNames } from '../../../session/testing/lessons.ts'
 import { worldFor } from '../../../session/world.ts'
 import { fitPrinted } from '../../../ui/design/printed.ts'
 import { isOnItsWay } from '../../../ui/map/pods/pod-state.ts'
 import { beatText } from '../model/beats.ts'
 import { Lesson } from '../model/lesson.ts'
+import { lessonNames } from '../model/testing/lesson-names.ts'
 import { readingMillis, wordsIn } from '../ui/lesson/reading-time.ts'
 
 await loadScenarios()

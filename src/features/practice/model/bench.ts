@@ -5,9 +5,9 @@ import { Kernel } from '../../../kernel/kernel.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
+import type { SessionCommand } from '../../../session/commands/commands.ts'
+import { perform } from '../../../session/commands/commands.ts'
 import type { BranchWorld } from '../../../session/history/branch.ts'
-import type { SessionCommand } from '../../../session/playing/commands.ts'
-import { perform } from '../../../session/playing/commands.ts'
 
 /** A command that still runs after this time has failed. */
 export const PATIENCE = seconds(600)

@@ -1,7 +1,7 @@
 // The scripts of a page of an exercise, as commands of the session. When the reader opens the page, they begin together, as on the platforms
 // for which exercises are written: an author's terminal often shows a loop that waits for the script beside it.
 
-import type { SessionCommand } from '../../../session/playing/commands.ts'
+import type { SessionCommand } from '../../../session/commands/commands.ts'
 import type { Asset, Exercise, Page, Script } from './format/exercise.ts'
 
 export const scriptCommand = ({ name, text }: Script, files: readonly Asset[] = []): SessionCommand => ({

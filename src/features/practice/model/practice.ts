@@ -1,12 +1,12 @@
 // An exercise in an open session: its pages, their set-up, and their checks. The session records each as a command, so this file keeps
 // nothing that the reader could not go back from.
 
-import { CommandOutput } from '../../../session/playing/command-output.ts'
-import type { SessionCommand } from '../../../session/playing/commands.ts'
-import { CommandError } from '../../../session/playing/commands.ts'
+import { CommandOutput } from '../../../session/commands/command-output.ts'
+import type { SessionCommand } from '../../../session/commands/commands.ts'
+import { CommandError } from '../../../session/commands/commands.ts'
 import type { CheckView, PracticeView } from '../../../session/protocol/exercise-view.ts'
 import type { Text } from '../../../session/protocol/text.ts'
-import type { Scenario } from '../../../session/scenario/scenario.ts'
+import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import type { Heard } from './bench.ts'
 import { Bench, PATIENCE, TOO_LATE } from './bench.ts'

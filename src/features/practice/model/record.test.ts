@@ -3,9 +3,9 @@ import { deflateSync, strToU8 } from 'fflate'
 import { expect, test } from 'vitest'
 import { errorOf } from '../../../hosts/session-host/call-error.ts'
 import { SessionHost } from '../../../hosts/session-host/session-host.ts'
-import { toBase64 } from '../../../session/outside/share.ts'
 import type { OpenOptions } from '../../../session/protocol/calls.ts'
 import type { PracticeView } from '../../../session/protocol/views.ts'
+import { toBase64 } from '../../../session/share-links/write-link.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
 
 const exercise = Object.fromEntries(exerciseFolder())

@@ -4,12 +4,12 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 import * as z from 'zod/mini'
 import { hashString } from '../../../kernel/random.ts'
-import { LIMITS } from '../../../session/limits.ts'
-import { CommandError } from '../../../session/outside/command-error.ts'
-import { hasProtoMember, within } from '../../../session/outside/outside.ts'
-import { BUILD, fromBase64, toBase64 } from '../../../session/outside/share.ts'
-import { readersCommand } from '../../../session/outside/shared-link.ts'
-import type { SessionCommand } from '../../../session/playing/commands.ts'
+import { CommandError } from '../../../session/commands/command-error.ts'
+import type { SessionCommand } from '../../../session/commands/commands.ts'
+import { hasProtoMember, within } from '../../../session/input/basic-schemas.ts'
+import { LIMITS } from '../../../session/input/limits.ts'
+import { readersCommand } from '../../../session/share-links/read-link.ts'
+import { BUILD, fromBase64, toBase64 } from '../../../session/share-links/write-link.ts'
 import type { Exercise } from './format/exercise.ts'
 
 /** An act at a moment of virtual time, in microseconds. `open` and `check` have the number of a page. */

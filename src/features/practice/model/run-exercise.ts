@@ -3,7 +3,7 @@
 
 import { Kernel } from '../../../kernel/kernel.ts'
 import { seconds } from '../../../kernel/micros.ts'
-import type { SessionCommand } from '../../../session/playing/commands.ts'
+import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { worldFor } from '../../../session/world.ts'
 import type { BenchStart } from './bench.ts'
 import { Bench, TOO_LATE } from './bench.ts'

@@ -1,11 +1,11 @@
 // Plays random histories, and tests the promises of the diagnosis in them. What is missing or failing is read from the stage alone, with
 // no code of the diagnosis.
 import { isDeepStrictEqual } from 'node:util'
+import { CommandError } from '../../../session/commands/commands.ts'
 import type { ClusterView } from '../../../session/diagnosis/cluster-view.ts'
 import { clusterAt } from '../../../session/diagnosis/cluster-view.ts'
 import { diagnose } from '../../../session/diagnosis/diagnose.ts'
 import { rootsOf } from '../../../session/diagnosis/testing/roots.ts'
-import { CommandError } from '../../../session/playing/commands.ts'
 import type { Picture } from '../../../session/projections/picture.ts'
 import { Table } from '../../../session/projections/tables.ts'
 import type { Fix, Problem } from '../../../session/protocol/views.ts'

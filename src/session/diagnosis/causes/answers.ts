@@ -2,8 +2,8 @@
 
 import type { KubeObject, Pod, PodSpec, Service } from '../../../cluster/api/objects.ts'
 import { containerBehaviour } from '../../../cluster/images/behaviour.ts'
-import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { Hop, RequestPath } from '../../projections/request-paths.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { conditionOf, labelsText, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -10,7 +10,7 @@ import type {
 import { containerBehaviour } from '../../../cluster/images/behaviour.ts'
 import type { ProbeKind } from '../../../cluster/images/index.ts'
 import { answerProbe, imageProfile, missingVariable } from '../../../cluster/images/index.ts'
-import { fixes } from '../../catalogue/problems/fixes.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, isReady, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -1,7 +1,7 @@
 // Why a process can't do its work: its own state, then its way to kube-apiserver, then etcd. Each function returns all causes, or none.
 
-import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { ProcessView } from '../../projections/stage-view.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -1,7 +1,7 @@
 // The faults in force as root causes, and which hosts and processes each of them touches.
 
-import { fixes } from '../../catalogue/problems/fixes.ts'
 import type { FaultView, ProcessView } from '../../projections/stage-view.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Finding, Findings } from '../finding.ts'
 import { root } from '../finding.ts'

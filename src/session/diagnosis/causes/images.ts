@@ -1,7 +1,7 @@
 // Why a kubelet can't pull an image: it doesn't exist, or the node can't reach the registry.
 import type { Container, ContainerStatus, Event, Pod, PodSpec } from '../../../cluster/api/objects.ts'
 import { askRegistry, nearestImage } from '../../../cluster/images/index.ts'
-import { fixes } from '../../catalogue/problems/fixes.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -1,9 +1,9 @@
 // Why one request was lost. It follows the request's real path as far as it got, and asks the present state about the place where it ended.
 
 import type { KubeObject, Node, Pod, Service, ServicePort } from '../../../cluster/api/objects.ts'
-import { fixes } from '../../catalogue/problems/fixes.ts'
-import { notes } from '../../catalogue/problems/notes.ts'
 import type { Hop, RequestPath } from '../../projections/request-paths.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
+import { notes } from '../../texts/diagnosis/notes.ts'
 import type { Cluster } from '../cluster.ts'
 import { isReady } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -1,7 +1,7 @@
 // Why nodes have no room for a Pod: it requests more than is free, more than any node has, or another workload holds the room.
 import { milliValue, unitValue } from '../../../cluster/api/formats/quantity.ts'
 import type { KubeObject, Node, Pod, PodSpec } from '../../../cluster/api/objects.ts'
-import { fixes } from '../../catalogue/problems/fixes.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { hasEnded, isLeaving, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

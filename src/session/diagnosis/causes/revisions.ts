@@ -1,7 +1,7 @@
 // Root causes that lie in a Pod's template, and the way back to a template without them.
 import type { Container, KubeObject, Pod, PodSpec, ReplicaSet } from '../../../cluster/api/objects.ts'
-import { fixes } from '../../catalogue/problems/fixes.ts'
-import type { ProblemArgs, RootKind } from '../../catalogue/problems/index.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
+import type { ProblemArgs, RootKind } from '../../texts/diagnosis/index.ts'
 import type { Cluster } from '../cluster.ts'
 import { controllerOf } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -2,7 +2,7 @@
 import type { Container, Labels, Pod, PodSpec, Service, ServicePort } from '../../../cluster/api/objects.ts'
 import { containerBehaviour } from '../../../cluster/images/behaviour.ts'
 import { isUnprivileged } from '../../../cluster/images/index.ts'
-import { fixes } from '../../catalogue/problems/fixes.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { labelsText, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

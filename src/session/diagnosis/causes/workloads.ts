@@ -1,6 +1,6 @@
 // Why a workload has fewer working Pods than it asks for: Pods that fail, and Pods that are never created or never go.
 import type { KubeObject, Pod, PodTemplateSpec, Service } from '../../../cluster/api/objects.ts'
-import { fixes } from '../../catalogue/problems/fixes.ts'
+import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, conditionOf, controllerOf, isLeaving, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

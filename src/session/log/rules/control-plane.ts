@@ -1,8 +1,8 @@
 // Rules for the components: their starts and stops, their Leases, and etcd's leader and quorum.
 
-import { COMPONENTS } from '../../catalogue/log/control-plane.ts'
 import type { ClusterView } from '../../diagnosis/cluster-view.ts'
 import { membersOf } from '../../projections/standstill.ts'
+import { COMPONENTS } from '../../texts/log/control-plane.ts'
 import type { LogRule } from '../entry.ts'
 import { fact } from '../entry.ts'
 import type { Recorded } from './change.ts'

@@ -2,10 +2,10 @@
 
 import type { Pod } from '../../../cluster/api/objects.ts'
 import { isAssumed } from '../../../cluster/images/index.ts'
-import type { FactKind } from '../../catalogue/log/index.ts'
 import type { ClusterView } from '../../diagnosis/cluster-view.ts'
 import { objectAt } from '../../diagnosis/cluster-view.ts'
 import type { PodView } from '../../projections/stage-view.ts'
+import type { FactKind } from '../../texts/log/index.ts'
 import type { Fact, LogRule } from '../entry.ts'
 import { fact } from '../entry.ts'
 import type { Change, Recorded } from './change.ts'

@@ -1,6 +1,6 @@
 // Tests the first entry of a thing's menu, and the order of the others.
 import { expect, test } from 'vitest'
-import { faultCatalogue } from '../../../session/fault-plans.ts'
+import { faultCatalogue } from '../../../session/commands/fault-plans.ts'
 import type { StageView, Subject } from '../../../session/protocol/views.ts'
 import { emptyStage } from '../../store/view.ts'
 import { nodeView, podView } from '../../testing/views.ts'

@@ -1,10 +1,10 @@
 // Types each mistake in a cluster. Its hint must explain the mistake in both languages, and the offered line must work. A hint
 // without a row here fails.
 import { expect, test } from 'vitest'
+import type { LineHint } from '../../../../session/protocol/hint-view.ts'
 import { Lab } from '../../../../session/testing/lab.ts'
 import { sampled } from '../../../../session/testing/sweep.ts'
 import { HELP_EXAMPLES } from '../../../../tools/kubectl/help-examples.ts'
-import type { LineHint } from './hint-view.ts'
 import { HINTS } from './index.ts'
 import { lineHint } from './line-hint.ts'
 

@@ -1,14 +1,14 @@
 // Finds the hint for a mistyped line. In an exercise or an incident it corrects only the wording, and leaves the task to the reader.
 
 import { isMessage } from '../../../../kernel/trace.ts'
+import { printedBy } from '../../../../session/commands/printed-by.ts'
 import { clusterAt } from '../../../../session/diagnosis/cluster-view.ts'
 import type { Branch } from '../../../../session/history/branch.ts'
-import { printedBy } from '../../../../session/playing/printed-by.ts'
 import type { CommandView } from '../../../../session/projections/stage-view.ts'
+import type { LineHint } from '../../../../session/protocol/hint-view.ts'
 import type { Session } from '../../../../session/session.ts'
 import type { Exercise } from '../../../practice/model/format/exercise.ts'
 import type { Practice } from '../../../practice/model/practice.ts'
-import type { LineHint } from './hint-view.ts'
 import { Cluster, findHint, HINTS, OF_WORDING } from './index.ts'
 
 /** The hint for the newest line at the cursor. Null: there is none. */

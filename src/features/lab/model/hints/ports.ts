@@ -1,8 +1,8 @@
 // Finds the port of a thing for a line that needs one.
 import type { Pod } from '../../../../cluster/api/objects.ts'
+import { usualPort } from '../../../../cluster/images/usual-port.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { specOf } from './cluster.ts'
-import { usualPort } from './usual-port.ts'
 
 /** The port in the description of the container or the Service. */
 export function portOf(thing: Thing, cluster: Cluster): number | undefined {

@@ -1,8 +1,8 @@
 // The files of a folder in memory, by their paths below it. A ZIP file, a dropped folder, a directory on a disk and an address all
 // give the same. This file reads the text and the JSON in it.
 import type { ZodMiniType } from 'zod/mini'
-import { LIMITS } from '../../../../session/limits.ts'
-import { hasProtoMember } from '../../../../session/outside/outside.ts'
+import { hasProtoMember } from '../../../../session/input/basic-schemas.ts'
+import { LIMITS } from '../../../../session/input/limits.ts'
 import { ExerciseError } from './exercise.ts'
 
 export type Folder = ReadonlyMap<string, string | Uint8Array>

@@ -1,8 +1,8 @@
 // The schema of `index.json`, the file that describes an exercise, and of `structure.json`, which orders exercises into a course.
 // Unknown fields are allowed, because platforms have fields of their own.
 import * as z from 'zod/mini'
-import { LIMITS } from '../../../../session/limits.ts'
-import { upTo, within } from '../../../../session/outside/outside.ts'
+import { upTo, within } from '../../../../session/input/basic-schemas.ts'
+import { LIMITS } from '../../../../session/input/limits.ts'
 
 const path = upTo(LIMITS.name)
 const line = upTo(LIMITS.name)

@@ -1,7 +1,7 @@
 // Reads an exercise from its folder. The format is described in github.com/killercoda/scenario-examples. Everything in a folder comes
 // from strangers, so it is judged here, once.
 import type * as z from 'zod/mini'
-import { LIMITS } from '../../../../session/limits.ts'
+import { LIMITS } from '../../../../session/input/limits.ts'
 import type { Text } from '../../../../session/protocol/text.ts'
 import { assetsFor, publishedFiles } from './assets.ts'
 import type { Asset, Cause, Exercise, Layout, Machines, Night, Page, Script, Step } from './exercise.ts'

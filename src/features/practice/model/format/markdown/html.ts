@@ -1,7 +1,8 @@
 // HTML in Markdown. A few tags mean something to a reader; the others are dropped and their text stays. Text that only looks like a tag,
 // such as `<namespace>` in an instruction, is text.
+
+import type { Inline } from '../../../../../session/protocol/markdown-document.ts'
 import { pathFrom } from '../folder.ts'
-import type { Inline } from './document.ts'
 
 /** The tags of HTML that exercises use for looks. */
 const KNOWN = new Set(

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
-import { LIMITS } from '../../../../../session/limits.ts'
-import type { Block, Inline } from './document.ts'
+import { LIMITS } from '../../../../../session/input/limits.ts'
+import type { Block, Inline } from '../../../../../session/protocol/markdown-document.ts'
 import { prepared } from './prepare.ts'
 import { readMarkdown } from './read-markdown.ts'
 

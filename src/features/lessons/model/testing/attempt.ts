@@ -1,0 +1,65 @@
+// Tries to solve a task: starts it, runs some commands, and returns the cluster's verdict.
+
+import type { ChallengeView } from '../../../../session/protocol/lesson-view.ts'
+import type { Scenario } from '../../../../session/scenarios/scenario.ts'
+import { durationMicros } from '../../../../session/scenarios/scenario.ts'
+import { Session } from '../../../../session/session.ts'
+import { worldFor } from '../../../../session/world.ts'
+import { Lesson } from '../lesson.ts'
+
+/** A kubectl line, a fault, the end of one (`fault-1` is the first of the whole story), or a wait. */
+export type Deed =
+  | string
+  | { readonly fault: string; readonly target: string; readonly milliseconds?: number }
+  | { readonly heal: string }
+  | { readonly wait: string }
+
+/** An attempt that has not succeeded by then has failed. */
+const GIVEN_UP_MICROS = 900_000_000
+/** Time to type the next command. */
+const BETWEEN_MICROS = 1_000_000
+
+interface Reader {
+  readonly session: Session
+  readonly lesson: Lesson
+}
+
+// cache: a reader for each lesson, so that several tasks need to play the lesson only once.
+const readers = new WeakMap<Scenario, Reader>()
+
+function readerOf(scenario: Scenario): Reader {
+  const known = readers.get(scenario)
+  if (known !== undefined) return known
+  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const reader = { session, lesson: new Lesson(session) }
+  readers.set(scenario, reader)
+  return reader
+}
+
+/** @param patience how long to wait for a verdict */
+export function attempt(
+  scenario: Scenario,
+  id: string,
+  deeds: readonly Deed[],
+  patience = GIVEN_UP_MICROS,
+): ChallengeView {
+  const { session, lesson } = readerOf(scenario)
+  lesson.take(id)
+  const standing = (): ChallengeView => {
+    const challenge = lesson.view()?.challenge
+    if (challenge == null) throw new Error(`${scenario.name} has no challenge "${id}"`)
+    return challenge
+  }
+  for (const deed of deeds) {
+    if (typeof deed === 'string') session.kubectl(deed, {}, true)
+    else if ('fault' in deed) session.fault({ ...deed })
+    else if ('heal' in deed) session.act({ do: 'heal', id: deed.heal })
+    session.goTo(
+      session.cursor +
+        (typeof deed === 'object' && 'wait' in deed ? durationMicros(deed.wait) : BETWEEN_MICROS),
+    )
+  }
+  const end = session.cursor + patience
+  while (standing().outcome === 'open' && session.cursor < end) session.goTo(session.cursor + BETWEEN_MICROS)
+  return standing()
+}

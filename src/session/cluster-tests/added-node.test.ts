@@ -1,0 +1,135 @@
+// Adds a node to a running cluster: it joins and takes Pods, disappears when the user goes back, and a link adds it again.
+import { describe, expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import { playScenario } from '../scenarios/headless.ts'
+import { parseScenario } from '../scenarios/scenario-file.ts'
+import { Session } from '../session.ts'
+import { worldFor } from '../world.ts'
+
+await loadScenarios()
+
+const SECOND = 1_000_000
+/** Each Pod requests more than half of a node. */
+const LARGE = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 4
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers: [{name: nginx, image: 'nginx:1.29', resources: {requests: {cpu: 1200m}}}]
+`
+
+function openLab(): Session {
+  const scenario = findScenario('lab')
+  return new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+}
+
+const stageOf = ({ branch, length }: Session) => branch.stage.at(length)
+const wait = (session: Session, seconds: number): void => session.goTo(session.cursor + seconds * SECOND)
+
+function withTooManyPods(): Session {
+  const session = openLab()
+  session.kubectl('apply -f web.yaml', { 'web.yaml': LARGE })
+  wait(session, 20)
+  return session
+}
+
+const phasesOf = (session: Session): readonly string[] =>
+  stageOf(session)
+    .pods.values()
+    .filter(({ namespace }) => namespace === 'default')
+    .map(({ phase }) => phase)
+    .sort()
+
+describe('a node is added', () => {
+  const session = withTooManyPods()
+  const before = session.cursor
+
+  test('and a Pod that waited for room runs on it', () => {
+    expect(phasesOf(session)).toEqual(['Pending', 'Running', 'Running', 'Running'])
+    expect(session.act({ do: 'add-node' })).toBe('node-4')
+    wait(session, 40)
+    const { nodes, pods } = stageOf(session)
+    expect(nodes.get('node-4')).toMatchObject({ ready: 'True', podCIDR: '10.244.4.0/24', takes: 'any' })
+    expect(pods.values().find(({ node }) => node === 'node-4')).toMatchObject({
+      phase: 'Running',
+      ready: true,
+    })
+  })
+
+  test('and stands on the stage with all that runs on it', () => {
+    const { hosts, processes } = stageOf(session)
+    const shown = processes.values().map(({ id, kind, host }) => ({ id, kind, host }))
+    const run = session.branch.kernel.slots().map(({ id, kind, host }) => ({ id, kind, host }))
+    expect(shown.sort((a, b) => (a.id < b.id ? -1 : 1))).toEqual(run.sort((a, b) => (a.id < b.id ? -1 : 1)))
+    expect(hosts.get('node-4')).toEqual({ name: 'node-4', role: 'node', up: true })
+  })
+
+  test('and is not there yet for whoever goes back', () => {
+    const { cursor } = session
+    session.seek({ at: before })
+    expect(stageOf(session).hosts.has('node-4')).toBe(false)
+    expect(stageOf(session).processes.has('node-4/kubelet')).toBe(false)
+    session.seek({ at: cursor })
+    expect(stageOf(session).nodes.get('node-4')?.ready).toBe('True')
+  })
+
+  test('and joins another future of the same cluster under the same name', () => {
+    // An act at a moment takes effect right after it.
+    session.seek({ at: before - 1 })
+    session.kubectl('delete deployment web', {})
+    wait(session, 5)
+    expect(stageOf(session).hosts.has('node-4')).toBe(false)
+    expect(session.act({ do: 'add-node' })).toBe('node-4')
+  })
+})
+
+test('the same is done twice with the same digest', () => {
+  const digest = (): string => {
+    const session = withTooManyPods()
+    session.act({ do: 'add-node' })
+    wait(session, 30)
+    return session.branch.recording.digestAt(session.length)
+  }
+  expect(digest()).toBe(digest())
+})
+
+test('a shared link, and a scenario file made of the session, add it again', async () => {
+  const host = new SessionHost()
+  await host.prepare('export', ['scenario'])
+  host.call('open', [{ scenario: 'lab', nodes: 2, etcd: 5 }])
+  expect(host.call('addNode', [])).toEqual({ name: 'node-3' })
+  host.call('seek', [{ at: 40 * SECOND }])
+  const [digest, shared, file] = [
+    host.call('digest', []),
+    host.call('share', []),
+    host.call('export', ['scenario']),
+  ]
+  const other = new SessionHost()
+  await other.prepare('open', [{ scenario: 'lab', shared }])
+  const { topology } = other.call('open', [{ scenario: 'lab', shared }])
+  expect(topology).toMatchObject({ nodes: 2, etcd: 5 })
+  expect(other.call('digest', [])).toBe(digest)
+  expect(
+    other
+      .call('state', [])
+      .nodes.map(({ name }) => name)
+      .sort(),
+  ).toEqual(['node-1', 'node-2', 'node-3'])
+  expect(parse(file)).toMatchObject({ chapters: [{ do: expect.arrayContaining([{ add: 'node' }]) }] })
+  const { session, result } = playScenario(parseScenario(file))
+  expect(result.failures).toEqual([])
+  expect(stageOf(session).hosts.has('node-3')).toBe(true)
+})
+
+test('there are no more than can be shown as cards', () => {
+  const scenario = { ...findScenario('lab'), topology: { controlPlanes: 1, etcd: 1 as const, nodes: 15 } }
+  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1) })
+  expect(() => session.act({ do: 'add-node' })).toThrow(/up to 15/)
+  expect(session.branch.commands).toEqual([])
+})

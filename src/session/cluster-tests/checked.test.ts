@@ -1,0 +1,46 @@
+// The flagship story with something killed at many of its moments, under all checks.
+import { describe, expect, test } from 'vitest'
+import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import type { FaultSpec } from '../protocol/views.ts'
+import { judge, runFor } from '../testing/judged.ts'
+import { played } from '../testing/played.ts'
+
+await loadScenarios()
+
+const SECOND = 1_000_000
+describe('the flagship story with something killed', () => {
+  const { session } = played('pod-creation')
+  const { branch: reference, start } = session
+  const moments = reference.recording
+    .all()
+    .filter((event, index) => isMessage(event) && event.at >= start && reference.isFollowed(index))
+    .map(({ at }) => at)
+  /** Tests one out of this many moments. `STRIKE_EVERY=1` tests all. */
+  const every = Number(process.env.STRIKE_EVERY ?? 300)
+
+  const strikes: readonly (readonly [string, readonly FaultSpec[]])[] = [
+    ...[
+      'etcd-1',
+      'etcd-2',
+      'etcd-3',
+      'kube-apiserver-1',
+      'kube-controller-manager-1',
+      'kube-scheduler-1',
+    ].map((target) => [target, [{ fault: 'process-down', target, for: '40s' }]] as const),
+    ['two members', ['etcd-1', 'etcd-2'].map((target) => ({ fault: 'process-down', target, for: '40s' }))],
+    ['node-1', [{ fault: 'host-down', target: 'node-1', for: '6m' }]],
+    ['node-2, shortly', [{ fault: 'host-down', target: 'node-2', for: '20s' }]],
+  ]
+
+  test.each(strikes)('%s', { timeout: 600_000 }, (_name, faults) => {
+    const found: unknown[] = []
+    for (const at of moments.filter((_, index) => index % every === 0)) {
+      const branch = reference.fork('struck', at, '')
+      for (const spec of faults) branch.act({ do: 'fault', spec, as: null }, false)
+      runFor(branch, 400 * SECOND)
+      found.push(...judge(branch).map((violation) => ({ struck: at, ...violation })))
+    }
+    expect(found).toEqual([])
+  })
+})

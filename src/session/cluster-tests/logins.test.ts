@@ -1,0 +1,32 @@
+// A login to a machine belongs to the history. It disappears if the user goes back to an earlier moment, and a shared link restores it.
+import { expect, test } from 'vitest'
+import { rowAt } from '../inspector/row-at.ts'
+import { readShared } from '../share-links/read-link.ts'
+import { replay } from '../share-links/replay.ts'
+import { share } from '../share-links/write-link.ts'
+import { openPage } from '../testing/page.ts'
+
+test('what is typed goes to where somebody is logged in at the cursor', async () => {
+  const page = await openPage()
+  const { session } = page
+  const type = (line: string): string => {
+    const command = String(session.kubectl(line, {}, true))
+    page.wait(2)
+    const { sign = '', printed = [] } = page.stage.terminal.get(command) ?? {}
+    return `${sign} ${printed.map(({ text }) => text).join('')}`
+  }
+  page.wait(30)
+  const before = session.cursor
+  expect(type('hostname')).toBe('$ laptop\n')
+  expect(type('ssh node-1')).toBe('$ ')
+  expect(type('hostname; systemctl stop kubelet')).toBe('root@node-1:~# node-1\n')
+  const link = readShared(share(session))
+  const again = await openPage()
+  replay(again.session, link.commands, link.cursor)
+  expect(again.stage.terminal.entries()).toEqual(page.stage.terminal.entries())
+  expect(page.stage.processes.get('node-1/kubelet')?.up).toBe(false)
+  for (let index = 0; index < session.length; index++)
+    expect(rowAt(session.branch.recording, index, new Map())?.label).toMatch(/\S/)
+  session.goTo(before)
+  expect(type('hostname')).toBe('$ laptop\n')
+})

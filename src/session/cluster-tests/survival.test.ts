@@ -1,0 +1,167 @@
+// The cluster survives single failures at any moment. `npm run sweep` tests one at every message of a Pod's creation, `npm
+// test` at some of them.
+import { expect, test } from 'vitest'
+import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import type { Branch } from '../history/branch.ts'
+import type { Picture } from '../projections/picture.ts'
+import type { PodView } from '../projections/stage-view.ts'
+import { Session } from '../session.ts'
+import { sampled } from '../testing/sweep.ts'
+import { worldFor } from '../world.ts'
+
+await loadScenarios()
+
+const SECOND = 1_000_000
+
+function createdPod(controlPlanes: number): {
+  branch: Branch
+  start: number
+  moments: number[]
+  end: number
+} {
+  const found = findScenario('pod-creation')
+  const scenario = { ...found, topology: { ...found.topology, controlPlanes } }
+  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  session.runChapter()
+  const { branch, start } = session
+  const resultOf = () => session.script.resultOf(branch, 'submit')
+  while (resultOf() === undefined) session.simulate(branch.head + 60 * SECOND)
+  const result = resultOf()
+  expect(result?.failures).toEqual([])
+  const end = result?.at ?? 0
+  const times = new Set<number>()
+  for (const event of branch.recording.all())
+    if (isMessage(event) && event.at >= start && event.at <= end) times.add(event.at)
+  return { branch, start, moments: [...times], end }
+}
+
+const stageOf = (branch: Branch): Picture => branch.stage.at(branch.recording.length)
+
+const runningPods = (branch: Branch): PodView[] =>
+  stageOf(branch)
+    .pods.values()
+    .filter((pod) => pod.recorded && pod.name.startsWith('web-') && pod.phase === 'Running' && pod.ready)
+
+/** Simulates until the condition holds; false when it does not within `limit` seconds. */
+function runUntil(branch: Branch, limit: number, holds: () => boolean): boolean {
+  const end = branch.head + limit * SECOND
+  while (branch.head < end) {
+    if (holds()) return true
+    const until = Math.min(end, branch.head + SECOND / 2)
+    for (
+      let next = branch.kernel.nextAt();
+      next !== undefined && next <= until;
+      next = branch.kernel.nextAt()
+    )
+      branch.step()
+    branch.stand(until)
+  }
+  return holds()
+}
+
+const { branch: reference, start: storyStart, moments: messages } = createdPod(1)
+const moments = sampled(messages, 7)
+const submit = reference.commands
+  .filter(({ at }) => at > storyStart)
+  .map(({ command }) => command)
+  .find((command) => command.do === 'kubectl') ?? { do: 'waited' as const }
+const chosen = runningPods(reference)[0]?.node ?? ''
+
+test('the reference run has messages to strike at, and a node that was chosen', () => {
+  expect(messages.length).toBeGreaterThan(200)
+  expect(chosen).toMatch(/^node-/)
+})
+
+test.each(['etcd-1', 'etcd-2', 'etcd-3'])(
+  'killing %s at any message still ends with the Pod running',
+  { timeout: 300_000 },
+  (member) => {
+    const failed: number[] = []
+    for (const at of moments) {
+      const branch = reference.fork('struck', at, '')
+      branch.act({ do: 'fault', spec: { fault: 'process-down', target: member }, as: null }, false)
+      if (!runUntil(branch, 120, () => runningPods(branch).length === 1)) failed.push(at)
+    }
+    expect(failed).toEqual([])
+  },
+)
+
+test('killing two members stops writes within the real time-outs, and restoring one continues', {
+  timeout: 300_000,
+}, () => {
+  const pairs = [
+    ['etcd-1', 'etcd-2'],
+    ['etcd-2', 'etcd-3'],
+    ['etcd-3', 'etcd-1'],
+  ] as const
+  moments.forEach((at, index) => {
+    const pair = pairs[index % 3] ?? pairs[0]
+    const branch = reference.fork('struck', at, '')
+    const faults = pair.map((target) =>
+      String(branch.act({ do: 'fault', spec: { fault: 'process-down', target }, as: null }, false)),
+    )
+    // The majority may have committed one more write just before it failed.
+    runUntil(branch, 1, () => false)
+    const revision = stageOf(branch).counters.get('revision')
+    const line = 'create configmap probe --from-literal=a=b --request-timeout=30s'
+    const seq = Number(branch.act({ do: 'kubectl', line, files: {} }, false))
+    const answer = (): string | undefined =>
+      branch.recording
+        .all()
+        .filter(
+          (event) =>
+            event.type === 'output' && 'command' in event && event.command === seq && event.exitCode === 1,
+        )
+        .map((event) => ('stderr' in event ? event.stderr : ''))[0]
+    expect(
+      runUntil(branch, 35, () => answer() !== undefined),
+      `no answer to a write at ${at}`,
+    ).toBe(true)
+    expect(stageOf(branch).counters.get('revision')).toBe(revision)
+    branch.act({ do: 'heal', id: faults[0] ?? '' }, false)
+    runUntil(branch, 30, () => false)
+    // A user whose command was refused gives it again.
+    if (stageOf(branch).workloads.get('replicasets/default/web') === undefined) branch.act(submit, false)
+    expect(
+      runUntil(branch, 240, () => runningPods(branch).length === 1),
+      `struck at ${at}`,
+    ).toBe(true)
+  })
+})
+
+test('killing the chosen node at any message ends with the Pod running elsewhere', {
+  timeout: 600_000,
+}, () => {
+  const failed: number[] = []
+  // Each takes eight minutes of the cluster's time.
+  for (const at of sampled(messages, 25)) {
+    const branch = reference.fork('struck', at, '')
+    branch.act({ do: 'fault', spec: { fault: 'host-down', target: chosen }, as: null }, false)
+    const elsewhere = (): boolean => runningPods(branch).some((pod) => pod.node !== chosen)
+    if (!runUntil(branch, 480, elsewhere)) failed.push(at)
+  }
+  expect(failed).toEqual([])
+})
+
+test('three control planes bear the loss of one apiserver and of the leading controller-manager at any message', {
+  timeout: 300_000,
+}, () => {
+  const { branch: trio, moments: all } = createdPod(3)
+  const failed: string[] = []
+  sampled(all, 19).forEach((at, index) => {
+    const branch = trio.fork('struck', at, '')
+    const leader = stageOf(branch)
+      .processes.values()
+      .find((process) => process.kind === 'kube-controller-manager' && process.leader === true)
+    const targets = [`kube-apiserver-${1 + (index % 3)}`, leader?.id ?? 'nobody']
+    for (const target of targets)
+      branch.act({ do: 'fault', spec: { fault: 'process-down', target }, as: null }, false)
+    runUntil(branch, 1, () => false)
+    // A user whose command was lost with its apiserver gives it again.
+    if (stageOf(branch).workloads.get('replicasets/default/web') === undefined) branch.act(submit, false)
+    if (!runUntil(branch, 120, () => runningPods(branch).length === 1))
+      failed.push(`${at}: ${targets.join()}`)
+  })
+  expect(failed).toEqual([])
+})

@@ -1,0 +1,41 @@
+// The page shows to which Pods a Service sends its requests, and how many requests each running command has made.
+import { beforeAll, expect, test } from 'vitest'
+import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { inspect } from '../inspector/inspect.ts'
+import { played } from '../testing/played.ts'
+
+beforeAll(() => loadScenarios(['service-requests', 'everybody-knows']))
+
+test('while a kube-proxy is down, its rules lead to a Pod that is not on the list any more', () => {
+  const { session } = played('service-requests')
+  session.seek({ step: 'lost' })
+  // The first visitor is lost before the new Pod is ready.
+  session.seek({ at: session.cursor + 4_000_000 })
+  const service = inspect(session, { kind: 'object', key: 'services/default/shop' })
+  if (service.kind !== 'object' || service.backends === null) throw new Error('the Service has no backends')
+  const { listed, rules } = service.backends
+  expect(listed).toHaveLength(3)
+  const astray = (node: string): readonly string[] =>
+    rules.find((one) => one.node === node)?.pods.filter((pod) => !listed.includes(pod)) ?? []
+  expect(['node-1', 'node-2', 'node-3'].map((node) => astray(node).length)).toEqual([0, 0, 1])
+  session.seek({ step: 'followed' })
+  const later = inspect(session, { kind: 'object', key: 'services/default/shop' })
+  if (later.kind !== 'object') throw new Error('the Service is gone')
+  expect(later.backends?.rules.map(({ pods }) => [...pods].sort())).toEqual(
+    rules.map(() => [...(later.backends?.listed ?? [])].sort()),
+  )
+})
+
+test('who polls asks again and again, and who watches does not', () => {
+  const { session } = played('everybody-knows')
+  session.seek({ step: 'counted' })
+  const [polls, watches, ...others] = session.branch.folds.conversations.at(session.length)
+  expect(others).toEqual([])
+  expect(polls?.askedAt.length).toBeGreaterThanOrEqual(30)
+  expect(polls?.objects).toBe(3 * (polls?.askedAt.length ?? 0))
+  expect(watches).toMatchObject({ isWatching: true, objects: 3, toldAt: [] })
+  session.seek({ step: 'late' })
+  const [, later] = session.branch.folds.conversations.at(session.length)
+  expect(later?.askedAt).toHaveLength(2)
+  expect(later?.toldAt.length).toBeGreaterThan(0)
+})

@@ -1,0 +1,138 @@
+// The commands of the user and of a scenario, as data. A session records them; a restore and a shared link replay them.
+
+import { addNode } from '../../cluster/world.ts'
+import type { Kernel } from '../../kernel/kernel.ts'
+import type { Message } from '../../kernel/process.ts'
+import { processId } from '../../kernel/process.ts'
+import type { GivenFile } from '../../tools/terminal/line.ts'
+import { MOST_CARDS } from '../history/scale.ts'
+import type { ForwardedRequest } from '../input/forwarded-request.ts'
+import type { OutsideRequest } from '../input/outside-request.ts'
+import type { ProgramAnswer } from '../input/program-answer.ts'
+import type { VisitSpec } from '../projections/visits.ts'
+import type { FaultSpec } from '../protocol/views.ts'
+import { CommandError } from './command-error.ts'
+import { injectFault } from './fault-plans.ts'
+import { sendRequests, stopRequests } from './visitors.ts'
+
+export { CommandError }
+
+export type SessionCommand =
+  | {
+      readonly do: 'kubectl'
+      readonly line: string
+      readonly files: Readonly<Record<string, string>>
+      /** The line comes from the terminal. A program that waits for input there gets it. */
+      readonly typed?: true
+    }
+  /** A script runs beside what the user types. */
+  | {
+      readonly do: 'script'
+      /** Its name in messages of the shell, such as `step1/verify.sh`. */
+      readonly name: string
+      readonly text: string
+      /** Files to write first. */
+      readonly files: readonly GivenFile[]
+    }
+  | { readonly do: 'fault'; readonly spec: FaultSpec; readonly as: string | null }
+  | { readonly do: 'heal'; readonly id: string }
+  /** A program outside the cluster sends a request to the apiserver. */
+  | ({ readonly do: 'request' } & OutsideRequest)
+  /** A program outside the cluster sends a request through a port that `kubectl port-forward` has opened. */
+  | ({ readonly do: 'forward' } & ForwardedRequest)
+  /** The program sends input for its command in a container. Null closes the input. */
+  | { readonly do: 'pass-input'; readonly request: number; readonly stdin: string | null }
+  /** The program no longer waits for the answer or the rest of a watch. `request` is the number that the request returned. */
+  | { readonly do: 'hang-up'; readonly request: number }
+  /** A host that can call real programs on the user's computer takes over the cluster. */
+  | { readonly do: 'reach-programs' }
+  /** Such a program has answered. `call` is the `seq` of the cluster's request. */
+  | ({ readonly do: 'answer-call' } & ProgramAnswer)
+  /** Adds a node to the cluster. */
+  | { readonly do: 'add-node'; readonly isOld?: boolean }
+  /** Starts visits to a Service, until `stop-requests`. */
+  | ({ readonly do: 'send-requests' } & VisitSpec)
+  | { readonly do: 'stop-requests'; readonly service: string }
+  /** The story continues with a chapter that has operations. */
+  | { readonly do: 'chapter'; readonly chapter: string }
+  /** The `wait` or `until` operation of the chapter has ended. */
+  | { readonly do: 'waited' }
+
+/** A command, with its position between two deliveries. */
+export interface StampedCommand {
+  readonly at: number
+  /** The number of deliveries before the command. */
+  readonly delivered: number
+  readonly command: SessionCommand
+  /** True for an operation of the running chapter, false for an act of the user. */
+  readonly scripted: boolean
+}
+
+/**
+ * Runs the command now. Returns the kernel's `seq` for a kubectl line or a request, the fault's id for a fault, and the name of
+ * a new node.
+ */
+export function perform(kernel: Kernel, command: SessionCommand): number | string {
+  switch (command.do) {
+    case 'kubectl':
+      return kernel.command(processId('kubectl'), {
+        type: 'kubectl',
+        line: command.line,
+        files: command.files,
+        ...(command.typed === true ? { typed: true } : {}),
+      } as { readonly type: string })
+    case 'script': {
+      const { do: _do, ...script } = command
+      return kernel.command(processId('kubectl'), { type: 'script', ...script } as Message)
+    }
+    case 'request': {
+      const { do: _do, ...request } = command
+      return kernel.command(processId('kubectl'), { type: 'proxy', ...request } as Message)
+    }
+    case 'forward': {
+      const { pod, node, address, port, method, path, headers, body } = command
+      const request = { port, protocol: 'http', method, path, headers, body, timeoutSeconds: 60 }
+      return kernel.command(processId('kubectl'), { type: 'forward', pod, node, address, request } as Message)
+    }
+    case 'pass-input': {
+      const { request, stdin } = command
+      return kernel.command(processId('kubectl'), { type: 'pass-input', command: request, stdin } as Message)
+    }
+    case 'hang-up':
+      return kernel.command(processId('kubectl'), { type: 'hang-up', command: command.request } as Message)
+    case 'reach-programs':
+      return kernel.command(processId('kubectl'), { type: 'reach-programs' })
+    case 'answer-call': {
+      const { call, answer } = command
+      return kernel.command(processId('kubectl'), { type: 'answer-call', call, answer } as Message)
+    }
+    case 'fault':
+      return injectFault(kernel, command.spec)
+    case 'heal':
+      if (!kernel.heal(command.id)) throw new CommandError('NoSuchFault', noSuchFault(kernel, command.id))
+      return command.id
+    case 'add-node':
+      if (kernel.hosts().filter(({ role }) => role === 'node').length >= MOST_CARDS)
+        throw new CommandError('NoRoom', NO_ROOM)
+      return addNode(kernel, command.isOld)
+    case 'send-requests': {
+      const { do: _do, ...spec } = command
+      return sendRequests(kernel, spec)
+    }
+    case 'stop-requests':
+      return stopRequests(kernel, command.service)
+    case 'chapter':
+    case 'waited':
+      return 0
+  }
+}
+
+const NO_ROOM = {
+  en: `nodes can be added up to ${MOST_CARDS}; open the lab with more nodes instead`,
+  'zh-CN': `最多可以添加到 ${MOST_CARDS} 个节点；需要更多节点时，请用更大的集群重新打开实验室`,
+}
+
+const noSuchFault = (kernel: Kernel, id: string): string => {
+  const active = kernel.faults.map((fault) => fault.id)
+  return `no active fault "${id}"; ${active.length > 0 ? `active: ${active.join(', ')}` : 'none is active'}`
+}

@@ -1,0 +1,18 @@
+// The checks as they stand at a moment of a branch.
+
+import type { Branch } from '../history/branch.ts'
+import { Judge } from '../history/judge.ts'
+import type { ChecksView } from '../protocol/frame.ts'
+
+export { checkEntries } from '../history/judge.ts'
+
+/** Checks tell objects by their identity, which events that were made again have lost. */
+const isWhole = ({ recording }: Branch): boolean =>
+  recording.segments.every(({ body, isRemade }) => body !== null && !isRemade)
+
+/** After the first `length` events; null where the cluster is too large for them. */
+export function checksAt(branch: Branch, length: number): ChecksView | null {
+  if (!branch.world.scale.checked || (branch.judge === null && !isWhole(branch))) return null
+  branch.judge ??= new Judge(branch.recording)
+  return branch.judge.at(length)
+}

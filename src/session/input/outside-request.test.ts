@@ -1,0 +1,132 @@
+// Requests of programs outside the cluster are commands of the session: a link does them again, and going back undoes them.
+import { expect, test } from 'vitest'
+import type { HttpMethod, HttpResponse } from '../../cluster/api/http.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import type { NetworkRequest } from '../../linux/sockets/requests.ts'
+import type { SessionCommand } from '../commands/commands.ts'
+import type { Session } from '../session.ts'
+import { share } from '../share-links/write-link.ts'
+import { openPage } from '../testing/page.ts'
+import type { OutsideRequest } from './outside-request.ts'
+
+const PODS = '/api/v1/namespaces/default/pods'
+const POD = '{"metadata":{"name":"one"},"spec":{"containers":[{"name":"web","image":"nginx"}]}}'
+
+const request = (method: HttpMethod, path: string, rest: Partial<OutsideRequest> = {}): SessionCommand => ({
+  do: 'request',
+  user: 'kubernetes-admin',
+  method,
+  path,
+  query: {},
+  headers: {},
+  body: null,
+  ...rest,
+})
+
+/** All answers for the program outside: statuses, types of watch events, parts of streams, and the way the request ended. */
+function answersTo({ branch }: Session, command: number | string): readonly unknown[] {
+  return branch.recording.all().flatMap((event): unknown[] => {
+    if (event.type !== 'passed-on' || !('part' in event) || event.command !== command) return []
+    if (event.part === 'response') return [(event.content as HttpResponse).status]
+    if (event.part === 'stream' || event.part === 'network') return [event.content]
+    return event.part === 'watch-event' ? [(event.content as { type: string }).type] : [event.part]
+  })
+}
+
+/** Creates a Pod that a program beside the cluster refuses. Returns the number of the request. */
+function askWebhook(page: Awaited<ReturnType<typeof openPage>>): number | string {
+  const { session } = page
+  session.act({ do: 'reach-programs' })
+  const rules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }]
+  const clientConfig = { url: 'https://127.0.0.1:9443/' }
+  const hook = { name: 'a.b.c', rules, clientConfig, admissionReviewVersions: ['v1'], sideEffects: 'None' }
+  const configurations = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations'
+  const body = JSON.stringify({ metadata: { name: 'hook' }, webhooks: [hook] })
+  session.act(request('POST', configurations, { body }))
+  page.wait(1)
+  const made = session.act(request('POST', PODS, { body: POD }))
+  page.wait(1)
+  const called = session.branch.recording.all().findLast((event) => event.type === 'program-call')
+  if (called === undefined || !('call' in called)) throw new Error('the webhook was not called')
+  const question = JSON.parse((called.request as NetworkRequest).body ?? '') as { request: { uid: string } }
+  const response = { uid: question.request.uid, allowed: false, status: { code: 403 } }
+  const review = { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', response }
+  const headers = { 'content-type': 'application/json' }
+  const answer = { status: 200, headers, body: JSON.stringify(review), address: '127.0.0.1' }
+  session.act({ do: 'answer-call', call: called.call, answer: { kind: 'answered', ...answer } })
+  page.wait(1)
+  return made
+}
+
+test('a link asks the same again, with the same history', async () => {
+  const page = await openPage('lab')
+  const { session } = page
+  const watch = session.act(request('GET', PODS, { query: { watch: 'true' } }))
+  const made = session.act(request('POST', PODS, { body: POD }))
+  page.wait(10)
+  const upgrade = { headers: { upgrade: 'websocket' }, query: { stdin: 'true' } }
+  const shell = Number(
+    session.act(request('POST', `${PODS}/one/exec`, { ...upgrade, body: '{"command":["sh"]}' })),
+  )
+  page.wait(1)
+  session.act({ do: 'pass-input', request: shell, stdin: 'echo "$((6 * 7))"\n' })
+  session.act({ do: 'pass-input', request: shell, stdin: null })
+  page.wait(1)
+  const place = { pod: 'default/one', address: page.type("get pod one -o jsonpath='{.status.podIP}'") }
+  const ask = { ...place, port: 80, method: 'GET', path: '/', headers: {}, body: '' }
+  const node = page.type("get pod one -o jsonpath='{.spec.nodeName}'")
+  const visit = session.act({ do: 'forward', ...ask, node })
+  const lost = session.act({ do: 'forward', ...ask, node: 'nowhere' })
+  page.wait(1)
+  session.act({ do: 'hang-up', request: Number(watch) })
+  const gone = session.act(request('DELETE', `${PODS}/one`))
+  page.wait(10)
+  expect(answersTo(session, made)).toEqual([201])
+  expect(answersTo(session, gone)).toEqual([200])
+  expect(answersTo(session, shell)).toContainEqual({ stdout: '42\n', exitCode: 0 })
+  expect(answersTo(session, visit)).toMatchObject([{ kind: 'answered', status: 200 }])
+  expect(answersTo(session, lost)).toMatchObject([{ kind: 'refused' }])
+  expect(answersTo(session, watch)).toEqual([200, 'ADDED', ...Array(3).fill('MODIFIED')])
+  const refused = askWebhook(page)
+  expect(answersTo(session, refused)).toEqual([403])
+  const host = new SessionHost()
+  const open = { scenario: 'lab', shared: share(session) }
+  await host.prepare('open', [open])
+  host.call('open', [open])
+  expect(host.call('digest', [])).toBe(session.branch.recording.digestAt(session.length))
+})
+
+test('what was asked is not yet so at a moment before', async () => {
+  const page = await openPage('lab')
+  const before = page.session.cursor
+  const { size } = page.stage.pods
+  page.wait(1)
+  page.session.act(request('POST', PODS, { body: POD }))
+  page.wait(10)
+  expect(page.stage.pods.size).toBe(size + 1)
+  page.session.seek({ at: before })
+  expect(page.stage.pods.size).toBe(size)
+  expect(page.type('get pods')).toBe('No resources found in default namespace.\n')
+})
+
+const careless = await openPage('lab')
+test.each([
+  ['{"metadata"', 'application/json', 400],
+  ['{"a":1e999}', 'application/json', 400],
+  [`${'['.repeat(100)}${']'.repeat(100)}`, '', 400],
+  ['a: *b', 'application/yaml', 400],
+  ['k8s', 'application/vnd.kubernetes.protobuf', 415],
+  [POD, 'application/json; charset=utf-8', 201],
+])('a body %j of type %j is answered with %i', (body, type, status) => {
+  const made = careless.session.act(request('POST', PODS, { body, headers: { 'content-type': type } }))
+  careless.wait(1)
+  expect(answersTo(careless.session, made)).toEqual([status])
+})
+
+test('who cannot reach the apiserver is told so', async () => {
+  const page = await openPage('lab')
+  page.session.fault({ fault: 'host-down', target: 'control-plane-1' })
+  const asked = page.session.act(request('GET', PODS))
+  page.wait(60)
+  expect(answersTo(page.session, asked)).toEqual(['broken'])
+})

@@ -1,0 +1,40 @@
+// A request of a program outside the cluster, as a session records it.
+import * as z from 'zod/mini'
+import type { HttpMethod } from '../../cluster/api/http.ts'
+import { CLIENT_CERTIFICATE } from '../../cluster/api/http.ts'
+import { upTo } from './basic-schemas.ts'
+import { LIMITS } from './limits.ts'
+
+const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'] as const satisfies HttpMethod[]
+
+/** Headers that the simulated apiserver reads, except for those with credentials. */
+export const HEADERS = [
+  'accept',
+  'content-type',
+  'user-agent',
+  'upgrade',
+  'impersonate-user',
+  'impersonate-group',
+] as const
+
+const text = upTo(LIMITS.path)
+
+export const outsideRequest = z.strictObject({
+  /** The user's name for the apiserver. */
+  user: z.string().check(z.minLength(1), z.maxLength(LIMITS.name)),
+  method: z.enum(METHODS),
+  path: text.check(z.startsWith('/')),
+  query: z
+    .record(text, text)
+    .check(
+      z.refine(
+        (query) => Object.keys(query).length <= LIMITS.queryEntries,
+        `more than ${LIMITS.queryEntries}`,
+      ),
+    ),
+  headers: z.partialRecord(z.enum([...HEADERS, 'authorization', CLIENT_CERTIFICATE]), text),
+  /** The unchanged body; null if there was none. */
+  body: z.nullable(upTo(LIMITS.body)),
+})
+
+export type OutsideRequest = z.infer<typeof outsideRequest>

@@ -1,0 +1,24 @@
+// The answer of a real program that the cluster has called, as a session records it.
+import * as z from 'zod/mini'
+import { upTo, within } from './basic-schemas.ts'
+import { LIMITS } from './limits.ts'
+
+const text = upTo(LIMITS.path)
+
+export const programAnswer = z.strictObject({
+  /** The `seq` of the cluster's request. */
+  call: z.int(),
+  answer: z.discriminatedUnion('kind', [
+    z.strictObject({
+      kind: z.literal('answered'),
+      status: within(100, 999),
+      headers: z.strictObject({ 'content-type': text }),
+      body: upTo(LIMITS.body),
+      address: text,
+    }),
+    z.strictObject({ kind: z.literal('refused'), address: text, error: text }),
+    z.strictObject({ kind: z.literal('timed-out'), address: text }),
+  ]),
+})
+
+export type ProgramAnswer = z.infer<typeof programAnswer>

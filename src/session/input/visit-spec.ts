@@ -1,0 +1,22 @@
+// The schema for visits to a Service, for calls, links and scenario files.
+import * as z from 'zod/mini'
+import { upTo } from './basic-schemas.ts'
+import { LIMITS } from './limits.ts'
+
+export const visitSpec = z.strictObject({
+  service: upTo(LIMITS.name).check(
+    z.regex(/^[^/]+\/[^/]+$/, 'has to be namespace/name'),
+    z.describe('The Service, as `namespace/name`.'),
+  ),
+  from: z
+    .optional(upTo(LIMITS.name))
+    .check(
+      z.describe(
+        '`outside`, `nodes` (all in turn), `pods` (one on each node in turn), a node, or a Pod as `namespace/name`. Absent: from as far away as the Service can be reached.',
+      ),
+    ),
+  perSecond: z
+    .optional(z.number().check(z.minimum(0.1), z.maximum(LIMITS.visitorsPerSecond)))
+    .check(z.describe('5 when absent.')),
+  path: z.optional(z.string().check(z.startsWith('/'), z.maxLength(LIMITS.name))),
+})

@@ -1,0 +1,217 @@
+// Playing stops at the same moments for any length of ticks, and never passes one.
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import type { ClockMode } from '../protocol/frame.ts'
+import { Session } from '../session.ts'
+import { worldFor } from '../world.ts'
+import { Player } from './player.ts'
+
+await loadScenarios()
+
+function open(name = 'pod-creation'): Session {
+  const scenario = findScenario(name)
+  return new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+}
+
+interface Stop {
+  readonly at: number
+  readonly reason: string
+}
+
+/** Presses play, and again at each stop, until the story ends. Ticks are taken in turn. */
+function watch(
+  ticks: readonly number[],
+  speed: number,
+  mode: ClockMode = 'teaching',
+  scenario = 'pod-creation',
+): Stop[] {
+  const session = open(scenario)
+  const player = new Player(session)
+  const stops: Stop[] = []
+  let still = 0
+  player.play(speed, mode)
+  for (let n = 0; n < 60_000 && stops.length < 20; n++) {
+    const before = session.cursor
+    const { until } = player.clock()
+    expect(until).toBeGreaterThanOrEqual(before)
+    player.tick(ticks[n % ticks.length] ?? 16)
+    expect(session.cursor).toBeGreaterThanOrEqual(before)
+    still = player.playing && session.cursor === before ? still + 1 : 0
+    expect(still, `stands still at ${session.cursor} while it plays`).toBeLessThan(200)
+    if (player.playing) continue
+    stops.push({ at: session.cursor, reason: player.stopped ?? 'none' })
+    if (player.stopped === 'end') break
+    player.play(undefined, undefined)
+  }
+  return stops
+}
+
+const reference = watch([50], 1)
+
+test('played in teaching time the story goes on until its end', () => {
+  expect(reference.at(-1)?.reason).toBe('end')
+})
+
+test('a clock that is held stands, and goes on when it is let go or somebody plays', () => {
+  const session = open('lab')
+  const player = new Player(session)
+  player.hold(true)
+  expect(player.clock()).toMatchObject({ playing: false, held: false })
+  player.play(undefined, undefined)
+  const from = session.cursor
+  player.hold(true)
+  for (let n = 0; n < 20; n++) expect(player.tick(50)).toBe(false)
+  expect(player.clock()).toMatchObject({ now: from, rate: 0, until: from, playing: true, held: true })
+  for (const goOn of [() => player.hold(false), () => player.play(undefined, undefined)]) {
+    player.hold(true)
+    goOn()
+    const before = session.cursor
+    player.tick(50)
+    expect(session.cursor).toBeGreaterThan(before)
+  }
+})
+
+test('a skip leaves a running clock running, and a standing one standing', () => {
+  const session = open('lab')
+  const player = new Player(session)
+  const skip = (): boolean => {
+    const position = { at: session.cursor + 5_000_000, playsOn: true }
+    session.seek(position)
+    player.sought(position)
+    return player.playing
+  }
+  expect(skip()).toBe(false)
+  player.play(undefined, undefined)
+  expect(skip()).toBe(true)
+})
+
+test('whoever comes back from a look at the past finds time as it was', () => {
+  const session = open('lab')
+  const player = new Player(session)
+  const seek = (at: number): void => {
+    session.seek({ at })
+    player.moved()
+  }
+  const comeBack = (): boolean => {
+    session.seek({ end: 'head' })
+    player.sought({ end: 'head' })
+    return player.playing
+  }
+  session.goTo(session.start + 5_000_000)
+  const newest = session.cursor
+  expect(comeBack(), 'it stood').toBe(false)
+  seek(session.start)
+  expect(comeBack(), 'it stood before the look').toBe(false)
+
+  player.play(undefined, undefined)
+  expect(comeBack(), 'nobody was away').toBe(true)
+  seek(session.start)
+  expect(player.playing).toBe(false)
+  seek(session.start + 1_000_000)
+  expect(comeBack(), 'it ran').toBe(true)
+  expect(session.cursor).toBe(newest)
+
+  seek(session.start)
+  player.play(undefined, undefined)
+  player.pause()
+  expect(comeBack(), 'somebody stopped it on the way').toBe(false)
+})
+
+test.each([
+  ['who-is-who', 8],
+  ['etcd-majority-down', 8],
+  ['etcd-majority-down', 2_000],
+])(
+  '%s ends in time at speed %d though its cluster is not at rest while a part of it is down',
+  (name, speed) => {
+    const end = watch([100], speed, 'teaching', name).at(-1)
+    expect(end?.reason).toBe('end')
+    // A chapter that never meets its expectations is given up after ten minutes: none was.
+    expect(end?.at).toBeLessThan(600_000_000)
+  },
+  60_000,
+)
+
+test('the stops are the same whatever the ticks and the speed are', { timeout: 120_000 }, () => {
+  fc.assert(
+    fc.property(
+      fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 12 }),
+      // The last value is the highest speed for scripts. A single tick then passes the whole story.
+      fc.constantFrom(1, 2, 10, 2_000),
+      (ticks, speed) => {
+        // One long tick in each round keeps a run short.
+        expect(watch([...ticks, 100, 100], speed)).toEqual(reference)
+      },
+    ),
+    { numRuns: 5, seed: 5 },
+  )
+})
+
+test('a page that was held up for seconds stops where it would have stopped', () => {
+  const [first] = reference
+  for (const speed of [1, 8, 2_000]) expect(watch([16, 20_000], speed)[0]).toEqual(first)
+})
+
+test('a paused player does not move, and a change of speed moves it nowhere', () => {
+  const session = open()
+  const player = new Player(session)
+  expect(player.tick(100)).toBe(false)
+  player.play(1, 'teaching')
+  for (let n = 0; n < 20; n++) player.tick(30)
+  const at = session.cursor
+  player.pause()
+  expect(player.tick(100)).toBe(false)
+  expect(session.cursor).toBe(at)
+  expect(player.clock()).toMatchObject({ now: at, until: at, rate: 0, playing: false })
+  player.play(4, undefined)
+  expect(session.cursor - at).toBeLessThanOrEqual(1)
+  expect(player.clock().speed).toBe(4)
+})
+
+test('between two frames the clock runs at the rate that the first one told', () => {
+  const session = open()
+  const player = new Player(session)
+  player.play(1, 'teaching')
+  player.tick(16)
+  for (let n = 0; n < 400 && player.playing; n++) {
+    const { now, rate, until } = player.clock()
+    player.tick(10)
+    const told = Math.min(until, now + rate * 10)
+    // Beyond `until` another rate holds, and a fraction of a microsecond is kept from tick to tick.
+    if (told < until - 1 && player.playing) expect(Math.abs(session.cursor - told)).toBeLessThanOrEqual(2)
+    else expect(session.cursor).toBeGreaterThanOrEqual(Math.floor(Math.min(told, until)) - 2)
+  }
+})
+
+test('real time passes as fast as the host says', () => {
+  const session = open()
+  const player = new Player(session)
+  player.play(1, 'real')
+  const start = session.cursor
+  for (let n = 0; n < 5 && player.playing; n++) player.tick(10)
+  expect(player.clock().rate).toBe(1_000)
+  if (player.playing) expect(Math.abs(session.cursor - start - 50_000)).toBeLessThanOrEqual(2)
+})
+
+test('a tick of a clock that is far too fast for a hundred nodes records so much and no more', () => {
+  const session = open('hundred-nodes')
+  const player = new Player(session)
+  player.play(100_000, 'real')
+  const before = session.branch.recording.length
+  player.tick(100)
+  expect(session.branch.recording.length - before).toBeGreaterThan(4_000)
+  expect(session.branch.recording.length - before).toBeLessThan(5_100)
+})
+
+test('in real time the clock that the page shows runs as fast as the cluster, also while nothing happens', () => {
+  const session = open('lab')
+  const player = new Player(session)
+  player.play(2, 'real')
+  const rates = new Set<number>()
+  for (let tick = 0; tick < 200; tick++) {
+    player.tick(50)
+    rates.add(player.clock().rate)
+  }
+  expect([...rates]).toEqual([2_000])
+})

@@ -1,0 +1,15 @@
+// The hint for a typed line, as the page gets it.
+import type { Text } from './text.ts'
+
+/** What was wrong with a typed line, and the lines that were probably meant. */
+export interface LineHint {
+  /** The `seq` of the command. */
+  readonly command: number
+  /** The name of its entry in the table of hints. */
+  readonly kind: string
+  readonly text: Text
+  /** The rule behind the mistake. */
+  readonly why: Text
+  /** At most two lines, each with the label of its button. */
+  readonly lines: readonly { readonly line: string; readonly text: Text }[]
+}

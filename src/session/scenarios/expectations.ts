@@ -1,0 +1,208 @@
+// Checks a scenario's expectations at the head of a branch. They use only data that the views show, so a scenario can only
+// expect visible results.
+
+import type { RecordedEvent } from '../../kernel/trace.ts'
+import type { Branch } from '../history/branch.ts'
+import { isQuiet } from '../history/quiet.ts'
+import { factsOf } from '../projections/facts.ts'
+import { leadingMember } from '../projections/leaders.ts'
+import { finds, matches } from '../projections/milestones.ts'
+import type { Picture } from '../projections/picture.ts'
+import type { PodView } from '../projections/stage-view.ts'
+import { membersOf } from '../projections/standstill.ts'
+import type { Table } from '../projections/tables.ts'
+import type { Expectation } from './scenario.ts'
+
+type OutputEvent = RecordedEvent & { readonly type: 'output' }
+
+/** The data that an expectation can check, besides the picture. */
+export interface Situation {
+  readonly branch: Branch
+  readonly stage: Picture
+  /** Events recorded before the chapter began. */
+  readonly chapterLength: number
+}
+
+export function holds(expectation: Expectation, situation: Situation): boolean {
+  const { branch, stage } = situation
+  if ('milestone' in expectation) {
+    return branch.milestones
+      .at(branch.recording.length)
+      .reached.some(({ id }) => id === expectation.milestone)
+  }
+  if ('pods' in expectation) return podsHold(expectation.pods, stage)
+  if ('node' in expectation) return stage.nodes.get(expectation.node.name)?.ready === expectation.node.ready
+  if ('host' in expectation) return stage.hosts.get(expectation.host.name)?.up === expectation.host.up
+  if ('etcdLeader' in expectation) return (leadingMember(stage) !== undefined) === expectation.etcdLeader
+  if ('etcdMembers' in expectation) return expectation.etcdMembers.includes(membersOf(stage).running)
+  if ('output' in expectation) return outputHolds(expectation.output, situation)
+  if ('answered' in expectation) return lostIn(expectation.answered, situation) === 0
+  if ('event' in expectation) return eventHappened(expectation.event, situation)
+  if ('never' in expectation) return !eventHappened(expectation.never, situation)
+  return isQuiet(branch)
+}
+
+// cache: the lost visitors of each Service before a chapter, by branch.
+const losses = new WeakMap<Branch, Map<string, number>>()
+
+/** The number of lost visitors of a Service in this chapter, as in the chart. */
+function lostIn(service: string, { branch, chapterLength }: Situation): number {
+  const lostUntil = (length: number): number => branch.folds.visits.at(length).services[service]?.lost ?? 0
+  const known = losses.get(branch) ?? new Map<string, number>()
+  losses.set(branch, known)
+  const key = `${chapterLength} ${service}`
+  const before = known.get(key) ?? lostUntil(chapterLength)
+  known.set(key, before)
+  return lostUntil(branch.recording.length) - before
+}
+
+type WantedPods = Extract<Expectation, { pods: unknown }>['pods']
+
+function podsHold(wanted: WantedPods, stage: Picture): boolean {
+  const node = wanted.node === undefined ? undefined : resolveNames(wanted.node, stage)
+  const found = countPods(wanted, node, stage.pods)
+  return wanted.count === undefined ? found > 0 : found === wanted.count
+}
+
+interface Count {
+  readonly pods: Table<PodView>
+  readonly node: string | undefined
+  readonly found: number
+}
+
+// cache: the last count of Pods that fit. The count is needed at every event, and a cluster can have thousands of Pods.
+const counts = new WeakMap<WantedPods, Count>()
+
+function countPods(wanted: WantedPods, node: string | undefined, pods: Table<PodView>): number {
+  const fits = (pod: PodView | undefined): boolean =>
+    pod?.recorded === true &&
+    pod.namespace === wanted.namespace &&
+    pod.name.startsWith(wanted.prefix) &&
+    (wanted.phase === undefined || pod.phase === wanted.phase) &&
+    (wanted.ready === undefined || pod.ready === wanted.ready) &&
+    (wanted.deleting === undefined || pod.deleting === wanted.deleting) &&
+    (node === undefined || nodeFits(node, pod.node))
+  const last = counts.get(wanted)
+  let found = 0
+  if (last === undefined || last.node !== node) found = pods.values().filter(fits).length
+  else {
+    found = last.found
+    const { set, gone } = pods.changesSince(last.pods)
+    for (const [uid, pod] of set) found += Number(fits(pod)) - Number(fits(last.pods.get(uid)))
+    for (const uid of gone) found -= Number(fits(last.pods.get(uid)))
+  }
+  counts.set(wanted, { pods, node, found })
+  return found
+}
+
+const podsLike = (stage: Picture, namespace: string, prefix: string): PodView[] =>
+  stage.pods
+    .values()
+    .filter((pod) => pod.recorded && pod.namespace === namespace && pod.name.startsWith(prefix))
+
+const nodeFits = (wanted: string, node: string | null): boolean =>
+  wanted.startsWith('!') ? node !== null && node !== wanted.slice(1) : node === wanted
+
+/** Checks the last command that ended in this chapter, with its full output. */
+function outputHolds(
+  wanted: Extract<Expectation, { output: unknown }>['output'],
+  { branch, chapterLength }: Situation,
+): boolean {
+  const printed = outputsSince(branch, chapterLength)
+  const ended = printed.findLast((event) => event.exitCode !== undefined)
+  if (ended === undefined) return false
+  const text = (stream: 'stdout' | 'stderr'): string =>
+    printed
+      .filter(({ command }) => command === ended.command)
+      .map((event) => event[stream])
+      .join('')
+  return (
+    (wanted.exitCode === undefined || ended.exitCode === wanted.exitCode) &&
+    (wanted.stdout === undefined || finds(wanted.stdout, text('stdout'))) &&
+    (wanted.stderr === undefined || finds(wanted.stderr, text('stderr')))
+  )
+}
+
+// cache: the output on each branch since a given length, and the position up to which the branch was searched.
+const outputs = new WeakMap<Branch, { readonly since: number; next: number; readonly found: OutputEvent[] }>()
+
+function outputsSince(branch: Branch, length: number): readonly OutputEvent[] {
+  const { recording } = branch
+  let search = outputs.get(branch)
+  if (search?.since !== length) {
+    search = { since: length, next: length, found: [] }
+    outputs.set(branch, search)
+  }
+  for (; search.next < recording.length; search.next++) {
+    const event = recording.event(search.next)
+    if (event?.type === 'output' && 'stdout' in event) search.found.push(event)
+  }
+  return search.found
+}
+
+// cache: for each branch and pattern, the position up to which it was searched, and the result.
+const searches = new WeakMap<Branch, Map<string, { next: number; found: boolean }>>()
+
+function eventHappened(
+  pattern: Extract<Expectation, { event: unknown }>['event'],
+  { branch, chapterLength }: Situation,
+): boolean {
+  const { recording } = branch
+  const known = searches.get(branch) ?? new Map<string, { next: number; found: boolean }>()
+  searches.set(branch, known)
+  const key = `${chapterLength} ${JSON.stringify(pattern)}`
+  const search = known.get(key) ?? { next: chapterLength, found: false }
+  known.set(key, search)
+  for (; search.next < recording.length && !search.found; search.next++) {
+    const event = recording.event(search.next)
+    if (event === undefined || event.type !== pattern.type) continue
+    search.found = matches(pattern, factsOf(event, recording.requestOf))
+  }
+  return search.found
+}
+
+/**
+ * Replaces names that only the running cluster knows: `$pod(prefix)` is the first Pod with this prefix, `$nodeOf(prefix)` its
+ * node, `$ipOf(prefix)` its address, `$leader` and `$follower` are etcd members, `$hostOfLeader(kind)` is the machine of the
+ * component that leads its kind, `$master` is the first control plane machine that has power. An unknown name stays unchanged,
+ * and the command that uses it refuses it.
+ * @param gone machines and members that will be down by then
+ */
+export function resolveNames(text: string, stage: Picture, gone: readonly string[] = []): string {
+  return text
+    .replace(
+      /\$nodeOf\(([^)]*)\)/,
+      (all, prefix: string) => podsLike(stage, 'default', prefix)[0]?.node ?? all,
+    )
+    .replace(/\$ipOf\(([^)]*)\)/, (all, prefix: string) => podsLike(stage, 'default', prefix)[0]?.ip ?? all)
+    .replace(/\$pod\(([^)]*)\)/, (all, prefix: string) => podsLike(stage, 'default', prefix)[0]?.name ?? all)
+    .replace(
+      /\$newestSet\(([^)]*)\)/,
+      (all, deployment: string) =>
+        stage.workloads
+          .values()
+          .filter(({ namespace, owner }) => namespace === 'default' && owner === `Deployment/${deployment}`)
+          .toSorted((a, b) => a.since - b.since)
+          .at(-1)?.name ?? all,
+    )
+    .replace(
+      /\$hostOfLeader\(([^)]*)\)/,
+      (all, kind: string) =>
+        stage.processes
+          .values()
+          .find(({ kind: its, up, leader, host }) => its === kind && up && leader && !gone.includes(host))
+          ?.host ?? all,
+    )
+    .replace(
+      /\$master/,
+      (all) =>
+        stage.hosts
+          .values()
+          .find(({ name, role, up }) => role === 'control-plane' && up && !gone.includes(name))?.name ?? all,
+    )
+    .replace(/\$leader/, (all) => memberOf(stage, 'leader', gone) ?? all)
+    .replace(/\$follower/, (all) => memberOf(stage, 'follower', gone) ?? all)
+}
+
+const memberOf = (stage: Picture, role: string, gone: readonly string[]): string | undefined =>
+  stage.members.values().find((member) => member.up && member.role === role && !gone.includes(member.id))?.id

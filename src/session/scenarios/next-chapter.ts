@@ -1,0 +1,17 @@
+// Finds the next chapter of a scenario. Its title is shown before the script itself is loaded.
+import type { Branch } from '../history/branch.ts'
+import type { Chapter, Scenario } from './scenario.ts'
+
+/** The next chapter with operations; undefined if none is left. */
+export function nextChapter({ chapters }: Scenario, branch: Branch, at: number): Chapter | undefined {
+  const begun = new Set(
+    branch.commands.flatMap((stamped) =>
+      stamped.at <= at && stamped.command.do === 'chapter' ? [stamped.command.chapter] : [],
+    ),
+  )
+  return chapters.find((chapter) => chapter.do.length > 0 && !begun.has(chapter.id))
+}
+
+/** True if a chapter has begun on this branch. */
+export const hasBegun = ({ commands }: Branch): boolean =>
+  commands.some(({ command }) => command.do === 'chapter')

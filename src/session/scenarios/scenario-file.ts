@@ -1,0 +1,474 @@
+// The schema of scenario files, also published as JSON Schema, and the parser. Its errors name the problem, the place and the
+// way to fix it. A scenario is data: topology, chapters with operations, milestones, questions and expectations. The parser and
+// the schema are large, so a host loads them only when a user opens a scenario file.
+
+import * as z from 'zod/mini'
+import { machineNamed } from '../../cluster/api/machine-names.ts'
+import { faults } from '../../cluster/faults/index.ts'
+import { checkParameters } from '../../cluster/faults/shared/fault.ts'
+import { OPENING } from '../../features/lessons/model/opening.ts'
+import { readYaml, YamlRefusal } from '../../tools/shared/bounded-yaml.ts'
+import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
+import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
+import { visitSpec } from '../input/visit-spec.ts'
+import { toldImages } from './images-schema.ts'
+import { patternProblem } from './pattern-cost.ts'
+import { ScenarioError } from './scenario-error.ts'
+import { duration, durationOf, list, name, prose } from './scenario-values.ts'
+
+const text = z.strictObject({ en: prose, 'zh-CN': prose }).check(z.describe('A text in both languages.'))
+/** A regular expression that can't run for long on any text. */
+const regularExpression = z.string().check((context) => refusePattern(context, context.value))
+const fact = z.string().check(z.maxLength(LIMITS.pattern + 2), (context) => {
+  const { value } = context
+  if (value.length > 1 && value.startsWith('/') && value.endsWith('/'))
+    refusePattern(context, value.slice(1, -1))
+})
+
+function refusePattern(context: z.core.ParsePayload<string>, source: string): void {
+  const problem = patternProblem(source)
+  if (problem !== undefined)
+    context.issues.push({
+      code: 'custom',
+      input: context.value,
+      message: `the pattern ${problem}`,
+      // Marks the issue as minor, so a union reports the errors of this shape: everything else in it fits.
+      continue: true,
+    })
+}
+const identifier = z
+  .string()
+  .check(z.regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, 'has to be lower-case letters, digits, "-" and "."'))
+const factPattern = z
+  .record(name, z.union([fact, list(fact)]))
+  .check(
+    z.describe(
+      'Facts of a trace event: each equals the text, is one of the texts, or matches /a regular expression/. In a milestone `$id.fact` is a fact of the event that reached milestone `id`.',
+    ),
+  )
+
+const expectation = z.union([
+  z.strictObject({ milestone: name }),
+  z.strictObject({
+    pods: z.strictObject({
+      namespace: z._default(name, 'default'),
+      prefix: z._default(name, ''),
+      phase: z.optional(name),
+      ready: z.optional(z.boolean()),
+      deleting: z.optional(z.boolean()),
+      node: z
+        .optional(name)
+        .check(z.describe('A node; `!name` is any other; `$nodeOf(prefix)` names one by a Pod.')),
+      count: z
+        .optional(z.int().check(z.minimum(0)))
+        .check(z.describe('Exactly so many; absent: at least one.')),
+    }),
+  }),
+  z.strictObject({ node: z.strictObject({ name, ready: z.enum(['True', 'False', 'Unknown']) }) }),
+  z.strictObject({
+    host: z.strictObject({ name, up: z.boolean().check(z.describe('Whether the machine has power.')) }),
+  }),
+  z.strictObject({ etcdLeader: z.boolean().check(z.describe('Whether a live member leads.')) }),
+  z.strictObject({
+    etcdMembers: z.array(z.int()).check(z.describe('How many members may be running, such as [0, 1].')),
+  }),
+  z.strictObject({
+    output: z.strictObject({
+      exitCode: z.optional(z.int()),
+      stdout: z.optional(regularExpression).check(z.describe('A regular expression.')),
+      stderr: z.optional(regularExpression).check(z.describe('A regular expression.')),
+    }),
+  }),
+  z.strictObject({ event: factPattern.check(z.describe('An event that happens in this chapter.')) }),
+  z.strictObject({ never: factPattern.check(z.describe('An event that has not happened in this chapter.')) }),
+  z.strictObject({
+    answered: visitSpec.shape.service.check(
+      z.describe('A Service that has lost none of its visitors in this chapter.'),
+    ),
+  }),
+  z.strictObject({ quiet: z.literal(true).check(z.describe('Nothing is left to happen but heartbeats.')) }),
+])
+
+const fault = z.looseObject({ fault: name, target: name, for: z.optional(duration) })
+
+const operation = z.union([
+  z.strictObject({
+    kubectl: upTo(LIMITS.line).check(z.describe('A command line, with or without the word kubectl.')),
+    files: z._default(files, {}),
+    background: z
+      ._default(z.boolean(), false)
+      .check(z.describe('Go on without waiting for the command to end.')),
+  }),
+  z.strictObject({
+    fault,
+    as: z.optional(identifier).check(z.describe('A name, for `heal`.')),
+  }),
+  z.strictObject({ heal: identifier }),
+  z.strictObject({
+    add: z
+      .enum(['node', 'old-node'])
+      .check(z.describe('Another machine joins the cluster; an old one has Kubernetes 1.23 and Docker.')),
+  }),
+  z.strictObject({
+    requests: visitSpec.check(z.describe('Somebody visits a Service, so many times a second.')),
+  }),
+  z.strictObject({ stop: visitSpec.shape.service.check(z.describe('The Service whose visitors go.')) }),
+  z.strictObject({ wait: duration }),
+  z.strictObject({ until: list(expectation).check(z.minLength(1)) }),
+])
+
+const view = z.enum(['architecture', 'map'])
+
+const proof = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('decision') }).check(z.describe("The scheduler's table.")),
+  z.strictObject({ kind: z.literal('output') }).check(z.describe('What the last command printed.')),
+  z
+    .strictObject({ kind: z.literal('object'), key: name, fields: z._default(list(name), []) })
+    .check(
+      z.describe('An object as it is recorded, `resource/namespace/name`; `fields` are the paths to show.'),
+    ),
+  z
+    .strictObject({ kind: z.literal('file'), name, fields: z._default(list(name), []) })
+    .check(z.describe('A file that a command of the scenario names.')),
+  z.strictObject({ kind: z.literal('members') }).check(z.describe('What each member of etcd has.')),
+  z
+    .strictObject({
+      kind: z.literal('visits'),
+      service: visitSpec.shape.service,
+      beside: z.optional(visitSpec.shape.service).check(z.describe('Another one, to compare.')),
+    })
+    .check(z.describe('How requests to a Service have ended.')),
+  z
+    .strictObject({ kind: z.literal('backends'), service: visitSpec.shape.service })
+    .check(z.describe('To which Pods requests to a Service go: by its list, and by the rules of each node.')),
+  z
+    .strictObject({ kind: z.literal('conversations') })
+    .check(z.describe('The stage shows two commands that still run, as windows.')),
+  z
+    .strictObject({ kind: z.literal('pod'), pod: name.check(z.describe('`namespace/name`.')) })
+    .check(z.describe('The stage opens a Pod: its containers, pause, and the volumes that they share.')),
+  z.strictObject({ kind: z.literal('disk'), node: name }).check(z.describe('What is on the disk of a node.')),
+  z
+    .strictObject({ kind: z.literal('trials') })
+    .check(z.describe("How the scenario's `trials` have come out.")),
+  z.strictObject({ kind: z.literal('none') }),
+])
+
+const milestone = z.strictObject({
+  id: z
+    .string()
+    .check(
+      z.regex(/^\d+(\.\d+)?$|^[a-z][a-z0-9-]*$/, 'has to be a number such as 13.1, or a lower-case word'),
+    ),
+  short: text,
+  title: text,
+  text: text.check(
+    z.describe('Paragraphs, `code` and **bold**. The first is shown; the others are behind "More".'),
+  ),
+  joins: z
+    ._default(z.boolean(), false)
+    .check(
+      z.describe(
+        'It is shown together with the milestone before it, in one beat whose words are the last one’s.',
+      ),
+    ),
+  known: z
+    ._default(z.boolean(), false)
+    .check(z.describe('An earlier lesson has taught it: it passes in 3 seconds.')),
+  look: z
+    .optional(list(name))
+    .check(
+      z.describe(
+        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `owners`: Pods stand beside what they belong to; `permissions`: how kube-apiserver judges a request; `rules`: the list by which each machine sends visitors on; `records`: what the records say, above each machine; `programs`: the programs inside the named machines. Absent: whoever takes part.',
+      ),
+    ),
+  view: z
+    .optional(view)
+    .check(z.describe('The view that shows it. Absent: the view of the milestone before it.')),
+  proof: z.optional(proof).check(z.describe('What proves it. Absent: what fits its event.')),
+  legs: z
+    .optional(list(factPattern))
+    .check(z.describe('The messages to show, in this order. Absent: the chain of causes.')),
+  on: z.union([factPattern, list(factPattern).check(z.minLength(1))]),
+  from: z.optional(name).check(z.describe('The milestone whose event has to be among the causes.')),
+  after: z
+    .optional(name)
+    .check(
+      z.describe(
+        'The milestone that has to be reached before, for what no message causes: a time-out, an absence.',
+      ),
+    ),
+})
+
+const question = z.strictObject({
+  id: identifier,
+  after: name.check(
+    z.describe('The milestone after which it is asked, or "opening": before anything happens.'),
+  ),
+  ask: text,
+  options: list(z.strictObject({ id: identifier, text, right: z.boolean(), because: text })).check(
+    z.minLength(2),
+  ),
+})
+
+const chapter = z.strictObject({
+  id: identifier,
+  title: text,
+  intro: text,
+  do: z._default(list(operation), []),
+  button: z
+    .optional(text)
+    .check(z.describe('What the button that begins it says. Absent: its first command or fault.')),
+  milestones: z._default(list(milestone), []),
+  questions: z._default(list(question), []),
+  expect: z._default(list(expectation), []),
+  within: z._default(duration, '10m').check(z.describe('How long the expectations may take.')),
+})
+
+const goalStep = z.strictObject({
+  says: text.check(z.describe('What the reader is told of it.')),
+  when: list(expectation).check(z.minLength(1)),
+  lasts: z.optional(duration).check(z.describe('How long it has to be so without a break.')),
+  follows: z
+    ._default(z.boolean(), false)
+    .check(z.describe('It counts only what happens after the step before it has come true.')),
+  stays: z._default(z.boolean(), false).check(z.describe('Once it has come true, it counts from then on.')),
+})
+
+const challenge = z.strictObject({
+  id: identifier,
+  title: text,
+  hint: text,
+  from: name.check(z.describe('The milestone after which it starts.')),
+  compare: text.check(z.describe('What it took in the lesson: the result to beat.')),
+  goal: list(z.union([goalStep, expectation])).check(
+    z.minLength(1),
+    z.describe('All of it has to hold at one moment. What `says` something is shown, and ticked off.'),
+  ),
+  keep: z._default(list(expectation), []).check(z.describe('All of it has to hold the whole time.')),
+  broken: z
+    .optional(text)
+    .check(z.describe('What the reader is told when `keep` does not hold: "A visitor was refused".')),
+  within: z.optional(duration).check(z.describe('Absent: there is time enough.')),
+  since: z
+    .optional(upTo(LIMITS.line))
+    .check(z.describe('The time begins with the last command that contains this. Absent: with the task.')),
+})
+
+const trials = z.strictObject({
+  kubectl: upTo(LIMITS.line).check(z.describe('The command line that each cluster runs.')),
+  until: factPattern.check(z.describe('Facts of the write to etcd at which it is done.')),
+  clusters: z
+    .array(
+      z.strictObject({
+        label: text,
+        etcd: z._default(z.literal(ETCD_SIZES), 3),
+        faults: z._default(list(fault), []),
+      }),
+    )
+    .check(z.minLength(2), z.maxLength(6)),
+})
+
+const advice = z.strictObject({
+  title: text,
+  questions: list(
+    z.strictObject({
+      ask: text,
+      options: list(z.strictObject({ text, points: within(-9, 9) })).check(z.minLength(2)),
+    }),
+  ).check(z.minLength(1)),
+  answers: list(z.strictObject({ least: within(-99, 99), text })).check(
+    z.minLength(1),
+    z.describe('By the sum of the points: the last one that is reached. The first one has no bound.'),
+  ),
+})
+
+const scenarioFile = z
+  .strictObject({
+    name: identifier,
+    title: text,
+    about: text,
+    seed: z._default(within(0, 4294967295), 1),
+    topology: z.prefault(
+      z.strictObject({
+        controlPlanes: z._default(within(1, MASTERS.length), 1),
+        etcd: z._default(z.literal(ETCD_SIZES), 3),
+        stacked: z
+          .optional(z.boolean())
+          .check(
+            z.describe('Members of etcd are on the machines of the control plane, and go down with them.'),
+          ),
+        nodes: z._default(within(1, LIMITS.nodes), 3),
+        kubeadm: z
+          .optional(z.boolean())
+          .check(z.describe('kubeadm has installed the cluster, whose own parts have Pods in kube-system.')),
+        watchesAllKinds: z.optional(z.boolean()).check(z.describe('Garbage of all kinds is collected.')),
+        docker: z
+          .optional(z.boolean())
+          .check(z.describe('There is another machine beside the cluster, with Docker alone.')),
+        practice: z
+          .optional(z.boolean())
+          .check(
+            z.describe(
+              'The machines are those of practice platforms: the user is root on controlplane, nodes are node01, node02 and so on, and each has 1 CPU and 2 GB.',
+            ),
+          ),
+        balancer: z
+          .optional(list(name).check(z.minLength(1)))
+          .check(
+            z.describe(
+              'The nodes by which visitors from outside come in: a balancer sends them to each in turn, and leaves out those that do not answer. Absent: all nodes.',
+            ),
+          ),
+        images: z.optional(toldImages),
+      }),
+      {},
+    ),
+    settle: z
+      ._default(durationOf(LIMITS.settleMicros, '10m'), '20s')
+      .check(z.describe('How long the cluster has to come to rest before the story starts.')),
+    prepare: z
+      ._default(list(operation), [])
+      .check(z.describe('What is done before the story starts, so that the cluster is not empty.')),
+    view: z.optional(view).check(z.describe('The view that the lesson begins with. Absent: the map.')),
+    look: z
+      .optional(list(name))
+      .check(z.describe('What matters before anything happens, as in a milestone. Absent: everything.')),
+    toScale: z
+      .optional(z.boolean())
+      .check(z.describe('For lessons about room: Pods on the Map are as wide as their share of the CPU.')),
+    chapters: z
+      ._default(z.array(chapter).check(z.maxLength(64)), [])
+      .check(z.describe('Absent: it teaches nothing, and is for free play.')),
+    recap: z
+      ._default(list(z.strictObject({ lead: text, text })), [])
+      .check(z.describe('What was seen: each a few words, such as "50 s", and a sentence.')),
+    advice: z
+      .optional(advice)
+      .check(z.describe("Questions about the reader's own case at the end, and what follows for him.")),
+    trials: z
+      .optional(trials)
+      .check(z.describe('Clusters that nobody sees, built in other ways, which do the same, to compare.')),
+    challenges: z._default(list(challenge), []).check(z.describe('Things to try. The cluster judges.')),
+  })
+  .check(z.describe('A Vitrine scenario.'))
+
+export type Scenario = z.infer<typeof scenarioFile>
+
+export const scenarioSchema = (): unknown => z.toJSONSchema(scenarioFile, { io: 'input' })
+
+/** Throws `ScenarioError` with the path of the first problem. */
+export function parseScenario(source: string): Scenario {
+  const scenario = readAs(scenarioFile, source, 'scenario')
+  checkPatterns(scenario)
+  checkReferences(scenario)
+  return scenario
+}
+
+/** Reads `images.yaml`. Throws a `ScenarioError` for a wrong one. */
+export const parseImages = (source: string) => readAs(toldImages, source, 'images')
+
+function readAs<Schema extends z.ZodMiniType>(
+  schema: Schema,
+  source: string,
+  what: string,
+): z.output<Schema> {
+  if (source.length > LIMITS.file)
+    throw new ScenarioError(`the file is longer than ${LIMITS.file} characters`)
+  const value = parseYaml(source)
+  if (hasProtoMember(value)) throw new ScenarioError('nothing may be named "__proto__"')
+  const result = schema.safeParse(value)
+  if (result.success) return result.data
+  const problems = result.error.issues
+    .slice(0, 5)
+    .map((issue) => `${issue.path.join('.') || what}: ${issue.message}`)
+  throw new ScenarioError(problems.join('\n'))
+}
+
+function parseYaml(source: string): unknown {
+  try {
+    const [first, second] = Array.from(readYaml(source, { version: '1.2' }))
+    if (first === undefined) throw new ScenarioError('the file is empty')
+    if (second !== undefined) throw new ScenarioError('the file has more than one document')
+    return first.value
+  } catch (error) {
+    if (!(error instanceof YamlRefusal)) throw error
+    const place = error.line === 0 ? '' : `line ${error.line}, column ${error.column}: `
+    throw new ScenarioError(`${place}${error.message}`)
+  }
+}
+
+/** Limits the number of patterns, because every event is compared with each of them. */
+function checkPatterns({ chapters }: Scenario): void {
+  let count = 0
+  for (const { milestones, expect, do: operations } of chapters) {
+    const facts = milestones.flatMap(({ on }) => [on].flat())
+    const expected = [...expect, ...operations.flatMap((one) => ('until' in one ? one.until : []))]
+    for (const one of expected) if ('event' in one) facts.push(one.event)
+    for (const pattern of facts)
+      count += Object.values(pattern)
+        .flat()
+        .filter((text) => text.startsWith('/')).length
+  }
+  if (count > LIMITS.patterns)
+    throw new ScenarioError(
+      `it has ${count} regular expressions in milestones and events, and may have ${LIMITS.patterns}`,
+    )
+}
+
+function checkReferences(scenario: Scenario): void {
+  const { chapters, topology } = scenario
+  const naming = topology.practice === true ? 'practice' : 'numbered'
+  for (const machine of topology.balancer ?? []) {
+    const node = machineNamed(machine)
+    if (node?.naming !== naming || node.role !== 'node' || node.number > topology.nodes)
+      throw new ScenarioError(`topology.balancer: there is no node "${machine}"`)
+  }
+  const known = unique(
+    'milestones',
+    chapters.flatMap((one) => one.milestones.map(({ id }) => id)),
+  )
+  unique(
+    'chapters',
+    chapters.map(({ id }) => id),
+  )
+  unique(
+    'questions',
+    chapters.flatMap((one) => one.questions.map(({ id }) => id)),
+  )
+  for (const { label, faults: specs } of scenario.trials?.clusters ?? [])
+    for (const spec of specs) checkFaultOf(`trials: ${label.en}`, spec)
+  const injected = new Set<string>()
+  for (const { id, milestones, questions, expect, do: operations } of chapters) {
+    const named = [
+      ...milestones.flatMap(({ from, after }) => [from, after].filter((name) => name !== undefined)),
+      ...questions.map((one) => one.after).filter((name) => name !== OPENING),
+      ...expect.flatMap((one) => ('milestone' in one ? [one.milestone] : [])),
+    ]
+    const stranger = named.find((name) => !known.has(name))
+    if (stranger !== undefined) throw new ScenarioError(`chapters.${id}: there is no milestone "${stranger}"`)
+    for (const operation of operations) {
+      if ('fault' in operation) {
+        checkFaultOf(`chapters.${id}`, operation.fault)
+        if (operation.as !== undefined) injected.add(operation.as)
+      } else if ('heal' in operation && !injected.has(operation.heal))
+        throw new ScenarioError(`chapters.${id}: no fault before this is named "${operation.heal}"`)
+    }
+  }
+}
+
+function unique(what: string, ids: readonly string[]): ReadonlySet<string> {
+  const known = new Set(ids)
+  if (known.size !== ids.length) throw new ScenarioError(`two ${what} have the same id`)
+  return known
+}
+
+/** Checks the form of a fault. The target's existence can only be checked in the running cluster. */
+function checkFaultOf(place: string, spec: Readonly<Record<string, unknown>> & { fault: string }): void {
+  const fault = faults.get(spec.fault)
+  const problem =
+    fault === undefined
+      ? `there is no fault "${spec.fault}"; there are ${[...faults.keys()].join(', ')}`
+      : checkParameters(fault, spec)
+  if (problem !== undefined) throw new ScenarioError(`${place}: ${problem}`)
+}

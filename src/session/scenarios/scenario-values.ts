@@ -1,0 +1,19 @@
+// The schemas of simple values in scenario files and in `images.yaml`, each with its limit.
+import * as z from 'zod/mini'
+import { parseDuration } from '../../cluster/api/formats/duration.ts'
+import { upTo } from '../input/basic-schemas.ts'
+import { LIMITS } from '../input/limits.ts'
+
+export const prose = upTo(LIMITS.text)
+export const name = upTo(LIMITS.name)
+/** A list with a length limit. */
+export const list = <Item extends z.ZodMiniType>(item: Item) =>
+  z.array(item).check(z.maxLength(LIMITS.entries))
+export const durationOf = (mostMicros: number, most: string) =>
+  z.string().check(
+    z.maxLength(32),
+    z.regex(/^(\d+(\.\d+)?(h|m|s|ms))+$/, 'is not a duration such as "40s" or "1m30s"'),
+    z.refine((written) => (parseDuration(written) ?? 0) <= mostMicros, `is longer than ${most}`),
+    z.describe(`A duration of virtual time, such as "40s"; ${most} at most.`),
+  )
+export const duration = durationOf(LIMITS.waitMicros, '2h')

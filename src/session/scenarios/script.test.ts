@@ -1,0 +1,82 @@
+// Scripts whose operations the cluster refuses, and names that are used again.
+import { expect, test } from 'vitest'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import type { CallName } from '../protocol/calls.ts'
+import { Session } from '../session.ts'
+import { worldFor } from '../world.ts'
+import { parseScenario } from './scenario-file.ts'
+
+const told = (operations: string): Session => {
+  const scenario = parseScenario(`
+name: script
+title: { en: Script, zh-CN: Script }
+about: { en: Script, zh-CN: Script }
+seed: 1
+topology: { controlPlanes: 1, etcd: 1, nodes: 2 }
+chapters:
+  - id: only
+    title: { en: Only, zh-CN: Only }
+    intro: { en: Only, zh-CN: Only }
+    do: ${operations}
+`)
+  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1) })
+  session.runChapter()
+  return session
+}
+
+test('an operation that the cluster refuses ends its chapter, which says why, and nothing else fails for it', () => {
+  const session = told(
+    '[{ fault: { fault: host-down, target: node-1, for: 1s }, as: a }, { wait: 5s }, { heal: a }, { wait: 1s }]',
+  )
+  session.seek({ at: session.branch.head + 20_000_000 })
+  const [result] = session.script.resultsOf(session.branch)
+  expect(result?.ok).toBe(false)
+  expect(result?.failures).toEqual([
+    { expected: '{"heal":"a"}', actual: expect.stringContaining('no active fault') },
+  ])
+  session.kubectl('get pods', {})
+  session.seek({ at: session.branch.head + 1_000_000 })
+})
+
+test('a name that was given to two faults is the later one', () => {
+  const session = told(
+    '[{ fault: { fault: host-down, target: node-1 }, as: a }, { heal: a }, { fault: { fault: host-down, target: node-2 }, as: a }, { heal: a }]',
+  )
+  session.seek({ at: session.branch.head + 1_000_000 })
+  expect(session.branch.kernel.faults).toEqual([])
+})
+
+test('a scenario file has no more patterns than an event can be held against', () => {
+  const patterns = Array.from({ length: 150 }, () => "{ type: ['/a/', '/b/', '/c/', '/d/'] }").join(', ')
+  expect(() =>
+    parseScenario(`
+name: patterns
+title: { en: P, zh-CN: P }
+about: { en: P, zh-CN: P }
+seed: 1
+topology: { controlPlanes: 1, etcd: 1, nodes: 1 }
+chapters:
+  - id: only
+    title: { en: Only, zh-CN: Only }
+    intro: { en: Only, zh-CN: Only }
+    milestones:
+      - { id: one, short: { en: A, zh-CN: A }, title: { en: A, zh-CN: A }, text: { en: A, zh-CN: A }, on: [${patterns}] }
+`),
+  ).toThrow('600 regular expressions')
+})
+
+test('what was done can be exported as a scenario file, which is taken and does it again', async () => {
+  const host = new SessionHost()
+  const call = async (name: CallName, ...args: readonly unknown[]): Promise<unknown> => {
+    await host.prepare(name, args as never)
+    return host.call(name, args as never)
+  }
+  await call('open', { scenario: 'pod-creation', seed: 3 })
+  await call('fault', { fault: 'process-frozen', target: 'kube-scheduler-1' })
+  await call('seek', { at: 40_000_000 })
+  await call('heal', 'fault-1')
+  await call('seek', { at: 41_000_000 })
+  const file = (await call('export', 'scenario')) as string
+  const { chapters } = parseScenario(file)
+  expect(chapters[0]?.do.map((operation) => Object.keys(operation)[0])).toEqual(['fault', 'wait', 'heal'])
+})

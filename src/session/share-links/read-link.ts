@@ -1,0 +1,111 @@
+// Reads a session from a link: the schema, and errors for damaged links.
+import * as z from 'zod/mini'
+import { CommandError } from '../commands/commands.ts'
+import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
+import { forwardedRequest } from '../input/forwarded-request.ts'
+import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
+import { outsideRequest } from '../input/outside-request.ts'
+import { programAnswer } from '../input/program-answer.ts'
+import { visitSpec } from '../input/visit-spec.ts'
+import type { SharedSession } from './write-link.ts'
+import { BUILD, fromBase64 } from './write-link.ts'
+
+/** The acts of a reader with the page's buttons and in its terminal. */
+export const readersCommand = z.discriminatedUnion('do', [
+  z.strictObject({
+    do: z.literal('kubectl'),
+    line: upTo(LIMITS.line),
+    files,
+    typed: z.optional(z.literal(true)),
+  }),
+  z.strictObject({
+    do: z.literal('fault'),
+    spec: z.looseObject({ fault: z.string(), target: z.string(), for: z.optional(z.string()) }),
+    as: z.nullable(z.string()),
+  }),
+  z.strictObject({ do: z.literal('heal'), id: z.string() }),
+  z.strictObject({ do: z.literal('add-node'), isOld: z.optional(z.boolean()) }),
+  z.strictObject({ do: z.literal('send-requests'), ...visitSpec.shape }),
+  z.strictObject({ do: z.literal('stop-requests'), service: visitSpec.shape.service }),
+])
+
+const stamped = z.strictObject({
+  at: within(0, LIMITS.linkMicros),
+  delivered: z.int().check(z.minimum(0)),
+  scripted: z.boolean(),
+  command: z.discriminatedUnion('do', [
+    readersCommand,
+    z.strictObject({
+      do: z.literal('script'),
+      name: upTo(LIMITS.name),
+      text: upTo(LIMITS.link),
+      files: z
+        .array(z.strictObject({ path: upTo(LIMITS.name), text: upTo(LIMITS.link), mode: upTo(32) }))
+        .check(z.maxLength(LIMITS.files)),
+    }),
+    z.strictObject({ do: z.literal('request'), ...outsideRequest.shape }),
+    z.strictObject({ do: z.literal('forward'), ...forwardedRequest.shape }),
+    z.strictObject({
+      do: z.literal('pass-input'),
+      request: z.int(),
+      stdin: z.nullable(upTo(LIMITS.body)),
+    }),
+    z.strictObject({ do: z.literal('hang-up'), request: z.int() }),
+    z.strictObject({ do: z.literal('reach-programs') }),
+    z.strictObject({ do: z.literal('answer-call'), ...programAnswer.shape }),
+    z.strictObject({ do: z.literal('chapter'), chapter: z.string() }),
+    z.strictObject({ do: z.literal('waited') }),
+  ]),
+})
+
+const sharedSession = z.strictObject({
+  build: z.int(),
+  scenario: z.string(),
+  seed: within(0, 4294967295),
+  nodes: z.optional(within(1, LIMITS.nodes)),
+  etcd: z.optional(z.literal(ETCD_SIZES)),
+  masters: z.optional(z.literal(MASTERS)),
+  cursor: within(0, LIMITS.linkMicros),
+  commands: z.array(stamped).check(z.maxLength(LIMITS.linkCommands)),
+  lesson: z.optional(
+    z.strictObject({
+      beat: z.int().check(z.minimum(1)),
+      over: z.boolean(),
+      away: z.boolean(),
+      left: z.nullable(within(0, LIMITS.linkMicros)),
+      challenge: z.nullable(upTo(64)),
+    }),
+  ),
+  file: z.optional(upTo(LIMITS.link)),
+  startTime: z.optional(upTo(64)),
+  images: z.optional(upTo(LIMITS.file)),
+})
+
+/** Throws `CommandError` for a link that is damaged or from another build. */
+export const readShared = (fragment: string): SharedSession => readLink(fragment, () => fromBase64(fragment))
+
+/** @param bytes the link's content; throws if there is none */
+export function readLink(fragment: string, bytes: () => Uint8Array): SharedSession {
+  const damaged = (why: string): CommandError =>
+    new CommandError(
+      'BadLink',
+      `this link is damaged (${why}); ask for it again, or open the scenario without it`,
+    )
+  if (fragment.length > LIMITS.link) throw damaged('it is too long')
+  let value: unknown
+  try {
+    value = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes()))
+  } catch {
+    throw damaged('it cannot be decoded')
+  }
+  if (hasProtoMember(value)) throw damaged('something in it is named "__proto__"')
+  const result = sharedSession.safeParse(value)
+  if (!result.success) throw damaged(result.error.issues[0]?.path.join('.') ?? 'its shape is wrong')
+  if (result.data.build !== BUILD) {
+    throw new CommandError(
+      'OtherBuild',
+      `this link was made with build ${result.data.build} of Vitrine; this is build ${BUILD}`,
+    )
+  }
+  return result.data as SharedSession
+}

@@ -1,0 +1,132 @@
+// A link restores the user's position: a step of a lesson, a task with his commands, or his own scenario.
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { lessonNames } from '../../features/lessons/model/testing/lesson-names.ts'
+import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { errorOf } from '../../hosts/session-host/call-error.ts'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import type { OpenOptions } from '../protocol/calls.ts'
+import { sampled } from '../testing/sweep.ts'
+
+await loadScenarios()
+
+async function open(options: OpenOptions): Promise<SessionHost> {
+  const host = new SessionHost()
+  await host.prepare('open', [options])
+  await host.prepare('state', [])
+  host.call('open', [options])
+  return host
+}
+
+const byLink = (host: SessionHost): Promise<SessionHost> =>
+  open({ scenario: 'lab', shared: host.call('share', []) })
+
+/** Presses Continue, and skips the motion. */
+function goOn(host: SessionHost): void {
+  host.call('next', [])
+  if (host.call('state', []).lesson?.waiting === false) host.call('next', [])
+}
+
+const lessonOf = (host: SessionHost) => host.frame()?.lesson
+
+test('a link made in a lesson opens at that step', async () => {
+  const host = await open({ scenario: 'pod-creation' })
+  while ((host.call('state', []).lesson?.beat ?? 0) < 6) goOn(host)
+  const other = await byLink(host)
+  expect(other.call('state', [])).toEqual(host.call('state', []))
+  expect(lessonOf(other)).toMatchObject({ beat: 6, phase: 'words', away: false })
+  // The lesson continues from the restored position.
+  goOn(host)
+  goOn(other)
+  expect(other.call('state', [])).toEqual(host.call('state', []))
+})
+
+test('a link made by somebody who went his own way has what he did, and the way back to his step', async () => {
+  const host = await open({ scenario: 'pod-creation' })
+  while ((host.call('state', []).lesson?.beat ?? 0) < 4) goOn(host)
+  const inLesson = host.call('state', [])
+  host.call('fault', [{ fault: 'process-down', target: 'etcd-2' }])
+  host.call('kubectl', [{ line: 'create configmap greeting' }])
+  host.call('step', [{ size: 'message', direction: 1 }])
+  const other = await byLink(host)
+  expect(other.call('state', [])).toEqual(host.call('state', []))
+  expect(lessonOf(other)).toMatchObject({ beat: 4, away: true })
+  other.call('next', [])
+  expect(other.call('state', [])).toEqual(inLesson)
+})
+
+test.each(sampled([...new Set(['rolling-update', ...lessonNames()])], 9))(
+  '%s goes on from each step after a link that was made after a fault',
+  async (scenario) => {
+    const host = await open({ scenario })
+    const beats = lessonOf(host)?.beats ?? 0
+    for (let beat = 2; beat < beats; beat++) {
+      host.call('beat', [beat])
+      host.call('fault', [{ fault: 'partition', target: 'node-1' }])
+      host.call('seek', [{ at: host.session.cursor + 8_000_000 }])
+      const other = await byLink(host)
+      for (const one of [host, other]) {
+        one.call('next', [])
+        one.call('beat', [Math.min(beats, beat + 2)])
+      }
+      expect(other.call('state', []), `beat ${beat}`).toEqual(host.call('state', []))
+    }
+  },
+)
+
+test('a link made in a task opens the task, with what was done and what the cluster says of it', async () => {
+  const host = await open({ scenario: 'pod-creation' })
+  const [task] = host.session.scenario.challenges
+  host.call('challenge', [task!.id])
+  const begun = await byLink(host)
+  expect(lessonOf(begun)?.challenge).toEqual(lessonOf(host)?.challenge)
+
+  for (const line of ['cordon node-1', 'delete pod -l app=web']) host.call('kubectl', [{ line }])
+  host.call('seek', [{ at: host.session.cursor + 30_000_000 }])
+  const { challenge } = lessonOf(host) ?? {}
+  expect(challenge?.outcome).toBe('reached')
+  const other = await byLink(host)
+  expect(lessonOf(other)).toMatchObject({ away: true, challenge })
+  expect(other.call('state', [])).toEqual(host.call('state', []))
+})
+
+test('a scenario of one’s own goes along, with its texts', async () => {
+  const file = readFileSync('src/features/lessons/scenarios/who-keeps-it.yaml', 'utf8').replace(
+    /^name: .*/m,
+    'name: my-own',
+  )
+  const host = await open({ scenario: 'file', file })
+  goOn(host)
+  const other = await byLink(host)
+  expect(other.frame()?.scenario).toEqual(host.frame()?.scenario)
+  expect(other.call('state', [])).toEqual(host.call('state', []))
+})
+
+test('a link that would be too long is not made', async () => {
+  const host = await open({ scenario: 'lab' })
+  const note = Array.from({ length: 60_000 }, (_, i) => ((i * i * 7919) % 65_521).toString(36)).join('')
+  host.call('kubectl', [{ line: 'get pods', files: { 'note.txt': note } }])
+  await host.prepare('share', [])
+  let refused: unknown
+  try {
+    host.call('share', [])
+  } catch (error) {
+    refused = error
+  }
+  expect(errorOf(refused).code).toBe('LongLink')
+})
+
+test('a link made of a cluster with a time of its own opens the same history', async () => {
+  const startTime = '2031-05-17T08:30:00Z'
+  const images = 'own/web: { log: ready }'
+  const host = await open({ scenario: 'lab', nodes: 2, startTime, images })
+  host.call('kubectl', [{ line: 'kubectl run web --image=own/web' }])
+  host.call('seek', [{ at: host.session.cursor + 20_000_000 }])
+  // Programs send much that is alike, so the link is packed.
+  host.call('kubectl', [{ line: 'kubectl get pods', files: { 'note.txt': 'and so on '.repeat(6_000) } }])
+  await host.prepare('share', [])
+  const link = host.call('share', [])
+  const other = await open({ scenario: 'lab', shared: link })
+  expect(other.call('digest', [])).toBe(host.call('digest', []))
+  expect(other.call('state', [])).toEqual(host.call('state', []))
+})

@@ -1,0 +1,96 @@
+// A session as a link: its commands and the position of the cursor. A link holds no saved state, because a change of the code
+// would break it. Opening it replays the commands.
+
+import type { LessonPlace } from '../../features/lessons/model/lesson.ts'
+import type { StampedCommand } from '../commands/commands.ts'
+import type { EtcdSize, MASTERS } from '../input/limits.ts'
+import { LIMITS } from '../input/limits.ts'
+import type { Session } from '../session.ts'
+
+/** Increase it when a change of the simulation alters the result of old links. */
+export const BUILD = 18
+
+/** Stands before links that are packed; see `packed-link.ts`. */
+export const PACKED = '~'
+
+export interface SharedSession {
+  readonly build: number
+  readonly scenario: string
+  readonly seed: number
+  /** The cluster's size, if it differs from the scenario's. */
+  readonly nodes?: number
+  readonly etcd?: EtcdSize
+  readonly masters?: (typeof MASTERS)[number]
+  readonly cursor: number
+  readonly commands: readonly StampedCommand[]
+  /** The reader's position in the lesson. Missing if the scenario has no lesson. */
+  readonly lesson?: LessonPlace
+  /** The user's own scenario file, in YAML. Other people don't have it. */
+  readonly file?: string
+  /** The start of the story by the cluster's clock. */
+  readonly startTime?: string
+  /** The user's own descriptions of images, in YAML. */
+  readonly images?: string
+}
+
+/** The texts with which the cluster was opened. Undefined: it was opened without this one. */
+export type GivenTexts = { readonly [Name in 'file' | 'startTime' | 'images']?: string | undefined }
+
+/** True for the options of `open` with a packed link. They are not checked yet. */
+export function hasPacked(options: unknown): boolean {
+  const { shared } = (options ?? {}) as { readonly shared?: unknown }
+  return typeof shared === 'string' && shared.startsWith(PACKED)
+}
+
+/** True if a page opens the link as it is. */
+export const isShort = ({ deeds, cursor, began }: Session, link: string): boolean =>
+  link.length <= LIMITS.link && deeds.length <= LIMITS.linkCommands && cursor - began <= LIMITS.linkMicros
+
+/** A link counts from the cluster's first moment, whatever its clock says then. This moves all its times. */
+export function movedBy<L extends Pick<SharedSession, 'cursor' | 'commands' | 'lesson'>>(
+  link: L,
+  micros: number,
+): L {
+  const { cursor, commands, lesson } = link
+  if (micros === 0) return link
+  const left = lesson === undefined || lesson.left === null ? null : lesson.left + micros
+  return {
+    ...link,
+    cursor: cursor + micros,
+    commands: commands.map((command) => ({ ...command, at: command.at + micros })),
+    ...(lesson === undefined ? {} : { lesson: { ...lesson, left } }),
+  }
+}
+
+export function share(session: Session, lesson: LessonPlace | null = null, texts: GivenTexts = {}): string {
+  const { scenario, seed, cursor, deeds, own, began } = session
+  const { nodes, etcd, controlPlanes } = scenario.topology
+  const size = {
+    ...(nodes === own.nodes ? {} : { nodes }),
+    ...(etcd === own.etcd ? {} : { etcd }),
+    ...(controlPlanes === own.controlPlanes ? {} : { masters: controlPlanes }),
+  }
+  const commands = deeds.filter((command) => command.at <= cursor)
+  const link = {
+    build: BUILD,
+    scenario: scenario.name,
+    seed,
+    ...size,
+    cursor,
+    commands,
+    ...(lesson === null ? {} : { lesson }),
+    ...texts,
+  }
+  return toBase64(new TextEncoder().encode(JSON.stringify(movedBy(link, -began))))
+}
+
+/** As base64url, which an address can hold. */
+export function toBase64(bytes: Uint8Array): string {
+  let binary = ''
+  for (const byte of bytes) binary += String.fromCharCode(byte)
+  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+}
+
+/** Throws if the text is something else. */
+export const fromBase64 = (text: string): Uint8Array =>
+  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (unit) => unit.charCodeAt(0))

@@ -1,0 +1,42 @@
+// Texts about a fault from the catalogue, with the name of its target.
+
+import { faults } from '../../cluster/faults/index.ts'
+import { same, text } from '../projections/phrases/phrase.ts'
+import { about } from '../protocol/names.ts'
+import type { Text } from '../protocol/text.ts'
+
+interface Hit {
+  readonly fault: string
+  readonly target: string
+}
+
+/** An act without its subject: "cut the power to node-2". */
+interface Deed {
+  readonly did: Text
+  /** Words for its end: the button, and the sentence afterwards. Absent: it is over at once. */
+  readonly heal?: { readonly do: Text; readonly did: Text }
+}
+
+export const faultTitle = (fault: string): Text => faults.get(fault)?.title ?? same(fault)
+
+/** "Cut the power: node-2". */
+export function faultHeading({ fault, target }: Hit): Text {
+  const title = faultTitle(fault)
+  return text(`${title.en}: ${target}`, `${title['zh-CN']}：${target}`)
+}
+
+/** "Cut the power to node-2", for a button. */
+export function faultButton(hit: Hit): Text {
+  const own = faults.get(hit.fault)?.told.do
+  return own === undefined ? faultHeading(hit) : about(own, hit.target)
+}
+
+export function faultDeed({ fault, target }: Hit): Deed {
+  const told = faults.get(fault)?.told
+  if (told === undefined) return { did: same(`${fault} ${target}`) }
+  const { heal } = told
+  const did = about(told.did, target)
+  return heal === undefined
+    ? { did }
+    : { did, heal: { do: about(heal.do, target), did: about(heal.did, target) } }
+}
