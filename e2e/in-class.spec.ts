@@ -1,6 +1,6 @@
 // Presentations and phones: a clicker is enough for the whole lesson, and the things in its focus are readable.
 
-import type { Language } from '../src/session/protocol/text.ts'
+import type { Language } from '../src/cluster/api/localized-text.ts'
 import { isSweep } from '../src/session/testing/sweep.ts'
 import { lessons } from './lesson-list.ts'
 import type { VitrinePage } from './vitrine-page.ts'

@@ -154,11 +154,7 @@ export const layers: readonly Layer[] = [
   {
     path: 'src/session/projections/',
     imports: [...apiTypes, KINDS],
-    types: [
-      'src/cluster/network/',
-      'src/cluster/controllers/shared/controller-facts.ts',
-      'src/session/protocol/text.ts',
-    ],
+    types: ['src/cluster/network/', 'src/cluster/controllers/shared/controller-facts.ts'],
     why: 'A projection reduces the trace. If it could reach into a component, it would show what nobody could observe.',
   },
   {

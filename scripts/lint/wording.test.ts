@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { LocalizedText } from '../../src/cluster/api/localized-text.ts'
 import {
   findScenario,
   loadScenarios,
@@ -43,9 +44,7 @@ test('texts are found in catalogues, calls and objects of both languages', () =>
     for (const language of ['en', 'zh-CN']) expect(count(folder, language), folder).toBeGreaterThan(30)
 })
 
-type Text = Readonly<Record<PageText['language'], string>>
-
-const isText = (value: object): value is Text => 'zh-CN' in value
+const isText = (value: object): value is LocalizedText => 'zh-CN' in value
 
 function* chineseIn(value: unknown): Generator<string> {
   if (typeof value !== 'object' || value === null) return

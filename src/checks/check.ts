@@ -1,13 +1,10 @@
 // A check is a promise that holds in every history, judged from outside. It reads only the trace, so it shares no code with the
 // parts that it checks. A few promises need a look into the processes. They are checked after the cluster has settled.
+
+import type { LocalizedText } from '../cluster/api/localized-text.ts'
 import type { ProcessId } from '../kernel/process.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
 import type { Change, Recorded } from './recorded.ts'
-
-interface Text {
-  readonly 'zh-CN': string
-  readonly en: string
-}
 
 /** The processes, as far as a check may see them. */
 export interface Processes {
@@ -20,9 +17,9 @@ export interface Processes {
 export interface Check {
   /** Kebab-case, as in `state().checks`. */
   readonly name: string
-  readonly title: Text
+  readonly title: LocalizedText
   /** The promise and its purpose, in a sentence or two. */
-  readonly explains: Text
+  readonly explains: LocalizedText
   /** True: the promise holds only after everything has settled. */
   readonly settles?: true
   /** `recorded` has the contents of etcd. All checks of a history share it, and it is up to date at every call. */

@@ -2,6 +2,7 @@
 // can be removed without moving the later ones.
 
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
 import type { Operation, Scenario } from '../../session/scenarios/scenario.ts'
 
@@ -93,7 +94,7 @@ const WITHIN_MILLIS = 60_000
 const both = (text: string): { en: string; 'zh-CN': string } => ({ en: text, 'zh-CN': text })
 
 /** A scenario with a single chapter. Only the story's own times decide when a step runs. */
-export function scenarioOf(story: Story, about: { readonly en: string; readonly 'zh-CN': string }): Scenario {
+export function scenarioOf(story: Story, about: LocalizedText): Scenario {
   const title = {
     en: `Random testing, seed ${story.seed}`,
     'zh-CN': `随机测试，种子 ${story.seed}`,

@@ -2,8 +2,8 @@
 // ?exercise= &exercises=, or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported
 // and ignored, and the page still works.
 
+import type { Language } from '../../cluster/api/localized-text.ts'
 import type { OpenOptions, Position } from '../../session/protocol/calls.ts'
-import type { Language } from '../../session/protocol/text.ts'
 import type { Catalogue } from '../../ui/i18n/catalogue.ts'
 import type { ViewName } from '../../ui/store/mode.ts'
 import { VIEWS } from '../../ui/store/mode.ts'

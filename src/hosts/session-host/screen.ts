@@ -1,6 +1,7 @@
 // Builds the frames for the page. A frame holds only the changes since the last one. Stage tables are compared entry by entry,
 // by identity: an unchanged entry is the same object.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { beatsOf, beatText, teachesSteps } from '../../features/lessons/model/beats.ts'
 import type { Lesson } from '../../features/lessons/model/lesson.ts'
 import type { Practice } from '../../features/practice/model/practice.ts'
@@ -40,7 +41,6 @@ import type {
   TimelineView,
 } from '../../session/protocol/frame.ts'
 import type { ScenarioView } from '../../session/protocol/scenario.ts'
-import type { Text } from '../../session/protocol/text.ts'
 import type { FleetFocus, LessonView, ViewStates } from '../../session/protocol/views.ts'
 import { nextChapter } from '../../session/scenarios/next-chapter.ts'
 import { durationMicros } from '../../session/scenarios/scenario.ts'
@@ -60,7 +60,7 @@ const MAX_LOOKED = 5_000
 // cache: the words beside a message in flight.
 const wordsOfMessages = new WeakMap<Delivery, Flight['words']>()
 
-const named = (name: string): Text => ({ en: name, 'zh-CN': name })
+const named = (name: string): LocalizedText => ({ en: name, 'zh-CN': name })
 
 export class Screen {
   private readonly session: Session

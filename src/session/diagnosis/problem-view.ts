@@ -1,12 +1,13 @@
 // The diagnosis as the page and scripts get it: trees from each symptom down to its root causes.
-import type { Text } from '../protocol/text.ts'
+
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 
 /** A way to remove a root cause. */
 export interface Fix {
   /** The label of a button beside the problem: "Power on". */
-  readonly text: Text
+  readonly text: LocalizedText
   /** The label of a button that stands alone: "Power on node-1". */
-  readonly title: Text
+  readonly title: LocalizedText
   /** The ids of faults for `heal`, or a line for the terminal. */
   readonly does: { readonly heal: readonly string[] } | { readonly line: string }
 }
@@ -14,8 +15,8 @@ export interface Fix {
 /** A timer or a default that belongs to a problem, and is nothing to fix. */
 export interface ProblemNote {
   readonly kind: string
-  readonly text: Text
-  readonly why: Text
+  readonly text: LocalizedText
+  readonly why: LocalizedText
   readonly look: 'timer' | 'default' | 'good'
 }
 
@@ -26,11 +27,11 @@ export interface Problem {
   readonly subject: string
   /** The subject, and those of equal problems that were merged into this one. */
   readonly subjects: readonly string[]
-  readonly text: Text
+  readonly text: LocalizedText
   /** A second, smaller line: "Did you mean nginx?" */
-  readonly detail?: Text
+  readonly detail?: LocalizedText
   /** The rule of Kubernetes behind the problem, in a sentence or two. */
-  readonly why: Text
+  readonly why: LocalizedText
   /** The command that would show the problem on a real cluster. */
   readonly reveal?: string
   readonly causes: readonly Problem[]

@@ -1,18 +1,21 @@
 // Short labels for the user's acts on the timeline, which has no room for sentences.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { SessionCommand } from '../commands/commands.ts'
 import type { FaultSpec } from '../commands/fault-spec.ts'
 import { outsideWrite } from '../commands/outside-write.ts'
 import type { Branch } from '../history/branch.ts'
-import type { Text } from '../protocol/text.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
 import { faultDeed } from '../texts/fault-words.ts'
 
-const same = (text: string): Text => ({ en: text, 'zh-CN': text })
+const same = (text: string): LocalizedText => ({ en: text, 'zh-CN': text })
 
 /** Null for a command that no user gave: a step of the script, or a program that only reads. */
-export function actLabel(command: SessionCommand, { commands }: Pick<Branch, 'commands'>): Text | null {
+export function actLabel(
+  command: SessionCommand,
+  { commands }: Pick<Branch, 'commands'>,
+): LocalizedText | null {
   switch (command.do) {
     case 'kubectl':
       return same(command.line.trim().replace('\u0003', '^C').replace('\u0004', '^D'))
@@ -51,7 +54,7 @@ export function actLabel(command: SessionCommand, { commands }: Pick<Branch, 'co
 export function shortLabel(
   command: SessionCommand,
   { commands }: Pick<Branch, 'commands'>,
-): Text | undefined {
+): LocalizedText | undefined {
   if (command.do === 'send-requests') return { en: 'visitors', 'zh-CN': '访客' }
   if (command.do === 'stop-requests') return { en: 'no visitors', 'zh-CN': '停止访问' }
   const ended = command.do === 'heal' ? faultWithId(command.id, commands) : undefined
@@ -64,13 +67,17 @@ export function shortLabel(
     : { en: `${target} on`, 'zh-CN': `${target} 通电` }
 }
 
-const DONE: Readonly<Record<string, Text>> = {
+const DONE: Readonly<Record<string, LocalizedText>> = {
   POST: { en: 'created', 'zh-CN': '创建' },
   DELETE: { en: 'deleted', 'zh-CN': '删除' },
 }
-const CHANGED: Text = { en: 'changed', 'zh-CN': '修改' }
+const CHANGED: LocalizedText = { en: 'changed', 'zh-CN': '修改' }
 
-function requestLabel({ method, path, body }: SessionCommand & { readonly do: 'request' }): Text | null {
+function requestLabel({
+  method,
+  path,
+  body,
+}: SessionCommand & { readonly do: 'request' }): LocalizedText | null {
   const write = outsideWrite(method, path)
   if (write === null) return null
   // A new object has its name in the body, which may be in binary.
@@ -81,7 +88,7 @@ function requestLabel({ method, path, body }: SessionCommand & { readonly do: 'r
 }
 
 /** The name of a branch: the title of its task, the act that it leaves out, or the first act on it. */
-export function branchLabel(branch: Branch, { challenges }: Pick<Scenario, 'challenges'>): Text {
+export function branchLabel(branch: Branch, { challenges }: Pick<Scenario, 'challenges'>): LocalizedText {
   const challenge = challenges.find(({ id }) => id === branch.label)
   if (challenge !== undefined) return challenge.title
   const left = branch.without === null ? null : actLabel(branch.without, branch)

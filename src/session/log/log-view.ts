@@ -1,7 +1,7 @@
 // The log and the forecast as the page and scripts get them.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { FaultSpec } from '../commands/fault-spec.ts'
-import type { Text } from '../protocol/text.ts'
 
 /** One thing that a component or the user did. Later events never change an entry. */
 export interface LogEntry {
@@ -15,7 +15,7 @@ export interface LogEntry {
   readonly subject: string
   readonly kind: string
   /** What the actor did, without the actor: "started Pod xrsp2". An action is a whole sentence: "You powered off node-1". */
-  readonly text: Text
+  readonly text: LocalizedText
 }
 
 /** A line of the column: one entry, or several of one kind that came together ("started 3 Pods"). */
@@ -24,9 +24,9 @@ export interface LogLine extends LogEntry {
   readonly until: number
   readonly tone: 'plain' | 'trouble' | 'good'
   /** The rule of Kubernetes behind it, in a sentence or two. Null: it needs none. */
-  readonly why: Text | null
+  readonly why: LocalizedText | null
   /** A name for the moment, for the time bar and the button that skips: "NotReady". Null: it is no landmark. */
-  readonly short: Text | null
+  readonly short: LocalizedText | null
   /** Null: the line is no action. `isRefused`: the command failed, and changed nothing. */
   readonly action: { readonly isFault: boolean; readonly isRefused: boolean } | null
 }
@@ -35,7 +35,7 @@ export interface LogLine extends LogEntry {
 export interface Experiment {
   readonly id: string
   /** The label of its button: "Power off node-1". */
-  readonly text: Text
+  readonly text: LocalizedText
   readonly does:
     | { readonly line: string }
     | { readonly fault: FaultSpec }

@@ -1,8 +1,8 @@
 // The creation of the followed Pod at the cursor, as the page gets it. Times are microseconds of virtual time.
+
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { DecisionView } from '../projections/inspection.ts'
 import type { StepId } from '../protocol/creation-steps.ts'
-import type { Text } from '../protocol/text.ts'
-
 /** What a message says, in the words of the API. */
 export interface MessageLabel {
   /** The type of a watch event, the method of a request, or the name of a call: `ADDED`, `POST`, `RunPodSandbox`. */
@@ -41,7 +41,7 @@ export interface CreationStep extends MessageLabel {
   /** The moment that shows its result. Null while `seq` is. */
   readonly endsAt: number | null
   /** The finding of a controller. */
-  readonly finding: Text | null
+  readonly finding: LocalizedText | null
 }
 
 /** What a step lacks. */

@@ -1,5 +1,6 @@
 // Follows one Pod through its creation. The result is a function of the branch, the moment and the chosen Pod.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import { teachesSteps } from '../../features/lessons/model/beats.ts'
 import { endOf } from '../../features/lessons/model/legs.ts'
@@ -11,7 +12,6 @@ import { glanceOf } from '../projections/phrases/index.ts'
 import type { Position } from '../protocol/calls.ts'
 import type { StepId } from '../protocol/creation-steps.ts'
 import { isStepId } from '../protocol/creation-steps.ts'
-import type { Text } from '../protocol/text.ts'
 import type { Session } from '../session.ts'
 import type { TrackedObject } from './creation-log.ts'
 import { CreationLog } from './creation-log.ts'
@@ -217,7 +217,7 @@ function objectView(object: TrackedObject | undefined, now: number): CreationObj
 }
 
 /** A finding stays in the figure after the controller has acted on it, so counts are told in the past. */
-function findingOf(fact: Parameters<typeof glanceOf>[0]): Text {
+function findingOf(fact: Parameters<typeof glanceOf>[0]): LocalizedText {
   if (fact.did !== 'create-pods' || !('want' in fact && 'have' in fact)) return glanceOf(fact)
   return { en: `wanted ${fact.want}, had ${fact.have}`, 'zh-CN': `要 ${fact.want} 个，当时 ${fact.have} 个` }
 }

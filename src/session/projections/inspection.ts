@@ -1,8 +1,9 @@
 // The inspector's answers about a thing at the cursor, as the page gets them.
+
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { DiskPart } from '../../kernel/trace.ts'
 import type { Row } from './rows.ts'
 import type { StageView } from './stage-view.ts'
-
 export type Subject =
   | { readonly kind: 'event'; readonly seq: number }
   /** `resource/namespace/name` or `resource/name`. */
@@ -90,16 +91,14 @@ export interface ServiceBackends {
   readonly rules: readonly { readonly node: string; readonly pods: readonly string[] }[]
 }
 
-type Text = Readonly<Record<'en' | 'zh-CN', string>>
-
 /** A command that failed. */
 export interface RefusedCommand {
   readonly line: string
   /** Its error message, or an empty text. */
   readonly said: string
-  readonly reason: Text
+  readonly reason: LocalizedText
   /** The rule that the command broke. */
-  readonly rule: Text
+  readonly rule: LocalizedText
 }
 
 export type Inspection =

@@ -1,13 +1,13 @@
 // Short labels for messages on their way, in everyday words. Derived from the message's facts.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Facts } from './facts.ts'
 import { glanceOf } from './phrases/index.ts'
-import type { Text } from './phrases/phrase.ts'
 import { same, text } from './phrases/phrase.ts'
 
-export function legWords(event: TraceEvent, facts: Facts): Text {
+export function legWords(event: TraceEvent, facts: Facts): LocalizedText {
   if ('fact' in event) return glanceOf(event.fact)
   const kind = KINDS.nameOf(facts.resource ?? '')
   switch (facts.type) {
@@ -52,7 +52,7 @@ export function legWords(event: TraceEvent, facts: Facts): Text {
 }
 
 /** Messages with the same label for every content. */
-const TALK: Readonly<Record<string, Text>> = {
+const TALK: Readonly<Record<string, LocalizedText>> = {
   docker: { en: 'a command for Docker', 'zh-CN': 'Docker 命令' },
   'docker-stream': { en: 'a command for Docker', 'zh-CN': 'Docker 命令' },
   'docker-result': { en: 'Docker’s answer', 'zh-CN': 'Docker 的结果' },
@@ -65,7 +65,7 @@ const TALK: Readonly<Record<string, Text>> = {
   'etcd-watch-create': { en: 'tell me what changes', 'zh-CN': '有变化就通知我' },
 }
 
-function streamWords({ carries, exitCode }: Facts): Text {
+function streamWords({ carries, exitCode }: Facts): LocalizedText {
   if (carries === 'input') return { en: 'what was typed', 'zh-CN': '输入的内容' }
   if (carries === 'output') return { en: 'what it printed', 'zh-CN': '命令的输出' }
   return exitCode === undefined
@@ -73,7 +73,7 @@ function streamWords({ carries, exitCode }: Facts): Text {
     : { en: 'it has ended', 'zh-CN': '命令已结束' }
 }
 
-function visitWords({ answer, status }: Facts): Text {
+function visitWords({ answer, status }: Facts): LocalizedText {
   if (answer === 'refused') return { en: 'refused', 'zh-CN': '被拒绝' }
   return Number(status) < 400 ? { en: 'the page', 'zh-CN': '网页' } : same(status ?? '')
 }
@@ -88,7 +88,7 @@ const severalOf = (kind: string): string =>
         ? kind
         : `${kind}s`
 
-function requestWords(facts: Facts, kind: string): Text {
+function requestWords(facts: Facts, kind: string): LocalizedText {
   const { method, path = '', watch, subresource, object = '', fromKind } = facts
   const isOwnPods = fromKind === 'kubelet' && kind === 'Pod'
   if (isOwnPods && watch === 'true')
@@ -115,20 +115,20 @@ function requestWords(facts: Facts, kind: string): Text {
   return { en: `change the ${kind}`, 'zh-CN': `修改 ${kind}` }
 }
 
-function answerWords({ status = '' }: Facts): Text {
+function answerWords({ status = '' }: Facts): LocalizedText {
   if (status === '201') return { en: 'created', 'zh-CN': '已创建' }
   return Number(status) < 400
     ? { en: 'here it is', 'zh-CN': '返回结果' }
     : { en: `error ${status}`, 'zh-CN': `出错 ${status}` }
 }
 
-function watchWords({ event }: Facts, kind: string): Text {
+function watchWords({ event }: Facts, kind: string): LocalizedText {
   if (event === 'ADDED') return { en: `a new ${kind}`, 'zh-CN': `有新 ${kind}` }
   if (event === 'DELETED') return { en: `the ${kind} is gone`, 'zh-CN': `${kind} 已删除` }
   return { en: `the ${kind} changed`, 'zh-CN': `${kind} 有变化` }
 }
 
-function raftWords({ inner = '', reject }: Facts): Text {
+function raftWords({ inner = '', reject }: Facts): LocalizedText {
   if (inner === 'MsgProp') return { en: 'for the leader', 'zh-CN': '转给 Leader' }
   if (inner === 'MsgApp') return { en: 'copy', 'zh-CN': '复制' }
   if (inner === 'MsgAppResp') return { en: 'got it', 'zh-CN': '存好了' }
@@ -138,7 +138,7 @@ function raftWords({ inner = '', reject }: Facts): Text {
   return { en: '“I lead”', 'zh-CN': '“我是 Leader”' }
 }
 
-const CALLS: Readonly<Record<string, Text>> = {
+const CALLS: Readonly<Record<string, LocalizedText>> = {
   RunPodSandbox: { en: 'prepare the Pod', 'zh-CN': '准备 Pod 沙箱' },
   PullImage: { en: 'fetch the image', 'zh-CN': '拉取镜像' },
   CreateContainer: { en: 'create the container', 'zh-CN': '创建容器' },
@@ -149,9 +149,9 @@ const CALLS: Readonly<Record<string, Text>> = {
   DEL: { en: 'disconnect its network', 'zh-CN': '断开网络' },
 }
 
-const callWords = ({ call = '' }: Facts): Text => CALLS[call] ?? same(call)
+const callWords = ({ call = '' }: Facts): LocalizedText => CALLS[call] ?? same(call)
 
-const STEPS: Readonly<Record<string, Text>> = {
+const STEPS: Readonly<Record<string, LocalizedText>> = {
   'pod-accepted': { en: 'takes the Pod', 'zh-CN': '接手 Pod' },
   'volumes-mounted': { en: 'volumes are ready', 'zh-CN': '卷已就绪' },
   'sandbox-created': { en: 'pause is running', 'zh-CN': 'pause 已运行' },
@@ -174,7 +174,7 @@ const STEPS: Readonly<Record<string, Text>> = {
 export const POWER = { on: text('power on', '通电'), off: text('no power', '断电') } as const
 
 /** The label for a component's own work. */
-function workWords(facts: Facts, kind: string): Text {
+function workWords(facts: Facts, kind: string): LocalizedText {
   switch (facts.type) {
     case 'schedule':
       return facts.node === undefined || facts.node === 'null'
@@ -202,7 +202,7 @@ function workWords(facts: Facts, kind: string): Text {
 }
 
 /** @param micros virtual time in which nothing of the story happens */
-export function waitWords(micros: number): Text {
+export function waitWords(micros: number): LocalizedText {
   const seconds = Math.round(micros / 1_000_000)
   const [minutes, rest] = [Math.floor(seconds / 60), seconds % 60]
   if (minutes === 0) return { en: `${seconds} s pass`, 'zh-CN': `过了 ${seconds} 秒` }

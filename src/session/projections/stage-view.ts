@@ -1,7 +1,7 @@
 // The data of the stage: the recorded cluster (API objects) and the real one (processes and containers), apart. `stage.ts` has
 // the fold that fills it. Every table has ids as keys, so that hosts can send differences.
 
-import type { Text } from './phrases/phrase.ts'
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 
 export interface HostView {
   readonly name: string
@@ -23,7 +23,7 @@ export interface ProcessView {
   /** The missing part that keeps a running controller-manager or scheduler from working; null: it can work. */
   readonly waitsFor: 'etcd' | 'kube-apiserver' | 'lease' | null
   /** The newest result of the component: the finding of a controller, or a scheduling decision. */
-  readonly says: Text | null
+  readonly says: LocalizedText | null
   /** The `seq` and the moment of that line. */
   readonly saysSeq: number
   readonly saysAt: number

@@ -3,6 +3,7 @@
 
 import type { AddedNode } from '../../cluster/api/added-node.ts'
 import { isAddedNode } from '../../cluster/api/added-node.ts'
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { ApiMessage, StreamMessage } from '../../cluster/api/messages.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
@@ -10,7 +11,6 @@ import { isMessage } from '../../kernel/trace.ts'
 import { parseApiPath, processKind } from './facts.ts'
 import { noteCutOff, noteElection, noteLease, noteLoss } from './leaders.ts'
 import { sentenceOf } from './phrases/index.ts'
-import type { Text } from './phrases/phrase.ts'
 import { same } from './phrases/phrase.ts'
 import type { Picture } from './picture.ts'
 import { change } from './picture.ts'
@@ -220,7 +220,7 @@ function addMachine(stage: Picture, { node, processes }: AddedNode): Picture {
   return change(change(stage, 'hosts', hosts), 'processes', all)
 }
 
-const says = (stage: Picture, event: RecordedEvent, text: Text): Picture =>
+const says = (stage: Picture, event: RecordedEvent, text: LocalizedText): Picture =>
   changeProcess(stage, event.process, { says: text, saysSeq: event.seq, saysAt: event.at })
 
 function changeProcess(stage: Picture, id: string, fields: Partial<ProcessView>): Picture {

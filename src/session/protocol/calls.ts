@@ -1,6 +1,7 @@
 // The calls from a page to the host that runs its simulation, with their answers. All data can be cloned by `postMessage`.
 // `window.vitrine` and the server offer the same calls.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { CourseItem } from '../../features/practice/model/format/exercise.ts'
 import type { FaultSpec } from '../commands/fault-spec.ts'
 import type { Problem } from '../diagnosis/problem-view.ts'
@@ -16,7 +17,6 @@ import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
 import type { LineHint } from './hint-view.ts'
 import type { TrialView } from './lesson-view.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
-import type { Text } from './text.ts'
 
 /** The largest manifest or scenario file in a call: bytes in the page, and characters in its host. */
 export const MAX_FILE_MIB = 1
@@ -43,14 +43,14 @@ export type Position =
 
 export interface FaultEntry {
   readonly name: string
-  readonly title: Text
-  readonly explains: Text
+  readonly title: LocalizedText
+  readonly explains: LocalizedText
   /** The fault's name in the menu of a thing: "Cut the power". */
-  readonly act: Text
+  readonly act: LocalizedText
   /** The text of a button, with `…` for the target: "Cut the power to …". */
-  readonly does: Text
+  readonly does: LocalizedText
   /** The text of the button that heals the fault, with `…` for the target. Null: the fault ends at once. */
-  readonly heals: Text | null
+  readonly heals: LocalizedText | null
   /** Possible targets. */
   readonly targets: readonly ('host' | 'process' | 'node' | 'member' | 'link' | 'pod' | 'message')[]
   /** The kinds of processes among the targets. Default: all. */
@@ -69,8 +69,8 @@ export interface KindEntry {
 /** An invariant that must hold in every history. */
 export interface CheckEntry {
   readonly name: string
-  readonly title: Text
-  readonly explains: Text
+  readonly title: LocalizedText
+  readonly explains: LocalizedText
   /** True if the check runs only on a settled cluster, in tests and random testing. The page never runs it. */
   readonly settles: boolean
 }
@@ -210,7 +210,7 @@ export interface Calls {
    */
   check(options: { readonly trial?: boolean }): OutputView
   /** A fault of the reader's repair, such as that the next release undoes it. Null: it has none. */
-  objection(): Text | null
+  objection(): LocalizedText | null
   /** The hint for the newest line, if it was mistyped. In an exercise it corrects only the wording. */
   hint(): LineHint | null
   /** Goes to the end of the command that still runs in the terminal. */
@@ -271,7 +271,7 @@ export interface CallError {
   readonly code: string
   readonly message: string
   /** The message in the page's languages. Missing if there is no translation. */
-  readonly texts?: Text
+  readonly texts?: LocalizedText
 }
 
 export type FromHost =

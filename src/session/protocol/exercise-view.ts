@@ -1,8 +1,8 @@
 // The data of an exercise that a page gets: its texts as blocks, and nothing of its scripts.
 
+import type { Language, LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { Exercise } from '../../features/practice/model/format/exercise.ts'
 import type { Block } from './markdown-document.ts'
-import type { Language, Text } from './text.ts'
 
 export interface ExerciseView
   extends Pick<
@@ -14,7 +14,7 @@ export interface ExerciseView
 }
 
 export interface PageView {
-  readonly title: Text
+  readonly title: LocalizedText
   readonly blocks: Readonly<Record<Language, readonly Block[]>>
   readonly hasCheck: boolean
   /** The author's own way, as lines for the terminal. */
@@ -77,7 +77,7 @@ export interface CheckView {
   readonly exitCode: number
   /** The part of the step that is done, from 0 to 1. */
   readonly share: number
-  readonly output: Text
+  readonly output: LocalizedText
   /** The command that said no. Null: the step is done, or no command can be named. */
   readonly reason: CheckReason | null
 }

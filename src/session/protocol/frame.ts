@@ -1,6 +1,7 @@
 // Frames: the current data of the page. The host sends a frame whenever something visible has changed. All data can be cloned
 // by `postMessage`.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { ArchitectureView, MessageLabel } from '../pod-creation/creation-view.ts'
 import type { FleetPatch } from '../projections/fleet-patch.ts'
 import type { ViewStates } from '../projections/index.ts'
@@ -9,7 +10,6 @@ import type { StageView } from '../projections/stage-view.ts'
 import type { PracticeView } from './exercise-view.ts'
 import type { LessonView } from './lesson-view.ts'
 import type { ScenarioView } from './scenario.ts'
-import type { Text } from './text.ts'
 
 export type ClockMode = 'teaching' | 'real'
 
@@ -45,7 +45,7 @@ export interface Flight {
   readonly label: string
   readonly detail: string
   /** A short label in everyday words. */
-  readonly words: Text
+  readonly words: LocalizedText
   readonly level: Level
   /** True if the message is on the causal chain that the story follows. */
   readonly followed: boolean
@@ -89,9 +89,9 @@ export interface TimelineMark {
   readonly id: string
   readonly seq: number
   /** The words for somebody's act. */
-  readonly label: Text
+  readonly label: LocalizedText
   /** A word or two for the time bar: "node-1 off". Absent: the label has to do. */
-  readonly short?: Text
+  readonly short?: LocalizedText
   /** The thing that a fault hits, or that is restored. */
   readonly target?: string
   /** True if a program outside the cluster did it. */
@@ -103,7 +103,7 @@ export interface BranchView {
   readonly parent: string | null
   readonly forkedAt: number
   /** The first act on this branch. */
-  readonly label: Text
+  readonly label: LocalizedText
   readonly head: number
   readonly current: boolean
   /** The last moment that it shares with the current branch, and the screen milliseconds from there to its head. */

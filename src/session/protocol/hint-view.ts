@@ -1,5 +1,6 @@
 // The hint for a typed line, as the page gets it.
-import type { Text } from './text.ts'
+
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 
 /** What was wrong with a typed line, and the lines that were probably meant. */
 export interface LineHint {
@@ -7,9 +8,9 @@ export interface LineHint {
   readonly command: number
   /** The name of its entry in the table of hints. */
   readonly kind: string
-  readonly text: Text
+  readonly text: LocalizedText
   /** The rule behind the mistake. */
-  readonly why: Text
+  readonly why: LocalizedText
   /** At most two lines, each with the label of its button. */
-  readonly lines: readonly { readonly line: string; readonly text: Text }[]
+  readonly lines: readonly { readonly line: string; readonly text: LocalizedText }[]
 }

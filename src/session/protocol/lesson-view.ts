@@ -1,10 +1,9 @@
 // The data of a lesson for the page: the texts of its beats are sent once, the current position with each frame.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { MessageLabel } from '../pod-creation/creation-view.ts'
 import type { DecisionView } from '../projections/inspection.ts'
 import type { OwnerView } from './owner-view.ts'
-
-type Text = Readonly<Record<'zh-CN' | 'en', string>>
 
 /** The proof of a beat, shown under its words. */
 export type Proof =
@@ -38,11 +37,11 @@ export interface BeatText {
   readonly chapter: string | null
   /** The milestones that it shows. */
   readonly milestones: readonly string[]
-  readonly title: Text
+  readonly title: LocalizedText
   /** About 40 words, or 80 Chinese characters. Light Markdown. */
-  readonly words: Text
+  readonly words: LocalizedText
   /** The text behind "More". Empty: no such button. */
-  readonly more: Text
+  readonly more: LocalizedText
   /** True if an earlier lesson has taught this beat. */
   readonly known: boolean
   /** The view that shows it, unless the reader has chosen another. */
@@ -54,7 +53,7 @@ export interface Leg {
   /** Screen milliseconds since the motion began. */
   readonly from: number
   readonly to: number
-  readonly label: Text
+  readonly label: LocalizedText
   /**
    * Senders and receivers. For a component's own work both are the same. Requests end at a Pod, `pods/namespace/name`, and may
    * come from `visitors`. `command` is the `seq` of your command, where that sends or gets the message.
@@ -91,12 +90,12 @@ export interface Act {
   /** `own`: the lesson has its own words for it. */
   readonly kind: 'kubectl' | 'fault' | 'heal' | 'requests' | 'add' | 'own'
   /** The text of the button: the command line, or "Cut the power to node-2". */
-  readonly label: Text
+  readonly label: LocalizedText
 }
 
 /** The current result of a trial. */
 export interface TrialView {
-  readonly label: Text
+  readonly label: LocalizedText
   /** Virtual microseconds from the command to the newest write, or to the end of a finished trial. */
   readonly micros: number
   /** Writes to etcd since the command. */
@@ -106,25 +105,25 @@ export interface TrialView {
 
 /** Questions about the reader's own case. The points of the answers select one of the texts. */
 export interface AdviceText {
-  readonly title: Text
+  readonly title: LocalizedText
   readonly questions: readonly {
-    readonly ask: Text
-    readonly options: readonly { readonly text: Text; readonly points: number }[]
+    readonly ask: LocalizedText
+    readonly options: readonly { readonly text: LocalizedText; readonly points: number }[]
   }[]
   /** Sorted by `least`, the smallest sum of points for this text. */
-  readonly answers: readonly { readonly least: number; readonly text: Text }[]
+  readonly answers: readonly { readonly least: number; readonly text: LocalizedText }[]
 }
 
 /** A task after the lesson, judged by the cluster's state. */
 export interface ChallengeText {
   readonly id: string
-  readonly title: Text
+  readonly title: LocalizedText
   /** Conditions for the end of the task. Empty: the title names the only one. */
-  readonly steps: readonly Text[]
+  readonly steps: readonly LocalizedText[]
   /** The result to beat. */
-  readonly compare: Text
+  readonly compare: LocalizedText
   /** The page shows this text if a condition that had to hold the whole time fails. */
-  readonly broken: Text | null
+  readonly broken: LocalizedText | null
   /** The time limit, in microseconds; null: there is none. */
   readonly within: number | null
 }
@@ -133,7 +132,7 @@ export interface ChallengeText {
 export interface ChallengeView {
   readonly id: string
   /** A hint with the current names of this cluster, so its commands can be run unchanged. */
-  readonly hint: Text
+  readonly hint: LocalizedText
   /** The moment at which the reader took the task. What came before is the lesson's. */
   readonly takenAt: number
   /** The start of the task's clock. Null: a command starts it. */

@@ -1,17 +1,18 @@
 // Names of things as sentences have them, in both languages. The page and its host call a thing the same.
-import type { Text } from './text.ts'
 
-const text = (en: string, chinese: string): Text => ({ en, 'zh-CN': chinese })
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+
+const text = (en: string, chinese: string): LocalizedText => ({ en, 'zh-CN': chinese })
 
 /** `a`, `a and b`, `a, b and c`. */
-export function listOf(names: readonly string[]): Text {
+export function listOf(names: readonly string[]): LocalizedText {
   const last = names.at(-1) ?? ''
   if (names.length < 2) return text(last, last)
   const others = names.slice(0, -1)
   return text(`${others.join(', ')} and ${last}`, `${others.join('、')} 和 ${last}`)
 }
 
-export const listOfTexts = (texts: readonly Text[]): Text =>
+export const listOfTexts = (texts: readonly LocalizedText[]): LocalizedText =>
   text(listOf(texts.map(({ en }) => en)).en, listOf(texts.map((one) => one['zh-CN']))['zh-CN'])
 
 /** The part of `namespace/name` that a reader knows a thing by. */
@@ -21,22 +22,22 @@ const shortName = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 const ON_NODES: ReadonlySet<string> = new Set(['kubelet', 'containerd', 'kube-proxy', 'cni'])
 
 /** `kube-scheduler-1`, `the kubelet on node-1`. */
-export function processName(id: string): Text {
+export function processName(id: string): LocalizedText {
   const [host = '', process = ''] = id.split('/')
   return ON_NODES.has(process) ? text(`the ${process} on ${host}`, `${host} 的 ${process}`) : text(id, id)
 }
 
 /** The target of a fault. `a~b,c` is a link; a Pod goes by its name, without its namespace; a process of a node by both. */
-function targetName(target: string): Text {
+function targetName(target: string): LocalizedText {
   const [left = '', right] = target.split('~')
-  const side = (things: string): Text => listOfTexts(things.split(',').map(nameOf))
+  const side = (things: string): LocalizedText => listOfTexts(things.split(',').map(nameOf))
   if (right === undefined || right === '*') return side(left)
   const [from, to] = [side(left), side(right)]
   return text(`${from.en} to ${to.en}`, `${from['zh-CN']} 与 ${to['zh-CN']} 之间`)
 }
 
 /** Puts the name of a fault's target into its words: "Turn … back on". */
-export function about(words: Text, target: string): Text {
+export function about(words: LocalizedText, target: string): LocalizedText {
   const name = targetName(target)
   return text(
     words.en.replace('…', () => name.en),
@@ -44,7 +45,7 @@ export function about(words: Text, target: string): Text {
   )
 }
 
-function nameOf(target: string): Text {
+function nameOf(target: string): LocalizedText {
   const process = processName(target)
   const short = shortName(target)
   return process.en === target ? text(short, short) : process

@@ -1,34 +1,34 @@
 // A scenario for the page: its texts, in the order of the story.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { AdviceText, BeatText, ChallengeText } from './lesson-view.ts'
-import type { Text } from './text.ts'
 
 export interface MilestoneText {
   readonly id: string
-  readonly title: Text
+  readonly title: LocalizedText
   /** Explains the step, its reason, and differences from the real system. Light Markdown: paragraphs, `code`, **bold**. */
-  readonly text: Text
+  readonly text: LocalizedText
   /** A short name for the timeline. */
-  readonly short: Text
+  readonly short: LocalizedText
 }
 
 export interface QuestionText {
   readonly id: string
   /** The id of the milestone after which the question is asked. */
   readonly after: string
-  readonly ask: Text
+  readonly ask: LocalizedText
   readonly options: readonly {
     readonly id: string
-    readonly text: Text
+    readonly text: LocalizedText
     readonly right: boolean
-    readonly because: Text
+    readonly because: LocalizedText
   }[]
 }
 
 export interface ChapterText {
   readonly id: string
-  readonly title: Text
-  readonly intro: Text
+  readonly title: LocalizedText
+  readonly intro: LocalizedText
   /** The chapter's command line, ready in the terminal. Null if the chapter has none. */
   readonly command: string | null
   /** The files for the command line, by name. */
@@ -39,8 +39,8 @@ export interface ChapterText {
 
 export interface ScenarioSummary {
   readonly name: string
-  readonly title: Text
-  readonly about: Text
+  readonly title: LocalizedText
+  readonly about: LocalizedText
 }
 
 export interface ScenarioView extends ScenarioSummary {
@@ -59,7 +59,7 @@ export interface ScenarioView extends ScenarioSummary {
   /** True if its milestones are the numbered steps of a Pod's creation. */
   readonly teachesSteps: boolean
   /** The results of the lesson: a few words such as "50 s", and a sentence. */
-  readonly recap: readonly { readonly lead: Text; readonly text: Text }[]
+  readonly recap: readonly { readonly lead: LocalizedText; readonly text: LocalizedText }[]
   readonly advice?: AdviceText | undefined
   readonly challenges: readonly ChallengeText[]
 }

@@ -1,11 +1,11 @@
 // The groups of the sequence view: the chapters of a lesson, and the user's acts between them.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { SessionCommand } from '../commands/commands.ts'
 import { asTyped } from '../commands/typed-line.ts'
 import type { Branch } from '../history/branch.ts'
 import { same, text } from '../projections/phrases/phrase.ts'
-import type { Text } from '../protocol/text.ts'
 import type { Session } from '../session.ts'
 import { faultHeading } from '../texts/fault-words.ts'
 import type { SequenceGroup } from './view.ts'
@@ -56,7 +56,7 @@ function actsOf({ commands }: Branch): readonly Boundary[] {
 
 type FaultCommand = SessionCommand & { readonly do: 'fault' }
 
-function titleOf(command: SessionCommand, faults: readonly FaultCommand[]): Text | null {
+function titleOf(command: SessionCommand, faults: readonly FaultCommand[]): LocalizedText | null {
   switch (command.do) {
     case 'kubectl': {
       if (READS.test(command.line)) return null

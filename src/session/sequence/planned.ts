@@ -1,11 +1,11 @@
 // The expected step of a milestone, derived from its pattern: lanes and label. Null if the pattern is too general.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { machineNamed } from '../../cluster/api/machine-names.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { MilestonePattern, Pattern } from '../projections/milestones.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
 import { label, text } from '../projections/phrases/phrase.ts'
-import type { Text } from '../protocol/text.ts'
 import type { Place } from './lanes.ts'
 import { ANY_NODE, APISERVER, CONTROLLERS, ETCD, placeOf, SCHEDULER } from './lanes.ts'
 import type { Step } from './row-book.ts'
@@ -18,7 +18,7 @@ const RUNTIME: Place = { kind: 'runtime', node: ANY_NODE }
 
 /** @param resolve returns the value of a reference such as `$power-lost.target`, or undefined if it isn't known yet */
 export function plannedStep(
-  { on, short }: MilestonePattern & { readonly short: Text },
+  { on, short }: MilestonePattern & { readonly short: LocalizedText },
   resolve: (reference: string) => string | undefined,
 ): Planned | null {
   const patterns: readonly Pattern[] = Array.isArray(on) ? on : [on as Pattern]

@@ -1,7 +1,7 @@
 // The data of the sequence view: lanes for the components, and rows in the order of time. A row is a step of the story: a
 // message with its answer, a change with its watchers, or a component's own work. Repeated steps share a row.
 
-type Text = Readonly<Record<'zh-CN' | 'en', string>>
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 
 export type LaneKind = 'kubectl' | 'apiserver' | 'etcd' | 'controllers' | 'scheduler' | 'kubelet' | 'runtime'
 
@@ -33,7 +33,7 @@ export interface SequenceRow {
   readonly to: readonly string[]
   /** The receivers of a watch event that act on it; the others only note it. Empty as long as no receiver has acted. */
   readonly actors: readonly string[]
-  readonly label: Text
+  readonly label: LocalizedText
   /** True for a part of another step that an earlier group has shown. The view may leave it out. */
   readonly known: boolean
   /** The number of repetitions in this row. */
@@ -53,7 +53,7 @@ export interface SequenceRow {
 /** A chapter of the lesson, or an act of the user. */
 export interface SequenceGroup {
   readonly id: string
-  readonly title: Text
+  readonly title: LocalizedText
 }
 
 export interface SequenceView {

@@ -1,9 +1,9 @@
 // Texts about a fault from the catalogue, with the name of its target.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { faults } from '../../cluster/faults/index.ts'
 import { same, text } from '../projections/phrases/phrase.ts'
 import { about } from '../protocol/names.ts'
-import type { Text } from '../protocol/text.ts'
 
 interface Hit {
   readonly fault: string
@@ -12,21 +12,21 @@ interface Hit {
 
 /** An act without its subject: "cut the power to node-2". */
 interface Deed {
-  readonly did: Text
+  readonly did: LocalizedText
   /** Words for its end: the button, and the sentence afterwards. Absent: it is over at once. */
-  readonly heal?: { readonly do: Text; readonly did: Text }
+  readonly heal?: { readonly do: LocalizedText; readonly did: LocalizedText }
 }
 
-export const faultTitle = (fault: string): Text => faults.get(fault)?.title ?? same(fault)
+export const faultTitle = (fault: string): LocalizedText => faults.get(fault)?.title ?? same(fault)
 
 /** "Cut the power: node-2". */
-export function faultHeading({ fault, target }: Hit): Text {
+export function faultHeading({ fault, target }: Hit): LocalizedText {
   const title = faultTitle(fault)
   return text(`${title.en}: ${target}`, `${title['zh-CN']}：${target}`)
 }
 
 /** "Cut the power to node-2", for a button. */
-export function faultButton(hit: Hit): Text {
+export function faultButton(hit: Hit): LocalizedText {
   const own = faults.get(hit.fault)?.told.do
   return own === undefined ? faultHeading(hit) : about(own, hit.target)
 }

@@ -1,10 +1,10 @@
 // The subjects of a sentence, which may be one thing or several equal ones, with their names in both languages.
 
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { SubjectParts } from '../diagnosis/subject.ts'
 import { kubectlName, namespaceFlag, parseSubject } from '../diagnosis/subject.ts'
 import { text } from '../projections/phrases/phrase.ts'
 import { listOf, processName } from '../protocol/names.ts'
-import type { Text } from '../protocol/text.ts'
 
 /** The parts are those of the first subject. */
 export interface Who extends SubjectParts {
@@ -34,7 +34,7 @@ export function whoOf(subjects: readonly string[]): Who {
   return { ...parts, ...commands, count: subjects.length, en: name.en, zh: name['zh-CN'], verb }
 }
 
-function nameOf({ kind, name }: SubjectParts, subjects: readonly string[]): Text {
+function nameOf({ kind, name }: SubjectParts, subjects: readonly string[]): LocalizedText {
   const { length } = subjects
   if (kind === 'Pod')
     return length === 1

@@ -1,7 +1,7 @@
 // A column that says too much isn't read. The diagnosis says what it must, and the log and the forecast get the remaining words.
 // English words are counted, and the Chinese column shows the same lines.
 
-import type { Text } from '../../session/protocol/text.ts'
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { LogLine, Problem } from '../../session/protocol/views.ts'
 import { foldLog } from './log-rows.ts'
 import type { TreeNode } from './trees.ts'
@@ -16,7 +16,7 @@ const MIN_ROWS = 2
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0)
 
-const wordsIn = (...texts: readonly (Text | undefined)[]): number =>
+const wordsIn = (...texts: readonly (LocalizedText | undefined)[]): number =>
   sum(texts.map((text) => text?.en.split(' ').length ?? 0))
 
 const lineWords = ({ text, action }: LogLine): number => wordsIn(text) + (action === null ? 1 : 0)

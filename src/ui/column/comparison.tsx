@@ -2,7 +2,7 @@
 // moment.
 
 import { create } from 'zustand'
-import type { Text } from '../../session/protocol/text.ts'
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { LogLine } from '../../session/protocol/views.ts'
 import { Sentence } from '../design/sentence.tsx'
 import { reasonOf } from '../i18n/reason-of.ts'
@@ -15,7 +15,7 @@ import { Icon } from './icon.tsx'
 
 /** The ids of the two branches, and the action that only the first one has. */
 interface Comparison {
-  readonly action: Text
+  readonly action: LocalizedText
   readonly withIt: string
   readonly withoutIt: string
 }

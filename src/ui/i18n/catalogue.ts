@@ -2,7 +2,7 @@
 // page itself loads one language at a time, the large sections after its first picture (load-texts.ts); tests compare
 // them all.
 
-import type { Language } from '../../session/protocol/text.ts'
+import type { Language } from '../../cluster/api/localized-text.ts'
 import { en } from './en/index.ts'
 import { lateEn } from './en/late.ts'
 import { practiceTexts } from './practice-texts.ts'

@@ -1,7 +1,7 @@
 // Texts for components: the catalogue in the page's language, and the scenario's own texts.
 
 import { use } from 'react'
-import type { Language, Text } from '../../session/protocol/text.ts'
+import type { Language, LocalizedText } from '../../cluster/api/localized-text.ts'
 import { useSettings } from '../store/settings.ts'
 import type { Catalogue, LateCatalogue } from './catalogue.ts'
 import { lateTexts, loadedTexts } from './load-texts.ts'
@@ -14,7 +14,7 @@ export const useTexts = (): Catalogue => loadedTexts(useLanguage())
 export const useLateTexts = (): LateCatalogue => use(lateTexts(useLanguage()))
 
 /** Translates texts that come with both languages, such as those of scenarios and faults. */
-export function useTranslated(): (text: Text) => string {
+export function useTranslated(): (text: LocalizedText) => string {
   const language = useLanguage()
   return (text) => tied(text[language])
 }

@@ -2,7 +2,7 @@
 // Otherwise it is the place of the newest event at the cursor.
 
 import { create } from 'zustand'
-import type { Text } from '../../session/protocol/text.ts'
+import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { Leg, StageView } from '../../session/protocol/views.ts'
 import { useFollowed } from '../store/lesson.ts'
 import { followed, useView } from '../store/view.ts'
@@ -35,7 +35,7 @@ export function useIsNow(id: string): boolean {
 }
 
 /** The few words of the motion for a component that works alone in this beat. */
-export function useWorkSaid(id: string): Text | null {
+export function useWorkSaid(id: string): LocalizedText | null {
   const over = useHolders(({ legs }) => legs)
   const isOwn = ({ kind, ways }: Leg): boolean => kind === 'work' && ways.some(({ from }) => from === id)
   return useFollowed()?.motion.legs.slice(0, over).findLast(isOwn)?.label ?? null

@@ -2,8 +2,8 @@
 // ones get their default.
 
 import { create } from 'zustand'
+import type { Language } from '../../cluster/api/localized-text.ts'
 import type { StepSize } from '../../session/protocol/calls.ts'
-import type { Language } from '../../session/protocol/text.ts'
 import { keep, readKept } from './storage.ts'
 
 export type Theme = 'auto' | 'light' | 'dark'

@@ -1,7 +1,7 @@
 // The addresses that lead from lesson to lesson, and to the start page. What was asked of the page stays: its language, and
 // that it presents.
 
-import type { Language } from '../../session/protocol/text.ts'
+import type { Language } from '../../cluster/api/localized-text.ts'
 import { useMode } from './mode.ts'
 import { useSettings } from './settings.ts'
 

@@ -2,6 +2,7 @@
 import type { Lever } from '../../../kernel/machine-room.ts'
 import type { HostName, ProcessId } from '../../../kernel/process.ts'
 import { hostName, processId } from '../../../kernel/process.ts'
+import type { LocalizedText } from '../../api/localized-text.ts'
 
 export type FaultTarget = 'host' | 'process' | 'node' | 'member' | 'link' | 'pod' | 'message'
 
@@ -37,11 +38,6 @@ export interface PodOnNode {
   readonly probes?: readonly string[]
 }
 
-export interface Text {
-  readonly 'zh-CN': string
-  readonly en: string
-}
-
 /** JSON Schema for one parameter, cut to the parts that faults need. */
 export interface ParameterSchema {
   readonly type: 'integer' | 'string' | 'boolean'
@@ -51,11 +47,11 @@ export interface ParameterSchema {
   readonly minimum?: number
   readonly maximum?: number
   /** The parameter's meaning and unit, shown as its label in a form. */
-  readonly description: Text
+  readonly description: LocalizedText
 }
 
 /** A share of something, from 1 to 100. */
-export const percent = (usual: number, description: Text): ParameterSchema => ({
+export const percent = (usual: number, description: LocalizedText): ParameterSchema => ({
   type: 'integer',
   default: usual,
   minimum: 1,
@@ -67,7 +63,7 @@ export type Parameters = Readonly<Record<string, unknown>>
 
 export interface Refusal {
   readonly ok: false
-  readonly error: Text
+  readonly error: LocalizedText
 }
 
 export type FaultPlan =
@@ -77,13 +73,13 @@ export type FaultPlan =
 /** Words for the act, with `…` for the target. */
 export interface FaultWords {
   /** The text in the target's menu: "Cut the power". Absent: the title. */
-  readonly act?: Text
+  readonly act?: LocalizedText
   /** The text on a button: "Cut the power to …". Absent: the title and the target. */
-  readonly do?: Text
+  readonly do?: LocalizedText
   /** Without the actor: "cut the power to …". */
-  readonly did: Text
+  readonly did: LocalizedText
   /** Words for its end. Absent: it is over at once. */
-  readonly heal?: { readonly do: Text; readonly did: Text }
+  readonly heal?: { readonly do: LocalizedText; readonly did: LocalizedText }
 }
 
 export interface Fault {
@@ -92,8 +88,8 @@ export interface Fault {
   /** The kinds of processes that it can be done to, where `process` is among the targets; absent: all. */
   readonly kinds?: readonly string[]
   readonly parameters: Readonly<Record<string, ParameterSchema>>
-  readonly title: Text
-  readonly explains: Text
+  readonly title: LocalizedText
+  readonly explains: LocalizedText
   readonly told: FaultWords
   plan(target: string, parameters: Parameters, machines: Machines): FaultPlan
 }

@@ -1,8 +1,9 @@
 // Texts of the lesson's button, which names its effect on the cluster.
-import type { Text } from '../../../session/projections/phrases/phrase.ts'
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 
 /** The button's text if the same act affects several machines. */
-export const forMore = (label: Text, target: string, others: readonly string[]): Text =>
+export const forMore = (label: LocalizedText, target: string, others: readonly string[]): LocalizedText =>
   others.length === 1
     ? {
         en: label.en.replace(target, `${target} and ${others[0]}`),
@@ -15,10 +16,10 @@ export const forMore = (label: Text, target: string, others: readonly string[]):
           .replace('台 的', '台的'),
       }
 
-export const ADD_NODE: Text = { en: 'Add a machine', 'zh-CN': '添加一台机器' }
-export const ADD_OLD_NODE: Text = { en: 'Add a machine of 2021', 'zh-CN': '添加一台 2021 年的机器' }
+export const ADD_NODE: LocalizedText = { en: 'Add a machine', 'zh-CN': '添加一台机器' }
+export const ADD_OLD_NODE: LocalizedText = { en: 'Add a machine of 2021', 'zh-CN': '添加一台 2021 年的机器' }
 
-export function visitWords(service: string): Text {
+export function visitWords(service: string): LocalizedText {
   const name = service.slice(service.indexOf('/') + 1)
   return { en: `Let visitors in: requests to ${name}`, 'zh-CN': `放访客进来：向 ${name} 发送请求` }
 }

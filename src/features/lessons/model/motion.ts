@@ -1,6 +1,7 @@
 // The timing of a beat: each step's time on the screen, and the virtual time for each millisecond. Only one thing moves at a
 // time. A beat takes 2 to 8 seconds, or at most 3 if an earlier lesson has taught it.
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { isRequest } from '../../../cluster/api/messages.ts'
 import type { TrafficAnswer, TrafficRequest } from '../../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../../kernel/process.ts'
@@ -11,7 +12,6 @@ import { decisionView } from '../../../session/inspector/decisions.ts'
 import { watchLabel } from '../../../session/pod-creation/messages.ts'
 import { waitWords } from '../../../session/projections/leg-words.ts'
 import type { Leg, Motion } from '../../../session/protocol/lesson-view.ts'
-import type { Text } from '../../../session/protocol/text.ts'
 import type { Span, Step } from './legs.ts'
 import { folded } from './legs.ts'
 
@@ -103,7 +103,7 @@ const waitMillis = (micros: number): number =>
   WAIT_MILLIS + (LONG_WAIT_MILLIS - WAIT_MILLIS) * Math.min(1, micros / LONG_WAIT_MICROS) ** 2
 
 /** Without this word, a look back at how something came to be would look as if it came once more. */
-const earlier = (label: Text): Text => ({
+const earlier = (label: LocalizedText): LocalizedText => ({
   en: `earlier · ${label.en}`,
   'zh-CN': `回顾 · ${label['zh-CN']}`,
 })

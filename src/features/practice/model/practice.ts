@@ -1,11 +1,11 @@
 // An exercise in an open session: its pages, their set-up, and their checks. The session records each as a command, so this file keeps
 // nothing that the reader could not go back from.
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { CommandOutput } from '../../../session/commands/command-output.ts'
 import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { CommandError } from '../../../session/commands/commands.ts'
 import type { CheckView, PracticeView } from '../../../session/protocol/exercise-view.ts'
-import type { Text } from '../../../session/protocol/text.ts'
 import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import type { Heard } from './bench.ts'
@@ -176,7 +176,7 @@ export class Practice {
   }
 
   /** The objection of the night's check to a way that has helped for now. Null: it has none. */
-  objection(): Text | null {
+  objection(): LocalizedText | null {
     const [step] = this.exercise.steps
     if (step === undefined || step.verify === null) return null
     const { stdout, exitCode } = this.trial(scriptCommand(step.verify))

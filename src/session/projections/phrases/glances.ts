@@ -1,9 +1,11 @@
 // Short forms of facts. The stage shows them beside a component while it works.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
-import type { Phrases, Text } from './phrase.ts'
+import type { Phrases } from './phrase.ts'
 import { text } from './phrase.ts'
 
-const wantsAndHas = (want: number, have: number): Text =>
+const wantsAndHas = (want: number, have: number): LocalizedText =>
   text(`wants ${want}, has ${have}`, `要 ${want} 个，有 ${have} 个`)
 
 export const GLANCES: Partial<Phrases<ControllerFact>> = {

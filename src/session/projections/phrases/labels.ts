@@ -1,6 +1,8 @@
 // Labels of facts in the sequence view. A fact without a label changes only a status, so the view has no row for it.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
-import type { Label, Text } from './phrase.ts'
+import type { Label } from './phrase.ts'
 import { label, text } from './phrase.ts'
 
 type Labels = {
@@ -14,7 +16,7 @@ interface Counted {
   readonly want: number
 }
 
-const replicas = ({ have, want }: Counted, common: Text): Label =>
+const replicas = ({ have, want }: Counted, common: LocalizedText): Label =>
   label(text(`reconcile: has ${have}, wants ${want}`, `调谐：有 ${have} 要 ${want}`), common)
 
 const load = ({ have, want }: Counted): Label =>

@@ -1,11 +1,13 @@
 // Phrases for facts about nodes, and about Pods that have lost their node.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { NodeFact } from '../../../cluster/controllers/shared/controller-facts.ts'
-import type { Phrases, Text } from './phrase.ts'
+import type { Phrases } from './phrase.ts'
 import { text } from './phrase.ts'
 
 type Why = Extract<NodeFact, { did: 'collect-pod' }>['why']
 
-const COLLECTED: Readonly<Record<Why, (pod: string) => Text>> = {
+const COLLECTED: Readonly<Record<Why, (pod: string) => LocalizedText>> = {
   orphaned: (pod) =>
     text(`Pod ${pod}: its node no longer exists, so it is deleted`, `Pod ${pod} 所在的节点已不存在：删除它`),
   'out-of-service': (pod) =>

@@ -1,22 +1,22 @@
 // The types of phrases for a controller's facts.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
 
-export type Text = Readonly<Record<'en' | 'zh-CN', string>>
-
-export const text = (en: string, chinese: string): Text => ({ en, 'zh-CN': chinese })
+export const text = (en: string, chinese: string): LocalizedText => ({ en, 'zh-CN': chinese })
 
 /** For names and API messages, which are the same in every language. */
-export const same = (words: string): Text => text(words, words)
+export const same = (words: string): LocalizedText => text(words, words)
 
 /** `one` may contain names. `common` is the label for several facts of the same kind. */
 export interface Label {
-  readonly one: Text
-  readonly common: Text
+  readonly one: LocalizedText
+  readonly common: LocalizedText
 }
 
-export const label = (one: Text, common: Text = one): Label => ({ one, common })
+export const label = (one: LocalizedText, common: LocalizedText = one): Label => ({ one, common })
 
 /** A missing phrase is a compile error. */
 export type Phrases<F extends ControllerFact> = {
-  readonly [D in F['did']]: (fact: Extract<F, { readonly did: D }>) => Text
+  readonly [D in F['did']]: (fact: Extract<F, { readonly did: D }>) => LocalizedText
 }

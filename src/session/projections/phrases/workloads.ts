@@ -1,16 +1,18 @@
 // Phrases for facts about replicas, rollouts, Jobs and scaling.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type {
   JobFact,
   ScalingFact,
   WorkloadFact,
 } from '../../../cluster/controllers/shared/controller-facts.ts'
-import type { Phrases, Text } from './phrase.ts'
+import type { Phrases } from './phrase.ts'
 import { text } from './phrase.ts'
 
 /** Longer lists show only the number. */
 const MOST_NAMED = 3
 
-const namesOf = (pods: readonly string[]): Text =>
+const namesOf = (pods: readonly string[]): LocalizedText =>
   pods.length > MOST_NAMED
     ? text(`${pods.length} Pods`, `${pods.length} 个 Pod`)
     : text(pods.join(', '), pods.join('、'))

@@ -1,13 +1,13 @@
 // The shape of a problem's entry in the catalogue.
-import type { Text } from '../../protocol/text.ts'
-import type { Who } from '../who.ts'
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { Who } from '../who.ts'
 export interface ProblemWords {
   /** A symptom is a heading. A line between symptom and root follows the word "because". */
-  readonly text: Text
-  readonly detail?: Text
+  readonly text: LocalizedText
+  readonly detail?: LocalizedText
   /** The rule of Kubernetes behind it. */
-  readonly why: Text
+  readonly why: LocalizedText
   /** The command that would show it on a real cluster. */
   readonly reveal: string
 }

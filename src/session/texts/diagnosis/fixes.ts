@@ -1,15 +1,15 @@
 // The fixes for root causes: the words of each button, and what it does.
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { Fix } from '../../diagnosis/problem-view.ts'
 import { kubectlName, parseSubject } from '../../diagnosis/subject.ts'
 import { text } from '../../projections/phrases/phrase.ts'
 import { listOf } from '../../protocol/names.ts'
-import type { Text } from '../../protocol/text.ts'
 import type { FaultView } from '../../protocol/views.ts'
 import { faultDeed } from '../fault-words.ts'
 
 /** @param label beside the problem. The label that stands alone adds the name of `subject` */
-function command(label: Text, subject: string, line: string): Fix {
+function command(label: LocalizedText, subject: string, line: string): Fix {
   const { name } = parseSubject(subject)
   return { text: label, title: text(`${name}: ${label.en}`, `${name}：${label['zh-CN']}`), does: { line } }
 }
@@ -17,7 +17,7 @@ function command(label: Text, subject: string, line: string): Fix {
 const patchLine = (subject: string, patch: unknown, type = ''): string =>
   `kubectl patch ${kubectlName(subject)}${type === '' ? '' : ` --type=${type}`} -p '${JSON.stringify(patch)}'`
 
-const HEAL_LABELS: Readonly<Record<string, Text>> = {
+const HEAL_LABELS: Readonly<Record<string, LocalizedText>> = {
   'host-down': text('Power on', '通电'),
   'process-down': text('Start it', '启动'),
   'process-frozen': text('Unfreeze', '恢复运行'),

@@ -1,9 +1,9 @@
 // Root causes in machines, processes and etcd.
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { faults } from '../../../cluster/faults/index.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
 import { about } from '../../protocol/names.ts'
-import type { Text } from '../../protocol/text.ts'
 import type { ProblemEntries } from './entry.ts'
 
 const NODES = 'kubectl get nodes'
@@ -12,7 +12,7 @@ const MEMBERS = 'etcdctl endpoint status --cluster -w table'
 const WARNINGS = 'kubectl get events -A --field-selector type=Warning'
 
 /** The state that each lasting fault leaves, with `…` for its target, and the command that shows it. */
-const FAULT_STATES: Readonly<Record<string, readonly [state: Text, reveal: string]>> = {
+const FAULT_STATES: Readonly<Record<string, readonly [state: LocalizedText, reveal: string]>> = {
   'process-down': [text('… is stopped', '… 停止了'), LEASES],
   'process-frozen': [text('… is frozen', '… 卡住了'), LEASES],
   'process-slow': [text('… is short of CPU', '… 分不到 CPU'), LEASES],
@@ -39,13 +39,13 @@ const FAULT_STATES: Readonly<Record<string, readonly [state: Text, reveal: strin
   'certificate-expired': [text('the certificate of … has expired', '… 的证书过期了'), LEASES],
 }
 
-const RESOURCES: Readonly<Record<string, Text>> = {
+const RESOURCES: Readonly<Record<string, LocalizedText>> = {
   cpu: same('CPU'),
   memory: text('memory', '内存'),
   pods: text('room for Pods', 'Pod 名额'),
 }
 
-export const resourceName = (resource: string): Text => RESOURCES[resource] ?? same(resource)
+export const resourceName = (resource: string): LocalizedText => RESOURCES[resource] ?? same(resource)
 
 const hostOf = (process: string): string => process.split('/')[0] ?? ''
 

@@ -1,10 +1,11 @@
 // Symptoms: what a user or a visitor notices. Each is the heading of a tree.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
 import type { ProblemEntries } from './entry.ts'
 
 /** @param percent the share of lost requests */
-function lostShare(percent: number): Text {
+function lostShare(percent: number): LocalizedText {
   if (percent >= 100) return text('every request', '的请求全部丢失')
   if (percent > 60) return text('most requests', '的请求大多丢失')
   if (percent < 10) return text('some requests', '丢失少量请求')

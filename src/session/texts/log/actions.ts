@@ -1,5 +1,6 @@
 // The lines for actions, such as "You scaled Deployment web to 5". A command's line comes from the objects that it has written.
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { faults } from '../../../cluster/faults/index.ts'
 import { isCommand } from '../../../tools/kubectl/command-line.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
@@ -7,7 +8,6 @@ import type { ActionEntry } from '../../log/action.ts'
 import { verbOf } from '../../log/command-verbs.ts'
 import type { LogLine } from '../../log/log-view.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
 import { faultDeed, faultTitle } from '../fault-words.ts'
 import { failureText, refusedLine } from './refusals.ts'
 import { thingsOf } from './things.ts'
@@ -53,7 +53,7 @@ export function quoted(line: string): string {
   return `\`${whole.length > MAX_QUOTED ? `${whole.slice(0, MAX_QUOTED).trimEnd()}…` : whole}\``
 }
 
-function didOf(action: ActionEntry, writes: readonly WriteEntry[]): Text {
+function didOf(action: ActionEntry, writes: readonly WriteEntry[]): LocalizedText {
   const { name } = parseSubject(action.subject)
   switch (action.kind) {
     case 'fault':
@@ -73,10 +73,10 @@ function didOf(action: ActionEntry, writes: readonly WriteEntry[]): Text {
   }
 }
 
-const whyOf = (action: ActionEntry): Text | null =>
+const whyOf = (action: ActionEntry): LocalizedText | null =>
   action.kind === 'fault' ? (faults.get(action.fault)?.explains ?? null) : null
 
-function shortOf(action: ActionEntry): Text | null {
+function shortOf(action: ActionEntry): LocalizedText | null {
   const { name } = parseSubject(action.subject)
   switch (action.kind) {
     case 'fault':
@@ -94,7 +94,7 @@ function shortOf(action: ActionEntry): Text | null {
 }
 
 /** By kubectl's verb, or else by the method of the request. `…` stands for the objects, and `%` for the new value. */
-const CHANGES: Readonly<Record<string, Text>> = {
+const CHANGES: Readonly<Record<string, LocalizedText>> = {
   POST: text('created …', '创建了 …'),
   DELETE: text('deleted …', '删除了 …'),
   scale: text('scaled … to %', '把 … 调整到 % 个副本'),
@@ -116,7 +116,7 @@ const CHANGES: Readonly<Record<string, Text>> = {
 const CHANGED = text('changed …', '修改了 …')
 
 /** Null: the command has written nothing so far. */
-function changeOf(line: string, writes: readonly WriteEntry[]): Text | null {
+function changeOf(line: string, writes: readonly WriteEntry[]): LocalizedText | null {
   const [first] = writes
   if (first === undefined) return null
   const { method, subresource, body } = first.write
@@ -132,7 +132,7 @@ function changeOf(line: string, writes: readonly WriteEntry[]): Text | null {
   const replicas = (body as { readonly spec?: { readonly replicas?: number } } | undefined)?.spec?.replicas
   const value = verb === 'scale' ? String(replicas ?? 0) : images.join(', ')
   const things = thingsOf(named.length > 0 ? named : writes)
-  const fill = (language: keyof Text): string =>
+  const fill = (language: keyof LocalizedText): string =>
     words[language].replace(/[…%]/g, (sign) => (sign === '%' ? value : things[language]))
   return text(fill('en'), fill('zh-CN'))
 }

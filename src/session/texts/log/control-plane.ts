@@ -1,6 +1,7 @@
 // The log's sentences about components, their Leases, and etcd.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
 import { quoted } from './actions.ts'
 import { refusalText } from './refusals.ts'
 import { nodesOf } from './things.ts'
@@ -12,7 +13,9 @@ const QUORUM = text(
 )
 
 /** By the kind of process: its name in the log, and the effect while it doesn't work. */
-export const COMPONENTS: Readonly<Record<string, { readonly actor: string; readonly without: Text }>> = {
+export const COMPONENTS: Readonly<
+  Record<string, { readonly actor: string; readonly without: LocalizedText }>
+> = {
   etcd: { actor: 'etcd', without: QUORUM },
   'kube-apiserver': {
     actor: 'apiserver',
@@ -59,12 +62,12 @@ export const COMPONENTS: Readonly<Record<string, { readonly actor: string; reado
 }
 
 const actor = ({ name = '' }: Args): string => COMPONENTS[name]?.actor ?? name
-const without = ({ name }: Merged): Text => COMPONENTS[name]?.without ?? QUORUM
+const without = ({ name }: Merged): LocalizedText => COMPONENTS[name]?.without ?? QUORUM
 
 /** "stopped on node-1". The actor `controllers` takes the plural, so the forecast uses words that fit both. */
 const onNodes =
   (past: string, future: string, chinese: string) =>
-  ({ entries, t }: Merged): Text =>
+  ({ entries, t }: Merged): LocalizedText =>
     text(
       `${t(past, `will ${future}`)} on ${nodesOf(entries).en}`,
       `在 ${nodesOf(entries)['zh-CN']} 上${chinese}`,

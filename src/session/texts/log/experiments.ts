@@ -1,7 +1,7 @@
 // The labels of the buttons that offer an experiment.
-import { text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import { text } from '../../projections/phrases/phrase.ts'
 export const EXPERIMENTS = {
   run: () => text('Run 3 copies of nginx', '运行 3 个 nginx'),
   own: () => text('List the cluster’s own Pods', '列出集群自己的 Pod'),
@@ -14,4 +14,4 @@ export const EXPERIMENTS = {
   node: () => text('Add a node', '添加节点'),
   scheduler: () => text('Stop the scheduler', '停止调度器'),
   member: (name) => text(`Power off ${name}`, `给 ${name} 断电`),
-} satisfies Record<string, (name: string | number) => Text>
+} satisfies Record<string, (name: string | number) => LocalizedText>

@@ -1,9 +1,9 @@
 // The sentences of the log in both languages, by the kind of fact. A new family gets a line here.
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
 import type { LogLine } from '../../log/log-view.ts'
 import { text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
 import { whoOf } from '../who.ts'
 import { CONTROL_PLANE } from './control-plane.ts'
 import { MACHINES } from './machines.ts'
@@ -62,7 +62,7 @@ export function factLine(entries: readonly [FactEntry, ...FactEntry[]], tense: T
   const said = say(merged)
   const times = entries.filter(({ subject }) => subject === first.subject).length
   const count = repeats === true && times > 1 ? t(` ×${times}`) : ''
-  const resolve = (words: Wording['why']): Text | null =>
+  const resolve = (words: Wording['why']): LocalizedText | null =>
     typeof words === 'function' ? words(merged) : (words ?? null)
   return {
     seq: first.seq,

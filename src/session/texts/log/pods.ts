@@ -1,10 +1,11 @@
 // The log's sentences about Pods and containers.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
 import { nodesOf, quoting } from './things.ts'
 import type { Wording } from './wording.ts'
 
-const OBSTACLES: Readonly<Record<string, Text>> = {
+const OBSTACLES: Readonly<Record<string, LocalizedText>> = {
   CreateContainerConfigError: text(
     'The Pod refers to a ConfigMap or Secret that doesn’t exist. The kubelet tries again every 10 to 15 s.',
     'Pod 引用的 ConfigMap 或 Secret 不存在。kubelet 每隔 10 到 15 秒再试一次。',

@@ -1,14 +1,14 @@
 // Plain words for the reasons of refused commands: a table of kubectl's error messages.
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import { verbOf } from '../../log/command-verbs.ts'
 import { text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
 
 /** The error that the apiserver passes on from etcd. A time-out of the command itself is different. */
 const ETCD_SILENT = /etcdserver|deadline exceeded|did not complete within|in the time allotted/i
 
-type Explain = (found: RegExpExecArray) => Text
+type Explain = (found: RegExpExecArray) => LocalizedText
 
 const REFUSALS: readonly (readonly [RegExp, Explain])[] = [
   [
@@ -147,7 +147,7 @@ const REFUSALS: readonly (readonly [RegExp, Explain])[] = [
 ]
 
 /** Quotes an error that is not in the table. */
-export function refusalText(stderr: string): Text {
+export function refusalText(stderr: string): LocalizedText {
   for (const [pattern, explain] of REFUSALS) {
     const found = pattern.exec(stderr)
     if (found !== null) return explain(found)
@@ -173,7 +173,7 @@ export const hasOnlyWaited = (line: string, stdout: string, stderr: string): boo
   verbOf(line) === 'delete' && isPartlyDone(stdout) && UNANSWERED.test(stderr)
 
 /** The line for a command that failed completely or in part. */
-export function refusedLine(quoted: string, stdout: string, stderr: string): Text {
+export function refusedLine(quoted: string, stdout: string, stderr: string): LocalizedText {
   if (isPartlyDone(stdout)) return text(`Only a part of ${quoted} worked`, `${quoted} 只成功了一部分`)
   return UNANSWERED.test(stderr)
     ? text(`${quoted} got no answer`, `${quoted} 没有得到响应`)
@@ -181,7 +181,7 @@ export function refusedLine(quoted: string, stdout: string, stderr: string): Tex
 }
 
 /** The successful parts, and the reason for the rest. */
-export function failureText(stdout: string, stderr: string): Text {
+export function failureText(stdout: string, stderr: string): LocalizedText {
   const [first, ...more] = doneBy(stdout)
   const why = refusalText(stderr)
   if (first === undefined) return why
@@ -193,7 +193,7 @@ export function failureText(stdout: string, stderr: string): Text {
 }
 
 /** The component that refused the command, with its own words. */
-export function refusedBy(stderr: string): Text {
+export function refusedBy(stderr: string): LocalizedText {
   const said = firstLine(stderr).replace(/^Error from server( \(\w+\))?: /, '')
   if (ETCD_SILENT.test(stderr))
     return text(

@@ -1,10 +1,11 @@
 // The log's sentences about Services and their visitors.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
 import { count } from './things.ts'
 import type { Merged, Wording } from './wording.ts'
 
-const endpointsIn = ({ entries }: Merged): Text =>
+const endpointsIn = ({ entries }: Merged): LocalizedText =>
   count(
     entries.reduce((sum, { args }) => sum + (args.number ?? 0), 0),
     'endpoint',

@@ -1,7 +1,7 @@
 // The form in which the catalogue describes one kind of fact.
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { LogLine } from '../../log/log-view.ts'
-import type { Text } from '../../protocol/text.ts'
 import type { Who } from '../who.ts'
 
 /** The log is in the past tense, and the forecast in the present tense. */
@@ -27,14 +27,14 @@ export interface Merged extends Required<Args> {
   readonly t: (past: string, present?: string) => string
 }
 
-type Words = Text | ((merged: Merged) => Text)
+type Words = LocalizedText | ((merged: Merged) => LocalizedText)
 
 export interface Wording {
   /** Default: the name of the subject. Then each subject has a line of its own. */
   readonly actor?: string | ((args: Args) => string)
   readonly tone?: LogLine['tone']
   /** The sentence without its actor. */
-  readonly say: (merged: Merged) => Text
+  readonly say: (merged: Merged) => LocalizedText
   /** Only a landmark has one. */
   readonly short?: Words
   readonly why?: Words

@@ -1,12 +1,13 @@
 // The log's sentences about the work of controllers.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
-import type { Text } from '../../protocol/text.ts'
 import { refusalText } from './refusals.ts'
 import { quoting, thingsOf } from './things.ts'
 import type { Wording } from './wording.ts'
 
 /** By the kind of the owner. */
-const OWNERS: Readonly<Record<string, Text>> = {
+const OWNERS: Readonly<Record<string, LocalizedText>> = {
   Deployment: text(
     'A Deployment doesn’t create Pods itself. Each version of its template gets a ReplicaSet, which keeps the number of Pods.',
     'Deployment 自己不创建 Pod。Pod 模板的每个版本都有一个 ReplicaSet，由它维持 Pod 的数量。',

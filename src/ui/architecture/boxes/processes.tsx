@@ -1,9 +1,9 @@
 // The programs: kube-apiserver, its clients with what they watch and what they have just done, and the small ones on a node.
 
+import type { Language } from '../../../cluster/api/localized-text.ts'
 import { refusalOf, roomOf } from '../../../features/lessons/ui/lesson/choice-table.tsx'
 import { legAt, useMotion } from '../../../features/lessons/ui/lesson/motion-clock.ts'
 import type { StepId } from '../../../session/protocol/creation-steps.ts'
-import type { Language } from '../../../session/protocol/text.ts'
 import type { CreationView, DecisionView, ProcessView } from '../../../session/protocol/views.ts'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'

@@ -1,6 +1,7 @@
 // The words and the place of a ticket: as much of its message as fits the room on its wire.
+
+import type { Language } from '../../../cluster/api/localized-text.ts'
 import { isNumbered } from '../../../session/protocol/creation-steps.ts'
-import type { Language } from '../../../session/protocol/text.ts'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { firstFitting, objectText, widthOf } from '../fit-text.ts'
 import type { Rect } from '../layout/geometry.ts'

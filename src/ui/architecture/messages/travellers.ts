@@ -2,9 +2,9 @@
 // lesson's motion, the other messages in flight, and the look back at step 0.
 
 import { useCallback } from 'react'
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { motionMillis, useMotion } from '../../../features/lessons/ui/lesson/motion-clock.ts'
 import type { StepId } from '../../../session/protocol/creation-steps.ts'
-import type { Text } from '../../../session/protocol/text.ts'
 import type { CreationView, Leg, MessageLabel, Ticket } from '../../../session/protocol/views.ts'
 import type { View } from '../../store/view.ts'
 import { followed, virtualNow } from '../../store/view.ts'
@@ -18,7 +18,7 @@ export interface Traveller extends Ends {
   /** From 0 at the sender to 1 at rest. */
   readonly progress: number
   /** The API's words, or everyday ones. Null: only a dot travels. */
-  readonly label: MessageLabel | Text | null
+  readonly label: MessageLabel | LocalizedText | null
   readonly step: StepId | null
   /** `acts` is filled, `notes` is outlined, `stranded` is crimson, and `other` is grey. */
   readonly look: 'acts' | 'notes' | 'stranded' | 'other'

@@ -1,6 +1,6 @@
 // The two or three acts that are natural for a thing: what somebody would try who has never read the list of faults.
 
-import type { Text } from '../../../session/protocol/text.ts'
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { StageView, Subject, Visits } from '../../../session/protocol/views.ts'
 import type { PossibleFault } from './stage-menu.ts'
 
@@ -14,7 +14,7 @@ export type ActName =
 
 export interface NaturalAct {
   /** One of the texts of the menu, or a fault's own words. */
-  readonly name: ActName | Text
+  readonly name: ActName | LocalizedText
   readonly does:
     | { readonly fault: { readonly fault: string; readonly target: string } }
     | { readonly line: string }

@@ -1,7 +1,7 @@
 // Selects the packets to draw at a moment, and computes their places from the frame's flights and the virtual time. Pure.
 
+import type { Language } from '../../../cluster/api/localized-text.ts'
 import type { Flight } from '../../../session/protocol/frame.ts'
-import type { Language } from '../../../session/protocol/text.ts'
 import type { Path, Point } from '../places/geometry.ts'
 import { pointAlong } from '../places/geometry.ts'
 

@@ -1,8 +1,8 @@
 // The possible targets of a fault at the moment, and its parameters as fields of a form.
 
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { FaultEntry } from '../../../session/protocol/calls.ts'
 import type { Flight } from '../../../session/protocol/frame.ts'
-import type { Text } from '../../../session/protocol/text.ts'
 import type { StageView } from '../../../session/protocol/views.ts'
 
 type TargetKind = FaultEntry['targets'][number]
@@ -49,7 +49,7 @@ export interface ParameterField {
   readonly min: number | undefined
   readonly max: number | undefined
   /** The description in the catalogue. Null: it has none. */
-  readonly label: Text | null
+  readonly label: LocalizedText | null
   /** The options of a choice; empty for other types. */
   readonly options: readonly string[]
 }
@@ -59,7 +59,8 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
 
 const numberOr = (value: unknown): number | undefined => (typeof value === 'number' ? value : undefined)
 
-const isText = (value: unknown): value is Text => isRecord(value) && 'en' in value && 'zh-CN' in value
+const isText = (value: unknown): value is LocalizedText =>
+  isRecord(value) && 'en' in value && 'zh-CN' in value
 
 function fieldType(schema: Readonly<Record<string, unknown>>): ParameterField['type'] {
   if (schema.type === 'integer' || schema.type === 'number') return 'number'

@@ -1,7 +1,7 @@
 // Wrong characters: copied prompts, quotes and dashes of a text processor, full-width characters of a Chinese keyboard, capitals.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { CommandHint } from './hint.ts'
 import { mended } from './hint.ts'
 import { nearest } from './near.ts'
@@ -65,7 +65,7 @@ function inAscii(word: string): string {
 
 const isQuoted = (word: string): boolean => /^["']/.test(word)
 
-function sayUnlike(word: string): Text {
+function sayUnlike(word: string): LocalizedText {
   const [sign = ''] = UNLIKE.exec(word) ?? []
   const [dashes = ''] = /^[–—―−]+/.exec(word) ?? []
   if (dashes !== '')

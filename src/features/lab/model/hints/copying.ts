@@ -1,7 +1,7 @@
 // `kubectl cp`: one side is a path on this computer, the other `pod:path`.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import type { CommandHint, Typed } from './hint.ts'
 import { mended } from './hint.ts'
@@ -99,7 +99,7 @@ const copyOfWhom: CommandHint = {
   },
 }
 
-function saidOf(name: string, thing: Thing, pod: Thing): Text {
+function saidOf(name: string, thing: Thing, pod: Thing): LocalizedText {
   if (thing.resource !== 'pods')
     return text(
       `${thing.name} is a ${thing.type}. Name one of its Pods.`,

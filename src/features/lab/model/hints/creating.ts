@@ -1,9 +1,9 @@
 // Lines that should create something, but don't use kubectl's syntax.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
 import { askRegistry } from '../../../../cluster/images/index.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
 import type { Cluster } from './cluster.ts'
 import { nearestKind, resourceOf } from './cluster.ts'
@@ -37,7 +37,7 @@ const FILE = /\.(ya?ml|json)$/
 const NOT_MADE: Readonly<
   Record<
     string,
-    readonly [say: Text, lines: (words: readonly string[], cluster: Cluster) => readonly Meaning[]]
+    readonly [say: LocalizedText, lines: (words: readonly string[], cluster: Cluster) => readonly Meaning[]]
   >
 > = {
   pods: [

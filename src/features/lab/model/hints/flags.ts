@@ -1,7 +1,7 @@
 // Mistakes in flags: unknown, misspelt, or without a value.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { Cluster } from './cluster.ts'
 import { resourceOf } from './cluster.ts'
 import type { CommandHint, Typed } from './hint.ts'
@@ -91,7 +91,7 @@ const missingValue: CommandHint = {
   },
 }
 
-function sayMissing(flag: string, name: string, value: string | null): Text {
+function sayMissing(flag: string, name: string, value: string | null): LocalizedText {
   if (name === 'namespace')
     return text(
       `After \`${flag}\`, kubectl expects the name of a namespace.`,

@@ -1,7 +1,7 @@
 // A hint for a mistaken line: a test for it, the probable meaning, the reason why it fails, and the correct line.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { WrittenCommand } from '../../../../tools/shared/first-command.ts'
 import type { Cluster } from './cluster.ts'
 import type { Reading } from './reading.ts'
@@ -11,14 +11,14 @@ import { readKubectl } from './reading.ts'
 export interface Meaning {
   readonly line: string
   /** The label of its button. */
-  readonly does: Text
+  readonly does: LocalizedText
 }
 
 export interface Finding {
   /** The probable meaning, and the mistake. */
-  readonly say: Text
+  readonly say: LocalizedText
   /** The rule behind it. */
-  readonly why: Text
+  readonly why: LocalizedText
   /** At most two lines. Empty: there is no line for it. */
   readonly lines: readonly Meaning[]
 }
@@ -73,7 +73,12 @@ export class Typed {
 export const SHELL = /^(\/bin\/)?(ba|da|z|a)?sh$/
 
 /** A finding with a single correct line. */
-export const mended = (say: Text, why: Text, line: string, does: Text = AS_MEANT): Finding => ({
+export const mended = (
+  say: LocalizedText,
+  why: LocalizedText,
+  line: string,
+  does: LocalizedText = AS_MEANT,
+): Finding => ({
   say,
   why,
   lines: [{ line, does }],

@@ -1,9 +1,9 @@
 // Hints for lines that don't do what the user wanted. Each is an entry in the table of a family, and a new family gets a line here.
 // The first matching entry explains the mistake. All other mistakes in the offered line are corrected silently.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import { isCommand } from '../../../../tools/kubectl/command-line.ts'
 import { commandsIn } from '../../../../tools/shared/first-command.ts'
 import { ALL_OF_THEM } from './all-of-them.ts'
@@ -108,7 +108,7 @@ function firstIn(
 }
 
 /** A destructive line says so on its button. */
-const nameOf = (line: string): Text =>
+const nameOf = (line: string): LocalizedText =>
   /\bkubectl (-\S+ )*delete\b/.test(line)
     ? text('Delete it', '删除')
     : /\bkubectl (-\S+ )*drain\b/.test(line)
@@ -116,7 +116,7 @@ const nameOf = (line: string): Text =>
       : AS_MEANT
 
 /** A deletion that takes much else with it says so on its button. Null: the line is no such deletion. */
-function wideDeletion(line: string): Text | null {
+function wideDeletion(line: string): LocalizedText | null {
   const [, kind = '', name = ''] = /\bkubectl (?:-\S+ )*delete (\w+)[ /]([a-z\d][\w.-]*)/.exec(line) ?? []
   const resource = resourceOf(kind)
   switch (resource) {

@@ -1,20 +1,23 @@
 // The intention behind a verb that kubectl doesn't have, and the parts of the correct lines.
-import type { Text } from '../../../../session/protocol/text.ts'
+
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import type { Meaning } from './hint.ts'
 import { AS_MEANT } from './hint.ts'
 import type { Target } from './target.ts'
-
 export interface Intent {
   /** The verbs for this intention. */
   readonly words: string
   /** The way in which Kubernetes does it. */
-  readonly rule: Text
+  readonly rule: LocalizedText
   /** At most two lines. */
   readonly lines: (target: Target, cluster: Cluster) => readonly Meaning[]
 }
 
-export const line = (words: string, does: Text = AS_MEANT): Meaning => ({ line: `kubectl ${words}`, does })
+export const line = (words: string, does: LocalizedText = AS_MEANT): Meaning => ({
+  line: `kubectl ${words}`,
+  does,
+})
 export const called = ({ kind, name }: Thing): string => `${kind} ${name}`
 
 /** The workload that the user means: the thing itself, or the owner of the Pod. */

@@ -1,8 +1,8 @@
 // Flags that don't exist but have an obvious meaning, such as `get pods --node node-2`. The table has their replacements: other
 // words in the line, and after `|` a program that filters the output.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { Cluster } from './cluster.ts'
 import type { Finding, Typed } from './hint.ts'
 import { mended } from './hint.ts'
@@ -15,7 +15,7 @@ interface Invented {
   readonly names: string
   /** The commands in which the flag has this meaning. */
   readonly of: RegExp
-  readonly say: Text
+  readonly say: LocalizedText
   /** Null: the value means something else. */
   readonly words: (value: string, cluster: Cluster, name: string) => readonly string[] | null
 }

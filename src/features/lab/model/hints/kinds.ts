@@ -1,7 +1,7 @@
 // The word after the verb is not a kind: it is misspelt, or a name, a file, or another verb.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { nearestKind, ROLLED_OUT, resourceOf, SCALABLE } from './cluster.ts'
 import type { CommandHint, Typed } from './hint.ts'
@@ -31,7 +31,7 @@ export const kindsFor = (path: string): readonly string[] | undefined =>
 export const isTyped = (path: string): boolean => Object.hasOwn(TYPED, path)
 
 /** The label for one of two possible meanings. */
-export const choice = (path: string, { type, name }: Thing): Text =>
+export const choice = (path: string, { type, name }: Thing): LocalizedText =>
   path === 'delete'
     ? text(`Delete the ${type} ${name}`, `删除 ${type} ${name}`)
     : text(`The ${type} ${name}`, `指 ${type} ${name}`)

@@ -1,7 +1,7 @@
 // Lines that should reach a Pod from the user's computer.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { specOf } from './cluster.ts'
 import type { CommandHint, Finding } from './hint.ts'
@@ -49,7 +49,7 @@ const noAddress = (thing: Thing, cluster: Cluster): Finding =>
   )
 
 /** The place from which the thing can be reached, and the way for users outside. */
-function fromElsewhere(host: string, thing: Thing): Text {
+function fromElsewhere(host: string, thing: Thing): LocalizedText {
   const { ports } = specOf<{ readonly ports: readonly { readonly nodePort?: number }[] }>(thing)
   const open = thing.resource === 'services' ? ports?.[0]?.nodePort : undefined
   return open === undefined
@@ -63,7 +63,7 @@ function fromElsewhere(host: string, thing: Thing): Text {
       )
 }
 
-const byAddressOnly = (pod: string, address: string): Text =>
+const byAddressOnly = (pod: string, address: string): LocalizedText =>
   text(
     `A Pod’s name isn’t an address. ${pod} has the address ${address}, which only works inside the cluster.`,
     `Pod 的名字不是地址。${pod} 的地址是 ${address}，只能在集群内部访问。`,

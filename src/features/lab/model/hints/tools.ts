@@ -1,7 +1,7 @@
 // Tools for single machines or for other clusters, with their replacements in kubectl.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { Cluster } from './cluster.ts'
 import type { Finding, Typed } from './hint.ts'
 import { AS_MEANT, SHELL } from './hint.ts'
@@ -49,8 +49,8 @@ export function fromDocker(words: readonly string[], cluster: Cluster): Pick<Fin
 
 interface Tool {
   readonly names: string
-  readonly say: Text
-  readonly why: Text
+  readonly say: LocalizedText
+  readonly why: LocalizedText
   readonly lines: (typed: Typed, cluster: Cluster) => Finding['lines']
 }
 

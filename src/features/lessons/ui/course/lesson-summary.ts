@@ -1,12 +1,12 @@
 // The data of a lesson for lists. The build makes it from the scenario, so the list needs no scenario file.
 
-import type { Language, Text } from '../../../../session/protocol/text.ts'
+import type { Language, LocalizedText } from '../../../../cluster/api/localized-text.ts'
 
 export interface LessonSummary {
   readonly name: string
   /** The question that the lesson answers. */
-  readonly title: Text
-  readonly about: Text
+  readonly title: LocalizedText
+  readonly about: LocalizedText
   /** The ids of the beats, in order. With fewer than two the scenario has no lesson, and is for free play. */
   readonly beats: readonly string[]
   /** The last milestone of each beat. A link with this step opens the beat at its end. */

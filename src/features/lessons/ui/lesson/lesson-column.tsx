@@ -1,10 +1,10 @@
 // The lesson beside the stage: where it stands, then the words of the beat with what proves them, and one button. While
 // something moves, the column says no more than who does what.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import './lesson.css'
 import type { ReactNode } from 'react'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { BeatText, Leg, LessonView } from '../../../../session/protocol/views.ts'
 import { useCreation } from '../../../../ui/architecture/followed-pod.ts'
 import { SaveFigure } from '../../../../ui/architecture/save-figure.tsx'
@@ -72,7 +72,13 @@ function Body({ scenario, lesson, beat }: BodyProps) {
 }
 
 /** Describes each step while it happens, so that the reader knows where to look. */
-function Happening({ lesson, lead }: { readonly lesson: LessonView; readonly lead: Text | undefined }) {
+function Happening({
+  lesson,
+  lead,
+}: {
+  readonly lesson: LessonView
+  readonly lead: LocalizedText | undefined
+}) {
   const texts = useTexts().lesson
   const translated = useTranslated()
   const now = useMotion(legAt)

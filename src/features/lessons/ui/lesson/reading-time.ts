@@ -1,6 +1,6 @@
 // Estimates the time that a reader needs for a beat. "Autoplay" waits so long, and the lengths of lessons are sums of it.
 
-import type { Language } from '../../../../session/protocol/text.ts'
+import type { Language } from '../../../../cluster/api/localized-text.ts'
 
 /** The speed of a reader who wants to understand the text, and looks at the picture in between. */
 const MILLIS_A_WORD: Readonly<Record<Language, number>> = { en: 400, 'zh-CN': 260 }

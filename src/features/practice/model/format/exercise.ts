@@ -1,11 +1,11 @@
 // An exercise: texts to read, machines to work on, and scripts that set them up and check the result. People write exercises as
 // folders in the common format of practice platforms, and `read-exercise.ts` reads them.
-import type { Text } from '../../../../session/protocol/text.ts'
-import type { Answers, Missing } from './answers.ts'
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { Answers, Missing } from './answers.ts'
 export interface Exercise {
-  readonly title: Text
-  readonly description: Text
+  readonly title: LocalizedText
+  readonly description: LocalizedText
   /** In the author's words, such as `beginner`. Empty: he does not say. */
   readonly difficulty: string
   /** In the author's words, such as `15 minutes`. Empty: he does not say. */
@@ -54,14 +54,14 @@ export interface Cause {
   /** The seconds from the first thing that breaks to this one. */
   readonly after: number
   /** The cause, in a heading and in a few sentences. */
-  readonly was: Text
-  readonly because: Text
+  readonly was: LocalizedText
+  readonly because: LocalizedText
   /** The command whose output shows the cause. */
   readonly look: string
   /** A part of the lines that show it. */
   readonly shows: string
   /** The meaning of these lines. */
-  readonly clue: Text
+  readonly clue: LocalizedText
 }
 
 /** `none`: a single Linux machine with containers, and no cluster. */
@@ -76,9 +76,9 @@ export type Layout = 'terminal' | 'ide-terminal' | 'ide'
 
 /** A page of text, with the scripts that run when the reader opens it. */
 export interface Page {
-  readonly title: Text
+  readonly title: LocalizedText
   /** Markdown; `markdown/read-markdown.ts` reads it. */
-  readonly text: Text
+  readonly text: LocalizedText
   /** The path of the text in the folder. Its links and pictures count from there. */
   readonly path: string
   /** They run beside the reader's terminal, one after the other. */
@@ -116,8 +116,8 @@ export interface Asset {
 export interface CourseItem {
   /** The path of its folder. */
   readonly path: string
-  readonly title: Text
-  readonly description: Text
+  readonly title: LocalizedText
+  readonly description: LocalizedText
   /** In the author's words, such as `15 minutes`. Empty for a course, or if he does not say. */
   readonly time: string
   /** Null for an exercise. */

@@ -1,8 +1,8 @@
 // Reads an exercise from its folder. The format is described in github.com/killercoda/scenario-examples. Everything in a folder comes
 // from strangers, so it is judged here, once.
 import type * as z from 'zod/mini'
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { LIMITS } from '../../../../session/input/limits.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import { assetsFor, publishedFiles } from './assets.ts'
 import type { Asset, Cause, Exercise, Layout, Machines, Night, Page, Script, Step } from './exercise.ts'
 import { ExerciseError } from './exercise.ts'
@@ -10,7 +10,6 @@ import type { Folder } from './folder.ts'
 import { readJson, textAt } from './folder.ts'
 import type { Index, IndexCause, IndexPage } from './index-schema.ts'
 import { answersSchema, indexSchema, missingSchema } from './index-schema.ts'
-
 export const INDEX = 'index.json'
 
 const LAYOUTS: readonly string[] = ['terminal', 'ide-terminal', 'ide'] satisfies Layout[]
@@ -58,7 +57,7 @@ const withoutEnding = (path: string): string => path.replace(/\.\w+$/, '')
 type Named<Name extends string> = { readonly [Key in Name | `${Name}.zh-CN`]?: string | undefined }
 
 /** A field with its Chinese variant. Without one, both languages have the same text. */
-export function textOf<Name extends string>(from: Named<Name>, name: Name, otherwise = ''): Text {
+export function textOf<Name extends string>(from: Named<Name>, name: Name, otherwise = ''): LocalizedText {
   const en = from[name] ?? otherwise
   return { en, 'zh-CN': from[`${name}.zh-CN`] ?? en }
 }
@@ -130,7 +129,7 @@ class PageReader {
     return [...wanted.flatMap((one) => assetsFor(one, this.folder)), ...publishedFiles(this.folder)]
   }
 
-  private text(place: string, path: string): Text {
+  private text(place: string, path: string): LocalizedText {
     if (path === '') return { en: '', 'zh-CN': '' }
     const en = this.file(`${place}, text`, path)
     const chinese = textAt(this.folder, path.replace(/(\.\w+)?$/, '.zh-CN$1')) ?? en

@@ -1,6 +1,6 @@
 // Judges a task of an exam: plays again what was done, in the cluster of the exam's own page, and runs the check there.
 
-import type { Text } from '../../../../session/protocol/text.ts'
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { isShown, useView } from '../../../../ui/store/view.ts'
@@ -10,7 +10,7 @@ import { outcomeOf } from '../results/outcome.ts'
 interface Judged {
   /** The part of the task that is done, from 0 to 1. */
   readonly share: number
-  readonly says: Text
+  readonly says: LocalizedText
   /** What was done, with the check. */
   readonly record: string
 }

@@ -1,7 +1,7 @@
 // An exam as text in localStorage. It goes on after a reload or in another tab, and its clock has gone on meanwhile. Storage may hold
 // invalid data, so each value is checked.
 
-import type { Text } from '../../../../session/protocol/text.ts'
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { keep, readKept } from '../../../../ui/store/storage.ts'
 import type { Track } from './tracks.ts'
 import { isTrack } from './tracks.ts'
@@ -17,7 +17,7 @@ export interface TaskResult {
   /** The part of the task that is done, from 0 to 1. */
   readonly share: number
   /** The answer of the check. Empty: it has none. */
-  readonly says: Text
+  readonly says: LocalizedText
 }
 
 export interface Exam {

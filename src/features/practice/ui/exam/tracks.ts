@@ -1,9 +1,9 @@
 // The certificates: their areas with their weights, and the exercises in `public/practice` that ask for them.
 
-import type { Text } from '../../../../session/protocol/text.ts'
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 
 export interface Area {
-  readonly title: Text
+  readonly title: LocalizedText
   /** In percent of all points. */
   readonly weight: number
   /** The number of tasks in a long exam. A short one has one. */

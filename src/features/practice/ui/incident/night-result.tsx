@@ -1,9 +1,9 @@
 // Beside the story of a night: its time and its cost, the reader's way, and a short one.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import '../../../lessons/ui/lesson/lesson.css'
 import './night.css'
 import { useEffect, useState } from 'react'
-import type { Text } from '../../../../session/protocol/text.ts'
 import { NowHint } from '../../../../ui/column/now-hint.tsx'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { useHowLong } from '../../../../ui/design/moment.ts'
@@ -89,8 +89,8 @@ const lineOf = (line: string) => (
 )
 
 /** Some ways help for tonight only. A copy of the cluster tries that while one reads. */
-function useObjection(overAt: number | null): Text | null {
-  const [objection, setObjection] = useState<Text | null>(null)
+function useObjection(overAt: number | null): LocalizedText | null {
+  const [objection, setObjection] = useState<LocalizedText | null>(null)
   useEffect(() => {
     setObjection(null)
     if (overAt === null) return

@@ -1,8 +1,8 @@
 // Plays again what students did, one after the other, and keeps what came out.
 
 import { useEffect, useState } from 'react'
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { parseAddress } from '../../../../hosts/page/page-address.ts'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { Cause, CheckView, CommandView, NightView } from '../../../../session/protocol/views.ts'
 import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
 import { call } from '../../../../ui/store/host.ts'
@@ -22,7 +22,7 @@ export interface Done {
 export type PlayedLine = Pick<CommandView, 'at' | 'line' | 'printed' | 'exitCode'>
 
 export interface Played {
-  readonly title: Text
+  readonly title: LocalizedText
   /** Null: it could not be played again. */
   readonly outcome: Outcome | null
   /** The reason why not. */
@@ -37,7 +37,7 @@ export interface Played {
   /** The objects of others that the student's cure has harmed. */
   readonly harm: NonNullable<NightView['over']>['harm']
   /** The objection of the night's check to that cure. Null: it has none. */
-  readonly objection: Text | null
+  readonly objection: LocalizedText | null
 }
 
 export const keyOf = ({ search, record }: Done): string => `${search}#${record}`

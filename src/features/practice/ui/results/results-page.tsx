@@ -1,5 +1,6 @@
 // For teachers: results of students, played again. One is read line by line, and several are a table.
 
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import '../../../../ui/design/tokens.css'
 import '../../../../ui/design/base.css'
 import '../../../../hosts/page/app.css'
@@ -9,7 +10,6 @@ import { useId, useState } from 'react'
 import { useDocumentAttributes } from '../../../../hosts/page/document-attributes.ts'
 import { LanguageSwitch, ThemeSwitch } from '../../../../hosts/page/header.tsx'
 import { Notices } from '../../../../hosts/page/notices.tsx'
-import type { Text } from '../../../../session/protocol/text.ts'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { useHowLong } from '../../../../ui/design/moment.ts'
@@ -29,7 +29,7 @@ import { keyOf, useReplays } from './replay.ts'
 
 /** A result with what it's made of: one exercise or night, or the tasks of an exam. */
 interface Result extends HandedIn {
-  readonly parts: readonly (Done & { readonly points: number; readonly title: Text | undefined })[]
+  readonly parts: readonly (Done & { readonly points: number; readonly title: LocalizedText | undefined })[]
   readonly isExam: boolean
 }
 
