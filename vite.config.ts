@@ -12,8 +12,8 @@ import { sourcePlugins } from './scripts/build/source-plugins.ts'
 
 /** What comes with zooming and is of no use here. */
 const standIns = {
-  'd3-interpolate': fileURLToPath(new URL('src/ui/map/no-interpolation.ts', import.meta.url)),
-  'd3-transition': fileURLToPath(new URL('src/ui/map/no-transitions.ts', import.meta.url)),
+  'd3-interpolate': fileURLToPath(new URL('src/ui/diagram/d3-stubs/interpolate.ts', import.meta.url)),
+  'd3-transition': fileURLToPath(new URL('src/ui/diagram/d3-stubs/transition.ts', import.meta.url)),
   // Its variant for browsers needs a document, and a worker has none.
   'decode-named-character-reference': fileURLToPath(import.meta.resolve('decode-named-character-reference')),
 }

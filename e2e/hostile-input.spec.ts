@@ -25,7 +25,7 @@ async function bearsIt(vitrine: VitrinePage, act: () => Promise<unknown>): Promi
   expect(after.millis).toBeLessThan(1_000)
 }
 
-// `src/ui/refused-calls.test.ts` tests all calls that need no browser.
+// `src/ui/store/refused-calls.test.ts` tests all calls that need no browser.
 const calls: readonly (readonly [what: string, script: string, says: RegExp])[] = [
   ['a function', 'vitrine.kubectl(() => 1)', /^kubectl: only plain data can be sent/],
   ['a symbol', "vitrine.heal(Symbol('x'))", /^heal: only plain data can be sent/],

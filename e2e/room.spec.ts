@@ -1,7 +1,7 @@
 // The lab left of the column: the picture, the time bar, and the dock with the terminal and the tools.
 
 import type { Locator } from '@playwright/test'
-import { overlap } from '../src/ui/map/places/geometry.ts'
+import { overlap } from '../src/ui/map/layout/geometry.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, hiddenNames, test, unreadable } from './vitrine-page.ts'
 

@@ -19,13 +19,13 @@ import type {
   RowQuery,
   VisitSpec,
 } from '../../session/protocol/views.ts'
-import { CallRefused } from '../../ui/host-connection.ts'
+import { defaultScenario, parseMicros } from '../../ui/page-frame/page-address.ts'
 import { call } from '../../ui/store/host.ts'
+import { CallRefused } from '../../ui/store/host-connection.ts'
 import { goOnAndWait } from '../../ui/store/lesson.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { select } from '../../ui/store/selection.ts'
 import { isShown, useView } from '../../ui/store/view.ts'
-import { defaultScenario, parseMicros } from './page-address.ts'
 
 export interface VitrineApi {
   /** Resolves when the scenario is visible. Rejects if the simulation cannot start. */

@@ -8,12 +8,12 @@ import { ClickerButton, CreationPanel } from '../../ui/architecture/creation-pan
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/panels/index.ts'
+import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
 import { useHasNight, usePractice } from '../../ui/store/exercise.ts'
 import { comeBack, useFollowed } from '../../ui/store/lesson.ts'
 import { select, useSelection } from '../../ui/store/selection.ts'
 import { useShownView } from '../../ui/store/shown-view.ts'
 import { isInPast, useView } from '../../ui/store/view.ts'
-import { PanelBody } from './panel-body.tsx'
 import { ExerciseColumn } from './practice-parts.ts'
 import { Resizer } from './resizer.tsx'
 
@@ -28,7 +28,7 @@ const PastBar = lazy(() =>
   import('../../ui/timeline/past-bar.tsx').then((module) => ({ default: module.PastBar })),
 )
 const ActRow = lazy(() =>
-  import('../../ui/map/menu/act-row.tsx').then((module) => ({ default: module.ActRow })),
+  import('../../ui/diagram/context-menu/act-row.tsx').then((module) => ({ default: module.ActRow })),
 )
 
 /** An embedded page without a lesson has this alone. */

@@ -3,9 +3,9 @@
 import { useEffect, useRef } from 'react'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/panels/index.ts'
+import type { Panel } from '../../ui/panels/shared/panel.ts'
+import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
 import { openDialog, useMode } from '../../ui/store/mode.ts'
-import type { Panel } from './panel.ts'
-import { PanelBody } from './panel-body.tsx'
 
 export function DialogPanel() {
   const wanted = useMode((mode) => mode.dialog)

@@ -17,7 +17,7 @@ import { PracticeHeader } from './practice-parts.ts'
 
 // Only the lab has it.
 const ClusterSize = lazy(() =>
-  import('./cluster-size.tsx').then((module) => ({ default: module.ClusterSize })),
+  import('../../features/lab/ui/cluster-size.tsx').then((module) => ({ default: module.ClusterSize })),
 )
 
 export function Header() {

@@ -4,8 +4,8 @@ import '@fontsource-variable/inter/index.css'
 import '@fontsource-variable/jetbrains-mono/index.css'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { connectWorker } from '../../ui/host-connection.ts'
-import { startPage } from './start-page.ts'
+import { connectWorker } from '../../ui/store/host-connection.ts'
+import { startPage } from './boot.ts'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root.')

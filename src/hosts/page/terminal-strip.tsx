@@ -2,7 +2,7 @@
 
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/panels/index.ts'
-import { PanelBody } from './panel-body.tsx'
+import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
 
 export function TerminalStrip() {
   const texts = useTexts()

@@ -1,13 +1,13 @@
 // The top of the column beside the Architecture view, outside a lesson: which Pod is followed, where it is, and its rail.
 
+import { isSystem } from '../cluster-state/system-pods.ts'
+import { SaveFigure } from '../exports/save-figure.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
-import { isSystem } from '../map/pods/system-pods.ts'
 import { request } from '../store/host.ts'
 import { comeBack } from '../store/lesson.ts'
 import { useView } from '../store/view.ts'
 import { useChosenPod, useCreation } from './followed-pod.ts'
 import { Rail } from './rail.tsx'
-import { SaveFigure } from './save-figure.tsx'
 import { StepLine } from './step-line.tsx'
 
 export function CreationPanel() {

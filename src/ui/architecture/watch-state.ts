@@ -1,9 +1,9 @@
 // The state of a client's watches, for its wire and for the line below its name.
 
 import type { StageView, WatchView } from '../../session/protocol/views.ts'
-import { faultsOn } from '../map/menu/fault-targets.ts'
+import { leaderOf } from '../cluster-state/etcd-state.ts'
+import { faultsOn } from '../diagram/context-menu/fault-targets.ts'
 import { rememberLast } from '../store/remember-last.ts'
-import { leaderOf } from './etcd-state.ts'
 
 /**
  * `none`: the client is down, or stands by and watches nothing. `broken`: it runs, and gets no events. `listing`: it has asked for

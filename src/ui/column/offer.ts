@@ -1,7 +1,7 @@
 // Chooses the target of the Skip button. When its moment has come by itself, the button names the next one, and for a while
 // a press does nothing. Otherwise a reader who looked a second ago could skip minutes by mistake.
 
-import { tenthsOf } from './moments.ts'
+import { tenthsOf } from '../store/log-moments.ts'
 
 export interface Offer<Moment> {
   /** Undefined if there is nothing to skip to. */

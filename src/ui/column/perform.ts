@@ -1,10 +1,10 @@
 // What the buttons of the column do to the cluster.
 
 import type { Experiment, Fix } from '../../session/protocol/views.ts'
-import { reasonOf } from '../i18n/reason-of.ts'
 import { runLine } from '../panels/kubectl/terminal.ts'
 import { call, request } from '../store/host.ts'
 import { notify } from '../store/notices.ts'
+import { reasonOf } from '../store/reason-of.ts'
 import { addNode, restore, sendRequests, strike } from '../store/strike.ts'
 
 /** Runs a line as if the user had typed it. The terminal shows a refusal. */

@@ -2,9 +2,9 @@
 
 import type { Language } from '../../cluster/api/localized-text.ts'
 import { notify } from '../store/notices.ts'
+import { reasonOf } from '../store/reason-of.ts'
 import { changeSettings } from '../store/settings.ts'
 import { languages, lateTexts, loadTexts } from './load-texts.ts'
-import { reasonOf } from './reason-of.ts'
 
 let wanted: Language | null = null
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { LogLine } from '../../session/protocol/views.ts'
-import { BEFORE_MICROS } from '../column/moments.ts'
+import { BEFORE_MICROS } from '../store/log-moments.ts'
 import { actionAt, lineAt, SECOND } from '../testing/log-lines.ts'
 import { momentInDetour } from './detour.ts'
 

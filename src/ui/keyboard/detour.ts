@@ -3,7 +3,7 @@
 
 import type { Direction } from '../../session/protocol/calls.ts'
 import type { LogLine, LogView } from '../../session/protocol/views.ts'
-import { BEFORE_MICROS, momentsOf, nextMoment } from '../column/moments.ts'
+import { BEFORE_MICROS, momentsOf, nextMoment } from '../store/log-moments.ts'
 
 export const isOwnAction = ({ actor, action }: LogLine): boolean => action !== null && actor === 'you'
 

@@ -1,9 +1,9 @@
 // Handles the page's keys. `key-use.ts` decides about each key. This file finds the focused element and sends text to the terminal.
 
 import { useEffect } from 'react'
-import { openMenu } from '../map/menu/stage-menu.ts'
+import { endReplay, isReplay } from '../architecture/slow-replay.ts'
+import { openMenu } from '../diagram/context-menu/menu-state.ts'
 import { BACKSPACE, ENTER, openDialog, typeInTerminal, useMode } from '../store/mode.ts'
-import { endReplay, isReplay } from '../store/replay.ts'
 import { terminalField, terminalLine } from '../store/terminal-line.ts'
 import { useView } from '../store/view.ts'
 import { fulfil, setBlank } from './actions.ts'

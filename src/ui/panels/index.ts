@@ -1,9 +1,9 @@
 // The table of contents of the panels. To add one: a folder beside this file, and a line here.
 
 import { lazy } from 'react'
-import type { Panel } from '../../hosts/page/panel.ts'
-import { checkPanels } from '../../hosts/page/panel.ts'
 import { KubectlPanel } from '../../hosts/page/practice-parts.ts'
+import type { Panel } from './shared/panel.ts'
+import { checkPanels } from './shared/panel.ts'
 
 const events = lazy(() =>
   import('./events/events-panel.tsx').then(({ EventsPanel }) => ({ default: EventsPanel })),

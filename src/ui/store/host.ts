@@ -1,10 +1,10 @@
 // The page's connection to the host: frames go into the view store, calls go out. main.tsx hands the connection in.
 
 import type { CallAnswer, CallArguments, CallName } from '../../session/protocol/calls.ts'
-import type { HostConnection } from '../host-connection.ts'
-import { CallRefused } from '../host-connection.ts'
-import { reasonOf } from '../i18n/reason-of.ts'
+import type { HostConnection } from './host-connection.ts'
+import { CallRefused } from './host-connection.ts'
 import { notify } from './notices.ts'
+import { reasonOf } from './reason-of.ts'
 import { showFrame, useView } from './view.ts'
 
 let connection: HostConnection | null = null

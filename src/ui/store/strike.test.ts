@@ -1,7 +1,7 @@
 // An act starts the clock when the host has answered. On a busy machine the user may have done something else by then.
 import { expect, test } from 'vitest'
-import type { HostConnection } from '../host-connection.ts'
 import { connect, request } from './host.ts'
+import type { HostConnection } from './host-connection.ts'
 import { strike } from './strike.ts'
 
 /** The calls that the host gets if `meanwhile` happens between a power cut and its answer. */

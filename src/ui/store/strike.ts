@@ -1,9 +1,9 @@
 // Causes and heals faults, and adds nodes. Time continues afterwards, so that the user sees the effects.
 
 import type { FaultSpec, VisitSpec } from '../../session/protocol/views.ts'
-import { reasonOf } from '../i18n/reason-of.ts'
 import { call, playAfter } from './host.ts'
 import { notify } from './notices.ts'
+import { reasonOf } from './reason-of.ts'
 import { select } from './selection.ts'
 
 async function watch(act: Promise<unknown>): Promise<void> {

@@ -1,8 +1,8 @@
 // Asks the host about the inside of a subject at the cursor, such as the selected Pod.
 import { useMemo } from 'react'
 import type { Inspection, Subject } from '../../session/protocol/views.ts'
-import { reasonOf } from '../i18n/reason-of.ts'
 import { call } from './host.ts'
+import { reasonOf } from './reason-of.ts'
 import { subjectKey } from './selection.ts'
 import { useAnswer } from './use-answer.ts'
 

@@ -4,9 +4,9 @@ import type { VitrineApi } from '../../hosts/page/automation.ts'
 import { installAutomation } from '../../hosts/page/automation.ts'
 import { startWorker } from '../../hosts/worker/testing/start-worker.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
-import type { MessageEnd } from '../host-connection.ts'
-import { connectWorker } from '../host-connection.ts'
 import { call, connect } from '../store/host.ts'
+import type { MessageEnd } from '../store/host-connection.ts'
+import { connectWorker } from '../store/host-connection.ts'
 
 let worker: MessageEnd | undefined
 

@@ -1,6 +1,6 @@
 // Scenes for the tests of the Map's layouts.
-import { PROGRAMS } from '../map/places/layout.ts'
-import type { Scene, Topology } from '../map/places/scene.ts'
+import { PROGRAMS } from '../map/layout/layout.ts'
+import type { Scene, Topology } from '../map/layout/scene.ts'
 
 export interface Size {
   readonly etcd?: number

@@ -1,10 +1,10 @@
 // The session's other histories. An action in the past starts a new future, and the old one becomes a branch of the rail at that
 // moment. One press leads back to it.
 
-import { reasonOf } from '../i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { call, request } from '../store/host.ts'
 import { notify } from '../store/notices.ts'
+import { reasonOf } from '../store/reason-of.ts'
 import { useView } from '../store/view.ts'
 import type { Rail } from './axis.ts'
 import { shareOf } from './axis.ts'

@@ -2,11 +2,11 @@
 // its beginning looks as if everything was lost.
 
 import './past-bar.css'
+import { isReplay } from '../architecture/slow-replay.ts'
 import { useClock } from '../design/moment.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
-import { isReplay } from '../store/replay.ts'
 import { isInPast, useView } from '../store/view.ts'
 import { backTo } from './histories.tsx'
 import { leftToLook } from './looked-back.ts'

@@ -1,7 +1,7 @@
 // True if a Service with failed requests is in trouble. Requests before its first ready Pod don't count.
 
 import type { StageView, VisitedService } from '../../session/protocol/views.ts'
-import { isOnItsWay } from '../map/pods/pod-state.ts'
+import { isOnItsWay } from '../cluster-state/pod-state.ts'
 import { useView } from '../store/view.ts'
 import { presentVisits } from './present-visits.ts'
 

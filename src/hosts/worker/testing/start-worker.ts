@@ -1,6 +1,6 @@
 // The page's worker on the thread of its test. A message is copied on its way, as it is between two threads.
 import { vi } from 'vitest'
-import type { MessageEnd } from '../../../ui/host-connection.ts'
+import type { MessageEnd } from '../../../ui/store/host-connection.ts'
 
 /** Call it once for each test file. Like a real worker, it has a single host, which opens one scenario after the other. */
 export async function startWorker(): Promise<MessageEnd> {

@@ -1,13 +1,13 @@
 // The frames, and the cards of the machines with their names and switches.
 
+import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
+import { StageItem } from '../../diagram/diagram-item.tsx'
+import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
-import { Pin } from '../../map/pins/pin.tsx'
-import { StageItem } from '../../map/stage-item.tsx'
 import { select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import { firstFitting, widthOf } from '../fit-text.ts'
 import type { Box } from '../layout/figure.ts'
-import { PowerSwitch } from '../power-switch.tsx'
 import { useFigure } from '../use-figure.ts'
 
 export interface BoxProps {

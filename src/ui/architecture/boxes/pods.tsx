@@ -1,10 +1,10 @@
 // The Pods on a node as capsules, and the followed Pod opened: pause, its address and its container.
 
 import type { PodView } from '../../../session/protocol/views.ts'
+import { podState } from '../../cluster-state/pod-state.ts'
+import { isSystem } from '../../cluster-state/system-pods.ts'
+import { StageItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
-import { podState } from '../../map/pods/pod-state.ts'
-import { isSystem } from '../../map/pods/system-pods.ts'
-import { StageItem } from '../../map/stage-item.tsx'
 import { useView } from '../../store/view.ts'
 import { firstFitting, objectText, widthOf } from '../fit-text.ts'
 import { useCreation } from '../followed-pod.ts'

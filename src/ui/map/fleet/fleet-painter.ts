@@ -4,7 +4,7 @@
 
 import type { PodView, StageView } from '../../../session/protocol/views.ts'
 import type { FleetView } from '../../store/view.ts'
-import type { Rect } from '../places/geometry.ts'
+import type { Rect } from '../layout/geometry.ts'
 import type { Fleet } from './fleet-places.ts'
 import { podGrid, podSquare, tileOf } from './fleet-places.ts'
 import type { Palette } from './fleet-pod.ts'

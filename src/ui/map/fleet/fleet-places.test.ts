@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Rect } from '../places/geometry.ts'
-import { centre, contains, overlap } from '../places/geometry.ts'
+import type { Rect } from '../layout/geometry.ts'
+import { centre, contains, overlap } from '../layout/geometry.ts'
 import { capacityFor, fleetIn, podGrid, podSquare, squareAt, tileAt, tileOf } from './fleet-places.ts'
 
 const space = { x: 20, y: 300, width: 1_100, height: 420 }

@@ -1,7 +1,7 @@
 // The places of a large cluster's nodes, as tiles of one grid, and of their Pods, as squares in the tiles. Pure arithmetic. The
 // painter and the pointer use the same numbers.
 
-import type { Point, Rect } from '../places/geometry.ts'
+import type { Point, Rect } from '../layout/geometry.ts'
 
 export interface Fleet {
   readonly rect: Rect

@@ -1,8 +1,8 @@
 // One Pod of a fleet as it is painted: a square that tells its state by its shape, and what is inside it when it is large.
 
 import type { PodLook, PodView } from '../../../session/protocol/views.ts'
-import type { Rect } from '../places/geometry.ts'
-import { shortPodName } from '../pods/pod-state.ts'
+import { shortPodName } from '../../cluster-state/pod-state.ts'
+import type { Rect } from '../layout/geometry.ts'
 
 export interface Palette {
   readonly glass: string

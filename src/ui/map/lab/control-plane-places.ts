@@ -1,9 +1,9 @@
 // The upper part of the lab's Map: you, etcd's members and the masters, each machine with room for its switch. Pure.
 
-import { mastersOf } from '../places/control-plane-places.ts'
-import type { Rect } from '../places/geometry.ts'
-import type { Column } from '../places/layout.ts'
-import type { Layout, Topology } from '../places/scene.ts'
+import { mastersOf } from '../layout/control-plane-places.ts'
+import type { Rect } from '../layout/geometry.ts'
+import type { Column } from '../layout/layout.ts'
+import type { Layout, Topology } from '../layout/scene.ts'
 
 export interface Space extends Column {
   readonly topology: Topology

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { PodView } from '../../../session/protocol/views.ts'
 import { scene } from '../../testing/scenes.ts'
-import type { Rect } from '../places/geometry.ts'
-import { contains, overlap } from '../places/geometry.ts'
+import type { Rect } from '../layout/geometry.ts'
+import { contains, overlap } from '../layout/geometry.ts'
 import { placePods } from '../pods/pod-places.ts'
 import { layOutLab } from './lab-layout.ts'
 

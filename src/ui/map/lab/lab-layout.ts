@@ -3,12 +3,12 @@
 
 import { textWidth } from '../../design/text-width.ts'
 import { fleetIn } from '../fleet/fleet-places.ts'
-import type { Rect } from '../places/geometry.ts'
-import { PHONE } from '../places/geometry.ts'
-import { MOST_COLUMNS, machinesOf, ROW_GAP } from '../places/heights.ts'
-import type { Column } from '../places/layout.ts'
-import { columnsOf, FIRST_TO_GO, fleetHead, machineGrid, PROGRAMS } from '../places/layout.ts'
-import type { Layout, Scene, Street } from '../places/scene.ts'
+import type { Rect } from '../layout/geometry.ts'
+import { PHONE } from '../layout/geometry.ts'
+import { MOST_COLUMNS, machinesOf, ROW_GAP } from '../layout/heights.ts'
+import type { Column } from '../layout/layout.ts'
+import { columnsOf, FIRST_TO_GO, fleetHead, machineGrid, PROGRAMS } from '../layout/layout.ts'
+import type { Layout, Scene, Street } from '../layout/scene.ts'
 import { placeControlPlane } from './control-plane-places.ts'
 
 /** The room in which the picture is complete at its own size. */

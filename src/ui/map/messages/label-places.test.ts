@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { overlap } from '../places/geometry.ts'
+import { overlap } from '../layout/geometry.ts'
 import type { LabelSpace } from './label-places.ts'
 import { placeLabel } from './label-places.ts'
 

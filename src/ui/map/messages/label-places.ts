@@ -1,7 +1,7 @@
 // The place of a packet's label: on the side of the packet where it covers the least of names and other labels. It keeps its side
 // while that is nearly as good as the best one, so it doesn't jump as the packet moves.
 
-import type { Point, Rect } from '../places/geometry.ts'
+import type { Point, Rect } from '../layout/geometry.ts'
 
 export interface LabelPlace extends Rect {
   /** The side of the packet on which the label stands. */

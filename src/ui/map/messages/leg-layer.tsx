@@ -2,21 +2,21 @@
 // lesson's score and its second, so that going back, stills and reduced motion need nothing of their own.
 
 import { useEffect, useMemo, useRef } from 'react'
-import { motionMillis } from '../../../features/lessons/ui/lesson/motion-clock.ts'
 import type { Leg } from '../../../session/protocol/views.ts'
 import { useLanguage } from '../../i18n/use-texts.ts'
 import { useFollowed } from '../../store/lesson.ts'
+import { motionMillis } from '../../store/motion-clock.ts'
 import { useView } from '../../store/view.ts'
-import { setHolders } from '../now.ts'
-import type { Path, Point } from '../places/geometry.ts'
-import { centre, pointAlong } from '../places/geometry.ts'
-import { placeOf } from '../places/layout.ts'
-import { isServer, routeBetween } from '../places/routes.ts'
-import type { Layout } from '../places/scene.ts'
+import { setHolders } from '../active-component.ts'
+import type { Path, Point } from '../layout/geometry.ts'
+import { centre, pointAlong } from '../layout/geometry.ts'
+import { placeOf } from '../layout/layout.ts'
+import { isServer, routeBetween } from '../layout/routes.ts'
+import type { Layout } from '../layout/scene.ts'
 import { trafficRoute } from '../visits/ways.ts'
-import { breaksAt } from './flights.ts'
+import { namesOn } from './label-obstacles.ts'
 import { placeLabel } from './label-places.ts'
-import { namesOn } from './names-on-stage.ts'
+import { breaksAt } from './packets-in-flight.ts'
 
 interface Way {
   readonly key: string

@@ -3,13 +3,13 @@
 
 import { useCallback } from 'react'
 import { refusalOf } from '../../../features/lessons/ui/lesson/choice-table.tsx'
-import { useMotion } from '../../../features/lessons/ui/lesson/motion-clock.ts'
 import type { DecisionView, Leg, NodeDecisionView, PodView } from '../../../session/protocol/views.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useFollowed } from '../../store/lesson.ts'
+import { useMotion } from '../../store/motion-clock.ts'
 import { useView } from '../../store/view.ts'
-import type { Rect } from '../places/geometry.ts'
-import type { Layout } from '../places/scene.ts'
+import type { Rect } from '../layout/geometry.ts'
+import type { Layout } from '../layout/scene.ts'
 import { LEAST_TO_SCALE, placePods, widthOf } from '../pods/pod-places.ts'
 import { namesOf } from '../pods/pods.tsx'
 

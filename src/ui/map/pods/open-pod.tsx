@@ -8,7 +8,7 @@ import type { ContainerView, PodView } from '../../../session/protocol/views.ts'
 import { breakable } from '../../design/breakable.tsx'
 import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
-import type { ProcessNode } from '../things/ends.tsx'
+import type { ProcessNode } from '../components/edge-handles.tsx'
 
 const PAUSE = 'pause'
 const LOCALHOST = 'localhost'

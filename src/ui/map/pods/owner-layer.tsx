@@ -3,10 +3,10 @@
 
 import './owner-layer.css'
 import type { OwnerView, StageView, WorkloadView } from '../../../session/protocol/views.ts'
+import { StageItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
-import type { OwnerPlaces, OwnerRow } from '../places/owner-places.ts'
-import { StageItem } from '../stage-item.tsx'
+import type { OwnerPlaces, OwnerRow } from '../layout/owner-places.ts'
 import { Copies } from './copies.tsx'
 
 const boxOf = ({ x, y, width, height }: OwnerRow['head']) => ({ left: x, top: y, width, height })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { PodView } from '../../../session/protocol/views.ts'
 import { nodeView, podView } from '../../testing/views.ts'
-import { contains, overlap } from '../places/geometry.ts'
-import { layOut } from '../places/layout.ts'
-import type { Scene } from '../places/scene.ts'
+import { contains, overlap } from '../layout/geometry.ts'
+import { layOut } from '../layout/layout.ts'
+import type { Scene } from '../layout/scene.ts'
 import { placePods } from './pod-places.ts'
 
 const NODES = { 'node-1': nodeView('node-1') }

@@ -2,10 +2,10 @@
 // too narrow, each Pod has a row. If there are too many rows, Pods are squares. Pods without a machine are records on the shelf.
 
 import type { PodView, StageView } from '../../../session/protocol/views.ts'
-import type { Point, Rect } from '../places/geometry.ts'
-import { PHONE } from '../places/geometry.ts'
-import type { Layout } from '../places/scene.ts'
-import { isSystem } from './system-pods.ts'
+import { isSystem } from '../../cluster-state/system-pods.ts'
+import type { Point, Rect } from '../layout/geometry.ts'
+import { PHONE } from '../layout/geometry.ts'
+import type { Layout } from '../layout/scene.ts'
 
 /** `open`: its inside; `card`: its name, its state and its containers; `chip`: two lines of text; `row`: one; `square`: only its colour. */
 export type PodShape = 'open' | 'card' | 'chip' | 'row' | 'square'

@@ -1,8 +1,8 @@
 // Describes a Pod's state: first the status in its record, then the real state if it differs.
 
+import type { PodState } from '../../cluster-state/pod-state.ts'
+import { isOnItsWay } from '../../cluster-state/pod-state.ts'
 import type { Catalogue } from '../../i18n/catalogue.ts'
-import type { PodState } from './pod-state.ts'
-import { isOnItsWay } from './pod-state.ts'
 
 export function podWords(state: PodState, texts: Catalogue['stage']): readonly string[] {
   const { pod } = texts

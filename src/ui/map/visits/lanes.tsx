@@ -3,7 +3,7 @@
 // healthy, so its lane shows the break.
 
 import { useView } from '../../store/view.ts'
-import type { Layout } from '../places/scene.ts'
+import type { Layout } from '../layout/scene.ts'
 import { portsOf } from './ways.ts'
 
 export function Lanes({ layout }: { readonly layout: Layout }) {

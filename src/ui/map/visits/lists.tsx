@@ -3,7 +3,7 @@
 
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
-import type { Layout } from '../places/scene.ts'
+import type { Layout } from '../layout/scene.ts'
 
 interface ListsProps {
   readonly layout: Layout

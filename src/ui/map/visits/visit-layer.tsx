@@ -1,6 +1,6 @@
 // Services and those who use them: lanes to the Pods, the street with its visitors, and the floor that counts them.
 
-import type { Layout } from '../places/scene.ts'
+import type { Layout } from '../layout/scene.ts'
 import { Floors } from './floor.tsx'
 import { Lanes } from './lanes.tsx'
 import { Lists } from './lists.tsx'

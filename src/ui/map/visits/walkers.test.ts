@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { line, pathOf } from '../places/geometry.ts'
+import { line, pathOf } from '../layout/geometry.ts'
 import type { Errand } from './walkers.ts'
 import { walkersAt } from './walkers.ts'
 

@@ -2,9 +2,9 @@
 // stands for a request of the present seconds: he has its Pod and its outcome. So they go on while somebody reads a lesson and the
 // cluster's clock stands. Pure.
 
-import type { Path, Point } from '../places/geometry.ts'
-import { pointAlong } from '../places/geometry.ts'
-import type { Street } from '../places/scene.ts'
+import type { Path, Point } from '../layout/geometry.ts'
+import { pointAlong } from '../layout/geometry.ts'
+import type { Street } from '../layout/scene.ts'
 import { HALF_DOOR } from './ways.ts'
 
 /** Screen seconds between two visitors, and for one way between the street and a Pod. */

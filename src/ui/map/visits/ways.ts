@@ -4,10 +4,10 @@
 import type { StageView } from '../../../session/protocol/views.ts'
 import { rememberLast } from '../../store/remember-last.ts'
 import type { View } from '../../store/view.ts'
-import type { Path, Point } from '../places/geometry.ts'
-import { pathOf } from '../places/geometry.ts'
-import { corners } from '../places/routes.ts'
-import type { Layout } from '../places/scene.ts'
+import type { Path, Point } from '../layout/geometry.ts'
+import { pathOf } from '../layout/geometry.ts'
+import { corners } from '../layout/routes.ts'
+import type { Layout } from '../layout/scene.ts'
 import { placePods } from '../pods/pod-places.ts'
 
 /** Half the distance between the requests and the answers, which pass each other at a door. */

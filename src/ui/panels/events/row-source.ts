@@ -2,7 +2,7 @@
 // filter changes, because the past of a branch never changes. Only the nearest pages are kept.
 
 import type { Row, RowPage, RowQuery } from '../../../session/protocol/views.ts'
-import { reasonOf } from '../../i18n/reason-of.ts'
+import { reasonOf } from '../../store/reason-of.ts'
 import type { Range } from './windowing.ts'
 
 const PAGE_ROWS = 100

@@ -1,9 +1,9 @@
 // The right end of a command in the dock: its time, and a button that replays what it has changed.
 
 import type { CommandView } from '../../../session/protocol/views.ts'
+import { replaySlowly } from '../../architecture/slow-replay.ts'
 import { useClock } from '../../design/moment.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
-import { replaySlowly } from '../../store/replay.ts'
 import { useView } from '../../store/view.ts'
 import { confirmsChange } from './confirms-change.ts'
 

@@ -3,12 +3,12 @@
 import './command-hint.css'
 import { useEffect, useState } from 'react'
 import { isQuiet } from '../../../features/practice/ui/exercise/quiet.ts'
-import { runInTerminal } from '../../../features/practice/ui/exercise/terminal-lines.ts'
 import type { LineHint } from '../../../session/protocol/views.ts'
 import { CommandLine } from '../../design/command-line.tsx'
 import { Sentence } from '../../design/sentence.tsx'
 import { useTranslated } from '../../i18n/use-texts.ts'
 import { call } from '../../store/host.ts'
+import { runInTerminal } from '../../store/terminal-lines.ts'
 
 /** The hint arrives after the output has scrolled to its end. */
 const bringIntoSight = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })

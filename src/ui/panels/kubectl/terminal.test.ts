@@ -2,8 +2,8 @@
 
 import { beforeEach, expect, test } from 'vitest'
 import type { OutputView } from '../../../session/protocol/calls.ts'
-import type { HostConnection } from '../../host-connection.ts'
 import { connect } from '../../store/host.ts'
+import type { HostConnection } from '../../store/host-connection.ts'
 import { select, useSelection } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import { clearTerminal, giveUp, runLine, setDraft, useTyping } from './terminal.ts'

@@ -1,7 +1,7 @@
 // Buttons that start visits, one for each Service.
 
+import { isReaders } from '../../cluster-state/system-pods.ts'
 import { useLateTexts } from '../../i18n/use-texts.ts'
-import { isReaders } from '../../map/pods/system-pods.ts'
 import { sendRequests, stopRequests } from '../../store/strike.ts'
 import { useView } from '../../store/view.ts'
 

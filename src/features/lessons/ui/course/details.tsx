@@ -1,10 +1,10 @@
 // The inspector on the start page. The clock waits while the reader looks at a thing or a message.
 
 import { useEffect } from 'react'
-import { PanelBody } from '../../../../hosts/page/panel-body.tsx'
+import { ActRow } from '../../../../ui/diagram/context-menu/act-row.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
-import { ActRow } from '../../../../ui/map/menu/act-row.tsx'
 import { panels } from '../../../../ui/panels/index.ts'
+import { PanelBody } from '../../../../ui/panels/shared/panel-body.tsx'
 import { request } from '../../../../ui/store/host.ts'
 import { select } from '../../../../ui/store/selection.ts'
 

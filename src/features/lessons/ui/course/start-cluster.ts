@@ -1,13 +1,13 @@
 // The cluster of the start page: that of the lesson on a Pod's creation, without the lesson. It is the real simulation.
 
 import { create } from 'zustand'
-import { START_CLUSTER } from '../../../../hosts/page/page-address.ts'
 import { creationOf, lookBack } from '../../../../ui/architecture/followed-pod.ts'
-import { switchesSettled } from '../../../../ui/architecture/power-switch.tsx'
 import { sendCommand } from '../../../../ui/architecture/step-line.tsx'
-import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { switchesSettled } from '../../../../ui/diagram/power-switch.tsx'
+import { START_CLUSTER } from '../../../../ui/page-frame/page-address.ts'
 import { call, request } from '../../../../ui/store/host.ts'
 import { notify } from '../../../../ui/store/notices.ts'
+import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { select } from '../../../../ui/store/selection.ts'
 import { showFrame, useView } from '../../../../ui/store/view.ts'
 import freeFrame from '../../scenarios/pod-creation.yaml?free-frame'

@@ -5,9 +5,9 @@ import { useState } from 'react'
 import type { QuestionText } from '../../../../session/protocol/scenario.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/host.ts'
+import { reasonOf } from '../../../../ui/store/reason-of.ts'
 
 interface QuestionProps {
   readonly question: QuestionText

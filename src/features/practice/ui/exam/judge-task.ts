@@ -1,8 +1,8 @@
 // Judges a task of an exam: plays again what was done, in the cluster of the exam's own page, and runs the check there.
 
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
-import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
 import { call } from '../../../../ui/store/host.ts'
+import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { isShown, useView } from '../../../../ui/store/view.ts'
 import { findExercise, OWN } from '../exercise/folders/index.ts'
 import { outcomeOf } from '../results/outcome.ts'

@@ -2,11 +2,11 @@
 
 import { useEffect, useState } from 'react'
 import type { CommandView } from '../../../../session/protocol/views.ts'
-import { BEFORE_MICROS } from '../../../../ui/column/moments.ts'
 import { useClock } from '../../../../ui/design/moment.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useIsNight } from '../../../../ui/store/exercise.ts'
 import { request } from '../../../../ui/store/host.ts'
+import { BEFORE_MICROS } from '../../../../ui/store/log-moments.ts'
 import { isBusy } from '../../../../ui/store/terminal.ts'
 import { isQuiet } from './quiet.ts'
 

@@ -9,9 +9,9 @@ import { ScrollBox } from '../../../../ui/design/scroll-box.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
+import { runInTerminal, takeIntoTerminal } from '../../../../ui/store/terminal-lines.ts'
 import { noteHint } from './help-opened.ts'
 import { isQuiet } from './quiet.ts'
-import { runInTerminal, takeIntoTerminal } from './terminal-lines.ts'
 
 export const Blocks = ({ blocks }: { readonly blocks: readonly Block[] }): ReactNode =>
   inPlace(blocks.map(blockOf))

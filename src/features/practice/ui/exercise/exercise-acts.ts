@@ -1,9 +1,9 @@
 // The reader's acts in an exercise besides typing: to open a page, and to have the work checked.
 
 import { create } from 'zustand'
-import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { notify } from '../../../../ui/store/notices.ts'
+import { reasonOf } from '../../../../ui/store/reason-of.ts'
 
 const useCheck = create<{ readonly isRunning: boolean }>(() => ({ isRunning: false }))
 export const useChecking = (): boolean => useCheck(({ isRunning }) => isRunning)

@@ -1,7 +1,7 @@
 // Finds the files of the exercise that an address names: one of a folder, or a night.
 
-import type { PageAddress } from '../../../../hosts/page/page-address.ts'
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
+import type { PageAddress } from '../../../../ui/page-frame/page-address.ts'
 import { findNight } from '../incident/find-night.ts'
 import { findExercise } from './folders/index.ts'
 

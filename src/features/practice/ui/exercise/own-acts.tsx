@@ -4,13 +4,13 @@
 import { useEffect, useState } from 'react'
 import type { LogLine } from '../../../../session/protocol/views.ts'
 import { lineKey } from '../../../../ui/column/log-rows.ts'
-import { BEFORE_MICROS } from '../../../../ui/column/moments.ts'
 import { useClock } from '../../../../ui/design/moment.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { isOwnAction } from '../../../../ui/keyboard/detour.ts'
 import { call, request } from '../../../../ui/store/host.ts'
+import { BEFORE_MICROS } from '../../../../ui/store/log-moments.ts'
 import { isQuiet } from './quiet.ts'
 
 interface Past {

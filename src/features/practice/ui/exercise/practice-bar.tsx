@@ -1,8 +1,8 @@
 // The line between the map of the cluster and the terminal. It folds the map, and then still tells what runs.
 
+import { isSystem } from '../../../../ui/cluster-state/system-pods.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
-import { isSystem } from '../../../../ui/map/pods/system-pods.ts'
 import { useHasNight } from '../../../../ui/store/exercise.ts'
 import { changeSettings, useSettings } from '../../../../ui/store/settings.ts'
 import { useView } from '../../../../ui/store/view.ts'

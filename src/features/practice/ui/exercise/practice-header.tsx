@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { useState } from 'react'
-import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useExerciseText, useHasNight } from '../../../../ui/store/exercise.ts'
 import { notify } from '../../../../ui/store/notices.ts'
+import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { searchOfPage } from '../results/handed-in.ts'
 import { addressOf, isOpened } from './folders/index.ts'

@@ -2,8 +2,8 @@
 
 import { CodeLines } from '../../../../ui/design/prose.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { runInTerminal } from '../../../../ui/store/terminal-lines.ts'
 import { noteSolution } from './help-opened.ts'
-import { runInTerminal } from './terminal-lines.ts'
 
 export function Solution({ lines }: { readonly lines: string }) {
   const texts = usePracticeTexts().exercise

@@ -2,9 +2,9 @@
 
 import { useEffect, useState } from 'react'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
-import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { call } from '../../../../ui/store/host.ts'
+import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { indexesIn } from './folders/folder.ts'
 import { findFolder, nameOf } from './folders/index.ts'
 import { placeOf, useSolved } from './solved.ts'

@@ -1,20 +1,20 @@
 // Beside the street and the terminal: the alarm, what seems to be well, and how long everybody has been served.
 
-import '../../../lessons/ui/lesson/lesson.css'
+import '../../../../ui/column/reading-column.css'
 import '../exercise/exercise.css'
 import './night.css'
 import { useState } from 'react'
+import { isSystem } from '../../../../ui/cluster-state/system-pods.ts'
 import { LabColumn } from '../../../../ui/column/lab-column.tsx'
 import { useHowLong } from '../../../../ui/design/moment.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { isSystem } from '../../../../ui/map/pods/system-pods.ts'
 import { request } from '../../../../ui/store/host.ts'
+import { runInTerminal } from '../../../../ui/store/terminal-lines.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { noteHint } from '../exercise/help-opened.ts'
-import { runInTerminal } from '../exercise/terminal-lines.ts'
 import { nightPlace, tellStory, useLosses, useNight, useNightText, useServed } from './night.ts'
 
 export function NightColumn() {

@@ -2,10 +2,10 @@
 
 import { useEffect, useState } from 'react'
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
-import { parseAddress } from '../../../../hosts/page/page-address.ts'
 import type { Cause, CheckView, CommandView, NightView } from '../../../../session/protocol/views.ts'
-import { reasonOf } from '../../../../ui/i18n/reason-of.ts'
+import { parseAddress } from '../../../../ui/page-frame/page-address.ts'
 import { call } from '../../../../ui/store/host.ts'
+import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { EDITOR_SIGN } from '../../../../ui/store/terminal.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { filesFor } from '../exercise/files-for.ts'

@@ -1,0 +1,251 @@
+// Starts the page: reads the address, opens the session and installs `window.vitrine`. Runs once, before the first picture.
+
+import type { ComponentType } from 'react'
+import { lab, lessonNamed } from '../../features/lessons/ui/course/lessons.ts'
+import { beatReached } from '../../features/lessons/ui/course/next-lesson.ts'
+import { showFirstFrame } from '../../features/lessons/ui/lesson/first-frame.ts'
+import type { OpenOptions } from '../../session/protocol/calls.ts'
+import { lateTexts, loadTexts } from '../../ui/i18n/load-texts.ts'
+import { fetchOtherLanguages } from '../../ui/i18n/switch-language.ts'
+import type { PageAddress } from '../../ui/page-frame/page-address.ts'
+import {
+  asksForNothing,
+  defaultScenario,
+  explain,
+  openOptions,
+  parseAddress,
+  START_CLUSTER,
+} from '../../ui/page-frame/page-address.ts'
+import { useExerciseText } from '../../ui/store/exercise.ts'
+import { call, connect, request } from '../../ui/store/host.ts'
+import type { HostConnection } from '../../ui/store/host-connection.ts'
+import { CallRefused } from '../../ui/store/host-connection.ts'
+import { keepCluster, keptCluster } from '../../ui/store/kept-cluster.ts'
+import { useMode } from '../../ui/store/mode.ts'
+import { notify } from '../../ui/store/notices.ts'
+import { recordProgress, useProgress } from '../../ui/store/progress.ts'
+import { reasonOf } from '../../ui/store/reason-of.ts'
+import { overrideSettings, useSettings } from '../../ui/store/settings.ts'
+import { useView } from '../../ui/store/view.ts'
+import { installAutomation } from './automation.ts'
+import { keepForOffline } from './offline.ts'
+import { loadPracticeParts } from './practice-parts.ts'
+
+/**
+ * Resolves with the component to draw, when its texts are loaded. The simulation starts at the same time, and the start page
+ * doesn't wait for it.
+ */
+export async function startPage(startHost: () => HostConnection): Promise<ComponentType> {
+  const address = parseAddress(window.location.search, window.location.hash)
+  if (address.language !== null) overrideSettings({ language: address.language })
+  const course = asksForNothing(address)
+  const isList = address.exercises !== null && address.exercise === null
+  useMode.setState({
+    view: address.view,
+    present: address.present,
+    embed: address.embed,
+    attached: address.attached,
+    course: address.notes || address.results || isList || address.exam !== null,
+  })
+  const page = address.notes
+    ? showNotes()
+    : address.results || (address.exam !== null && address.shared !== null)
+      ? showPractice(
+          startHost,
+          async () => (await import('../../features/practice/ui/results/results-page.tsx')).ResultsPage,
+        )
+      : address.exam !== null
+        ? showPractice(
+            startHost,
+            async () => (await import('../../features/practice/ui/exam/exam-page.tsx')).ExamPage,
+          )
+        : isList
+          ? showPractice(
+              startHost,
+              async () =>
+                (await import('../../features/practice/ui/exercise/exercises-page.tsx')).ExercisesPage,
+            )
+          : course
+            ? showCourse(startHost)
+            : showCluster(address, startHost())
+  const { app } = await loadTexts(useSettings.getState().language)
+  for (const problem of address.problems) notify(explain(problem, app))
+  return page
+}
+
+async function showCluster(address: PageAddress, connection: HostConnection): Promise<ComponentType> {
+  connect(connection)
+  const opened = address.attached ? attach() : open(address)
+  installAutomation(opened)
+  if (address.attached) return (await import('./app.tsx')).App
+  opened.then(fetchOtherLanguages, () => {}).then(keepForOffline)
+  window.addEventListener('popstate', openPasted)
+  if (!address.embed) {
+    recordProgress()
+    keepCluster()
+  }
+  return (await import('./app.tsx')).App
+}
+
+/** Shows the teacher's notes. The cluster runs in another window. */
+async function showNotes(): Promise<ComponentType> {
+  const page = import('../../features/lessons/ui/notes/notes-page.tsx')
+  installAutomation(page.then(() => {}))
+  return (await page).NotesPage
+}
+
+/** Shows a page about exercises. The host reads their titles. */
+async function showPractice(
+  startHost: () => HostConnection,
+  load: () => Promise<ComponentType>,
+): Promise<ComponentType> {
+  const page = load()
+  connect(startHost())
+  installAutomation(page.then(() => {}))
+  await lateTexts(useSettings.getState().language)
+  return page
+}
+
+async function showCourse(startHost: () => HostConnection): Promise<ComponentType> {
+  const page = import('./start-page/start-page.tsx')
+  // The simulation starts beside the page, so that a switch answers soon after the stored picture stands.
+  connect(startHost())
+  const opened = call('open', START_CLUSTER).then(() => {})
+  installAutomation(Promise.all([opened, page]).then(() => {}))
+  opened
+    .then(fetchOtherLanguages, (error: unknown) => useView.setState({ lost: reasonOf(error) }))
+    .then(keepForOffline)
+  const { CoursePage, showStoredCluster } = await page
+  showStoredCluster()
+  return CoursePage
+}
+
+/**
+ * Opens a shared link that was pasted into the address bar. The browser doesn't load the page again if only the fragment
+ * changes. Links within the page have a fragment, too.
+ */
+function openPasted(): void {
+  const { search, hash } = window.location
+  const address = parseAddress(search, hash)
+  if (address.exercise !== null || address.night !== null) return window.location.reload()
+  if (address.shared === null || document.getElementById(address.shared) !== null) return
+  request('open', { ...openOptions({ ...address, position: null }, defaultScenario) })
+}
+
+/** After the browser's Back, returns the cluster that the user had left. */
+function sharedOrKept({ scenario, shared, embed }: PageAddress): string | null {
+  const [loading] = performance.getEntriesByType('navigation')
+  const isBack = loading instanceof PerformanceNavigationTiming && loading.type === 'back_forward'
+  return isBack && !embed && scenario === lab?.name ? (keptCluster() ?? shared) : shared
+}
+
+/** Opens the exercise that the address names. With somebody's result, it begins where he was. */
+async function openExercise(address: PageAddress): Promise<void> {
+  const { filesFor } = await import('../../features/practice/ui/exercise/files-for.ts')
+  const found = filesFor(address)
+  const parts = loadPracticeParts()
+  const files = await found
+  if (files === null) {
+    const { practiceTexts } = await import('../../ui/i18n/practice-texts.ts')
+    const { exercise: texts } = practiceTexts[useSettings.getState().language]
+    throw new Error(texts.notThere(address.exercise ?? ''))
+  }
+  const text = await call('exercise', files)
+  // From the moment at which one can type, the exam has to wait for the typed lines.
+  if (window.parent !== window) {
+    const { isTaskOfExam, keepTask } = await import('../../features/practice/ui/exercise/quiet.ts')
+    if (isTaskOfExam) keepTask()
+  }
+  const { scenario: _scenario, ...options } = openOptions(address, '')
+  const seed = address.seed ?? address.night
+  const opened = call('open', {
+    ...options,
+    scenario: 'exercise',
+    exercise: files,
+    ...(seed === null ? {} : { seed }),
+  })
+  await Promise.all([opened, parts.then(() => useExerciseText.setState({ text }))])
+  const hasIntroduction = (text.pages[0]?.blocks.en.length ?? 0) > 0
+  if (address.shared !== null) await call('play', { speed: 1, mode: 'real' })
+  // On a night, the scripts of the first step break something at their own time.
+  else if (!hasIntroduction && text.night === null) await call('turnTo', 1)
+}
+
+/** Shows the cluster of the server that has sent this page. */
+async function attach(): Promise<void> {
+  try {
+    await call('open', {
+      scenario: 'lab',
+      attached: new URL('..', window.location.href).href.replace(/\/$/, ''),
+    })
+  } catch (error) {
+    useView.setState({ lost: reasonOf(error) })
+    throw error
+  }
+}
+
+async function open(given: PageAddress): Promise<void> {
+  if (given.exercise !== null || given.night !== null)
+    return openExercise(given).catch((error: unknown) => {
+      useView.setState({ lost: reasonOf(error) })
+      throw error
+    })
+  const address = { ...given, shared: sharedOrKept(given) }
+  try {
+    // A shared session contains its own moment.
+    const asked = address.shared === null ? address : { ...address, position: null }
+    const wanted = { ...openOptions(asked, defaultScenario), ...placeLeft(address) }
+    // If the address names only a scenario, the page shows its first picture before the simulation has started.
+    if (Object.keys(wanted).length === 1) showFirstFrame(wanted.scenario)
+    try {
+      await call('open', wanted)
+    } catch (error) {
+      if (!(error instanceof CallRefused) || error.code === 'HostLost') throw error
+      await openInstead(wanted, address.position, error.message)
+    }
+  } catch (error) {
+    useView.setState({ lost: reasonOf(error) })
+    throw error
+  }
+}
+
+/** The reader's last position in the lesson. Empty if the address names a position or another cluster. A class starts at the beginning. */
+function placeLeft(address: PageAddress): Pick<OpenOptions, 'position'> {
+  const { scenario, seed, nodes, etcd, position, shared, embed, present } = address
+  if (
+    scenario === null ||
+    embed ||
+    present ||
+    [seed, nodes, etcd, position, shared].some((given) => given !== null)
+  )
+    return {}
+  const lesson = lessonNamed(scenario)
+  const beat = lesson === undefined ? 1 : beatReached(lesson, useProgress.getState())
+  const step = lesson?.ends[beat - 1]
+  return beat === 1 || step === undefined ? {} : { position: { step } }
+}
+
+/** Explains why the address can't be opened, and opens the most similar scenario. */
+async function openInstead(
+  wanted: OpenOptions,
+  position: PageAddress['position'],
+  reason: string,
+): Promise<void> {
+  const { app } = await loadTexts(useSettings.getState().language)
+  const names = (await call('scenarios')).map(({ name }) => name)
+  const isThere = names.includes(wanted.scenario)
+  if (isThere || wanted.shared !== undefined) {
+    notify(app.openFailed(reason))
+    const begin = { scenario: isThere ? wanted.scenario : defaultScenario }
+    // This version can't replay the session, but the lesson may still have the step.
+    const isPlaced = isThere && wanted.shared !== undefined && position !== null
+    await call('open', isPlaced ? { ...begin, position } : begin).catch(() => call('open', begin))
+  } else {
+    notify(app.notFoundScenario(wanted.scenario, names.join(', ')))
+    await call('open', { ...withoutPosition(wanted), scenario: defaultScenario })
+  }
+}
+
+function withoutPosition({ scenario, seed }: { readonly scenario: string; readonly seed?: number }) {
+  return seed === undefined ? { scenario } : { scenario, seed }
+}

@@ -1,0 +1,64 @@
+// The start page: a live cluster, and below it the lessons, the exercises and the lab.
+
+import '../../../ui/design/tokens.css'
+import '../../../ui/design/base.css'
+import '../../../ui/page-frame/page.css'
+import '../../../ui/page-frame/list-page.css'
+import '../../../features/lessons/ui/course/live-cluster.css'
+import { lazy, Suspense } from 'react'
+import { ForTeachers } from '../../../features/lessons/ui/course/for-teachers.tsx'
+import { lessons, partsOf } from '../../../features/lessons/ui/course/lessons.ts'
+import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
+import { invitationOf } from '../../../features/lessons/ui/course/next-lesson.ts'
+import { Shelf } from '../../../features/lessons/ui/course/shelf.tsx'
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
+import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
+import { Notices } from '../../../ui/page-frame/notices.tsx'
+import { useProgress } from '../../../ui/store/progress.ts'
+import { useView } from '../../../ui/store/view.ts'
+import { LanguageSwitch, ThemeSwitch } from '../header.tsx'
+
+const PracticeShelf = lazy(() =>
+  import('./practice-links.tsx').then((module) => ({ default: module.PracticeShelf })),
+)
+
+const OpenExercises = lazy(() =>
+  import('../../../features/practice/ui/exercise/open-exercises.tsx').then((module) => ({
+    default: module.OpenExercises,
+  })),
+)
+
+export { showStoredCluster } from '../../../features/lessons/ui/course/start-cluster.ts'
+
+export function CoursePage() {
+  const texts = useTexts().course
+  const { app } = useTexts()
+  const invitation = invitationOf(lessons, useProgress())
+  const parts = partsOf(lessons)
+  // The parts below the first screen leave the processor to the simulation until it has sent a frame of its own.
+  const hasStarted = useView(({ frames, lost }) => frames > 1 || lost !== null)
+  useDocumentAttributes()
+  return (
+    <div className="course">
+      <header className="course-head">
+        <b>{app.name}</b>
+        <LanguageSwitch />
+        <ThemeSwitch />
+      </header>
+      <Notices />
+      <main>
+        <LiveCluster invitation={invitation} />
+        <div className="course-way">
+          <Shelf title={texts.works} lessons={parts.works} first={1} />
+          <Shelf title={texts.breaks} lessons={parts.breaks} first={parts.works.length + 1} />
+          <section className="shelf-part">
+            <h2>{texts.practice.title}</h2>
+            <Suspense fallback={null}>{hasStarted ? <PracticeShelf /> : null}</Suspense>
+          </section>
+        </div>
+      </main>
+      <Suspense fallback={null}>{hasStarted ? <OpenExercises /> : null}</Suspense>
+      <footer>{invitation === null ? null : <ForTeachers first={invitation.lesson.name} />}</footer>
+    </div>
+  )
+}

@@ -1,0 +1,49 @@
+// The rest of what can be done to a thing, by what it breaks.
+
+import type { PossibleFault } from './menu-state.ts'
+
+const GROUPS = {
+  machine: [
+    'host-down',
+    'process-down',
+    'process-crash',
+    'process-frozen',
+    'process-slow',
+    'apiserver-overload',
+    'clock-skew',
+    'certificate-expired',
+  ],
+  network: [
+    'partition',
+    'latency',
+    'packet-loss',
+    'connections-cut',
+    'cni-failing',
+    'watch-event-lost',
+    'message-dropped',
+    'message-duplication',
+    'message-reordering',
+  ],
+  storage: ['node-memory-pressure', 'node-disk-pressure', 'disk-slow', 'disk-full', 'disk-lost'],
+  containers: ['container-crash', 'container-oom', 'probe-failing', 'image-pull-failing', 'image-pull-slow'],
+} as const
+
+export type GroupName = keyof typeof GROUPS | 'others'
+
+const groupOf = (fault: string): GroupName =>
+  (Object.keys(GROUPS) as (keyof typeof GROUPS)[]).find((name) =>
+    (GROUPS[name] as readonly string[]).includes(fault),
+  ) ?? 'others'
+
+/** In the order of the groups, without those that would be empty. */
+export function groupFaults(
+  faults: readonly PossibleFault[],
+): readonly (readonly [GroupName, readonly PossibleFault[]])[] {
+  const names: readonly GroupName[] = [...(Object.keys(GROUPS) as GroupName[]), 'others']
+  return names
+    .map((name) => [name, faults.filter(({ entry }) => groupOf(entry.name) === name)] as const)
+    .filter(([, own]) => own.length > 0)
+}
+
+/** Describes a fault's effect in one sentence. The catalogue explains it in several. */
+export const firstSentence = (text: string): string => /^.*?[^0-9](?:\.(?=\s|$)|。)/s.exec(text)?.[0] ?? text

@@ -1,0 +1,70 @@
+// A machine's power switch. It moves at once, also while the simulation still starts, and its presses are carried out in order.
+
+import './power-switch.css'
+import { create } from 'zustand'
+import { useTexts } from '../i18n/use-texts.ts'
+import { call, playAfter } from '../store/host.ts'
+import { notify } from '../store/notices.ts'
+import { reasonOf } from '../store/reason-of.ts'
+import { select } from '../store/selection.ts'
+import type { View } from '../store/view.ts'
+import { useView } from '../store/view.ts'
+
+/** The positions that the user has chosen and the cluster hasn't confirmed yet, by host. */
+const useThrown = create<Readonly<Record<string, { readonly isOn: boolean } | undefined>>>(() => ({}))
+
+const powerCutOf = ({ stage }: View, host: string): string | undefined =>
+  Object.values(stage.faults).find(
+    ({ fault, target }) => fault === 'host-down' && (stage.processes[target]?.host ?? target) === host,
+  )?.id
+
+let earlier: Promise<void> = Promise.resolve()
+
+async function carryOut(host: string, isOn: boolean): Promise<void> {
+  const cut = powerCutOf(useView.getState(), host)
+  if (isOn === (cut === undefined)) return
+  await playAfter(cut === undefined ? call('fault', { fault: 'host-down', target: host }) : call('heal', cut))
+}
+
+export function setPower(host: string, isOn: boolean): void {
+  const thrown = { isOn }
+  select(null)
+  useThrown.setState({ [host]: thrown })
+  earlier = earlier
+    .then(() => carryOut(host, isOn))
+    .catch((error: unknown) => notify(reasonOf(error)))
+    .then(() => {
+      if (useThrown.getState()[host] === thrown) useThrown.setState({ [host]: undefined })
+    })
+}
+
+/** Resolves when all presses so far have been carried out. */
+export const switchesSettled = (): Promise<void> => earlier
+
+export function PowerSwitch({ host }: { readonly host: string }) {
+  const texts = useTexts().architecture
+  const isUp = useView(({ stage }) => stage.hosts[host]?.up !== false)
+  const isCut = useView((view) => powerCutOf(view, host) !== undefined)
+  const isOn = useThrown((thrown) => thrown[host]?.isOn) ?? isUp
+  return (
+    <button
+      type="button"
+      role="switch"
+      className="power-switch"
+      aria-checked={isOn}
+      aria-label={texts.power(host)}
+      title={isOn ? texts.powerOff(host) : texts.powerOn(host)}
+      // A machine that another fault keeps down comes back with that fault's end.
+      disabled={!isUp && !isCut}
+      onClick={() => setPower(host, !isOn)}
+    >
+      <PowerIcon />
+    </button>
+  )
+}
+
+export const PowerIcon = () => (
+  <svg className="power-icon" viewBox="0 0 16 16" aria-hidden="true">
+    <path d="M8 3.6v4M5.4 5.4a3.7 3.7 0 1 0 5.2 0" />
+  </svg>
+)

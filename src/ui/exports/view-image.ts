@@ -1,0 +1,71 @@
+// Exports the current view as a picture, without its buttons. For the map the picture has the visible part, for the other
+// views everything. The file needs no other files.
+
+import type { Options } from 'modern-screenshot'
+import { domToBlob, domToForeignObjectSvg } from 'modern-screenshot'
+import { drawingOfFigure } from '../architecture/svg-export.ts'
+import { drawingOf, paintingOf } from '../sequence/picture.ts'
+
+export type PictureFormat = 'svg' | 'png'
+
+/** Twice the size on the screen, so that it can be printed, or shown on a wall. */
+const SCALE = 2
+
+export async function pictureOfView(format: PictureFormat): Promise<Blob> {
+  const sequence = document.querySelector('.sequence')
+  const view = sequence ?? document.querySelector('.figure')
+  if (view === null) return await pictureOfStage(format)
+  const drawing = (sequence === null ? drawingOfFigure : drawingOf)(view, await fontsInUse())
+  return format === 'png' ? await paintingOf(drawing, SCALE) : asFile(drawing)
+}
+
+async function pictureOfStage(format: PictureFormat): Promise<Blob> {
+  const stage = document.getElementById('stage')
+  if (stage === null) throw new Error('there is no stage on this page')
+  const style = getComputedStyle(stage)
+  const options: Options = {
+    backgroundColor: style.backgroundColor,
+    filter: (node) => !(node instanceof Element && node.classList.contains('stage-tools')),
+    font: { cssText: await fontsInUse() },
+    // Without the variables, which have done their work.
+    includeStyleProperties: [...style].filter((name) => !name.startsWith('--')),
+  }
+  if (format === 'png') return await domToBlob(stage, { ...options, type: 'image/png', scale: SCALE })
+  return asFile(await domToForeignObjectSvg(stage, options))
+}
+
+const asFile = (svg: SVGElement): Blob =>
+  new Blob([new XMLSerializer().serializeToString(svg)], { type: 'image/svg+xml' })
+
+/** A font has a file for each group of scripts, of which the page has loaded only those that it needs. */
+async function fontsInUse(): Promise<string> {
+  const loaded = new Set<string>()
+  for (const { family, unicodeRange, status } of document.fonts)
+    if (status === 'loaded') loaded.add(`${unquoted(family)} ${unicodeRange}`)
+  const rules = [...document.styleSheets]
+    .flatMap(({ cssRules }) => [...cssRules])
+    .filter((rule) => rule instanceof CSSFontFaceRule)
+    .filter(({ style }) =>
+      loaded.has(
+        `${unquoted(style.getPropertyValue('font-family'))} ${style.getPropertyValue('unicode-range')}`,
+      ),
+    )
+  return (await Promise.all(rules.map(withItsFile))).join('\n')
+}
+
+const unquoted = (family: string): string => family.replaceAll(/["']/g, '')
+
+async function withItsFile({ cssText, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
+  const address = /url\("([^"]+)"\)/.exec(cssText)?.[1]
+  if (address === undefined) return cssText
+  const file = await fetch(new URL(address, parentStyleSheet?.href ?? document.baseURI))
+  return cssText.replace(address, await dataAddress(await file.blob()))
+}
+
+const dataAddress = (file: Blob): Promise<string> =>
+  new Promise((resolve, reject) => {
+    const reader = new FileReader()
+    reader.onload = () => resolve(String(reader.result))
+    reader.onerror = () => reject(reader.error ?? new Error('a font cannot be read'))
+    reader.readAsDataURL(file)
+  })

@@ -1,0 +1,188 @@
+// The nodes of the flow graph: kube-apiserver's line, those who stand on it, the machines under it, and the Services' lines. Each reads
+// its own entry of the view.
+
+import type { NodeProps, NodeTypes } from '@xyflow/react'
+import type { ComponentType } from 'react'
+import { lazy, Suspense } from 'react'
+import { lacksMajority } from '../../cluster-state/etcd-state.ts'
+import { WholeWords } from '../../design/whole-words.tsx'
+import { StageItem } from '../../diagram/diagram-item.tsx'
+import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { useIsLab } from '../../store/use-is-lab.ts'
+import { useView } from '../../store/view.ts'
+import { useIsNow, useWorkSaid } from '../active-component.ts'
+import { Hull, LabEtcd, LabMember } from '../lab/lab-control-plane.tsx'
+import type { ProcessNode } from './edge-handles.tsx'
+import { Ends } from './edge-handles.tsx'
+import { EtcdFrame, Member } from './etcd.tsx'
+import { Machine, Master, Program } from './machine.tsx'
+import { useDownWord } from './node-words.ts'
+import { RecordShelf } from './record-shelf.tsx'
+import { ServiceBand } from './service-band.tsx'
+
+const COLOURS: Readonly<Record<string, string>> = {
+  kubectl: 'client',
+  'kube-apiserver': 'api',
+  'kube-controller-manager': 'ctrl',
+  'kube-scheduler': 'sched',
+}
+
+const isKnownKind = <Kinds extends object>(
+  kinds: Kinds,
+  kind: string,
+): kind is Extract<keyof Kinds, string> => Object.hasOwn(kinds, kind)
+
+/** The present state of a component of the control plane, in words. Null: the stage has no such process. */
+function useComponentWords(id: string) {
+  const texts = useTexts().stage
+  const process = useView(({ stage }) => stage.processes[id])
+  const isAlone = useView(
+    ({ stage }) => Object.values(stage.processes).filter(({ kind }) => kind === process?.kind).length < 2,
+  )
+  const isLab = useIsLab()
+  const said = useWorkSaid(id)
+  const down = useDownWord(id)
+  const translated = useTranslated()
+  if (process === undefined) return null
+  const { kind, up, frozen, leader, waitsFor } = process
+  // In the lab, the log says what a component has done.
+  const text = isLab ? null : said
+  const waits = waitsFor === null ? null : texts.waitsFor[waitsFor]
+  const says = waits ?? (text === null ? null : translated(text))
+  const gloss = isKnownKind(texts.kinds, kind) ? texts.kinds[kind] : texts.kinds.other
+  const state = up ? (frozen ? texts.frozen : '') : down
+  const role = isAlone || leader === null || !up ? null : leader ? texts.leads : texts.standsBy
+  return {
+    process,
+    isAlone,
+    says,
+    gloss,
+    state,
+    role,
+    down,
+    isFinding: waits === null && text !== null,
+  }
+}
+
+/** The least width for `kube-controller-manager`. */
+const FULL_NAME = 196
+
+/** You, the controllers or the scheduler. */
+function Guest({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
+  const texts = useTexts().stage
+  const words = useComponentWords(id)
+  const now = useIsNow(id)
+  if (words === null) return null
+  const { process, isAlone, says, gloss, state, role, down } = words
+  const { kind, up, frozen, leader } = process
+  const hasFullName = look === 'lab' && width >= FULL_NAME
+  const title = isKnownKind(texts.short, kind) && !hasFullName ? texts.short[kind] : kind
+  return (
+    <>
+      <Ends />
+      <StageItem
+        subject={{ kind: 'process', id }}
+        name={[id, state, role ?? '', says ?? gloss].filter((part) => part !== '').join(', ')}
+        className={`guest guest-${COLOURS[kind] ?? 'other'} is-${look}${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}${isAlone || leader !== false ? '' : ' waits'}${process.waitsFor === null ? '' : ' is-idle'}`}
+        now={now}
+        title={kind}
+      >
+        <strong>{title}</strong>
+        {role === null ? null : <em className={leader ? 'leads' : ''}>{role}</em>}
+        {look === 'tab' || look === 'low' ? null : (
+          <span
+            className={`guest-says${up && says === null ? ' is-gloss' : ''}${up && words.isFinding ? ' is-finding' : ''}`}
+          >
+            <WholeWords>{up ? (says ?? gloss) : down}</WholeWords>
+          </span>
+        )}
+      </StageItem>
+    </>
+  )
+}
+
+/** kube-apiserver, through which each message of the control plane passes. */
+function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
+  const texts = useTexts().stage
+  const words = useComponentWords(id)
+  const now = useIsNow(id)
+  const watches = useView(
+    ({ stage, fleet }) =>
+      Object.values(stage.watches).filter(
+        ({ server, client }) => server === id && (fleet === null || !client.includes('/')),
+      ).length + (fleet?.watches ?? 0),
+  )
+  const isCutOff = useView(({ stage }) => lacksMajority(stage)) && look === 'lab'
+  if (words === null) return null
+  const { process, isAlone, state, gloss, down } = words
+  return (
+    <>
+      <Ends />
+      <StageItem
+        subject={{ kind: 'process', id }}
+        name={[id, state, isAlone ? gloss : texts.anyApiserver].filter((part) => part !== '').join(', ')}
+        className={`api-line is-${look === 'piece' ? 'piece' : 'whole'}${process.up ? '' : ' is-down'}${process.frozen ? ' is-frozen' : ''}`}
+        now={now}
+        title={`${gloss} · ${texts.watches(watches)}`}
+      >
+        <strong>{isAlone ? process.kind : id.replace('kube-', '')}</strong>
+        {process.up ? null : <span>{down}</span>}
+        {process.up && look === 'records' ? (
+          <span className="api-line-says">{texts.records.title}</span>
+        ) : null}
+        {process.up && isCutOff ? <b className="warns">{texts.cannotStore}</b> : null}
+      </StageItem>
+    </>
+  )
+}
+
+// Only a few beats are about them.
+const Judgement = lazy(() => import('./judgement.tsx').then((module) => ({ default: module.Judgement })))
+const WritesFloor = lazy(() =>
+  import('./writes-floor.tsx').then((module) => ({ default: module.WritesFloor })),
+)
+const Windows = lazy(() => import('./terminal-windows.tsx').then((module) => ({ default: module.Windows })))
+const RequestsFloor = lazy(() =>
+  import('./terminal-windows.tsx').then((module) => ({ default: module.RequestsFloor })),
+)
+const LivesFloor = lazy(() =>
+  import('../pods/open-pod.tsx').then((module) => ({ default: module.LivesFloor })),
+)
+const NodeRecord = lazy(() => import('./node-record.tsx').then((module) => ({ default: module.NodeRecord })))
+
+const seldom = (Part: ComponentType<NodeProps<ProcessNode>>) => (props: NodeProps<ProcessNode>) => (
+  <Suspense fallback={null}>
+    <Part {...props} />
+  </Suspense>
+)
+
+const Calls = () => <i className="calls" />
+
+/** Lines to a program end here while the program isn't drawn. */
+const Anchor = () => <Ends />
+
+const Balancer = () => <i className="balancer" />
+
+export const nodeTypes: NodeTypes = {
+  guest: Guest,
+  line: ApiLine,
+  balancer: Balancer,
+  etcd: EtcdFrame,
+  member: Member,
+  'lab-etcd': LabEtcd,
+  'lab-member': LabMember,
+  hull: Hull,
+  anchor: Anchor,
+  shelf: RecordShelf,
+  writes: seldom(WritesFloor),
+  judgement: seldom(Judgement),
+  windows: seldom(Windows),
+  requests: seldom(RequestsFloor),
+  lives: seldom(LivesFloor),
+  record: seldom(NodeRecord),
+  calls: Calls,
+  machine: Machine,
+  master: Master,
+  program: Program,
+  band: ServiceBand,
+}

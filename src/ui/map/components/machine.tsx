@@ -1,0 +1,123 @@
+// A machine: what the record says about it, and whether it has power. A machine without power is dark. Its programs stand on its upper
+// edge, its Pods hang inside as things of their own.
+
+import './stacked-programs.css'
+import type { NodeProps } from '@xyflow/react'
+import { isSystem } from '../../cluster-state/system-pods.ts'
+import { StageItem } from '../../diagram/diagram-item.tsx'
+import { PowerSwitch } from '../../diagram/power-switch.tsx'
+import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { useIsLab } from '../../store/use-is-lab.ts'
+import { useView } from '../../store/view.ts'
+import { useIsNow } from '../active-component.ts'
+import type { ProcessNode } from './edge-handles.tsx'
+import { Ends } from './edge-handles.tsx'
+import { useDownWord, useNodeWords } from './node-words.ts'
+
+/** A lesson cuts the power itself, so its machines have no switch. */
+function Power({ host }: { readonly host: string }) {
+  const isAway = useView(({ lesson }) => lesson?.away === true)
+  return useIsLab() || isAway ? <PowerSwitch host={host} /> : null
+}
+
+export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
+  const texts = useTexts().stage
+  const words = useNodeWords(id)
+  const now = useIsNow(id)
+  const systemPods = useView(({ practice, stage }) =>
+    practice === null
+      ? 0
+      : Object.values(stage.pods).filter((pod) => pod.node === id && pod.recorded && isSystem(pod)).length,
+  )
+  const isCutOff = useView(({ stage }) =>
+    Object.values(stage.faults).some(({ fault, target }) => fault === 'partition' && target === id),
+  )
+  if (words === null) return null
+  const { host, node, notes, said } = words
+  return (
+    <>
+      <StageItem
+        subject={{ kind: 'host', name: id }}
+        name={said}
+        className={`machine${host.up ? '' : ' is-dark'}`}
+        now={now}
+      >
+        <span className="machine-head">
+          <strong>{id}</strong>
+          {host.up ? null : <b>{texts.powerless}</b>}
+          {host.up && isCutOff ? <b className="ready-False">{texts.cutOff}</b> : null}
+          {systemPods === 0 || !host.up ? null : <small>{texts.systemPods(systemPods)}</small>}
+          {host.role === 'docker' && host.up ? <small>{texts.besideCluster}</small> : null}
+          {host.role === 'node' && host.up && node === undefined ? <small>{texts.notInCluster}</small> : null}
+          {node === undefined || notes.length === 0 ? null : (
+            <span className={`ready ready-${node.isNew ? 'new' : node.ready}`}>
+              {(host.up ? notes : notes.slice(0, 1)).join(' · ')}
+            </span>
+          )}
+        </span>
+      </StageItem>
+      <Power host={id} />
+    </>
+  )
+}
+
+/** A machine of the control plane, in the lab or where there are several. Its components stand in it. */
+export function Master({ data: { id } }: NodeProps<ProcessNode>) {
+  const texts = useTexts().stage
+  const words = useNodeWords(id)
+  const now = useIsNow(id)
+  if (words === null) return null
+  const { host, said } = words
+  const cut = id.lastIndexOf('-') + 1
+  return (
+    <>
+      <StageItem
+        subject={{ kind: 'host', name: id }}
+        name={said}
+        className={`machine is-master${host.up ? '' : ' is-dark'}`}
+        now={now}
+      >
+        <span className="machine-head">
+          <strong>
+            <span className="master-kind">{id.slice(0, cut)}</span>
+            {id.slice(cut)}
+          </strong>
+          {host.up ? null : <b>{texts.powerless}</b>}
+        </span>
+      </StageItem>
+      <Power host={id} />
+    </>
+  )
+}
+
+/** Docker's bridge has a name that its users know. */
+const DOCKER_BRIDGE = 'docker0'
+
+export function Program({ data: { id, look } }: NodeProps<ProcessNode>) {
+  const texts = useTexts().stage
+  const process = useView(({ stage }) => stage.processes[id])
+  const isDocker = useView(({ stage }) => stage.hosts[process?.host ?? '']?.role === 'docker')
+  const now = useIsNow(id)
+  const down = useDownWord(id)
+  const translated = useTranslated()
+  if (process === undefined) return null
+  const { kind, up, frozen } = process
+  const gloss = (texts.kinds as Readonly<Record<string, string>>)[kind] ?? texts.kinds.other
+  const says = process.says === null ? gloss : translated(process.says)
+  const state = up ? (frozen ? texts.frozen : '') : down
+  return (
+    <>
+      <Ends />
+      <StageItem
+        subject={{ kind: 'process', id }}
+        name={[id, state, says].filter((part) => part !== '').join(', ')}
+        className={`program${look === 'stacked' ? ' is-stacked' : ''}${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}`}
+        now={now}
+        title={says}
+      >
+        <span>{isDocker && kind === 'cni' ? DOCKER_BRIDGE : kind}</span>
+        {look === 'stacked' ? <small>{gloss}</small> : null}
+      </StageItem>
+    </>
+  )
+}

@@ -1,0 +1,311 @@
+// The scene that the stage lays out, from the view: who is there, what the present beat needs, and how much room there is. Its identity
+// changes only when something stands elsewhere.
+
+import { useMemo } from 'react'
+import type { LessonView, StageView } from '../../../session/protocol/views.ts'
+import { isReaders } from '../../cluster-state/system-pods.ts'
+import { useMode } from '../../store/mode.ts'
+import { rememberLast } from '../../store/remember-last.ts'
+import { useSelection } from '../../store/selection.ts'
+import type { View } from '../../store/view.ts'
+import { followed, useView } from '../../store/view.ts'
+import { layOutLab } from '../lab/lab-layout.ts'
+import { layOut, PROGRAMS } from './layout.ts'
+import type { Guests, Introduced, Layout, Scene, Topology } from './scene.ts'
+
+/** The parts of the tables that decide places, as one text: frames change tables often, places hardly ever. */
+const keyOf = rememberLast((hosts: StageView['hosts'], processes: StageView['processes']): string => {
+  const hostRows = Object.values(hosts).map(({ name, role }) => `${name}\t${role}`)
+  const processRows = Object.values(processes).map(({ id, kind, host }) => `${id}\t${kind}\t${host}`)
+  return `${hostRows.join('\n')}\n\n${processRows.join('\n')}`
+})
+
+/** A fleet's processes have no place of their own. Only those that the reader looks at appear. */
+const useTopologyKey = (): string =>
+  useView(({ stage, fleet }) =>
+    fleet === null ? keyOf(stage.hosts, stage.processes) : fleetKey(stage.processes),
+  )
+
+/** The lab always has Docker's machine. The stage draws it there only while it has containers. */
+const useHidesDocker = (): boolean =>
+  useView(
+    ({ scenario, stage }) =>
+      scenario?.chapters.length === 0 &&
+      !Object.values(stage.pods).some(({ node }) => stage.hosts[node ?? '']?.role === 'docker'),
+  )
+
+const fleetKey = rememberLast((processes: StageView['processes']): string =>
+  keyOf({}, Object.fromEntries(Object.entries(processes).filter(([id]) => !id.includes('/')))),
+)
+
+/**
+ * The machines of the control plane are drawn as such, also where kubectl lists them as nodes. In an exercise one sits at the control
+ * plane, and it may run Pods, so it is drawn as a machine.
+ */
+function shownOf({ hosts, processes }: Topology, hidesDocker: boolean, isPractising: boolean): Topology {
+  if (isPractising)
+    return {
+      hosts: hosts.map((host) => (host.role === 'control-plane' ? { ...host, role: 'node' } : host)),
+      processes,
+    }
+  const masters = new Set(processes.filter(({ kind }) => kind === 'kube-apiserver').map(({ host }) => host))
+  const docker = hidesDocker ? hosts.find(({ role }) => role === 'docker')?.name : undefined
+  return {
+    hosts: hosts.filter(({ name }) => name !== docker),
+    processes: processes.filter(
+      ({ id, host }) => host !== docker && !(masters.has(host) && id.startsWith(`${host}/`)),
+    ),
+  }
+}
+
+/** Docker's machine, and you: before there is a cluster. */
+function dockerIn({ hosts, processes }: Topology): Topology {
+  const shown = hosts.filter(({ role }) => role === 'docker' || role === 'client')
+  return { hosts: shown, processes: processes.filter(({ host }) => shown.some(({ name }) => name === host)) }
+}
+
+function parseKey(key: string): Topology {
+  const [hosts = '', processes = ''] = key.split('\n\n')
+  const rows = (text: string): string[][] =>
+    text === '' ? [] : text.split('\n').map((row) => row.split('\t'))
+  return {
+    hosts: rows(hosts).map(([name = '', role = '']) => ({ name, role })),
+    processes: rows(processes).map(([id = '', kind = '', host = '']) => ({ id, kind, host })),
+  }
+}
+
+// ── what the present beat needs ─────────────────────────────────────────────────────────────────────────────────────
+
+type Needs = Pick<
+  Scene,
+  | 'guests'
+  | 'introduced'
+  | 'isMemory'
+  | 'inLine'
+  | 'closeUp'
+  | 'opened'
+  | 'programs'
+  | 'seats'
+  | 'subject'
+  | 'owners'
+  | 'hasLists'
+  | 'hasWindows'
+  | 'areMachinesFolded'
+  | 'isDockerAlone'
+>
+
+/** In free play each part is there to be pointed at. */
+const ALL: Needs = {
+  guests: 'open',
+  introduced: 'already',
+  isMemory: false,
+  programs: PROGRAMS,
+  seats: 3,
+  subject: null,
+  owners: [],
+  inLine: null,
+  closeUp: [],
+  opened: null,
+  hasLists: false,
+  hasWindows: false,
+  areMachinesFolded: false,
+  isDockerAlone: false,
+}
+
+/** The map of an exercise is low, and speaks of Pods and Services. */
+const PRACTICE: Needs = { ...ALL, guests: 'folded', introduced: 'never', programs: [] }
+
+const isGuest = (id: string): boolean =>
+  /^(etcd|control-plane|kube-controller-manager|kube-scheduler)/.test(id)
+
+function introducedIn({ beat, looks }: LessonView): Introduced {
+  const first = looks.findIndex((look) => look.length === 0 || look.some(isGuest))
+  return first < 0 ? 'never' : first < beat ? 'already' : 'later'
+}
+
+/** Everybody of whom a beat speaks, and everybody who sends or gets a message in it. */
+const partakersOf = ({ look, motion }: LessonView): readonly string[] => [
+  ...look,
+  ...motion.legs.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to])),
+]
+
+/** etcd's members are compared with each other, and not with the rest of the control plane. */
+const isAboutMemory = (look: readonly string[]): boolean =>
+  look.some((id) => id.startsWith('etcd')) &&
+  look.every((id) => id.startsWith('etcd') || id === 'kubectl' || id === 'nodes')
+
+const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
+  const { hosts, processes } = parseKey(key)
+  const hasMasters = processes.filter(({ kind }) => kind === 'kube-apiserver').length > 1
+  const roleOf = (name: string): string | undefined => hosts.find((host) => host.name === name)?.role
+  const all = partakersOf(lesson)
+  const isAnywhere = (id: string): boolean =>
+    id === 'nodes' ||
+    id === 'visitors' ||
+    id.startsWith('pods/') ||
+    ['node', 'docker'].includes(roleOf(id.split('/')[0] ?? '') ?? '')
+  const isAboutAll = lesson.look.length === 0
+  const guests: Guests =
+    isAboutAll || hasMasters || all.some(isGuest) ? 'open' : all.includes('kubectl') ? 'tabs' : 'folded'
+  const isMemory = isAboutMemory(lesson.look)
+  const hasLists = lesson.look.includes('rules')
+  const hasWindows = lesson.proof.kind === 'conversations' && !hasMasters
+  const named = new Set(lesson.look.map((id) => id.split('/')[0] ?? '').filter((id) => roleOf(id) === 'node'))
+  const [subject = null] = lesson.look.includes('nodes') || named.size > 1 ? [] : named
+  // Machines that only report to etcd have nothing to show.
+  const hasMachines = all.some(isAnywhere) && !(isMemory && lesson.seats === 0)
+  const isDockerAlone =
+    lesson.look.some((id) => roleOf(id) === 'docker') &&
+    !all.some((id) => id === 'nodes' || isGuest(id) || roleOf(id.split('/')[0] ?? '') === 'node')
+  // A program is there to be seen when the beat names it, or when it sends or gets a message.
+  const messages = lesson.motion.legs
+    .filter(({ kind }) => kind === 'message')
+    .flatMap(({ ways }) => ways.filter(({ from, to }) => from !== to))
+  const kinds = new Set(
+    [...lesson.look, ...messages.flatMap(({ from, to }) => [from, to])]
+      .filter((id) => id.includes('/') && !id.startsWith('pods/'))
+      .map((id) => id.split('/')[1] ?? ''),
+  )
+  return {
+    // Rows of owners, lists and windows need the room.
+    guests:
+      isDockerAlone || hasWindows || ((lesson.owners.length > 0 || hasLists) && guests === 'open')
+        ? 'tabs'
+        : guests,
+    introduced: isDockerAlone ? 'never' : introducedIn(lesson),
+    isMemory,
+    // kube-proxy writes the lists, so it is visible.
+    programs: PROGRAMS.filter((kind) => kinds.has(kind) || (hasLists && kind === 'kube-proxy')),
+    seats: lesson.seats,
+    subject,
+    owners: lesson.owners,
+    inLine: lesson.look.includes('permissions')
+      ? 'judgement'
+      : lesson.look.includes('records')
+        ? 'records'
+        : null,
+    closeUp:
+      lesson.opened !== null ? [lesson.opened.node] : lesson.look.includes('programs') ? [...named] : [],
+    opened: lesson.opened?.pod ?? null,
+    hasLists,
+    hasWindows,
+    areMachinesFolded: !hasMachines && !isAboutAll,
+    isDockerAlone,
+  }
+})
+
+function needsIn(view: View, isLab: boolean, key: string): Needs {
+  const lesson = followed(view)
+  if (view.practice !== null) return PRACTICE
+  return lesson === null || isLab ? ALL : needsOf(lesson, key)
+}
+
+const textOf = (needs: Needs): string => JSON.stringify(needs)
+
+// ── Services ────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** More lines would cover the machines. */
+const MOST_BANDS = 3
+/** For so long after the last request a Service still counts as visited. */
+const MEMORY_SECONDS = 30
+
+/** The Services that are visited, or were a moment ago; Docker's ports are named after their machine. */
+function visitedNow({ views, clock }: Pick<View, 'views' | 'clock'>): readonly string[] {
+  const second = clock.now / 1_000_000
+  return Object.entries(views.visits?.services ?? {})
+    .filter(
+      ([, { perSecond, seconds }]) =>
+        perSecond > 0 || (seconds.at(-1)?.second ?? Number.NEGATIVE_INFINITY) > second - MEMORY_SECONDS,
+    )
+    .map(([name]) => name)
+}
+
+/** The one that is chosen or visited is open, and comes first. */
+function servicesIn(view: View, chosen: string | null): readonly string[] {
+  const visited = visitedNow(view)
+  // A deleted Service keeps its place while visitors come. Docker's ports are no Services.
+  const asked = visited.filter((name) => view.stage.hosts[name.split('/')[0] ?? '']?.role !== 'docker')
+  const own = [...new Set([...Object.keys(view.views.services ?? {}), ...asked])].filter((name) =>
+    isReaders({ key: `services/${name}`, namespace: name.split('/')[0] ?? '' }),
+  )
+  const rank = (name: string): number => (name === chosen ? 0 : visited.includes(name) ? 1 : 2)
+  return own.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)).slice(0, MOST_BANDS)
+}
+
+/** The machine through which the present visitors come in. Null: there are none, or they come in everywhere. */
+function entranceIn({ views }: View): string | null {
+  const entrances = new Set((views.visits?.journeys ?? []).map(({ entrance }) => entrance))
+  const [only = null] = entrances
+  return entrances.size === 1 ? only : null
+}
+
+// ── together ────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+export interface Plan {
+  readonly topology: Topology
+  readonly layout: Layout
+}
+
+/** A phone's width, or a small window's. */
+const NARROW = 620
+
+export function usePlan(width: number, height: number): Plan {
+  const key = useTopologyKey()
+  const hidesDocker = useHidesDocker()
+  const fleet = useView((view) => view.fleet?.names)
+  const present = useMode((mode) => mode.present)
+  const isLab = useMode((mode) => mode.lab)
+  const needs = useView((view) => textOf(needsIn(view, isLab, key)))
+  const isPractising = useView((view) => view.practice !== null)
+  const isFreePlay = useView((view) => followed(view) === null || isLab) && !isPractising
+  const chosen = useSelection(({ selected }) =>
+    selected?.kind === 'object' && selected.key.startsWith('services/') ? selected.key.slice(9) : null,
+  )
+  const services = useView((view) => servicesIn(view, chosen).join(' '))
+  const isVisited = useView((view) => visitedNow(view).length > 0)
+  const hasStreet = useView((view) =>
+    visitedNow(view).some((name) => view.views.visits?.services[name]?.machines === null),
+  )
+  const entrance = useView(entranceIn)
+  const isToScale = useView((view) => view.scenario?.toScale === true)
+  const large = present || width < NARROW
+  return useMemo(() => {
+    const given = JSON.parse(needs) as Needs
+    const everybody = shownOf(parseKey(key), hidesDocker, isPractising)
+    const topology = {
+      ...(given.isDockerAlone ? dockerIn(everybody) : everybody),
+      ...(fleet === undefined ? {} : { fleet }),
+    }
+    const scene: Scene = {
+      topology,
+      width,
+      height,
+      large,
+      ...given,
+      services: services === '' || given.isDockerAlone ? [] : services.split(' '),
+      isVisited,
+      // Who practises asks from a machine, and not from the street.
+      hasStreet: hasStreet && !isPractising,
+      isToScale,
+      isLow: isPractising,
+      entrance,
+    }
+    return { topology, layout: isFreePlay ? layOutLab(scene, present) : layOut(scene) }
+  }, [
+    key,
+    hidesDocker,
+    isPractising,
+    fleet,
+    needs,
+    services,
+    isVisited,
+    hasStreet,
+    isToScale,
+    entrance,
+    width,
+    height,
+    large,
+    isFreePlay,
+    present,
+  ])
+}

@@ -1,0 +1,270 @@
+// The stage: the cluster as a picture between two lines, drawn from the view alone. It is laid out for the space that it has; zoom and pan
+// are the reader's. Arrow keys go from thing to thing.
+
+import '@xyflow/react/dist/base.css'
+import '../diagram/diagram-item.css'
+import './map-view.css'
+import type { Node } from '@xyflow/react'
+import { Panel, ReactFlow, ReactFlowProvider, useReactFlow, ViewportPortal } from '@xyflow/react'
+import { lazy, Suspense, useEffect, useMemo, useRef } from 'react'
+import type { Size } from '../design/use-size.ts'
+import { useSize } from '../design/use-size.ts'
+import { moveFocus } from '../diagram/arrow-focus.ts'
+import { StageMenuLayer } from '../diagram/context-menu/menu-layer.tsx'
+import { STILL_FLOW } from '../diagram/react-flow-options.ts'
+import { useTexts } from '../i18n/use-texts.ts'
+import { useFollowed } from '../store/lesson.ts'
+import { select } from '../store/selection.ts'
+import { useView } from '../store/view.ts'
+import { nodeTypes } from './components/flow-nodes.tsx'
+import { Silence } from './components/node-lease.tsx'
+import type { Rect } from './layout/geometry.ts'
+import { contains, PHONE } from './layout/geometry.ts'
+import type { Layout, Topology } from './layout/scene.ts'
+import type { Plan } from './layout/topology.ts'
+import { usePlan } from './layout/topology.ts'
+import type { Focus } from './lesson-focus.ts'
+import { useFocus } from './lesson-focus.ts'
+import { LegLayer } from './messages/leg-layer.tsx'
+import { PacketLayer } from './messages/request-and-watch-event-layer.tsx'
+import { TrialLayer } from './messages/trial-layer.tsx'
+import { edgeTypes, linkHandlers, useLinks } from './messages/watch-and-request-lines.tsx'
+import { PodLayer } from './pods/pods.tsx'
+import { StageTools } from './zoom-buttons.tsx'
+
+// Only a Service, or a container with a port, has visitors.
+const VisitLayer = lazy(() =>
+  import('./visits/visit-layer.tsx').then((module) => ({ default: module.VisitLayer })),
+)
+// Only a few beats are about owners.
+const OwnerLayer = lazy(() =>
+  import('./pods/owner-layer.tsx').then((module) => ({ default: module.OwnerLayer })),
+)
+// Small clusters never need it.
+const FleetLayer = lazy(() =>
+  import('./fleet/fleet-layer.tsx').then((module) => ({ default: module.FleetLayer })),
+)
+
+export function Stage() {
+  const texts = useTexts().stage
+  const box = useRef<HTMLElement>(null)
+  const size = useSize(box)
+  return (
+    <>
+      <section
+        ref={box}
+        id="stage"
+        className="stage"
+        aria-label={texts.stage}
+        onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
+      >
+        <ReactFlowProvider>{size === null ? null : <Picture {...size} />}</ReactFlowProvider>
+      </section>
+      <StageMenuLayer />
+    </>
+  )
+}
+
+function Picture({ width, height }: Size) {
+  const isTaught = useFollowed() !== null
+  const plan = usePlan(width, height)
+  const { layout } = plan
+  const focus = useFocus()
+  const nodes = useMemo(() => nodesOf(plan, focus), [plan, focus])
+  const edges = useLinks(layout, focus)
+  const flow = useReactFlow()
+  const beat = useView(({ lesson }) => lesson?.beat)
+  const isPractising = useView(({ practice }) => practice !== null)
+  const zoom = layout.lab?.zoom ?? 1
+  // The picture is laid out for its space. The reader's own zoom lasts until something else is laid out.
+  useEffect(() => {
+    flow.setViewport({ x: 0, y: 0, zoom })
+  }, [flow, width, height, beat, zoom])
+  const hasVisits = Object.keys(layout.bands).length > 0 || Object.keys(layout.streets).length > 0
+  return (
+    <ReactFlow
+      className={classesOf(layout, isPractising)}
+      nodes={nodes}
+      edges={edges}
+      nodeTypes={nodeTypes}
+      edgeTypes={edgeTypes}
+      {...linkHandlers}
+      {...STILL_FLOW}
+      defaultViewport={{ x: 0, y: 0, zoom }}
+      minZoom={layout.fleet === null ? zoom : 0.2}
+      maxZoom={layout.fleet === null ? 4 : 24}
+      onPaneClick={() => select(null)}
+    >
+      <ViewportPortal>
+        {hasVisits ? (
+          <Suspense fallback={null}>
+            <VisitLayer layout={layout} />
+          </Suspense>
+        ) : null}
+        {layout.owners === null ? null : (
+          <Suspense fallback={null}>
+            <OwnerLayer places={layout.owners} />
+          </Suspense>
+        )}
+        <PodLayer layout={layout} />
+        {layout.fleet === null && layout.line.width > 0 ? <Silence layout={layout} /> : null}
+        {isTaught ? (
+          <>
+            <TrialLayer layout={layout} />
+            <LegLayer layout={layout} />
+          </>
+        ) : (
+          <PacketLayer layout={layout} />
+        )}
+      </ViewportPortal>
+      {layout.fleet === null ? null : (
+        <Suspense fallback={null}>
+          <FleetLayer layout={layout} fleet={layout.fleet} />
+        </Suspense>
+      )}
+      <Panel position="bottom-left" className="stage-tools">
+        <StageTools />
+      </Panel>
+    </ReactFlow>
+  )
+}
+
+const lookOf = ({ guests, masters, isMemory }: Layout, kind: string): string => {
+  if (guests !== 'open' || Object.keys(masters).length > 0) return 'tab'
+  return kind === 'etcd' && isMemory ? 'subject' : 'open'
+}
+
+function lineLookOf({ balancer, records, lab }: Layout): string {
+  if (balancer !== null) return 'piece'
+  if (lab !== null) return 'lab'
+  return Object.keys(records).length > 0 ? 'records' : 'whole'
+}
+
+/** In the lab, a box needs this height for a second line. */
+const WITH_SUBTITLE = 44
+
+/** The lab's frame has its name above its members, before them (`tab`), or nowhere. */
+function etcdLookOf({ processes }: Layout, frame: Rect): string {
+  const { x, y } = Object.values(processes).find((rect) => contains(frame, rect)) ?? frame
+  return y - frame.y > 20 ? 'lab' : x - frame.x > 20 ? 'tab' : 'low'
+}
+
+const timingOf = ({ isMemory, opened }: Layout): string =>
+  isMemory ? 'writes' : opened === null ? 'requests' : 'lives'
+
+/** It keeps its colours in every beat, and lets the pointer through. */
+const still = (node: Node): Node => ({ ...node, className: '', style: { pointerEvents: 'none' } })
+
+/** In the line there is one row of records. */
+const PAPER_HEIGHT = 29
+const LEAST_PAPER = 150
+const LEAST_CHIP = 190
+
+function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
+  const isAside = (id: string): boolean => focus !== null && !focus.has(id)
+  const node = (id: string, type: string, rect: Rect, zIndex: number, data: object = {}): Node => ({
+    id,
+    type,
+    className: isAside(data !== null && 'id' in data ? String(data.id) : id) ? 'is-aside' : '',
+    position: { x: rect.x, y: rect.y },
+    width: rect.width,
+    height: rect.height,
+    zIndex,
+    domAttributes: { 'aria-roledescription': undefined },
+    // The flow graph lets the pointer through what cannot be dragged or chosen by it; the buttons inside want it.
+    style: { pointerEvents: zIndex === -2 ? 'none' : 'all' },
+    data: { id, ...data },
+  })
+  const { etcd, lab } = layout
+  const [master] = Object.keys(layout.masters)
+  return [
+    ...(lab?.hull == null ? [] : [still(node('hull', 'hull', lab.hull, -2, { id: master }))]),
+    ...(etcd === null
+      ? []
+      : [
+          node('etcd', lab === null ? 'etcd' : 'lab-etcd', etcd, -2, {
+            look: etcdLookOf(layout, etcd),
+          }),
+        ]),
+    ...(layout.balancer === null
+      ? []
+      : [{ ...node('balancer', 'balancer', layout.balancer, -2), className: '' }]),
+    ...(layout.shelf.width === 0 ? [] : [still(node('shelf', 'shelf', layout.shelf, 2, shelfData(layout)))]),
+    ...(layout.judgement === null ? [] : [still(node('judgement', 'judgement', layout.judgement, 1))]),
+    ...(layout.timing === null
+      ? []
+      : [still(node('timing', timingOf(layout), layout.timing, 0, { id: layout.opened }))]),
+    ...Object.entries(layout.records).map(([host, rect]) =>
+      still(node(`record ${host}`, 'record', rect, 1, { id: host })),
+    ),
+    ...Object.entries(layout.stacks).map(([host, rect]) => still(node(`calls ${host}`, 'calls', rect, 0))),
+    ...Object.entries(layout.masters).map(([host, rect]) =>
+      node(`host ${host}`, 'master', rect, -1, { id: host }),
+    ),
+    ...(layout.fleet === null ? Object.entries(layout.nodes) : []).map(([host, rect]) =>
+      node(`host ${host}`, 'machine', rect, -1, { id: host }),
+    ),
+    // If machines have lists, the lists replace the Service's line.
+    ...(layout.lists === null ? Object.entries(layout.bands) : []).map(([name, rect], index) => ({
+      ...node(`band ${name}`, 'band', rect, 0, {
+        id: name,
+        look: index === 0 ? 'open' : 'thin',
+        isLab: lab !== null,
+      }),
+      className: '',
+    })),
+    ...topology.processes.flatMap((process) => {
+      const rect = layout.processes[process.id]
+      const drawn = rect === undefined ? null : drawnAs(layout, process, rect)
+      if (rect === undefined || drawn === null) return []
+      const { type, look } = drawn
+      // React Flow draws no line to a node without size.
+      if (type === 'anchor') return [still(node(process.id, type, { ...rect, width: 1, height: 1 }, 0))]
+      const own = node(process.id, type, rect, type === 'line' ? 0 : 1, { look })
+      return [type === 'line' || type === 'windows' ? { ...own, className: '' } : own]
+    }),
+  ]
+}
+
+/** The type and the look of a process's node. Null: it has none. */
+function drawnAs(
+  layout: Layout,
+  { id, kind, host }: Topology['processes'][number],
+  rect: Rect,
+): { readonly type: string; readonly look?: string } | null {
+  const isLab = layout.lab !== null
+  if (rect.width === 0 || rect.height === 0) return isLab && kind === 'kubelet' ? { type: 'anchor' } : null
+  if (kind === 'kube-apiserver') return { type: 'line', look: lineLookOf(layout) }
+  if (kind === 'kubectl' && layout.windows.length > 0) return { type: 'windows' }
+  const type = kind === 'etcd' ? (isLab ? 'lab-member' : 'member') : id.includes('/') ? 'program' : 'guest'
+  if (isLab) return { type, look: rect.height >= WITH_SUBTITLE ? 'lab' : 'low' }
+  const isStacked = host in layout.stacks && rect.y > (layout.nodes[host]?.y ?? 0)
+  return { type, look: isStacked ? 'stacked' : lookOf(layout, kind) }
+}
+
+const classesOf = (layout: Layout, isPractising: boolean): string =>
+  Object.entries({
+    'is-large': layout.large,
+    'is-memory': layout.isMemory,
+    'is-line-open': layout.judgement !== null || Object.keys(layout.records).length > 0,
+    'has-masters': layout.balancer !== null,
+    'is-practice': isPractising,
+    'is-lab': layout.lab !== null,
+    'is-low': layout.lab?.isLow === true,
+    'has-hull': layout.lab?.hull != null,
+  })
+    .flatMap(([name, isSo]) => (isSo ? [name] : []))
+    .join(' ')
+
+function shelfData({ shelf, guests, large, width, lab }: Layout): object {
+  const rows = Math.max(1, Math.floor((shelf.height + 4) / PAPER_HEIGHT))
+  const columns = Math.max(1, Math.floor(shelf.width / (lab === null ? LEAST_PAPER : LEAST_CHIP)))
+  return {
+    rows,
+    columns,
+    width: shelf.width,
+    isOnLine: guests !== 'open',
+    isLab: lab !== null,
+    letter: large && width > PHONE ? 16 : 13,
+  }
+}

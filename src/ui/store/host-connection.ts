@@ -1,0 +1,126 @@
+// The connection to the host, which runs the simulation. The host is usually the page's worker. A server or a recording can replace it.
+
+import type {
+  CallAnswer,
+  CallArguments,
+  CallError,
+  CallMessage,
+  CallName,
+  FromHost,
+} from '../../session/protocol/calls.ts'
+import type { Frame } from '../../session/protocol/frame.ts'
+
+export interface HostConnection {
+  call<Name extends CallName>(name: Name, ...args: CallArguments<Name>): Promise<CallAnswer<Name>>
+  onFrame(listener: (frame: Frame) => void): void
+  /** Reports the progress towards the first picture, from 0 to 1. */
+  onOpening(listener: (share: number) => void): void
+  /** Called if the host could not start, or has crashed. */
+  onLost(listener: (reason: string) => void): void
+}
+
+/** A refused call. `code` identifies the problem, `message` names the place and the way to fix it. A refused call has changed nothing. */
+export class CallRefused extends Error {
+  readonly code: string
+  readonly texts: CallError['texts']
+  constructor(error: CallError) {
+    super(error.message)
+    this.name = 'CallRefused'
+    this.code = error.code
+    this.texts = error.texts
+  }
+}
+
+interface Waiting {
+  readonly resolve: (answer: unknown) => void
+  readonly reject: (error: Error) => void
+}
+
+/** The part of `Worker` that the page uses. Tests can imitate it. */
+export interface MessageEnd {
+  postMessage(message: unknown): void
+  addEventListener(type: 'message' | 'error' | 'messageerror', listener: (event: Event) => void): void
+}
+
+export function connectWorker(worker: MessageEnd): HostConnection {
+  const waiting = new Map<number, Waiting>()
+  const onFrame: ((frame: Frame) => void)[] = []
+  const onOpening: ((share: number) => void)[] = []
+  const onLost: ((reason: string) => void)[] = []
+  let lastId = 0
+  let lost: string | null = null
+
+  const lose = (reason: string): void => {
+    lost = reason
+    for (const { reject } of waiting.values()) reject(new CallRefused({ code: 'HostLost', message: reason }))
+    waiting.clear()
+    for (const listener of onLost) listener(reason)
+  }
+  worker.addEventListener('message', (event) => {
+    const message = parseFromHost(event)
+    if (message === null) return
+    if (message.type === 'frame') {
+      for (const listener of onFrame) listener(message.frame)
+      return
+    }
+    if (message.type === 'opening') {
+      for (const listener of onOpening) listener(message.share)
+      return
+    }
+    const caller = waiting.get(message.id)
+    waiting.delete(message.id)
+    if (message.type === 'answer') caller?.resolve(message.answer)
+    else caller?.reject(new CallRefused(message.error))
+  })
+  worker.addEventListener('error', (event) => {
+    event.preventDefault()
+    lose(
+      typeof ErrorEvent !== 'undefined' && event instanceof ErrorEvent && event.message !== ''
+        ? event.message
+        : 'The worker could not be loaded.',
+    )
+  })
+  worker.addEventListener('messageerror', () => lose('A message of the worker could not be read.'))
+
+  return {
+    call<Name extends CallName>(name: Name, ...args: CallArguments<Name>): Promise<CallAnswer<Name>> {
+      if (lost !== null) return Promise.reject(new CallRefused({ code: 'HostLost', message: lost }))
+      const id = ++lastId
+      const message: CallMessage<Name> = { type: 'call', id, name, arguments: args }
+      return new Promise<CallAnswer<Name>>((resolve, reject) => {
+        // The answer belongs to the call with this id, so it has the call's type. This is the only unchecked cast at this boundary.
+        waiting.set(id, { resolve: (answer) => resolve(answer as CallAnswer<Name>), reject })
+        try {
+          worker.postMessage(message)
+        } catch (error) {
+          waiting.delete(id)
+          const why = error instanceof Error ? error.message : String(error)
+          reject(
+            new CallRefused({
+              code: 'BadArguments',
+              message: `${name}: only plain data can be sent: ${why}`,
+            }),
+          )
+        }
+      })
+    },
+    onFrame: (listener) => {
+      onFrame.push(listener)
+    },
+    onOpening: (listener) => {
+      onOpening.push(listener)
+    },
+    onLost: (listener) => {
+      onLost.push(listener)
+      if (lost !== null) listener(lost)
+    },
+  }
+}
+
+function parseFromHost(event: Event): FromHost | null {
+  const data: unknown = event instanceof MessageEvent ? event.data : null
+  if (typeof data !== 'object' || data === null || !('type' in data)) return null
+  const known =
+    data.type === 'frame' || data.type === 'answer' || data.type === 'error' || data.type === 'opening'
+  return known ? (data as FromHost) : null
+}

@@ -1,0 +1,37 @@
+// The second of a beat's motion that the screen shows: the host's last report, and the time since then.
+
+import { useEffect, useState } from 'react'
+import type { Leg } from '../../session/protocol/views.ts'
+import type { View } from './view.ts'
+import { useView } from './view.ts'
+
+/** Screen milliseconds since the motion began; its length when it is over. */
+export function motionMillis({ lesson, clock, receivedAt }: View, screenNow: number): number {
+  if (lesson === null) return 0
+  const { millis } = lesson.motion
+  if (lesson.phase !== 'moving') return millis
+  return Math.min(millis, clock.beatMillis + Math.max(0, screenNow - receivedAt))
+}
+
+/**
+ * A part of the motion at the screen's present second.
+ * @param read a constant function, or one that `useCallback` keeps
+ */
+export function useMotion<T>(read: (millis: number, view: View) => T): T {
+  const [found, setFound] = useState(() => readNow(read))
+  useEffect(() => {
+    const update = (): void => setFound(() => readNow(read))
+    update()
+    return useView.subscribe(update)
+  }, [read])
+  return found
+}
+
+function readNow<T>(read: (millis: number, view: View) => T): T {
+  const view = useView.getState()
+  return read(motionMillis(view, performance.now()), view)
+}
+
+/** The step that happens now, or happened last. */
+export const legAt = (millis: number, { lesson }: View): Leg | null =>
+  lesson?.motion.legs.findLast(({ from }) => from <= millis) ?? null
