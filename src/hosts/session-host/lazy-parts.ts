@@ -32,7 +32,7 @@ export async function loadLater() {
     import('../../session/frames/checks-at.ts'),
     import('../../session/scenarios/scenario-file.ts'),
     import('../../session/share-links/read-link.ts'),
-    import('../../session/share-links/replay.ts'),
+    import('../../features/lessons/model/replay-lesson.ts'),
     import('../../session/input/call-schemas.ts'),
     loadTools(),
   ])
@@ -42,6 +42,7 @@ export async function loadLater() {
     logView: log.logView,
     replayWithout: log.replayWithout,
     lineHint: hints.lineHint,
+    hintFor: hints.hintFor,
     diagnose: diagnosis.diagnoseAtCursor,
     trialsOf: trials.trialsOf,
     sequenceOf: sequence.sequenceOf,

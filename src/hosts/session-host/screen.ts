@@ -2,7 +2,7 @@
 // by identity: an unchanged entry is the same object.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
-import { beatsOf, beatText, teachesSteps } from '../../features/lessons/model/beats.ts'
+import { beatsOf, beatText } from '../../features/lessons/model/beats.ts'
 import type { Lesson } from '../../features/lessons/model/lesson.ts'
 import type { Practice } from '../../features/practice/model/practice.ts'
 import type { Delivery } from '../../kernel/process.ts'
@@ -19,6 +19,7 @@ import { milestonesBySeq } from '../../session/inspector/milestone-names.ts'
 import { rowAt } from '../../session/inspector/row-at.ts'
 import type { Player } from '../../session/playback/player.ts'
 import { watchLabel } from '../../session/pod-creation/messages.ts'
+import { teachesSteps } from '../../session/pod-creation/teaches-steps.ts'
 import { factsOf } from '../../session/projections/facts.ts'
 import { fleetViews } from '../../session/projections/fleet-views.ts'
 import type { ViewName } from '../../session/projections/index.ts'

@@ -20,16 +20,18 @@ import { decisionsOf, decisionView } from './decisions.ts'
 import { fieldChanges } from './field-changes.ts'
 import { milestonesBySeq } from './milestone-names.ts'
 import { diskOf } from './node-disk.ts'
+import type { HintFinder } from './refused-command.ts'
 import { refusedCommand } from './refused-command.ts'
 import { rowAt } from './row-at.ts'
 
 const RECENT = 60
 const LOG_TAIL = 200
 
-export function inspect(session: Session, subject: Subject): Inspection {
+/** @param hintFor explains a mistyped command. Default: the command's own error explains it. */
+export function inspect(session: Session, subject: Subject, hintFor: HintFinder = () => null): Inspection {
   switch (subject.kind) {
     case 'event':
-      return inspectEvent(session, subject.seq)
+      return inspectEvent(session, subject.seq, hintFor)
     case 'object':
       return inspectObject(session, subject.key)
     case 'pod':
@@ -60,7 +62,7 @@ function rowOf(session: Session, seq: number, near: NearLookup): Row | undefined
     : rowAt(recording, recording.indexOf(seq), milestonesBySeq(session.branch), near)
 }
 
-function inspectEvent(session: Session, seq: number): Inspection {
+function inspectEvent(session: Session, seq: number, hintFor: HintFinder): Inspection {
   const { recording } = session.branch
   if (!recording.has(seq)) return { kind: 'absent' }
   const near = lookNear(session.branch)
@@ -78,7 +80,7 @@ function inspectEvent(session: Session, seq: number): Inspection {
     outgoing: answer === undefined || answer.at > session.cursor ? null : payloadOf(answer),
     phases: near.find(request.seq) === undefined ? [] : phasesOf(session, request.seq),
     decision: event.type === 'schedule' && 'decision' in event ? decisionView(event) : null,
-    refused: event.type === 'output' && 'exitCode' in event ? refusedCommand(session, event) : null,
+    refused: event.type === 'output' && 'exitCode' in event ? refusedCommand(session, event, hintFor) : null,
     why: chain.slice(1).flatMap((link) => rowOf(session, link.seq, near) ?? []),
     whyIsCut: recording.has(chain.at(-1)?.cause ?? 0),
     ...followersOf(session, event, near),

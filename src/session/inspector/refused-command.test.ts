@@ -1,5 +1,7 @@
 // Tests the inspector of a failed command: its output, and the explanation.
+
 import { expect, test } from 'vitest'
+import { hintFor } from '../../features/lab/model/hints/line-hint.ts'
 import { Lab } from '../testing/lab.ts'
 import { inspect } from './inspect.ts'
 
@@ -14,7 +16,7 @@ function inspectEnd(line: string) {
     const event = recording.event(index)
     if (event?.type === 'output' && 'exitCode' in event && event.exitCode !== undefined) break
   }
-  const found = inspect(lab.session, { kind: 'event', seq: recording.event(index)?.seq ?? 0 })
+  const found = inspect(lab.session, { kind: 'event', seq: recording.event(index)?.seq ?? 0 }, hintFor)
   return found.kind === 'event' ? found.refused : undefined
 }
 

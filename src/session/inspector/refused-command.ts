@@ -1,16 +1,20 @@
 // The inspector's data about a failed command: its line, its output, and the reason.
 
-import { hintFor } from '../../features/lab/model/hints/line-hint.ts'
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import { printedBy } from '../commands/printed-by.ts'
-import type { RefusedCommand } from '../protocol/views.ts'
+import type { Branch } from '../history/branch.ts'
+import type { CommandView, LineHint, RefusedCommand } from '../protocol/views.ts'
 import type { Session } from '../session.ts'
 import { failureText, refusedBy } from '../texts/log/refusals.ts'
+
+/** Finds the hint for a mistyped command, in the cluster after the first `length` events. Null: there is none. */
+export type HintFinder = (command: CommandView, branch: Branch, length: number) => LineHint | null
 
 /** Returns null if the command did not fail or is still running. */
 export function refusedCommand(
   { branch, length }: Session,
   { command, exitCode, seq }: RecordedEvent & { readonly type: 'output' },
+  hintFor: HintFinder,
 ): RefusedCommand | null {
   const asked = branch.stage.at(length).terminal.get(String(command))
   if (asked === undefined || !exitCode) return null

@@ -1,6 +1,5 @@
 // Runs a command line to its end, and decides whether the cursor jumps there or plays what the command caused.
 
-import type { Practice } from '../../features/practice/model/practice.ts'
 import { CommandOutput } from '../commands/command-output.ts'
 import { hasChanged } from '../commands/has-changed.ts'
 import type { CallArguments, OutputView } from '../protocol/calls.ts'
@@ -13,11 +12,12 @@ const COMMAND_MICROS = 120_000_000
 interface Acting {
   readonly session: Session
   readonly player: Player
-  readonly practice: Practice | null
+  /** True if the clock runs on after every line, as it does in an exercise. */
+  readonly keepsRunning: boolean
 }
 
 export function runLine(
-  { session, player, practice }: Acting,
+  { session, player, keepsRunning }: Acting,
   { line, files = {}, follow = false, typed = false }: CallArguments<'kubectl'>[0],
 ): OutputView {
   const seq = session.kubectl(line, files, typed)
@@ -37,7 +37,7 @@ export function runLine(
     const isPlayed = output.isOver ? changes && output.exitCode === 0 : follow
     if (!isPlayed) session.goTo(session.branch.head)
     player.moved()
-    if (isPlayed || practice !== null) player.play(undefined, undefined)
+    if (isPlayed || keepsRunning) player.play(undefined, undefined)
   }
   return { stdout: output.stdout, stderr: output.stderr, exitCode: output.exitCode }
 }

@@ -1,9 +1,9 @@
 // The messages of a creation as tickets: those of its steps, and every watch event of its Pod, to every watch that got it.
 
 import type { RequestMessage } from '../../cluster/api/messages.ts'
-import { endOf } from '../../features/lessons/model/legs.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import { isMessage } from '../../kernel/trace.ts'
+import { endOf } from '../playback/event-end.ts'
 import { parseApiPath } from '../projections/facts.ts'
 import type { StepId } from '../protocol/creation-steps.ts'
 import { roundOf, verbOf } from '../protocol/creation-steps.ts'

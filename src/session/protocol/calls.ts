@@ -2,7 +2,6 @@
 // `window.vitrine` and the server offer the same calls.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
-import type { CourseItem } from '../../features/practice/model/format/exercise.ts'
 import type { FaultSpec } from '../commands/fault-spec.ts'
 import type { Problem } from '../diagnosis/problem-view.ts'
 import type { LogEntry, LogView } from '../log/log-view.ts'
@@ -12,7 +11,7 @@ import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
 import type { VisitSpec } from '../projections/visits.ts'
 import type { SequenceView } from '../sequence/view.ts'
-import type { ExerciseView } from './exercise-view.ts'
+import type { CourseItem, ExerciseView } from './exercise-view.ts'
 import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
 import type { LineHint } from './hint-view.ts'
 import type { TrialView } from './lesson-view.ts'

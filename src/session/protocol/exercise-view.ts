@@ -1,14 +1,88 @@
 // The data of an exercise that a page gets: its texts as blocks, and nothing of its scripts.
 
 import type { Language, LocalizedText } from '../../cluster/api/localized-text.ts'
-import type { Exercise } from '../../features/practice/model/format/exercise.ts'
 import type { Block } from './markdown-document.ts'
 
-export interface ExerciseView
-  extends Pick<
-    Exercise,
-    'title' | 'description' | 'difficulty' | 'time' | 'machines' | 'layout' | 'pictures' | 'night'
-  > {
+/** The facts about an exercise that both the page and its host need. */
+export interface ExerciseFacts {
+  readonly title: LocalizedText
+  readonly description: LocalizedText
+  /** In the author's words, such as `beginner`. Empty: he does not say. */
+  readonly difficulty: string
+  /** In the author's words, such as `15 minutes`. Empty: he does not say. */
+  readonly time: string
+  readonly machines: Machines
+  readonly layout: Layout
+  /** Pictures of the texts, by their path in the folder. */
+  readonly pictures: Readonly<Record<string, Uint8Array>>
+  /** Null: it is an ordinary exercise. */
+  readonly night: Night | null
+}
+
+/**
+ * Something breaks while visitors come, and the reader sees symptoms only. The scripts of the first step break it. It's over when
+ * everybody has been served for a minute.
+ */
+export interface Night {
+  /** The visited Service, `namespace/name`. */
+  readonly service: string
+  readonly visitors: NightVisitors
+  /** The memory that the programs of some images use over time, by image: `60Mi,200Mi@20s`. */
+  readonly memory: Readonly<Record<string, string>>
+  /** Nobody misses the objects in this namespace. Empty: there is none. */
+  readonly litter: string
+  /** The causes of the trouble, in their order. */
+  readonly causes: readonly Cause[]
+}
+
+export interface NightVisitors {
+  /** Default: 4. */
+  readonly perSecond?: number | undefined
+  /** So many come each second once the scripts of the first step have ended. Absent: as many as before. */
+  readonly crowd?: number | undefined
+  /** DNS leads them to these machines in turn. Absent: they come through a balancer. */
+  readonly doors?: readonly string[] | undefined
+  /** They ask for `host` by https, and trust the authority in this file of `controlplane`. Absent: they don't encrypt. */
+  readonly https?: { readonly host: string; readonly authority: string } | undefined
+}
+
+export interface Cause {
+  /** The seconds from the first thing that breaks to this one. */
+  readonly after: number
+  /** The cause, in a heading and in a few sentences. */
+  readonly was: LocalizedText
+  readonly because: LocalizedText
+  /** The command whose output shows the cause. */
+  readonly look: string
+  /** A part of the lines that show it. */
+  readonly shows: string
+  /** The meaning of these lines. */
+  readonly clue: LocalizedText
+}
+
+/** `none`: a single Linux machine with containers, and no cluster. */
+export interface Machines {
+  readonly cluster: 'kubeadm' | 'k3s' | 'none'
+  /** The number of nodes beside the control plane. */
+  readonly nodes: number
+}
+
+/** `ide`: an editor fills the page. `ide-terminal`: an editor above a terminal. */
+export type Layout = 'terminal' | 'ide-terminal' | 'ide'
+
+/** An exercise, or a course in a course. */
+export interface CourseItem {
+  /** The path of its folder. */
+  readonly path: string
+  readonly title: LocalizedText
+  readonly description: LocalizedText
+  /** In the author's words, such as `15 minutes`. Empty for a course, or if he does not say. */
+  readonly time: string
+  /** Null for an exercise. */
+  readonly items: readonly CourseItem[] | null
+}
+
+export interface ExerciseView extends ExerciseFacts {
   /** The introduction, the steps, and the end. */
   readonly pages: readonly PageView[]
 }

@@ -183,3 +183,17 @@ export interface LessonView {
   /** The reader's current task. */
   readonly challenge: ChallengeView | null
 }
+
+/** The reader's position, as a link stores it. */
+export interface LessonPlace {
+  /** The number of the beat, from 1. */
+  readonly beat: number
+  /** The reader was at the end of the lesson, or returns there after his own acts. */
+  readonly over: boolean
+  /** The reader has left the script. */
+  readonly away: boolean
+  /** The moment at which the reader's branch left the script, in microseconds of virtual time. Null: he has no such branch. */
+  readonly left: number | null
+  /** The id of the reader's current task. */
+  readonly challenge: string | null
+}

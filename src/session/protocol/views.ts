@@ -1,6 +1,5 @@
 // The pictures and texts that a host makes, by the names that the page uses.
 
-export type { Cause, CourseItem } from '../../features/practice/model/format/exercise.ts'
 export type * from '../commands/fault-spec.ts'
 export type * from '../diagnosis/problem-view.ts'
 export type * from '../log/log-view.ts'

@@ -1,10 +1,7 @@
 // Opens a shared link by repeating the commands of the original session.
-import type { Lesson } from '../../features/lessons/model/lesson.ts'
 import { CommandError } from '../commands/command-error.ts'
 import type { StampedCommand } from '../commands/commands.ts'
 import type { Session } from '../session.ts'
-import type { SharedSession } from './write-link.ts'
-import { movedBy } from './write-link.ts'
 
 /** Throws if the commands don't fit this cluster. */
 export function replay(session: Session, commands: readonly StampedCommand[], cursor: number): void {
@@ -34,30 +31,4 @@ function step({ branch, watcher, script }: Session): boolean {
   if (watcher !== null && branch.changedSince(before, true)) watcher(branch)
   if (!branch.isFree && branch.changedSince(before, false)) script.judge(branch)
   return isStepped
-}
-
-/**
- * Repeats the lesson's own history first, so the reader can return to it, and then the reader's own commands. Throws if the
- * link belongs to another cluster or lesson.
- */
-export function restore(session: Session, lesson: Lesson, shared: SharedSession): void {
-  const { commands, cursor, lesson: place } = movedBy(shared, session.began)
-  if (place === undefined) {
-    replay(session, commands, cursor)
-    return lesson.leave()
-  }
-  const { left, away } = place
-  // The reader's first act is at the very moment at which his branch leaves the lesson.
-  const isTaught = ({ at, scripted }: StampedCommand): boolean =>
-    left === null || at < left || (at === left && scripted)
-  replay(session, commands.filter(isTaught), left ?? cursor)
-  lesson.takePlace(place)
-  if (!away) return
-  if (left === null) session.goTo(cursor)
-  else
-    replay(
-      session,
-      commands.filter((command) => !isTaught(command)),
-      cursor,
-    )
 }

@@ -1,10 +1,10 @@
 // A session as a link: its commands and the position of the cursor. A link holds no saved state, because a change of the code
 // would break it. Opening it replays the commands.
 
-import type { LessonPlace } from '../../features/lessons/model/lesson.ts'
 import type { StampedCommand } from '../commands/commands.ts'
 import type { EtcdSize, MASTERS } from '../input/limits.ts'
 import { LIMITS } from '../input/limits.ts'
+import type { LessonPlace } from '../protocol/lesson-view.ts'
 import type { Session } from '../session.ts'
 
 /** Increase it when a change of the simulation alters the result of old links. */

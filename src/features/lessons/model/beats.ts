@@ -1,8 +1,7 @@
 // A lesson's beats, from its scenario: an opening, then one for each milestone, or for several that are shown together.
-import { ROUNDS } from '../../../session/protocol/creation-steps.ts'
 import type { BeatText } from '../../../session/protocol/lesson-view.ts'
 import type { Chapter, Milestone, Scenario } from '../../../session/scenarios/scenario.ts'
-import { OPENING } from './opening.ts'
+import { OPENING } from '../../../session/scenarios/scenario.ts'
 
 export interface Beat {
   /** Null for the opening. */
@@ -69,12 +68,6 @@ export function questionsAfter(
 ): readonly Chapter['questions'][number][] {
   const ids = index === 0 ? [OPENING] : beats[index]?.milestones.map(({ id }) => id)
   return chapters.flatMap(({ questions }) => questions).filter(({ after }) => ids?.includes(after))
-}
-
-/** True if the scenario's milestones are the numbered steps of a Pod's creation. */
-export function teachesSteps({ chapters }: Pick<Scenario, 'chapters'>): boolean {
-  const ids = new Set(chapters.flatMap(({ milestones }) => milestones.map(({ id }) => id)))
-  return ROUNDS.node.every((id) => ids.has(id))
 }
 
 /** True if a chapter with operations begins with this beat. The previous chapter is over by then. */

@@ -5,6 +5,7 @@ import { assert } from '../../../kernel/assert.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { isMessage } from '../../../kernel/trace.ts'
 import type { Recording } from '../../../session/history/recording.ts'
+import { endOf } from '../../../session/playback/event-end.ts'
 import type { Facts } from '../../../session/projections/facts.ts'
 import { factsOf, processKind } from '../../../session/projections/facts.ts'
 import { legWords } from '../../../session/projections/leg-words.ts'
@@ -32,12 +33,6 @@ export interface Step {
   /** The importance of the step. If there are too many steps, the least important are left out. See `weightOf`. */
   readonly weight: number
 }
-
-/**
- * The last moment of an event. A message ends two microseconds before it arrives: its consequences haven't begun, and an act of
- * the reader, which comes a microsecond later, still finds it on its way.
- */
-export const endOf = (event: TraceEvent): number => (isMessage(event) ? event.deliveredAt - 2 : event.at)
 
 /** Types of events that form a step of their own although no message travels. */
 const WORK: ReadonlySet<string> = new Set([

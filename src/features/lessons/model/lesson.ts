@@ -1,21 +1,22 @@
 // The reader's place in a lesson: the present beat, and whether it moves, asks or waits. The lesson moves the session's cursor
 // along the beat's score. The reader's own experiments happen on a separate branch, and the lesson keeps its place.
+
 import { CommandError } from '../../../session/commands/command-error.ts'
-import type { Act, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
+import { endOf } from '../../../session/playback/event-end.ts'
+import type { Act, LessonPlace, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
 import { resolveNames } from '../../../session/scenarios/expectations.ts'
 import type { Chapter, Scenario } from '../../../session/scenarios/scenario.ts'
-import { durationMicros } from '../../../session/scenarios/scenario.ts'
+import { durationMicros, OPENING } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import { proofOf } from './beat-proof.ts'
 import type { Beat } from './beats.ts'
 import { acts, beatsOf, beginsChapter, looksOf, questionsAfter } from './beats.ts'
 import { Challenge } from './challenge.ts'
 import type { Span } from './legs.ts'
-import { endOf, stepsBy, stepsTo } from './legs.ts'
+import { stepsBy, stepsTo } from './legs.ts'
 import type { Score } from './motion.ts'
 import { momentAt, scoreOf } from './motion.ts'
 import { nextAct } from './next-act.ts'
-import { OPENING } from './opening.ts'
 import { roomNeeded } from './seats.ts'
 
 /** A milestone that isn't reached within this time is never reached. */
@@ -25,20 +26,6 @@ const MOST_AHEAD_MICROS = 900_000_000
 const SETTLE_MICROS = 13_000_000
 
 type Phase = LessonView['phase']
-
-/** The reader's position, as a link stores it. */
-export interface LessonPlace {
-  /** The number of the beat, from 1. */
-  readonly beat: number
-  /** The reader was at the end of the lesson, or returns there after his own acts. */
-  readonly over: boolean
-  /** The reader has left the script. */
-  readonly away: boolean
-  /** The moment at which the reader's branch left the script, in microseconds of virtual time. Null: he has no such branch. */
-  readonly left: number | null
-  /** The id of the reader's current task. */
-  readonly challenge: string | null
-}
 
 const STILL: Score = { motion: { millis: 0, legs: [] }, points: [] }
 

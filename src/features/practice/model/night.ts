@@ -3,9 +3,8 @@
 
 import type { Branch } from '../../../session/history/branch.ts'
 import type { VisitedService } from '../../../session/projections/visits.ts'
-import type { NightView } from '../../../session/protocol/exercise-view.ts'
+import type { Night, NightView } from '../../../session/protocol/exercise-view.ts'
 import type { Session } from '../../../session/session.ts'
-import type { Night } from './format/exercise.ts'
 import type { MadeObjects } from './harm.ts'
 import { harmSince, objectsMadeByPeople } from './harm.ts'
 

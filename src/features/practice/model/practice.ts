@@ -67,6 +67,13 @@ export class Practice {
     )
   }
 
+  /** The English texts that the reader has seen. The page of an incident names only the Service that loses requests. */
+  get shownTexts(): readonly string[] {
+    const { night, intro, steps } = this.exercise
+    if (night !== null) return [night.service]
+    return [intro, ...steps.slice(0, Math.max(1, this.page))].map(({ text }) => text.en)
+  }
+
   get view(): PracticeView {
     const { branch, cursor } = this.session
     const checks = branch.commands.flatMap(({ command }) => {

@@ -7,15 +7,16 @@ import type { Branch } from '../../../../session/history/branch.ts'
 import type { CommandView } from '../../../../session/projections/stage-view.ts'
 import type { LineHint } from '../../../../session/protocol/hint-view.ts'
 import type { Session } from '../../../../session/session.ts'
-import type { Exercise } from '../../../practice/model/format/exercise.ts'
-import type { Practice } from '../../../practice/model/practice.ts'
 import { Cluster, findHint, HINTS, OF_WORDING } from './index.ts'
 
-/** The hint for the newest line at the cursor. Null: there is none. */
-export function lineHint({ branch, length }: Session, practice: Practice | null): LineHint | null {
+/**
+ * The hint for the newest line at the cursor. Null: there is none.
+ * @param taskTexts the texts of the exercise that the reader has seen; null outside an exercise
+ */
+export function lineHint({ branch, length }: Session, taskTexts: readonly string[] | null): LineHint | null {
   const newest = branch.stage.at(length).terminal.values().at(-1)
   if (newest === undefined) return null
-  if (practice === null) {
+  if (taskTexts === null) {
     // Lessons make some mistakes on purpose.
     const isScripted = branch.commands.some(({ at, scripted }) => scripted && at === newest.at)
     return isScripted ? null : hintFor(newest, branch, length)
@@ -23,7 +24,7 @@ export function lineHint({ branch, length }: Session, practice: Practice | null)
   const cluster = clusterOf(branch, length, [])
   const hint = hintIn(newest, cluster, OF_WORDING)
   // Finding the namespace may be the task.
-  const known = wordsIn([...toldBy(practice.exercise, practice.page), newest.line, cluster.namespace])
+  const known = wordsIn([...taskTexts, newest.line, cluster.namespace])
   const named = hint?.lines.flatMap(({ line }) => / -n ([\w-]+)/.exec(line)?.[1] ?? []) ?? []
   return named.every((namespace) => known.has(namespace)) ? hint : null
 }
@@ -51,9 +52,5 @@ function hintIn(command: CommandView, cluster: Cluster, hints: typeof HINTS): Li
   const lines = found.lines.map((one) => ({ line: one.line, text: one.does }))
   return { command: seq, kind: found.name, text: found.say, why: found.why, lines }
 }
-
-/** The texts that the reader has been shown. A night's page names the visited Service. */
-const toldBy = ({ night, intro, steps }: Exercise, page: number): readonly string[] =>
-  night === null ? [intro, ...steps.slice(0, Math.max(1, page))].map(({ text }) => text.en) : [night.service]
 
 const wordsIn = (texts: readonly string[]): ReadonlySet<string> => new Set(texts.join(' ').match(/[\w-]+/g))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { CourseItem } from './exercise.ts'
+import type { CourseItem } from '../../../../session/protocol/exercise-view.ts'
 import { readCourse } from './read-course.ts'
 
 const index = (title: string): string => JSON.stringify({ title })

@@ -1,5 +1,5 @@
 // Reads the order of the exercises in a folder: from `structure.json`, or from the names of the folders below.
-import type { CourseItem } from './exercise.ts'
+import type { CourseItem } from '../../../../session/protocol/exercise-view.ts'
 import { ExerciseError } from './exercise.ts'
 import type { Folder } from './folder.ts'
 import { readJson } from './folder.ts'

@@ -1,0 +1,9 @@
+// The moment at which the cursor stands when it shows an event.
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+
+/**
+ * The last moment of an event. A message ends two microseconds before it arrives: its consequences haven't begun, and an act of
+ * the reader, which comes a microsecond later, still finds it on its way.
+ */
+export const endOf = (event: TraceEvent): number => (isMessage(event) ? event.deliveredAt - 2 : event.at)
