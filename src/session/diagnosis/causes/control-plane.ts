@@ -6,6 +6,7 @@ import type { Cluster } from '../cluster.ts'
 import { briefly, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, firstOf, root } from '../finding.ts'
+import { findMissingQuorum } from './etcd-quorum.ts'
 import { cutsBetween, faultsOn, handicapsOf } from './faults.ts'
 
 /** A process that has ended is back sooner, unless something is wrong with it. */
@@ -81,23 +82,12 @@ function ifAllFail<T>(alternatives: readonly T[], explain: (one: T) => Findings)
 
 /** Why no majority of etcd's members runs. */
 export const whyNoQuorum = (cluster: Cluster): Findings =>
-  cluster.once('quorum', () => {
-    const members = cluster.processes('etcd')
-    const down = members.map((one) => whyDown(cluster, one)).filter((causes) => causes.length > 0)
-    const [all, running] = [members.length, members.length - down.length]
-    const needed = Math.floor(all / 2) + 1
-    if (all === 0 || running >= needed) return []
-    if (all === 1) return down.flat()
-    const heals = down
-      .map((causes) =>
-        causes.flatMap((cause) => cause.fixes.flatMap(({ does }) => ('heal' in does ? does.heal : []))),
-      )
-      .filter((ids) => ids.length > 0)
-    const lacking = needed - running
-    const choices = lacking === 1 ? heals : heals.length >= lacking ? [heals.slice(0, lacking).flat()] : []
-    const ways = choices.map((ids) => fixes.heal(cluster.faults.filter(({ id }) => ids.includes(id))))
-    return [root('no-quorum', 'etcd', { running, all, needed }, { fixes: ways })]
-  })
+  cluster.once('quorum', () =>
+    findMissingQuorum(
+      cluster,
+      cluster.processes('etcd').map((member) => whyDown(cluster, member)),
+    ),
+  )
 
 /** Why an apiserver on this host can't use etcd: it needs a member that reaches a possible leader. */
 function whyNoEtcd(cluster: Cluster, host: string): Findings {
