@@ -5,8 +5,9 @@ import type { Branch } from '../../../session/history/branch.ts'
 import type { VisitedService } from '../../../session/projections/visits.ts'
 import type { Night, NightView } from '../../../session/protocol/exercise-view.ts'
 import type { Session } from '../../../session/session.ts'
+import { gradeIncident, RECOVERY_SECONDS, secondsWithoutLoss } from './grade-incident.ts'
 import type { MadeObjects } from './harm.ts'
-import { harmSince, objectsMadeByPeople } from './harm.ts'
+import { objectsMadeByPeople } from './harm.ts'
 
 const SECOND = 1_000_000
 const PER_SECOND = 4
@@ -19,8 +20,6 @@ const PATIENCE = 600 * SECOND
 const LOSING = 10 * SECOND
 /** A second accident needs this time to show its effect. */
 const SETTLING = 15 * SECOND
-/** The seconds for which everybody has to be served. */
-const SERVED = 60
 
 type Phase = 'closed' | 'quiet' | 'broken' | 'unnoticed' | 'open'
 
@@ -108,8 +107,13 @@ export class NightWatch {
     const { branch, cursor } = this.session
     // Somebody has gone back to before the end, or acted there.
     if (this.over !== null && (cursor < this.over.at || branch !== this.endsOn)) this.over = null
-    if (served === SERVED && this.over === null) {
-      this.over = this.judge()
+    if (served === RECOVERY_SECONDS && this.over === null) {
+      this.over = gradeIncident(this.session, {
+        alarmAt,
+        allBrokenAt: brokenAt + this.breaking,
+        objectsAtAlarm: this.before,
+        ignoredNamespace: this.night.litter,
+      })
       this.endsOn = branch
     }
     return { brokenAt, alarmAt, lost, served, over: this.over }
@@ -122,7 +126,7 @@ export class NightWatch {
     const served = this.servedFor()
     const { lost } = this.visited
     session.simulate(
-      cursor + (served === 0 ? LOSING : (SERVED - served + 1) * SECOND),
+      cursor + (served === 0 ? LOSING : (RECOVERY_SECONDS - served + 1) * SECOND),
       () => served > 0 && this.visitedAtHead.lost > lost,
     )
     session.goTo(branch.head)
@@ -151,27 +155,7 @@ export class NightWatch {
     return this.visitedAtHead.lost > this.lostBefore ? this.session.branch.head : null
   }
 
-  private get lastLoss(): number {
-    return this.visited.seconds.findLast(({ lost }) => lost > 0)?.second ?? 0
-  }
-
-  /** Losses by time-out are known a second late, so the newest second doesn't count. */
   private servedFor(): number {
-    const newest = Math.floor(this.session.cursor / SECOND) - 1
-    const since = Math.max(this.lastLoss, (this.brokenAt + this.breaking) / SECOND)
-    return Math.max(0, Math.min(SERVED, Math.floor(newest - since)))
-  }
-
-  private judge(): NightView['over'] {
-    const { branch, cursor } = this.session
-    // Objects that the second accident has created since the alarm also count as other people's objects.
-    const broken = branch.lengthAt(Math.max(this.alarmAt, this.brokenAt + this.breaking))
-    const before = new Map([...objectsMadeByPeople(branch.folds.objects.at(broken)), ...this.before])
-    const { litter } = this.night
-    const harm = harmSince(before, this.objects).filter(
-      ({ namespace }) => litter === '' || namespace !== litter,
-    )
-    // Where losses come in waves, the alarm may ring between two.
-    return { at: cursor, mendedAt: Math.max(this.alarmAt, cursor - SERVED * SECOND), harm }
+    return secondsWithoutLoss(this.visited, this.brokenAt + this.breaking, this.session.cursor)
   }
 }

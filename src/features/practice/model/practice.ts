@@ -9,11 +9,10 @@ import type { CheckView, PracticeView } from '../../../session/protocol/exercise
 import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import type { Heard } from './bench.ts'
-import { Bench, PATIENCE, TOO_LATE } from './bench.ts'
-import { reasonFor } from './check-reason.ts'
+import { PATIENCE } from './bench.ts'
 import { topologyFor } from './exercise-topology.ts'
-import { shareDone, translateLines } from './format/answers.ts'
 import type { Exercise } from './format/exercise.ts'
+import { dryRunCheck, findObjection, gradeStep, microsUntilCheckPasses } from './grade-exercise.ts'
 import { NightWatch } from './night.ts'
 import { commandsFor, openingOf, scriptCommand } from './openings.ts'
 import type { PracticeAct, PracticeRecord } from './record.ts'
@@ -150,51 +149,24 @@ export class Practice {
     this.finishSetUp()
     const { session } = this
     const command = scriptCommand(verify)
-    if (isTrial) return this.trial(command)
+    if (isTrial) return dryRunCheck(session, this.exercise, verify)
     this.acts.set(command, { check: this.page })
     let heard = this.waitFor(Number(session.act(command)))
-    const wait = (heard.exitCode ?? 0) === 0 ? undefined : this.bench().timeUntilYes(command)
+    const wait = (heard.exitCode ?? 0) === 0 ? undefined : microsUntilCheckPasses(session, verify)
     if (wait !== undefined) {
       session.goTo(session.cursor + wait)
       const again = { ...command }
       this.acts.set(again, null)
       heard = this.waitFor(Number(session.act(again)))
     }
-    const exitCode = heard.exitCode ?? TOO_LATE
-    const { stdout, stderr } = heard
-    const reason = exitCode === 0 || exitCode === TOO_LATE ? null : reasonFor(verify, session.branch)
-    const said = stdout + stderr
-    const output = { en: said, 'zh-CN': translateLines(said, step.answers) }
-    const share = exitCode === 0 ? 1 : shareDone(stdout, step.missing)
-    const result = { at: session.cursor, exitCode, share, output, reason }
+    const result = gradeStep(session, { ...step, verify }, heard)
     this.checked.set(command, { page: this.page, result })
-    return { stdout, stderr, exitCode }
-  }
-
-  /** Runs a check on a copy of the cluster. */
-  private trial(command: SessionCommand): Heard {
-    const { branch, cursor } = this.session
-    const { world, kernel } = branch.fork('trial', cursor, '')
-    const bench = new Bench({ world, checkpoint: kernel.checkpoint() })
-    // The check of a night brings its own visitors, and a busy shop can't serve both.
-    const { night } = this.exercise
-    if (night !== null) bench.start({ do: 'stop-requests', service: night.service })
-    return bench.wait(bench.start(command))
+    return { stdout: heard.stdout, stderr: heard.stderr, exitCode: result.exitCode }
   }
 
   /** The objection of the night's check to a way that has helped for now. Null: it has none. */
   objection(): LocalizedText | null {
-    const [step] = this.exercise.steps
-    if (step === undefined || step.verify === null) return null
-    const { stdout, exitCode } = this.trial(scriptCommand(step.verify))
-    if (exitCode === 0 || exitCode === TOO_LATE) return null
-    return { en: stdout, 'zh-CN': translateLines(stdout, step.answers) }
-  }
-
-  /** A copy of the cluster. */
-  private bench(): Bench {
-    const { world, kernel } = this.session.branch
-    return new Bench({ world, checkpoint: kernel.checkpoint() })
+    return findObjection(this.session, this.exercise)
   }
 
   /** Goes to the end of the command that runs in the terminal. On a night without one, a minute on, or to the next loss. */

@@ -1,0 +1,54 @@
+// Grades the steps of an exercise. The author's check script decides: its exit code says if a step is done, and its output says
+// how much is missing.
+
+import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { OutputView } from '../../../session/protocol/calls.ts'
+import type { CheckView } from '../../../session/protocol/exercise-view.ts'
+import type { Session } from '../../../session/session.ts'
+import type { Heard } from './bench.ts'
+import { Bench, TOO_LATE } from './bench.ts'
+import { reasonFor } from './check-reason.ts'
+import { shareDone, translateLines } from './format/answers.ts'
+import type { Exercise, Script, Step } from './format/exercise.ts'
+import { scriptCommand } from './openings.ts'
+
+/** Grades a step by the output of its check, which has ended at the session's cursor or has run out of time. */
+export function gradeStep(
+  { branch, cursor }: Session,
+  { verify, answers, missing }: Step & { readonly verify: Script },
+  { stdout, stderr, exitCode: ended }: OutputView,
+): CheckView {
+  const exitCode = ended ?? TOO_LATE
+  const said = stdout + stderr
+  return {
+    at: cursor,
+    exitCode,
+    share: exitCode === 0 ? 1 : shareDone(stdout, missing),
+    output: { en: said, 'zh-CN': translateLines(said, answers) },
+    reason: exitCode === 0 || exitCode === TOO_LATE ? null : reasonFor(verify, branch),
+  }
+}
+
+/** The time after which a failed check passes if nobody acts. Undefined: waiting doesn't help. */
+export function microsUntilCheckPasses({ branch }: Session, verify: Script): number | undefined {
+  const { world, kernel } = branch
+  return new Bench({ world, checkpoint: kernel.checkpoint() }).timeUntilYes(scriptCommand(verify))
+}
+
+/** Runs a check on a copy of the cluster, so that it leaves nothing behind. */
+export function dryRunCheck({ branch, cursor }: Session, { night }: Exercise, verify: Script): Heard {
+  const { world, kernel } = branch.fork('trial', cursor, '')
+  const bench = new Bench({ world, checkpoint: kernel.checkpoint() })
+  // The check of an incident sends its own requests, and a busy Service can't answer both.
+  if (night !== null) bench.start({ do: 'stop-requests', service: night.service })
+  return bench.wait(bench.start(scriptCommand(verify)))
+}
+
+/** What an incident's check says against a fix that helps only for now. Null: the check passes. */
+export function findObjection(session: Session, exercise: Exercise): LocalizedText | null {
+  const [step] = exercise.steps
+  if (step === undefined || step.verify === null) return null
+  const { stdout, exitCode } = dryRunCheck(session, exercise, step.verify)
+  if (exitCode === 0 || exitCode === TOO_LATE) return null
+  return { en: stdout, 'zh-CN': translateLines(stdout, step.answers) }
+}
