@@ -151,18 +151,15 @@ const rows: Row[] = [
   ...measureCheckpoints(),
   ...measureDiagnosis(),
 ]
-const table = [
-  '| what | figure |',
-  '|---|---|',
-  ...rows.map(([what, figure]) => `| ${what} | ${figure} |`),
-].join('\n')
-console.log(table)
+const COMMAND = '| `npm run bench` |'
+const today = new Date().toISOString().slice(0, 10)
+const lines = rows.map(([what, figure]) => `| ${what} | ${figure} ${COMMAND} ${today} |`)
+console.log(`Node.js ${process.versions.node} on ${availableParallelism()} cores.\n${lines.join('\n')}`)
 if (process.argv.includes('--write')) {
   const file = new URL('results.md', import.meta.url)
-  const machine = `Node.js ${process.versions.node} on ${availableParallelism()} cores.`
-  const kept = /\n## [\s\S]*/.exec(readFileSync(file, 'utf8'))?.[0] ?? ''
-  writeFileSync(
-    file,
-    `# Measured\n\n${machine} \`npm run bench -- --write\` writes this table.\n\n${table}\n${kept}`,
-  )
+  const others = readFileSync(file, 'utf8')
+    .trimEnd()
+    .split('\n')
+    .filter((line) => !line.includes(COMMAND))
+  writeFileSync(file, `${[...others, ...lines].join('\n')}\n`)
 }
