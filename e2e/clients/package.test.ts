@@ -1,6 +1,6 @@
 // The package in the test runners of other projects: packed, and installed beside them in a copy of `examples/operator-test`.
 import { exec } from 'node:child_process'
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -53,12 +53,20 @@ test('Jest and node:test start a cluster, as CommonJS and without a configuratio
   expect(await runWell('node --test in-node.cjs')).toMatch(/pass 1/)
 })
 
+const found = findChromium()
+const launchOptions = {
+  ...(found === undefined || found === 'playwright' ? {} : { executablePath: found }),
+  args: ['--disable-background-networking', '--no-sandbox'],
+}
+
+test.each(['README.md', 'README.zh-CN.md'])('the Playwright test in %s passes', async (name) => {
+  const [, example = ''] = /```js\n(.*?)```/s.exec(readFileSync(join(root, name), 'utf8')) ?? []
+  const browser = `test.use({ launchOptions: ${JSON.stringify(launchOptions)} })\n`
+  writeFileSync(join(folder, 'readme.spec.js'), example + browser)
+  expect(await runWell('npx playwright test readme.spec --timeout 300000')).toMatch(/1 passed/)
+})
+
 test('Playwright gets a cluster and its page as fixtures', async () => {
-  const found = findChromium()
-  const launchOptions = {
-    ...(found === undefined || found === 'playwright' ? {} : { executablePath: found }),
-    args: ['--disable-background-networking', '--no-sandbox'],
-  }
   writeFileSync(
     join(folder, 'page.spec.ts'),
     `import { expect, test } from 'vitrine/playwright'

@@ -1,13 +1,13 @@
-// The reference names every fault of the catalogue and every parameter, in both languages, and no other.
+// The guide for testers names every fault of the catalogue and every parameter, in both languages, and no other.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { faults } from '../../src/cluster/faults/index.ts'
 
 test.each([
-  ['docs/REFERENCE.md', '## Faults', '## Random testing'],
-  ['docs/REFERENCE.zh-CN.md', '## 故障', '## 随机测试'],
+  ['docs/for-testers.md', '## Faults', '## Rules and webhooks'],
+  ['docs/for-testers.zh-CN.md', '## 故障', '## 规则与 webhook'],
 ])('%s', (file, from, to) => {
-  const text = readFileSync(`${import.meta.dirname}/../${file}`, 'utf8')
+  const text = readFileSync(`${import.meta.dirname}/../../${file}`, 'utf8')
   const table = text.slice(text.indexOf(`${from}\n`), text.indexOf(`${to}\n`))
   const cells = table.split('\n').filter((line) => line.startsWith('| '))
   const named = cells.flatMap((line) =>

@@ -1,4 +1,4 @@
-// Size limits for all outside input: calls, links and scenario files. docs/ARCHITECTURE.md lists them for readers. The limits
+// Size limits for all outside input: calls, links and scenario files. docs/for-testers.md lists them for readers. The limits
 // for YAML are in src/tools/shared/bounded-yaml.ts.
 import { MAX_FILE_BYTES } from '../protocol/calls.ts'
 
