@@ -1,6 +1,5 @@
 // A wrong input leads to a clear message, and changes nothing.
 
-import { BUILD } from '../src/session/share-links/write-link.ts'
 import { expect, test } from './vitrine-page.ts'
 
 const addresses: readonly {
@@ -40,29 +39,30 @@ test('what is wrong with an address is said in Chinese as well', async ({ open }
 })
 
 const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url')
-const session = { build: BUILD, scenario: 'pod-creation', seed: 11, cursor: 20_000_000, commands: [] }
+const session = { scenario: 'lab', seed: 11, cursor: 90_000_000, commands: [] }
 
 // Links are refused for many reasons, which `hosts/session-host/hostile-files.test.ts` has.
-const links: readonly { readonly what: string; readonly hash: string; readonly says: RegExp }[] = [
-  { what: 'a damaged link', hash: '%%%not-base64%%%', says: /damaged/ },
-  {
-    what: 'a link whose commands do not fit the cluster',
-    hash: encode({
-      ...session,
-      commands: [
-        { at: 20_000_001, delivered: 3, scripted: false, command: { do: 'chapter', chapter: 'submit' } },
-      ],
-    }),
-    says: /does not fit/,
-  },
-]
+test('a damaged link is refused with a reason, and the default opens', async ({ open }) => {
+  const vitrine = await open({ hash: '%%%not-base64%%%' })
+  await expect(vitrine.notices).toContainText(/damaged/)
+  expect((await vitrine.state()).milestones.map(({ id }) => id)).toEqual(['0'])
+})
 
-for (const { what, hash, says } of links)
-  test(`${what} is refused with a reason, and the default opens`, async ({ open }) => {
-    const vitrine = await open({ hash })
-    await expect(vitrine.notices).toContainText(says)
-    expect((await vitrine.state()).milestones.map(({ id }) => id)).toEqual(['0'])
-  })
+test('a link of another release opens, and the page says what it left out', async ({ open }) => {
+  const commands = [
+    { do: 'fault', spec: { fault: 'flood', target: 'node-1' }, as: null },
+    { do: 'kubectl', line: 'kubectl run web --image=nginx', files: {} },
+  ].map((command, index) => ({ at: 70_000_000 + index, delivered: 3, scripted: false, command }))
+  const vitrine = await open({ hash: encode({ ...session, digest: '00000000', commands }) })
+  await expect(vitrine.notices).toContainText(/played out differently.*flood node-1/)
+  expect((await vitrine.state()).pods.map(({ name }) => name)).toContain('web')
+})
+
+test('a link with a build number opens, and the page says that it is old', async ({ open }) => {
+  const vitrine = await open({ language: 'zh-CN', hash: encode({ ...session, build: 18 }) })
+  await expect(vitrine.notices).toContainText('旧版')
+  expect((await vitrine.state()).now).toBe(session.cursor)
+})
 
 const podNamed = (name: string, rest = ''): string =>
   `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n    - name: app\n      image: nginx\n${rest}`

@@ -1,5 +1,6 @@
 // Practice: an exercise is opened, tried, checked, taken back and solved.
 
+import { readRecord, writeRecord } from '../src/features/practice/model/record.ts'
 import { expectAccessible } from './accessible.ts'
 import { expect, test, VitrinePage } from './vitrine-page.ts'
 
@@ -51,6 +52,16 @@ test('a wrong answer is explained, any right one is accepted, and a teacher sees
   await page.getByRole('textbox').fill(`Good morning! ${handedIn}`)
   await expect(page.getByRole('row', { name: /Ann/ })).toContainText(results.isSolved)
   await expect(page.getByRole('listitem').first()).toContainText('k -n shop expose deploy web')
+  await expect(page.getByRole('row', { name: /Ann/ })).not.toContainText(results.replayMark.different)
+
+  // The same result from a release with another history is marked, and graded all the same.
+  const other = handedIn.replace(/(?<=did=)[\w-]+/, (did) =>
+    writeRecord({ ...readRecord(did), digest: '00000000' }),
+  )
+  await page.getByRole('textbox').fill(other)
+  await expect(page.getByRole('row', { name: /Ann/ })).toContainText(results.replayMark.different)
+  await expect(page.getByRole('row', { name: /Ann/ })).toContainText(results.isSolved)
+  await expect(page.getByText(results.replayNote.different)).toBeVisible()
   await expectAccessible(page)
 })
 

@@ -30,9 +30,9 @@ test('a link made in a lesson opens at that step, and presents to nobody', async
   expect(await words(other)).toBe(await words(vitrine.page))
   expect(await other.evaluate(() => window.vitrine!.state())).toEqual(await vitrine.state())
 
-  // This stands for a session of another version. The page can't read it, and opens the step instead.
+  // The page can't read a damaged link, and opens its step instead.
   const address = new URL(other.url())
-  address.hash = 'from-another-version'
+  address.hash = 'damaged'
   await other.goto('about:blank')
   await other.goto(address.href)
   await other.evaluate(() => window.vitrine!.ready)

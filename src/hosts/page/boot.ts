@@ -17,7 +17,7 @@ import {
   START_CLUSTER,
 } from '../../ui/page-frame/page-address.ts'
 import { useExerciseText } from '../../ui/store/exercise.ts'
-import { call, connect, request } from '../../ui/store/host.ts'
+import { call, connect } from '../../ui/store/host.ts'
 import type { HostConnection } from '../../ui/store/host-connection.ts'
 import { CallRefused } from '../../ui/store/host-connection.ts'
 import { keepCluster, keptCluster } from '../../ui/store/kept-cluster.ts'
@@ -129,7 +129,15 @@ function openPasted(): void {
   const address = parseAddress(search, hash)
   if (address.exercise !== null || address.night !== null) return window.location.reload()
   if (address.shared === null || document.getElementById(address.shared) !== null) return
-  request('open', { ...openOptions({ ...address, position: null }, defaultScenario) })
+  openAndReport(openOptions({ ...address, position: null }, defaultScenario)).catch((error: unknown) => {
+    if (useView.getState().lost === null) notify(reasonOf(error))
+  })
+}
+
+/** Opens a session, and says so if it comes from a link that doesn't replay as it was made. */
+async function openAndReport(options: OpenOptions): Promise<void> {
+  const { replay } = await call('open', options)
+  if (replay !== undefined) await (await import('../../ui/store/replay-notice.ts')).notifyOfReplay(replay)
 }
 
 /** After the browser's Back, returns the cluster that the user had left. */
@@ -158,7 +166,7 @@ async function openExercise(address: PageAddress): Promise<void> {
   }
   const { scenario: _scenario, ...options } = openOptions(address, '')
   const seed = address.seed ?? address.night
-  const opened = call('open', {
+  const opened = openAndReport({
     ...options,
     scenario: 'exercise',
     exercise: files,
@@ -198,7 +206,7 @@ async function open(given: PageAddress): Promise<void> {
     // If the address names only a scenario, the page shows its first picture before the simulation has started.
     if (Object.keys(wanted).length === 1) showFirstFrame(wanted.scenario)
     try {
-      await call('open', wanted)
+      await openAndReport(wanted)
     } catch (error) {
       if (!(error instanceof CallRefused) || error.code === 'HostLost') throw error
       await openInstead(wanted, address.position, error.message)
@@ -237,7 +245,7 @@ async function openInstead(
   if (isThere || wanted.shared !== undefined) {
     notify(app.openFailed(reason))
     const begin = { scenario: isThere ? wanted.scenario : defaultScenario }
-    // This version can't replay the session, but the lesson may still have the step.
+    // The link can't be read, but the lesson may still have the step.
     const isPlaced = isThere && wanted.shared !== undefined && position !== null
     await call('open', isPlaced ? { ...begin, position } : begin).catch(() => call('open', begin))
   } else {

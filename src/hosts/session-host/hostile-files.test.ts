@@ -8,7 +8,6 @@ import { countDeliveries } from '../../kernel/testing/delivery-count.ts'
 import { LIMITS } from '../../session/input/limits.ts'
 import { patternProblem } from '../../session/scenarios/pattern-cost.ts'
 import { parseScenario } from '../../session/scenarios/scenario-file.ts'
-import { BUILD } from '../../session/share-links/write-link.ts'
 import { parseManifests } from '../../tools/kubectl/manifests/manifest.ts'
 import { YAML_LIMITS } from '../../tools/shared/bounded-yaml.ts'
 import { errorOf } from './call-error.ts'
@@ -156,7 +155,7 @@ describe('scenario files', () => {
 })
 
 const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url')
-const session = { build: BUILD, scenario: 'pod-creation', seed: 11, cursor: 20_000_000, commands: [] }
+const session = { scenario: 'pod-creation', seed: 11, cursor: 20_000_000, commands: [] }
 const command = { at: 20_000_001, delivered: 3, scripted: false, command: { do: 'waited' } }
 
 test.each<readonly [what: string, link: string, code: string]>([
@@ -172,13 +171,8 @@ test.each<readonly [what: string, link: string, code: string]>([
     ),
     'BadLink',
   ],
-  ['another build', encode({ ...session, build: 1 }), 'OtherBuild'],
+  ['a digest that is no text', encode({ ...session, digest: 1 }), 'BadLink'],
   ['a cursor in ten thousand years', encode({ ...session, cursor: Number.MAX_SAFE_INTEGER }), 'BadLink'],
-  [
-    'a command that waits for ever',
-    encode({ ...session, commands: [{ ...command, delivered: Number.MAX_SAFE_INTEGER }] }),
-    'BadLink',
-  ],
   [
     'a command in ten thousand years',
     encode({ ...session, commands: [{ ...command, at: 9e15 }] }),

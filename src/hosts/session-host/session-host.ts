@@ -6,6 +6,7 @@ import { forgetClusters } from '../../cluster/etcd/mvcc/index.ts'
 import { beginAt } from '../../features/lessons/model/begin-at.ts'
 import { checkAnswer } from '../../features/lessons/model/check-answer.ts'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
+import type { LessonSession } from '../../features/lessons/model/replay-lesson.ts'
 import type * as OpenExercise from '../../features/practice/model/open-exercise.ts'
 import type { Practice } from '../../features/practice/model/practice.ts'
 import { SimulationFailure } from '../../kernel/simulation-failure.ts'
@@ -365,7 +366,7 @@ export class SessionHost {
   }
 
   /** Opens a scenario. The old one is only replaced at the end, so a refused link or file changes nothing. */
-  private open(wanted: OpenOptions): ScenarioView {
+  private open(wanted: OpenOptions): CallAnswer<'open'> {
     if (wanted.exercise !== undefined) return this.openExercise(wanted, wanted.exercise)
     const { attached } = this
     const options = attached?.options ?? wanted
@@ -382,20 +383,22 @@ export class SessionHost {
       isFree: attached !== null || options.free === true,
     })
     const seed = shared?.seed ?? options.seed ?? scenario.seed
-    forgetClusters()
     const startsAt = startTime === undefined ? undefined : startIn(startTime)
     const begin = startsAt === undefined ? undefined : beginFor(scenario, topology.nodes, startsAt)
-    const world = worldFor(scenario, seed, begin)
-    const session = new Session({
-      scenario,
-      seed,
-      world: { ...world, scale: { ...world.scale, ...this.scale } },
-      own: topology,
-      ...(startsAt === undefined ? {} : { startsAt }),
-      onOpening: this.onOpening,
-    })
-    const lesson = new Lesson(session)
-    if (shared !== null) this.later.restore(session, lesson, shared)
+    const start = (): LessonSession => {
+      forgetClusters()
+      const world = worldFor(scenario, seed, begin)
+      const session = new Session({
+        scenario,
+        seed,
+        world: { ...world, scale: { ...world.scale, ...this.scale } },
+        own: topology,
+        ...(startsAt === undefined ? {} : { startsAt }),
+        onOpening: this.onOpening,
+      })
+      return { session, lesson: new Lesson(session) }
+    }
+    const { session, lesson, ...replayed } = shared === null ? start() : this.later.restore(start, shared)
     if (options.position !== undefined) beginAt(options.position, session, lesson)
     if (attached !== null) catchUp(session, attached.history, this.onOpening)
     const texts = { file, startTime, images: told }
@@ -403,13 +406,13 @@ export class SessionHost {
     const isLab = own.chapters.length === 0 && attached === null
     const view = this.show({ session, lesson, texts, practice: null }, isLab ? 'real' : 'teaching')
     if (attached !== null) this.opened.player.play(1, 'teaching')
-    return view
+    return { ...view, ...replayed }
   }
 
   /** Somebody else's acts are played again up to the position, and then time stands. */
-  private openExercise({ shared, seed, position }: OpenOptions, files: FolderFiles): ScenarioView {
+  private openExercise({ shared, seed, position }: OpenOptions, files: FolderFiles): CallAnswer<'open'> {
     const exercise = this.exercises.readExercise(new Map(Object.entries(files)))
-    const record = shared === undefined ? null : this.exercises.readRecord(exercise, shared)
+    const record = shared === undefined ? null : this.exercises.readRecord(shared)
     const scenario = this.exercises.scenarioFor(exercise)
     const chosen = record?.seed ?? seed ?? scenario.seed
     forgetClusters()
@@ -420,11 +423,11 @@ export class SessionHost {
       onOpening: this.onOpening,
     })
     const practice = new this.exercises.Practice(session, exercise)
-    if (record !== null)
-      practice.repeat(record, position !== undefined && 'at' in position ? position.at : undefined)
+    const until = position !== undefined && 'at' in position ? position.at : undefined
+    const replayed = record === null ? {} : { replay: practice.repeat(record, until) }
     const view = this.show({ session, lesson: new Lesson(session), texts: {}, practice }, 'real')
     if (record === null) this.opened.player.play(1, 'real')
-    return view
+    return { ...view, ...replayed }
   }
 
   private show(opened: Omit<Opened, 'player' | 'screen'>, mode: ClockMode): ScenarioView {
@@ -438,7 +441,7 @@ export class SessionHost {
     const { session, lesson, texts, practice } = this.opened
     return practice === null
       ? share(session, lesson.place(), texts)
-      : this.exercises.writeRecord(practice.exercise, practice.record)
+      : this.exercises.writeRecord(practice.record)
   }
 
   private checkedLink(): string {

@@ -15,6 +15,7 @@ import type { CourseItem, ExerciseView } from './exercise-view.ts'
 import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
 import type { LineHint } from './hint-view.ts'
 import type { TrialView } from './lesson-view.ts'
+import type { ReplayReport } from './replay-report.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
 
 /** The largest manifest or scenario file in a call: bytes in the page, and characters in its host. */
@@ -157,7 +158,8 @@ export interface OpenOptions {
 
 /** The arguments and the answer of each call. A rejected call changes nothing, and its error explains the reason. */
 export interface Calls {
-  open(options: OpenOptions): ScenarioView
+  /** With `shared`, the answer also says how the replay went. */
+  open(options: OpenOptions): ScenarioView & { readonly replay?: ReplayReport }
   scenarios(): readonly ScenarioSummary[]
   catalogue(): readonly FaultEntry[]
   checks(): readonly CheckEntry[]

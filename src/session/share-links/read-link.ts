@@ -8,7 +8,7 @@ import { outsideRequest } from '../input/outside-request.ts'
 import { programAnswer } from '../input/program-answer.ts'
 import { visitSpec } from '../input/visit-spec.ts'
 import type { SharedSession } from './write-link.ts'
-import { BUILD, fromBase64 } from './write-link.ts'
+import { fromBase64 } from './write-link.ts'
 
 /** The acts of a reader with the page's buttons and in its terminal. */
 export const readersCommand = z.discriminatedUnion('do', [
@@ -58,8 +58,11 @@ const stamped = z.strictObject({
   ]),
 })
 
+/** A new link has a digest. An old one has a build number, which nothing reads. */
+export const originFields = { digest: z.optional(upTo(64)), build: z.optional(z.int()) }
+
 const sharedSession = z.strictObject({
-  build: z.int(),
+  ...originFields,
   scenario: z.string(),
   seed: within(0, 4294967295),
   nodes: z.optional(within(1, LIMITS.nodes)),
@@ -81,7 +84,7 @@ const sharedSession = z.strictObject({
   images: z.optional(upTo(LIMITS.file)),
 })
 
-/** Throws `CommandError` for a link that is damaged or from another build. */
+/** Throws `CommandError` for a link that is damaged. */
 export const readShared = (fragment: string): SharedSession => readLink(fragment, () => fromBase64(fragment))
 
 /** @param bytes the link's content; throws if there is none */
@@ -101,11 +104,5 @@ export function readLink(fragment: string, bytes: () => Uint8Array): SharedSessi
   if (hasProtoMember(value)) throw damaged('something in it is named "__proto__"')
   const result = sharedSession.safeParse(value)
   if (!result.success) throw damaged(result.error.issues[0]?.path.join('.') ?? 'its shape is wrong')
-  if (result.data.build !== BUILD) {
-    throw new CommandError(
-      'OtherBuild',
-      `this link was made with build ${result.data.build} of Vitrine; this is build ${BUILD}`,
-    )
-  }
   return result.data as SharedSession
 }

@@ -14,7 +14,9 @@ async function open(options: OpenOptions): Promise<SessionHost> {
   const host = new SessionHost()
   await host.prepare('open', [options])
   await host.prepare('state', [])
-  host.call('open', [options])
+  const { replay } = host.call('open', [options])
+  // A link of this release never raises a false alarm.
+  if (options.shared !== undefined) expect(replay).toEqual({ history: 'same', skipped: [] })
   return host
 }
 
@@ -39,6 +41,14 @@ test('a link made in a lesson opens at that step', async () => {
   goOn(host)
   goOn(other)
   expect(other.call('state', [])).toEqual(host.call('state', []))
+})
+
+test('a link made while a step moves opens at that step', async () => {
+  const host = await open({ scenario: 'pod-creation' })
+  host.call('beat', [3])
+  while (host.call('state', []).lesson?.waiting) host.call('next', [])
+  host.tick(700)
+  expect((await byLink(host)).call('state', []).lesson?.beat).toBe(4)
 })
 
 test('a link made by somebody who went his own way has what he did, and the way back to his step', async () => {

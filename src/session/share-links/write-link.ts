@@ -1,5 +1,5 @@
 // A session as a link: its commands and the position of the cursor. A link holds no saved state, because a change of the code
-// would break it. Opening it replays the commands.
+// would break it. Opening it replays the commands, and its digest shows whether they led to the same history.
 
 import type { StampedCommand } from '../commands/commands.ts'
 import type { EtcdSize, MASTERS } from '../input/limits.ts'
@@ -7,14 +7,12 @@ import { LIMITS } from '../input/limits.ts'
 import type { LessonPlace } from '../protocol/lesson-view.ts'
 import type { Session } from '../session.ts'
 
-/** Increase it when a change of the simulation alters the result of old links. */
-export const BUILD = 18
-
 /** Stands before links that are packed; see `packed-link.ts`. */
 export const PACKED = '~'
 
 export interface SharedSession {
-  readonly build: number
+  /** See `digestBefore`. Old links have none. */
+  readonly digest?: string
   readonly scenario: string
   readonly seed: number
   /** The cluster's size, if it differs from the scenario's. */
@@ -62,6 +60,13 @@ export function movedBy<L extends Pick<SharedSession, 'cursor' | 'commands' | 'l
   }
 }
 
+/**
+ * The digest of all events before a moment. The moment's own events are left out, because a session may stand between two events
+ * of the same microsecond.
+ */
+export const digestBefore = ({ branch }: Session, at: number): string =>
+  branch.recording.digestAt(branch.lengthAt(at - 1))
+
 export function share(session: Session, lesson: LessonPlace | null = null, texts: GivenTexts = {}): string {
   const { scenario, seed, cursor, deeds, own, began } = session
   const { nodes, etcd, controlPlanes } = scenario.topology
@@ -72,7 +77,7 @@ export function share(session: Session, lesson: LessonPlace | null = null, texts
   }
   const commands = deeds.filter((command) => command.at <= cursor)
   const link = {
-    build: BUILD,
+    digest: digestBefore(session, cursor),
     scenario: scenario.name,
     seed,
     ...size,

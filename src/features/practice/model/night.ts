@@ -21,6 +21,9 @@ const LOSING = 10 * SECOND
 /** A second accident needs this time to show its effect. */
 const SETTLING = 15 * SECOND
 
+/** A replay in another release may lack this many seconds of the minute without a loss. */
+const REPLAY_GRACE_SECONDS = 10
+
 type Phase = 'closed' | 'quiet' | 'broken' | 'unnoticed' | 'open'
 
 export class NightWatch {
@@ -130,6 +133,12 @@ export class NightWatch {
       () => served > 0 && this.visitedAtHead.lost > lost,
     )
     session.goTo(branch.head)
+  }
+
+  /** A record ends at the moment at which the incident was solved. If its replay is a few seconds behind, this waits for them. */
+  finishRecovery(): void {
+    const lacking = RECOVERY_SECONDS - this.servedFor()
+    if (lacking > 0 && lacking <= REPLAY_GRACE_SECONDS) this.skipWait()
   }
 
   private get visited(): VisitedService {

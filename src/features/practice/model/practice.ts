@@ -6,8 +6,11 @@ import { CommandOutput } from '../../../session/commands/command-output.ts'
 import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { CommandError } from '../../../session/commands/commands.ts'
 import type { CheckView, PracticeView } from '../../../session/protocol/exercise-view.ts'
+import type { ReplayReport } from '../../../session/protocol/replay-report.ts'
 import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
+import { ReplayLog } from '../../../session/share-links/replay-log.ts'
+import { digestBefore } from '../../../session/share-links/write-link.ts'
 import type { Heard } from './bench.ts'
 import { PATIENCE } from './bench.ts'
 import { topologyFor } from './exercise-topology.ts'
@@ -189,29 +192,46 @@ export class Practice {
       const act = this.acts.get(command)
       return at > cursor || at < begun || act === null ? [] : [{ at, ...(act ?? { command }) }]
     })
-    return { seed, cursor, page: this.page, acts }
+    return { digest: digestBefore(this.session, cursor), seed, cursor, page: this.page, acts }
   }
 
   /**
-   * Does again what somebody did, up to a moment. Throws `CommandError` if the acts don't fit the exercise.
-   * @param until microseconds of virtual time
+   * Replays a record. An action that this version of the exercise refuses is skipped.
+   * @param until the moment to stop at, in microseconds of virtual time. Default: the end of the record.
    */
-  repeat({ acts, cursor, page }: PracticeRecord, until = cursor): void {
+  repeat({ acts, cursor, page, digest }: PracticeRecord, until = Number.POSITIVE_INFINITY): ReplayReport {
     const { session } = this
+    const log = new ReplayLog(session)
     this.finishSetUp()
-    for (const act of acts.filter(({ at }) => at <= until)) {
-      if (act.at <= session.cursor)
-        throw new CommandError('BadLink', 'these acts do not fit the exercise that they name')
-      session.goTo(act.at - 1)
-      if ('command' in act) session.act(act.command)
-      else if ('open' in act) this.turnTo(act.open)
-      else {
-        this.page = act.check
-        this.check()
-      }
+    // A set-up or a check may take longer than it did. All later actions then move together, so the reader's pauses stay.
+    let delay = 0
+    for (const act of acts) {
+      if (act.at + delay > until) break
+      delay = Math.max(delay, session.cursor + 1 - act.at)
+      session.goTo(act.at + delay - 1)
+      this.repeatAction(act, log)
     }
-    session.goTo(Math.max(session.cursor, Math.min(until, cursor)))
-    if (until >= cursor) this.page = page ?? this.page
+    if (delay > 0) log.hasDiverged = true
+    const end = cursor + delay
+    session.goTo(Math.max(session.cursor, Math.min(until, end)))
+    if (until < end) return log.report(digest, null)
+    this.page = Math.min(page ?? this.page, this.exercise.steps.length + 1)
+    const report = log.report(digest, cursor)
+    if (report.history !== 'same') this.night?.finishRecovery()
+    return report
+  }
+
+  private repeatAction(act: PracticeAct, log: ReplayLog): void {
+    if ('command' in act) return log.repeat(act.command, (command) => this.session.act(command))
+    if ('open' in act) {
+      const label = { en: `opened step ${act.open}`, 'zh-CN': `打开第 ${act.open} 步` }
+      log.attempt(label, () => this.turnTo(act.open))
+      return
+    }
+    const { page } = this
+    this.page = act.check
+    const label = { en: `checked step ${act.check}`, 'zh-CN': `检查第 ${act.check} 步` }
+    if (!log.attempt(label, () => this.check())) this.page = page
   }
 
   /** Simulates until a command is over, and moves the cursor there. */

@@ -1,4 +1,6 @@
 // A student's record contains only acts. The teacher's page replays them and finds the outcome itself.
+
+import { readFileSync } from 'node:fs'
 import { deflateSync, strToU8 } from 'fflate'
 import { expect, test } from 'vitest'
 import { errorOf } from '../../../hosts/session-host/call-error.ts'
@@ -7,6 +9,7 @@ import type { OpenOptions } from '../../../session/protocol/calls.ts'
 import type { PracticeView } from '../../../session/protocol/views.ts'
 import { toBase64 } from '../../../session/share-links/write-link.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
+import { readRecord, writeRecord } from './record.ts'
 
 const exercise = Object.fromEntries(exerciseFolder())
 
@@ -71,9 +74,7 @@ test('an exercise that was left goes on at its page', async () => {
 })
 
 const forged = (change: object): string =>
-  toBase64(
-    deflateSync(strToU8(JSON.stringify({ build: 0, scripts: 0, seed: 1, cursor: 9e7, acts: [], ...change }))),
-  )
+  toBase64(deflateSync(strToU8(JSON.stringify({ seed: 1, cursor: 9e7, acts: [], ...change }))))
 
 const FORGED: readonly (readonly [string, string])[] = [
   ['', 'BadLink'],
@@ -85,10 +86,9 @@ const FORGED: readonly (readonly [string, string])[] = [
   ],
   [forged({ acts: [{ at: 1e15, check: 1 }] }), 'BadLink'],
   [forged({ isSolved: true }), 'BadLink'],
-  [forged({}), 'OtherBuild'],
 ]
 
-test('a result that is damaged, forged or of another exercise is refused, and changes nothing', async () => {
+test('a result that is damaged or forged is refused, and changes nothing', async () => {
   const host = await open()
   const digest = host.call('digest', [])
   for (const [shared, code] of FORGED)
@@ -96,8 +96,91 @@ test('a result that is damaged, forged or of another exercise is refused, and ch
       shared,
       code,
     ])
-  const other = Object.fromEntries(exerciseFolder({}, { 'step1/verify.sh': 'true' }))
-  const options: OpenOptions = { scenario: 'exercise', exercise: other, shared: host.call('share', []) }
-  expect(refusal(() => host.call('open', [options]))).toBe('OtherExercise')
   expect(host.call('digest', [])).toBe(digest)
+})
+
+/** Replays a result on the teacher's page. */
+async function replayed(shared: string, files = exercise) {
+  const host = await open()
+  const { replay } = host.call('open', [{ scenario: 'exercise', exercise: files, shared }])
+  return { replay, practice: practiceOf(host) }
+}
+
+test('a digest only marks a result, and the outcome comes from the replay', async () => {
+  const shared = (await student()).call('share', [])
+  const solved = { checks: { 1: { exitCode: 0 } } }
+  expect(await replayed(shared)).toMatchObject({ replay: { history: 'same' }, practice: solved })
+  const record = readRecord(shared)
+  const tampered = writeRecord({ ...record, digest: '00000000' })
+  expect(await replayed(tampered)).toMatchObject({ replay: { history: 'different' }, practice: solved })
+  const onlyChecks = writeRecord({ ...record, acts: record.acts.filter((act) => 'check' in act) })
+  expect(await replayed(onlyChecks)).toMatchObject({
+    replay: { history: 'different' },
+    practice: { checks: { 1: { exitCode: 1 } } },
+  })
+})
+
+test('a real result of an old build is replayed and graded', async () => {
+  const { build18 } = JSON.parse(readFileSync('src/session/share-links/testing/old-links.json', 'utf8'))
+  const { replay, practice } = await replayed(build18.result)
+  expect(replay).toEqual({ history: expect.stringMatching(/different|unknown/), skipped: [] })
+  expect(practice?.checks[1]).toMatchObject({ exitCode: 0 })
+})
+
+test('a result is graded by the exercise as it is now', async () => {
+  const shared = (await student()).call('share', [])
+  const step = { title: 'Create it', text: 'step1/text.md' }
+  const changed = (details: object, files: Record<string, string> = {}) =>
+    replayed(shared, Object.fromEntries(exerciseFolder({ details }, files)))
+  const steps = [{ ...step, verify: 'step1/verify.sh' }]
+
+  const stricter = await changed({ steps }, { 'step1/verify.sh': 'kubectl get pod other' })
+  expect(stricter).toMatchObject({
+    replay: { history: 'different' },
+    practice: { checks: { 1: { exitCode: 1 } } },
+  })
+
+  const slower = await changed({ steps, intro: { background: 'set-up.sh' } }, { 'set-up.sh': 'sleep 100' })
+  expect(slower).toMatchObject({
+    replay: { history: 'different', skipped: [] },
+    practice: { checks: { 1: { exitCode: 0 } } },
+  })
+
+  const unchecked = await changed({ steps: [step] })
+  expect(unchecked.replay?.skipped.map(({ en }) => en)).toEqual(['checked step 1', 'checked step 1'])
+})
+
+test('an incident stays solved if its replay is a few seconds behind', async () => {
+  const night = {
+    service: 'default/web',
+    was: 'No Pods',
+    because: 'Scaled to 0',
+    look: 'k get deploy',
+    shows: '0/0',
+    clue: 'None',
+  }
+  const steps = [{ title: 'Down', text: 'step1/text.md', background: 'break.sh', verify: 'step1/verify.sh' }]
+  const files = Object.fromEntries(
+    exerciseFolder(
+      { night, details: { intro: { background: 'set-up.sh' }, steps } },
+      {
+        'set-up.sh':
+          'kubectl create deploy web --image=nginx; kubectl expose deploy web --port=80 --type=NodePort; kubectl rollout status deploy web',
+        'break.sh': 'kubectl scale deploy web --replicas=0',
+      },
+    ),
+  )
+  const host = await open({ exercise: files })
+  while (practiceOf(host)?.setUp !== null && host.session.cursor < 9e8) host.tick(16)
+  type(host, 'k scale deploy web --replicas=1')
+  for (let waits = 0; waits < 5 && !practiceOf(host)?.night?.over; waits++) host.call('skipWait', [])
+  const shared = host.call('share', [])
+  const solved = { night: { over: { harm: [] } } }
+  expect(await replayed(shared, files)).toMatchObject({ replay: { history: 'same' }, practice: solved })
+
+  const record = readRecord(shared)
+  const cutShort = (seconds: number) =>
+    replayed(writeRecord({ ...record, cursor: record.cursor - seconds * 1e6 }), files)
+  expect((await cutShort(5)).practice).toMatchObject(solved)
+  expect((await cutShort(30)).practice?.night?.over).toBeNull()
 })

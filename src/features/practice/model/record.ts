@@ -3,14 +3,12 @@
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 import * as z from 'zod/mini'
-import { hashString } from '../../../kernel/random.ts'
 import { CommandError } from '../../../session/commands/command-error.ts'
 import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { hasProtoMember, within } from '../../../session/input/basic-schemas.ts'
 import { LIMITS } from '../../../session/input/limits.ts'
-import { readersCommand } from '../../../session/share-links/read-link.ts'
-import { BUILD, fromBase64, toBase64 } from '../../../session/share-links/write-link.ts'
-import type { Exercise } from './format/exercise.ts'
+import { originFields, readersCommand } from '../../../session/share-links/read-link.ts'
+import { fromBase64, toBase64 } from '../../../session/share-links/write-link.ts'
 
 /** An act at a moment of virtual time, in microseconds. `open` and `check` have the number of a page. */
 export type PracticeAct = { readonly at: number } & (
@@ -20,6 +18,8 @@ export type PracticeAct = { readonly at: number } & (
 )
 
 export interface PracticeRecord {
+  /** The digest of the history before `cursor`. Old records have none. */
+  readonly digest?: string | undefined
   readonly seed: number
   /** The moment at which the reader stopped. */
   readonly cursor: number
@@ -32,8 +32,9 @@ const at = within(0, LIMITS.linkMicros)
 const page = within(0, LIMITS.exerciseSteps + 1)
 
 const schema = z.strictObject({
-  build: z.int(),
-  scripts: z.int(),
+  ...originFields,
+  /** Old records have a hash of the exercise's scripts, which nothing reads. The digest covers the scripts that ran. */
+  scripts: z.optional(z.int()),
   seed: within(0, 4294967295),
   cursor: at,
   page: z.optional(page),
@@ -48,30 +49,11 @@ const schema = z.strictObject({
     .check(z.maxLength(LIMITS.linkCommands)),
 })
 
-/** Equal for exercises in which the same acts have the same effects. */
-function hashOf({ machines, assets, intro, steps, finish, night }: Exercise): number {
-  const scripts = [intro, ...steps, finish].map(({ background, foreground }) => [background, foreground])
-  const checks = steps.map(({ verify }) => verify)
-  return hashString(JSON.stringify([machines, assets, scripts, checks, night?.service]))
-}
+export const writeRecord = (record: PracticeRecord): string =>
+  toBase64(deflateSync(strToU8(JSON.stringify(record)), { level: 9 }))
 
-export function writeRecord(exercise: Exercise, record: PracticeRecord): string {
-  const text = JSON.stringify({ build: BUILD, scripts: hashOf(exercise), ...record })
-  return toBase64(deflateSync(strToU8(text), { level: 9 }))
-}
-
-/** Throws `CommandError` for a text that is damaged, or belongs to another build or exercise. */
-export function readRecord(exercise: Exercise, text: string): PracticeRecord {
-  const { build, scripts, ...record } = parse(text)
-  if (build !== BUILD)
-    throw new CommandError(
-      'OtherBuild',
-      `this was done with build ${build} of Vitrine; this is build ${BUILD}`,
-    )
-  if (scripts !== hashOf(exercise))
-    throw new CommandError('OtherExercise', 'this was done in another version of the exercise')
-  return record as PracticeRecord
-}
+/** Throws `CommandError` for a text that is damaged. */
+export const readRecord = (text: string): PracticeRecord => parse(text) as PracticeRecord
 
 /** The lines that were typed. One can read them also where they can't be played again. */
 export const linesIn = (text: string): readonly { readonly at: number; readonly line: string }[] =>

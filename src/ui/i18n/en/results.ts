@@ -40,6 +40,13 @@ export const results = {
   copyLink: 'Copy link',
   points: (points: number) => `${points} of 100`,
   unplayable: (reason: string) => `This page can’t play it again: ${reason}`,
+  replayMark: { different: 'replay differs', unknown: 'from an older version' },
+  replayNote: {
+    different:
+      'This result played out differently here, probably because Vitrine or the task has changed. The outcome is that of this replay.',
+    unknown:
+      'This result is from an older Vitrine, so the student may have seen something else. The outcome is that of this replay.',
+  },
   check: 'Check',
   noLines: 'Nothing was typed.',
   notOpened: (titles: string) => `Not opened: ${titles}`,

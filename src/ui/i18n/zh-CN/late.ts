@@ -6,7 +6,8 @@ import { inspector } from './inspector.ts'
 import { menu } from './menu.ts'
 import { past } from './past.ts'
 import { podInside } from './pod-inside.ts'
+import { replay } from './replay.ts'
 import { scale } from './scale.ts'
 import { visits } from './visits.ts'
 
-export const lateZhCN = { disk, help, inspector, menu, past, podInside, scale, visits }
+export const lateZhCN = { disk, help, inspector, menu, past, podInside, replay, scale, visits }

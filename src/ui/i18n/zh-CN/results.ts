@@ -42,6 +42,12 @@ export const results: Texts<typeof english> = {
   copyLink: '复制链接',
   points: (points) => `${points} / 100`,
   unplayable: (reason) => `无法重新演示：${reason}`,
+  replayMark: { different: '演示与当时不同', unknown: '来自旧版' },
+  replayNote: {
+    different:
+      '这份成绩重新演示的过程和当时不完全一样，多半是因为 Vitrine 或题目更新过。结果以这次演示为准。',
+    unknown: '这份成绩来自旧版 Vitrine，学生当时看到的可能有所不同。结果以这次演示为准。',
+  },
   check: '检查',
   noLines: '没有输入任何命令。',
   notOpened: (titles) => `没有打开：${titles}`,

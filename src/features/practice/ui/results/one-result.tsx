@@ -1,13 +1,15 @@
 // Shows a student's result: each line and each check with its outcome, and a link that opens the cluster at that moment.
 
+import type { ReplayReport } from '../../../../session/protocol/replay-report.ts'
 import type { Cause } from '../../../../session/protocol/views.ts'
 import { clockAt } from '../../../../ui/design/format-time.ts'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useLateTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { addressWith } from '../../../../ui/store/address-with.ts'
+import { describeSkipped } from '../../../../ui/store/replay-notice.ts'
 import type { Done, Played } from './replay.ts'
 
 /** The most lines of an output that are shown. The cluster has all. */
@@ -40,7 +42,7 @@ export function OneResult({ by, points, done, played }: OneResultProps) {
   const { results: texts, exam, night } = usePracticeTexts()
   const translated = useTranslated()
   if (played === undefined) return null
-  const { title, causes, problem, lines, checks, start, end, outcome, harm, objection } = played
+  const { title, causes, problem, lines, checks, start, end, outcome, harm, objection, replay } = played
   const acts: readonly Act[] = [
     ...lines.map(({ at, line, printed, exitCode }) => ({
       ...{ at, line, says: printed.map(({ text }) => text).join(''), isCheck: false },
@@ -70,6 +72,7 @@ export function OneResult({ by, points, done, played }: OneResultProps) {
           : ` · ${exam.of(Math.round((outcome?.share ?? 0) * points), Math.round(points))}`}
       </p>
       {problem === '' ? null : <p className="result-problem">{texts.unplayable(problem)}</p>}
+      {replay === null ? null : <ReplayNote report={replay} />}
       {harm.map(({ kind, name, how }) => (
         <p key={`${kind}/${name}`} className="result-problem">
           <Sentence text={night.harm[how](kind, name)} />
@@ -83,6 +86,19 @@ export function OneResult({ by, points, done, played }: OneResultProps) {
         </a>
       ) : null}
     </section>
+  )
+}
+
+/** Says that the replay differs from what the student saw, or can't be compared with it. */
+function ReplayNote({ report }: { readonly report: ReplayReport }) {
+  const { replayNote } = usePracticeTexts().results
+  const { replay } = useLateTexts()
+  const language = useLanguage()
+  if (report.history === 'same') return null
+  return (
+    <p className="result-whose">
+      {replayNote[report.history]} {describeSkipped(report, replay, language)}
+    </p>
   )
 }
 

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'react'
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { ReplayReport } from '../../../../session/protocol/replay-report.ts'
 import type { Cause, CheckView, CommandView, NightView } from '../../../../session/protocol/views.ts'
 import { parseAddress } from '../../../../ui/page-frame/page-address.ts'
 import { call } from '../../../../ui/store/host.ts'
@@ -27,6 +28,8 @@ export interface Played {
   readonly outcome: Outcome | null
   /** The reason why not. */
   readonly problem: string
+  /** How the replay compares with what the student saw. Null: it could not be replayed. */
+  readonly replay: ReplayReport | null
   /** The start of the cluster's clock, and the moment at which the student stopped. */
   readonly start: number
   readonly end: number
@@ -47,6 +50,7 @@ async function play({ search, record }: Done): Promise<Played> {
   const text = files === null ? null : await call('exercise', files)
   const nothing = {
     outcome: null,
+    replay: null,
     start: 0,
     end: 0,
     checks: [],
@@ -55,9 +59,10 @@ async function play({ search, record }: Done): Promise<Played> {
     causes: text?.night?.causes ?? [],
   }
   const title = text?.title ?? { en: search, 'zh-CN': search }
+  let replay: ReplayReport | undefined
   try {
     if (files === null || text === null) throw new Error(search)
-    await call('open', { scenario: 'exercise', exercise: files, shared: record })
+    replay = (await call('open', { scenario: 'exercise', exercise: files, shared: record })).replay
   } catch (error) {
     // The lines can still be read.
     const lines = await call('linesOf', record).catch(() => [])
@@ -74,6 +79,7 @@ async function play({ search, record }: Done): Promise<Played> {
     title,
     outcome: outcomeOf(text, practice, clock.now),
     problem: '',
+    replay: replay ?? null,
     start: timeline.start,
     end: clock.now,
     lines: withEdits(Object.values(stage.terminal).filter(({ at }) => at >= practice.readyAt)),

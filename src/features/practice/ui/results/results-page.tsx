@@ -192,6 +192,9 @@ function Row({ result, twin, played, isOpen, choose }: RowProps) {
   const isPlayed = all.length === parts.filter(({ record }) => record !== '').length
   const outcomes = all.flatMap(({ outcome }) => outcome ?? [])
   const lost = outcomes.flatMap((outcome) => outcome.lost ?? [])
+  const doubt = (['different', 'unknown'] as const).find((history) =>
+    all.some(({ replay }) => replay?.history === history),
+  )
   const name = by === '' ? texts.unnamed : by
   return (
     <tr data-open={isOpen}>
@@ -213,6 +216,7 @@ function Row({ result, twin, played, isOpen, choose }: RowProps) {
         {all.some(({ harm, objection }) => harm.length > 0 || objection !== null) ? (
           <small> {texts.atAPrice}</small>
         ) : null}
+        {doubt === undefined ? null : <small> {texts.replayMark[doubt]}</small>}
         {result.sawSolution ? <small> {texts.sawSolution}</small> : null}
         {result.help > 0 ? <small> {texts.help(result.help)}</small> : null}
       </td>

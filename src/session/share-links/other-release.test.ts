@@ -1,0 +1,111 @@
+// Links outlive a release: they are replayed, and the answer says if the history differs. `testing/old-links.json` has real links
+// of two old builds. Never make them again: they prove that the old format is still read.
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import type { SessionCommand } from '../commands/commands.ts'
+import type { OpenOptions } from '../protocol/calls.ts'
+import { readShared } from './read-link.ts'
+import type { SharedSession } from './write-link.ts'
+
+const OLD_LINKS = JSON.parse(readFileSync('src/session/share-links/testing/old-links.json', 'utf8'))
+
+async function open(options: Partial<OpenOptions>) {
+  const host = new SessionHost()
+  const all = { scenario: 'lab', ...options }
+  await host.prepare('open', [all])
+  await host.prepare('state', [])
+  return { host, replay: host.call('open', [all]).replay }
+}
+
+const wait = (host: SessionHost) => host.call('seek', [{ at: host.session.cursor + 20_000_000 }])
+const readyPods = (host: SessionHost, prefix: string) =>
+  host.call('state', []).pods.filter(({ name, ready }) => ready && name.startsWith(prefix))
+
+/** Opens the host's link after a change. */
+function openChanged(host: SessionHost, change: (link: SharedSession) => object) {
+  const link = readShared(host.call('share', []))
+  return open({ shared: Buffer.from(JSON.stringify({ ...link, ...change(link) })).toString('base64url') })
+}
+
+describe.each(['build15', 'build18'])('a link of %s', (build) => {
+  const links = OLD_LINKS[build]
+
+  test('opens the lab with its commands and faults', async () => {
+    const { host, replay } = await open({ shared: links.lab })
+    expect(replay).toEqual({ history: expect.stringMatching(/different|unknown/), skipped: [] })
+    expect(host.session.deeds.map(({ command }) => command.do)).toEqual([
+      'kubectl',
+      'fault',
+      'heal',
+      'kubectl',
+    ])
+    expect(readyPods(host, 'web-')).toHaveLength(4)
+  })
+
+  test('opens a lesson at its step, and the lesson goes on to its end', async () => {
+    const { host } = await open({ shared: links.lesson })
+    expect(host.frame()?.lesson).toMatchObject({ beat: 6, away: false })
+    const beats = host.call('state', []).lesson!.beats
+    host.call('beat', [beats])
+    expect(host.call('state', []).lesson?.beat).toBe(beats)
+  })
+
+  test('opens an experiment in a lesson, with the way back', async () => {
+    const { host } = await open({ shared: links.experiment })
+    expect(host.frame()?.lesson).toMatchObject({ beat: 6, away: true })
+    expect(readyPods(host, 'mine')).toHaveLength(1)
+    host.call('next', [])
+    expect(readyPods(host, 'mine')).toEqual([])
+  })
+})
+
+test('the commands of an old link can show that its history was different', async () => {
+  expect((await open({ shared: OLD_LINKS.build15.lab })).replay?.history).toBe('different')
+})
+
+test.each([
+  ['its own digest', {}, 'same'],
+  ['a tampered digest', { digest: '00000000' }, 'different'],
+  ['a build number and no digest', { digest: undefined, build: 3 }, 'unknown'],
+])('a link with %s opens the same cluster', async (_what, change, history) => {
+  const { host } = await open({})
+  host.call('kubectl', [{ line: 'kubectl run web --image=nginx' }])
+  wait(host)
+  const other = await openChanged(host, () => change)
+  expect(other.replay).toEqual({ history, skipped: [] })
+  expect(other.host.call('state', [])).toEqual(host.call('state', []))
+})
+
+test('a fault that no longer exists is skipped and named, and a later repair heals the right fault', async () => {
+  const { host } = await open({})
+  const ids = ['node-1', 'node-2', 'node-3'].map(
+    (target) => host.call('fault', [{ fault: 'host-down', target }]).id,
+  )
+  for (const id of ids.slice(0, 2)) host.call('heal', [id])
+  wait(host)
+  const gone: SessionCommand = { do: 'fault', spec: { fault: 'flood', target: 'node-1' }, as: null }
+  const other = await openChanged(host, ({ commands }) => ({
+    commands: commands.with(0, { ...commands[0]!, command: gone }),
+  }))
+  expect(other.replay).toMatchObject({ history: 'different', skipped: [{ en: 'flood node-1' }] })
+  expect(other.host.call('state', []).faults.map(({ target }) => target)).toEqual(['node-3'])
+  expect(other.host.session.cursor).toBe(host.session.cursor)
+})
+
+test('a link to a step that the lesson no longer has opens its last step', async () => {
+  const { host } = await open({ scenario: 'pod-creation' })
+  const other = await openChanged(host, ({ lesson }) => ({ lesson: { ...lesson, beat: 99 } }))
+  expect(other.replay?.history).toBe('different')
+  expect(other.host.call('state', []).lesson?.beat).toBe(host.call('state', []).lesson?.beats)
+})
+
+test('a count of deliveries that is never reached does not hold a command back', async () => {
+  const { host } = await open({})
+  host.call('kubectl', [{ line: 'kubectl run web --image=nginx' }])
+  wait(host)
+  const other = await openChanged(host, ({ commands }) => ({
+    commands: commands.map((one) => ({ ...one, delivered: Number.MAX_SAFE_INTEGER })),
+  }))
+  expect(readyPods(other.host, 'web')).toHaveLength(1)
+})

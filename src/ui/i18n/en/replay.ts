@@ -1,0 +1,8 @@
+// Notes on a link or a result whose replay is not known to match the original.
+
+export const replay = {
+  different: 'This link played out differently here, probably because Vitrine has changed since it was made.',
+  unknown: 'This link is from an older Vitrine, so some details may differ from what its author saw.',
+  skipped: (count: number, first: readonly string[]) =>
+    `Left out, because ${count === 1 ? 'it no longer works' : 'they no longer work'}: ${first.join(' · ')}${count > first.length ? ` and ${count - first.length} more` : ''}.`,
+}
