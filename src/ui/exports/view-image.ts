@@ -3,8 +3,8 @@
 
 import type { Options } from 'modern-screenshot'
 import { domToBlob, domToForeignObjectSvg } from 'modern-screenshot'
-import { drawingOfFigure } from '../architecture/svg-export.ts'
-import { drawingOf, paintingOf } from '../sequence/picture.ts'
+import { drawingOfFigure } from './architecture-svg.ts'
+import { drawingOf, paintingOf } from './sequence-svg.ts'
 
 export type PictureFormat = 'svg' | 'png'
 

@@ -15,7 +15,7 @@ import { useDocumentAttributes } from '../../../../ui/page-frame/document-attrib
 import { Notices } from '../../../../ui/page-frame/notices.tsx'
 import { addressWith } from '../../../../ui/store/address-with.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
-import { LEVELS } from '../incident/choose-night.ts'
+import { LEVELS } from '../../model/incidents/choose-night.ts'
 import { nextNight, openLevel, useFixed } from '../incident/levels.ts'
 import { addressOfNight } from '../incident/night.ts'
 import { addressOf, nameOf, OWN } from './folders/index.ts'

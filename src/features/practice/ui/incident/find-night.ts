@@ -1,10 +1,10 @@
 // Finds the night that the page's address names, among the exercises of the page.
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
+import { makeNight } from '../../model/incidents/make-night.ts'
+import { textOf } from '../../model/incidents/vary.ts'
 import { readBelow } from '../exercise/folders/folder.ts'
 import { findFolder, OWN } from '../exercise/folders/index.ts'
-import { makeNight } from './make-night.ts'
-import { textOf } from './vary.ts'
 
 const NIGHTS = 'nights'
 /** It lists the nights from easy to hard. */

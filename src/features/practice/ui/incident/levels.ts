@@ -2,7 +2,7 @@
 
 import { create } from 'zustand'
 import { keep, readKept } from '../../../../ui/store/storage.ts'
-import { LEVELS } from './choose-night.ts'
+import { LEVELS } from '../../model/incidents/choose-night.ts'
 
 const KEY = 'vitrine.nights'
 const MOST = 2_000

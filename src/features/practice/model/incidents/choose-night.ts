@@ -1,6 +1,6 @@
 // The exercise that a night's number stands for. Each level has nights of its own. After them all come again, in another order.
 
-import { randomFrom } from '../exercise/random-from.ts'
+import { randomFrom } from '../../../../session/protocol/seeded-random.ts'
 
 /** A night as `nights/structure.json` lists it. */
 export interface NightItem {

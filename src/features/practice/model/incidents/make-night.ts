@@ -1,7 +1,7 @@
 // Makes the exercise that a number stands for. The same number gives the same night to a whole class.
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
-import { randomFrom } from '../exercise/random-from.ts'
+import { randomFrom } from '../../../../session/protocol/seeded-random.ts'
 import type { NightItem } from './choose-night.ts'
 import { chooseNight } from './choose-night.ts'
 import { twoAtOnce } from './two-at-once.ts'
