@@ -7,7 +7,7 @@ import './present.css'
 import '../../ui/architecture/page-layout.css'
 import { lazy, Suspense, useEffect } from 'react'
 import { useAutoplayEnds } from '../../features/lessons/ui/lesson/use-reading-pause.ts'
-import { openNotes, useNotes } from '../../features/lessons/ui/notes/use-notes.ts'
+import { useNotes } from '../../features/lessons/ui/notes/use-notes.ts'
 import { useIsTold } from '../../features/practice/ui/incident/night.ts'
 import { ArchitectureView } from '../../ui/architecture/architecture-view.tsx'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
@@ -16,9 +16,11 @@ import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
 import { fulfil } from '../../ui/keyboard/actions.ts'
 import { shortcut } from '../../ui/keyboard/keys.ts'
 import { useKeys } from '../../ui/keyboard/use-keys.ts'
-import { Stage } from '../../ui/map/map-view.tsx'
+import { MapView } from '../../ui/map/map-view.tsx'
 import { useDocumentAttributes } from '../../ui/page-frame/document-attributes.ts'
 import { Notices } from '../../ui/page-frame/notices.tsx'
+import { openNotes } from '../../ui/page-frame/open-notes.ts'
+import { PanelSlotsContext } from '../../ui/panels/shared/panel-slots.ts'
 import { useHasNight, usePractice } from '../../ui/store/exercise.ts'
 import { openDialog, setPresent, useMode } from '../../ui/store/mode.ts'
 import { useSettings } from '../../ui/store/settings.ts'
@@ -31,6 +33,7 @@ import { DialogPanel } from './dialog-panel.tsx'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Header } from './header.tsx'
 import { LastCommand } from './last-command.tsx'
+import { panelSlots } from './panel-slots.ts'
 import { PracticeBar } from './practice-parts.ts'
 import { TerminalStrip } from './terminal-strip.tsx'
 import { Transcript } from './transcript.tsx'
@@ -79,7 +82,7 @@ function Picture() {
       </Suspense>
     )
   if (view === 'architecture') return <ArchitectureView restMillis={restMillis} />
-  if (view === 'map') return <Stage />
+  if (view === 'map') return <MapView />
   return (
     <Suspense fallback={null}>
       <SequenceView />
@@ -136,7 +139,9 @@ function Title() {
 
 export const App = () => (
   <Guard fallback={() => <PageFailed />}>
-    <Page />
+    <PanelSlotsContext value={panelSlots}>
+      <Page />
+    </PanelSlotsContext>
   </Guard>
 )
 

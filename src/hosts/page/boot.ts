@@ -4,6 +4,7 @@ import type { ComponentType } from 'react'
 import { lab, lessonNamed } from '../../features/lessons/ui/course/lessons.ts'
 import { beatReached } from '../../features/lessons/ui/course/next-lesson.ts'
 import { showFirstFrame } from '../../features/lessons/ui/lesson/first-frame.ts'
+import { isTaskOfExam } from '../../features/practice/ui/exercise/quiet.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
 import { lateTexts, loadTexts } from '../../ui/i18n/load-texts.ts'
 import { fetchOtherLanguages } from '../../ui/i18n/switch-language.ts'
@@ -35,7 +36,7 @@ import { loadPracticeParts } from './practice-parts.ts'
  * Resolves with the component to draw, when its texts are loaded. The simulation starts at the same time, and the start page
  * doesn't wait for it.
  */
-export async function startPage(startHost: () => HostConnection): Promise<ComponentType> {
+export async function boot(startHost: () => HostConnection): Promise<ComponentType> {
   const address = parseAddress(window.location.search, window.location.hash)
   if (address.language !== null) overrideSettings({ language: address.language })
   const course = asksForNothing(address)
@@ -115,9 +116,9 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
   opened
     .then(fetchOtherLanguages, (error: unknown) => useView.setState({ lost: reasonOf(error) }))
     .then(keepForOffline)
-  const { CoursePage, showStoredCluster } = await page
+  const { StartPage, showStoredCluster } = await page
   showStoredCluster()
-  return CoursePage
+  return StartPage
 }
 
 /**
@@ -160,10 +161,7 @@ async function openExercise(address: PageAddress): Promise<void> {
   }
   const text = await call('exercise', files)
   // From the moment at which one can type, the exam has to wait for the typed lines.
-  if (window.parent !== window) {
-    const { isTaskOfExam, keepTask } = await import('../../features/practice/ui/exercise/quiet.ts')
-    if (isTaskOfExam) keepTask()
-  }
+  if (isTaskOfExam) (await import('../../features/practice/ui/exam/keep-task.ts')).keepTask()
   const { scenario: _scenario, ...options } = openOptions(address, '')
   const seed = address.seed ?? address.night
   const opened = openAndReport({

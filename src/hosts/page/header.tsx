@@ -1,14 +1,11 @@
 // The header: the title of the scenario, and controls for the view. Rarely used controls are in the lab or behind "?".
 
 import { lazy, Suspense } from 'react'
-import { languages } from '../../ui/i18n/load-texts.ts'
-import { switchLanguage } from '../../ui/i18n/switch-language.ts'
-import { useLanguage, useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
 import { shortcut } from '../../ui/keyboard/keys.ts'
+import { LanguageSwitch, ThemeSwitch } from '../../ui/page-frame/switches.tsx'
 import { usePractice } from '../../ui/store/exercise.ts'
 import { openDialog, setLab, setPresent, useMode, VIEWS } from '../../ui/store/mode.ts'
-import type { Theme } from '../../ui/store/settings.ts'
-import { changeSettings, useSettings } from '../../ui/store/settings.ts'
 import { chooseView, useShownView } from '../../ui/store/shown-view.ts'
 import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { useLessonAddress } from '../../ui/store/use-lesson-address.ts'
@@ -127,40 +124,5 @@ function ViewSwitch() {
         </button>
       ))}
     </fieldset>
-  )
-}
-
-/** The other language, named in itself. */
-export function LanguageSwitch() {
-  const texts = useTexts().app
-  const current = useLanguage()
-  const other = languages.find((language) => language !== current) ?? current
-  return (
-    <button type="button" lang={other} className="quiet" onClick={() => switchLanguage(other)}>
-      {other === 'en' ? texts.english : texts.chinese}
-    </button>
-  )
-}
-
-const nextTheme: Readonly<Record<Theme, Theme>> = { auto: 'light', light: 'dark', dark: 'auto' }
-
-export function ThemeSwitch() {
-  const texts = useTexts().app
-  const theme = useSettings((settings) => settings.theme)
-  const name = { auto: texts.themeAuto, light: texts.themeLight, dark: texts.themeDark }[theme]
-  return (
-    <button
-      type="button"
-      className="quiet theme"
-      aria-label={name}
-      title={name}
-      onClick={() => changeSettings({ theme: nextTheme[theme] })}
-    >
-      <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-        <circle cx="8" cy="8" r="6" />
-        {theme === 'auto' ? <path d="M8 2a6 6 0 0 1 0 12Z" /> : null}
-        {theme === 'dark' ? <circle cx="8" cy="8" r="6" className="full" /> : null}
-      </svg>
-    </button>
   )
 }

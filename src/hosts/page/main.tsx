@@ -5,14 +5,14 @@ import '@fontsource-variable/jetbrains-mono/index.css'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { connectWorker } from '../../ui/store/host-connection.ts'
-import { startPage } from './boot.ts'
+import { boot } from './boot.ts'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root.')
 const startHost = () =>
   connectWorker(new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' }))
 // Without a top-level await: a chunk that is loaded for the start may import this one.
-startPage(startHost).then((Page) =>
+boot(startHost).then((Page) =>
   createRoot(root).render(
     <StrictMode>
       <Page />

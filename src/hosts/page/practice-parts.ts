@@ -1,6 +1,7 @@
 // The parts that the first picture of an exercise needs. They are fetched while the worker starts.
 
 import { loadable } from '../../ui/design/loadable.tsx'
+import { KubectlPanel } from '../../ui/panels/index.ts'
 
 export const ExerciseColumn = loadable(
   async () => (await import('../../features/practice/ui/exercise/exercise-column.tsx')).ExerciseColumn,
@@ -10,9 +11,6 @@ export const PracticeBar = loadable(
 )
 export const PracticeHeader = loadable(
   async () => (await import('../../features/practice/ui/exercise/practice-header.tsx')).PracticeHeader,
-)
-export const KubectlPanel = loadable(
-  async () => (await import('../../ui/panels/kubectl/kubectl-panel.tsx')).KubectlPanel,
 )
 
 /** Never rejects: a part that could not be fetched reports that in its own place. */

@@ -12,9 +12,9 @@ import type { CSSProperties } from 'react'
 import { useEffect, useMemo, useRef } from 'react'
 import { useSize } from '../design/use-size.ts'
 import { moveFocus } from '../diagram/arrow-focus.ts'
-import { StageMenuLayer } from '../diagram/context-menu/menu-layer.tsx'
+import { ContextMenuLayer } from '../diagram/context-menu/menu-layer.tsx'
 import { openMenu } from '../diagram/context-menu/menu-state.ts'
-import { STILL_FLOW } from '../diagram/react-flow-options.ts'
+import { READ_ONLY_FLOW } from '../diagram/react-flow-options.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { call } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
@@ -52,7 +52,7 @@ export function ArchitectureView({ restMillis }: { readonly restMillis: number }
       >
         {size === null ? null : <Diagram {...size} />}
       </section>
-      <StageMenuLayer />
+      <ContextMenuLayer />
     </>
   )
 }
@@ -100,7 +100,7 @@ function Diagram({ width, height }: { readonly width: number; readonly height: n
     <FigureContext value={figure}>
       <div className="figure" style={style}>
         <ReactFlow<BoxNode, WireEdge>
-          {...STILL_FLOW}
+          {...READ_ONLY_FLOW}
           nodes={nodes}
           edges={edges}
           nodeTypes={nodeTypes}

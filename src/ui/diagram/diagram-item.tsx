@@ -15,7 +15,7 @@ import { makeTabStop, useIsTabStop } from './tab-stop.ts'
 
 const longPressMillis = 550
 
-export interface StageItemProps {
+export interface DiagramItemProps {
   readonly subject: Subject
   /** The text for screen readers: the name and the state. */
   readonly name: string
@@ -79,7 +79,7 @@ function isEmpty(table: object): boolean {
   return true
 }
 
-export function StageItem({
+export function DiagramItem({
   subject,
   name,
   className,
@@ -90,7 +90,7 @@ export function StageItem({
   title,
   onKeyDown,
   children,
-}: StageItemProps) {
+}: DiagramItemProps) {
   const key = subjectKey(subject)
   const isTabStop = useIsTabStop(key)
   const own = useEmphasis(key)

@@ -1,6 +1,6 @@
 // The options of React Flow for a picture that nobody edits. Its things are buttons of their own, so the library selects nothing.
 
-export const STILL_FLOW = {
+export const READ_ONLY_FLOW = {
   nodesDraggable: false,
   nodesConnectable: false,
   nodesFocusable: false,

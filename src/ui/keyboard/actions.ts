@@ -1,10 +1,10 @@
 // Runs the action for each key. The buttons of the timeline use the same functions.
 
-import { openNotes } from '../../features/lessons/ui/notes/use-notes.ts'
 import type { Direction, StepSize } from '../../session/protocol/calls.ts'
 import type { ClockMode } from '../../session/protocol/frame.ts'
 import type { MilestoneText } from '../../session/protocol/scenario.ts'
 import { killOf, openMenu, useCatalogue } from '../diagram/context-menu/menu-state.ts'
+import { openNotes } from '../page-frame/open-notes.ts'
 import { call, request } from '../store/host.ts'
 import { comeBack, goBack, goOn } from '../store/lesson.ts'
 import { isAtOnce } from '../store/log-moments.ts'

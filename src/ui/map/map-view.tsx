@@ -10,8 +10,8 @@ import { lazy, Suspense, useEffect, useMemo, useRef } from 'react'
 import type { Size } from '../design/use-size.ts'
 import { useSize } from '../design/use-size.ts'
 import { moveFocus } from '../diagram/arrow-focus.ts'
-import { StageMenuLayer } from '../diagram/context-menu/menu-layer.tsx'
-import { STILL_FLOW } from '../diagram/react-flow-options.ts'
+import { ContextMenuLayer } from '../diagram/context-menu/menu-layer.tsx'
+import { READ_ONLY_FLOW } from '../diagram/react-flow-options.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useFollowed } from '../store/lesson.ts'
 import { select } from '../store/selection.ts'
@@ -30,7 +30,7 @@ import { PacketLayer } from './messages/request-and-watch-event-layer.tsx'
 import { TrialLayer } from './messages/trial-layer.tsx'
 import { edgeTypes, linkHandlers, useLinks } from './messages/watch-and-request-lines.tsx'
 import { PodLayer } from './pods/pods.tsx'
-import { StageTools } from './zoom-buttons.tsx'
+import { ZoomButtons } from './zoom-buttons.tsx'
 
 // Only a Service, or a container with a port, has visitors.
 const VisitLayer = lazy(() =>
@@ -45,7 +45,7 @@ const FleetLayer = lazy(() =>
   import('./fleet/fleet-layer.tsx').then((module) => ({ default: module.FleetLayer })),
 )
 
-export function Stage() {
+export function MapView() {
   const texts = useTexts().stage
   const box = useRef<HTMLElement>(null)
   const size = useSize(box)
@@ -60,7 +60,7 @@ export function Stage() {
       >
         <ReactFlowProvider>{size === null ? null : <Picture {...size} />}</ReactFlowProvider>
       </section>
-      <StageMenuLayer />
+      <ContextMenuLayer />
     </>
   )
 }
@@ -89,7 +89,7 @@ function Picture({ width, height }: Size) {
       nodeTypes={nodeTypes}
       edgeTypes={edgeTypes}
       {...linkHandlers}
-      {...STILL_FLOW}
+      {...READ_ONLY_FLOW}
       defaultViewport={{ x: 0, y: 0, zoom }}
       minZoom={layout.fleet === null ? zoom : 0.2}
       maxZoom={layout.fleet === null ? 4 : 24}
@@ -123,7 +123,7 @@ function Picture({ width, height }: Size) {
         </Suspense>
       )}
       <Panel position="bottom-left" className="stage-tools">
-        <StageTools />
+        <ZoomButtons />
       </Panel>
     </ReactFlow>
   )

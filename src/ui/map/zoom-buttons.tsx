@@ -4,7 +4,7 @@ import { useReactFlow } from '@xyflow/react'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 
-export function StageTools() {
+export function ZoomButtons() {
   const texts = useTexts().stage
   const isFleet = useView(({ fleet }) => fleet !== null)
   const flow = useReactFlow()

@@ -1,10 +1,12 @@
 // The table of contents of the panels. To add one: a folder beside this file, and a line here.
 
 import { lazy } from 'react'
-import { KubectlPanel } from '../../hosts/page/practice-parts.ts'
+import { loadable } from '../design/loadable.tsx'
 import type { Panel } from './shared/panel.ts'
 import { checkPanels } from './shared/panel.ts'
 
+/** An exercise loads it ahead, while the worker starts. */
+export const KubectlPanel = loadable(async () => (await import('./kubectl/kubectl-panel.tsx')).KubectlPanel)
 const events = lazy(() =>
   import('./events/events-panel.tsx').then(({ EventsPanel }) => ({ default: EventsPanel })),
 )

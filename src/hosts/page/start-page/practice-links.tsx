@@ -11,7 +11,7 @@ import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { keptCluster } from '../../../ui/store/kept-cluster.ts'
 import { useLessonAddress } from '../../../ui/store/use-lesson-address.ts'
 
-export function PracticeShelf() {
+export function PracticeLinks() {
   const texts = useTexts().course.practice
   const address = useLessonAddress()
   const kept = keptCluster()

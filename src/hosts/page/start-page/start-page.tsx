@@ -14,12 +14,12 @@ import { Shelf } from '../../../features/lessons/ui/course/shelf.tsx'
 import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
 import { Notices } from '../../../ui/page-frame/notices.tsx'
+import { LanguageSwitch, ThemeSwitch } from '../../../ui/page-frame/switches.tsx'
 import { useProgress } from '../../../ui/store/progress.ts'
 import { useView } from '../../../ui/store/view.ts'
-import { LanguageSwitch, ThemeSwitch } from '../header.tsx'
 
-const PracticeShelf = lazy(() =>
-  import('./practice-links.tsx').then((module) => ({ default: module.PracticeShelf })),
+const PracticeLinks = lazy(() =>
+  import('./practice-links.tsx').then((module) => ({ default: module.PracticeLinks })),
 )
 
 const OpenExercises = lazy(() =>
@@ -30,7 +30,7 @@ const OpenExercises = lazy(() =>
 
 export { showStoredCluster } from '../../../features/lessons/ui/course/start-cluster.ts'
 
-export function CoursePage() {
+export function StartPage() {
   const texts = useTexts().course
   const { app } = useTexts()
   const invitation = invitationOf(lessons, useProgress())
@@ -53,7 +53,7 @@ export function CoursePage() {
           <Shelf title={texts.breaks} lessons={parts.breaks} first={parts.works.length + 1} />
           <section className="shelf-part">
             <h2>{texts.practice.title}</h2>
-            <Suspense fallback={null}>{hasStarted ? <PracticeShelf /> : null}</Suspense>
+            <Suspense fallback={null}>{hasStarted ? <PracticeLinks /> : null}</Suspense>
           </section>
         </div>
       </main>

@@ -6,7 +6,7 @@ import type { CreationObject, CreationView, ProposalView } from '../../../sessio
 import { isElecting, lacksMajority, runningMembers } from '../../cluster-state/etcd-state.ts'
 import { isReaders, isSystem } from '../../cluster-state/system-pods.ts'
 import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import type { View } from '../../store/view.ts'
@@ -64,7 +64,7 @@ export function Member({ box: { id, rect } }: BoxProps) {
       data-role={isLeaderless && role !== 'dead' ? 'follower' : role}
       data-dark={!hasPower}
     >
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'member', id }}
         name={`${id}, ${state}`}
         className="figure-member-face"
@@ -72,7 +72,7 @@ export function Member({ box: { id, rect } }: BoxProps) {
       >
         <b>{id}</b> {look === 'narrow' ? null : <em>{hasWrite ? `${state} ✓` : state}</em>}
         {look === 'tall' && role !== 'dead' ? <MemberLog id={id} /> : null}
-      </StageItem>
+      </DiagramItem>
       <Pin subject={id} />
       {/* A stacked member shares the power of its master. */}
       {isAlone ? <PowerSwitch host={host} /> : null}
@@ -273,7 +273,7 @@ function WorkloadSheet({
   const field = ['Job', 'CronJob', 'DaemonSet'].includes(kind) ? '' : `replicas: ${wanted}`
   const hasField = isNumbered && field !== '' && field.length * MONO <= room
   return (
-    <StageItem
+    <DiagramItem
       subject={{ kind: 'object', key }}
       object={key}
       name={texts.record(kind, name)}
@@ -282,7 +282,7 @@ function WorkloadSheet({
     >
       <b>{hasField ? firstFitting(room, `${kind} ${name}`, kind) : firstFitting(room, kind)}</b>
       {hasField ? <code>{field}</code> : <span>{firstFitting(room, ...nameForms(name))}</span>}
-    </StageItem>
+    </DiagramItem>
   )
 }
 
@@ -297,7 +297,7 @@ function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
   const phase = pod.deleting ? pod.status : pod.phase
   const title = objectText(room - widthOf(phase) - 10, 'Pod', pod.name)
   return (
-    <StageItem
+    <DiagramItem
       subject={{ kind: 'object', key }}
       object={key}
       name={texts.record('Pod', pod.name)}
@@ -318,6 +318,6 @@ function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
           <b>{(pod.node.length + 10) * MONO <= room + MARGIN ? pod.node : nameForms(pod.node)[1]}</b>
         )}
       </code>
-    </StageItem>
+    </DiagramItem>
   )
 }

@@ -1,7 +1,7 @@
 // The frames, and the cards of the machines with their names and switches.
 
 import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { select } from '../../store/selection.ts'
@@ -58,14 +58,14 @@ export function MachineName({ box: { host = '', rect } }: BoxProps) {
       data-lines={rect.height > 36 ? 2 : 1}
       data-tight={widthOf(host) + SWITCH > rect.width}
     >
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'host', name: host }}
         name={[host, ...states].join(', ')}
         className="figure-host"
         hasPin={false}
       >
         <b>{host}</b> {state === '' ? null : <em>{state}</em>}
-      </StageItem>
+      </DiagramItem>
       <PowerSwitch host={host} />
     </div>
   )

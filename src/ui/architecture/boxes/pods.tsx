@@ -3,7 +3,7 @@
 import type { PodView } from '../../../session/protocol/views.ts'
 import { podState } from '../../cluster-state/pod-state.ts'
 import { isSystem } from '../../cluster-state/system-pods.ts'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { firstFitting, objectText, widthOf } from '../fit-text.ts'
@@ -74,9 +74,9 @@ function Capsule({
   // Pods of one workload look alike, so the workload's name says more than the generated end.
   const forms = [pod.name, ...(pod.owner === null ? [] : [pod.name.split('-')[0] ?? ''])]
   return (
-    <StageItem {...item} className={`figure-capsule ${look}`}>
+    <DiagramItem {...item} className={`figure-capsule ${look}`}>
       {firstFitting(room, ...forms.map((form) => `Pod ${form}`), ...forms) || podKind}
-    </StageItem>
+    </DiagramItem>
   )
 }
 
@@ -98,7 +98,7 @@ function Inside({ pod, box: { host = '', rect } }: BoxProps & { readonly pod: Po
   const name = firstFitting(room, `${first?.name}${more}`, texts.container)
   const look = pod.sandbox === 'absent' ? 'is-recorded' : 'is-running'
   return (
-    <StageItem {...item} className={`figure-pod ${look}${hasPower ? '' : ' is-dark'}`}>
+    <DiagramItem {...item} className={`figure-pod ${look}${hasPower ? '' : ' is-dark'}`}>
       <b>{objectText(rect.width - 10, 'Pod', pod.name)}</b>
       {pod.sandbox === 'absent' ? null : (
         <span className="figure-container" style={pause} data-state="running">
@@ -115,6 +115,6 @@ function Inside({ pod, box: { host = '', rect } }: BoxProps & { readonly pod: Po
           {first.state === 'pulling' ? texts.pulling : name}
         </span>
       )}
-    </StageItem>
+    </DiagramItem>
   )
 }

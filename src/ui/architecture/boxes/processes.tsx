@@ -1,10 +1,10 @@
 // The programs: kube-apiserver, its clients with what they watch and what they have just done, and the small ones on a node.
 
 import type { Language } from '../../../cluster/api/localized-text.ts'
-import { refusalOf, roomOf } from '../../../features/lessons/ui/lesson/choice-table.tsx'
 import type { StepId } from '../../../session/protocol/creation-steps.ts'
 import type { CreationView, DecisionView, ProcessView } from '../../../session/protocol/views.ts'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { refusalOf, roomOf } from '../../cluster-state/node-decision.ts'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'
 import { legAt, useMotion } from '../../store/motion-clock.ts'
@@ -75,21 +75,21 @@ export function Apiserver({ box }: BoxProps) {
   const texts = useTexts().architecture
   const { item, kind, state } = useProcess(box)
   return (
-    <StageItem {...item}>
+    <DiagramItem {...item}>
       <b data-large={box.rect.width >= 140}>{titleOf(kind, box.rect.width - 8)}</b>
       {box.rect.height < 50 ? null : (
         <span>{state === 'working' || state === 'standby' ? texts.onlyWayIn : texts[state]}</span>
       )}
-    </StageItem>
+    </DiagramItem>
   )
 }
 
 export function Chip({ box }: BoxProps) {
   const { item, kind } = useProcess(box)
   return (
-    <StageItem {...item} className={`${item.className} is-chip${box.rect.height > 30 ? ' is-tall' : ''}`}>
+    <DiagramItem {...item} className={`${item.className} is-chip${box.rect.height > 30 ? ' is-tall' : ''}`}>
       {titleOf(kind, box.rect.width)}
-    </StageItem>
+    </DiagramItem>
   )
 }
 
@@ -204,10 +204,10 @@ export function Client({ box }: BoxProps) {
   const room = rect.width - PADDING
   if (id === KUBECTL)
     return (
-      <StageItem {...item}>
+      <DiagramItem {...item}>
         <b>{kind}</b>
         {rect.height < 38 ? null : <span>{texts.you}</span>}
-      </StageItem>
+      </DiagramItem>
     )
   const notice = creation === null || process === undefined ? null : noticeLine(creation, process, texts)
   const waitsFor = process?.waitsFor
@@ -243,7 +243,7 @@ export function Client({ box }: BoxProps) {
   const isBack = watch.texts.includes(texts.listed) || watch.texts.includes(texts.resumed)
   const news = lines.length === 0 && !isBare && isBack ? firstFitting(room, ...watch.texts) : ''
   return (
-    <StageItem
+    <DiagramItem
       {...item}
       className={`${item.className}${rect.height < 38 ? ' is-chip' : rect.height >= 60 ? ' is-roomy' : ''}${isBare ? ' has-number' : ''}`}
     >
@@ -269,7 +269,7 @@ export function Client({ box }: BoxProps) {
       ) : (
         <Decision decision={decision} room={room} />
       )}
-    </StageItem>
+    </DiagramItem>
   )
 }
 

@@ -7,7 +7,7 @@ import { useCatalogue, useStageMenu } from './menu-state.ts'
 
 const Menu = lazy(() => import('./menu.tsx').then((module) => ({ default: module.StageMenu })))
 
-export function StageMenuLayer() {
+export function ContextMenuLayer() {
   const menu = useStageMenu((state) => state.menu)
   const opened = useView((view) => view.opened)
   useEffect(() => {

@@ -1,7 +1,7 @@
 // etcd on kube-apiserver's line: its members with the newest record that they have, and whether a majority has it.
 
 import type { NodeProps } from '@xyflow/react'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { useIsNow, useShowsCopies } from '../active-component.ts'
@@ -51,7 +51,7 @@ export function Member({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>
   return (
     <>
       <Ends />
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'member', id }}
         name={`${id}, ${state}, ${texts.term(member.term)}`}
         className={`member member-${role} is-${look}${isCurrent ? ' is-current' : ''}`}
@@ -69,7 +69,7 @@ export function Member({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>
             </span>
           </>
         )}
-      </StageItem>
+      </DiagramItem>
     </>
   )
 }

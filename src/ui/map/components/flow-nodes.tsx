@@ -6,7 +6,7 @@ import type { ComponentType } from 'react'
 import { lazy, Suspense } from 'react'
 import { lacksMajority } from '../../cluster-state/etcd-state.ts'
 import { WholeWords } from '../../design/whole-words.tsx'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useIsLab } from '../../store/use-is-lab.ts'
 import { useView } from '../../store/view.ts'
@@ -80,7 +80,7 @@ function Guest({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
   return (
     <>
       <Ends />
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'process', id }}
         name={[id, state, role ?? '', says ?? gloss].filter((part) => part !== '').join(', ')}
         className={`guest guest-${COLOURS[kind] ?? 'other'} is-${look}${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}${isAlone || leader !== false ? '' : ' waits'}${process.waitsFor === null ? '' : ' is-idle'}`}
@@ -96,7 +96,7 @@ function Guest({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
             <WholeWords>{up ? (says ?? gloss) : down}</WholeWords>
           </span>
         )}
-      </StageItem>
+      </DiagramItem>
     </>
   )
 }
@@ -118,7 +118,7 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
   return (
     <>
       <Ends />
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'process', id }}
         name={[id, state, isAlone ? gloss : texts.anyApiserver].filter((part) => part !== '').join(', ')}
         className={`api-line is-${look === 'piece' ? 'piece' : 'whole'}${process.up ? '' : ' is-down'}${process.frozen ? ' is-frozen' : ''}`}
@@ -131,7 +131,7 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
           <span className="api-line-says">{texts.records.title}</span>
         ) : null}
         {process.up && isCutOff ? <b className="warns">{texts.cannotStore}</b> : null}
-      </StageItem>
+      </DiagramItem>
     </>
   )
 }

@@ -4,7 +4,7 @@
 import './stacked-programs.css'
 import type { NodeProps } from '@xyflow/react'
 import { isSystem } from '../../cluster-state/system-pods.ts'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useIsLab } from '../../store/use-is-lab.ts'
@@ -36,7 +36,7 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
   const { host, node, notes, said } = words
   return (
     <>
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'host', name: id }}
         name={said}
         className={`machine${host.up ? '' : ' is-dark'}`}
@@ -55,7 +55,7 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
             </span>
           )}
         </span>
-      </StageItem>
+      </DiagramItem>
       <Power host={id} />
     </>
   )
@@ -71,7 +71,7 @@ export function Master({ data: { id } }: NodeProps<ProcessNode>) {
   const cut = id.lastIndexOf('-') + 1
   return (
     <>
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'host', name: id }}
         name={said}
         className={`machine is-master${host.up ? '' : ' is-dark'}`}
@@ -84,7 +84,7 @@ export function Master({ data: { id } }: NodeProps<ProcessNode>) {
           </strong>
           {host.up ? null : <b>{texts.powerless}</b>}
         </span>
-      </StageItem>
+      </DiagramItem>
       <Power host={id} />
     </>
   )
@@ -108,7 +108,7 @@ export function Program({ data: { id, look } }: NodeProps<ProcessNode>) {
   return (
     <>
       <Ends />
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'process', id }}
         name={[id, state, says].filter((part) => part !== '').join(', ')}
         className={`program${look === 'stacked' ? ' is-stacked' : ''}${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}`}
@@ -117,7 +117,7 @@ export function Program({ data: { id, look } }: NodeProps<ProcessNode>) {
       >
         <span>{isDocker && kind === 'cni' ? DOCKER_BRIDGE : kind}</span>
         {look === 'stacked' ? <small>{gloss}</small> : null}
-      </StageItem>
+      </DiagramItem>
     </>
   )
 }

@@ -6,7 +6,7 @@ import { lacksMajority } from '../../cluster-state/etcd-state.ts'
 import { podState, shortPodName } from '../../cluster-state/pod-state.ts'
 import { isReaders, isSystem } from '../../cluster-state/system-pods.ts'
 import { textWidth } from '../../design/text-width.ts'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
@@ -127,7 +127,7 @@ export function RecordShelf({
   const papers = [
     ...waiting.map((pod) => <WaitingPod key={pod.uid} pod={pod} width={width / columns} letter={letter} />),
     ...written.map((workload) => (
-      <StageItem
+      <DiagramItem
         key={workload.key}
         subject={{ kind: 'object', key: workload.key }}
         name={sayWorkload(workload, texts)}
@@ -145,7 +145,7 @@ export function RecordShelf({
         ) : null}
         <Squares pods={squares(workload)} />
         {stateOf(workload, texts) === null ? null : <b>{shownState(workload)}</b>}
-      </StageItem>
+      </DiagramItem>
     )),
   ]
   return (
@@ -177,7 +177,7 @@ function PodRecord({ pod, width }: { readonly pod: PodView; readonly width: numb
   const texts = useTexts().stage
   const key = `pods/${pod.namespace}/${pod.name}`
   return (
-    <StageItem
+    <DiagramItem
       subject={{ kind: 'object', key }}
       name={texts.recordOf(pod.name, `${pod.status}, ${texts.onNode(pod.node ?? '')}`)}
       className="paper"
@@ -188,7 +188,7 @@ function PodRecord({ pod, width }: { readonly pod: PodView; readonly width: numb
         {shortPodName(pod.name, width - 110)}
       </span>
       <b>{width < WITH_KIND ? pod.node : `${pod.status} · ${pod.node}`}</b>
-    </StageItem>
+    </DiagramItem>
   )
 }
 
@@ -247,7 +247,7 @@ function WaitingPod({ pod, width, letter }: WaitingProps) {
   const texts = useTexts().stage
   const says = podWords(podState(pod, true), texts)
   return (
-    <StageItem
+    <DiagramItem
       subject={{ kind: 'pod', uid: pod.uid }}
       object={`pods/${pod.namespace}/${pod.name}`}
       name={texts.podName(pod.name, says.join(', '), texts.withoutNode)}
@@ -259,6 +259,6 @@ function WaitingPod({ pod, width, letter }: WaitingProps) {
         {shortPodName(pod.name, width - PAPER_FRAME - textWidth(texts.pod.noNode, letter))}
       </span>
       <b>{texts.pod.noNode}</b>
-    </StageItem>
+    </DiagramItem>
   )
 }

@@ -2,7 +2,7 @@
 // a lane rises to the port of each Pod on the list.
 
 import type { NodeProps } from '@xyflow/react'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { useIsLosing } from '../../visits/is-losing.ts'
@@ -27,7 +27,7 @@ export function ServiceBand({ data: { id, look, isLab = false } }: NodeProps<Pro
           ? texts.oldLists
           : texts.onList(service.listed.length)
   return (
-    <StageItem
+    <DiagramItem
       subject={{ kind: 'object', key: `services/${id}` }}
       name={`${texts.service(name)}, ${says}`}
       className={`band is-${look}${isEmpty ? ' is-empty' : ''}${service === undefined ? ' is-deleted' : ''}${isLosing ? ' is-losing' : ''}`}
@@ -36,6 +36,6 @@ export function ServiceBand({ data: { id, look, isLab = false } }: NodeProps<Pro
       <strong>{name}</strong>
       {look === 'open' ? <span>{texts.serviceKind}</span> : null}
       <b>{says}</b>
-    </StageItem>
+    </DiagramItem>
   )
 }

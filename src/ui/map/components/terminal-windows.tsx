@@ -3,7 +3,7 @@
 
 import './terminal-windows.css'
 import type { CommandView, Conversation } from '../../../session/protocol/views.ts'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { WINDOWS } from '../layout/control-plane-places.ts'
@@ -43,7 +43,7 @@ export function Windows() {
     one === undefined ? [] : [`${one.typed?.line}: ${recent(one)} ${texts.recent(recent(one))}`],
   )
   return (
-    <StageItem
+    <DiagramItem
       subject={{ kind: 'process', id: 'kubectl' }}
       name={['kubectl', ...said].join(', ')}
       className="windows"
@@ -74,7 +74,7 @@ export function Windows() {
           </span>
         ),
       )}
-    </StageItem>
+    </DiagramItem>
   )
 }
 

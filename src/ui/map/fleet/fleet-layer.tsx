@@ -8,7 +8,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { PodView } from '../../../session/protocol/views.ts'
 import { podState } from '../../cluster-state/pod-state.ts'
-import { StageItem, useFaultNames } from '../../diagram/diagram-item.tsx'
+import { DiagramItem, useFaultNames } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { useNodeWords } from '../components/node-words.ts'
@@ -129,7 +129,7 @@ function NodeSpot(props: NodeSpotProps) {
   const states = [ready === undefined ? null : texts.ready[ready], up ? null : texts.powerless]
   const said = [words?.said ?? [props.host, ...states], pods]
   return (
-    <StageItem
+    <DiagramItem
       subject={{ kind: 'host', name: props.host }}
       name={said
         .flat()
@@ -145,7 +145,7 @@ function NodeSpot(props: NodeSpotProps) {
           .filter((part) => part !== null)
           .join(' · ')}
       </span>
-    </StageItem>
+    </DiagramItem>
   )
 }
 
@@ -154,7 +154,7 @@ function PodSpot({ pod, rect }: { readonly pod: PodView; readonly rect: Rect }) 
   const hostUp = useView(({ stage }) => pod.node === null || (stage.hosts[pod.node]?.up ?? true))
   const says = podWords(podState(pod, hostUp), texts).join(', ')
   return (
-    <StageItem
+    <DiagramItem
       subject={{ kind: 'pod', uid: pod.uid }}
       object={`pods/${pod.namespace}/${pod.name}`}
       name={texts.podName(pod.name, says, pod.node === null ? texts.withoutNode : texts.onNode(pod.node))}
@@ -165,7 +165,7 @@ function PodSpot({ pod, rect }: { readonly pod: PodView; readonly rect: Rect }) 
         <strong>{pod.name}</strong>
         {says}
       </span>
-    </StageItem>
+    </DiagramItem>
   )
 }
 

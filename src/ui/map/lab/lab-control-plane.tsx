@@ -4,7 +4,7 @@ import './lab.css'
 import type { NodeProps } from '@xyflow/react'
 import { lacksMajority, leaderOf, runningMembers } from '../../cluster-state/etcd-state.ts'
 import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
@@ -51,7 +51,7 @@ export function LabMember({ data: { id, look } }: NodeProps<ProcessNode>) {
   return (
     <>
       <Ends />
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'member', id }}
         name={`${id}, ${state}, ${texts.term(member.term)}`}
         className={`member member-${role}`}
@@ -63,7 +63,7 @@ export function LabMember({ data: { id, look } }: NodeProps<ProcessNode>) {
           {id.slice(cut)}
         </span>
         {look === 'low' ? null : <small>{state}</small>}
-      </StageItem>
+      </DiagramItem>
       {hasSwitch ? <PowerSwitch host={host} /> : null}
     </>
   )

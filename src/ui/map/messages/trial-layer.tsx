@@ -2,8 +2,8 @@
 // Pod is tried in each of them: where it has no room it sticks out on the right. All of it is read from the recorded decision.
 
 import { useCallback } from 'react'
-import { refusalOf } from '../../../features/lessons/ui/lesson/choice-table.tsx'
 import type { DecisionView, Leg, NodeDecisionView, PodView } from '../../../session/protocol/views.ts'
+import { refusalOf } from '../../cluster-state/node-decision.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useFollowed } from '../../store/lesson.ts'
 import { useMotion } from '../../store/motion-clock.ts'

@@ -3,7 +3,7 @@
 
 import './owner-layer.css'
 import type { OwnerView, StageView, WorkloadView } from '../../../session/protocol/views.ts'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import type { OwnerPlaces, OwnerRow } from '../layout/owner-places.ts'
@@ -62,7 +62,7 @@ function Row({ row: { owner, opensNamespace, head, band } }: { readonly row: Own
             <small>{kind === '' ? texts.byHand : texts.deleted}</small>
           </span>
         ) : (
-          <StageItem
+          <DiagramItem
             subject={{ kind: 'object', key: workload.key }}
             name={`${kind} ${name}`}
             className="owner"
@@ -75,7 +75,7 @@ function Row({ row: { owner, opensNamespace, head, band } }: { readonly row: Own
               <small>{keeps[kind]?.(workload.progress?.wanted ?? 0)}</small>
             </Copies>
             {disks.length === 0 ? null : <small>{texts.disks}</small>}
-          </StageItem>
+          </DiagramItem>
         )}
       </div>
     </>
@@ -100,9 +100,9 @@ function Disk({ disk: { key, name, pods: users, rect }, pods }: DiskProps) {
         />
       )}
       <div className="owned-disk" style={boxOf(rect)}>
-        <StageItem subject={{ kind: 'object', key }} name={name} className="disk">
+        <DiagramItem subject={{ kind: 'object', key }} name={name} className="disk">
           {name}
-        </StageItem>
+        </DiagramItem>
       </div>
     </>
   )

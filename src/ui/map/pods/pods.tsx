@@ -9,7 +9,7 @@ import { isSystem } from '../../cluster-state/system-pods.ts'
 import { breakable } from '../../design/breakable.tsx'
 import { textWidth } from '../../design/text-width.ts'
 import { WholeWords } from '../../design/whole-words.tsx'
-import { StageItem } from '../../diagram/diagram-item.tsx'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { useIsNow } from '../active-component.ts'
@@ -189,7 +189,7 @@ function PodCard({
       className={`pod-place${isAside ? ' is-aside' : ''}`}
       style={{ transform: `translate(${rect.x}px, ${rect.y}px)`, width: rect.width, height: rect.height }}
     >
-      <StageItem
+      <DiagramItem
         subject={{ kind: 'pod', uid: pod.uid }}
         object={key}
         name={(state.isDocker ? texts.dockerName : texts.podName)(
@@ -235,7 +235,7 @@ function PodCard({
             )}
           </>
         ) : null}
-      </StageItem>
+      </DiagramItem>
       {hasPort &&
       (shape === 'card' ||
         shape === 'chip' ||

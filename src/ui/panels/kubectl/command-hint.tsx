@@ -1,8 +1,7 @@
-// Below a mistyped line: what was wrong, and the line that was meant. An exam gives no such help.
+// Below a mistyped line: what was wrong, and the line that was meant.
 
 import './command-hint.css'
 import { useEffect, useState } from 'react'
-import { isQuiet } from '../../../features/practice/ui/exercise/quiet.ts'
 import type { LineHint } from '../../../session/protocol/views.ts'
 import { CommandLine } from '../../design/command-line.tsx'
 import { Sentence } from '../../design/sentence.tsx'
@@ -19,7 +18,7 @@ export function CommandHint({ command }: { readonly command: number }) {
   const [hint, setHint] = useState<LineHint | null>(null)
   useEffect(() => {
     // The error stands without a hint.
-    if (!isQuiet) call('hint').then(setHint, () => undefined)
+    call('hint').then(setHint, () => undefined)
   }, [])
   if (hint?.command !== command) return null
   return (

@@ -1,7 +1,7 @@
 // The output of the terminal: the commands up to the cursor, with what they have printed.
 
 import type { ReactNode } from 'react'
-import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react'
+import { Suspense, useContext, useEffect, useMemo, useRef, useState } from 'react'
 import type { CommandView } from '../../../session/protocol/views.ts'
 import { useHowLong } from '../../design/moment.ts'
 import { isTable } from '../../design/printed.ts'
@@ -11,17 +11,12 @@ import { useTexts } from '../../i18n/use-texts.ts'
 import { usePractice } from '../../store/exercise.ts'
 import { EDITOR_SIGN, fullLine, SIGN, useTerminal } from '../../store/terminal.ts'
 import { useView } from '../../store/view.ts'
+import { PanelSlotsContext } from '../shared/panel-slots.ts'
 import { CommandAside } from './command-aside.tsx'
 import { CommandHint } from './command-hint.tsx'
 import { firstLines } from './first-lines.ts'
 import type { Stray } from './terminal.ts'
 import { useTyping } from './terminal.ts'
-
-const BesideCommand = lazy(() =>
-  import('../../../features/practice/ui/exercise/beside-command.tsx').then((module) => ({
-    default: module.BesideCommand,
-  })),
-)
 
 type Entry = CommandView | Stray
 
@@ -103,6 +98,7 @@ function Line({ line, sign = SIGN, note, aside, children, hint }: LineProps) {
 function Command({ command, isNewest }: { readonly command: CommandView; readonly isNewest: boolean }) {
   const texts = useTexts().kubectl
   const isPractising = usePractice() !== null
+  const { BesideCommand, showsHints } = useContext(PanelSlotsContext)
   const { printed, exitCode } = command
   const clockNote = useClockNote(command)
   // The editor was closed, and the command had nothing to say.
@@ -111,7 +107,7 @@ function Command({ command, isNewest }: { readonly command: CommandView; readonl
   const hint = !isNewest ? null : (
     <>
       {isPractising ? null : <Meanwhile after={command.seq} />}
-      {exitCode === null ? null : <CommandHint command={command.seq} />}
+      {exitCode === null || !showsHints ? null : <CommandHint command={command.seq} />}
     </>
   )
   return (

@@ -1,8 +1,7 @@
 // Shares and exports: a link that replays the session, files of the trace, and scenarios from disk.
 
 import type { ChangeEvent } from 'react'
-import { useEffect, useRef, useState } from 'react'
-import { lessonNamed } from '../../../features/lessons/ui/course/lessons.ts'
+import { useContext, useEffect, useRef, useState } from 'react'
 import { MAX_FILE_BYTES, MAX_FILE_MIB } from '../../../session/protocol/calls.ts'
 import { FrameLine } from '../../design/frame-line.tsx'
 import type { ExportFormat } from '../../exports/export-files.ts'
@@ -14,6 +13,7 @@ import { reasonOf } from '../../store/reason-of.ts'
 import { useSettings } from '../../store/settings.ts'
 import { waitBehind } from '../../store/steady-presses.ts'
 import { useView } from '../../store/view.ts'
+import { PanelSlotsContext } from '../shared/panel-slots.ts'
 import type { LinkParts } from './link.ts'
 import { linkTo } from './link.ts'
 import './share.css'
@@ -43,14 +43,15 @@ function Failed({ error }: { readonly error: string | null }) {
 }
 
 /** True if the reader is at a step of one of Vitrine's lessons. The link then stays short and works in every version. */
-function isAtStep(): boolean {
+function isAtStep(isBuiltInLesson: (scenario: string) => boolean): boolean {
   const { lesson, scenario } = useView.getState()
-  return lesson !== null && !lesson.away && scenario !== null && lessonNamed(scenario.name) !== undefined
+  return lesson !== null && !lesson.away && scenario !== null && isBuiltInLesson(scenario.name)
 }
 
 /** Shows the link and also puts it into the address bar, for bookmarks and the browser's own sharing. */
 function ShareLink() {
   const texts = useTexts().share
+  const { isBuiltInLesson } = useContext(PanelSlotsContext)
   const [parts, setParts] = useState<LinkParts | null>(null)
   const [presents, setPresents] = useState(false)
   const [error, setError] = useState<string | null>(null)
@@ -69,7 +70,7 @@ function ShareLink() {
         const step = beat?.milestones.at(-1) ?? beat?.id
         const { language } = useSettings.getState()
         const made = {
-          session: isAtStep() ? null : session,
+          session: isAtStep(isBuiltInLesson) ? null : session,
           scenario: name,
           seed,
           language,
@@ -88,7 +89,7 @@ function ShareLink() {
     return () => {
       isOver = true
     }
-  }, [])
+  }, [isBuiltInLesson])
   const link = parts === null ? null : linkTo(window.location.href, parts, presents ? 'present' : null)
   const copy = (): void => {
     field.current?.select()
@@ -103,7 +104,7 @@ function ShareLink() {
   return (
     <section aria-labelledby="share-link">
       <h3 id="share-link">{texts.link}</h3>
-      <p className="share-hint">{isAtStep() ? texts.stepHint : texts.linkHint}</p>
+      <p className="share-hint">{isAtStep(isBuiltInLesson) ? texts.stepHint : texts.linkHint}</p>
       <div className="share-line">
         <input
           ref={field}

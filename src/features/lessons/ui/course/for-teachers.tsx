@@ -3,9 +3,9 @@
 import { useState } from 'react'
 import { FrameLine } from '../../../../ui/design/frame-line.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { openNotes } from '../../../../ui/page-frame/open-notes.ts'
 import { addressWith } from '../../../../ui/store/address-with.ts'
 import { lessonAddress } from '../../../../ui/store/use-lesson-address.ts'
-import { openNotes } from '../notes/use-notes.ts'
 import { lessons } from './lessons.ts'
 
 export function ForTeachers({ first }: { readonly first: string }) {

@@ -1,21 +1,13 @@
 // Explains the scheduler's choice to a newcomer: the nodes that fit, and the one with the most room. The inspector shows all
 // plugins and scores.
 
-import type { DecisionView, NodeDecisionView } from '../../../../session/protocol/views.ts'
+import type { DecisionView } from '../../../../session/protocol/views.ts'
+import { refusalOf, roomOf } from '../../../../ui/cluster-state/node-decision.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { select } from '../../../../ui/store/selection.ts'
 
 /** The most rows in which a reader finds the first one. */
 const MOST_ROWS = 6
-const ROOM = 'NodeResourcesFit'
-
-/** The points for free room, from 0 to 100. */
-export const roomOf = ({ scores }: NodeDecisionView): number | null =>
-  scores.find(({ plugin }) => plugin === ROOM)?.normalized ?? null
-
-/** The first reason that a filter gave. */
-export const refusalOf = ({ filters }: NodeDecisionView): string =>
-  filters.find(({ ok }) => !ok)?.reason ?? ''
 
 export function ChoiceTable({ decision }: { readonly decision: DecisionView }) {
   const texts = useTexts().lesson

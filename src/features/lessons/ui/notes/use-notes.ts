@@ -1,22 +1,10 @@
 // The presentation's connection to the teacher's notes. It sends the current state, and runs their commands.
 
 import { useEffect } from 'react'
-import { currentTexts } from '../../../../ui/i18n/use-texts.ts'
-import { setPresent, useMode } from '../../../../ui/store/mode.ts'
-import { notify } from '../../../../ui/store/notices.ts'
+import { useMode } from '../../../../ui/store/mode.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import type { Drive } from './notes-channel.ts'
 import { openChannel } from './notes-channel.ts'
-
-/** Opens the notes in a window of their own, and presents. */
-export function openNotes(): void {
-  const address = new URL('./?notes=1', window.location.href)
-  const language = new URLSearchParams(window.location.search).get('lang')
-  if (language !== null) address.searchParams.set('lang', language)
-  if (window.open(address, 'vitrine-notes', 'popup,width=1000,height=760') === null)
-    notify(currentTexts().notes.blocked)
-  setPresent(true)
-}
 
 /** @param drive runs a command from the notes */
 export function useNotes(drive: (drive: Drive) => void): void {

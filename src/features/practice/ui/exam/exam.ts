@@ -2,10 +2,10 @@
 // the open one has a page with a cluster.
 
 import { create } from 'zustand'
-import type { KeptTask } from '../exercise/quiet.ts'
-import { CLOSING } from '../exercise/quiet.ts'
 import type { Task } from './choose-tasks.ts'
 import { judgeTask } from './judge-task.ts'
+import type { KeptTask } from './keep-task.ts'
+import { CLOSING } from './keep-task.ts'
 import type { Exam, ExamName } from './kept-exam.ts'
 import { keepAsText } from './kept-exam.ts'
 

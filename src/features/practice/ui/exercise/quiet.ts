@@ -1,44 +1,7 @@
-// An exercise that is a task of an exam. Its page is in a frame of the exam's page, and helps with nothing until the exam is over. The
-// exam keeps one such page at a time, and what was done in the others as text.
-
-import { call } from '../../../../ui/store/host.ts'
-import { whileItGoesOn } from '../../../../ui/store/kept-cluster.ts'
+// An exercise that is a task of an exam. Its page is in a frame of the exam's page, and helps with nothing until the exam is over.
 
 /** `1` while the exam lasts, and `0` afterwards. */
 const given = new URLSearchParams(window.location.search).get('quiet')
 
 export const isTaskOfExam = window.parent !== window && given !== null
 export const isQuiet = isTaskOfExam && given === '1'
-
-/** From the exam to the page of a task that is about to be closed. */
-export const CLOSING = 'vitrine:task-closes'
-
-/** From the page of a task to the exam. */
-export interface KeptTask {
-  readonly type: 'vitrine:task-kept'
-  /** What was done, for the address of the task's next page. Null: the cluster isn't there yet, or the record is too long. */
-  readonly record: string | null
-  /** True for the answer to `CLOSING`. */
-  readonly isLast: boolean
-}
-
-async function tell(isLast = false): Promise<void> {
-  const kept: KeptTask = { type: 'vitrine:task-kept', record: await call('share').catch(() => null), isLast }
-  window.parent.postMessage(kept, window.location.origin)
-}
-
-/** A line that was entered counts, also if it still waits for the one before it. */
-async function close(): Promise<void> {
-  const { finishLines } = await import('../../../../ui/panels/kubectl/terminal.ts')
-  await finishLines().catch(() => undefined)
-  await tell(true)
-}
-
-/** Tells the exam from now on what was done. */
-export function keepTask(): void {
-  void tell()
-  whileItGoesOn(({ practice }) => practice !== null, tell)
-  window.addEventListener('message', ({ origin, source, data }) => {
-    if (origin === window.location.origin && source === window.parent && data === CLOSING) void close()
-  })
-}

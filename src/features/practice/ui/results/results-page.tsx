@@ -1,13 +1,13 @@
 // For teachers: results of students, played again. One is read line by line, and several are a table.
 
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
 import '../../../../ui/design/tokens.css'
 import '../../../../ui/design/base.css'
 import '../../../../ui/page-frame/page.css'
 import '../../../../ui/page-frame/list-page.css'
 import './results-page.css'
 import { useId, useState } from 'react'
-import { LanguageSwitch, ThemeSwitch } from '../../../../hosts/page/header.tsx'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { useHowLong } from '../../../../ui/design/moment.ts'
