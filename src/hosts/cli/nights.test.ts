@@ -1,16 +1,17 @@
 // Each night of the page: visitors are lost before anybody acts, the named command shows the clue, each right way ends it without harm,
 // and no trap passes for a cure. So it is with what 1,000 numbers make of them. `npm test` tries a few of both.
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
-import { LEVELS } from '../../features/practice/model/incidents/choose-night.ts'
-import type { Order } from '../../features/practice/model/incidents/make-night.ts'
+import { chooseNight } from '../../features/practice/model/incidents/choose-night.ts'
 import { makeNight } from '../../features/practice/model/incidents/make-night.ts'
-import type { Varies } from '../../features/practice/model/incidents/vary.ts'
 import { vary } from '../../features/practice/model/incidents/vary.ts'
 import { rootsOf } from '../../session/diagnosis/testing/roots.ts'
 import type { CallArguments, FolderFiles } from '../../session/protocol/calls.ts'
+import type { Order, Varies } from '../../session/protocol/incident-request.ts'
+import { LEVELS } from '../../session/protocol/incident-request.ts'
 import type { NightView, PracticeView, Problem } from '../../session/protocol/views.ts'
 import { isSweep, sampled } from '../../session/testing/sweep.ts'
 import { SessionHost } from '../session-host/session-host.ts'
@@ -181,11 +182,16 @@ test.each(sampled(Object.entries(SUBJECTS), 25))(
 
 describe('from a number', () => {
   const order: Order = JSON.parse(readFileSync(`${NIGHTS}/structure.json`, 'utf8'))
-  const make = (level: number, number: number): Promise<FolderFiles> =>
-    makeNight(order, async (path) => filesIn(`${NIGHTS}/${path}`), { level, number })
+  const make = (level: number, number: number): FolderFiles => {
+    const request = { order, level, number }
+    return makeNight(
+      request,
+      chooseNight(request).map((path) => filesIn(`${NIGHTS}/${path}`)),
+    )
+  }
 
-  test('comes the same night for everybody, and another one the next time', async () => {
-    const made = await Promise.all([7, 7, 8].map((number) => make(1, number)))
+  test('comes the same night for everybody, and another one the next time', () => {
+    const made = [7, 7, 8].map((number) => make(1, number))
     expect(made[0]).toEqual(made[1])
     expect(made[0]).not.toEqual(made[2])
   })
@@ -193,7 +199,7 @@ describe('from a number', () => {
   const numbers = isSweep ? Array.from({ length: 1_000 }, (_, index) => index + 1) : [11]
   test.each(numbers.map((number) => [number, LEVELS[number % LEVELS.length] ?? 1] as const))(
     '%i, on level %i: something is wrong, and can be healed',
-    async (number, level) => void (await solve(await make(level, number), number)),
+    async (number, level) => void (await solve(make(level, number), number)),
   )
 })
 

@@ -1,6 +1,15 @@
 // Which calls only ask. After any other call the host sends a frame.
 import type { CallName } from '../../session/protocol/calls.ts'
 
+/** Calls that need the code for exercises, but no open one. */
+const EXERCISE_QUESTIONS: readonly CallName[] = [
+  'course',
+  'exercise',
+  'chooseIncident',
+  'makeIncident',
+  'linesOf',
+]
+
 /** Calls that only read, so no frame follows. They may restore dropped events. `checks` is missing: a frame with the checks follows it. */
 const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'scenarios',
@@ -18,11 +27,11 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'digest',
   'share',
   'export',
-  'course',
-  'exercise',
-  'linesOf',
+  ...EXERCISE_QUESTIONS,
   'objection',
   'hint',
 ])
 
 export const isQuestion = (name: string): boolean => QUESTIONS.has(name)
+
+export const readsExercises = (name: string): boolean => EXERCISE_QUESTIONS.some((call) => call === name)

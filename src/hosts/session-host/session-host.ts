@@ -48,6 +48,7 @@ import {
 } from './built-in-scenarios.ts'
 import type { Later } from './lazy-parts.ts'
 import { loadLater } from './lazy-parts.ts'
+import { readsExercises } from './questions.ts'
 import { Screen, scenarioView } from './screen.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
@@ -109,6 +110,8 @@ export class SessionHost {
     course: (files) => this.exercises.readCourse(new Map(Object.entries(files))),
     exercise: (files) =>
       this.exercises.showExercise(this.exercises.readExercise(new Map(Object.entries(files)))),
+    chooseIncident: (request) => this.exercises.chooseNight(request),
+    makeIncident: (request) => this.exercises.makeNight(request, request.folders),
     linesOf: (shared) => this.exercises.linesIn(shared),
     turnTo: (page) => this.practised((practice) => practice.turnTo(page)) ?? null,
     check: ({ trial }) => this.practised((practice) => practice.check(trial)),
@@ -159,7 +162,7 @@ export class SessionHost {
   async prepare(name: string, args: readonly unknown[]): Promise<void> {
     if (name === 'scenarios') await loadScenarios()
     if (!isPlain(name, args)) this.loaded ??= await loadLater()
-    if (name === 'course' || name === 'exercise' || name === 'linesOf' || hasExercise(args))
+    if (readsExercises(name) || hasExercise(args))
       this.reader ??= await import('../../features/practice/model/open-exercise.ts')
     if (name === 'share' || hasPacked(args[0]))
       this.packer ??= await import('../../session/share-links/packed-link.ts')

@@ -1,7 +1,9 @@
 // The arguments of calls, validated once where they enter: a page, an embedding script or another host may send anything.
+
 import * as z from 'zod/mini'
 import { CommandError } from '../commands/commands.ts'
 import type { CallName } from '../protocol/calls.ts'
+import { LEVELS } from '../protocol/incident-request.ts'
 import { files, hasProtoMember, upTo, within } from './basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from './limits.ts'
 import { visitSpec } from './visit-spec.ts'
@@ -24,6 +26,15 @@ const list = (most: number) => z.array(upTo(LIMITS.name)).check(z.maxLength(most
 
 /** Its reader judges the files. */
 const folder = z.record(upTo(LIMITS.name), z.union([z.string(), z.instanceof(Uint8Array)]))
+
+const incidentRequest = {
+  order: z.object({
+    items: z.array(z.object({ path: upTo(LIMITS.name), level: z.number(), loses: z.optional(z.string()) })),
+    varies: z.record(z.string(), z.array(z.string())),
+  }),
+  level: within(1, LEVELS.length),
+  number: within(0, 0xffff_ffff),
+}
 
 const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   open: z.tuple([
@@ -79,6 +90,10 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   ]),
   course: z.tuple([folder]),
   exercise: z.tuple([folder]),
+  chooseIncident: z.tuple([z.strictObject(incidentRequest)]),
+  makeIncident: z.tuple([
+    z.strictObject({ ...incidentRequest, folders: z.array(folder).check(z.maxLength(2)) }),
+  ]),
   skipWait: nothing,
   objection: nothing,
   hint: nothing,

@@ -14,6 +14,7 @@ import type { SequenceView } from '../sequence/view.ts'
 import type { CourseItem, ExerciseView } from './exercise-view.ts'
 import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
 import type { LineHint } from './hint-view.ts'
+import type { IncidentRequest } from './incident-request.ts'
 import type { TrialView } from './lesson-view.ts'
 import type { ReplayReport } from './replay-report.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
@@ -201,6 +202,10 @@ export interface Calls {
   course(files: FolderFiles): CourseItem
   /** The texts of an exercise. One can read them before its cluster has started. */
   exercise(files: FolderFiles): ExerciseView
+  /** The paths of the one or two folders that an incident is made of. The page fetches them for `makeIncident`. */
+  chooseIncident(request: IncidentRequest): readonly string[]
+  /** The files of the incident, as an exercise for `open`. */
+  makeIncident(request: IncidentRequest & { readonly folders: readonly FolderFiles[] }): FolderFiles
   /** The lines that somebody typed in an exercise, from the fragment of an address. */
   linesOf(shared: string): readonly { readonly at: number; readonly line: string }[]
   /** Opens a page of the exercise, and runs its scripts. 0 is the introduction. */

@@ -4,6 +4,7 @@
 
 import type { Language } from '../../cluster/api/localized-text.ts'
 import type { OpenOptions, Position } from '../../session/protocol/calls.ts'
+import { LEVELS } from '../../session/protocol/incident-request.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'
 import type { ViewName } from '../store/mode.ts'
 import { VIEWS } from '../store/mode.ts'
@@ -100,7 +101,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     exercise: read('exercise', 'validPath', parsePath),
     exercises: read('exercises', 'validPath', parsePath),
     night: read('night', 'validSeed', parseSeed),
-    level: read('level', 'validLevel', oneOf(levels)),
+    level: read('level', 'validLevel', oneOf(LEVELS)),
     exam: given('exam'),
     seed: read('seed', 'validSeed', parseSeed),
     nodes: read('nodes', 'validNodes', parseNodes),
@@ -145,8 +146,7 @@ export const etcdSizes: readonly EtcdSize[] = [1, 3, 5, 7]
 export type Masters = NonNullable<OpenOptions['masters']>
 export const masterCounts: readonly Masters[] = [1, 2, 3]
 
-const levels = [1, 2, 3, 4] as const
-export type Level = (typeof levels)[number]
+export type Level = (typeof LEVELS)[number]
 
 const oneOf =
   <T extends number | string>(valid: readonly T[]) =>

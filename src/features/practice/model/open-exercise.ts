@@ -2,5 +2,7 @@
 export { readCourse } from './format/read-course.ts'
 export { readExercise } from './format/read-exercise.ts'
 export { showExercise } from './format/show-exercise.ts'
+export { chooseNight } from './incidents/choose-night.ts'
+export { makeNight } from './incidents/make-night.ts'
 export { Practice, scenarioFor } from './practice.ts'
 export { linesIn, readRecord, writeRecord } from './record.ts'

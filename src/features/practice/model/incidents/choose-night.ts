@@ -1,27 +1,14 @@
 // The exercise that a night's number stands for. Each level has nights of its own. After them all come again, in another order.
 
+import type { IncidentRequest, NightItem } from '../../../../session/protocol/incident-request.ts'
 import { randomFrom } from '../../../../session/protocol/seeded-random.ts'
-
-/** A night as `nights/structure.json` lists it. */
-export interface NightItem {
-  readonly path: string
-  /** From 1. */
-  readonly level: number
-  /** The error of those who are lost, on a night on which only some are. Such nights can come together. */
-  readonly loses?: string
-}
 
 /** On the last level, two things break. */
 const TWO_AT_ONCE = 4
-export const LEVELS = [1, 2, 3, TWO_AT_ONCE] as const
 
-/**
- * The paths of what breaks on this night, in its order.
- * @param nights from easy to hard
- * @param number from 1
- */
-export const chooseNight = (nights: readonly NightItem[], level: number, number: number): readonly string[] =>
-  inTurn(level === TWO_AT_ONCE ? pairsOf(nights) : soloOf(nights, level), number)
+/** The folders of the incident, in the order in which their faults begin. */
+export const chooseNight = ({ order: { items }, level, number }: IncidentRequest): readonly string[] =>
+  inTurn(level === TWO_AT_ONCE ? pairsOf(items) : soloOf(items, level), number)
 
 const soloOf = (nights: readonly NightItem[], level: number): readonly (readonly string[])[] =>
   nights.filter((night) => night.level === level).map(({ path }) => [path])

@@ -1,9 +1,7 @@
 // A night that comes again is not the same: other numbers, names and versions stand in its files.
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
-
-/** The words of a night that can change, each with as many others. The first ones belong together, and so do the second ones. */
-export type Varies = Readonly<Record<string, readonly string[]>>
+import type { Varies } from '../../../../session/protocol/incident-request.ts'
 
 export const textOf = (file: string | Uint8Array | undefined): string =>
   typeof file === 'string' ? file : new TextDecoder().decode(file)

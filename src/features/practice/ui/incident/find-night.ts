@@ -1,8 +1,7 @@
 // Finds the night that the page's address names, among the exercises of the page.
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
-import { makeNight } from '../../model/incidents/make-night.ts'
-import { textOf } from '../../model/incidents/vary.ts'
+import { call } from '../../../../ui/store/host.ts'
 import { readBelow } from '../exercise/folders/folder.ts'
 import { findFolder, OWN } from '../exercise/folders/index.ts'
 
@@ -15,8 +14,9 @@ export async function findNight(number: number, level: number): Promise<FolderFi
   const folder = await findFolder(OWN)
   const order = (await folder?.read([ORDER]))?.[ORDER]
   if (folder === null || order === undefined) return null
-  return makeNight(JSON.parse(textOf(order)), (path) => readBelow(folder, `${NIGHTS}/${path}`), {
-    level,
-    number,
-  })
+  const text = typeof order === 'string' ? order : new TextDecoder().decode(order)
+  const request = { order: JSON.parse(text), level, number }
+  const paths = await call('chooseIncident', request)
+  const folders = await Promise.all(paths.map((path) => readBelow(folder, `${NIGHTS}/${path}`)))
+  return call('makeIncident', { ...request, folders })
 }

@@ -1,8 +1,8 @@
 // The levels of the nights. Three nights, each fixed within five minutes, open the next one. The browser keeps them.
 
 import { create } from 'zustand'
+import { LEVELS } from '../../../../session/protocol/incident-request.ts'
 import { keep, readKept } from '../../../../ui/store/storage.ts'
-import { LEVELS } from '../../model/incidents/choose-night.ts'
 
 const KEY = 'vitrine.nights'
 const MOST = 2_000

@@ -1,6 +1,7 @@
 // Beside the story of a night: its time and its cost, the reader's way, and a short one.
 
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import { LEVELS } from '../../../../session/protocol/incident-request.ts'
 import '../../../../ui/column/reading-column.css'
 import './night.css'
 import { useEffect, useState } from 'react'
@@ -12,7 +13,6 @@ import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { call } from '../../../../ui/store/host.ts'
-import { LEVELS } from '../../model/incidents/choose-night.ts'
 import { helpOpened } from '../exercise/help-opened.ts'
 import { NowHint } from '../exercise/now-hint.tsx'
 import { OwnWay } from '../exercise/own-acts.tsx'
