@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { checkImports } from './import-check.ts'
-import { foldersOfParts, keptApart, layers } from './import-rules.ts'
+import { acyclicFolders, foldersOfParts, keptApart, layers, topFolders } from './import-rules.ts'
 import type { SourceFile } from './source-tree.ts'
 
 /** Builds a tree of sources from lines such as `'src/a.ts': "import './b.ts'"`. Imported files that are missing are created empty. */
@@ -28,7 +28,7 @@ test.each(layers.map((layer) => [layer.path, layer] as const))(
     for (const target of layer.imports)
       expect(violationsOf({ [from]: `import { x } from '/${fileIn(target, 'target')}'` })).toEqual([])
     for (const target of layer.types ?? []) {
-      const to = target === 'src/' ? 'src/sim/kernel/target.ts' : fileIn(target, 'target')
+      const to = fileIn(target, 'target')
       expect(violationsOf({ [from]: `import type { X } from '/${to}'` })).toEqual([])
       expect(violationsOf({ [from]: `import { type X } from '/${to}'` })[0]).toContain(
         'only with `import type`',
@@ -37,14 +37,7 @@ test.each(layers.map((layer) => [layer.path, layer] as const))(
   },
 )
 
-const anywhere = [
-  'src/kernel/',
-  'src/cluster/api/',
-  'src/cluster/network/',
-  'src/cluster/etcd/',
-  'src/cluster/client/',
-]
-const everyLayer = [...new Set([...anywhere, ...layers.map(({ path }) => path)])]
+const everyLayer = layers.map(({ path }) => path)
 
 test.each(layers.map((layer) => [layer.path, layer] as const))(
   '%s: every other layer is refused',
@@ -52,13 +45,12 @@ test.each(layers.map((layer) => [layer.path, layer] as const))(
     const from = fileIn(layer.path, 'from')
     const allowed = [layer.path, ...layer.imports, ...(layer.types ?? [])]
     const refused = everyLayer.filter((path) => !allowed.some((folder) => path.startsWith(folder)))
-    if (layer.path !== 'src/features/lessons/scenarios/' && layer.path !== 'src/cluster/')
-      expect(refused.length).toBeGreaterThan(3)
+    expect(refused.length).toBeGreaterThan(3)
     for (const path of refused) {
       const text = `import type { X } from '/${fileIn(path, 'target')}'`
-      expect(violationsOf({ [from]: text }), `${layer.path} → ${path}`).toEqual([
+      expect(violationsOf({ [from]: text }), `${layer.path} → ${path}`).toContainEqual(
         expect.stringContaining(`${layer.path} may not import`),
-      ])
+      )
     }
   },
 )
@@ -71,7 +63,66 @@ test.each(
     expect(violationsOf({ [from]: `import x from '${name}'` })[0]).toContain('may not import the package')
 })
 
-test.each(foldersOfParts.map(({ path }) => path))('%s: no part imports a sibling', (path) => {
+test('src has nine folders, and each has a layer', () => {
+  expect(topFolders.join(' ')).toBe('kernel linux cluster tools checks session ui features hosts')
+  expect(new Set(layers.map(({ path }) => path.split('/')[1]))).toEqual(new Set(topFolders))
+})
+
+test.each(topFolders.slice(0, -1))('%s imports no later folder', (folder) => {
+  const from = `src/${folder}/from.ts`
+  for (const later of topFolders.slice(topFolders.indexOf(folder) + 1))
+    expect(violationsOf({ [from]: `import type { X } from '/src/${later}/target.ts'` })).toContainEqual(
+      expect.stringContaining(`may not import src/${later}/target.ts`),
+    )
+})
+
+test('the order of the folders is checked apart from the layers', () => {
+  const orderViolations = (target: string): readonly string[] =>
+    violationsOf({ 'src/features/new/a.ts': `import '/${target}'` }).filter((text) =>
+      text.includes('The order is'),
+    )
+  expect(orderViolations('src/hosts/page/b.ts')).toHaveLength(1)
+  expect(orderViolations('src/ui/b.ts')).toEqual([])
+})
+
+test('no layer allows an import from a later folder', () => {
+  const rank = (path: string): number => topFolders.indexOf(path.split('/')[1] ?? '')
+  for (const { path, imports, types = [] } of layers)
+    expect(
+      [...imports, ...types].filter((target) => rank(target) > rank(path)),
+      path,
+    ).toEqual([])
+})
+
+test.each(acyclicFolders)('%s: its subfolders form no cycle, even through different files', (folder) => {
+  const cyclesOf = (files: Record<string, string>): readonly string[] =>
+    violationsOf(files).filter((text) => text.startsWith('Folders in'))
+  const chain = {
+    [`${folder}one/a.ts`]: `import '/${folder}two/deep/a.ts'`,
+    [`${folder}two/b.ts`]: `import type { X } from '/${folder}loose.ts'`,
+  }
+  const back = `import '/${folder}one/b.ts'`
+  expect(cyclesOf(chain)).toEqual([])
+  expect(cyclesOf({ ...chain, [`${folder}two/b.test.ts`]: back })).toEqual([])
+  expect(cyclesOf({ ...chain, [`${folder}loose.ts`]: back })).toEqual([
+    `Folders in ${folder} import each other: loose → one (1), one → two (1), two → loose (1).`,
+  ])
+})
+
+test('a feature imports no other feature, but the page imports both', () => {
+  const text = "import '/src/features/practice/ui/b.ts'"
+  expect(violationsOf({ 'src/features/lessons/ui/a.ts': text })).toContainEqual(
+    expect.stringContaining('lessons may not import its sibling practice'),
+  )
+  expect(violationsOf({ 'src/hosts/page/a.ts': `${text}; import '/src/features/lessons/ui/a.ts'` })).toEqual(
+    [],
+  )
+})
+
+// The parts of `src/features/` are layers of their own, and have the test above.
+const partsInOneLayer = foldersOfParts.map(({ path }) => path).filter((path) => path !== 'src/features/')
+
+test.each(partsInOneLayer)('%s: no part imports a sibling', (path) => {
   const one = `${path}one${path.startsWith('src/ui') ? '/view' : ''}.ts`
   const two = `/${path}two/part.ts`
   for (const text of [
@@ -87,64 +138,67 @@ test.each(foldersOfParts.map(({ path }) => path))('%s: no part imports a sibling
 })
 
 test.each([
-  ['two files', { 'src/sim/a.ts': "import '/src/sim/b.ts'", 'src/sim/b.ts': "import '/src/sim/a.ts'" }],
+  [
+    'two files',
+    { 'src/kernel/a.ts': "import '/src/kernel/b.ts'", 'src/kernel/b.ts': "import '/src/kernel/a.ts'" },
+  ],
   [
     'three files, through types and an export',
     {
-      'src/sim/a.ts': "import type { B } from '/src/sim/b.ts'",
-      'src/sim/b.ts': "export * from '/src/sim/c.ts'",
-      'src/sim/c.ts': "export type A = import('/src/sim/a.ts').A",
+      'src/kernel/a.ts': "import type { B } from '/src/kernel/b.ts'",
+      'src/kernel/b.ts': "export * from '/src/kernel/c.ts'",
+      'src/kernel/c.ts': "export type A = import('/src/kernel/a.ts').A",
     },
   ],
-  ['itself', { 'src/sim/a.ts': "import '/src/sim/a.ts'" }],
+  ['itself', { 'src/kernel/a.ts': "import '/src/kernel/a.ts'" }],
 ])('a circular import of %s is refused', (_, files) => {
   expect(violationsOf(files)).toEqual([`Circular import: ${Object.keys(files).join(', ')}.`])
 })
 
 test('a diamond is not circular', () => {
   const files = {
-    'src/sim/a.ts': "import '/src/sim/b.ts'; import '/src/sim/c.ts'",
-    'src/sim/b.ts': "import '/src/sim/d.ts'",
-    'src/sim/c.ts': "import '/src/sim/d.ts'; import '/src/sim/b.ts'",
+    'src/kernel/a.ts': "import '/src/kernel/b.ts'; import '/src/kernel/c.ts'",
+    'src/kernel/b.ts': "import '/src/kernel/d.ts'",
+    'src/kernel/c.ts': "import '/src/kernel/d.ts'; import '/src/kernel/b.ts'",
   }
   expect(violationsOf(files)).toEqual([])
 })
 
 test('tests may import across layers, but nothing imports a test, nor the product what is for testing', () => {
-  const test = 'src/sim/kernel/a.test.ts'
-  expect(violationsOf({ [test]: "import '/src/ui/b.ts'; import '/src/sim/testing/pod.ts'" })).toEqual([])
-  expect(violationsOf({ 'src/sim/kernel/b.test.ts': `import '/${test}'` })).toHaveLength(1)
-  expect(violationsOf({ 'src/sim/kernel/b.ts': `import '/${test}'` })).toHaveLength(1)
-  expect(violationsOf({ 'src/cluster/world.ts': "import '/src/sim/testing/pod.ts'" })).toHaveLength(1)
+  const test = 'src/kernel/a.test.ts'
+  expect(violationsOf({ [test]: "import '/src/ui/b.ts'; import '/src/cluster/testing/pod.ts'" })).toEqual([])
+  expect(violationsOf({ 'src/kernel/b.test.ts': `import '/${test}'` })).toHaveLength(1)
+  expect(violationsOf({ 'src/kernel/b.ts': `import '/${test}'` })).toHaveLength(1)
+  expect(violationsOf({ 'src/cluster/world.ts': "import '/src/cluster/testing/pod.ts'" })).toHaveLength(1)
 })
 
 test('the page loads the simulation neither directly nor through a file that may', () => {
   const files = {
-    'src/hosts/page/main.tsx': "import '/src/protocol/calls.ts'",
+    'src/hosts/page/main.tsx': "import '/src/session/protocol/calls.ts'",
     'src/session/protocol/calls.ts': "import { x } from '/src/session/a.ts'",
   }
   expect(violationsOf(files)).toContainEqual(
     `src/session/protocol/calls.ts:1: the page would load src/hosts/page/main.tsx → src/session/protocol/calls.ts → src/session/a.ts. ${keptApart.why}`,
   )
-  expect(violationsOf({ 'src/hosts/page/main.tsx': "import W from '/src/worker/worker.ts?worker'" })).toEqual(
-    [],
-  )
+  expect(
+    violationsOf({ 'src/hosts/page/main.tsx': "import W from '/src/hosts/worker/worker.ts?worker'" }),
+  ).toEqual([])
 })
 
 test.each([
-  ["import x from '/src/sim/kernel/b.ts'"],
-  ["export * from '/src/sim/kernel/b.ts'"],
-  ["export { x } from '/src/sim/kernel/b.ts'"],
-  ["const x = import('/src/sim/kernel/b.ts')"],
-  ["import '/src/sim/kernel/b.ts'"],
+  ["import x from '/src/kernel/b.ts'"],
+  ["export * from '/src/kernel/b.ts'"],
+  ["export { x } from '/src/kernel/b.ts'"],
+  ["const x = import('/src/kernel/b.ts')"],
+  ["import '/src/kernel/b.ts'"],
 ])('a run-time import is recognized: %s', (text) => {
-  expect(violationsOf({ 'src/scenarios/a.ts': text })).toHaveLength(1)
+  expect(violationsOf({ 'src/features/lessons/scenarios/a.ts': text })).toHaveLength(1)
 })
 
 test('a file outside every layer, and an import of a file that is not there, are refused', () => {
   expect(violationsOf({ 'src/elsewhere/a.ts': '' })).toEqual([expect.stringContaining('belongs to no layer')])
-  const files = [{ path: 'src/sim/a.ts', text: "import './gone.ts'" }]
-  expect(checkImports(files).violations).toEqual(['src/sim/a.ts:1: src/sim/gone.ts does not exist.'])
+  const files = [{ path: 'src/kernel/a.ts', text: "import './gone.ts'" }]
+  expect(checkImports(files).violations).toEqual(['src/kernel/a.ts:1: src/kernel/gone.ts does not exist.'])
 })
 
 test('a rule whose folder is empty is stale', () => {
