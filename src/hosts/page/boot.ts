@@ -138,7 +138,8 @@ function openPasted(): void {
 /** Opens a session, and says so if it comes from a link that doesn't replay as it was made. */
 async function openAndReport(options: OpenOptions): Promise<void> {
   const { replay } = await call('open', options)
-  if (replay !== undefined) await (await import('../../ui/store/replay-notice.ts')).notifyOfReplay(replay)
+  if (replay !== undefined)
+    await (await import('../../ui/page-frame/replay-notice.ts')).notifyOfReplay(replay)
 }
 
 /** After the browser's Back, returns the cluster that the user had left. */

@@ -8,8 +8,8 @@ import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useLanguage, useLateTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { describeSkipped } from '../../../../ui/page-frame/replay-notice.ts'
 import { addressWith } from '../../../../ui/store/address-with.ts'
-import { describeSkipped } from '../../../../ui/store/replay-notice.ts'
 import type { Done, Played } from './replay.ts'
 
 /** The most lines of an output that are shown. The cluster has all. */

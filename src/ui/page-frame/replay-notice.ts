@@ -4,8 +4,8 @@ import type { Language } from '../../cluster/api/localized-text.ts'
 import type { ReplayReport } from '../../session/protocol/replay-report.ts'
 import type { LateCatalogue } from '../i18n/catalogue.ts'
 import { lateTexts } from '../i18n/load-texts.ts'
-import { notify } from './notices.ts'
-import { useSettings } from './settings.ts'
+import { notify } from '../store/notices.ts'
+import { useSettings } from '../store/settings.ts'
 
 const MAX_LABELS = 3
 
