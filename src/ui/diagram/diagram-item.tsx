@@ -1,4 +1,4 @@
-// Anything of the stage that can be pointed at, chosen and acted on: a button that shares the page's one cursor.
+// An item of the Map or the Architecture view that the user can hover, select and act on. All views share one selection.
 
 import type { CSSProperties, KeyboardEvent, MouseEvent, PointerEvent, ReactNode } from 'react'
 import { useRef } from 'react'

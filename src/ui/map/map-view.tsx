@@ -1,4 +1,4 @@
-// The stage: the cluster as a picture between two lines, drawn from the view alone. It is laid out for the space that it has; zoom and pan
+// The Map view: the cluster as a picture between two lines, drawn from the view alone. It is laid out for the space that it has; zoom and pan
 // are the reader's. Arrow keys go from thing to thing.
 
 import '@xyflow/react/dist/base.css'

@@ -1,4 +1,4 @@
-// Draws the messages on the wires, and the numbers that they leave behind. Both need to know where a ticket rests.
+// Draws requests, responses and watch events on the wires, and the step numbers that they leave behind.
 
 import { useEffect, useMemo, useState } from 'react'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'

@@ -1,4 +1,4 @@
-// Draws the packets in flight once for each frame of the screen, straight into the DOM: React would be the slowest way
+// Draws requests, responses and watch events once for each frame of the screen, straight into the DOM: React would be the slowest way
 // to move a dot. The elements are pooled; the labels are HTML, because only they know how wide their text is.
 
 import { useEffect, useRef } from 'react'
