@@ -34,6 +34,3 @@ const preparationOf = ({ prepare }: Scenario): Chapter => ({
   expect: [{ quiet: true }],
   within: '10m',
 })
-
-/** The id of a lesson's first step, before anything happens. A scenario may use it in place of a milestone's id. */
-export const OPENING = 'opening'

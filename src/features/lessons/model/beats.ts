@@ -1,7 +1,7 @@
 // A lesson's beats, from its scenario: an opening, then one for each milestone, or for several that are shown together.
 import type { BeatText } from '../../../session/protocol/lesson-view.ts'
+import { OPENING } from '../../../session/scenarios/opening.ts'
 import type { Chapter, Milestone, Scenario } from '../../../session/scenarios/scenario.ts'
-import { OPENING } from '../../../session/scenarios/scenario.ts'
 
 export interface Beat {
   /** Null for the opening. */
