@@ -11,7 +11,7 @@ import { parseScenario } from '../src/session/scenarios/scenario-file.ts'
 import { Session } from '../src/session/session.ts'
 import { worldFor } from '../src/session/world.ts'
 import { COMMANDS } from '../src/tools/kubectl/commands/index.ts'
-import { commandsArrive } from '../src/tools/kubectl/commands/later.ts'
+import { commandsArrive } from '../src/tools/kubectl/commands/lazy.ts'
 import type { Timing } from './measure.ts'
 import { cpuOf, summary, time } from './measure.ts'
 

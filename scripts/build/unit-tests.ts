@@ -24,7 +24,7 @@ export const ONLY_SWEPT = [
   'src/cluster/node/every-message.test.ts',
 ]
 
-export const SETUP = 'src/tools/terminal/testing/load-tools.ts'
+export const SETUP = 'src/hosts/session-host/testing/load-all-code.ts'
 
 /** The folder of the compiled tests. It mirrors the sources. */
 export const COMPILED = '.cache/unit'

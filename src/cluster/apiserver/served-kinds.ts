@@ -8,7 +8,7 @@ import { customDefinition, isCustom } from './custom/custom-kinds.ts'
 import { FURTHER_KINDS } from './kinds/further-kinds.ts'
 import { FORMER_KINDS, KINDS, VIEWS } from './kinds/index.ts'
 import type { KindDefinition } from './kinds/shared/kind-definition.ts'
-import { ruleParts } from './rule-parts.ts'
+import { ruleParts } from './lazy-rules.ts'
 
 export interface ServedKind {
   /** `pods`, `deployments.apps`: the key of the kind's watch cache. */

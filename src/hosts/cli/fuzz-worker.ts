@@ -1,8 +1,8 @@
 // A worker thread of `vitrine fuzz`: plays the seeds that it is sent, one after the other.
 import { parentPort, workerData } from 'node:worker_threads'
-import { loadTools } from '../../tools/programs/load-tools.ts'
 import { profiles } from '../fuzzer/profiles.ts'
 import { runSeed } from '../fuzzer/seed.ts'
+import { loadTools } from '../session-host/lazy-code.ts'
 import type { FromWorker, WorkerTask } from './fuzz-pool.ts'
 
 const task = workerData as WorkerTask

@@ -1,7 +1,7 @@
 // The command line's entry: the arguments and streams of this process, and its exit code.
 
-import { loadTools } from '../../tools/programs/load-tools.ts'
 import { loadScenarios } from '../session-host/built-in-scenarios.ts'
+import { loadTools } from '../session-host/lazy-code.ts'
 import { runCommandLine } from './command-line.ts'
 import { endWhenUnread, terminalOf } from './terminal.ts'
 

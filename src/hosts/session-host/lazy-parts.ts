@@ -1,7 +1,7 @@
 // Loads the parts of the session that a lesson can begin without: the log, the sequence, the inspector, exports, the checks, the
 // readers of files and links, and some programs. They arrive after the first picture, or before the first call that needs them.
 
-import { loadTools } from '../../tools/programs/load-tools.ts'
+import { loadTools } from './lazy-code.ts'
 
 export type Later = Awaited<ReturnType<typeof loadLater>>
 

@@ -38,7 +38,6 @@ import type * as PackedLink from '../../session/share-links/packed-link.ts'
 import type { GivenTexts, SharedSession } from '../../session/share-links/write-link.ts'
 import { hasPacked, isShort, share } from '../../session/share-links/write-link.ts'
 import { worldFor } from '../../session/world.ts'
-import { loadToolsFor } from '../../tools/programs/load-tools.ts'
 import {
   findScenario,
   isFromKubeadm,
@@ -46,6 +45,7 @@ import {
   ownOperations,
   scenarioSummaries,
 } from './built-in-scenarios.ts'
+import { loadToolsFor } from './lazy-code.ts'
 import type { Later } from './lazy-parts.ts'
 import { loadLater } from './lazy-parts.ts'
 import { readsExercises } from './questions.ts'

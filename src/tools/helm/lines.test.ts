@@ -1,7 +1,7 @@
 // Runs lines of which the real helm was recorded, in a folder with charts: what it prints, its errors and its exit code.
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../programs/load-tools.ts'
+import { loadTools } from '../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../terminal/testing/terminal.ts'
 import { KNOWN_FAILURES } from './testing/known-failures.ts'
 

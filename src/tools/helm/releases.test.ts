@@ -1,6 +1,6 @@
 // Releases in a cluster: what `helm` changes there, and what it leaves to others.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../programs/load-tools.ts'
+import { loadTools } from '../../hosts/session-host/lazy-code.ts'
 import type { Output } from '../terminal/testing/terminal.ts'
 import { Terminal } from '../terminal/testing/terminal.ts'
 

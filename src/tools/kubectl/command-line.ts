@@ -13,7 +13,7 @@ import type { FlagSpec, Flags } from '../shared/flags.ts'
 import { firstWord, GLOBAL_FLAGS, parseFlags } from '../shared/flags.ts'
 import { alignTabs, DESCRIBE_TABS } from '../shared/print/tab-writer.ts'
 import type { Command, LaterParts } from './command.ts'
-import { commandsFor, NAMES } from './commands/later.ts'
+import { commandsFor, NAMES } from './commands/lazy.ts'
 import { accessBy } from './kubeconfig.ts'
 import type { Files } from './manifests/files.ts'
 

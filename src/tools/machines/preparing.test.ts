@@ -1,6 +1,6 @@
 // Prepares a machine for Kubernetes as people do: with kernel settings, and with a container runtime and its service.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../programs/load-tools.ts'
+import { loadTools } from '../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../terminal/testing/terminal.ts'
 
 let terminal: Terminal

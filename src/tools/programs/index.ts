@@ -4,7 +4,7 @@ import type { Programs } from '../../linux/shell/program.ts'
 import { PROGRAMS } from '../../linux/shell/programs/index.ts'
 import { isCommand } from '../kubectl/command-line.ts'
 import { CLIENT_PROGRAMS } from './kubectl-and-editors.ts'
-import { LATER_PROGRAMS } from './later.ts'
+import { LATER_PROGRAMS } from './lazy.ts'
 
 /** Commands that both kubectl and the shell have. The pattern matches lines for kubectl. */
 const SHARED: Readonly<Record<string, RegExp>> = {

@@ -16,7 +16,7 @@ import { isCommand, runKubectl } from '../kubectl/command-line.ts'
 import type { Files } from '../kubectl/manifests/files.ts'
 import type { ComputerEffect } from '../shared/effects.ts'
 import { editText } from '../shared/effects.ts'
-import { pageAt, tools } from './later.ts'
+import { pageAt, tools } from './lazy.ts'
 
 const MAX_WORDS = 1_000
 /** The most files to pass to kubectl. A line usually needs only a few. */

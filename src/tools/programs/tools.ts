@@ -19,7 +19,7 @@ import { enterNode } from '../ssh/ssh.ts'
 import { yq } from '../yq/index.ts'
 import { KEY_PROGRAMS } from './key-programs.ts'
 import { printedTo } from './kubectl-and-editors.ts'
-import type { Tools } from './later.ts'
+import type { Tools } from './lazy.ts'
 import { EQUIPMENT, runOn, SSH_PROGRAMS } from './on-machines.ts'
 
 const clusterTool: LongProgram = function* (run) {

@@ -15,7 +15,7 @@ import { actingAs, step } from '../../linux/shell/system.ts'
 import { noteTyped } from '../../linux/shell/typed-lines.ts'
 import { Variables } from '../../linux/shell/variables.ts'
 import { LAPTOP_PROGRAMS } from '../programs/index.ts'
-import { tools } from '../programs/later.ts'
+import { tools } from '../programs/lazy.ts'
 
 /** A background job of the terminal. */
 interface Job {

@@ -1,6 +1,6 @@
 // Refuses a Pod whose RuntimeClass does not exist, and gives others what their class says. The rules arrive later, in `further/`.
 import type { Pod } from '../../api/objects.ts'
-import { furtherParts } from '../further-parts.ts'
+import { furtherParts } from '../lazy-handlers.ts'
 import type { AdmissionPlugin } from './shared/plugin.ts'
 import { isPod } from './shared/plugin.ts'
 

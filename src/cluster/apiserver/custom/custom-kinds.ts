@@ -14,7 +14,7 @@ import type { CustomResourceDefinition } from '../kinds/custom-resource-definiti
 import { AGE_COLUMN, ageOf, NAME_COLUMN, sinceTime } from '../kinds/shared/columns.ts'
 import type { Column, KindDefinition, ScalePaths } from '../kinds/shared/kind-definition.ts'
 import { bumpGeneration, defineKind, withMeta } from '../kinds/shared/kind-definition.ts'
-import { ruleParts } from '../rule-parts.ts'
+import { ruleParts } from '../lazy-rules.ts'
 import type { Schema } from './custom-schema.ts'
 import { shaped, unknownFields } from './custom-schema.ts'
 

@@ -1,6 +1,6 @@
 // The code that arrives later; see `further-parts.ts`.
 import { convertEvents, inAskedVersion } from '../custom/stored-versions.ts'
-import type { FurtherParts } from '../further-parts.ts'
+import type { FurtherParts } from '../lazy-handlers.ts'
 import { metricsOf } from './metrics.ts'
 import { keepOwnObjects } from './own-objects.ts'
 import { withNewResources } from './pod-resize.ts'

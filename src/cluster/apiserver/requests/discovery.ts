@@ -8,7 +8,7 @@ import type { KindNames } from '../kinds/further-kinds.ts'
 import { FURTHER_KINDS } from '../kinds/further-kinds.ts'
 import { FORMER_KINDS, KINDS, VIEWS } from '../kinds/index.ts'
 import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
-import { ruleParts } from '../rule-parts.ts'
+import { ruleParts } from '../lazy-rules.ts'
 import { openapiDocument } from './openapi.ts'
 import { respond, respondStatus } from './request.ts'
 

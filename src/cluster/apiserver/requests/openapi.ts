@@ -5,7 +5,7 @@ import { patchStrategyOf } from '../../api/patches/patch-strategies.ts'
 import type { FieldType, ScalarType } from '../../api/schema/schema.ts'
 import { structFields } from '../../api/schema/schema.ts'
 import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
-import { ruleParts } from '../rule-parts.ts'
+import { ruleParts } from '../lazy-rules.ts'
 
 type Document = Readonly<Record<string, unknown>>
 

@@ -25,7 +25,7 @@ import {
   eventRecorderTasks,
 } from '../../client/index.ts'
 import type { ProbeAnswer } from '../../images/index.ts'
-import { machineParts } from '../machine-parts.ts'
+import { machineParts } from '../lazy-machine.ts'
 import type { CriEventMessage, CriResultMessage, RuntimeImage, RuntimeStatus } from '../runtime/cri.ts'
 import { serveContainer } from './containers/container-logs.ts'
 import { stopAfterHook } from './containers/hooks.ts'

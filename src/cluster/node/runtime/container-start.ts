@@ -15,7 +15,7 @@ import {
   withPortTaken,
   withUnwritableRoot,
 } from '../../images/index.ts'
-import { machineParts } from '../machine-parts.ts'
+import { machineParts } from '../lazy-machine.ts'
 import type { Caller } from './caller.ts'
 import { isGone, reply } from './callers.ts'
 import { componentOf } from './components.ts'

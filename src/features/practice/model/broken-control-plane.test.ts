@@ -1,6 +1,6 @@
 // Exercises break a manifest of the control plane. The reader finds out what is wrong, and mends it.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { readExercise } from './format/read-exercise.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
 import { runExercise } from './run-exercise.ts'

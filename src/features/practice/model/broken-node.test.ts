@@ -1,6 +1,6 @@
 // A node is not ready, for one of the usual reasons. The reader finds it from the terminal, and mends it.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
 
 beforeAll(loadTools)

@@ -1,6 +1,6 @@
 // Administrators upgrade a cluster, renew its certificates, and build one from nothing.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
 
 beforeAll(loadTools)

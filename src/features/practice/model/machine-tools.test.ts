@@ -1,6 +1,6 @@
 // Tests cron, hosts files, proxies, metrics and other tools as exercises use them.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
 
 let terminal: Terminal

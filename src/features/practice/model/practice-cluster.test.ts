@@ -1,6 +1,6 @@
 // Features that exercises need in their cluster. Each test types a person's lines, and a script checks the result.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { readExercise } from './format/read-exercise.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
 import { runExercise } from './run-exercise.ts'

@@ -1,10 +1,10 @@
 // An administrator saves etcd's data, loses them, and restores them, in each of the usual ways.
 import { beforeAll, expect, test } from 'vitest'
+import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import { Session } from '../../../session/session.ts'
 import { judge } from '../../../session/testing/judged.ts'
 import { worldFor } from '../../../session/world.ts'
-import { loadTools } from '../../../tools/programs/load-tools.ts'
 import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
 import { readExercise } from './format/read-exercise.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'

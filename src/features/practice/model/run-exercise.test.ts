@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it, test } from 'vitest'
-import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { readExercise } from './format/read-exercise.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
 import type { ExerciseResult } from './run-exercise.ts'

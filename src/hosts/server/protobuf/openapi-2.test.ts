@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest'
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import { openapiDocument } from '../../../cluster/apiserver/requests/openapi.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { loadTools } from '../../../tools/programs/load-tools.ts'
+import { loadTools } from '../../session-host/lazy-code.ts'
 import { encodeOpenapi2 } from './openapi-2.ts'
 
 beforeAll(loadTools)

@@ -1,7 +1,7 @@
 // All programs that behave the same wherever they are installed.
 import type { Programs } from '../program.ts'
 import { SHELL_PROGRAMS } from '../shell-program.ts'
-import { LATER } from './later.ts'
+import { LATER } from './lazy.ts'
 import { SYSTEM_PROGRAMS } from './system.ts'
 import { SHOWING } from './text/showing.ts'
 import { WAITING_PROGRAMS } from './waiting.ts'

@@ -1,6 +1,6 @@
 // Images that people build on a machine, and containers that they run there without Kubernetes.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../programs/load-tools.ts'
+import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../../terminal/testing/terminal.ts'
 
 let terminal: Terminal

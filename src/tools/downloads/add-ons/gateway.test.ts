@@ -1,6 +1,6 @@
 // A gateway in a cluster, from its installation by web addresses to the answers of the Services behind it.
 import { expect, test } from 'vitest'
-import { loadTools } from '../../programs/load-tools.ts'
+import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../../terminal/testing/terminal.ts'
 
 const INSTALLED = [

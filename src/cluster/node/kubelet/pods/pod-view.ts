@@ -1,7 +1,7 @@
 // The state of a Pod as a sync sees it, taken at one moment: later changes are for the next sync.
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context } from '../../../../kernel/process.ts'
-import { machineParts } from '../../machine-parts.ts'
+import { machineParts } from '../../lazy-machine.ts'
 import { probeFindings } from '../containers/prober.ts'
 import type { PodView } from '../effects.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LATER, mayRunLater } from './later.ts'
+import { LATER, mayRunLater } from './lazy.ts'
 import { RARE } from './rare.ts'
 
 test.each(['quick', 'long'] as const)('each of the %s programs arrives', (kind) => {

@@ -1,20 +1,20 @@
 // The door through which the later programs come.
 
-import { furtherPartsArrive } from '../../cluster/apiserver/further-parts.ts'
-import { rulePartsArrive } from '../../cluster/apiserver/rule-parts.ts'
-import { machinePartsArrive } from '../../cluster/node/machine-parts.ts'
-import { mayRunLater, programsArrive } from '../../linux/shell/programs/later.ts'
-import { commandsArrive, isFirst } from '../kubectl/commands/later.ts'
-import { commandsIn } from '../shared/first-command.ts'
-import { arrive, needTools } from './later.ts'
+import { furtherPartsArrive } from '../../cluster/apiserver/lazy-handlers.ts'
+import { rulePartsArrive } from '../../cluster/apiserver/lazy-rules.ts'
+import { machinePartsArrive } from '../../cluster/node/lazy-machine.ts'
+import { mayRunLater, programsArrive } from '../../linux/shell/programs/lazy.ts'
+import { commandsArrive, isFirst } from '../../tools/kubectl/commands/lazy.ts'
+import { arrive, needTools } from '../../tools/programs/lazy.ts'
+import { commandsIn } from '../../tools/shared/first-command.ts'
 
 const loadShellPrograms = async (): Promise<void> =>
-  programsArrive((await import('./any-computer.ts')).ANY_COMPUTER)
+  programsArrive((await import('../../tools/programs/any-computer.ts')).ANY_COMPUTER)
 
 /** The user's own programs run those of the shell, too. */
 async function loadPrograms(): Promise<void> {
   const [{ TOOLS }, { MACHINE_PARTS }, { RULE_PARTS, FURTHER_PARTS }] = await Promise.all([
-    import('./tools.ts'),
+    import('../../tools/programs/tools.ts'),
     import('../../cluster/node/machine/index.ts'),
     import('../../cluster/apiserver/rules/index.ts'),
     loadShellPrograms(),
@@ -26,10 +26,10 @@ async function loadPrograms(): Promise<void> {
 }
 
 const loadCommands = async (): Promise<void> =>
-  commandsArrive((await import('../kubectl/commands/index.ts')).COMMANDS)
+  commandsArrive((await import('../../tools/kubectl/commands/index.ts')).COMMANDS)
 
 /** It's larger than all others together. */
-const loadJq = async (): Promise<void> => (await import('../jq/code.ts')).compileJq()
+const loadJq = async (): Promise<void> => (await import('../../tools/jq/code.ts')).compileJq()
 
 /** Await this before running any line that doesn't come from a lesson. */
 export async function loadTools(): Promise<void> {

@@ -1,4 +1,4 @@
 // Loads all programs before the tests, because tests may run any of them.
-import { loadTools } from '../../programs/load-tools.ts'
+import { loadTools } from '../lazy-code.ts'
 
 await loadTools()

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { COMMANDS } from './index.ts'
-import { commandsFor, isFirst, NAMES } from './later.ts'
+import { commandsFor, isFirst, NAMES } from './lazy.ts'
 
 test('the names are those of all commands', () => {
   expect([...NAMES]).toEqual(COMMANDS.flatMap(({ name, aliases = [] }) => [name, ...aliases]))
