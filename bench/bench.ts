@@ -4,6 +4,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { Lesson } from '../src/features/lessons/model/lesson.ts'
+import { lazyCode } from '../src/hosts/session-host/lazy-code.ts'
 import { Screen } from '../src/hosts/session-host/screen.ts'
 import { Kernel } from '../src/kernel/kernel.ts'
 import { diagnoseAtCursor } from '../src/session/diagnosis/index.ts'
@@ -22,7 +23,7 @@ const seeks = 300
 function open(name: string): Session {
   const file = new URL(`../src/features/lessons/scenarios/${name}.yaml`, import.meta.url)
   const scenario = parseScenario(readFileSync(file, 'utf8'))
-  return new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  return new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed, lazyCode) })
 }
 
 type Row = readonly [what: string, figure: string]
@@ -103,7 +104,7 @@ function measureCheckpoints(): Row[] {
     for (let delivery = 0; delivery < 50; delivery++) kernel.step()
   })
   const checkpoint = kernel.checkpoint()
-  const { options } = worldFor(session.scenario, session.seed)
+  const { options } = worldFor(session.scenario, session.seed, lazyCode)
   const restored = time(100, () => void Kernel.restore(options, checkpoint))
   const forked = time(20, () => void session.branch.fork('twin', session.cursor, 'bench'))
   return [
@@ -122,7 +123,12 @@ function measureDiagnosis(): Row[] {
     readFileSync(new URL('../src/features/lessons/scenarios/lab.yaml', import.meta.url), 'utf8'),
   )
   const scenario = { ...lab, topology: { ...lab.topology, nodes: 1_000, ...apiQpsFor(1_000) } }
-  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1), own: lab.topology })
+  const session = new Session({
+    scenario,
+    seed: 1,
+    world: worldFor(scenario, 1, lazyCode),
+    own: lab.topology,
+  })
   const pass = (seconds: number): void => session.goTo(session.cursor + seconds * 1_000_000)
   for (let number = 0; number < 20; number++) {
     session.kubectl(`create deployment web-${number} --image=nginx:1.29 --replicas=500`, {})

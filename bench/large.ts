@@ -4,6 +4,7 @@
 import { parseArgs } from 'node:util'
 import { serialize } from 'node:v8'
 import { Lesson } from '../src/features/lessons/model/lesson.ts'
+import { lazyCode } from '../src/hosts/session-host/lazy-code.ts'
 import { Screen } from '../src/hosts/session-host/screen.ts'
 import { clusterState } from '../src/session/exports/cluster-state.ts'
 import { Player } from '../src/session/playback/player.ts'
@@ -11,7 +12,7 @@ import { parseScenario } from '../src/session/scenarios/scenario-file.ts'
 import { Session } from '../src/session/session.ts'
 import { worldFor } from '../src/session/world.ts'
 import { COMMANDS } from '../src/tools/kubectl/commands/index.ts'
-import { commandsArrive } from '../src/tools/kubectl/commands/lazy.ts'
+import { LAZY_COMMANDS } from '../src/tools/kubectl/commands/lazy.ts'
 import type { Timing } from './measure.ts'
 import { cpuOf, summary, time } from './measure.ts'
 
@@ -78,11 +79,11 @@ function measurePlay(
   }
 }
 
-commandsArrive(COMMANDS)
+lazyCode.set(LAZY_COMMANDS, COMMANDS)
 const scenario = parseScenario(scenarioFile)
 let session: Session | undefined
 const opening = cpuOf(() => {
-  session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1) })
+  session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1, lazyCode) })
 })
 if (session === undefined) throw new Error('there is no session')
 const opened = session

@@ -1,5 +1,5 @@
 // Generates src/cluster/api/schema/schema.generated.ts: which fields each API type has, and of which Go type. The types that only few
-// clusters need are in further-schema.generated.ts, which a page loads later.
+// clusters need are in further-schema.generated.ts.
 // Source: the model classes of @kubernetes/client-node, which are generated from the Kubernetes OpenAPI
 // document. The package is installed into a temporary folder, as nothing else here needs it.
 // Run: node scripts/generate/api-schema.mjs

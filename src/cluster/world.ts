@@ -2,7 +2,7 @@
 
 import type { Address } from '../kernel/address.ts'
 import type { Kernel } from '../kernel/kernel.ts'
-import type { HostName, ProcessDefinition, ProcessId } from '../kernel/process.ts'
+import type { HostName, Message, ProcessDefinition, ProcessId } from '../kernel/process.ts'
 import { hostName, processId } from '../kernel/process.ts'
 import type { JsonObject } from '../linux/encodings/json.ts'
 import type { AddedNode } from './api/added-node.ts'
@@ -118,7 +118,7 @@ const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10'
 
 /** Spawns all processes. Returns the `seq` of the boot, the root of everything that they do at their start. */
 export function buildCluster(kernel: Kernel, topology: Topology): number {
-  const boot = kernel.boot(topology)
+  const boot = kernel.announce({ type: 'boot', topology } as Message)
   const naming = topology.practice === true ? 'practice' : 'numbered'
   const members = named(naming, 'etcd', topology.etcd).map(processId)
   const masters = named(naming, 'control-plane', topology.controlPlanes).map(hostName)
@@ -206,7 +206,7 @@ function buildControlPlane(kernel: Kernel, host: HostName, index: number, site: 
   kernel.spawn(processId(`kube-scheduler-${index}`), scheduler.kind, host, client, boot)
   if (topology.kubeadm !== true) return
   const hasEtcd = kernel.slots().some((slot) => slot.host === host && slot.kind === etcdMember.kind)
-  const manifests = machineParts().controlPlaneManifests({
+  const manifests = machineParts(kernel).controlPlaneManifests({
     host,
     etcd: hasEtcd ? [] : members,
     isSmall: topology.practice === true,
@@ -262,13 +262,14 @@ function buildDetour(kernel: Kernel, host: HostName, runtime: ProcessId, boot: n
 
 /** The images and files that kubeadm brings to a machine. */
 function installed(
+  kernel: Kernel,
   host: string,
   server: Address,
   manifests?: Manifests,
 ): Pick<ContainerdConfig, 'images' | 'files'> {
   const own = Object.keys(manifests ?? {}).map(componentImage)
   const images = [PAUSE_IMAGE, DNS_IMAGE, componentImage('kube-proxy'), ...own]
-  const files = machineParts().firstFiles(
+  const files = machineParts(kernel).firstFiles(
     host,
     typeof server === 'object' ? `https://${server.name}:6443` : null,
     manifests,
@@ -289,7 +290,7 @@ function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): 
     host,
     {
       ...{ node: name, cni: network },
-      ...(dns ? installed(name, address, manifests) : { images: [PAUSE_IMAGE] }),
+      ...(dns ? installed(kernel, name, address, manifests) : { images: [PAUSE_IMAGE] }),
       ...(told === undefined ? {} : { told }),
     },
     boot,

@@ -3,6 +3,7 @@
 
 import type { Address } from './address.ts'
 import type { Chronicle } from './chronicle.ts'
+import type { LazyCode } from './lazy-code.ts'
 import type { Micros } from './micros.ts'
 import type { Context, Delivery, HostName, Message, ProcessId } from './process.ts'
 import type { ImpairmentValue, Neighbour, Slot } from './slot.ts'
@@ -29,11 +30,13 @@ export interface ContextServices extends Supervision {
 export class DeliveryContext implements Context {
   cause = 0
   now = 0 as Micros
+  readonly lazyCode: LazyCode
   private slot: Slot | undefined
   private readonly chronicle: Chronicle
   private readonly services: ContextServices
 
-  constructor(chronicle: Chronicle, services: ContextServices) {
+  constructor(chronicle: Chronicle, lazyCode: LazyCode, services: ContextServices) {
+    this.lazyCode = lazyCode
     this.chronicle = chronicle
     this.services = services
   }

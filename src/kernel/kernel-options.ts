@@ -1,5 +1,6 @@
 // The options of a kernel: the kinds of processes, the network, the seed and the listener.
 import { Chronicle } from './chronicle.ts'
+import type { LazyCode } from './lazy-code.ts'
 import type { Network } from './machine-room.ts'
 import type { ProcessDefinition } from './process.ts'
 import type { LocalEvent, TraceEvent } from './trace.ts'
@@ -8,6 +9,8 @@ export interface KernelOptions {
   readonly definitions: Readonly<Record<string, ProcessDefinition>>
   readonly network: Network
   readonly seed: number
+  /** The host's lazily loaded code. Default: none. */
+  readonly lazyCode?: LazyCode
   /** Called with each event as it is recorded, and the digest of everything up to it. */
   readonly onEvent?: (event: TraceEvent, digest: number) => void
   /** Types of events that processes record about themselves and `onEvent` doesn't need. This changes nothing else. */

@@ -18,6 +18,7 @@ import { isInFlight, takeInFlight } from './in-flight.ts'
 import type { KernelOptions } from './kernel-options.ts'
 import { chronicleFor } from './kernel-options.ts'
 import type { Latency } from './latency.ts'
+import { LazyCode } from './lazy-code.ts'
 import type { ActiveFault, Host, Lever, MachineRoom, Network } from './machine-room.ts'
 import { carries, ownLength, pullLever, SLOW } from './machines.ts'
 import type { Micros } from './micros.ts'
@@ -37,6 +38,7 @@ export class Kernel implements MachineRoom {
   delivered = 0
   readonly seed: number
   readonly network: Network
+  readonly lazyCode: LazyCode
   networkState: unknown
   connections = new Connections()
   private hostTable = new HostTable([])
@@ -56,8 +58,9 @@ export class Kernel implements MachineRoom {
     this.network = options.network
     this.networkState = options.network.init()
     this.seed = options.seed
+    this.lazyCode = options.lazyCode ?? new LazyCode()
     this.chronicle = chronicleFor(options)
-    this.context = new DeliveryContext(this.chronicle, {
+    this.context = new DeliveryContext(this.chronicle, this.lazyCode, {
       send: (from, to, message, cause) => this.transmit(from, to, message, cause),
       timer: (from, after, message, cause) => this.timer(from, after, message, cause),
       dial: (from, address) => dial(this, from, address),
@@ -201,11 +204,6 @@ export class Kernel implements MachineRoom {
   private enter(slot: Slot): void {
     this.slotTable.add(slot)
     this.served.push(this.definition(slot.kind))
-  }
-
-  /** Records that the user made the cluster. Its processes are spawned with this `seq` as their cause. */
-  boot(topology: unknown): number {
-    return this.announce({ type: 'boot', topology } as Message)
   }
 
   /** Records a user's action on the machines themselves before it is done. Its effects have this `seq` as their cause. */

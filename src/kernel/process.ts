@@ -16,6 +16,8 @@ export {
   processId,
 } from './delivery.ts'
 
+import type { LazyCode } from './lazy-code.ts'
+
 export interface Context {
   readonly now: Micros
   /**
@@ -24,6 +26,8 @@ export interface Context {
   readonly clock: Micros
   readonly self: ProcessId
   readonly host: HostName
+  /** The code that is loaded on demand. A task gets it from `loadedCode`. */
+  readonly lazyCode: LazyCode
   /**
    * The cause of the sends and traces that follow. It starts as the delivery being handled; work that was queued before sets
    * it to the `seq` that queued it, so that "why?" finds the real reason.

@@ -3,11 +3,14 @@
 // a checkpoint keeps the transcript and a restore plays it back into a fresh generator.
 import { assert } from './assert.ts'
 import { IdMap } from './collections/id-map.ts'
+import type { LazyCode } from './lazy-code.ts'
 import type { Context } from './process.ts'
 
 /** A request to the runtime, as data. */
 export interface Effect {
   readonly effect: string
+  /** Set if the effect only reads a constant. It takes no time, and code that wraps a task passes it on unchanged. */
+  readonly isConstant?: true
 }
 
 export type Task<R> = Generator<Effect, R, unknown>
@@ -16,6 +19,20 @@ export type Task<R> = Generator<Effect, R, unknown>
 export function* perform<R>(effect: Effect): Task<R> {
   return (yield effect) as R
 }
+
+export const LAZY_CODE: Effect = Object.freeze({ effect: 'lazy-code', isConstant: true })
+
+/** The host's lazily loaded code. The runner answers this effect itself, and keeps the answer out of the transcript. */
+export const loadedCode = (): Task<LazyCode> => perform(LAZY_CODE)
+
+/** Answers a generator's requests for code, up to its next other effect or its end. */
+function withCode(generator: Task<unknown>, first: Step, { lazyCode }: Context): Step {
+  let step = first
+  while (!step.done && step.value.effect === LAZY_CODE.effect) step = generator.next(lazyCode)
+  return step
+}
+
+type Step = IteratorResult<Effect, unknown>
 
 /** A task that has nothing to wait for, where others of its kind have. */
 export function* atOnce<R>(value: R): Task<R> {
@@ -143,7 +160,7 @@ export class TaskRunner<S> {
       if (--joint.missing > 0) return
       task.joint = null
     }
-    const generator = this.generatorOf(task)
+    const generator = this.generatorOf(task, context)
     const step = this.answer(task, generator, joint === null ? value : joint.results)
     this.drive(state, task, generator, step, context)
   }
@@ -153,20 +170,14 @@ export class TaskRunner<S> {
     this.host.table(state).running.delete(id)
   }
 
-  private drive(
-    state: S,
-    task: TaskState,
-    generator: Task<unknown>,
-    first: IteratorResult<Effect, unknown>,
-    context: Context,
-  ): void {
+  private drive(state: S, task: TaskState, generator: Task<unknown>, first: Step, context: Context): void {
     const { running } = this.host.table(state)
-    let step = first
+    let step = withCode(generator, first, context)
     while (!step.done) {
       const outcome = this.begin(state, task, step.value, context)
       if (outcome === 'pending') return
       if (running.get(task.id) !== task) return // cancelled by its own effect
-      step = this.answer(task, generator, outcome.value)
+      step = withCode(generator, this.answer(task, generator, outcome.value), context)
     }
     running.delete(task.id)
     this.host.finished(state, task, step.value, context)
@@ -189,7 +200,7 @@ export class TaskRunner<S> {
     return { value: joint.results }
   }
 
-  private answer(task: TaskState, generator: Task<unknown>, value: unknown): IteratorResult<Effect, unknown> {
+  private answer(task: TaskState, generator: Task<unknown>, value: unknown): Step {
     task.waiting = null
     task.transcript.push(value)
     return generator.next(value)
@@ -203,12 +214,12 @@ export class TaskRunner<S> {
     return generator
   }
 
-  private generatorOf(task: TaskState): Task<unknown> {
+  private generatorOf(task: TaskState, context: Context): Task<unknown> {
     const live = task[GENERATOR]
     if (live !== undefined) return live
     const generator = this.create(task)
-    generator.next()
-    for (const value of task.transcript) generator.next(value)
+    withCode(generator, generator.next(), context)
+    for (const value of task.transcript) withCode(generator, generator.next(value), context)
     return generator
   }
 }

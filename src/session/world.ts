@@ -4,6 +4,7 @@ import { machineName } from '../cluster/api/machine-names.ts'
 import { clusterNetwork } from '../cluster/network/network.ts'
 import type { Topology } from '../cluster/world.ts'
 import { apiAddress, buildCluster, definitions } from '../cluster/world.ts'
+import type { LazyCode } from '../kernel/lazy-code.ts'
 import { micros } from '../kernel/micros.ts'
 import type { ProcessDefinition } from '../kernel/process.ts'
 import { hostName, processId } from '../kernel/process.ts'
@@ -18,9 +19,11 @@ import type { Scenario } from './scenarios/scenario.ts'
 const LAPTOP = 'laptop'
 const SEAT = machineName({ naming: 'practice', role: 'control-plane', number: 1 })
 
+/** @param lazyCode the host's table. The host may add to it after the world is built. */
 export function worldFor(
   { topology, chapters }: { readonly topology: Topology } & Pick<Scenario, 'chapters'>,
   seed: number,
+  lazyCode: LazyCode,
   begin = micros(0),
 ): BranchWorld {
   const kubectl = terminalProcess(runLine)
@@ -29,6 +32,7 @@ export function worldFor(
       definitions: { ...definitions, [kubectl.kind]: kubectl as ProcessDefinition },
       network: clusterNetwork([LAPTOP]),
       seed,
+      lazyCode,
     },
     build(kernel) {
       kernel.now = begin

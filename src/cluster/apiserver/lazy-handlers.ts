@@ -1,17 +1,17 @@
-// Holds the code of the apiserver that few clients need: its metrics, its proxy, versions of custom objects, and the work for the
-// kinds in `kinds/further-kinds.ts`. It arrives together with that of `rule-parts.ts`, and stands apart
-// because its types depend on served kinds, which depend on that file.
+// The handlers of the apiserver that few clients need: its metrics, its proxy, versions of custom objects, and the work for the
+// kinds in `kinds/further-kinds.ts`. The host loads them (`further/index.ts`) together with `lazy-rules.ts`.
 
+import { lazyPart } from '../../kernel/lazy-code.ts'
 import type { Task } from '../../kernel/task.ts'
+import { loadedCode } from '../../kernel/task.ts'
 import type { HttpResponse } from '../api/http.ts'
 import type { KubeObject } from '../api/objects.ts'
 import type { EtcdEvent } from '../etcd/messages.ts'
-import type { AdmissionRequest, Found, Verdict } from './admission/shared/plugin.ts'
 import type { ResourceCall } from './requests/request.ts'
 import type { ServedKind } from './served-kinds.ts'
 import type { ServerState } from './server-state.ts'
 
-export interface FurtherParts {
+export interface ExtraHandlers {
   metrics(state: ServerState): HttpResponse
   passOnByProxy(call: ResourceCall): Task<HttpResponse>
   withNewResources(call: ResourceCall, wanted: KubeObject, current: KubeObject): KubeObject
@@ -19,18 +19,10 @@ export interface FurtherParts {
   keepOwnObjects(kind: string): Task<void>
   inAskedVersion(served: ServedKind, serving: Task<HttpResponse | null>): Task<HttpResponse | null>
   convertEvents(kind: string, events: readonly EtcdEvent[]): Task<readonly EtcdEvent[] | string>
-  admitByRuntimeClass(request: AdmissionRequest, found: Found): Verdict
 }
 
-// cache: code, at most these parts. It is the same whenever it comes.
-const arrived: { parts?: FurtherParts } = {}
+export const LAZY_HANDLERS = lazyPart<ExtraHandlers>('the extra handlers of the apiserver')
 
-export const furtherPartsArrive = (parts: FurtherParts): void => {
-  arrived.parts = parts
-}
-
-export function furtherParts(): FurtherParts {
-  const { parts } = arrived
-  if (parts === undefined) throw new Error('loadTools has to finish before this request')
-  return parts
+export function* extraHandlers(): Task<ExtraHandlers> {
+  return (yield* loadedCode()).get(LAZY_HANDLERS)
 }

@@ -5,10 +5,10 @@ import type { KubeObject } from '../api/objects.ts'
 import { resourceText } from '../api/status.ts'
 import { STORAGE_PATHS } from '../api/storage-paths.ts'
 import { customDefinition, isCustom } from './custom/custom-kinds.ts'
+import { EXTRA_DEFINITIONS } from './further/definitions.ts'
 import { FURTHER_KINDS } from './kinds/further-kinds.ts'
 import { FORMER_KINDS, KINDS, VIEWS } from './kinds/index.ts'
 import type { KindDefinition } from './kinds/shared/kind-definition.ts'
-import { ruleParts } from './lazy-rules.ts'
 
 export interface ServedKind {
   /** `pods`, `deployments.apps`: the key of the kind's watch cache. */
@@ -27,24 +27,18 @@ const UNCACHED: ReadonlySet<string> = new Set(['events'])
 const TRIGGER_FIELDS: Readonly<Record<string, string>> = { pods: 'spec.nodeName' }
 
 export const SERVED_KINDS: readonly ServedKind[] = KINDS.all.map(serve)
-/** The ids of kinds without a watch cache, whose definitions arrive later. */
+/** The ids of the kinds that few clusters look at. They have no watch cache. */
 const FURTHER: ReadonlySet<string> = new Set(FURTHER_KINDS.map(resourceText))
+const SERVED_EXTRAS = EXTRA_DEFINITIONS.map((definition) => ({ ...serve(definition), cached: false }))
 const SERVED_VIEWS: readonly ServedKind[] = VIEWS.map(serve)
 const BY_ID: ReadonlyMap<string, ServedKind> = new Map(
-  [...SERVED_KINDS, ...SERVED_VIEWS].map((served) => [served.id, served]),
+  [...SERVED_KINDS, ...SERVED_EXTRAS, ...SERVED_VIEWS].map((served) => [served.id, served]),
 )
 
 export const isFurther = ({ id }: ServedKind): boolean => FURTHER.has(id)
 
 /** True if the kind is computed from others and stores no objects. */
 export const isView = (served: ServedKind): boolean => SERVED_VIEWS.includes(served)
-
-// cache: the further kinds by their ids.
-const furtherKind = remembering(FURTHER.size, (id: string): ServedKind => {
-  const definition = ruleParts().furtherKind(id)
-  if (definition === undefined) throw new Error(`no kind ${id} is served`)
-  return { ...serve(definition), cached: false }
-})
 
 function serve(definition: KindDefinition): ServedKind {
   const id = resourceText(definition)
@@ -68,7 +62,9 @@ const customKind = remembering(64, (id: string): ServedKind => {
 
 export function servedKind(id: string): ServedKind {
   if (isCustom(id)) return customKind(id)
-  return BY_ID.get(id) ?? furtherKind(id)
+  const served = BY_ID.get(id)
+  if (served === undefined) throw new Error(`no kind ${id} is served`)
+  return served
 }
 
 export function servedResource(group: string, version: string, resource: string): ServedKind | undefined {
@@ -76,10 +72,12 @@ export function servedResource(group: string, version: string, resource: string)
     kind.resource === resource && kind.group === group && kind.version === version
   const former = FORMER_KINDS.find(({ definition }) => isIt(definition))
   const found =
-    KINDS.byResource(group, version, resource) ?? VIEWS.find(isIt) ?? former?.stored ?? former?.definition
-  if (found !== undefined) return BY_ID.get(resourceText(found))
-  const further = FURTHER_KINDS.find(isIt)
-  return further === undefined ? undefined : furtherKind(resourceText(further))
+    KINDS.byResource(group, version, resource) ??
+    VIEWS.find(isIt) ??
+    former?.stored ??
+    former?.definition ??
+    FURTHER_KINDS.find(isIt)
+  return found === undefined ? undefined : BY_ID.get(resourceText(found))
 }
 
 /** A field as `fieldSelector` names it; an unset one reads as the empty string. */

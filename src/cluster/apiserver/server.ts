@@ -24,7 +24,7 @@ import { customKinds, routeIn } from './custom/custom-routes.ts'
 import type { KubeletSilenceTimer } from './kubelets/kubelet-client.ts'
 import { kubeletAnswered, kubeletLost, kubeletSilent } from './kubelets/kubelet-client.ts'
 import { connectionOfStreamsLost, streamIsSilent, streamRefused } from './kubelets/kubelet-streams.ts'
-import { furtherParts } from './lazy-handlers.ts'
+import { extraHandlers, LAZY_HANDLERS } from './lazy-handlers.ts'
 import type { WakeMessage } from './perform.ts'
 import { firstUnready, performEffect } from './perform.ts'
 import { answer, respondTo } from './requests/answer.ts'
@@ -96,9 +96,12 @@ const runner = new TaskRunner<ServerState>({
     compact,
     reconcileApiservers,
     restoreKubernetesService,
-    keepOwnObjects: (kind: string) => furtherParts().keepOwnObjects(kind),
-    convertEvents: (kind: string, { events }: EtcdWatchResponse) =>
-      furtherParts().convertEvents(kind, events),
+    *keepOwnObjects(kind: string) {
+      return yield* (yield* extraHandlers()).keepOwnObjects(kind)
+    },
+    *convertEvents(kind: string, { events }: EtcdWatchResponse) {
+      return yield* (yield* extraHandlers()).convertEvents(kind, events)
+    },
   },
   table: (state) => state.tasks,
   perform: (state, effect, token, context) =>
@@ -310,10 +313,10 @@ function plainAnswer(state: ServerState, message: RequestMessage, context: Conte
       'refusal' in known ? known.refusal : refusalOfPath(state, known.user, request.method, request.path)
     if (refusal !== null) return respondStatus(refusal)
   }
-  if (request.path === '/metrics') return furtherParts().metrics(state)
+  if (request.path === '/metrics') return context.lazyCode.get(LAZY_HANDLERS).metrics(state)
   const problems = problemsOf(state, context)
   const health = { release: state.release, problems }
-  return servePlainPath(request, health, () => customKinds(state))
+  return servePlainPath(request, health, () => customKinds(state), context.lazyCode)
 }
 
 /** Goes on with requests that waited, as far as others have made room. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { LazyCode } from '../../kernel/lazy-code.ts'
 import { micros } from '../../kernel/micros.ts'
 import type { Context, Message } from '../../kernel/process.ts'
 import { hostName, processId } from '../../kernel/process.ts'
@@ -23,6 +24,7 @@ class Timers implements Context {
   cause = 1
   readonly self = processId('p')
   readonly host = hostName('h')
+  readonly lazyCode = new LazyCode()
   pending: { at: number; message: Message; cause: number }[] = []
   send = () => 0
   dial = () => this.self

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../kernel/kernel.ts'
 import type { ProcessDefinition } from '../../kernel/process.ts'
 import { apiserver } from '../apiserver/index.ts'
@@ -37,7 +38,7 @@ test('restored in the middle of its syncs, the controller-manager goes on as it 
   kernel.runUntil(until as typeof kernel.now)
   expect(checkpoints.length).toBeGreaterThan(80)
   const digests = checkpoints.map((checkpoint) => {
-    const twin = Kernel.restore({ definitions, network: clusterNetwork([]), seed: 1 }, checkpoint)
+    const twin = Kernel.restore({ definitions, network: clusterNetwork([]), seed: 1, lazyCode }, checkpoint)
     twin.runUntil(until as typeof kernel.now)
     return twin.digest
   })

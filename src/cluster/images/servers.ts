@@ -8,6 +8,7 @@ import type { Offer } from '../../linux/shell/system.ts'
 import { listen, sleep, step, waitFor } from '../../linux/shell/system.ts'
 import { runUnknown } from '../../linux/shell/unknown-program.ts'
 import { listedProfile } from './image-catalogue.ts'
+import { IMAGE_STAND_INS } from './lazy-programs.ts'
 import { nginxPorts } from './nginx-configuration.ts'
 import { nginxProblem } from './nginx-problem.ts'
 import { digitsOfPi } from './pi.ts'
@@ -156,6 +157,7 @@ export const CONTAINER_PROGRAMS: Programs = {
   quick: PROGRAMS.quick,
   long: {
     ...PROGRAMS.long,
+    ...IMAGE_STAND_INS.long,
     ...Object.fromEntries(Object.keys(SERVERS).map((name) => [name, server])),
     ...{ httpd, python, python3: python, perl },
     pg_isready: client('/var/run/postgresql:5432 - accepting connections\n'),

@@ -1,5 +1,8 @@
 // The parts of machines that only logins, clusters from kubeadm, direct questions to a kubelet and Pods with new resources need.
-// Their code arrives before any of these, and is the same whenever it comes.
+// The host loads their code (`machine/index.ts`) before any of these.
+
+import type { LazyCode } from '../../kernel/lazy-code.ts'
+import { lazyPart } from '../../kernel/lazy-code.ts'
 import type { Message, ProcessDefinition } from '../../kernel/process.ts'
 import type { withProblem } from '../images/component-problem.ts'
 import type { askComponent } from './kubelet/containers/component-probe.ts'
@@ -9,12 +12,13 @@ import type * as resizing from './kubelet/pods/pod-resize.ts'
 import type { firstFiles } from './machine/installation.ts'
 import type { controlPlaneManifests } from './machine/kubeadm-manifests.ts'
 import type { SystemdState } from './machine/machine-state.ts'
+import { systemdState } from './machine/machine-state.ts'
 import type { mistakeOf, startComponent } from './runtime/component-command.ts'
 
 type Systemd = ProcessDefinition<SystemdState, object, Message>
 
 export interface MachineParts {
-  readonly systemd: Systemd
+  readonly handleSystemd: Systemd['handle']
   readonly firstFiles: typeof firstFiles
   readonly controlPlaneManifests: typeof controlPlaneManifests
   readonly mistakeOf: typeof mistakeOf
@@ -26,23 +30,15 @@ export interface MachineParts {
   readonly resizing: typeof resizing
 }
 
-// cache: code, at most these parts. It is the same whenever it comes.
-const arrived: { parts?: MachineParts } = {}
+export const LAZY_MACHINE = lazyPart<MachineParts>('the parts of machines')
 
-export const machinePartsArrive = (parts: MachineParts): void => {
-  arrived.parts = parts
-}
-
-export function machineParts(): MachineParts {
-  const { parts } = arrived
-  if (parts === undefined)
-    throw new Error('loadTools has to finish before a login, and before a cluster from kubeadm')
-  return parts
-}
+/** @param source a context or a kernel */
+export const machineParts = (source: { readonly lazyCode: LazyCode }): MachineParts =>
+  source.lazyCode.get(LAZY_MACHINE)
 
 /** Begins at the first login to its machine. */
 export const systemd: Systemd = {
   kind: 'systemd',
-  init: (id, config, start) => machineParts().systemd.init(id, config, start),
-  handle: (state, delivery, context) => machineParts().systemd.handle(state, delivery, context),
+  init: (_id, _config, start) => systemdState(start),
+  handle: (state, delivery, context) => machineParts(context).handleSystemd(state, delivery, context),
 }

@@ -1,5 +1,6 @@
 // Tests a Pod that a plugin rejects between the decision and the binding.
 import { expect, test } from 'vitest'
+import { LazyCode } from '../../kernel/lazy-code.ts'
 import { micros } from '../../kernel/micros.ts'
 import type { Context } from '../../kernel/process.ts'
 import { hostName, processId } from '../../kernel/process.ts'
@@ -59,6 +60,7 @@ function trial(plugin: Omit<Plugin, 'name'>) {
     now: micros(0),
     clock: micros(0),
     cause: 1,
+    lazyCode: new LazyCode(),
     self: processId('kube-scheduler-1'),
     host: hostName('control-plane-1'),
     send: () => 0,

@@ -8,6 +8,7 @@ import { processId } from '../../kernel/process.ts'
 import type { LocalEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import { worldFor } from '../../session/world.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
 
 export interface Load {
   readonly nodes: number
@@ -84,7 +85,7 @@ export function watchedCluster({ nodes, apiQps }: Pick<Load, 'nodes' | 'apiQps'>
   const readyPods = new Set<string>()
   let complaint = ''
   const topology = { controlPlanes: 1, etcd: 3, nodes, ...(apiQps === undefined ? {} : { apiQps }) }
-  const world = worldFor({ topology, chapters: [] }, SEED)
+  const world = worldFor({ topology, chapters: [] }, SEED, lazyCode)
   const kernel = new Kernel({
     ...world.options,
     unread: UNREAD,

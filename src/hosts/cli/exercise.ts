@@ -4,6 +4,7 @@ import { ExerciseError } from '../../features/practice/model/format/exercise.ts'
 import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
 import type { ExerciseResult } from '../../features/practice/model/run-exercise.ts'
 import { runExercise } from '../../features/practice/model/run-exercise.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
 import type { Command } from './command.ts'
 import { readArguments, UsageError } from './command.ts'
 import type { ExerciseFolder } from './exercise-folders.ts'
@@ -66,6 +67,7 @@ function tried(
   }
   return runExercise(
     read,
+    lazyCode,
     read.steps.map((step, index) => solutionIn(solutions, name, index + 1) ?? step.solution),
   )
 }

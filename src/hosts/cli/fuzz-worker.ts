@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { profiles } from '../fuzzer/profiles.ts'
 import { runSeed } from '../fuzzer/seed.ts'
-import { loadTools } from '../session-host/lazy-code.ts'
+import { loadAllCode } from '../session-host/lazy-code.ts'
 import type { FromWorker, WorkerTask } from './fuzz-pool.ts'
 
 const task = workerData as WorkerTask
@@ -11,7 +11,7 @@ if (parentPort === null || profile === undefined) throw new Error('this file is 
 const port = parentPort
 const send = (message: FromWorker): void => port.postMessage(message)
 
-await loadTools()
+await loadAllCode()
 port.on('message', (seed: number) => {
   const result = runSeed(seed, {
     profile,

@@ -1,10 +1,10 @@
 // The command line's entry: the arguments and streams of this process, and its exit code.
 
 import { loadScenarios } from '../session-host/built-in-scenarios.ts'
-import { loadTools } from '../session-host/lazy-code.ts'
+import { loadAllCode } from '../session-host/lazy-code.ts'
 import { runCommandLine } from './command-line.ts'
 import { endWhenUnread, terminalOf } from './terminal.ts'
 
 endWhenUnread(process)
-await Promise.all([loadScenarios(), loadTools()])
+await Promise.all([loadScenarios(), loadAllCode()])
 process.exitCode = await runCommandLine(process.argv.slice(2), terminalOf(process))

@@ -8,6 +8,7 @@ import type { Exercise } from '../../features/practice/model/format/exercise.ts'
 import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
 import { runExercise } from '../../features/practice/model/run-exercise.ts'
 import { isSweep } from '../../session/testing/sweep.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
 import { exercisesIn, readFolder } from './exercise-folders.ts'
 
 const CHINESE = /\p{Script=Han}/u
@@ -27,7 +28,7 @@ function triesIn(directory: string): readonly Try[] {
 /** The exit codes of the last check before and after these lines, its answers, and everything that ran. */
 function answerTo(exercise: Exercise, lines: string) {
   const last = exercise.steps.at(-1)
-  const { steps, transcript } = runExercise(exercise, [
+  const { steps, transcript } = runExercise(exercise, lazyCode, [
     ...exercise.steps.slice(0, -1).map(({ solution }) => solution),
     lines,
   ])

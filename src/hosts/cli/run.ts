@@ -7,6 +7,7 @@ import type { Scenario } from '../../session/scenarios/scenario.ts'
 import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
 import { parseScenario } from '../../session/scenarios/scenario-file.ts'
 import { findScenario, scenarioNames } from '../session-host/built-in-scenarios.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
 import type { Command } from './command.ts'
 import { readArguments, readDuration, readInteger, UsageError } from './command.ts'
 import { judged, readExtent } from './run-checks.ts'
@@ -64,7 +65,7 @@ function play(
   terminal: Terminal,
 ): HeadlessRun {
   terminal.progress(`${scenario.name}: the cluster comes up`)
-  const played = playScenario(scenario, {
+  const played = playScenario(scenario, lazyCode, {
     ...(seed === undefined ? {} : { seed }),
     ...(until === undefined ? {} : { until }),
     onProgress: (head) => terminal.progress(`${scenario.name}: ${clock(head)} of virtual time`),

@@ -13,6 +13,7 @@ import { processId } from '../../kernel/delivery.ts'
 import { Kernel } from '../../kernel/kernel.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
 import { worldFor } from '../../session/world.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
 import type { Random } from './random.ts'
 import type { Deed, Topology } from './story.ts'
 import { PODS } from './workload.ts'
@@ -55,7 +56,7 @@ const ANY_POD: PodOnNode = {
 export type Place = 'etcd' | 'control-plane' | 'node'
 
 export function machinesOf(topology: Topology): Machines {
-  const world = worldFor({ topology, chapters: [] }, 0)
+  const world = worldFor({ topology, chapters: [] }, 0, lazyCode)
   const kernel = new Kernel(world.options)
   world.build(kernel)
   return {

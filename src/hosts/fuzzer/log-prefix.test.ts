@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { log } from '../../session/log/index.ts'
 import { playScenario } from '../../session/scenarios/headless.ts'
 import { isSweep } from '../../session/testing/sweep.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
 import { generateStory, SHORTEST_MICROS } from './generate.ts'
 import { profiles } from './profiles.ts'
 import { scenarioOf } from './story.ts'
@@ -20,12 +21,12 @@ test.each(SEEDS)('seed %i', (seed) => {
     en: '',
     'zh-CN': '',
   })
-  const { session } = playScenario(scenario, { until: LATER_MICROS })
+  const { session } = playScenario(scenario, lazyCode, { until: LATER_MICROS })
   const later = log(session)
   // In the middle of the entries, where a rule that looked ahead or back would show.
   const ofStory = later.filter(({ at }) => at > session.start)
   const moment = ofStory[Math.floor(ofStory.length / 2)]!.at + 1
-  const earlier = log(playScenario(scenario, { until: moment }).session)
+  const earlier = log(playScenario(scenario, lazyCode, { until: moment }).session)
   expect(earlier).toEqual(later.slice(0, earlier.length))
   expect(later[earlier.length]?.at ?? moment).toBeGreaterThanOrEqual(moment)
 

@@ -8,6 +8,7 @@ import { SimulationFailure } from '../../kernel/simulation-failure.ts'
 import type { LocalEvent, TraceEvent } from '../../kernel/trace.ts'
 import { CommandError, perform } from '../../session/commands/commands.ts'
 import { worldFor } from '../../session/world.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
 import type { Deed, Story } from './story.ts'
 
 /** Events that most checks don't need. They cost time, so processes report them only for a check or a listener that reads them. */
@@ -63,7 +64,7 @@ class Play {
     this.story = story
     this.until = until
     this.suite = new CheckSuite(checks)
-    const world = worldFor({ topology: story.topology, chapters: [] }, story.seed)
+    const world = worldFor({ topology: story.topology, chapters: [] }, story.seed, lazyCode)
     this.kernel = new Kernel({
       ...world.options,
       unread: new Set(onEvent === undefined ? TELLING.filter((type) => !this.suite.wants(type)) : []),

@@ -5,6 +5,7 @@ import { faults } from '../../cluster/faults/index.ts'
 import { playScenario } from '../../session/scenarios/headless.ts'
 import { parseScenario } from '../../session/scenarios/scenario-file.ts'
 import { sampled } from '../../session/testing/sweep.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
 import { causesOf } from './explain.ts'
 import { generateStory } from './generate.ts'
 import { playStory } from './play.ts'
@@ -59,7 +60,7 @@ test.each(sampled([2, 6, 14], 3))(
     expect(violation).toBeUndefined()
     const told: Story = { ...short, steps: short.steps.filter((_, index) => !refused.includes(index)) }
     const text = scenarioText(told, { check: 'none', at: 0, seq: 0, message: 'nothing' })
-    const { result } = playScenario(parseScenario(text))
+    const { result } = playScenario(parseScenario(text), lazyCode)
     expect(result.failures).toEqual([])
     expect(result.digest).toBe(digest)
   },

@@ -4,6 +4,7 @@ import type { ClusterState, StepSize } from '../../session/protocol/calls.ts'
 import { playScenario } from '../../session/scenarios/headless.ts'
 import { openVitrine } from '../../ui/testing/open-vitrine.ts'
 import { findScenario, loadScenarios } from '../session-host/built-in-scenarios.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
 import type { VitrineApi } from './automation.ts'
 
 const SECOND = 1_000_000
@@ -159,7 +160,7 @@ test('a step by write stops at each write, a step by chapter at each chapter, un
 
 test('seeking through a scenario with several chapters makes the history of the headless run', async () => {
   await loadScenarios()
-  const { result } = playScenario(findScenario('etcd-member-down'))
+  const { result } = playScenario(findScenario('etcd-member-down'), lazyCode)
   const vitrine = await openVitrine({ scenario: 'etcd-member-down' })
   for (const position of [result.milestones.at(-1)?.id ?? '', result.virtualMicros])
     await vitrine.seek(position)

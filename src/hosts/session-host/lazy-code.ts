@@ -1,47 +1,54 @@
-// The door through which the later programs come.
+// Loads the lazy parts of the simulation. The host owns the table of loaded code, and passes it to each world that it builds.
 
-import { furtherPartsArrive } from '../../cluster/apiserver/lazy-handlers.ts'
-import { rulePartsArrive } from '../../cluster/apiserver/lazy-rules.ts'
-import { machinePartsArrive } from '../../cluster/node/lazy-machine.ts'
-import { mayRunLater, programsArrive } from '../../linux/shell/programs/lazy.ts'
-import { commandsArrive, isFirst } from '../../tools/kubectl/commands/lazy.ts'
-import { arrive, needTools } from '../../tools/programs/lazy.ts'
+import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
+import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
+import { GATEWAY_CONTROLLER, LAZY_IMAGE_PROGRAMS } from '../../cluster/images/lazy-programs.ts'
+import { LAZY_MACHINE } from '../../cluster/node/lazy-machine.ts'
+import { LazyCode } from '../../kernel/lazy-code.ts'
+import { LAZY_SHELL_PROGRAMS, mayRunRareProgram } from '../../linux/shell/programs/lazy.ts'
+import { isFirst, LAZY_COMMANDS } from '../../tools/kubectl/commands/lazy.ts'
+import { LAZY_TOOLS, needTools } from '../../tools/programs/lazy.ts'
 import { commandsIn } from '../../tools/shared/first-command.ts'
 
-const loadShellPrograms = async (): Promise<void> =>
-  programsArrive((await import('../../tools/programs/any-computer.ts')).ANY_COMPUTER)
+/** The code that this thread has loaded. All sessions of the thread share it, as they share its modules. */
+export const lazyCode = new LazyCode()
+
+async function loadContainerPrograms(): Promise<void> {
+  const { IMAGE_PROGRAMS, RARE } = await import('./container-programs.ts')
+  lazyCode.set(LAZY_SHELL_PROGRAMS, RARE).set(LAZY_IMAGE_PROGRAMS, IMAGE_PROGRAMS)
+}
 
 /** The user's own programs run those of the shell, too. */
 async function loadPrograms(): Promise<void> {
-  const [{ TOOLS }, { MACHINE_PARTS }, { RULE_PARTS, FURTHER_PARTS }] = await Promise.all([
+  const [{ TOOLS }, { MACHINE_PARTS }, { RULE_PARTS }, { EXTRA_HANDLERS }] = await Promise.all([
     import('../../tools/programs/tools.ts'),
     import('../../cluster/node/machine/index.ts'),
     import('../../cluster/apiserver/rules/index.ts'),
-    loadShellPrograms(),
+    import('../../cluster/apiserver/further/index.ts'),
+    loadContainerPrograms(),
   ])
-  arrive(TOOLS)
-  machinePartsArrive(MACHINE_PARTS)
-  rulePartsArrive(RULE_PARTS)
-  furtherPartsArrive(FURTHER_PARTS)
+  lazyCode.set(LAZY_TOOLS, TOOLS).set(LAZY_MACHINE, MACHINE_PARTS)
+  lazyCode.set(LAZY_RULES, RULE_PARTS).set(LAZY_HANDLERS, EXTRA_HANDLERS)
 }
 
-const loadCommands = async (): Promise<void> =>
-  commandsArrive((await import('../../tools/kubectl/commands/index.ts')).COMMANDS)
+async function loadCommands(): Promise<void> {
+  lazyCode.set(LAZY_COMMANDS, (await import('../../tools/kubectl/commands/index.ts')).COMMANDS)
+}
 
-/** It's larger than all others together. */
+/** jq is larger than all other parts together. */
 const loadJq = async (): Promise<void> => (await import('../../tools/jq/code.ts')).compileJq()
 
 /** Await this before running any line that doesn't come from a lesson. */
-export async function loadTools(): Promise<void> {
+export async function loadAllCode(): Promise<void> {
   await Promise.all([loadPrograms(), loadCommands(), loadJq()])
 }
 
 /**
- * Loads what a lesson runs by itself.
- * @param objects what it creates, with the scripts of its containers, as JSON
- * @param isFromKubeadm true if its cluster is
+ * Loads the code that a lesson runs by itself.
+ * @param objects the objects that it creates, with the scripts of their containers, as JSON
+ * @param isFromKubeadm true if kubeadm has installed its cluster
  */
-export async function loadToolsFor(
+export async function loadCodeFor(
   lines: readonly string[],
   objects: string,
   isFromKubeadm: boolean,
@@ -49,7 +56,7 @@ export async function loadToolsFor(
   if (!lines.every(isPlain)) await loadCommands()
   if (isFromKubeadm || needTools(lines) || WRITES_RULES.test(objects) || lacksSelector(objects))
     await loadPrograms()
-  else if (mayRunLater(objects)) await loadShellPrograms()
+  else if (mayRunRareProgram(objects) || objects.includes(GATEWAY_CONTROLLER)) await loadContainerPrograms()
   if (/\bjq\b/.test(objects)) await loadJq()
 }
 

@@ -1,7 +1,7 @@
 // Loads the parts of the session that a lesson can begin without: the log, the sequence, the inspector, exports, the checks, the
 // readers of files and links, and some programs. They arrive after the first picture, or before the first call that needs them.
 
-import { loadTools } from './lazy-code.ts'
+import { loadAllCode } from './lazy-code.ts'
 
 export type Later = Awaited<ReturnType<typeof loadLater>>
 
@@ -34,7 +34,7 @@ export async function loadLater() {
     import('../../session/share-links/read-link.ts'),
     import('../../features/lessons/model/replay-lesson.ts'),
     import('../../session/input/call-schemas.ts'),
-    loadTools(),
+    loadAllCode(),
   ])
   return {
     log: log.log,

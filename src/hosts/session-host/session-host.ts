@@ -45,7 +45,7 @@ import {
   ownOperations,
   scenarioSummaries,
 } from './built-in-scenarios.ts'
-import { loadToolsFor } from './lazy-code.ts'
+import { lazyCode, loadCodeFor } from './lazy-code.ts'
 import type { Later } from './lazy-parts.ts'
 import { loadLater } from './lazy-parts.ts'
 import { readsExercises } from './questions.ts'
@@ -173,7 +173,7 @@ export class SessionHost {
     await loadScenarios(scenarios)
     const operations = scenarios.flatMap(ownOperations)
     const lines = operations.flatMap((operation) => ('kubectl' in operation ? [operation.kubectl] : []))
-    await loadToolsFor(lines, JSON.stringify(operations), scenarios.some(isFromKubeadm))
+    await loadCodeFor(lines, JSON.stringify(operations), scenarios.some(isFromKubeadm))
   }
 
   private async attachTo(address: string): Promise<Attached> {
@@ -390,7 +390,7 @@ export class SessionHost {
     const begin = startsAt === undefined ? undefined : beginFor(scenario, topology.nodes, startsAt)
     const start = (): LessonSession => {
       forgetClusters()
-      const world = worldFor(scenario, seed, begin)
+      const world = worldFor(scenario, seed, lazyCode, begin)
       const session = new Session({
         scenario,
         seed,
@@ -422,7 +422,7 @@ export class SessionHost {
     const session = new Session({
       scenario,
       seed: chosen,
-      world: worldFor(scenario, chosen),
+      world: worldFor(scenario, chosen, lazyCode),
       onOpening: this.onOpening,
     })
     const practice = new this.exercises.Practice(session, exercise)

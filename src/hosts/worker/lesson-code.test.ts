@@ -13,6 +13,7 @@ test.each([
   const { SessionHost } = await import('../session-host/session-host.ts')
   const { playScenario } = await import('../../session/scenarios/headless.ts')
   const { findScenario } = await import('../session-host/built-in-scenarios.ts')
+  const { lazyCode } = await import('../session-host/lazy-code.ts')
   await new SessionHost().prepare('open', [{ scenario }])
-  expect(playScenario(findScenario(scenario)).result.failures).toEqual([])
+  expect(playScenario(findScenario(scenario), lazyCode).result.failures).toEqual([])
 })

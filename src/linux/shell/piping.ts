@@ -34,7 +34,8 @@ class Pipe extends TextInput implements Output {
     while (!this.isOver) {
       const written = this.left.length - before
       // A step takes no time, so the text after it arrives at the same moment.
-      if (written >= CAPACITY || (written > 0 && this.asked?.effect !== 'program-step')) return true
+      const takesNoTime = this.asked?.effect === 'program-step' || this.asked?.isConstant === true
+      if (written >= CAPACITY || (written > 0 && !takesNoTime)) return true
       yield* this.goOn()
     }
     return this.left.length > before

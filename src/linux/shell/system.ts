@@ -1,6 +1,8 @@
 // The requests that a program can make to its computer, as effects of its task. A request with an immediate answer is a
 // step: a function of the system's state at that moment. A container has a system, and so has the user's computer outside
 // the cluster.
+
+import type { LazyCode } from '../../kernel/lazy-code.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import type { Effect, Task } from '../../kernel/task.ts'
 import { perform } from '../../kernel/task.ts'
@@ -44,6 +46,8 @@ export interface System {
   /** The address of the computer; empty: it has none. */
   readonly address: string
   readonly installed: Installation
+  /** The code of programs that are loaded on demand. */
+  readonly lazyCode: LazyCode
   readonly files: Files
   /** The user and groups of the process. */
   readonly user: Identity

@@ -3,7 +3,7 @@
 import { beforeAll, expect, test, vi } from 'vitest'
 import { registry } from '../../cluster/controllers/shared/controller.ts'
 import { controllerManagerOf } from '../../cluster/controllers/shared/controller-manager.ts'
-import { loadTools } from '../../hosts/session-host/lazy-code.ts'
+import { loadAllCode } from '../../hosts/session-host/lazy-code.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import { openPage } from '../testing/page.ts'
 
@@ -32,7 +32,7 @@ spec:
     spec: {containers: [{name: app, image: nginx}]}
 `
 
-beforeAll(loadTools)
+beforeAll(loadAllCode)
 
 test('a new workload kind has its controller, kubectl, the shelf and completion', async () => {
   const page = await openPage('lab')

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import { playScenario } from '../scenarios/headless.ts'
 import { parseScenario } from '../scenarios/scenario-file.ts'
@@ -26,7 +27,7 @@ spec:
 
 function openLab(): Session {
   const scenario = findScenario('lab')
-  return new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  return new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed, lazyCode) })
 }
 
 const stageOf = ({ branch, length }: Session) => branch.stage.at(length)
@@ -122,14 +123,14 @@ test('a shared link, and a scenario file made of the session, add it again', asy
       .sort(),
   ).toEqual(['node-1', 'node-2', 'node-3'])
   expect(parse(file)).toMatchObject({ chapters: [{ do: expect.arrayContaining([{ add: 'node' }]) }] })
-  const { session, result } = playScenario(parseScenario(file))
+  const { session, result } = playScenario(parseScenario(file), lazyCode)
   expect(result.failures).toEqual([])
   expect(stageOf(session).hosts.has('node-3')).toBe(true)
 })
 
 test('there are no more than can be shown as cards', () => {
   const scenario = { ...findScenario('lab'), topology: { controlPlanes: 1, etcd: 1 as const, nodes: 15 } }
-  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1) })
+  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1, lazyCode) })
   expect(() => session.act({ do: 'add-node' })).toThrow(/up to 15/)
   expect(session.branch.commands).toEqual([])
 })

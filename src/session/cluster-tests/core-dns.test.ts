@@ -1,6 +1,7 @@
 // Exercises can delete the Pods of CoreDNS, change its configuration and read its logs. Names resolve only while it
 // runs.
 import { beforeEach, expect, test } from 'vitest'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../kernel/kernel.ts'
 import { log } from '../log/index.ts'
 import { openPage } from '../testing/page.ts'
@@ -95,7 +96,7 @@ test('whoever goes back into the middle of a question sees the same again', () =
   page.type(`kubectl delete pod ${LABEL} --wait=false`)
   const { session } = page
   session.kubectl('kubectl exec client -- wget -qO- http://web', {})
-  const { options } = worldFor(session.scenario, 3)
+  const { options } = worldFor(session.scenario, 3, lazyCode)
   const twins: Kernel[] = []
   for (let i = 0; i < 8; i++) {
     page.wait(1)

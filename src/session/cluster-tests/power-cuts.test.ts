@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { lessonNames } from '../../features/lessons/model/testing/lesson-names.ts'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { Session } from '../session.ts'
 import { contradictions } from '../testing/contradictions.ts'
 import { isSweep, sampled } from '../testing/sweep.ts'
@@ -19,7 +20,11 @@ const MOST_NODES = 3
 
 function readerOf(name: string): { readonly session: Session; readonly lesson: Lesson } {
   const scenario = findScenario(name)
-  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const session = new Session({
+    scenario,
+    seed: scenario.seed,
+    world: worldFor(scenario, scenario.seed, lazyCode),
+  })
   return { session, lesson: new Lesson(session) }
 }
 

@@ -2,6 +2,7 @@
 // test` at some of them.
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
 import type { Picture } from '../projections/picture.ts'
@@ -22,7 +23,11 @@ function createdPod(controlPlanes: number): {
 } {
   const found = findScenario('pod-creation')
   const scenario = { ...found, topology: { ...found.topology, controlPlanes } }
-  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const session = new Session({
+    scenario,
+    seed: scenario.seed,
+    world: worldFor(scenario, scenario.seed, lazyCode),
+  })
   session.runChapter()
   const { branch, start } = session
   const resultOf = () => session.script.resultOf(branch, 'submit')

@@ -3,6 +3,7 @@
 
 import { beforeAll, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
 import { cowMap, isCowMap } from '../../kernel/collections/cow-map.ts'
 import { IdMap } from '../../kernel/collections/id-map.ts'
@@ -32,7 +33,7 @@ interface Story {
 
 function tell(name: string): Story {
   const scenario = findScenario(name)
-  const world = worldFor(scenario, scenario.seed)
+  const world = worldFor(scenario, scenario.seed, lazyCode)
   const session = new Session({ scenario, seed: scenario.seed, world })
   const start = session.branch.kernel.delivered
   session.runChapter()

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { Screen } from '../../hosts/session-host/screen.ts'
 import { hashPlain } from '../../kernel/plain-data.ts'
 import { inspect } from '../inspector/inspect.ts'
@@ -20,7 +21,7 @@ const LITTLE: Scale = { ...scaleOf(3), events: 1_500, deliveries: 500, checkpoin
 
 function told(name: string, scale?: Scale): Session {
   const scenario = findScenario(name)
-  const world = worldFor(scenario, scenario.seed)
+  const world = worldFor(scenario, scenario.seed, lazyCode)
   const session = new Session({
     scenario,
     seed: scenario.seed,

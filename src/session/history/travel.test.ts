@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { Screen } from '../../hosts/session-host/screen.ts'
 import { hashPlain } from '../../kernel/plain-data.ts'
 import type { Delivery } from '../../kernel/process.ts'
@@ -28,7 +29,7 @@ const SIZES: readonly StepSize[] = ['message', 'write', 'chapter', 'until-quiet'
 function open(name = 'pod-creation', seed?: number): Session {
   const scenario = findScenario(name)
   const chosen = seed ?? scenario.seed
-  return new Session({ scenario, seed: chosen, world: worldFor(scenario, chosen) })
+  return new Session({ scenario, seed: chosen, world: worldFor(scenario, chosen, lazyCode) })
 }
 
 const plain = (picture: Picture): unknown =>

@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import type { ClockMode } from '../protocol/frame.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'
@@ -11,7 +12,7 @@ await loadScenarios()
 
 function open(name = 'pod-creation'): Session {
   const scenario = findScenario(name)
-  return new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  return new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed, lazyCode) })
 }
 
 interface Stop {

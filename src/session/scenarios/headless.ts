@@ -1,6 +1,7 @@
 // A scenario played without anybody watching: every chapter that has operations, one after the other, each as soon as
 // the one before has its result. A page that seeks through the same story makes the same history and the same digest.
 
+import type { LazyCode } from '../../kernel/lazy-code.ts'
 import { SimulationFailure } from '../../kernel/simulation-failure.ts'
 import { CommandError } from '../commands/commands.ts'
 import type { MilestoneReached } from '../protocol/frame.ts'
@@ -45,9 +46,13 @@ type Failure = RunResult['failures'][number]
 const PROGRESS_EVENTS = 2_048
 
 /** Throws only errors from before the story. Every later error is a failure of its chapter. */
-export function playScenario(scenario: Scenario, options: HeadlessOptions = {}): HeadlessRun {
+export function playScenario(
+  scenario: Scenario,
+  lazyCode: LazyCode,
+  options: HeadlessOptions = {},
+): HeadlessRun {
   const seed = options.seed ?? scenario.seed
-  const world = worldFor(scenario, seed)
+  const world = worldFor(scenario, seed, lazyCode)
   // The whole trace is read afterwards: it is judged, exported and compared.
   const scale = { ...world.scale, events: Number.MAX_SAFE_INTEGER }
   const session = new Session({ scenario, seed, world: { ...world, scale } })

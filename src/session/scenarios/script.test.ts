@@ -1,5 +1,6 @@
 // Scripts whose operations the cluster refuses, and names that are used again.
 import { expect, test } from 'vitest'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import type { CallName } from '../protocol/calls.ts'
 import { Session } from '../session.ts'
@@ -19,7 +20,7 @@ chapters:
     intro: { en: Only, zh-CN: Only }
     do: ${operations}
 `)
-  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1) })
+  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1, lazyCode) })
   session.runChapter()
   return session
 }

@@ -1,5 +1,6 @@
 // A small cluster for tests: a Deployment with three Pods behind a Service. Each trial starts at the same moment.
 
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { encodeBase64 } from '../../linux/encodings/base64.ts'
 import { publicKeyOf, requestText } from '../../linux/encodings/x509.ts'
 import type { FaultSpec } from '../protocol/views.ts'
@@ -78,7 +79,7 @@ export class Lab {
       recap: [],
       challenges: [],
     }
-    this.session = new Session({ scenario, seed: 7, world: worldFor(scenario, 7) })
+    this.session = new Session({ scenario, seed: 7, world: worldFor(scenario, 7, lazyCode) })
     this.session.kubectl('apply -f web.yaml', FILES)
     this.wait(2)
     this.session.kubectl('expose deployment web --port=80', {})

@@ -1,6 +1,7 @@
 // A session with a terminal, for tests of the data at the cursor.
 
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import type { Picture } from '../projections/picture.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
 import { Session } from '../session.ts'
@@ -13,7 +14,7 @@ export async function openPage(
   await loadScenarios()
   const own = findScenario(name)
   const scenario = { ...own, topology: { ...own.topology, ...more } }
-  return new Page(new Session({ scenario, seed: 3, world: worldFor(scenario, 3) }))
+  return new Page(new Session({ scenario, seed: 3, world: worldFor(scenario, 3, lazyCode) }))
 }
 
 class Page {

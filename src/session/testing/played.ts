@@ -1,6 +1,7 @@
 // Stories that several files of tests look at: each is played once for a thread (vitest.config.ts lets files share modules).
 
 import { findScenario } from '../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import type { HeadlessRun } from '../scenarios/headless.ts'
 import { playScenario } from '../scenarios/headless.ts'
 
@@ -9,7 +10,7 @@ const runs = new Map<string, HeadlessRun>()
 
 /** A played session. Tests may read it and move its cursor, and must fork its branch before they act. */
 export function played(name: string): HeadlessRun {
-  const run = runs.get(name) ?? playScenario(findScenario(name))
+  const run = runs.get(name) ?? playScenario(findScenario(name), lazyCode)
   runs.set(name, run)
   return run
 }

@@ -6,6 +6,7 @@ import type { Asking } from '../../cluster/network/asking.ts'
 import { ask, askFromOutside, asking, heard, isAnswer, resolve } from '../../cluster/network/asking.ts'
 import type { Asker, Visit } from '../../cluster/network/traffic.ts'
 import type { Topology } from '../../cluster/world.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../kernel/kernel.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import type { Message, ProcessDefinition } from '../../kernel/process.ts'
@@ -64,7 +65,7 @@ export class Programs {
 
   constructor(nodes = 2, more: Partial<Topology> = {}) {
     const topology = { controlPlanes: 1, etcd: 1, nodes, ...more }
-    const world = worldFor({ topology, chapters: [] }, 7)
+    const world = worldFor({ topology, chapters: [] }, 7, lazyCode)
     const definitions = { ...world.options.definitions, [program.kind]: program as ProcessDefinition }
     const onEvent = (event: TraceEvent): void => {
       this.visits = visitsView.fold(this.visits as typeof visitsView.initial, event)

@@ -4,6 +4,7 @@ import type { Deployment, Event, KubeObject, Node, NodeCondition, Pod } from '..
 import type { MemberState } from '../../cluster/etcd/member-state.ts'
 import { visitLive } from '../../cluster/etcd/mvcc/store.ts'
 import type { Topology } from '../../cluster/world.ts'
+import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
 import { Kernel } from '../../kernel/kernel.ts'
 import type { Micros } from '../../kernel/micros.ts'
@@ -53,7 +54,7 @@ export function startCluster(etcd: Size, masters: Masters = { controlPlanes: 1 }
 }
 
 function boot(etcd: Size, masters: Masters): Start {
-  const world = worldFor({ topology: { ...masters, etcd, nodes: NODES }, chapters: [] }, 7)
+  const world = worldFor({ topology: { ...masters, etcd, nodes: NODES }, chapters: [] }, 7, lazyCode)
   const kernel = new Kernel(world.options)
   world.build(kernel)
   kernel.runUntil((20 * SECOND) as Micros)

@@ -1,7 +1,6 @@
 // Runs lines of which the real helm was recorded, in a folder with charts: what it prints, its errors and its exit code.
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../terminal/testing/terminal.ts'
 import { KNOWN_FAILURES } from './testing/known-failures.ts'
 
@@ -21,8 +20,7 @@ const { files, cases }: Recorded = JSON.parse(
 const failing = new Set(Object.values(KNOWN_FAILURES).flat())
 let terminal: Terminal
 
-beforeAll(async () => {
-  await loadTools()
+beforeAll(() => {
   terminal = new Terminal(0)
   const charts = Object.entries(files).map(([name, text]) => [`charts/${name}`, text])
   terminal.type('cd charts', Object.fromEntries(charts))

@@ -1,6 +1,5 @@
 // Releases in a cluster: what `helm` changes there, and what it leaves to others.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../hosts/session-host/lazy-code.ts'
 import type { Output } from '../terminal/testing/terminal.ts'
 import { Terminal } from '../terminal/testing/terminal.ts'
 
@@ -8,8 +7,7 @@ let terminal: Terminal
 const type = (line: string): Output => terminal.type(line)
 const read = (line: string): string => type(line).stdout
 
-beforeAll(async () => {
-  await loadTools()
+beforeAll(() => {
   terminal = new Terminal(1)
   type('helm create web')
 })

@@ -33,7 +33,7 @@ function readsInput(args: readonly string[]): boolean {
 }
 
 export const jq: Program = (call) => {
-  if (compiled === null) throw new Error('await loadTools before this line')
+  if (compiled === null) throw new Error('the host has not compiled jq')
   // It begins anew once its input is there, so it had better ask for that first.
   if (readsInput(call.args)) call.stdin
   const { files, now } = call.system

@@ -5,6 +5,7 @@ import { distance } from '../../cluster/api/edit-distance.ts'
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
 import type { ApiResult, RequestEffect } from '../../cluster/client/index.ts'
 import type { Task } from '../../kernel/task.ts'
+import { loadedCode } from '../../kernel/task.ts'
 import { own } from '../../linux/encodings/json.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import { print, printError, speakAs } from '../shared/effects.ts'
@@ -73,7 +74,7 @@ function* runWords(line: KubectlLine): Task<void> {
   const verb = words[at]
   const rest = words.filter((_word, i) => i !== at)
   if (verb === undefined) parseFlags('kubectl', words, [])
-  const commands = commandsFor(words)
+  const commands = commandsFor(yield* loadedCode(), words)
   if (verb === undefined || verb === 'help') {
     yield* help(commands, verb === 'help' ? rest : [], line.later)
     return

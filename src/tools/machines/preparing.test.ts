@@ -1,6 +1,5 @@
 // Prepares a machine for Kubernetes as people do: with kernel settings, and with a container runtime and its service.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../terminal/testing/terminal.ts'
 
 let terminal: Terminal
@@ -9,8 +8,7 @@ const said = (line: string): string => {
   return stderr + stdout
 }
 
-beforeAll(async () => {
-  await loadTools()
+beforeAll(() => {
   terminal = new Terminal(1)
 })
 

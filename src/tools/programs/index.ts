@@ -4,7 +4,7 @@ import type { Programs } from '../../linux/shell/program.ts'
 import { PROGRAMS } from '../../linux/shell/programs/index.ts'
 import { isCommand } from '../kubectl/command-line.ts'
 import { CLIENT_PROGRAMS } from './kubectl-and-editors.ts'
-import { LATER_PROGRAMS } from './lazy.ts'
+import { TOOL_STAND_INS } from './lazy.ts'
 
 /** Commands that both kubectl and the shell have. The pattern matches lines for kubectl. */
 const SHARED: Readonly<Record<string, RegExp>> = {
@@ -25,7 +25,7 @@ function meansKubectl(words: readonly string[]): boolean {
 }
 
 export const LAPTOP_PROGRAMS: Programs = {
-  quick: { ...PROGRAMS.quick, ...LATER_PROGRAMS.quick },
-  long: { ...PROGRAMS.long, ...CLIENT_PROGRAMS, ...LATER_PROGRAMS.long },
+  quick: { ...PROGRAMS.quick, ...TOOL_STAND_INS.quick },
+  long: { ...PROGRAMS.long, ...CLIENT_PROGRAMS, ...TOOL_STAND_INS.long },
   written: (words) => (meansKubectl(words) ? ['kubectl', ...words] : words),
 }

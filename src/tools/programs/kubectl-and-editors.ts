@@ -1,14 +1,16 @@
 // kubectl and editors as programs of a shell, on the user's computer and on machines that he has logged in to.
 
 import { machineName, machineNamed } from '../../cluster/api/machine-names.ts'
+import type { LazyCode } from '../../kernel/lazy-code.ts'
 import type { Task } from '../../kernel/task.ts'
-import type { Files as FileSystem } from '../../linux/files/files.ts'
+import { loadedCode } from '../../kernel/task.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import { publishedPage } from '../../linux/files/published-page.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
 import { attemptAt } from '../../linux/shell/program.ts'
 import type { Streams } from '../../linux/shell/streams.ts'
 import { OpenInput } from '../../linux/shell/streams.ts'
+import type { System } from '../../linux/shell/system.ts'
 import { step } from '../../linux/shell/system.ts'
 import { quotedIfNeeded } from '../../linux/shell/words/quoting.ts'
 import type { LaterParts } from '../kubectl/command.ts'
@@ -16,7 +18,7 @@ import { isCommand, runKubectl } from '../kubectl/command-line.ts'
 import type { Files } from '../kubectl/manifests/files.ts'
 import type { ComputerEffect } from '../shared/effects.ts'
 import { editText } from '../shared/effects.ts'
-import { pageAt, tools } from './lazy.ts'
+import { LAZY_TOOLS, pageAt } from './lazy.ts'
 
 const MAX_WORDS = 1_000
 /** The most files to pass to kubectl. A line usually needs only a few. */
@@ -40,7 +42,12 @@ export function* printedTo<R>(streams: Streams, task: Task<R>): Task<R> {
  * Collects the files for a command: first those that the words may name, then the working directory and the home directory. A
  * kustomization can use files of other folders and pages of the web, too.
  */
-function filesFor(words: readonly string[], files: FileSystem, directory: string, home: string): Files {
+function filesFor(
+  words: readonly string[],
+  { files, lazyCode }: System,
+  directory: string,
+  home: string,
+): Files {
   const found = new Map<string, string>()
   const visit = (path: string): void => {
     const entry = files.find(path)
@@ -57,7 +64,10 @@ function filesFor(words: readonly string[], files: FileSystem, directory: string
   for (const [path, text] of found)
     if (/\/kustomization(?:\.ya?ml)?$/i.test(path))
       addresses.push(...(text.match(/(?:https?:\/\/|\bgithub\.com\/)[^\s'"]+/g) ?? []))
-  const pages = addresses.map((address) => [address, publishedPage(files, address) ?? pageAt(address)])
+  const pages = addresses.map((address) => [
+    address,
+    publishedPage(files, address) ?? pageAt(lazyCode, address),
+  ])
   return { directory, texts: Object.fromEntries(found), pages: Object.fromEntries(pages) }
 }
 
@@ -69,16 +79,17 @@ const ownWords = (words: readonly string[]): readonly string[] =>
 const readsInput = (words: readonly string[]): boolean =>
   ownWords(words).some((word) => /^(?:-|.*=-|-f-|--stdin|-[a-z]*i[a-z]*)$/.test(word))
 
-const later: LaterParts = {
-  buildFolder: (files, folder) => tools().kubectl.buildFolder(files, folder),
-  configRun: (subcommand) => tools().kubectl.configRun(subcommand),
-  debug: (invocation) => tools().kubectl.debug(invocation),
-  describe: (invocation) => tools().kubectl.describe(invocation),
-  examplesText: (command) => tools().kubectl.examplesText(command),
-  ruleRows: (rules) => tools().kubectl.ruleRows(rules),
-  templateLines: (workload) => tools().kubectl.templateLines(workload),
-  goTemplate: (template) => tools().kubectl.goTemplate(template),
-}
+/** kubectl's commands use these only when they need them, so a plain `get` runs before the tools are loaded. */
+const kubectlParts = (code: LazyCode): LaterParts => ({
+  buildFolder: (files, folder) => code.get(LAZY_TOOLS).kubectl.buildFolder(files, folder),
+  configRun: (subcommand) => code.get(LAZY_TOOLS).kubectl.configRun(subcommand),
+  debug: (invocation) => code.get(LAZY_TOOLS).kubectl.debug(invocation),
+  describe: (invocation) => code.get(LAZY_TOOLS).kubectl.describe(invocation),
+  examplesText: (command) => code.get(LAZY_TOOLS).kubectl.examplesText(command),
+  ruleRows: (rules) => code.get(LAZY_TOOLS).kubectl.ruleRows(rules),
+  templateLines: (workload) => code.get(LAZY_TOOLS).kubectl.templateLines(workload),
+  goTemplate: (template) => code.get(LAZY_TOOLS).kubectl.goTemplate(template),
+})
 
 /**
  * The line that does the same on etcd's machine, whose directories its container has, as `kubectl exec etcd-controlplane -- etcdctl …`
@@ -119,13 +130,21 @@ export const kubectl: LongProgram = function* (run) {
   const home = environment.get('HOME') ?? ''
   const usual = `${home}/.kube/config`
   const configFiles = (named.length === 0 ? [usual] : named).map((path) => joinPath(directory, path))
-  const files = yield* step((system) => filesFor(ownWords(args), system.files, directory, home))
+  const files = yield* step((system) => filesFor(ownWords(args), system, directory, home))
   const { stdin } = streams
   const editor = environment.get('KUBE_EDITOR') || environment.get('EDITOR') || 'vi'
   const text = stdin instanceof OpenInput || !readsInput(args) ? null : yield* stdin.rest()
   return yield* printedTo(
     streams,
-    runKubectl({ words: args, files, later, directory, stdin: text, configFiles, editor }),
+    runKubectl({
+      words: args,
+      files,
+      later: kubectlParts(yield* loadedCode()),
+      directory,
+      stdin: text,
+      configFiles,
+      editor,
+    }),
   )
 }
 

@@ -50,7 +50,7 @@ interface Speaker {
 
 /** Performs what kubectl asks of the user's computer with the means of a container. */
 function* performHere(effect: Effect, speaker: Speaker): Task<unknown> {
-  if (effect.effect.startsWith('program-')) return yield effect
+  if (effect.effect.startsWith('program-') || effect.isConstant === true) return yield effect
   const asked = effect as AllEffect | RequestEffect | SleepEffect | ComputerEffect
   switch (asked.effect) {
     case 'all': {

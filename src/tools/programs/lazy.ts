@@ -1,7 +1,10 @@
-// Programs that most lessons don't need. Their code is loaded before any call or scenario that may use them. So the existence
-// of a program never depends on earlier commands.
+// The names of the tools that most lessons don't need. They are always installed, but the host loads their code (`tools.ts`) on
+// demand, before any call or scenario that may use them.
 
+import type { LazyCode } from '../../kernel/lazy-code.ts'
+import { lazyPart } from '../../kernel/lazy-code.ts'
 import type { Task } from '../../kernel/task.ts'
+import { lazyPrograms } from '../../linux/shell/lazy-programs.ts'
 import type { LongProgram, Program, Programs } from '../../linux/shell/program.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { LaterParts } from '../kubectl/command.ts'
@@ -23,27 +26,9 @@ export interface Tools {
   exampleAt(address: string): string | undefined | null
 }
 
-// cache: code, which is the same whenever it comes.
-let arrived: Tools | null = null
+export const LAZY_TOOLS = lazyPart<Tools>('the tools')
 
-export const arrive = (tools: Tools): void => {
-  arrived = tools
-}
-
-/** @throws if `loadTools` has not finished */
-export function tools(): Tools {
-  if (arrived === null) throw new Error('await loadTools before this line')
-  return arrived
-}
-
-export const LATER_PROGRAMS = {
-  quick: Object.fromEntries(
-    QUICK.map((name): [string, Program] => [name, (call) => tools().quick[name](call)]),
-  ),
-  long: Object.fromEntries(
-    LONG.map((name): [string, LongProgram] => [name, (run) => tools().long[name](run)]),
-  ),
-}
+export const TOOL_STAND_INS = lazyPrograms(LAZY_TOOLS, { quick: QUICK, long: LONG })
 
 const NAMES: ReadonlySet<string> = new Set([
   ...QUICK,
@@ -61,19 +46,19 @@ const HAS_EXAMPLES =
   /^(?:https?:\/\/)?(?:(?:[^/]+\.)?(?:k8s\.io|kubernetes\.io|github\.com|githubusercontent\.com)\/|[\w.-]+\/\S*(?:\.key|\.asc|\/gpg|\/gpgkey|\/GPG-KEY[\w-]*)$)/
 
 /** A page of the web. Null: it cannot be reached. Undefined: it is not found there. */
-export const pageAt = (address: string): string | undefined | null =>
-  HAS_EXAMPLES.test(address) ? tools().exampleAt(address) : null
+export const pageAt = (code: LazyCode, address: string): string | undefined | null =>
+  HAS_EXAMPLES.test(address) ? code.get(LAZY_TOOLS).exampleAt(address) : null
 
 /** The web's answer to `curl` and `wget`. Null: the address does not exist. */
-export function webPage({ host, path = '/' }: NetworkRequest): NetworkAnswer | null {
-  const page = pageAt(host + path)
+export function webPage(code: LazyCode, { host, path = '/' }: NetworkRequest): NetworkAnswer | null {
+  const page = pageAt(code, host + path)
   if (page === null) return null
   const [status, body] = page === undefined ? [404, 'Not Found\n'] : [200, page]
   const headers = { 'content-type': 'text/plain' }
   return { kind: 'answered', status, headers, body, address: '15.197.167.90' }
 }
 
-/** True if one of the lines runs a program whose code may not have arrived. */
+/** True if one of the lines may need the code of these tools. */
 export const needTools = (lines: readonly string[]): boolean =>
   lines.some((line) =>
     commandsIn(line).some(({ values }) =>

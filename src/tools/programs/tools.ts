@@ -1,4 +1,4 @@
-// The programs that arrive later (see `later.ts`): docker, ssh, tools for local clusters and keys, the programs of other machines, and
+// The programs that the host loads on demand (see `lazy.ts`): docker, ssh, tools for local clusters and keys, the programs of other machines, and
 // pages of the web.
 
 import type { LongProgram } from '../../linux/shell/program.ts'

@@ -64,6 +64,7 @@ export class MachineSystem implements System {
   readonly hostname: string
   readonly address: string
   readonly installed = DEBIAN
+  readonly lazyCode: System['lazyCode']
   readonly files: Files
   readonly user: Identity
   readonly pid: number
@@ -83,6 +84,7 @@ export class MachineSystem implements System {
    */
   constructor(view: MachineView, installed: ReadonlyMap<string, FileEntry>, terminal: System, user = 'root') {
     this.now = terminal.now
+    this.lazyCode = terminal.lazyCode
     this.hostname = view.hostname
     this.address = view.address
     this.memory = view.memory

@@ -64,7 +64,7 @@ export function* onMachine<R>(
       view = null
       next = task.next(known === null ? yield effect : answerFor(effect.question, known))
     } else {
-      if (!AT_ONCE.has(effect.effect)) view = null
+      if (!AT_ONCE.has(effect.effect) && next.value.isConstant !== true) view = null
       next = task.next(yield sentFrom(machine, effect))
     }
   }

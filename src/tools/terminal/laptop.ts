@@ -17,7 +17,7 @@ import { PROGRAMS } from '../../linux/shell/programs/index.ts'
 import type { Installation, ProgramEffect, ShellSnapshot, System } from '../../linux/shell/system.ts'
 import { publicAddress } from '../../linux/sockets/internet.ts'
 import type { DnsAnswer, DnsQuestion, NetworkRequest } from '../../linux/sockets/requests.ts'
-import { LATER_PROGRAMS } from '../programs/lazy.ts'
+import { TOOL_STAND_INS } from '../programs/lazy.ts'
 import { newShell, ROOT_SHELL } from '../shared/new-shell.ts'
 import type { Jobs } from './jobs.ts'
 import type { GivenFile } from './line.ts'
@@ -111,7 +111,7 @@ const PLACES = Object.freeze({ kind: 'link', target: 'usr/bin', at: 0 as Micros 
 
 const INSTALLED: FileTree = treeOf(
   Object.fromEntries(
-    [PROGRAMS, LATER_PROGRAMS]
+    [PROGRAMS, TOOL_STAND_INS]
       .flatMap(({ quick, long }) => [...Object.keys(quick), ...Object.keys(long)])
       .concat(OWN_PROGRAMS)
       .map((name) => [`/usr/bin/${name}`, MACHINE_CODE]),
@@ -191,6 +191,7 @@ const systemOf = (
   hostname: 'laptop',
   address: '192.168.1.20',
   installed: TOOLS,
+  lazyCode: context.lazyCode,
   files: laptopFiles(laptop, context.clock),
   user: LEARNER,
   pid: SHELL,

@@ -2,6 +2,7 @@
 
 import type { Micros } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
+import { loadedCode } from '../../kernel/task.ts'
 import { joinPath, makePath, parentOf, tryFiles } from '../../linux/files/files.ts'
 import { Effort } from '../../linux/shell/limits.ts'
 import { Moved } from '../../linux/shell/moving.ts'
@@ -15,7 +16,7 @@ import { actingAs, step } from '../../linux/shell/system.ts'
 import { noteTyped } from '../../linux/shell/typed-lines.ts'
 import { Variables } from '../../linux/shell/variables.ts'
 import { LAPTOP_PROGRAMS } from '../programs/index.ts'
-import { tools } from '../programs/lazy.ts'
+import { LAZY_TOOLS } from '../programs/lazy.ts'
 
 /** A background job of the terminal. */
 interface Job {
@@ -72,7 +73,7 @@ export function* runLine(line: CommandLine): Task<LineEnd> {
   const lost = (exitCode: number): LineEnd => ({ exitCode, shell, goesOn: false, hasLeft: true })
   const run = (programs: Programs): Task<LineEnd> =>
     user === undefined ? runHere(line, programs) : actingAs(user, runHere(line, programs))
-  return yield* tools().runOn(machine, run, lost)
+  return yield* (yield* loadedCode()).get(LAZY_TOOLS).runOn(machine, run, lost)
 }
 
 /** Writes files, and makes their directories. */

@@ -256,7 +256,7 @@ function askNetwork(
   token: Token,
   context: Context,
 ): Outcome {
-  const page = webPage(request)
+  const page = webPage(context.lazyCode, request)
   if (page !== null) return { value: page }
   const resolve = (waiter: Token, value: unknown): void => runner.resolve(state, waiter, value, context)
   if (connectLocally(state, machine, request, token, resolve)) return 'pending'

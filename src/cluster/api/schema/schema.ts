@@ -1,4 +1,7 @@
 // Field tables of the API types: the wire schema that decoding and patching walk.
+
+import { DEFINITION_TYPES } from './definition-types.ts'
+import { FURTHER_SCHEMA_TEXT } from './further-schema.generated.ts'
 import { SCHEMA_TEXT } from './schema.generated.ts'
 
 export type ScalarType =
@@ -58,12 +61,9 @@ function parseType(code: string): FieldType {
   return scalar === undefined ? { form: 'struct', name: code } : { form: 'scalar', scalar }
 }
 
-const STRUCTS = parseSchema(SCHEMA_TEXT)
-
-/** Adds the types of kinds whose definitions arrive later. They are the same whenever they come. */
-export function typesArrive(text: string): void {
-  for (const [name, fields] of parseSchema(text)) STRUCTS.set(name, fields)
-}
+const STRUCTS: ReadonlyMap<string, StructFields> = parseSchema(
+  SCHEMA_TEXT + FURTHER_SCHEMA_TEXT + DEFINITION_TYPES,
+)
 
 /** The fields of a type by its Go name, such as `PodSpec`. */
 export function structFields(name: string): StructFields | undefined {

@@ -14,7 +14,6 @@ import type { CustomResourceDefinition } from '../kinds/custom-resource-definiti
 import { AGE_COLUMN, ageOf, NAME_COLUMN, sinceTime } from '../kinds/shared/columns.ts'
 import type { Column, KindDefinition, ScalePaths } from '../kinds/shared/kind-definition.ts'
 import { bumpGeneration, defineKind, withMeta } from '../kinds/shared/kind-definition.ts'
-import { ruleParts } from '../lazy-rules.ts'
 import type { Schema } from './custom-schema.ts'
 import { shaped, unknownFields } from './custom-schema.ts'
 
@@ -103,9 +102,8 @@ export const customDefinition = remembering(64, (id: string): KindDefinition => 
       return bumpGeneration(kept, old, !semanticEqual(contentOf(kept), contentOf(old)))
     },
     prepareForStatusUpdate: (given, old) => extended(old, { status: member(given, 'status') }) as KubeObject,
-    validate: (given) => ruleParts().objectErrors(given, schema, undefined, ''),
-    validateUpdate: (given, old) => ruleParts().objectErrors(given, schema, old, ''),
-    validateStatusUpdate: (given, old) => ruleParts().objectErrors(given, schema, old, 'status'),
+    validateByRules: (rules, given, old) => rules.objectErrors(given, schema, old, ''),
+    validateStatusByRules: (rules, given, old) => rules.objectErrors(given, schema, old, 'status'),
     warnings: () => (schema.description?.includes(HAS_NO_EFFECT) === true ? [schema.description] : []),
     row: (given, now) => [
       given.metadata.name,

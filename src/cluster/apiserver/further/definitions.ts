@@ -17,7 +17,6 @@ import type {
 import type { ResourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
-import { resourceText } from '../../api/status.ts'
 import type { KindNames } from '../kinds/further-kinds.ts'
 import { FURTHER_KINDS } from '../kinds/further-kinds.ts'
 import {
@@ -353,8 +352,7 @@ function levelErrors({ spec }: PriorityLevelConfiguration): FieldError[] {
     : []
 }
 
-const BY_ID: ReadonlyMap<string, KindDefinition> = new Map(
-  DEFINITIONS.map((definition) => [resourceText(definition), definition]),
+/** In the order of `FURTHER_KINDS`. */
+export const EXTRA_DEFINITIONS: readonly KindDefinition[] = FURTHER_KINDS.flatMap(({ kind }) =>
+  DEFINITIONS.filter((definition) => definition.kind === kind),
 )
-
-export const furtherKind = (id: string): KindDefinition | undefined => BY_ID.get(id)

@@ -4,7 +4,6 @@ import type * as admissionV1 from 'kubernetes-types/admissionregistration/v1'
 import { semanticEqual } from '../../../linux/encodings/json.ts'
 import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import { ruleParts } from '../lazy-rules.ts'
 import { change, fill } from '../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, integer, NAME_COLUMN, selectorText, text } from './shared/columns.ts'
 import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
@@ -52,8 +51,7 @@ export const validatingAdmissionPolicyKind = defineKind(
     prepareForCreate: (given) => withMeta({ ...given, status: {} }, { generation: 1 }),
     prepareForUpdate: (given, old) =>
       bumpGeneration({ ...given, status: old.status ?? {} }, old, !semanticEqual(given.spec, old.spec)),
-    validate: (given) => ruleParts().policyErrors(given),
-    validateUpdate: (given) => ruleParts().policyErrors(given),
+    validateByRules: (rules, given) => rules.policyErrors(given),
     row: (given, now) => {
       const { validations = [], paramKind } = given.spec
       const params = paramKind === undefined ? '<unset>' : `${paramKind.apiVersion}/${paramKind.kind}`
@@ -77,8 +75,7 @@ export const validatingAdmissionPolicyBindingKind = defineKind(
     },
     prepareForCreate: (given) => withMeta(given, { generation: 1 }),
     prepareForUpdate: (given, old) => bumpGeneration(given, old, !semanticEqual(given.spec, old.spec)),
-    validate: (given) => ruleParts().bindingErrors(given),
-    validateUpdate: (given) => ruleParts().bindingErrors(given),
+    validateByRules: (rules, given) => rules.bindingErrors(given),
     row: (given, now) => [
       given.metadata.name,
       given.spec.policyName ?? '',

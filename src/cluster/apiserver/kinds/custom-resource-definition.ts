@@ -4,7 +4,6 @@ import type * as apiextensionsV1 from 'kubernetes-types/apiextensions/v1'
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
 import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import { ruleParts } from '../lazy-rules.ts'
 import { change } from '../pod-spec/fill.ts'
 import { CREATED_COLUMN, NAME_COLUMN } from './shared/columns.ts'
 import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
@@ -36,8 +35,7 @@ export const customResourceDefinitionKind = defineKind(CUSTOM_RESOURCE_DEFINITIO
       old.status.storedVersions ?? [],
     ),
   prepareForStatusUpdate: (given, old) => extended(given, { spec: old.spec }),
-  validate: (given) => ruleParts().definitionErrors(given),
-  validateUpdate: (given, old) => ruleParts().definitionErrors(given, old),
+  validateByRules: (rules, given, old) => rules.definitionErrors(given, old),
   row: ({ metadata }) => [metadata.name, metadata.creationTimestamp],
 })
 

@@ -1,4 +1,4 @@
-// The names of the kinds that few clusters look at. They have no watch cache, and their definitions arrive later, in `further/`.
+// The names of the kinds that few clusters look at. They have no watch cache, and their definitions are in `further/`.
 import type { KubeObject } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { KindDefinition } from './shared/kind-definition.ts'

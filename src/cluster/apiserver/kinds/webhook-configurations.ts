@@ -4,7 +4,6 @@ import type * as admissionV1 from 'kubernetes-types/admissionregistration/v1'
 import { semanticEqual } from '../../../linux/encodings/json.ts'
 import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import { ruleParts } from '../lazy-rules.ts'
 import { change, fill, mapShared } from '../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, integer, NAME_COLUMN } from './shared/columns.ts'
 import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
@@ -46,8 +45,7 @@ const configurationKind = <Kind extends string>(resource: string, kind: Kind) =>
     prepareForCreate: (given) => withMeta(given, { generation: 1 }),
     prepareForUpdate: (given, old) =>
       bumpGeneration(given, old, !semanticEqual(given.webhooks, old.webhooks)),
-    validate: (given) => ruleParts().webhookErrors(given),
-    validateUpdate: (given) => ruleParts().webhookErrors(given),
+    validateByRules: (rules, given) => rules.webhookErrors(given),
     row: (given, now) => [given.metadata.name, given.webhooks?.length ?? 0, ageOf(given, now)],
   })
 

@@ -1,14 +1,17 @@
 // Discovery: lists groups, versions and resources, and serves the server's health checks. Models
 // apiserver/pkg/endpoints/discovery and the simulated version of Kubernetes; leaves out the aggregated form, since clients
 // work without it.
+
+import type { LazyCode } from '../../../kernel/lazy-code.ts'
 import type { HttpRequest, HttpResponse } from '../../api/http.ts'
-import { pathNotFound, resourceText } from '../../api/status.ts'
+import { pathNotFound } from '../../api/status.ts'
 import { REVIEW_KINDS } from '../authorization/review-kinds.ts'
+import { EXTRA_DEFINITIONS } from '../further/definitions.ts'
 import type { KindNames } from '../kinds/further-kinds.ts'
 import { FURTHER_KINDS } from '../kinds/further-kinds.ts'
 import { FORMER_KINDS, KINDS, VIEWS } from '../kinds/index.ts'
 import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
-import { ruleParts } from '../lazy-rules.ts'
+import { LAZY_RULES } from '../lazy-rules.ts'
 import { openapiDocument } from './openapi.ts'
 import { respond, respondStatus } from './request.ts'
 
@@ -39,7 +42,8 @@ const TEXT: Readonly<Record<string, string>> = Object.freeze({ 'content-type': '
 export function servePlainPath(
   { path: requested, query }: Pick<HttpRequest, 'path' | 'query'>,
   { release, problems }: { readonly release: string; readonly problems: readonly string[] },
-  added: () => readonly KindDefinition[] = () => [],
+  added: () => readonly KindDefinition[],
+  lazyCode: LazyCode,
 ): HttpResponse {
   const path = requested.length > 1 && requested.endsWith('/') ? requested.slice(0, -1) : requested
   switch (path) {
@@ -64,14 +68,15 @@ export function servePlainPath(
     return health(name, check, query, problems)
   }
   const documented = path.startsWith('/openapi/')
-    ? openapiDocument(path, [...STORED_AND_FORMER, ...furtherKinds(), ...VIEWS, ...added()])
+    ? openapiDocument(
+        path,
+        [...STORED_AND_FORMER, ...EXTRA_DEFINITIONS, ...VIEWS, ...added()],
+        lazyCode.get(LAZY_RULES).textOfField,
+      )
     : undefined
   if (documented !== undefined) return respond(documented)
   return respondGroup(path, added()) ?? respondStatus(pathNotFound())
 }
-
-const furtherKinds = (): readonly KindDefinition[] =>
-  FURTHER_KINDS.flatMap((names) => ruleParts().furtherKind(resourceText(names)) ?? [])
 
 const HEALTH = /^\/(healthz|livez|readyz)(?:\/([\w-]+))?$/
 const CHECKS = ['ping', 'log', 'etcd']

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { textOfField } from '../../api/schema/field-texts.ts'
 import { KINDS } from '../kinds/index.ts'
 import { openapiDocument } from './openapi.ts'
 
@@ -6,15 +7,15 @@ import { openapiDocument } from './openapi.ts'
 const at = (value: unknown, ...path: readonly string[]): unknown =>
   path.reduce((inner, name) => (inner as Record<string, unknown> | undefined)?.[name], value)
 
-const apps = openapiDocument('/openapi/v3/apis/apps/v1', KINDS.all)
+const apps = openapiDocument('/openapi/v3/apis/apps/v1', KINDS.all, textOfField)
 const schemas = at(apps, 'components', 'schemas') as Readonly<Record<string, object>>
 
 test('the list of documents leads to each of them', () => {
-  const paths = at(openapiDocument('/openapi/v3', KINDS.all), 'paths') as Record<string, object>
+  const paths = at(openapiDocument('/openapi/v3', KINDS.all, textOfField), 'paths') as Record<string, object>
   expect(Object.keys(paths)).toEqual(expect.arrayContaining(['api/v1', 'apis/apps/v1']))
   for (const entry of Object.values(paths))
-    expect(openapiDocument(String(at(entry, 'serverRelativeURL')), KINDS.all)).toBeDefined()
-  expect(openapiDocument('/openapi/v3/apis/apps/v9', KINDS.all)).toBeUndefined()
+    expect(openapiDocument(String(at(entry, 'serverRelativeURL')), KINDS.all, textOfField)).toBeDefined()
+  expect(openapiDocument('/openapi/v3/apis/apps/v9', KINDS.all, textOfField)).toBeUndefined()
 })
 
 test('a kind is found by its group, version and name, and leads to all types that it has', () => {

@@ -5,9 +5,17 @@ import { patchStrategyOf } from '../../api/patches/patch-strategies.ts'
 import type { FieldType, ScalarType } from '../../api/schema/schema.ts'
 import { structFields } from '../../api/schema/schema.ts'
 import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
-import { ruleParts } from '../lazy-rules.ts'
 
 type Document = Readonly<Record<string, unknown>>
+
+/** Returns a sentence about a type, or about one of its fields. */
+type Describe = (type: string, field?: string) => string | undefined
+
+/** The schemas of a document while it is written. */
+interface Draft {
+  readonly schemas: Record<string, unknown>
+  readonly describe: Describe
+}
 
 const ROOT = '/openapi/v3'
 const ROOT_2 = '/openapi/v2'
@@ -36,7 +44,11 @@ const pathOf = ({ group, version }: KindDefinition): string =>
   group === '' ? `api/${version}` : `apis/${group}/${version}`
 
 /** Undefined: there is no such document. */
-export function openapiDocument(path: string, kinds: readonly KindDefinition[]): Document | undefined {
+export function openapiDocument(
+  path: string,
+  kinds: readonly KindDefinition[],
+  describe: Describe,
+): Document | undefined {
   if (path === ROOT) {
     const entries = kinds.map((kind) => [pathOf(kind), { serverRelativeURL: `${ROOT}/${pathOf(kind)}` }])
     return { paths: Object.fromEntries(entries) }
@@ -44,7 +56,7 @@ export function openapiDocument(path: string, kinds: readonly KindDefinition[]):
   const own = path === ROOT_2 ? kinds : kinds.filter((kind) => path === `${ROOT}/${pathOf(kind)}`)
   if (own.length === 0) return undefined
   const schemas: Record<string, unknown> = { ...SHARED }
-  for (const kind of own) addKind(schemas, kind)
+  for (const kind of own) addKind({ schemas, describe }, kind)
   const info = { title: 'Kubernetes', version: 'unversioned' }
   const paths = Object.fromEntries(own.flatMap(operationsOn))
   return path === ROOT_2
@@ -79,49 +91,52 @@ function operationsOn(kind: KindDefinition): readonly (readonly [string, Documen
   ]
 }
 
-function addKind(schemas: Record<string, unknown>, kind: KindDefinition): void {
+function addKind(draft: Draft, kind: KindDefinition): void {
   const { schema, typeName = kind.kind } = kind
   const marks = { 'x-kubernetes-group-version-kind': [mark(kind)] }
   if (schema === undefined) {
-    addStruct(schemas, typeName, marks)
+    addStruct(draft, typeName, marks)
     return
   }
-  addStruct(schemas, 'ObjectMeta')
+  addStruct(draft, 'ObjectMeta')
   const { properties } = schema as { readonly properties?: Document }
   const common = { apiVersion: SCALARS.string, kind: SCALARS.string, metadata: reference('ObjectMeta') }
-  schemas[kind.kind] = { type: 'object', ...schema, properties: { ...properties, ...common }, ...marks }
+  draft.schemas[kind.kind] = { type: 'object', ...schema, properties: { ...properties, ...common }, ...marks }
 }
 
 const reference = (name: string): Document => ({ $ref: COMPONENTS + name })
 
-function addStruct(schemas: Record<string, unknown>, name: string, marks: Document = {}): void {
+function addStruct(draft: Draft, name: string, marks: Document = {}): void {
+  const { schemas, describe } = draft
   if (Object.hasOwn(schemas, name)) return
   // Types refer to each other, and some to themselves.
   schemas[name] = {}
   const properties: Record<string, unknown> = {}
   for (const [field, type] of structFields(name) ?? [])
-    properties[field] = described({ ...schemaOf(schemas, type), ...mergingOf(name, field) }, name, field)
-  schemas[name] = described({ type: 'object', properties, ...marks }, name)
+    properties[field] = described(
+      { ...schemaOf(draft, type), ...mergingOf(name, field) },
+      describe(name, field),
+    )
+  schemas[name] = described({ type: 'object', properties, ...marks }, describe(name))
 }
 
 /** A reference has no room for a description, so it becomes the only part of a list, as upstream. */
-function described(schema: Document, type: string, field?: string): Document {
-  const description = ruleParts().textOfField(type, field)
+function described(schema: Document, description: string | undefined): Document {
   if (description === undefined) return schema
   const { $ref, ...rest } = schema
   return $ref === undefined ? { description, ...schema } : { description, allOf: [{ $ref }], ...rest }
 }
 
-function schemaOf(schemas: Record<string, unknown>, type: FieldType): Document {
+function schemaOf(draft: Draft, type: FieldType): Document {
   switch (type.form) {
     case 'scalar':
       return SCALARS[type.scalar]
     case 'list':
-      return { type: 'array', items: schemaOf(schemas, type.item) }
+      return { type: 'array', items: schemaOf(draft, type.item) }
     case 'map':
-      return { type: 'object', additionalProperties: schemaOf(schemas, type.item) }
+      return { type: 'object', additionalProperties: schemaOf(draft, type.item) }
     case 'struct':
-      addStruct(schemas, type.name)
+      addStruct(draft, type.name)
       return reference(type.name)
   }
 }

@@ -12,7 +12,7 @@ import { isCustom } from '../custom/custom-kinds.ts'
 import { untilReady } from '../effects.ts'
 import { apiServiceKind } from '../kinds/api-service.ts'
 import { componentStatusKind } from '../kinds/component-status.ts'
-import { furtherParts } from '../lazy-handlers.ts'
+import { extraHandlers } from '../lazy-handlers.ts'
 import { isFurther, isView, servedKind } from '../served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
 import { readComponentStatuses } from '../services/component-statuses.ts'
@@ -53,10 +53,10 @@ function* answerTo(call: Call, route: ResourceRoute, ready: boolean): Task<HttpR
     // The controllers list every APIService at their start, where nobody needs the cluster's own.
     const isWanted =
       resource.definition === apiServiceKind && (route.verb === 'get' || !call.user.startsWith('system:'))
-    if (isFurther(resource.served) || isWanted) yield* furtherParts().keepOwnObjects(route.kind)
+    if (isFurther(resource.served) || isWanted) yield* (yield* extraHandlers()).keepOwnObjects(route.kind)
     const serving = serveResource(resource)
     const response = yield* isCustom(route.kind)
-      ? furtherParts().inAskedVersion(resource.served, serving)
+      ? (yield* extraHandlers()).inAskedVersion(resource.served, serving)
       : serving
     return former === undefined || response === null ? response : inFormerVersion(former, response)
   } catch (error) {

@@ -5,7 +5,7 @@ import type { HttpResponse } from '../../api/http.ts'
 import type { Namespace } from '../../api/objects.ts'
 import { isCoreKind } from '../../api/objects.ts'
 import { methodNotAllowed, pathNotFound } from '../../api/status.ts'
-import { furtherParts } from '../lazy-handlers.ts'
+import { extraHandlers } from '../lazy-handlers.ts'
 import { decodeObject } from '../requests/body.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject, respond } from '../requests/request.ts'
@@ -39,7 +39,7 @@ export function* serveSubresource(call: ResourceCall): Task<HttpResponse | null>
     case 'ephemeralcontainers':
       return yield* partOfPod(call, withEphemeralContainers)
     case 'resize':
-      return yield* partOfPod(call, furtherParts().withNewResources)
+      return yield* partOfPod(call, (yield* extraHandlers()).withNewResources)
     case 'binding':
       return verb === 'create' ? yield* bind(call) : reject(methodNotAllowed())
     case 'log':
@@ -50,7 +50,9 @@ export function* serveSubresource(call: ResourceCall): Task<HttpResponse | null>
     case 'eviction':
       return verb === 'create' ? yield* evict(call) : reject(methodNotAllowed())
     case 'proxy':
-      return yield* isCoreKind(definition, 'Node') ? askNode(call) : furtherParts().passOnByProxy(call)
+      return yield* isCoreKind(definition, 'Node')
+        ? askNode(call)
+        : (yield* extraHandlers()).passOnByProxy(call)
     case 'finalize':
       return verb === 'update' ? yield* finalize(call) : reject(methodNotAllowed())
     case 'token':

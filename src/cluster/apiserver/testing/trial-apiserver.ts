@@ -1,5 +1,6 @@
 // A whole kernel around one apiserver, for its tests: fake etcd members, and a client that keeps all responses.
 
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
 import type { KernelOptions } from '../../../kernel/kernel-options.ts'
 import type { Network } from '../../../kernel/machine-room.ts'
@@ -85,6 +86,7 @@ export class Trial {
   ) {
     const members = Array.from({ length: options.members ?? 1 }, (_, index) => processId(`etcd-${index + 1}`))
     this.options = {
+      lazyCode,
       definitions: {
         etcd: options.etcd ?? (fakeEtcd as ProcessDefinition),
         'kube-apiserver': apiserver as ProcessDefinition,

@@ -20,6 +20,7 @@ import type { Claim } from '../admission/shared/chain.ts'
 import { identify } from '../authorization/authorize.ts'
 import { lookup, releaseAddresses, step, untilFresh } from '../effects.ts'
 import { validateObjectMeta } from '../kinds/shared/object-meta.ts'
+import { LAZY_RULES } from '../lazy-rules.ts'
 import { managersOfNew } from '../managed-fields/recording.ts'
 import type { DecodedBody } from '../requests/body.ts'
 import { decodeObject, respondWritten } from '../requests/body.ts'
@@ -213,7 +214,9 @@ export const otherNamespace = (): Status =>
 function validateNew(context: Context, call: ResourceCall, object: KubeObject, sent: KubeObject): void {
   const { definition } = call
   const general = validateObjectMeta(object, definition)
-  const own = definition.validate(object, sent)
+  const own =
+    definition.validateByRules?.(context.lazyCode.get(LAZY_RULES), object) ??
+    definition.validate(object, sent)
   if (general.length > 0 || own.length > 0) {
     const status = invalidObject(definition, object.metadata.name, [...general, ...own])
     refuse(context, call, 'validation', status)

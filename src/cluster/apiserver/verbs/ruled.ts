@@ -2,6 +2,7 @@
 // and other webhooks judge what it has accepted.
 
 import type { Task } from '../../../kernel/task.ts'
+import { loadedCode } from '../../../kernel/task.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { asJson, isJsonObject, own } from '../../../linux/encodings/json.ts'
 import type { KubeObject } from '../../api/objects.ts'
@@ -14,7 +15,7 @@ import { objectionTo } from '../authorization/rbac.ts'
 import { customIdOf } from '../custom/custom-routes.ts'
 import { askWebhooks, step } from '../effects.ts'
 import { KINDS } from '../kinds/index.ts'
-import { ruleParts } from '../lazy-rules.ts'
+import { LAZY_RULES } from '../lazy-rules.ts'
 import { decodeObject } from '../requests/body.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { recordPhase, reject, rejectIn } from '../requests/request.ts'
@@ -65,8 +66,8 @@ function* judgeByPolicies(call: ResourceCall, subject: Subject): Task<Status | n
   let read: Read = new Map()
   for (;;) {
     const known = read
-    const { refusal, warnings, wants } = yield* step((state) =>
-      ruleParts().judgeByPolicies(ruledRequest(state, call, subject), worldOf(state, known)),
+    const { refusal, warnings, wants } = yield* step((state, { lazyCode }) =>
+      lazyCode.get(LAZY_RULES).judgeByPolicies(ruledRequest(state, call, subject), worldOf(state, known)),
     )
     if (wants === undefined) {
       call.warnings.push(...warnings)
@@ -92,11 +93,12 @@ const questions = (
 ): Task<readonly Question[] | { readonly refusal: Status }> =>
   step((state, context) => {
     const request = ruledRequest(state, call, subject)
-    const calls = ruleParts().hookCalls(kind, request, worldOf(state, new Map()))
+    const rules = context.lazyCode.get(LAZY_RULES)
+    const calls = rules.hookCalls(kind, request, worldOf(state, new Map()))
     if ('refusal' in calls) return calls
     return calls.map((one) => {
       const uid = newUid(() => context.random())
-      return { call: one, uid, body: ruleParts().reviewText(request, uid) }
+      return { call: one, uid, body: rules.reviewText(request, uid) }
     })
   })
 
@@ -105,9 +107,10 @@ function* judgeByWebhooks(call: ResourceCall, subject: Subject): Task<Status | n
   const asked = yield* questions(call, 'validating', subject)
   if ('refusal' in asked) return asked.refusal
   const answers = yield* askWebhooks(asked)
+  const rules = (yield* loadedCode()).get(LAZY_RULES)
   const verdicts = answers.flatMap((answer, i) => {
     const one = asked[i]
-    return one === undefined ? [] : [ruleParts().verdictOf(one.call, answer, one.uid, null)]
+    return one === undefined ? [] : [rules.verdictOf(one.call, answer, one.uid, null)]
   })
   for (const { warnings } of verdicts) call.warnings.push(...warnings)
   return verdicts.find(({ refusal }) => refusal !== null)?.refusal ?? null
@@ -121,6 +124,7 @@ export function* changeByWebhooks<T extends KubeObject | null>(
   let object: T | KubeObject = subject.object
   const asked = yield* questions(call, 'mutating', subject)
   if ('refusal' in asked) return { ok: false, status: asked.refusal }
+  const rules = (yield* loadedCode()).get(LAZY_RULES)
   let last = -1
   for (let round = 1; round <= 2; round++) {
     for (const [i, { call: hook }] of asked.entries()) {
@@ -134,7 +138,7 @@ export function* changeByWebhooks<T extends KubeObject | null>(
         refusal,
         warnings,
         object: changed,
-      } = ruleParts().verdictOf(hook, answer, question.uid, object === null ? null : asJson(object))
+      } = rules.verdictOf(hook, answer, question.uid, object === null ? null : asJson(object))
       call.warnings.push(...warnings)
       if (refusal !== null) return { ok: false, status: refusal }
       if (changed === null || object === null) continue

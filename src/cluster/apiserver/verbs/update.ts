@@ -15,6 +15,7 @@ import { badRequest, conflict, invalidObject, notFound } from '../../api/status.
 import { lookup, releaseAddresses } from '../effects.ts'
 import { METADATA } from '../kinds/shared/kind-definition.ts'
 import { validateObjectMetaUpdate } from '../kinds/shared/object-meta.ts'
+import { LAZY_RULES } from '../lazy-rules.ts'
 import { managersAfter } from '../managed-fields/recording.ts'
 import type { DecodedBody } from '../requests/body.ts'
 import { decodeObject, respondWritten } from '../requests/body.ts'
@@ -206,7 +207,12 @@ function preconditionFailure(call: ResourceCall, wanted: KubeObject, current: Ku
 function validateChange(context: Context, call: ResourceCall, object: KubeObject, old: KubeObject): void {
   const { definition, route } = call
   const isWhole = route.subresource === ''
-  const own = isWhole ? definition.validateUpdate(object, old) : definition.validateStatusUpdate(object, old)
+  const { lazyCode } = context
+  const own = isWhole
+    ? (definition.validateByRules?.(lazyCode.get(LAZY_RULES), object, old) ??
+      definition.validateUpdate(object, old))
+    : (definition.validateStatusByRules?.(lazyCode.get(LAZY_RULES), object, old) ??
+      definition.validateStatusUpdate(object, old))
   const general = validateObjectMetaUpdate(object, old)
   if (general.length > 0 || own.length > 0)
     refuse(context, call, 'validation', invalidObject(definition, object.metadata.name, [...general, ...own]))

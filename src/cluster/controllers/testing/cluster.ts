@@ -1,6 +1,7 @@
 // A control plane for tests of controllers: one etcd member, the apiserver, the controller-manager, and a client that
 // plays kubectl, the scheduler and the kubelets.
 
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
 import type { KernelMessage, Message, ProcessDefinition } from '../../../kernel/process.ts'
@@ -57,6 +58,7 @@ export class Cluster {
     collected: readonly ResourceRef<KubeObject>[] = [],
   ) {
     this.kernel = new Kernel({
+      lazyCode,
       definitions: {
         etcd: etcdMember as ProcessDefinition,
         'kube-apiserver': apiserver as ProcessDefinition,

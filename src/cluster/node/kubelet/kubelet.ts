@@ -287,7 +287,9 @@ const OF_CONTAINER = /^\/(?:containerLogs|exec|attach)\//
 
 function serveOther(state: KubeletState, message: RequestMessage, from: ProcessId, context: Context): void {
   const { path } = message.request
-  const response = OF_CONTAINER.test(path) ? undefined : machineParts().answerOfNode(state, path, context)
+  const response = OF_CONTAINER.test(path)
+    ? undefined
+    : machineParts(context).answerOfNode(state, path, context)
   if (response === undefined) runner.start(state, 'serveContainer', [message, from], context)
   else context.send(from, { type: 'response', id: message.id, response: deepFreeze(response) } as Message)
 }
@@ -297,7 +299,7 @@ function begin(state: KubeletState, context: Context): void {
   if (state.disk.bootID === '' || state.booted) state.disk.bootID = randomUuid(context)
   // Only practice clusters have addresses in their files.
   if (machineNamed(context.host)?.naming === 'practice')
-    state.client.address = machineParts().addressToldTo(state, context)
+    state.client.address = machineParts(context).addressToldTo(state, context)
   state.release = installedRelease(state, context)
   client.start(state, context)
   runner.start(state, 'connectRuntime', [], context)

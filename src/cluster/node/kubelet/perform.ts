@@ -86,7 +86,8 @@ export function performEffect(
     }
     case 'report-and-view': {
       const worker = workerOf(state, effect.uid)
-      if (worker.resize !== null) machineParts().resizing.concludeResize(state, worker, context, runner)
+      if (worker.resize !== null)
+        machineParts(context).resizing.concludeResize(state, worker, context, runner)
       const phase = updateStatus(state, worker, false, false, context, runner)
       return { value: phase === 'Succeeded' || phase === 'Failed' ? null : viewOf(state, worker, context) }
     }
@@ -102,13 +103,19 @@ export function performEffect(
     }
     case 'resized': {
       const worker = workerOf(state, effect.uid)
-      machineParts().resizing.containerResized(worker, effect.container)
+      machineParts(context).resizing.containerResized(worker, effect.container)
       // The next sync tells that it is done.
       worker.wanted = context.cause
       return NOTHING
     }
     case 'resize-failed':
-      machineParts().resizing.resizeFailed(state, workerOf(state, effect.uid), effect.error, context, runner)
+      machineParts(context).resizing.resizeFailed(
+        state,
+        workerOf(state, effect.uid),
+        effect.error,
+        context,
+        runner,
+      )
       return NOTHING
     case 'tell':
       context.cause = context.reads('runtime') ? context.trace(effect.compose()) : context.traceUnread(1)

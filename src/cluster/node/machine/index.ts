@@ -1,4 +1,4 @@
-// The code that arrives later; see `machine-parts.ts`.
+// The code of `lazy-machine.ts`.
 import { withProblem } from '../../images/component-problem.ts'
 import { askComponent } from '../kubelet/containers/component-probe.ts'
 import { addressToldTo } from '../kubelet/node/kubeconfig.ts'
@@ -8,10 +8,10 @@ import type { MachineParts } from '../lazy-machine.ts'
 import { mistakeOf, startComponent } from '../runtime/component-command.ts'
 import { firstFiles } from './installation.ts'
 import { controlPlaneManifests } from './kubeadm-manifests.ts'
-import { systemd } from './systemd.ts'
+import { handleSystemd } from './systemd.ts'
 
 export const MACHINE_PARTS: MachineParts = {
-  systemd,
+  handleSystemd,
   firstFiles,
   controlPlaneManifests,
   mistakeOf,

@@ -1,6 +1,6 @@
 // The state of a machine's systemd. It is created at the first login.
 import type { Micros } from '../../../kernel/micros.ts'
-import type { ProcessId } from '../../../kernel/process.ts'
+import type { ProcessId, StartConditions } from '../../../kernel/process.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
 import type { MachineMethod } from './machine-calls.ts'
 
@@ -36,3 +36,10 @@ export interface SystemdState {
   readonly booted: boolean
   readonly disk: SystemdDisk
 }
+
+export const systemdState = ({ disk, boot, now }: StartConditions): SystemdState => ({
+  nextId: now + 1,
+  passed: {},
+  booted: boot,
+  disk: (disk as SystemdDisk | undefined) ?? { disabled: [], failing: {}, files: new Map() },
+})

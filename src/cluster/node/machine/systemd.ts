@@ -3,7 +3,7 @@
 
 import type { Micros } from '../../../kernel/micros.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
-import type { Context, Message, ProcessDefinition, ProcessId } from '../../../kernel/process.ts'
+import type { Context, Delivery, Message, ProcessId } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
 import { addressOfMachine } from '../../api/machine-names.ts'
 import type { EtcdRequest, EtcdResponse } from '../../etcd/messages.ts'
@@ -27,7 +27,7 @@ import type {
 } from './machine-calls.ts'
 import { filesOfMachine, givenFiles, noteWritten, runtimeOf } from './machine-files.ts'
 import { processesOf, signalProcess } from './machine-processes.ts'
-import type { SystemdDisk, SystemdState } from './machine-state.ts'
+import type { SystemdState } from './machine-state.ts'
 import { processOfUnit, unitsOf } from './units.ts'
 
 /** From the end of the last process to the start of the first. */
@@ -50,43 +50,32 @@ type Incoming =
   | CriResultMessage
   | EtcdResponse
 
-const emptyDisk = (): SystemdDisk => ({ disabled: [], failing: {}, files: new Map() })
-
-export const systemd: ProcessDefinition<SystemdState, object, Message> = {
-  kind: 'systemd',
-  init: (_id, _config, { disk, boot, now }) => ({
-    nextId: now + 1,
-    passed: {},
-    booted: boot,
-    disk: (disk as SystemdDisk | undefined) ?? emptyDisk(),
-  }),
-  handle(state, delivery, context) {
-    const message = delivery.message as Incoming
-    switch (message.type) {
-      case 'start':
-        if (state.booted) afterBoot(state, context)
-        return
-      case 'machine':
-        return serve(state, message, delivery.from, context)
-      case 'restart-unit':
-        // A user may have started or stopped the service meanwhile.
-        if (state.disk.failing[message.unit]?.retryAt === message.at)
-          manage(state, message.unit, 'start', context)
-        return
-      case 'save-files':
-        return saveFiles(state, context)
-      case 'node-files-written':
-        for (const [path, entry] of message.changes)
-          if (state.disk.files.get(path) === entry) state.disk.files.delete(path)
-        return
-      case 'cri-result':
-        return answerPassed(state, message.id, message.result, context)
-      case 'etcd-response':
-        return answerPassed(state, message.id, { response: message }, context)
-      case 'reset':
-        return lostPeer(state, message.peer, context)
-    }
-  },
+export function handleSystemd(state: SystemdState, delivery: Delivery, context: Context): void {
+  const message = delivery.message as Incoming
+  switch (message.type) {
+    case 'start':
+      if (state.booted) afterBoot(state, context)
+      return
+    case 'machine':
+      return serve(state, message, delivery.from, context)
+    case 'restart-unit':
+      // A user may have started or stopped the service meanwhile.
+      if (state.disk.failing[message.unit]?.retryAt === message.at)
+        manage(state, message.unit, 'start', context)
+      return
+    case 'save-files':
+      return saveFiles(state, context)
+    case 'node-files-written':
+      for (const [path, entry] of message.changes)
+        if (state.disk.files.get(path) === entry) state.disk.files.delete(path)
+      return
+    case 'cri-result':
+      return answerPassed(state, message.id, message.result, context)
+    case 'etcd-response':
+      return answerPassed(state, message.id, { response: message }, context)
+    case 'reset':
+      return lostPeer(state, message.peer, context)
+  }
 }
 
 function serve(

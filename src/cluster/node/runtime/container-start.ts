@@ -124,7 +124,7 @@ export function containerReady(
   if (isGone(state, caller)) return startFails(state, container, sandbox, '', caller, context)
   // The control plane's, or kube-proxy.
   const component = componentOf(container.status.image, context)
-  const mistake = component === undefined ? null : machineParts().mistakeOf(state, container, context)
+  const mistake = component === undefined ? null : machineParts(context).mistakeOf(state, container, context)
   const launch: Launch =
     mistake === null || mistake.startError === ''
       ? launchOf(state, container, context)
@@ -135,7 +135,7 @@ export function containerReady(
   const behaviour =
     mistake === null
       ? configured(state, container, context)
-      : machineParts().withProblem(container.behaviour, mistake)
+      : machineParts(context).withProblem(container.behaviour, mistake)
   const port = takenPort(state, container, behaviour)
   const process =
     port === null && behaviour === container.behaviour
@@ -145,7 +145,8 @@ export function containerReady(
           behaviour: port === null ? behaviour : withPortTaken(behaviour, created.image, port),
         })
   const status = beginProcess(state, process, context)
-  if (component !== undefined && mistake === null) machineParts().startComponent(state, container, context)
+  if (component !== undefined && mistake === null)
+    machineParts(context).startComponent(state, container, context)
   installNetworkPlugin(state, created.image, context)
   publish(state, status.podUid, { kind: 'container', container: status }, context)
   reply(state, caller, DONE, context)

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
 import type { Lever } from '../../../kernel/machine-room.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
@@ -55,6 +56,7 @@ class Runtime {
       definitions: Object.fromEntries(definitions.map((definition) => [definition.kind, definition])),
       network: clusterNetwork([]),
       seed: 1,
+      lazyCode,
       onEvent: (event) => this.trace.push(event),
     })
     this.kernel.addHost(HOST, 'node')

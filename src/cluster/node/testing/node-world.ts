@@ -1,6 +1,7 @@
 // One node, with an apiserver and a fake etcd, for tests: everything on the node is real, and nothing else exists, so tests
 // bind Pods and set the node's range themselves.
 
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
 import type { KernelOptions } from '../../../kernel/kernel-options.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
@@ -76,6 +77,7 @@ export class NodeWorld {
       definitions: Object.fromEntries(definitions.map((definition) => [definition.kind, definition])),
       network: clusterNetwork(['laptop']),
       seed: options.seed ?? 1,
+      lazyCode,
       onEvent: (event) => this.trace.push(event),
     }
     this.kernel = new Kernel(this.options)

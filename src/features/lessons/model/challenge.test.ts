@@ -1,6 +1,7 @@
 // A challenge is judged on the branch that the reader makes, also where the simulation had run ahead of him.
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { Session } from '../../../session/session.ts'
 import { worldFor } from '../../../session/world.ts'
 import { Lesson } from './lesson.ts'
@@ -9,7 +10,11 @@ await loadScenarios(['pod-creation'])
 
 test('each act replaces what was simulated ahead, and the verdicts on it', () => {
   const scenario = findScenario('pod-creation')
-  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const session = new Session({
+    scenario,
+    seed: scenario.seed,
+    world: worldFor(scenario, scenario.seed, lazyCode),
+  })
   const lesson = new Lesson(session)
   lesson.take('another-node')
   const outcome = (): string | undefined => lesson.view()?.challenge?.outcome
@@ -29,7 +34,11 @@ test('each act replaces what was simulated ahead, and the verdicts on it', () =>
 test('a step keeps its tick on a new branch, also after the task is lost, and takes the time that it names', async () => {
   await loadScenarios(['why-kubernetes'])
   const scenario = findScenario('why-kubernetes')
-  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const session = new Session({
+    scenario,
+    seed: scenario.seed,
+    world: worldFor(scenario, scenario.seed, lazyCode),
+  })
   const lesson = new Lesson(session)
   const second = 1_000_000
   const held = () => lesson.view()?.challenge?.held

@@ -1,6 +1,7 @@
 // The clusters that a lesson compares beside its own: each runs the command to its end, and the same again gives the same.
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import type { TrialView } from '../../../session/protocol/views.ts'
 import { Session } from '../../../session/session.ts'
 import { openPage } from '../../../session/testing/page.ts'
@@ -11,7 +12,11 @@ async function outcome(): Promise<readonly TrialView[]> {
   await loadScenarios()
   // The lesson's words are about the figures of its own seed.
   const scenario = findScenario('etcd-speed')
-  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const session = new Session({
+    scenario,
+    seed: scenario.seed,
+    world: worldFor(scenario, scenario.seed, lazyCode),
+  })
   for (let asked = 0; asked < 1_000; asked++) {
     const trials = trialsOf(session)
     if (trials.every(({ isOver }) => isOver)) return trials

@@ -30,13 +30,13 @@ class Trial {
   private readonly trials: Trials
   private readonly cluster: Trials['clusters'][number]
 
-  constructor(scenario: Scenario, seed: number, trials: Trials, cluster: Trials['clusters'][number]) {
+  constructor({ scenario, seed, branch }: Session, trials: Trials, cluster: Trials['clusters'][number]) {
     this.scenario = scenario
     this.trials = trials
     this.cluster = cluster
     this.view = { label: cluster.label, micros: 0, writes: 0, isOver: false }
     const topology = { ...scenario.topology, etcd: cluster.etcd }
-    const { options, build } = worldFor({ topology, chapters: [] }, seed)
+    const { options, build } = worldFor({ topology, chapters: [] }, seed, branch.kernel.lazyCode)
     this.kernel = new Kernel({ ...options, onEvent: (event) => this.note(event) })
     build(this.kernel)
   }
@@ -81,10 +81,9 @@ const known = new WeakMap<Session, readonly Trial[]>()
 
 /** The current results of the scenario's trials. Each call does a part of the work. Empty if the scenario has none. */
 export function trialsOf(session: Session): readonly TrialView[] {
-  const { scenario, seed } = session
-  const { trials } = scenario
+  const { trials } = session.scenario
   if (trials === undefined) return []
-  const all = known.get(session) ?? trials.clusters.map((one) => new Trial(scenario, seed, trials, one))
+  const all = known.get(session) ?? trials.clusters.map((one) => new Trial(session, trials, one))
   known.set(session, all)
   all.find(({ view }) => !view.isOver)?.advance()
   return all.map(({ view }) => view)

@@ -2,6 +2,7 @@
 // stage, and describes it in a few words.
 import { describe, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import type { BeatText, LessonView } from '../../../session/protocol/lesson-view.ts'
 import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import { Session } from '../../../session/session.ts'
@@ -48,7 +49,11 @@ function play(scenario: Scenario): {
   /** The texts of buttons that cause or heal a fault. */
   readonly labels: readonly string[]
 } {
-  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const session = new Session({
+    scenario,
+    seed: scenario.seed,
+    world: worldFor(scenario, scenario.seed, lazyCode),
+  })
   const lesson = new Lesson(session)
   const beats: Omit<Seen, 'again'>[] = []
   const questions: string[] = []

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { storyText } from '../../../session/exports/transcript.ts'
 import { Player } from '../../../session/playback/player.ts'
 import { chainOf } from '../../../session/projections/lookup.ts'
@@ -70,7 +71,7 @@ const idsOf = (reached: HeadlessRun['result']['milestones']): readonly string[] 
  */
 function milestonesByClock(scenario: Scenario): readonly string[] {
   const { seed } = scenario
-  const session = new Session({ scenario, seed, world: worldFor(scenario, seed) })
+  const session = new Session({ scenario, seed, world: worldFor(scenario, seed, lazyCode) })
   const player = new Player(session)
   for (let stops = 0; player.stopped !== 'end'; stops++) {
     expect(stops).toBeLessThan(20)
@@ -140,7 +141,7 @@ describe.each(lessonNames())('%s', (name) => {
 
   test.each(waysOf(name))('played once more (%s) it comes to the same end', (way) => {
     if (way === 'clock') return expect(milestonesByClock(scenario)).toEqual(idsOf(first.result.milestones))
-    const { result } = playScenario(scenario, { seed: scenario.seed + (way === 'seed' ? 1 : 0) })
+    const { result } = playScenario(scenario, lazyCode, { seed: scenario.seed + (way === 'seed' ? 1 : 0) })
     if (way === 'again') return expect(result).toEqual(first.result)
     expect(result.digest).not.toBe(first.result.digest)
     expect(result.failures).toEqual([])
@@ -171,11 +172,11 @@ describe.each(lessonNames())('%s', (name) => {
 })
 
 test('nothing is violated in the lab', () => {
-  expect(judge(playScenario(findScenario('lab')).session.branch)).toEqual([])
+  expect(judge(playScenario(findScenario('lab'), lazyCode).session.branch)).toEqual([])
 })
 
 test('why-this-node: the Pods go to the nodes that its texts name', () => {
-  const story = storyText(playScenario(findScenario('why-this-node')).session)
+  const story = storyText(playScenario(findScenario('why-this-node'), lazyCode).session)
   const chosen = [...story.matchAll(/default\/([a-z]+).* → (node-\d)/g)].map(
     ([, app, node]) => `${app} ${node}`,
   )

@@ -1,11 +1,9 @@
 // Exercises break a manifest of the control plane. The reader finds out what is wrong, and mends it.
-import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
+import { expect, test } from 'vitest'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { readExercise } from './format/read-exercise.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
 import { runExercise } from './run-exercise.ts'
-
-beforeAll(loadTools)
 
 const isScheduled = 'kubectl run web --image=nginx; kubectl wait --for=condition=Ready pod/web --timeout=60s'
 const isControlled = 'kubectl create deployment web --image=nginx; sleep 5; kubectl get pods | grep web-'
@@ -177,7 +175,7 @@ test.each<Break>([
     },
   )
   const mend = edit(to, from.replace('$', ''))
-  const { steps, transcript } = runExercise(readExercise(exercise), [`${look}\n${mend}\n#wait 60`])
+  const { steps, transcript } = runExercise(readExercise(exercise), lazyCode, [`${look}\n${mend}\n#wait 60`])
   const said = transcript.map(({ output }) => output).join('')
   expect(said).toContain(sees)
   expect(steps).toEqual([{ before: expect.any(Number), after: 0 }])
@@ -190,7 +188,8 @@ test('a copy that is left beside the manifest runs in its place', () => {
   const edit = `cp ${folder}/kube-scheduler.yaml ${copy}; sed -i s/leader-elect=true/leader-elect=false/ ${folder}/kube-scheduler.yaml`
   const check = `kubectl get pod -n kube-system kube-scheduler-controlplane -o yaml | grep leader-elect=false`
   const run = (solution: string) =>
-    runExercise(readExercise(exerciseFolder({}, { 'step1/verify.sh': check })), [solution]).steps[0]?.after
+    runExercise(readExercise(exerciseFolder({}, { 'step1/verify.sh': check })), lazyCode, [solution]).steps[0]
+      ?.after
   expect(run(`${edit}\n#wait 60`)).toBe(1)
   expect(run(`${edit}\n#wait 60\nrm ${copy}\n#wait 20`)).toBe(0)
 })

@@ -1,9 +1,6 @@
 // A node is not ready, for one of the usual reasons. The reader finds it from the terminal, and mends it.
-import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
+import { expect, test } from 'vitest'
 import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
-
-beforeAll(loadTools)
 
 const CONFIG = '/var/lib/kubelet/config.yaml'
 const FLAGS = '/var/lib/kubelet/kubeadm-flags.env'

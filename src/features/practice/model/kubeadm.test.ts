@@ -1,9 +1,6 @@
 // Administrators upgrade a cluster, renew its certificates, and build one from nothing.
-import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
+import { expect, test } from 'vitest'
 import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
-
-beforeAll(loadTools)
 
 class Machines extends Terminal {
   constructor() {

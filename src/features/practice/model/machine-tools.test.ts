@@ -1,11 +1,9 @@
 // Tests cron, hosts files, proxies, metrics and other tools as exercises use them.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
 
 let terminal: Terminal
-beforeAll(async () => {
-  await loadTools()
+beforeAll(() => {
   terminal = new Terminal(1, { practice: true, kubeadm: true, stacked: true })
   terminal.type('ssh controlplane true')
 })

@@ -1,16 +1,14 @@
 // Tests the parts of a practice cluster that nights break: certificates, and etcd's quota.
-import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
+import { expect, test } from 'vitest'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { readExercise } from './format/read-exercise.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
 import { runExercise } from './run-exercise.ts'
 
-beforeAll(loadTools)
-
 /** The output of each line that begins with `true &&`. */
 function answersTo(lines: string): readonly string[] {
   const exercise = readExercise(exerciseFolder({ backend: { imageid: 'kubernetes-kubeadm-2nodes' } }))
-  const { transcript } = runExercise(exercise, [lines])
+  const { transcript } = runExercise(exercise, lazyCode, [lines])
   return transcript.filter(({ line }) => line.startsWith('true &&')).map(({ output }) => output.trim())
 }
 

@@ -1,11 +1,9 @@
 // Features that exercises need in their cluster. Each test types a person's lines, and a script checks the result.
-import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
+import { expect, test } from 'vitest'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { readExercise } from './format/read-exercise.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
 import { runExercise } from './run-exercise.ts'
-
-beforeAll(loadTools)
 
 const addressOf = (pod: string): string => `$(kubectl get pod ${pod} -o jsonpath={.status.podIP})`
 
@@ -211,9 +209,11 @@ END`,
   ['timeout leaves kubectl its configuration', '', 'timeout 10 kubectl get nodes controlplane'],
   ['the default class has the name of its provisioner', '', 'kubectl get storageclass local-path'],
 ])('%s', (_name, solution, check) => {
-  const { steps, transcript } = runExercise(readExercise(exerciseFolder({}, { 'step1/verify.sh': check })), [
-    solution,
-  ])
+  const { steps, transcript } = runExercise(
+    readExercise(exerciseFolder({}, { 'step1/verify.sh': check })),
+    lazyCode,
+    [solution],
+  )
   expect(steps[0]?.after, JSON.stringify(transcript.slice(-4), null, 1)).toBe(0)
 })
 
@@ -231,5 +231,7 @@ spec: {controllerName: example.com/gateways}
 END`,
     'step1/verify.sh': 'kubectl get gatewayclass ours && kubectl get httproutes',
   }
-  expect(runExercise(readExercise(exerciseFolder({ details }, files)), ['true']).steps[0]?.after).toBe(0)
+  expect(
+    runExercise(readExercise(exerciseFolder({ details }, files)), lazyCode, ['true']).steps[0]?.after,
+  ).toBe(0)
 })

@@ -1,6 +1,6 @@
 // An administrator saves etcd's data, loses them, and restores them, in each of the usual ways.
-import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
+import { expect, test } from 'vitest'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import { Session } from '../../../session/session.ts'
 import { judge } from '../../../session/testing/judged.ts'
@@ -9,8 +9,6 @@ import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
 import { readExercise } from './format/read-exercise.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
 import { scenarioFor } from './practice.ts'
-
-beforeAll(loadTools)
 
 const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml'
 const PKI = '/etc/kubernetes/pki/etcd'
@@ -109,7 +107,7 @@ test('a file that is no snapshot, and one that was changed, are refused', () => 
 
 test('all promises hold in the history that begins with the backup, and one can go back to before it', () => {
   const scenario = scenarioFor(readExercise(exerciseFolder()))
-  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1) })
+  const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1, lazyCode) })
   const type = (line: string, wait: number): void => {
     session.act({ do: 'kubectl', line, files: {}, typed: true })
     session.goTo(session.cursor + seconds(wait))

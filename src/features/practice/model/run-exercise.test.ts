@@ -1,11 +1,9 @@
-import { beforeAll, describe, expect, it, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
+import { describe, expect, it, test } from 'vitest'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { readExercise } from './format/read-exercise.ts'
 import { exerciseFolder } from './format/testing/exercise-folder.ts'
 import type { ExerciseResult } from './run-exercise.ts'
 import { runExercise } from './run-exercise.ts'
-
-beforeAll(loadTools)
 
 /** Runs an exercise with one step. */
 function run(
@@ -15,7 +13,7 @@ function run(
   files: Readonly<Record<string, string>> = {},
 ) {
   const folder = exerciseFolder(index, { 'step1/verify.sh': check, ...files })
-  return runExercise(readExercise(folder), [solution])
+  return runExercise(readExercise(folder), lazyCode, [solution])
 }
 
 const outputOf = ({ transcript }: ExerciseResult, line: string): string | undefined =>

@@ -2,6 +2,7 @@
 // check again. Everything is a command of the session, so it does the same as in a page.
 
 import { Kernel } from '../../../kernel/kernel.ts'
+import type { LazyCode } from '../../../kernel/lazy-code.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { worldFor } from '../../../session/world.ts'
@@ -46,12 +47,12 @@ export interface Spoken {
 // cache: a cluster that has come to rest, for each topology.
 const started = new Map<string, BenchStart>()
 
-function startFor(exercise: Exercise): BenchStart {
+function startFor(exercise: Exercise, lazyCode: LazyCode): BenchStart {
   const topology = topologyFor(exercise)
   const key = JSON.stringify(topology)
   const known = started.get(key)
-  if (known !== undefined) return known
-  const world = worldFor({ topology, chapters: [] }, 1)
+  if (known?.world.options.lazyCode === lazyCode) return known
+  const world = worldFor({ topology, chapters: [] }, 1, lazyCode)
   const kernel = new Kernel(world.options)
   world.build(kernel)
   kernel.runUntil(SETTLE)
@@ -64,8 +65,8 @@ class Run {
   readonly transcript: Spoken[] = []
   private readonly bench: Bench
 
-  constructor(exercise: Exercise) {
-    this.bench = new Bench(startFor(exercise))
+  constructor(exercise: Exercise, lazyCode: LazyCode) {
+    this.bench = new Bench(startFor(exercise, lazyCode))
   }
 
   /** Starts the commands together, and returns their exit codes. */
@@ -135,8 +136,12 @@ class Run {
 const typed = (line: string): SessionCommand => ({ do: 'kubectl', line, files: {}, typed: true })
 
 /** @param solutions the lines for each step; null: nobody has solved it */
-export function runExercise(exercise: Exercise, solutions: readonly (string | null)[]): ExerciseResult {
-  const run = new Run(exercise)
+export function runExercise(
+  exercise: Exercise,
+  lazyCode: LazyCode,
+  solutions: readonly (string | null)[],
+): ExerciseResult {
+  const run = new Run(exercise, lazyCode)
   const codes = [...run.open(openingOf(exercise))]
   let isTyped = true
   const steps = exercise.steps.map((step, index) => {

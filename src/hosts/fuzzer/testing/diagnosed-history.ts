@@ -11,6 +11,7 @@ import { Table } from '../../../session/projections/tables.ts'
 import type { Fix, Problem } from '../../../session/protocol/views.ts'
 import { Session } from '../../../session/session.ts'
 import { worldFor } from '../../../session/world.ts'
+import { lazyCode } from '../../session-host/lazy-code.ts'
 import { chooseFault, faultNames, machinesOf, weightsOf } from '../fault-choice.ts'
 import { generateStory } from '../generate.ts'
 import { profiles } from '../profiles.ts'
@@ -71,7 +72,11 @@ class History {
 
   constructor(story: Story, outcome: Outcome) {
     const scenario = { ...scenarioOf(story, { en: '', 'zh-CN': '' }), chapters: [] }
-    this.session = new Session({ scenario, seed: story.seed, world: worldFor(scenario, story.seed) })
+    this.session = new Session({
+      scenario,
+      seed: story.seed,
+      world: worldFor(scenario, story.seed, lazyCode),
+    })
     this.outcome = outcome
   }
 

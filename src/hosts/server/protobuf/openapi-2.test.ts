@@ -1,11 +1,9 @@
-import { beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
+import { textOfField } from '../../../cluster/api/schema/field-texts.ts'
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import { openapiDocument } from '../../../cluster/apiserver/requests/openapi.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { loadTools } from '../../session-host/lazy-code.ts'
 import { encodeOpenapi2 } from './openapi-2.ts'
-
-beforeAll(loadTools)
 
 /** The messages at these field numbers, one below the other. */
 function at(bytes: Buffer, ...[number, ...rest]: readonly number[]): readonly Buffer[] {
@@ -33,7 +31,7 @@ function at(bytes: Buffer, ...[number, ...rest]: readonly number[]): readonly Bu
 const texts = (found: readonly Buffer[]): readonly string[] => found.map((one) => one.toString())
 
 test('Go clients find the kinds that there are, and that the server checks their fields', () => {
-  const document = openapiDocument('/openapi/v2', KINDS.all) as JsonObject
+  const document = openapiDocument('/openapi/v2', KINDS.all, textOfField) as JsonObject
   const bytes = encodeOpenapi2(document)
   expect(texts(at(bytes, 1))).toEqual(['2.0'])
   expect(texts(at(bytes, 8, 2, 1))).toEqual(Object.keys(document.paths as JsonObject))

@@ -1,4 +1,4 @@
-// Loads all programs before the tests, because tests may run any of them.
-import { loadTools } from '../lazy-code.ts'
+// Loads all lazy code before the tests, because a test may need any of it.
+import { loadAllCode } from '../lazy-code.ts'
 
-await loadTools()
+await loadAllCode()

@@ -1,7 +1,7 @@
 // All programs that behave the same wherever they are installed.
 import type { Programs } from '../program.ts'
 import { SHELL_PROGRAMS } from '../shell-program.ts'
-import { LATER } from './lazy.ts'
+import { RARE_STAND_INS } from './lazy.ts'
 import { SYSTEM_PROGRAMS } from './system.ts'
 import { SHOWING } from './text/showing.ts'
 import { WAITING_PROGRAMS } from './waiting.ts'
@@ -10,7 +10,7 @@ export const PROGRAMS: Programs = {
   quick: {
     ...SHOWING,
     ...SYSTEM_PROGRAMS,
-    ...LATER.quick,
+    ...RARE_STAND_INS.quick,
   },
-  long: { ...SHELL_PROGRAMS, ...WAITING_PROGRAMS, ...LATER.long },
+  long: { ...SHELL_PROGRAMS, ...WAITING_PROGRAMS, ...RARE_STAND_INS.long },
 }

@@ -1,14 +1,12 @@
 import { expect, test } from 'vitest'
-import { LATER, mayRunLater } from './lazy.ts'
+import { mayRunRareProgram, RARE_STAND_INS } from './lazy.ts'
 import { RARE } from './rare.ts'
 
-test.each(['quick', 'long'] as const)('each of the %s programs arrives', (kind) => {
-  // kubectl is no part of the simulation, and comes with the other tools of its user.
-  const others = Object.keys(LATER[kind]).filter((name) => name !== 'kubectl')
-  expect(others.sort()).toEqual(Object.keys(RARE[kind]).sort())
+test.each(['quick', 'long'] as const)('each of the %s programs has a stand-in', (kind) => {
+  expect(Object.keys(RARE_STAND_INS[kind]).sort()).toEqual(Object.keys(RARE[kind]).sort())
 })
 
 test('a script is looked through for them', () => {
-  expect(mayRunLater("command: [sh, -c, 'while :; do date | sed s/a/b/; done']")).toBe(true)
-  expect(mayRunLater('command: [sleep, infinity]')).toBe(false)
+  expect(mayRunRareProgram("command: [sh, -c, 'while :; do date | sed s/a/b/; done']")).toBe(true)
+  expect(mayRunRareProgram('command: [sleep, infinity]')).toBe(false)
 })

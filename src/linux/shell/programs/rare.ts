@@ -1,6 +1,5 @@
-// The programs that few lessons run. Their code comes later than the rest: see `later.ts`.
+// The programs that few lessons run. The host loads them on demand: see `lazy.ts`.
 
-import { gatewayController } from '../../../cluster/images/gateway/controller.ts'
 import type { Programs } from '../program.ts'
 import { awk } from './awk/index.ts'
 import { chroot } from './chroot.ts'
@@ -39,7 +38,6 @@ export const RARE: Programs = {
     awk,
     gawk: awk,
     mawk: awk,
-    'nginx-gateway-fabric': gatewayController,
     ...{ 'redis-cli': redisClient, mysql: mysqlClient, mariadb: mysqlClient, psql },
   },
 }

@@ -1,6 +1,9 @@
 // A computer for tests of the shell: it runs one process at a time, on a clock of its own.
+
+import { LazyCode } from '../../../kernel/lazy-code.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import { micros } from '../../../kernel/micros.ts'
+import { LAZY_CODE } from '../../../kernel/task.ts'
 import type { FileTree } from '../../files/files.ts'
 import { Files, treeOf } from '../../files/files.ts'
 import { ROOT } from '../../files/identity.ts'
@@ -9,6 +12,8 @@ import { runProcess } from '../process.ts'
 import type { Programs } from '../program.ts'
 import { MACHINE_CODE } from '../program.ts'
 import { PROGRAMS } from '../programs/index.ts'
+import { LAZY_SHELL_PROGRAMS } from '../programs/lazy.ts'
+import { RARE } from '../programs/rare.ts'
 import type { Installation, ProcessStart, ProgramEffect, System } from '../system.ts'
 
 export interface Result {
@@ -18,6 +23,8 @@ export interface Result {
 }
 
 const BUSYBOX: Installation = { flavour: 'busybox', sh: 'ash' }
+
+const CODE = new LazyCode().set(LAZY_SHELL_PROGRAMS, RARE)
 
 export class Computer {
   now = 0 as Micros
@@ -82,7 +89,7 @@ export class Computer {
       let step = task.next()
       while (!step.done) {
         if (this.now > limit) return { ...output, exitCode: -1 }
-        step = task.next(this.perform(step.value as ProgramEffect, output))
+        step = task.next(step.value === LAZY_CODE ? CODE : this.perform(step.value as ProgramEffect, output))
       }
       exitCode = step.value.exitCode
       next = step.value.next
@@ -131,6 +138,7 @@ export class Computer {
       hostname: 'here',
       address: '10.244.1.5',
       installed: this.installed,
+      lazyCode: CODE,
       files: new Files(this.below, this.tree, [], this.now),
       user: ROOT,
       pid: 1,

@@ -1,6 +1,5 @@
 // Images that people build on a machine, and containers that they run there without Kubernetes.
 import { beforeAll, expect, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../../terminal/testing/terminal.ts'
 
 let terminal: Terminal
@@ -12,8 +11,7 @@ const write = (path: string, ...lines: readonly string[]): void => {
   terminal.type(`ssh controlplane "cat > ${path}" <<'END'\n${lines.join('\n')}\nEND`)
 }
 
-beforeAll(async () => {
-  await loadTools()
+beforeAll(() => {
   terminal = new Terminal(1, { kubeadm: true, practice: true, stacked: true })
   said('mkdir -p /root/app')
   write('/root/app/index.html', 'own page')

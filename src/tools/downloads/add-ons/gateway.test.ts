@@ -1,6 +1,5 @@
 // A gateway in a cluster, from its installation by web addresses to the answers of the Services behind it.
 import { expect, test } from 'vitest'
-import { loadTools } from '../../../hosts/session-host/lazy-code.ts'
 import { Terminal } from '../../terminal/testing/terminal.ts'
 
 const INSTALLED = [
@@ -147,8 +146,7 @@ spec:
   expect(asked()).toBe('200 All references are resolved')
 })
 
-test('the definitions come from a folder on GitHub, and the gateway from a chart', async () => {
-  await loadTools()
+test('the definitions come from a folder on GitHub, and the gateway from a chart', () => {
   const terminal = new Terminal(1)
   const type = (line: string): string => terminal.type(line).stdout
   const folder = 'https://github.com/nginx/nginx-gateway-fabric/config/crd/gateway-api/standard?ref=v1.6.2'

@@ -1,4 +1,4 @@
-// Every command of the page's kubectl. To add one, add its file, its line here, and its name in `later.ts`.
+// Every command of the page's kubectl. To add one, add its file, its line here, and its name in `lazy.ts`.
 import type { Command } from '../command.ts'
 import { apply } from './apply.ts'
 import { auth } from './auth.ts'

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { LazyCode } from '../../../kernel/lazy-code.ts'
 import { COMMANDS } from './index.ts'
-import { commandsFor, isFirst, NAMES } from './lazy.ts'
+import { commandsFor, isFirst, LAZY_COMMANDS, NAMES } from './lazy.ts'
 
 test('the names are those of all commands', () => {
   expect([...NAMES]).toEqual(COMMANDS.flatMap(({ name, aliases = [] }) => [name, ...aliases]))
@@ -15,5 +16,5 @@ test.each([
 ])('"%s" is a line for the first commands: %s', (line, isOne) => {
   const words = line.split(' ')
   expect(isFirst(words)).toBe(isOne)
-  expect(commandsFor(words) === COMMANDS).toBe(!isOne)
+  expect(commandsFor(new LazyCode().set(LAZY_COMMANDS, COMMANDS), words) === COMMANDS).toBe(!isOne)
 })

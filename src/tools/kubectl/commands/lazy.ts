@@ -1,6 +1,8 @@
-// The names of all commands, and the two that the first lesson types. The code of the others arrives later, before the first line that
-// needs it.
+// The names of all commands, and the two that the first lesson types. The host loads the others (`index.ts`) before the first line
+// that needs them.
 
+import type { LazyCode } from '../../../kernel/lazy-code.ts'
+import { lazyPart } from '../../../kernel/lazy-code.ts'
 import type { Command } from '../command.ts'
 import { createFromFiles } from './create-from-files.ts'
 import { get } from './get.ts'
@@ -16,12 +18,7 @@ export const NAMES: ReadonlySet<string> = new Set(
 
 const FIRST: readonly Command[] = [createFromFiles, get]
 
-// cache: code, which is the same whenever it comes.
-const arrived: { commands?: readonly Command[] } = {}
-
-export const commandsArrive = (commands: readonly Command[]): void => {
-  arrived.commands = commands
-}
+export const LAZY_COMMANDS = lazyPart<readonly Command[]>('the commands of kubectl')
 
 /**
  * True if `FIRST` is enough for a line: `get …`, or `create -f FILE`.
@@ -33,10 +30,8 @@ export const isFirst = (words: readonly string[]): boolean =>
 /**
  * The commands among which a line finds its own.
  * @param words without `kubectl`
- * @throws if the code has not arrived
+ * @throws if the code is not loaded
  */
-export function commandsFor(words: readonly string[]): readonly Command[] {
-  if (isFirst(words)) return FIRST
-  if (arrived.commands === undefined) throw new Error('kubectl: loadTools has to finish before this line')
-  return arrived.commands
+export function commandsFor(code: LazyCode, words: readonly string[]): readonly Command[] {
+  return isFirst(words) ? FIRST : code.get(LAZY_COMMANDS)
 }

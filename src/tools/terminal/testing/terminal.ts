@@ -3,6 +3,7 @@
 import { clusterNetwork } from '../../../cluster/network/network.ts'
 import type { Topology } from '../../../cluster/world.ts'
 import { buildCluster, definitions } from '../../../cluster/world.ts'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
 import type { KernelOptions } from '../../../kernel/kernel-options.ts'
 import { seconds } from '../../../kernel/micros.ts'
@@ -32,6 +33,7 @@ export class Terminal {
     definitions: { ...definitions, kubectl: terminalProcess(runLine) as ProcessDefinition },
     network: clusterNetwork(['laptop']),
     seed: 1,
+    lazyCode,
     onEvent: (event) => this.note(event),
   }
   readonly kernel = new Kernel(this.options)

@@ -9,6 +9,7 @@ import type { ResourceRef } from '../../../api/resources.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { FieldPath } from '../../../api/schema/field-errors.ts'
 import type { User } from '../../authorization/users.ts'
+import type { RuleParts } from '../../lazy-rules.ts'
 
 export type Subresource =
   | 'status'
@@ -125,6 +126,10 @@ export interface KindDefinition<T extends KubeObject = KubeObject> extends Resou
   /** Beside the rules of metadata, which hold for every kind. */
   validateUpdate(object: T, old: T): readonly FieldError[]
   validateStatusUpdate(object: T, old: T): readonly FieldError[]
+  /** Replaces `validate` and `validateUpdate` for kinds whose validation is loaded on demand. A new object has no `old`. */
+  validateByRules?(rules: RuleParts, object: T, old?: T): readonly FieldError[]
+  /** Replaces `validateStatusUpdate` in the same way. */
+  validateStatusByRules?(rules: RuleParts, object: T, old: T): readonly FieldError[]
   /** Warnings to the client about an object that was accepted. */
   warnings?(object: T): readonly string[]
   /** The cells of a table row; `nowMicros` is virtual time. */

@@ -171,7 +171,7 @@ export function runProbe(
   const answer = isWrong
     ? wrongAnswer(definition, ip)
     : component !== undefined
-      ? machineParts().askComponent(
+      ? machineParts(context).askComponent(
           component,
           { container, kind: probe.kind, probe: definition, ip },
           runtime,

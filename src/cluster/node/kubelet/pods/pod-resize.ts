@@ -1,6 +1,6 @@
 // Gives a running Pod other amounts of cpu and memory. Models pkg/kubelet/allocation: the Pod that a kubelet works on has the
 // resources that its node has given it, whatever its spec asks for by now. Upstream keeps those on disk; here a restarted
-// kubelet finds them in the Pod's status. Left out: swap, Windows, exclusive cores. Its code arrives later; see `machine-parts.ts`.
+// kubelet finds them in the Pod's status. Left out: swap, Windows, exclusive cores. It is lazy: see `lazy-machine.ts`.
 
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context } from '../../../../kernel/process.ts'

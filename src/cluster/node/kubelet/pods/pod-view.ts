@@ -20,7 +20,7 @@ export function viewOf(state: KubeletState, worker: PodWorker, context: Context)
     networkMessage: state.networkMessage,
     graceSeconds: gracePeriodOf(worker),
     resizing: worker.resize?.actual ?? NOBODY,
-    resizeError: worker.resize === null ? '' : machineParts().resizing.memoryRefusal(worker, context),
+    resizeError: worker.resize === null ? '' : machineParts(context).resizing.memoryRefusal(worker, context),
   })
 }
 

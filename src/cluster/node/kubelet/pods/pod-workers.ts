@@ -231,7 +231,7 @@ export function podUpdated(
   worker.pod =
     resize === null && haveSameResources(pod.spec, before.spec)
       ? pod
-      : machineParts().resizing.withGivenResources(state, worker, pod, context, runner)
+      : machineParts(context).resizing.withGivenResources(state, worker, pod, context, runner)
   if (pod.metadata.deletionTimestamp !== undefined) {
     const shorter =
       (pod.metadata.deletionGracePeriodSeconds ?? 0) < (before.metadata.deletionGracePeriodSeconds ?? 0)
@@ -262,7 +262,7 @@ function retryResizes(state: KubeletState, context: Context, runner: KubeletRunn
   for (const worker of waiting.sort((a, b) => priority(b) - priority(a))) {
     const { pod, resize } = worker
     const wanted = resize?.pending?.wanted ?? pod
-    worker.pod = machineParts().resizing.withGivenResources(state, worker, wanted, context, runner)
+    worker.pod = machineParts(context).resizing.withGivenResources(state, worker, wanted, context, runner)
     if (saysMore(worker.resize, resize)) wantSync(state, worker, context, runner)
   }
 }

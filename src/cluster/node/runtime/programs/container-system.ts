@@ -247,6 +247,10 @@ export class ContainerSystem implements System {
     return installationOf(this.container.status.image)
   }
 
+  get lazyCode(): System['lazyCode'] {
+    return this.context.lazyCode
+  }
+
   get files(): Files {
     this.opened ??= filesOf(this.state, this.container, this.context.clock)
     return this.opened

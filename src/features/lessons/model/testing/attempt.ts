@@ -1,5 +1,6 @@
 // Tries to solve a task: starts it, runs some commands, and returns the cluster's verdict.
 
+import { lazyCode } from '../../../../hosts/session-host/lazy-code.ts'
 import type { ChallengeView } from '../../../../session/protocol/lesson-view.ts'
 import type { Scenario } from '../../../../session/scenarios/scenario.ts'
 import { durationMicros } from '../../../../session/scenarios/scenario.ts'
@@ -30,7 +31,11 @@ const readers = new WeakMap<Scenario, Reader>()
 function readerOf(scenario: Scenario): Reader {
   const known = readers.get(scenario)
   if (known !== undefined) return known
-  const session = new Session({ scenario, seed: scenario.seed, world: worldFor(scenario, scenario.seed) })
+  const session = new Session({
+    scenario,
+    seed: scenario.seed,
+    world: worldFor(scenario, scenario.seed, lazyCode),
+  })
   const reader = { session, lesson: new Lesson(session) }
   readers.set(scenario, reader)
   return reader

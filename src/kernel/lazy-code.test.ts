@@ -1,0 +1,76 @@
+// Code that a host hands to a kernel after it was built, and tasks that are restored while they use it.
+import { expect, test } from 'vitest'
+import { clusterNetwork } from '../cluster/network/network.ts'
+import { Kernel } from './kernel.ts'
+import type { KernelOptions } from './kernel-options.ts'
+import { LazyCode, lazyPart } from './lazy-code.ts'
+import { micros } from './micros.ts'
+import type { Message, ProcessDefinition } from './process.ts'
+import { hostName, processId } from './process.ts'
+import type { Task, TaskTable, Token } from './task.ts'
+import { loadedCode, perform, TaskRunner, taskTable } from './task.ts'
+
+const DOUBLE = lazyPart<(value: number) => number>('double')
+const WORKER = processId('worker')
+
+interface State {
+  readonly tasks: TaskTable
+  result: unknown
+}
+
+function* quadruple(value: number): Task<number> {
+  const half = (yield* loadedCode()).get(DOUBLE)(value)
+  const same = yield* perform<number>({ effect: 'echo', ...{ value: half } })
+  return (yield* loadedCode()).get(DOUBLE)(same)
+}
+
+const runner = new TaskRunner<State>({
+  functions: { quadruple },
+  table: (state) => state.tasks,
+  perform(_state, effect, token, context) {
+    context.timer(micros(10), { ...effect, type: 'echo', token } as Message)
+    return 'pending'
+  },
+  finished(state, _task, result) {
+    state.result = result
+  },
+})
+
+const worker: ProcessDefinition<State> = {
+  kind: 'worker',
+  init: () => ({ tasks: taskTable(), result: null }),
+  handle(state, { message }, context) {
+    const { token, value } = message as Message & { readonly token: Token; readonly value: number }
+    if (message.type === 'work') runner.start(state, 'quadruple', [3], context)
+    if (message.type === 'echo') runner.resolve(state, token, value, context)
+  },
+}
+
+function started(lazyCode: LazyCode): { readonly kernel: Kernel; readonly options: KernelOptions } {
+  const definitions = { worker: worker as ProcessDefinition }
+  const options = { definitions, network: clusterNetwork([]), seed: 1, lazyCode }
+  const kernel = new Kernel(options)
+  kernel.addHost(hostName('host'), 'node')
+  kernel.spawn(WORKER, 'worker', hostName('host'), {})
+  kernel.runUntil(micros(1_000_000))
+  kernel.command(WORKER, { type: 'work' })
+  return { kernel, options }
+}
+
+test('a part may be loaded after the start, and a checkpoint holds none of its code', () => {
+  const lazyCode = new LazyCode()
+  const { kernel, options } = started(lazyCode)
+  lazyCode.set(DOUBLE, (value) => value * 2)
+  kernel.runUntil(micros(kernel.now + 5))
+  const waiting = [...(kernel.stateOf(WORKER) as State).tasks.running.values()]
+  expect(waiting.map(({ transcript }) => transcript)).toEqual([[]])
+  const twin = Kernel.restore(options, kernel.checkpoint())
+  twin.runUntil(micros(twin.now + 100))
+  expect((twin.stateOf(WORKER) as State).result).toBe(12)
+})
+
+test('a kernel does not see the code of another host', () => {
+  new LazyCode().set(DOUBLE, (value) => value * 2)
+  const { kernel } = started(new LazyCode())
+  expect(() => kernel.runUntil(micros(kernel.now + 100))).toThrow(/has not loaded double/)
+})

@@ -1,0 +1,29 @@
+// Stand-ins for programs whose code the host loads on demand. So a program is installed whether its code is loaded or not.
+import { assert } from '../../kernel/assert.ts'
+import type { LazyPart } from '../../kernel/lazy-code.ts'
+import { loadedCode } from '../../kernel/task.ts'
+import type { LongProgram, Program, Programs } from './program.ts'
+
+/** Returns programs with these names. Each one runs the program of the same name in `part`. */
+export function lazyPrograms(
+  part: LazyPart<Programs>,
+  names: { readonly quick: readonly string[]; readonly long: readonly string[] },
+): Programs {
+  const quick =
+    (name: string): Program =>
+    (call) => {
+      const program = call.system.lazyCode.get(part).quick[name]
+      assert(program !== undefined, `${name} is not among ${part.name}`)
+      return program(call)
+    }
+  const long = (name: string): LongProgram =>
+    function* (run) {
+      const program = (yield* loadedCode()).get(part).long[name]
+      assert(program !== undefined, `${name} is not among ${part.name}`)
+      return yield* program(run)
+    }
+  return {
+    quick: Object.fromEntries(names.quick.map((name) => [name, quick(name)])),
+    long: Object.fromEntries(names.long.map((name) => [name, long(name)])),
+  }
+}
