@@ -4,7 +4,6 @@
 import { createServer } from 'node:net'
 import { defineConfig } from '@playwright/test'
 import { findChromium } from './scripts/run/chromium.mjs'
-import { isSweep } from './src/session/testing/sweep.ts'
 
 function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
@@ -28,14 +27,11 @@ const address = `http://127.0.0.1:${process.env.VITRINE_E2E_PORT}`
 const asRoot = process.getuid?.() === 0
 
 const page = { browserName: 'chromium', viewport: { width: 1440, height: 900 } } as const
-const measurements = '**/performance.spec.ts'
 
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '*.spec.ts',
   fullyParallel: true,
-  // These tests guard parts of the page that rarely change.
-  grepInvert: isSweep ? [] : /@rare/,
   forbidOnly: true,
   workers: 2,
   // Browsers on a busy machine are late now and then. What needed a second try is listed at the end as flaky, to be looked into.
@@ -73,8 +69,8 @@ export default defineConfig({
     },
   },
   projects: [
-    { name: 'chromium', use: page, testIgnore: measurements },
+    { name: 'chromium', use: page },
     // `npm run perf`: it measures, so it runs alone, and on a machine that does nothing else.
-    { name: 'performance', use: page, testMatch: measurements, workers: 1 },
+    { name: 'performance', use: page, testMatch: '*.bench.ts', workers: 1 },
   ],
 })

@@ -4,17 +4,14 @@
 
 import { defineConfig } from 'vitest/config'
 import { sourcePlugins } from './scripts/build/source-plugins.ts'
-import { compiled, ISOLATED, NEVER_COMPILED, ONLY_SWEPT, SETUP } from './scripts/build/unit-tests.ts'
+import { compiled, ISOLATED, NEVER_COMPILED, SETUP } from './scripts/build/unit-tests.ts'
 
 export default defineConfig(({ mode }) => {
   // This is asked again for each project, where the mode is another one: the first answer counts.
-  process.env.SWEEP ??= String(mode === 'sweep')
   process.env.VITRINE_COMPILED ??= String(mode === 'compiled')
   const isCompiled = process.env.VITRINE_COMPILED === 'true'
-  const leftOut = ['**/node_modules/**', ...(process.env.SWEEP === 'true' ? [] : ONLY_SWEPT)]
   const toRun = (sources: readonly string[]): string[] => (isCompiled ? sources.map(compiled) : [...sources])
   const runner = isCompiled ? { experimental: { viteModuleRunner: false, nodeLoader: false } } : {}
-  const others = [...NEVER_COMPILED, ...leftOut]
   return {
     plugins: sourcePlugins(),
     test: {
@@ -28,13 +25,13 @@ export default defineConfig(({ mode }) => {
         {
           name: 'shared',
           include: toRun(['src/**/*.test.ts']),
-          exclude: toRun([...ISOLATED, ...others]),
+          exclude: toRun([...ISOLATED, ...NEVER_COMPILED]),
           isolate: false,
           setupFiles: toRun([SETUP]),
           ...runner,
         },
-        { name: 'isolated', include: toRun(ISOLATED), exclude: toRun(others), ...runner },
-        { name: 'sources', include: ['scripts/**/*.test.ts', ...NEVER_COMPILED], exclude: leftOut },
+        { name: 'isolated', include: toRun(ISOLATED), exclude: toRun(NEVER_COMPILED), ...runner },
+        { name: 'sources', include: ['scripts/**/*.test.ts', ...NEVER_COMPILED] },
       ].map((test) => ({ extends: true as const, test })),
     },
   }

@@ -1,5 +1,5 @@
 // Measures the simulation and its views without a browser: `npm run bench`. With `npm run bench -- --write` the results are
-// saved in bench/results.md. e2e/performance.spec.ts measures the page in a browser.
+// saved in bench/results.md. e2e/performance.bench.ts measures the page in a browser.
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'

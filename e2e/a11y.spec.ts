@@ -6,12 +6,11 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname, join, normalize } from 'node:path'
 import { contentSecurityMeta, securityHeaders } from '../scripts/build/content-security.mjs'
-import { isSweep } from '../src/session/testing/sweep.ts'
+import { sampled } from '../src/session/testing/sample.ts'
 import { expectAccessible } from './accessible.ts'
 import { expect, languages, test, VitrinePage, watchFaults } from './vitrine-page.ts'
 
-// The sweep plays the lesson in both languages.
-for (const language of isSweep ? languages : languages.slice(0, 1))
+for (const language of sampled(languages, 2))
   test(`axe finds nothing in a lesson, from its first words to its end (${language})`, async ({
     page,
     open,
@@ -40,7 +39,7 @@ for (const language of isSweep ? languages : languages.slice(0, 1))
     await expectAccessible(page)
   })
 
-test('axe finds nothing while a beat moves', { tag: '@rare' }, async ({ page, open }) => {
+test('axe finds nothing while a beat moves', async ({ page, open }) => {
   const vitrine = await open({ query: { step: '2' } })
   await vitrine.toLab()
   // The change is on its way to the watchers: the stage shows packets with labels, and a half-full ring.
@@ -48,7 +47,7 @@ test('axe finds nothing while a beat moves', { tag: '@rare' }, async ({ page, op
   await expectAccessible(page)
 })
 
-test('axe finds nothing in the inspector, whatever it shows', { tag: '@rare' }, async ({ page, open }) => {
+test('axe finds nothing in the inspector, whatever it shows', async ({ page, open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { texts, stage, column } = vitrine
   await vitrine.openTab(texts.events.title)
@@ -67,7 +66,7 @@ test('axe finds nothing in the inspector, whatever it shows', { tag: '@rare' }, 
     () => vitrine.clickThing('node-3'),
     () => event.click(),
   ]
-  for (const look of looks) {
+  for (const look of sampled(looks, 3)) {
     await look()
     await expect(column.getByRole('heading').first()).toBeVisible()
     await expect(column.getByText(texts.inspector.loading)).toHaveCount(0)
@@ -75,10 +74,7 @@ test('axe finds nothing in the inspector, whatever it shows', { tag: '@rare' }, 
   }
 })
 
-test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed', { tag: '@rare' }, async ({
-  page,
-  open,
-}) => {
+test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed', async ({ page, open }) => {
   const vitrine = await open()
   const { texts } = vitrine
   for (const tab of [texts.yaml.title, texts.faults.title]) {
@@ -105,16 +101,14 @@ test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed',
   await expectAccessible(page)
 })
 
-test('axe finds nothing in the sequence', { tag: '@rare' }, async ({ page, open }) => {
+test('axe finds nothing in the sequence', async ({ page, open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   await vitrine.button(vitrine.texts.app.views.sequence).click()
   await expect(page.getByRole('main')).toContainText('13.3')
   await expectAccessible(page)
 })
 
-test('axe finds nothing in front of a class, with a fault and a branch', { tag: '@rare' }, async ({
-  open,
-}) => {
+test('axe finds nothing in front of a class, with a fault and a branch', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3', present: '1' } })
   const { page } = vitrine
   await page.evaluate(async () => {
@@ -124,7 +118,7 @@ test('axe finds nothing in front of a class, with a fault and a branch', { tag: 
   await expectAccessible(page)
 })
 
-test('axe finds nothing on a fleet', { tag: '@rare' }, async ({ page, open }) => {
+test('axe finds nothing on a fleet', async ({ page, open }) => {
   await open({ query: { scenario: 'hundred-nodes', step: 'unknown' } })
   await expectAccessible(page)
 })
@@ -135,7 +129,7 @@ const windows = [
   { width: 1920, height: 1080 },
 ]
 
-for (const viewport of isSweep ? windows : [])
+for (const viewport of sampled(windows, 3))
   test(`a lesson can be played at ${viewport.width} × ${viewport.height}`, async ({ page, open }) => {
     await page.setViewportSize(viewport)
     const vitrine = await open()
@@ -196,10 +190,11 @@ const drawings = {
   },
 }
 
-for (const [view, drawing] of Object.entries(drawings))
-  test(`who asked for less motion sees the end of each beat, still, and the ways of what changed it (${view})`, {
-    tag: '@rare',
-  }, async ({ page, open }) => {
+for (const [view, drawing] of sampled(Object.entries(drawings), 2, 1))
+  test(`who asked for less motion sees the end of each beat, still, and the ways of what changed it (${view})`, async ({
+    page,
+    open,
+  }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const vitrine = await open({ query: { scenario: drawing.scenario, view } })
     const beats = (await vitrine.state()).lesson?.beats ?? 0
@@ -239,7 +234,7 @@ test('the live transcript says in words what the picture shows', async ({ open }
   await expect(transcript).toHaveAttribute('aria-live', 'polite')
 })
 
-test('nothing is asked of another host, and the page goes on without a network', { tag: '@rare' }, async ({
+test('nothing is asked of another host, and the page goes on without a network', async ({
   page,
   context,
   baseURL,
@@ -304,7 +299,7 @@ const types: Readonly<Record<string, string>> = {
   '.json': 'application/json',
 }
 
-test('the built files work from any sub-path of any server', { tag: '@rare' }, async ({ browser }) => {
+test('the built files work from any sub-path of any server', async ({ browser }) => {
   const server = createServer((request, response) => {
     const path = normalize(decodeURIComponent(new URL(request.url ?? '/', 'http://x').pathname))
     const inside = path.startsWith('/x/y/') ? path.slice('/x/y/'.length) || 'index.html' : null

@@ -3,9 +3,10 @@
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { ROUNDS } from '../src/session/protocol/creation-steps.ts'
+import { sampled } from '../src/session/testing/sample.ts'
 import { expectAccessible, isSettled } from './accessible.ts'
 import { figureFaults } from './figure-faults.ts'
-import { expect, test, VitrinePage } from './vitrine-page.ts'
+import { expect, languages, test, VitrinePage } from './vitrine-page.ts'
 
 const STEPS = [...ROUNDS.workload, ...ROUNDS.pod, ...ROUNDS.binding, ...ROUNDS.node]
 const LAPTOP = { width: 1366, height: 768 }
@@ -262,36 +263,43 @@ const ROOMS = [
   { name: 'a phone', size: { width: 390, height: 844 }, minPixels: 12, query: {} },
 ]
 
-for (const { name, size, minPixels, query } of ROOMS)
-  for (const masters of ['1', '3'])
-    for (const language of ['en', 'zh-CN'] as const)
-      test(`every text can be read on ${name}: ${masters} master, ${language}`, async ({ page, open }) => {
-        await page.setViewportSize(size)
-        await page.emulateMedia({ reducedMotion: 'reduce' })
-        const vitrine = await open({ language, query: { ...query, masters } })
-        const faults: string[] = []
-        const look = async (moment: string): Promise<void> => {
-          faults.push(...(await figureFaults(page, minPixels)).map((fault) => `${moment}: ${fault}`))
-        }
-        await isSettled(page)
-        await look('at first')
-        if ('scenario' in query) {
-          expect(await page.locator('.architecture').boundingBox()).toMatchObject({ width: 954, height: 440 })
-          await page.evaluate(async () => {
-            await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
-          })
-        }
-        for (const step of [...STEPS, 'scenario' in query ? 'report-notify' : 'satisfied']) {
-          await page.evaluate((id) => window.vitrine!.seek(id), step)
-          await look(`step ${step}`)
-        }
-        if (language === 'en') await expectAccessible(page, '.work')
-        await page.evaluate(() => window.vitrine!.seek('5'))
-        for (const target of ['etcd-1', 'etcd-2', 'node-2'])
-          await page.evaluate((host) => window.vitrine!.fault({ fault: 'host-down', target: host }), target)
-        await vitrine.pass(4)
-        await expect(lineOf(page)).toContainText(vitrine.texts.architecture.stopsAt('6'))
-        await isSettled(page)
-        await look('without a majority')
-        expect(faults).toEqual([])
+/** In each room, each language has another number of masters. */
+const LAYOUTS = ROOMS.flatMap((room, roomIndex) =>
+  languages.map((language, index) => ({
+    ...room,
+    language,
+    masters: (roomIndex + index) % 2 === 0 ? '1' : '3',
+  })),
+)
+
+for (const { name, size, minPixels, query, masters, language } of sampled(LAYOUTS, 5, 2))
+  test(`every text can be read on ${name}: ${masters} master, ${language}`, async ({ page, open }) => {
+    await page.setViewportSize(size)
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    const vitrine = await open({ language, query: { ...query, masters } })
+    const faults: string[] = []
+    const look = async (moment: string): Promise<void> => {
+      faults.push(...(await figureFaults(page, minPixels)).map((fault) => `${moment}: ${fault}`))
+    }
+    await isSettled(page)
+    await look('at first')
+    if ('scenario' in query) {
+      expect(await page.locator('.architecture').boundingBox()).toMatchObject({ width: 954, height: 440 })
+      await page.evaluate(async () => {
+        await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
       })
+    }
+    for (const step of [...STEPS, 'scenario' in query ? 'report-notify' : 'satisfied']) {
+      await page.evaluate((id) => window.vitrine!.seek(id), step)
+      await look(`step ${step}`)
+    }
+    if (language === 'en') await expectAccessible(page, '.work')
+    await page.evaluate(() => window.vitrine!.seek('5'))
+    for (const target of ['etcd-1', 'etcd-2', 'node-2'])
+      await page.evaluate((host) => window.vitrine!.fault({ fault: 'host-down', target: host }), target)
+    await vitrine.pass(4)
+    await expect(lineOf(page)).toContainText(vitrine.texts.architecture.stopsAt('6'))
+    await isSettled(page)
+    await look('without a majority')
+    expect(faults).toEqual([])
+  })

@@ -3,7 +3,7 @@
 import { expectAccessible } from './accessible.ts'
 import { expect, test } from './vitrine-page.ts'
 
-test('every check is listed, holds, and explains itself', { tag: '@rare' }, async ({ page, open }) => {
+test('every check is listed, holds, and explains itself', async ({ page, open }) => {
   const vitrine = await open()
   const { checks } = await vitrine.state()
   expect(checks.length).toBeGreaterThan(20)
@@ -35,9 +35,10 @@ const pretendViolation = (seq: number): void => {
   }
 }
 
-test('a violation is first in the list, in words, and leads to the event that shows it', {
-  tag: '@rare',
-}, async ({ page, open }) => {
+test('a violation is first in the list, in words, and leads to the event that shows it', async ({
+  page,
+  open,
+}) => {
   await page.addInitScript(pretendViolation, FIRST_EVENT)
   const vitrine = await open()
   const { now: start } = await vitrine.state()

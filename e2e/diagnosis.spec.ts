@@ -152,10 +152,7 @@ test('a refused command has its reason in the log, and a mistyped one its hint i
   await expect(output).toContainText('No resources found')
 })
 
-test('on a phone Now, Log and the terminal are tabs, and Next stays', { tag: '@rare' }, async ({
-  open,
-  page,
-}) => {
+test('on a phone Now, Log and the terminal are tabs, and Next stays', async ({ open, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   const vitrine = await open(LAB)
   const { panes } = vitrine.texts.column
@@ -175,10 +172,7 @@ test('on a phone Now, Log and the terminal are tabs, and Next stays', { tag: '@r
   }
 })
 
-test('in a task the diagnosis waits until the reader asks for it', { tag: '@rare' }, async ({
-  open,
-  page,
-}) => {
+test('in a task the diagnosis waits until the reader asks for it', async ({ open, page }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { column, now, texts } = vitrine
   await vitrine.finishLesson()

@@ -27,9 +27,7 @@ test('kubectl answers its output, and the page shows what it did', async ({ open
   expect(await vitrine.thing(texts.architecture.record('Pod', 'hello')).count()).toBe(1)
 })
 
-test('what moves time or the lesson resolves when the page shows its result', { tag: '@rare' }, async ({
-  open,
-}) => {
+test('what moves time or the lesson resolves when the page shows its result', async ({ open }) => {
   const vitrine = await open()
   const { page, texts, column } = vitrine
   const words = (): Promise<string> => column.getByRole('article').innerText()
@@ -81,9 +79,11 @@ test('a line is typed as if by hand: it stands in the terminal, and in the log',
   expect(refusal).toMatch(/8192/)
 })
 
-test('a shared link opens the same session, with faults and branches, in another browser', {
-  tag: '@rare',
-}, async ({ open, browser, baseURL }) => {
+test('a shared link opens the same session, with faults and branches, in another browser', async ({
+  open,
+  browser,
+  baseURL,
+}) => {
   const vitrine = await open({ query: { step: '5' } })
   const { page, texts } = vitrine
   await page.evaluate(async () => {
@@ -123,7 +123,7 @@ test('the address says scenario, seed, moment and language', async ({ open }) =>
   expect(await other.digest()).not.toBe(digest)
 })
 
-test('?present=1 shows stage and lesson, larger; ?embed=1 them alone', { tag: '@rare' }, async ({ open }) => {
+test('?present=1 shows stage and lesson, larger; ?embed=1 them alone', async ({ open }) => {
   const presented = await open({ query: { present: '1' } })
   await expect(presented.stage).toBeVisible()
   await expect(presented.goOn).toBeVisible()
@@ -147,9 +147,11 @@ test('?present=1 shows stage and lesson, larger; ?embed=1 them alone', { tag: '@
   await expect(lab.page.getByRole('banner')).toHaveCount(0)
 })
 
-test('the line of the Share panel puts the lesson into a page of another site, also where storage is refused', {
-  tag: '@rare',
-}, async ({ open, browser, baseURL }) => {
+test('the line of the Share panel puts the lesson into a page of another site, also where storage is refused', async ({
+  open,
+  browser,
+  baseURL,
+}) => {
   // No question follows this step.
   const vitrine = await open({ query: { step: '4', present: '1' } })
   const { page, texts } = vitrine
@@ -194,7 +196,7 @@ test('the line of the Share panel puts the lesson into a page of another site, a
   host.close()
 })
 
-test('the session can be taken along as files', { tag: '@rare' }, async ({ open }) => {
+test('the session can be taken along as files', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { page, texts, stage } = vitrine
   await vitrine.toLab()

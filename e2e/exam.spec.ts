@@ -23,9 +23,7 @@ test('an exam keeps quiet, judges each task, and shows it again afterwards', asy
   await expect(task.getByText(exercise.solution)).toBeVisible()
 })
 
-test('an exam goes on after a reload, with what was done in each task', { tag: '@rare' }, async ({
-  page,
-}) => {
+test('an exam goes on after a reload, with what was done in each task', async ({ page }) => {
   await page.goto('./?exam=developer&seed=7&lang=en')
   const { exam, kubectl } = new VitrinePage(page, 'en').texts
   await page.getByRole('button', { name: exam.start(5) }).click()

@@ -135,14 +135,12 @@ test.afterAll(() => {
   rmSync(root, { recursive: true, force: true })
 })
 
-test('the import rules hold for the extended sources', { tag: '@rare' }, () => {
+test('the import rules hold for the extended sources', () => {
   const printed = run(root, 'tsx/dist/cli.mjs', 'scripts/lint/imports.ts')
   expect(printed).toContain(' 0 violations')
 })
 
-test('the added kind, controller, plugin, fault, scenario and panel work on the page', {
-  tag: '@rare',
-}, async ({ page }) => {
+test('the added kind, controller, plugin, fault, scenario and panel work on the page', async ({ page }) => {
   await page.goto(`${address}?scenario=rack&lang=en`)
   await page.waitForFunction(() => 'vitrine' in window)
   const seen = await page.evaluate(async () => {
@@ -174,7 +172,7 @@ test('the added kind, controller, plugin, fault, scenario and panel work on the 
   await expect(page.getByRole('status', { name: 'writes' })).toHaveText(/^[1-9][0-9]+$/)
 })
 
-test('the added plugin is part of every scheduling decision', { tag: '@rare' }, async ({ page }) => {
+test('the added plugin is part of every scheduling decision', async ({ page }) => {
   await page.goto(`${address}?scenario=rack&lang=en`)
   const choices = await page.evaluate(async () => {
     const { vitrine } = window

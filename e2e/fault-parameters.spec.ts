@@ -13,9 +13,9 @@ const titles = {
 } as const
 const milliseconds = { en: 'Extra delay, in milliseconds', 'zh-CN': '额外延迟（毫秒）' }
 
-test('a fault is made with parameters for a time, is named in both languages, and heals by itself', {
-  tag: '@rare',
-}, async ({ open }) => {
+test('a fault is made with parameters for a time, is named in both languages, and heals by itself', async ({
+  open,
+}) => {
   const vitrine = await open()
   const { page, texts } = vitrine
   await vitrine.choose('node-2', texts.menu.breakOtherwise, texts.menu.chooseFault)
@@ -52,9 +52,7 @@ test('a fault is made with parameters for a time, is named in both languages, an
   await expect(chinese.thing('node-2')).not.toHaveAccessibleName(literally(titles.latency['zh-CN']))
 })
 
-test('a parameter that does not fit is refused in words, and nothing is broken', { tag: '@rare' }, async ({
-  open,
-}) => {
+test('a parameter that does not fit is refused in words, and nothing is broken', async ({ open }) => {
   const vitrine = await open()
   const { page, texts } = vitrine
   await vitrine.openTab(texts.faults.title)
@@ -102,9 +100,7 @@ test('a fault is chosen from the menu with the keyboard alone', async ({ open })
   ])
 })
 
-test('whatever is hit wears a mark until it is restored, in both languages', { tag: '@rare' }, async ({
-  open,
-}) => {
+test('whatever is hit wears a mark until it is restored, in both languages', async ({ open }) => {
   let vitrine = await open({ query: { step: '13.3' } })
   await vitrine.pass(5)
   const pod = (await vitrine.state()).pods.find(({ name }) => name.startsWith('web-'))
@@ -136,9 +132,7 @@ test('whatever is hit wears a mark until it is restored, in both languages', { t
   expect(await vitrine.kubectl('kubectl get pods')).toMatch(/web-\S+ +1\/1 +Running +1 \(\d+s ago\)/)
 })
 
-test('a fault in the past makes a branch, and the old future has none', { tag: '@rare' }, async ({
-  open,
-}) => {
+test('a fault in the past makes a branch, and the old future has none', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { page, texts, branches } = vitrine
   await vitrine.toLab()
@@ -153,7 +147,7 @@ test('a fault in the past makes a branch, and the old future has none', { tag: '
   await expect.poll(async () => (await vitrine.state()).faults).toEqual([])
 })
 
-test('on a phone the form is a dialog', { tag: '@rare' }, async ({ open, page }) => {
+test('on a phone the form is a dialog', async ({ open, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   const vitrine = await open()
   const { texts } = vitrine

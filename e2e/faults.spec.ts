@@ -64,9 +64,7 @@ test('whatever can be broken is broken and restored from its context menu, in bo
   }
 })
 
-test('with two of three etcd members down the terminal shows what kubectl really says', {
-  tag: '@rare',
-}, async ({ open }) => {
+test('with two of three etcd members down the terminal shows what kubectl really says', async ({ open }) => {
   const vitrine = await open()
   for (const member of ['etcd-2', 'etcd-3']) await vitrine.choose(member, words['process-down'].act.en)
   // While the last member still takes itself for the leader, the error is another one.
@@ -112,7 +110,7 @@ test('what cannot be broken says why, in the language of the page', async ({ ope
   await expect(vitrine.notices).toContainText(`default/${pod!.name} 的容器都没有设置 probe`)
 })
 
-test('the list of faults names what is active, and mends it', { tag: '@rare' }, async ({ open }) => {
+test('the list of faults names what is active, and mends it', async ({ open }) => {
   const vitrine = await open()
   const { page, texts } = vitrine
   await vitrine.choose('kube-scheduler-1', words['process-down'].act.en)

@@ -21,7 +21,7 @@ test('a fleet says how it is, in one line', async ({ open }) => {
   await says(await vitrine.inOtherLanguage())
 })
 
-test('a node and a Pod of a fleet are one click away', { tag: '@rare' }, async ({ page, open }) => {
+test('a node and a Pod of a fleet are one click away', async ({ page, open }) => {
   const vitrine = await open({ query: readyAt })
   const { column } = vitrine
   // The camera may still move: it is pointed at where the tile stands now, until it is hit.
@@ -36,9 +36,10 @@ test('a node and a Pod of a fleet are one click away', { tag: '@rare' }, async (
   await choose(0.12, 0.42, /web-/)
 })
 
-test('a fleet is walked through with the arrow keys, and a node is cut off from its menu', {
-  tag: '@rare',
-}, async ({ page, open }) => {
+test('a fleet is walked through with the arrow keys, and a node is cut off from its menu', async ({
+  page,
+  open,
+}) => {
   const vitrine = await open({ query })
   await tile(vitrine, 'node-1').focus()
   for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key)
@@ -53,7 +54,7 @@ test('a fleet is walked through with the arrow keys, and a node is cut off from 
   await expect(tile(vitrine, 'node-2')).toHaveAccessibleName(new RegExp(vitrine.texts.stage.powerless))
 })
 
-test('a lesson can be opened in a cluster of another size', { tag: '@rare' }, async ({ open }) => {
+test('a lesson can be opened in a cluster of another size', async ({ open }) => {
   const vitrine = await open({ query: { scenario: 'node-down', nodes: '40' } })
   await expect(vitrine.stage).toContainText(vitrine.texts.stage.fleetNodes(40))
   expect((await vitrine.state()).nodes).toHaveLength(40)

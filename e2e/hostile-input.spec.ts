@@ -48,9 +48,9 @@ const calls: readonly (readonly [what: string, script: string, says: RegExp])[] 
   ['a big integer', 'vitrine.seek(10n)', /^seek/],
 ]
 
-test('what cannot be copied to the worker is refused with an Error that has a name and a code', {
-  tag: '@rare',
-}, async ({ open }) => {
+test('what cannot be copied to the worker is refused with an Error that has a name and a code', async ({
+  open,
+}) => {
   const vitrine = await open({ query: { step: '3' } })
   for (const [what, script, says] of calls)
     await bearsIt(vitrine, async () => {
@@ -66,10 +66,7 @@ test('what cannot be copied to the worker is refused with an Error that has a na
     })
 })
 
-test('messages of unknown shape, to the page or to its worker, are ignored', { tag: '@rare' }, async ({
-  page,
-  open,
-}) => {
+test('messages of unknown shape, to the page or to its worker, are ignored', async ({ page, open }) => {
   await page.addInitScript(() => {
     const Original = Worker
     window.Worker = class extends Original {
@@ -108,10 +105,7 @@ test('messages of unknown shape, to the page or to its worker, are ignored', { t
   expect(await vitrine.kubectl('kubectl get nodes')).toContain('node-1')
 })
 
-test('with prototypes in its storage the page opens as if it were empty', { tag: '@rare' }, async ({
-  page,
-  open,
-}) => {
+test('with prototypes in its storage the page opens as if it were empty', async ({ page, open }) => {
   const stored =
     '{"__proto__":{"language":"tlh"},"constructor":1,"sizes":{"__proto__":{"story":-1},"story":1e308}}'
   await page.addInitScript((text) => localStorage.setItem('vitrine.settings', text), stored)
@@ -120,9 +114,7 @@ test('with prototypes in its storage the page opens as if it were empty', { tag:
   expect((await vitrine.state()).nodes).toHaveLength(3)
 })
 
-test('with markup for a scenario in its address the page says so and opens', { tag: '@rare' }, async ({
-  open,
-}) => {
+test('with markup for a scenario in its address the page says so and opens', async ({ open }) => {
   const vitrine = await open({ query: { scenario: '<img src=x onerror=alert(1)>' } })
   await expect(vitrine.notices).not.toHaveText('')
   expect((await vitrine.notices.innerText()).length).toBeLessThan(1_000)

@@ -1,7 +1,6 @@
 // Presentations and phones: a clicker is enough for the whole lesson, and the things in its focus are readable.
 
-import type { Language } from '../src/cluster/api/localized-text.ts'
-import { isSweep } from '../src/session/testing/sweep.ts'
+import { sampled } from '../src/session/testing/sample.ts'
 import { lessons } from './lesson-list.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, hiddenNames, languages, test } from './vitrine-page.ts'
@@ -37,8 +36,8 @@ const smallTexts = ({ page }: VitrinePage, least: typeof inClass): Promise<strin
     return [...found]
   }, least)
 
-// `npm test` plays in one language in front of a class and in the other on a phone; `npm run sweep` in both.
-for (const language of isSweep ? languages : (['en'] as const))
+// `npm test` plays in one language in front of a class and in the other on a phone; `npm run test:full` in both.
+for (const language of sampled(languages, 2))
   test(`at 1024 × 768 a clicker alone plays a lesson, and no word is smaller than 20 px, or 16 px in the picture (${language})`, async ({
     page,
     open,
@@ -110,9 +109,9 @@ test('a blank screen takes no letters into the terminal', async ({ page, open })
   await expect(page.locator('input:focus')).toHaveValue('')
 })
 
-test("a lesson's motion waits behind a blank screen, and while somebody looks into a thing", {
-  tag: '@rare',
-}, async ({ open }) => {
+test("a lesson's motion waits behind a blank screen, and while somebody looks into a thing", async ({
+  open,
+}) => {
   const vitrine = await open({ query: { step: '6.3', present: '1' } })
   const { page, column, texts } = vitrine
   const stands = async () => {
@@ -157,10 +156,7 @@ test('after a power cut the clicker goes where the button says, and the cause st
   expect((await smallTexts(vitrine, { ...inClass, stage: 0 })).join('\n')).toBe('')
 })
 
-test('in front of a class, time waits at each moment with trouble', { tag: '@rare' }, async ({
-  page,
-  open,
-}) => {
+test('in front of a class, time waits at each moment with trouble', async ({ page, open }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
   const vitrine = await open({ query: { scenario: 'rolling-update', step: 'fourth-runs', present: '1' } })
   await vitrine.settled()
@@ -191,21 +187,15 @@ const screens: Readonly<Record<string, Screen>> = {
   'a phone': { width: 390, height: 844, query: {}, least: onPhone },
 }
 
-/** `npm test` plays the longest lesson in Chinese on a phone. `npm run sweep` plays all lessons on all screens in both languages. */
-const readings = Object.entries(screens).flatMap(([screen, given]) =>
-  lessons.flatMap(({ name }) => languages.map((language) => ({ screen, given, name, language }))),
+const settings = Object.entries(screens).flatMap(([screen, given]) =>
+  languages.map((language) => ({ screen, given, language })),
 )
-const isSample = ({
-  screen,
-  name,
-  language,
-}: {
-  screen: string
-  name: string
-  language: Language
-}): boolean => screen === 'a phone' && name === 'pod-creation' && language === 'zh-CN'
+/** The lessons take turns with the screens and languages. The longest lesson comes first, in Chinese on a phone. */
+const readings = lessons
+  .toSorted((a, b) => b.beats.length - a.beats.length)
+  .map(({ name }, index) => ({ name, ...settings.at(-1 - (index % settings.length))! }))
 
-for (const reading of readings.filter((one) => isSweep || isSample(one)))
+for (const reading of sampled(readings, readings.length))
   test(`on ${reading.screen}, what ${reading.name} speaks of can be read (${reading.language})`, async ({
     page,
     open,

@@ -112,9 +112,9 @@ test('whoever goes his own way goes through time with keys', async ({ open }) =>
   await isAt('satisfied')
 })
 
-test('in the lab the right arrow does what its button says, and the left arrow retraces the way', {
-  tag: '@rare',
-}, async ({ open }) => {
+test('in the lab the right arrow does what its button says, and the left arrow retraces the way', async ({
+  open,
+}) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const { page, column } = vitrine
   const at = async (): Promise<number> => (await vitrine.state()).now
@@ -269,9 +269,9 @@ test('a stray letter in a lesson does not keep the space bar from going on', asy
   await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(2)
 })
 
-test('who clicks the terminal types there at once, in place of the command that stands ready', {
-  tag: '@rare',
-}, async ({ open }) => {
+test('who clicks the terminal types there at once, in place of the command that stands ready', async ({
+  open,
+}) => {
   const vitrine = await open({ query: { step: '0' } })
   const { page, texts } = vitrine
   const input = page.getByRole('textbox', { name: texts.kubectl.input })

@@ -48,7 +48,7 @@ test('the rest of the menu fits into the window, wherever it is opened', async (
   }
 })
 
-test('another cluster is opened in the size that one chooses', { tag: '@rare' }, async ({ open, page }) => {
+test('another cluster is opened in the size that one chooses', async ({ open, page }) => {
   const vitrine = await open({ language: 'en', query: { scenario: 'lab' } })
   await page.getByRole('button', { name: late.en.scale.another }).click()
   const form = page.getByRole('dialog', { name: late.en.scale.anotherTitle })
@@ -60,9 +60,10 @@ test('another cluster is opened in the size that one chooses', { tag: '@rare' },
   expect((await vitrine.state()).etcd).toHaveLength(7)
 })
 
-test('the page stays where it is, however much the terminal and the column have to say', {
-  tag: '@rare',
-}, async ({ open, page }) => {
+test('the page stays where it is, however much the terminal and the column have to say', async ({
+  open,
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   const vitrine = await open({ query: { scenario: 'lab' } })
   for (const line of ['kubectl create deployment web --image=nginx', 'kubectl get pods -A', 'kubectl ps'])
@@ -90,9 +91,10 @@ test('time passes as it was chosen, also when visitors come', async ({ open, pag
   await expect(page.getByRole('combobox', { name: timeline.clockMode })).toHaveValue('real')
 })
 
-test('the newest event and what comes next are in sight, and no mark of the past stands right of the present', {
-  tag: '@rare',
-}, async ({ open, page }) => {
+test('the newest event and what comes next are in sight, and no mark of the past stands right of the present', async ({
+  open,
+  page,
+}) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   await vitrine.openShop()
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-2' }))
@@ -127,9 +129,10 @@ test('a command that waits a minute for its answer says that the minute has pass
   await expect(page.getByRole('status').getByText(/^1\smin later$/)).toBeVisible()
 })
 
-test('a deleted node is labelled, and the requests that its old rules lose are explained', {
-  tag: '@rare',
-}, async ({ open, page }) => {
+test('a deleted node is labelled, and the requests that its old rules lose are explained', async ({
+  open,
+  page,
+}) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   await vitrine.openShop()
   for (const line of ['delete node node-3', 'rollout restart deployment web']) {
@@ -140,7 +143,7 @@ test('a deleted node is labelled, and the requests that its old rules lose are e
   await expect(vitrine.now).toContainText('node-3')
 })
 
-test('the map names the fourth node, and a log explains its clock', { tag: '@rare' }, async ({ open }) => {
+test('the map names the fourth node, and a log explains its clock', async ({ open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   await expect(vitrine.thing('control-plane-1')).toBeVisible()
   await vitrine.openShop()

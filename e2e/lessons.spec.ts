@@ -1,9 +1,8 @@
 // Plays lessons in the page like a reader who only presses Continue. Each beat moves for a few seconds, and its words stay until
-// the next press. The things that they describe are visible and not covered. `npm test` plays every third lesson and switches the
-// language once in each, `npm run sweep` plays all and switches it at each beat.
+// the next press. The things that they describe are visible and not covered. Half of each lesson is read in each language.
 
 import { wordsIn } from '../src/features/lessons/ui/lesson/reading-time.ts'
-import { isSweep } from '../src/session/testing/sweep.ts'
+import { sampled } from '../src/session/testing/sample.ts'
 import { lessons } from './lesson-list.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, hiddenNames, languages, literally, test, unreadable } from './vitrine-page.ts'
@@ -106,8 +105,8 @@ async function cutHints({ column, recap, texts }: VitrinePage): Promise<string[]
   return found
 }
 
-/** src/features/lessons/scenarios/lessons.test.ts plays each lesson in Node.js. A page plays every ninth one, and all of them in the sweep. */
-const played = [...lessons.entries()].filter(([index]) => isSweep || index % 9 === 1)
+/** src/features/lessons/scenarios/lessons.test.ts plays each lesson in Node.js. */
+const played = sampled([...lessons.entries()], 9, 1)
 
 for (const [index, { name, beats }] of played)
   test(`${name} is played by Continue alone, in both languages`, async ({ page, open }) => {
@@ -144,7 +143,7 @@ for (const [index, { name, beats }] of played)
         ...(await missing(vitrine, lookOf(beats[beat - 1]))),
       ])
         found.push(`${id}: ${fault}`)
-      if (!isSweep && beat !== Math.ceil(beats.length / 2)) continue
+      if (beat !== Math.ceil(beats.length / 2)) continue
       vitrine = await vitrine.inOtherLanguage()
       for (const fault of await faultsOf(vitrine)) found.push(`${id}: ${fault}`)
     }
@@ -155,10 +154,7 @@ for (const [index, { name, beats }] of played)
     expect(await cutHints(vitrine)).toEqual([])
   })
 
-test('the words stay until the reader goes on, however long that takes', { tag: '@rare' }, async ({
-  page,
-  open,
-}) => {
+test('the words stay until the reader goes on, however long that takes', async ({ page, open }) => {
   await page.clock.install()
   const vitrine = await open()
   const { goOn } = vitrine
@@ -194,7 +190,7 @@ function markOf({ texts }: VitrinePage, lesson: string, beat: number): RegExp {
 }
 
 /** A dead machine leaves most behind that could differ. */
-for (const name of isSweep ? lessons.map((lesson) => lesson.name) : ['node-down'])
+for (const name of sampled(['node-down', 'pod-creation', 'rolling-update'], 3))
   test(`${name}: a beat has one picture, however one came to it`, async ({ page, open }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const vitrine = await open({ query: { scenario: name } })
@@ -216,9 +212,10 @@ for (const name of isSweep ? lessons.map((lesson) => lesson.name) : ['node-down'
     }
   })
 
-test('a task begins without the losses of its lesson, and keeps its hint and its ways on in sight', {
-  tag: '@rare',
-}, async ({ page, open }) => {
+test('a task begins without the losses of its lesson, and keeps its hint and its ways on in sight', async ({
+  page,
+  open,
+}) => {
   await page.setViewportSize({ width: 1366, height: 700 })
   const vitrine = await open({ query: { scenario: 'node-down' } })
   const { column, texts } = vitrine

@@ -40,10 +40,7 @@ test('a link made in a lesson opens at that step, and presents to nobody', async
   await other.context().close()
 })
 
-test('a link made in a task opens the task, and shows what was done', { tag: '@rare' }, async ({
-  open,
-  browser,
-}) => {
+test('a link made in a task opens the task, and shows what was done', async ({ open, browser }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { page, texts, column } = vitrine
   await vitrine.finishLesson()
@@ -59,9 +56,10 @@ test('a link made in a task opens the task, and shows what was done', { tag: '@r
   await other.context().close()
 })
 
-test('who leaves the lab finds his cluster again, and a link pasted into its tab opens', {
-  tag: '@rare',
-}, async ({ page, open }) => {
+test('who leaves the lab finds his cluster again, and a link pasted into its tab opens', async ({
+  page,
+  open,
+}) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const pods = (): Promise<number> => page.evaluate(async () => (await window.vitrine!.state()).pods.length)
   /** The new document may not have run anything yet. */
@@ -101,7 +99,7 @@ test('who leaves the lab finds his cluster again, and a link pasted into its tab
   await expect.poll(pods).toBe(before + 2)
 })
 
-test('a scenario file of one’s own goes along with the link', { tag: '@rare' }, async ({ open, browser }) => {
+test('a scenario file of one’s own goes along with the link', async ({ open, browser }) => {
   const vitrine = await open()
   const { page, texts } = vitrine
   const title = 'Who keeps my own shop?'

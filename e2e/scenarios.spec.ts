@@ -4,7 +4,7 @@
 import { playHeadless } from './headless.ts'
 import { expect, test } from './vitrine-page.ts'
 
-test('pod-creation plays to its end', { tag: '@rare' }, async ({ open }) => {
+test('pod-creation plays to its end', async ({ open }) => {
   test.setTimeout(300_000)
   const expected = await playHeadless('pod-creation')
   expect(expected.failures).toEqual([])

@@ -73,7 +73,7 @@ test('a phone opens it by its address, and shows the current step', async ({ ope
   await expect(vitrine.map).toBeVisible()
 })
 
-test('is exported whole, as a drawing with real text', { tag: '@rare' }, async ({ open }) => {
+test('is exported whole, as a drawing with real text', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { page, texts } = vitrine
   await showSequence(vitrine)

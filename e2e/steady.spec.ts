@@ -3,9 +3,10 @@
 import { isSettled } from './accessible.ts'
 import { expect, test } from './vitrine-page.ts'
 
-test('while the pointer or the focus is on a button of the column, it stays as it is and time waits', {
-  tag: '@rare',
-}, async ({ page, open }) => {
+test('while the pointer or the focus is on a button of the column, it stays as it is and time waits', async ({
+  page,
+  open,
+}) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const { texts } = vitrine
   await page.evaluate(async () => {
@@ -72,7 +73,7 @@ test('Skip never leads to another moment than the one that somebody saw', async 
   await expect.poll(now).toBeGreaterThan(at)
 })
 
-test('the second press of a double click skips nothing more', { tag: '@rare' }, async ({ page, open }) => {
+test('the second press of a double click skips nothing more', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const now = async (): Promise<number> => (await vitrine.state()).now
   await page.evaluate(async () => {
@@ -161,7 +162,7 @@ test('the second click of a double click does not press what came in place of a 
   await expect(vitrine.button(timeline.play)).toBeVisible()
 })
 
-test('time goes on when the pointer only passes a button', { tag: '@rare' }, async ({ page, open }) => {
+test('time goes on when the pointer only passes a button', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   await page.evaluate(async () => {
     await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
@@ -183,10 +184,7 @@ test('time goes on when the pointer only passes a button', { tag: '@rare' }, asy
   await expect.poll(now).toBeGreaterThan(before)
 })
 
-test('news does not scroll the history away from somebody who reads it', { tag: '@rare' }, async ({
-  page,
-  open,
-}) => {
+test('news does not scroll the history away from somebody who reads it', async ({ page, open }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   const vitrine = await open({ query: { scenario: 'lab' } })
   await page.evaluate(async () => {
@@ -210,7 +208,7 @@ test('news does not scroll the history away from somebody who reads it', { tag: 
   await expect(rows.first()).toBeInViewport()
 })
 
-test('visitors stand still while the user has paused the lab', { tag: '@rare' }, async ({ page, open }) => {
+test('visitors stand still while the user has paused the lab', async ({ page, open }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   const vitrine = await open({ query: { scenario: 'lab' } })
   await vitrine.openShop()
@@ -227,7 +225,7 @@ test('visitors stand still while the user has paused the lab', { tag: '@rare' },
   await expect.poll(places).not.toEqual(paused)
 })
 
-test('time waits behind the link to this moment', { tag: '@rare' }, async ({ page, open }) => {
+test('time waits behind the link to this moment', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const now = async (): Promise<number> => (await vitrine.state()).now
   await page.evaluate(() => window.vitrine!.play())

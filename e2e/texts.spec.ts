@@ -105,10 +105,7 @@ test('in Chinese every text of the page is Chinese', async ({ open }) => {
   }
 })
 
-test('the language is switched on the page, all at once, and is remembered', { tag: '@rare' }, async ({
-  page,
-  open,
-}) => {
+test('the language is switched on the page, all at once, and is remembered', async ({ page, open }) => {
   const vitrine = await open()
   await vitrine.button('中文').click()
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')

@@ -19,9 +19,7 @@ const stepAndLook = (vitrine: VitrinePage, size: StepSize, direction: 1 | -1, ti
     [size, direction, times] as const,
   )
 
-test('fifty messages forward and fifty back give every state again, digest included', {
-  tag: '@rare',
-}, async ({ open }) => {
+test('fifty messages forward and fifty back give every state again, digest included', async ({ open }) => {
   const vitrine = await open()
   await vitrine.toLab()
   const before = await vitrine.state()
@@ -41,9 +39,9 @@ test('fifty messages forward and fifty back give every state again, digest inclu
   expect(await vitrine.stageSnapshot()).toBe(pictureAfter)
 })
 
-test('the buttons step by the chosen size, and the stage looks the same on the way back', {
-  tag: '@rare',
-}, async ({ open }) => {
+test('the buttons step by the chosen size, and the stage looks the same on the way back', async ({
+  open,
+}) => {
   const vitrine = await open()
   const { page, texts } = vitrine
   const { timeline } = texts
@@ -129,9 +127,9 @@ test('acting in the past makes a branch, and the old future can be gone back to'
   expect(await vitrine.state()).toEqual({ ...old, lesson: expect.anything() })
 })
 
-test('the past says what it is, one press leads back, and who acts there begins another timeline', {
-  tag: '@rare',
-}, async ({ open }) => {
+test('the past says what it is, one press leads back, and who acts there begins another timeline', async ({
+  open,
+}) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const { page, texts, timeline, branches } = vitrine
   await vitrine.kubectl('kubectl create deployment web --image=nginx:1.29')

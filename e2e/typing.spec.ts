@@ -1,7 +1,7 @@
 // Typed text always goes to the terminal, even after a click anywhere on the page.
 
 import type { Page } from '@playwright/test'
-import { isSweep } from '../src/session/testing/sweep.ts'
+import { isFullRun, sampled } from '../src/session/testing/sample.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, test } from './vitrine-page.ts'
 
@@ -35,11 +35,12 @@ const kindsOfThings = (page: Page): Promise<string[]> =>
     })
   })
 
-/**
- * Letters that meant something once and digits, signs, and those that a command needs. After each click `npm test` types one group, in
- * turn, and `npm run sweep` all.
- */
+/** Letters that meant something once and digits, signs, and those that a command needs. The clicks take turns with these groups. */
 const SIGNS = ['kwxpnvb 0123456789', '/. []?,;:!|&$#@%^*+-=_~', '(){}<>\'"\\ kubectl get pods']
+
+/** `npm test` clicks every third kind of thing. */
+const EVERY = 3
+const SHARE_TRIED = isFullRun ? 1 : 1 / EVERY
 
 /** Clicks each kind of thing and types. Returns the things after which the text did not reach the terminal, or changed the cluster. */
 async function typeAfterEachClick(vitrine: VitrinePage): Promise<{ tried: number; wrong: string[] }> {
@@ -49,7 +50,7 @@ async function typeAfterEachClick(vitrine: VitrinePage): Promise<{ tried: number
   const kinds = [...(await kindsOfThings(page)).entries()].reverse()
   const wrong: string[] = []
   let tried = 0
-  for (const [index, kind] of kinds) {
+  for (const [index, kind] of sampled(kinds, EVERY)) {
     // Escape returns the column to its first content.
     await page.keyboard.press('Escape')
     const thing = page.locator(`[data-tried="${index + 1}"]`)
@@ -66,7 +67,7 @@ async function typeAfterEachClick(vitrine: VitrinePage): Promise<{ tried: number
     if (kind.startsWith('SELECT')) await page.keyboard.press('Escape')
     await page.evaluate(() => window.vitrine!.pause())
     const before = await vitrine.state()
-    const signs = isSweep ? SIGNS.join('') : (SIGNS[tried % SIGNS.length] ?? '')
+    const signs = SIGNS[tried % SIGNS.length] ?? ''
     await page.keyboard.type(signs)
     const typed = await line.inputValue({ timeout: 5_000 }).catch(() => 'no terminal')
     if (typed !== signs) wrong.push(`${kind}: ${typed}`)
@@ -88,10 +89,10 @@ test('in the lab, after a click on anything', async ({ page, open }) => {
   await vitrine.openTab(vitrine.texts.events.title)
   const { tried, wrong } = await typeAfterEachClick(vitrine)
   expect(wrong).toEqual([])
-  expect(tried).toBeGreaterThan(30)
+  expect(tried).toBeGreaterThan(30 * SHARE_TRIED)
 })
 
-test('in a task after a lesson, after a click on anything', { tag: '@rare' }, async ({ open }) => {
+test('in a task after a lesson, after a click on anything', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { texts, column } = vitrine
   await vitrine.finishLesson()
@@ -99,5 +100,5 @@ test('in a task after a lesson, after a click on anything', { tag: '@rare' }, as
   await offers.first().getByRole('button').click()
   const { tried, wrong } = await typeAfterEachClick(vitrine)
   expect(wrong).toEqual([])
-  expect(tried).toBeGreaterThan(10)
+  expect(tried).toBeGreaterThan(10 * SHARE_TRIED)
 })

@@ -2,7 +2,7 @@
 // libraries are in the bundles, so the package needs none. Afterwards `package.mjs restore` brings back the own package.json.
 
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureInstalled, root } from '../run/install.mjs'
 
@@ -31,7 +31,10 @@ function prepare() {
   restore()
   ensureInstalled()
   const vite = 'vite/bin/vite.js'
-  run(vite, 'build', '--outDir', 'lib/page', '--logLevel', 'error')
+  // `npm test` has just built the page, and names its folder.
+  const page = process.env.VITRINE_BUILT_PAGE
+  if (page === undefined) run(vite, 'build', '--outDir', 'lib/page', '--logLevel', 'error')
+  else cpSync(page, join(built, 'page'), { recursive: true })
   run(vite, 'build', '--config', 'scripts/build/command-line.config.ts', '--outDir', 'lib/cli')
   run(vite, 'build', '--config', 'scripts/build/test-cluster.config.ts', '--outDir', 'lib/test-cluster')
   run(

@@ -10,20 +10,6 @@ export const NEVER_COMPILED = [
   'src/hosts/worker/lesson-code.test.ts',
 ]
 
-/** Only `npm run sweep` runs these. They guard what changes seldom, and they simulate or build much. */
-export const ONLY_SWEPT = [
-  ...NEVER_COMPILED,
-  'scripts/build/package.test.ts',
-  'src/hosts/fuzzer/planted/hunt.test.ts',
-  'src/hosts/fuzzer/found-seeds.test.ts',
-  'src/features/lessons/scenarios/challenges.test.ts',
-  'src/hosts/server/slow-readers.test.ts',
-  'src/session/cluster-tests/{checked,stateful-sets,survival}.test.ts',
-  'src/session/history/ring.test.ts',
-  'src/cluster/apiserver/requests/any-field.test.ts',
-  'src/cluster/node/every-message.test.ts',
-]
-
 export const SETUP = 'src/hosts/session-host/testing/load-all-code.ts'
 
 /** The folder of the compiled tests. It mirrors the sources. */

@@ -1,13 +1,19 @@
-// `npm test`: installs missing packages, runs every check even if one fails, and ends with one line of counts.
+// `npm test` and `npm run test:full`: installs missing packages, runs every check even if one fails, and ends with one line of counts.
+// Both run the same files. `npm test` runs a sample of each large table, and `npm run test:full` all of its rows.
+// Reports with the duration of each test are left in .cache/reports/.
 
 import { spawn } from 'node:child_process'
-import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureChromium } from './chromium.mjs'
 import { countCheck, countPlaywright, countVitest } from './counts.mjs'
 import { ensureInstalled, root } from './install.mjs'
+import { readTestOptions } from './test-options.mjs'
 
-const reports = join(root, '.cache')
+const { isFull, parts, shard } = readTestOptions(process.argv.slice(3))
+const shardArgs = shard === undefined ? [] : [`--shard=${shard}`]
+const page = join(root, 'dist')
+const reports = join(root, '.cache', 'reports', isFull ? 'full' : 'sample')
 const unitReport = join(reports, 'unit.json')
 const e2eReport = join(reports, 'e2e.json')
 
@@ -26,7 +32,7 @@ const npm = (script, args = [], env = {}, stdio = 'inherit') =>
       cwd: root,
       stdio,
       shell: process.platform === 'win32',
-      env: { ...process.env, ...env },
+      env: { ...process.env, VITRINE_FULL: String(isFull), ...env },
     })
     /** @type {Buffer[]} */
     const printed = []
@@ -48,21 +54,21 @@ function read(file) {
 }
 
 async function unit() {
-  const status = await npm('unit', [
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=${unitReport}`,
-  ])
+  // A report of an earlier run must not stand in for one that this run fails to write.
+  rmSync(unitReport, { force: true })
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`]
+  const status = await npm('unit', [...reporters, ...shardArgs], { VITRINE_BUILT_PAGE: page })
   return countVitest(read(unitReport), status)
 }
 
 async function endToEnd() {
+  rmSync(e2eReport, { force: true })
   const env = { VITRINE_CHROMIUM: ensureChromium(), PLAYWRIGHT_JSON_OUTPUT_FILE: e2eReport }
-  const status = await npm('e2e:built', ['--reporter=list,json'], env)
+  const status = await npm('e2e:built', ['--reporter=list,json', ...shardArgs], env)
   return countPlaywright(read(e2eReport), status)
 }
 
-/** @typedef {{ readonly title: string, readonly run: () => Promise<Counts> }} Check */
+/** @typedef {{ readonly title: string, readonly part?: string, readonly run: () => Promise<Counts> }} Check */
 
 /** @param {string} script */
 const alone = (script) => async () => countCheck(await npm(script))
@@ -70,21 +76,23 @@ const alone = (script) => async () => countCheck(await npm(script))
 const besideOthers = (script) => async () => countCheck(await npm(script, [], {}, 'pipe'))
 
 /**
- * The checks of a group run at the same time.
+ * The checks of a group run at the same time. Every part needs the build.
  * @type {readonly (readonly Check[])[]}
  */
 const groups = [
   [
-    { title: 'Format and lint', run: besideOthers('lint') },
-    { title: 'Types', run: besideOthers('typecheck') },
-    { title: 'Import rules', run: besideOthers('imports') },
-    { title: 'Dead code', run: besideOthers('deadcode') },
+    { title: 'Format and lint', part: 'static', run: besideOthers('lint') },
+    { title: 'Types', part: 'static', run: besideOthers('typecheck') },
+    { title: 'Import rules', part: 'static', run: besideOthers('imports') },
+    { title: 'Dead code', part: 'static', run: besideOthers('deadcode') },
     { title: 'Build', run: besideOthers('build') },
   ],
-  [{ title: 'Unit tests', run: unit }],
-  [{ title: 'Bundle size', run: alone('size') }],
-  [{ title: 'End-to-end tests', run: endToEnd }],
+  [{ title: 'Bundle size', part: 'static', run: alone('size') }],
+  [{ title: 'Unit tests', part: 'unit', run: unit }],
+  [{ title: 'End-to-end tests', part: 'e2e', run: endToEnd }],
 ]
+  .map((group) => group.filter(({ part }) => part === undefined || parts.includes(part)))
+  .filter((group) => group.length > 0)
 
 /** @param {Check} check */
 async function runCheck({ title, run }) {
@@ -99,8 +107,8 @@ async function runCheck({ title, run }) {
 }
 
 ensureInstalled()
-// A report or a page of an earlier run must not stand in for one that this run fails to make.
-for (const stale of [reports, join(root, 'dist')]) rmSync(stale, { recursive: true, force: true })
+// The page of an earlier run must not stand in for one that this run fails to build.
+rmSync(page, { recursive: true, force: true })
 mkdirSync(reports, { recursive: true })
 
 const results = []
@@ -108,6 +116,7 @@ for (const group of groups) {
   console.log(`\n=== ${group.map(({ title }) => title).join(', ')}`)
   results.push(...(await Promise.all(group.map(runCheck))))
 }
+writeFileSync(join(reports, 'summary.json'), `${JSON.stringify(results, null, 2)}\n`)
 console.log('\n=== Summary')
 for (const { title, seconds, passed, failed } of results)
   console.log(

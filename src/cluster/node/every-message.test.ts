@@ -1,5 +1,5 @@
 // Each process of a node is killed after every single delivery of a Pod's life. Once it is back, the Pod must still reach
-// its goal.
+// its goal. `npm test` tries every fifth delivery.
 import { expect, test } from 'vitest'
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
 import { Kernel } from '../../kernel/kernel.ts'
@@ -7,6 +7,7 @@ import type { Lever } from '../../kernel/machine-room.ts'
 import { micros, seconds } from '../../kernel/micros.ts'
 import type { ProcessId } from '../../kernel/process.ts'
 import { hostName } from '../../kernel/process.ts'
+import { sampled } from '../../session/testing/sample.ts'
 import type { ContainerdState } from './runtime/index.ts'
 import { CNI, CONTAINERD, KUBELET, NodeWorld, SERVER } from './testing/node-world.ts'
 
@@ -27,14 +28,14 @@ const faults: readonly (readonly [string, readonly Lever[], readonly Lever[]])[]
 ]
 
 /** A checkpoint after each delivery from the Pod's creation until `done`. */
-function checkpointsOf(world: NodeWorld, done: () => boolean): Checkpoint[] {
+function checkpointsOf(world: NodeWorld, done: () => boolean): readonly Checkpoint[] {
   const checkpoints: Checkpoint[] = []
   while (!done()) {
     world.kernel.step()
     checkpoints.push(world.kernel.checkpoint())
     if (checkpoints.length > 2_000) throw new Error('it does not end')
   }
-  return checkpoints
+  return sampled(checkpoints, 5)
 }
 
 function withFault(

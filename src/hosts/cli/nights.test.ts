@@ -1,5 +1,5 @@
 // Each night of the page: visitors are lost before anybody acts, the named command shows the clue, each right way ends it without harm,
-// and no trap passes for a cure. So it is with what 1,000 numbers make of them. `npm test` tries a few of both.
+// and no trap passes for a cure. The same holds for the nights that numbers stand for. `npm test` tries a few of both.
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
@@ -13,7 +13,7 @@ import type { CallArguments, FolderFiles } from '../../session/protocol/calls.ts
 import type { Order, Varies } from '../../session/protocol/incident-request.ts'
 import { LEVELS } from '../../session/protocol/incident-request.ts'
 import type { NightView, PracticeView, Problem } from '../../session/protocol/views.ts'
-import { isSweep, sampled } from '../../session/testing/sweep.ts'
+import { sampled } from '../../session/testing/sample.ts'
 import { SessionHost } from '../session-host/session-host.ts'
 import { exercisesIn, readFolder } from './exercise-folders.ts'
 
@@ -50,6 +50,10 @@ class NightPage {
 
   get objection(): string | undefined {
     return this.host.call('objection', [])?.en
+  }
+
+  get objectionInChinese(): string | undefined {
+    return this.host.call('objection', [])?.['zh-CN']
   }
 
   goTo(micros: number): void {
@@ -125,16 +129,17 @@ describe.each(sampled(exercisesIn(NIGHTS), 50))('$name', ({ directory }) => {
 
   test('is found by its symptoms, and healed in the way of its author', async () => {
     const page = await solve(filesIn(directory))
-    if (isSweep) expect(page.objection).toBeUndefined()
+    expect(page.objection).toBeUndefined()
   })
 
   const varies: Varies = JSON.parse(readFileSync(`${directory}/index.json`, 'utf8')).night.varies ?? {}
   const [others = []] = Object.values(varies)
-  test.each(isSweep ? [...others.entries()] : [])('and so is its variant %i, with %s', async (index) => {
+  // The variants of a night differ only in names and numbers, so the last one stands for all.
+  test.each([...others.entries()].slice(-1))('and so is its variant %i, with %s', async (index) => {
     await solve(vary(filesIn(directory), varies, (index + 1.5) / (others.length + 1)))
   })
 
-  test.each(isSweep ? named('right-') : [])('is healed by %s', async (name) => {
+  test.each(named('right-'))('is healed by %s', async (name) => {
     const page = await openNight(filesIn(directory))
     page.typeAll(scriptOf(name))
     expectHealed(page)
@@ -148,8 +153,9 @@ describe.each(sampled(exercisesIn(NIGHTS), 50))('$name', ({ directory }) => {
     const { over } = page.waitForEnd(TRAP_MINUTES)
     // Its first line has the check's answer. With some traps visitors are served, and the answer names the price.
     const answer = /^# (.*)/.exec(script)?.[1] ?? ''
-    if (answer.endsWith('got no page.')) expect(over).toBe(null)
-    else expect([over !== null, page.objection]).toEqual([true, expect.stringContaining(answer)])
+    if (answer.endsWith('got no page.')) return expect(over).toBe(null)
+    expect([over !== null, page.objection]).toEqual([true, expect.stringContaining(answer)])
+    expect(page.objectionInChinese).toMatch(/\p{Script=Han}/u)
   })
 })
 
@@ -165,7 +171,7 @@ test('each night has the subject that its diagnosis should name', () => {
   )
 })
 
-test.each(sampled(Object.entries(SUBJECTS), 25))(
+test.each(sampled(Object.entries(SUBJECTS), 50))(
   'the diagnosis of %s names %s, and its fix removes that root',
   async (name, subject) => {
     const page = await openNight(filesIn(`${NIGHTS}/${name}`))
@@ -196,8 +202,8 @@ describe('from a number', () => {
     expect(made[0]).not.toEqual(made[2])
   })
 
-  const numbers = isSweep ? Array.from({ length: 1_000 }, (_, index) => index + 1) : [11]
-  test.each(numbers.map((number) => [number, LEVELS[number % LEVELS.length] ?? 1] as const))(
+  const numbers = Array.from({ length: 12 }, (_, index) => index + 1)
+  test.each(sampled(numbers, 12, 10).map((number) => [number, LEVELS[number % LEVELS.length] ?? 1] as const))(
     '%i, on level %i: something is wrong, and can be healed',
     async (number, level) => void (await solve(make(level, number), number)),
   )

@@ -1,5 +1,5 @@
 // The exercises of the page. Each accepts its solution and another way, and refuses the usual wrong answers with a sentence about them.
-// `npm test` tries some solutions and some wrong answers, `npm run sweep` tries all.
+// `npm test` tries some solutions and some wrong answers, `npm run test:full` tries all.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -7,7 +7,7 @@ import { shareDone, translateLines } from '../../features/practice/model/format/
 import type { Exercise } from '../../features/practice/model/format/exercise.ts'
 import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
 import { runExercise } from '../../features/practice/model/run-exercise.ts'
-import { isSweep } from '../../session/testing/sweep.ts'
+import { sampled } from '../../session/testing/sample.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
 import { exercisesIn, readFolder } from './exercise-folders.ts'
 
@@ -40,11 +40,15 @@ function answerTo(exercise: Exercise, lines: string) {
   return { ...steps.at(-1), says, shareAtFirst, inChinese, log }
 }
 
-/** `nights.test.ts` plays the nights, too. */
-const tried = exercisesIn('public/practice').filter(({ name }) => isSweep || !name.startsWith('nights/'))
+const exercises = exercisesIn('public/practice')
+const isNight = ({ name }: { readonly name: string }): boolean => name.startsWith('nights/')
+/** `nights.test.ts` plays every night in a page. Here one night shows that the command line can run them, too. */
+const played = [...exercises.filter((one) => !isNight(one)), ...exercises.filter(isNight).slice(0, 1)]
+const solved = sampled(played, 10, 2)
+const failed = sampled(played, 14, 5)
 
-describe.each(tried.map((one, index) => ({ ...one, index })))('$name', (own) => {
-  const { directory, index } = own
+describe.each(exercises)('$name', (own) => {
+  const { directory } = own
   const exercise = readExercise(readFolder(directory))
   const tries = triesIn(directory)
   const right = [
@@ -62,13 +66,13 @@ describe.each(tried.map((one, index) => ({ ...one, index })))('$name', (own) => 
       expect(Object.keys(answers)).toEqual(expect.arrayContaining(Object.keys(missing)))
   })
 
-  test.each(isSweep ? right : right.slice(0, index % 6 === 2 ? 1 : 0))('accepts $name', ({ lines }) => {
+  test.each(solved.includes(own) ? sampled(right, right.length) : [])('accepts $name', ({ lines }) => {
     const { before, after, shareAtFirst, inChinese, log } = answerTo(exercise, lines)
     expect([before === 0, after, shareAtFirst], log).toEqual([false, 0, 0])
     expect(inChinese).toMatch(CHINESE)
   })
 
-  test.each(isSweep ? wrong : wrong.slice(0, index % 9 === 5 ? 1 : 0))('refuses $name', ({ lines }) => {
+  test.each(failed.includes(own) ? sampled(wrong, wrong.length) : [])('refuses $name', ({ lines }) => {
     const { after, says, inChinese, log } = answerTo(exercise, lines)
     expect(after, log).toBe(1)
     expect(says, log).toContain(/^# (.*)/.exec(lines)?.[1])

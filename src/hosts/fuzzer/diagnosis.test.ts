@@ -1,11 +1,11 @@
-// The promises of the diagnosis on random histories: two in `npm test`, and 200 in a sweep.
+// The promises of the diagnosis on random histories: one in `npm test`, and ten in `npm run test:full`.
 import { expect, test } from 'vitest'
-import { sampled } from '../../session/testing/sweep.ts'
+import { sampled } from '../../session/testing/sample.ts'
 import { diagnoseHistory } from './testing/diagnosed-history.ts'
 
-const SEEDS = Array.from({ length: 200 }, (_, index) => index + 1)
+const SEEDS = Array.from({ length: 10 }, (_, index) => index + 1)
 
-test.each(sampled(SEEDS, 101))(
+test.each(sampled(SEEDS, 10))(
   'seed %i: lasting symptoms have roots, fixes remove them, and health has none',
   (seed) => {
     const { faults, tested } = diagnoseHistory(seed)

@@ -1,7 +1,7 @@
 // Seeds that once found something find nothing any more. What each had found is said here, since a seed tells another story once
-// the generator changes. `npm run sweep` plays all, `npm test` every third.
+// the generator changes. `npm run test:full` plays all, `npm test` a sample.
 import { expect, test } from 'vitest'
-import { sampled } from '../../session/testing/sweep.ts'
+import { sampled } from '../../session/testing/sample.ts'
 import { violationOf } from './testing/violation-of.ts'
 
 const found = [
@@ -46,7 +46,7 @@ const found = [
   ['raft', 11, 'a member that had lost its disk told the newest revision a second time'],
 ] as const
 
-test.each(sampled<(typeof found)[number]>(found, 3))(
+test.each(sampled<(typeof found)[number]>(found, 8))(
   '%s, seed %i: %s',
   { timeout: 300_000 },
   (profile, seed, _found) => {

@@ -3,19 +3,20 @@
 import { expect, test } from 'vitest'
 import { log } from '../../session/log/index.ts'
 import { playScenario } from '../../session/scenarios/headless.ts'
-import { isSweep } from '../../session/testing/sweep.ts'
+import { sampled } from '../../session/testing/sample.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
 import { generateStory, SHORTEST_MICROS } from './generate.ts'
 import { profiles } from './profiles.ts'
 import { scenarioOf } from './story.ts'
 
 const PROFILES = [...profiles.values()]
-const SEEDS = Array.from({ length: isSweep ? 200 : 2 }, (_, index) => index + 1)
+/** One seed for each profile. */
+const SEEDS = PROFILES.map((_, index) => index + 1)
 /** The time in which the user acts and faults strike is 30 s longer than this. */
 const MORE_MICROS = 60_000_000
 const LATER_MICROS = 150_000_000
 
-test.each(SEEDS)('seed %i', (seed) => {
+test.each(sampled(SEEDS, SEEDS.length))('seed %i', (seed) => {
   const profile = PROFILES[(seed - 1) % PROFILES.length]!
   const scenario = scenarioOf(generateStory(seed, profile, SHORTEST_MICROS + MORE_MICROS), {
     en: '',

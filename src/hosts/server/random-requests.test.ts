@@ -1,12 +1,12 @@
-// Random requests, ten thousand in the sweep: the server goes on, and so does the cluster behind it.
+// Random requests, ten thousand in `npm run test:full`: the server goes on, and so does the cluster behind it.
 import { connect } from 'node:net'
 import { expect, test } from 'vitest'
-import { isSweep } from '../../session/testing/sweep.ts'
+import { isFullRun } from '../../session/testing/sample.ts'
 import { startServer } from './server.ts'
 import { read } from './testing/client.ts'
 import { RandomRequests } from './testing/random-requests.ts'
 
-const CONNECTIONS = isSweep ? 500 : 40
+const CONNECTIONS = isFullRun ? 500 : 40
 const REQUESTS_EACH = 20
 const AT_ONCE = 10
 

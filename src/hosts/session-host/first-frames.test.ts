@@ -1,9 +1,10 @@
-// The build stores the first picture of each scenario. To make them takes long, so only `npm run sweep` compares them.
+// The build stores the first frame of each scenario. `npm test` compares a sample of them.
 import { expect, test } from 'vitest'
 import firstFrames from '../../features/lessons/scenarios/index.ts?first-frames'
+import { sampled } from '../../session/testing/sample.ts'
 import { SessionHost } from './session-host.ts'
 
-test.each(Object.entries(firstFrames))(
+test.each(sampled(Object.entries(firstFrames), 8))(
   'the frame of %s that the page shows at once is the one that the simulation begins with',
   async (scenario, load) => {
     const host = new SessionHost()

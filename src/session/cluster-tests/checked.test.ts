@@ -5,6 +5,7 @@ import { isMessage } from '../../kernel/trace.ts'
 import type { FaultSpec } from '../protocol/views.ts'
 import { judge, runFor } from '../testing/judged.ts'
 import { played } from '../testing/played.ts'
+import { sampled } from '../testing/sample.ts'
 
 await loadScenarios()
 
@@ -33,7 +34,7 @@ describe('the flagship story with something killed', () => {
     ['node-2, shortly', [{ fault: 'host-down', target: 'node-2', for: '20s' }]],
   ]
 
-  test.each(strikes)('%s', { timeout: 600_000 }, (_name, faults) => {
+  test.each(sampled(strikes, 9, 3))('%s', { timeout: 600_000 }, (_name, faults) => {
     const found: unknown[] = []
     for (const at of moments.filter((_, index) => index % every === 0)) {
       const branch = reference.fork('struck', at, '')

@@ -2,7 +2,7 @@
 // nothing, and after healing the cluster recovers within a stated time.
 import { expect, test } from 'vitest'
 import { faults } from '../../cluster/faults/index.ts'
-import { sampled } from '../testing/sweep.ts'
+import { sampled } from '../testing/sample.ts'
 import type { Size, TrialCluster } from '../testing/trial-cluster.ts'
 import { nameOfRunningPod, startCluster } from '../testing/trial-cluster.ts'
 

@@ -1,6 +1,6 @@
 // Two faults at once: healing one leaves the other in effect, in either order, and healing both restores the cluster.
 import { expect, test } from 'vitest'
-import { sampled } from '../testing/sweep.ts'
+import { sampled } from '../testing/sample.ts'
 import type { TrialCluster } from '../testing/trial-cluster.ts'
 import { nameOfRunningPod, startCluster } from '../testing/trial-cluster.ts'
 

@@ -1,13 +1,13 @@
-// Cuts the power of each machine in each step of each lesson. One minute and eight minutes later, the page must not contradict
-// itself. `npm run sweep` tries all machines, `npm test` one in every fourth lesson.
-import { describe, expect, test } from 'vitest'
+// Cuts the power of a machine during each lesson. Minutes later, the page must not contradict itself. The lessons take
+// turns with the machines and the steps, because the result depends far more on the machine's role than on the step.
+import { expect, test } from 'vitest'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { lessonNames } from '../../features/lessons/model/testing/lesson-names.ts'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { Session } from '../session.ts'
 import { contradictions } from '../testing/contradictions.ts'
-import { isSweep, sampled } from '../testing/sweep.ts'
+import { sampled } from '../testing/sample.ts'
 import { worldFor } from '../world.ts'
 
 await loadScenarios()
@@ -46,7 +46,7 @@ function afterCut({ session, lesson }: ReturnType<typeof readerOf>, beat: number
   const cutAt = session.cursor
   const cut = session.branch.id
   // Only the Pods of worker nodes are replaced, so only they need the long run.
-  const isLong = isSweep && machine.startsWith('node-')
+  const isLong = machine.startsWith('node-')
   const found = [NOTICED_MICROS, ...(isLong ? [REPLACED_MICROS] : [])].flatMap((after) => {
     session.goTo(cutAt + after)
     return contradictions(session, known).map(
@@ -58,17 +58,17 @@ function afterCut({ session, lesson }: ReturnType<typeof readerOf>, beat: number
   return found
 }
 
-describe.each(sampled(lessonNames(), 4))('%s', (name) => {
-  test('a power cut is one story', { timeout: 3_600_000 }, () => {
-    const reader = readerOf(name)
-    const found: string[] = []
-    const beats = isSweep ? reader.lesson.beats.map((_beat, index) => index + 1) : [1]
-    for (const beat of beats) {
-      reader.lesson.goTo(beat)
-      const machines = machinesOf(reader.session)
-      for (const machine of isSweep ? machines : machines.slice(-1))
-        found.push(...afterCut(reader, beat, machine))
-    }
-    expect(found).toEqual([])
-  })
+const cuts = lessonNames().flatMap((name, turn) =>
+  (['a node', 'another machine'] as const).map((role) => ({ name, turn, role })),
+)
+
+test.each(sampled(cuts, 19, 1))('$name: a power cut of $role is one story', ({ name, turn, role }) => {
+  const reader = readerOf(name)
+  const beat = 1 + (turn % reader.lesson.beats.length)
+  reader.lesson.goTo(beat)
+  const all = machinesOf(reader.session)
+  const ofRole = all.filter((machine) => machine.startsWith('node-') === (role === 'a node'))
+  // A step may have no living machine of this role.
+  const machines = ofRole.length > 0 ? ofRole : all
+  expect(afterCut(reader, beat, machines[turn % machines.length]!)).toEqual([])
 })

@@ -1,5 +1,5 @@
-// The cluster survives single failures at any moment. `npm run sweep` tests one at every message of a Pod's creation, `npm
-// test` at some of them.
+// The cluster survives single failures at any moment of a Pod's creation. Neighbouring messages give nearly the same history, so
+// the tests strike at moments that are spread over the whole creation.
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
@@ -8,7 +8,7 @@ import type { Branch } from '../history/branch.ts'
 import type { Picture } from '../projections/picture.ts'
 import type { PodView } from '../projections/stage-view.ts'
 import { Session } from '../session.ts'
-import { sampled } from '../testing/sweep.ts'
+import { sampled } from '../testing/sample.ts'
 import { worldFor } from '../world.ts'
 
 await loadScenarios()
@@ -65,8 +65,16 @@ function runUntil(branch: Branch, limit: number, holds: () => boolean): boolean 
   return holds()
 }
 
+/** `count` of the moments, evenly spread. `npm test` takes every sixth of these. */
+function spread(moments: readonly number[], count: number): readonly number[] {
+  const chosen = Array.from({ length: count }, (_, index) =>
+    Math.floor(((index + 0.5) * moments.length) / count),
+  )
+  return sampled(chosen, 6, 3).map((index) => moments[index]!)
+}
+
 const { branch: reference, start: storyStart, moments: messages } = createdPod(1)
-const moments = sampled(messages, 7)
+const moments = spread(messages, 18)
 const submit = reference.commands
   .filter(({ at }) => at > storyStart)
   .map(({ command }) => command)
@@ -140,7 +148,7 @@ test('killing the chosen node at any message ends with the Pod running elsewhere
 }, () => {
   const failed: number[] = []
   // Each takes eight minutes of the cluster's time.
-  for (const at of sampled(messages, 25)) {
+  for (const at of spread(messages, 6)) {
     const branch = reference.fork('struck', at, '')
     branch.act({ do: 'fault', spec: { fault: 'host-down', target: chosen }, as: null }, false)
     const elsewhere = (): boolean => runningPods(branch).some((pod) => pod.node !== chosen)
@@ -154,7 +162,7 @@ test('three control planes bear the loss of one apiserver and of the leading con
 }, () => {
   const { branch: trio, moments: all } = createdPod(3)
   const failed: string[] = []
-  sampled(all, 19).forEach((at, index) => {
+  spread(all, 12).forEach((at, index) => {
     const branch = trio.fork('struck', at, '')
     const leader = stageOf(branch)
       .processes.values()

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { TEACHING_START } from '../playback/teaching-time.ts'
 import { bareCheckpoint } from '../testing/bare-checkpoint.ts'
-import { sampled } from '../testing/sweep.ts'
+import { sampled } from '../testing/sample.ts'
 import { thinCheckpoints } from './checkpoints.ts'
 import { Recording } from './recording.ts'
 import { scaleOf } from './scale.ts'

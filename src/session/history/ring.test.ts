@@ -10,6 +10,7 @@ import { queryRows } from '../inspector/rows.ts'
 import { Player } from '../playback/player.ts'
 import { parseRegistryKey } from '../projections/facts.ts'
 import { Session } from '../session.ts'
+import { sampled } from '../testing/sample.ts'
 import { worldFor } from '../world.ts'
 import { keptFrom } from './kept-events.ts'
 import type { Scale } from './scale.ts'
@@ -36,7 +37,7 @@ function told(name: string, scale?: Scale): Session {
   return session
 }
 
-test.each(['pod-creation', 'node-down'])(
+test.each(sampled(['pod-creation', 'node-down'], 2))(
   '%s is the same where next to nothing is kept',
   (name) => {
     const whole = told(name)

@@ -19,7 +19,7 @@ import { Session } from '../session.ts'
 import { readShared } from '../share-links/read-link.ts'
 import { replay } from '../share-links/replay.ts'
 import { share } from '../share-links/write-link.ts'
-import { isSweep, sampled } from '../testing/sweep.ts'
+import { isFullRun, sampled } from '../testing/sample.ts'
 import { worldFor } from '../world.ts'
 
 await loadScenarios()
@@ -115,7 +115,7 @@ test.each(['message', 'write'] as const)(
   (size) => {
     const session = known
     const forward: number[] = []
-    for (let n = 0; n < (isSweep ? 40 : 10); n++) {
+    for (let n = 0; n < (isFullRun ? 40 : 10); n++) {
       session.step(size, 1)
       forward.push(session.cursor)
     }

@@ -4,6 +4,7 @@ import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import { isNumbered, ROUNDS } from '../protocol/creation-steps.ts'
 import { played } from '../testing/played.ts'
+import { sampled } from '../testing/sample.ts'
 import { Follower } from './follower.ts'
 import { FollowedCluster } from './testing/followed-cluster.ts'
 
@@ -98,66 +99,64 @@ test('a client lists again after its connection broke, and resumes a watch that 
 })
 
 describe('in random histories', () => {
-  test.each(Array.from({ length: 20 }, (_, index) => index + 1))(
-    'seed %i: each watch event of the Pod has its ticket',
-    async (seed) => {
-      let state = seed * 7919
-      const pick = <T>(...options: readonly T[]): T => {
-        state = (state * 48_271) % 2_147_483_647
-        return options[state % options.length] as T
-      }
-      const cluster = await FollowedCluster.open({
-        seed,
-        masters: pick(1, 2, 3),
-        etcd: pick(1, 3, 5),
-        nodes: pick(3, 5, 8),
-      })
-      const { host } = cluster
-      const pass = (micros: number): null => host.call('seek', [{ at: host.session.cursor + micros }])
-      if (pick(true, false)) cluster.type('get pods --watch &')
-      cluster.type(
-        pick(`run web ${NGINX}`, `create deployment web ${NGINX} --replicas=3`, `create job web ${NGINX}`),
+  const seeds = Array.from({ length: 20 }, (_, index) => index + 1)
+  test.each(sampled(seeds, 7))('seed %i: each watch event of the Pod has its ticket', async (seed) => {
+    let state = seed * 7919
+    const pick = <T>(...options: readonly T[]): T => {
+      state = (state * 48_271) % 2_147_483_647
+      return options[state % options.length] as T
+    }
+    const cluster = await FollowedCluster.open({
+      seed,
+      masters: pick(1, 2, 3),
+      etcd: pick(1, 3, 5),
+      nodes: pick(3, 5, 8),
+    })
+    const { host } = cluster
+    const pass = (micros: number): null => host.call('seek', [{ at: host.session.cursor + micros }])
+    if (pick(true, false)) cluster.type('get pods --watch &')
+    cluster.type(
+      pick(`run web ${NGINX}`, `create deployment web ${NGINX} --replicas=3`, `create job web ${NGINX}`),
+    )
+    const { pod, uid } = cluster.playUntil((creation) => creation.uid !== null)
+    for (let round = 0; round < 3; round++) {
+      pass(pick(300, 3_000, 200_000, 2_000_000))
+      const { hosts, processes } = host.call('state', [])
+      const [fault, target] = pick(
+        ['host-down', pick(...hosts).name],
+        ['partition', pick(...hosts).name],
+        ['process-down', pick(...processes.filter(({ id }) => id.startsWith('kube-'))).id],
       )
-      const { pod, uid } = cluster.playUntil((creation) => creation.uid !== null)
-      for (let round = 0; round < 3; round++) {
-        pass(pick(300, 3_000, 200_000, 2_000_000))
-        const { hosts, processes } = host.call('state', [])
-        const [fault, target] = pick(
-          ['host-down', pick(...hosts).name],
-          ['partition', pick(...hosts).name],
-          ['process-down', pick(...processes.filter(({ id }) => id.startsWith('kube-'))).id],
-        )
-        const { id } = host.call('fault', [{ fault, target }])
-        pass(pick(1_000, 2_000_000, 12_000_000))
-        host.call('heal', [id])
-      }
-      pass(20_000_000)
-      host.call('kubectl', [{ line: `delete pod ${pod?.name} --wait=false` }])
-      pass(4_000_000)
+      const { id } = host.call('fault', [{ fault, target }])
+      pass(pick(1_000, 2_000_000, 12_000_000))
+      host.call('heal', [id])
+    }
+    pass(20_000_000)
+    host.call('kubectl', [{ line: `delete pod ${pod?.name} --wait=false` }])
+    pass(4_000_000)
 
-      const events = host.session.branch.recording
-        .all()
-        .filter(isMessage)
-        .filter(({ at }) => at <= host.session.cursor)
-      const own = events.filter(
-        ({ type, message }) => /^(etcd-)?watch$/.test(type) && isAbout(message, uid ?? ''),
-      )
-      expect(own.length).toBeGreaterThan(8)
-      const follower = new Follower(host.session)
-      follower.follow({ pod: `default/${pod?.name}`, restMillis: null })
-      const tickets = follower
-        .at(host.session.cursor)
-        ?.tickets.filter(({ type, kind }) => type === 'watch' && kind === 'Pod')
-      expect(tickets?.map(({ seq, from, to }) => [seq, from, to])).toEqual(
-        own.map(({ seq, from, to }) => [seq, from, to]),
-      )
-      for (const { seq, type, sentAt, message } of own) {
-        const shown = follower.at(sentAt + 1)?.view.tickets.find((ticket) => ticket.seq === seq)
-        expect(shown?.name, `${type} ${seq}`).toBe(pod?.name)
-        if (type === 'watch') expect(shown?.verb).toBe((message as WatchMessage).event.type)
-      }
-    },
-  )
+    const events = host.session.branch.recording
+      .all()
+      .filter(isMessage)
+      .filter(({ at }) => at <= host.session.cursor)
+    const own = events.filter(
+      ({ type, message }) => /^(etcd-)?watch$/.test(type) && isAbout(message, uid ?? ''),
+    )
+    expect(own.length).toBeGreaterThan(8)
+    const follower = new Follower(host.session)
+    follower.follow({ pod: `default/${pod?.name}`, restMillis: null })
+    const tickets = follower
+      .at(host.session.cursor)
+      ?.tickets.filter(({ type, kind }) => type === 'watch' && kind === 'Pod')
+    expect(tickets?.map(({ seq, from, to }) => [seq, from, to])).toEqual(
+      own.map(({ seq, from, to }) => [seq, from, to]),
+    )
+    for (const { seq, type, sentAt, message } of own) {
+      const shown = follower.at(sentAt + 1)?.view.tickets.find((ticket) => ticket.seq === seq)
+      expect(shown?.name, `${type} ${seq}`).toBe(pod?.name)
+      if (type === 'watch') expect(shown?.verb).toBe((message as WatchMessage).event.type)
+    }
+  })
 })
 
 /** True if a message carries the Pod itself, and not only a reference to it, as an Event does. */

@@ -1,6 +1,7 @@
-// Throws each power switch of the start page at each step of a Pod's creation.
+// Throws each power switch of the start page at each step of a Pod's creation. `npm test` tries three of the steps.
 import { describe, expect, test } from 'vitest'
 import { ROUNDS } from '../protocol/creation-steps.ts'
+import { sampled } from '../testing/sample.ts'
 import type { CreationView } from './creation-view.ts'
 import { FollowedCluster } from './testing/followed-cluster.ts'
 
@@ -24,7 +25,7 @@ function creatingAt(step: (typeof STEPS)[number]): FollowedCluster {
 const recordOf = ({ host }: FollowedCluster, { pod }: CreationView) =>
   host.call('state', []).pods.find(({ name }) => name === pod?.name)
 
-describe.each(STEPS)('at step %s', (step) => {
+describe.each(sampled(STEPS, 5, 2))('at step %s', (step) => {
   test.each(['etcd-1', 'etcd-2', 'etcd-3', 'node-2', 'node-3'])(
     'without %s the Pod runs, and nothing stops',
     (host) => {

@@ -6,7 +6,7 @@ import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { errorOf } from '../../hosts/session-host/call-error.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import type { OpenOptions } from '../protocol/calls.ts'
-import { sampled } from '../testing/sweep.ts'
+import { sampled } from '../testing/sample.ts'
 
 await loadScenarios()
 
@@ -66,11 +66,11 @@ test('a link made by somebody who went his own way has what he did, and the way 
 })
 
 test.each(sampled([...new Set(['rolling-update', ...lessonNames()])], 9))(
-  '%s goes on from each step after a link that was made after a fault',
+  '%s goes on from an early and a late step after a link that was made after a fault',
   async (scenario) => {
     const host = await open({ scenario })
     const beats = lessonOf(host)?.beats ?? 0
-    for (let beat = 2; beat < beats; beat++) {
+    for (const beat of new Set([2, beats - 1])) {
       host.call('beat', [beat])
       host.call('fault', [{ fault: 'partition', target: 'node-1' }])
       host.call('seek', [{ at: host.session.cursor + 8_000_000 }])

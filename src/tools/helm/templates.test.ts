@@ -2,7 +2,7 @@
 // one includes, so that an error has two places.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { isSweep } from '../../session/testing/sweep.ts'
+import { isFullRun } from '../../session/testing/sample.ts'
 import { manifestsIn } from './chart/manifests.ts'
 import { HelmError } from './errors.ts'
 import { KNOWN_FAILURES } from './testing/known-failures.ts'
@@ -56,7 +56,7 @@ test.each([
   `{{ $a := list 1 }}${DOUBLING}{{ toJson $a }}`,
   `{{ $a := list 1 }}${DOUBLING}{{ $a }}`,
   `{{ $a := list 1 }}${DOUBLING}{{ $b := $a }}{{ $a = deepCopy $a }}{{ deepEqual $a $b }}`,
-  ...(isSweep ? SLOW : []),
+  ...(isFullRun ? SLOW : []),
   '{{ repeat 999999999 "a" }}',
   '{{ until 999999999 }}',
   '{{ range untilStep 0 999999999 1 }}{{ end }}',

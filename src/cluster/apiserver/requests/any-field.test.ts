@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Json } from '../../../linux/encodings/json.ts'
+import { sampled } from '../../../session/testing/sample.ts'
 import type { FieldType } from '../../api/schema/schema.ts'
 import { structFields } from '../../api/schema/schema.ts'
 import type { Status } from '../../api/status.ts'
@@ -52,7 +53,7 @@ const SPECS: Readonly<Record<string, Json>> = {
   ReplicaSet: WORKLOAD,
 }
 
-test.each(SERVED_KINDS.map(({ definition }) => definition))(
+test.each(sampled(SERVED_KINDS, 6).map(({ definition }) => definition))(
   'whatever a $kind says, it is judged',
   (definition) => {
     const { group, version, kind, resource, namespaced } = definition

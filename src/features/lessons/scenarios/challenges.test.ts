@@ -1,7 +1,7 @@
 // Each task after a lesson can be solved, and none solves itself. There is one solution for each task here.
 import { describe, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
-import { sampled } from '../../../session/testing/sweep.ts'
+import { sampled } from '../../../session/testing/sample.ts'
 import type { Deed } from '../model/testing/attempt.ts'
 import { attempt } from '../model/testing/attempt.ts'
 import { lessonNames } from '../model/testing/lesson-names.ts'
@@ -153,7 +153,7 @@ const LONG_ENOUGH_MICROS = 60_000_000
 const commandsIn = (hint: string): readonly string[] =>
   [...hint.matchAll(/`((?:time |kubectl |docker )[^`]*)`/g)].map(([, line = '']) => line)
 
-describe.each(sampled(lessonNames(), 4))('%s', (name) => {
+describe.each(sampled(lessonNames(), 9))('%s', (name) => {
   const scenario = findScenario(name)
 
   test.each(scenario.challenges.map(({ id }) => id))('%s can be reached', (id) => {
@@ -187,7 +187,8 @@ test.each([
 })
 
 test('the drain that the hint names loses no visitor, at whichever moment', () => {
-  const outcomes = Array.from({ length: 40 }, (_, index) => {
+  const moments = Array.from({ length: 40 }, (_, index) => index)
+  const outcomes = sampled(moments, 13).map((index) => {
     const deeds = [
       ...(index % 2 === 0 ? [] : ['get pods']),
       { wait: `${100 + index * 337}ms` },
@@ -218,23 +219,28 @@ test('visitors who are led elsewhere count at once', () => {
   expect((at ?? 0) - (begunAt ?? 0)).toBeLessThan(24_000_000)
 })
 
-test.each([
+const WITH_VISITORS = [
   ['service-requests', 'aside'],
   ['service-requests', 'bakery'],
   ['rolling-update', 'first-version'],
   ['who-is-who', 'headless'],
   ['why-kubernetes', 'without-a-loss'],
-])('%s, %s: whoever cuts the power loses a visitor, and the task', (name, id) => {
-  const deeds = [{ fault: 'host-down', target: 'node-2' }, { wait: '4s' }] as const
-  expect(attempt(findScenario(name), id, deeds, 0)).toMatchObject({ outcome: 'broken' })
-})
+] as const
+
+test.each(sampled(WITH_VISITORS, 3))(
+  '%s, %s: whoever cuts the power loses a visitor, and the task',
+  (name, id) => {
+    const deeds = [{ fault: 'host-down', target: 'node-2' }, { wait: '4s' }] as const
+    expect(attempt(findScenario(name), id, deeds, 0)).toMatchObject({ outcome: 'broken' })
+  },
+)
 
 const stopped = (target: string): Deed => ({ fault: 'process-down', target })
 const inTurn = ['kube-scheduler-1', 'kube-controller-manager-1', 'kube-apiserver-1'].flatMap(
   (target, index) => [stopped(target), { heal: `fault-${5 + index}` }],
 )
 
-test.each<[string, string, string, readonly Deed[]]>([
+const NEAR_MISSES: readonly [string, string, string, readonly Deed[]][] = [
   ['fair-shares', 'cleaner', 'another user deletes it', ['delete pod -l app=test --namespace=lab']],
   [
     'everybody-knows',
@@ -271,6 +277,8 @@ test.each<[string, string, string, readonly Deed[]]>([
     [stopped('etcd-1'), { wait: '3s' }, { heal: 'fault-3' }],
   ],
   ['who-keeps-it', 'night', 'the Pods are only deleted', ['delete pod -l app=db']],
-])('%s, %s is not reached if %s', (name, id, _case, deeds) => {
+]
+
+test.each(sampled(NEAR_MISSES, 4))('%s, %s is not reached if %s', (name, id, _case, deeds) => {
   expect(attempt(findScenario(name), id, deeds, LONG_ENOUGH_MICROS).outcome).toMatch(/^(open|late)$/)
 })

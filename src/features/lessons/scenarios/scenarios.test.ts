@@ -11,7 +11,7 @@ import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import { Session } from '../../../session/session.ts'
 import { judge } from '../../../session/testing/judged.ts'
 import { played } from '../../../session/testing/played.ts'
-import { isSweep, sampled } from '../../../session/testing/sweep.ts'
+import { sampled } from '../../../session/testing/sample.ts'
 import { worldFor } from '../../../session/world.ts'
 import { lessonNames } from '../model/testing/lesson-names.ts'
 
@@ -92,13 +92,11 @@ function hasCause({ session }: HeadlessRun, seq: number): boolean {
   )
 }
 
-/**
- * Each lesson is played a second time: in the same way, with another seed, or by the clock of the lab. The lessons take turns, and every other three are left out.
- * `npm run sweep` plays each lesson in all three ways.
- */
+/** A lesson is played a second time: in the same way, with another seed, or by the clock of the lab. */
 const WAYS = ['again', 'seed', 'clock'] as const
-const waysOf = (name: string): readonly string[] =>
-  isSweep ? WAYS : WAYS.slice(lessonNames().indexOf(name) % (2 * WAYS.length)).slice(0, 1)
+const replays = lessonNames().flatMap((name) => WAYS.map((way) => ({ name, way })))
+const waysOf = (lesson: string): readonly string[] =>
+  sampled(replays, 19).flatMap(({ name, way }) => (name === lesson ? [way] : []))
 
 describe.each(lessonNames())('%s', (name) => {
   const scenario = findScenario(name)
@@ -124,8 +122,8 @@ describe.each(lessonNames())('%s', (name) => {
     expect(nodes.filter(({ ready }) => ready !== 'True')).toEqual([])
   })
 
-  // The checks cost as much as the story itself, so `npm test` judges every fourth lesson.
-  if (sampled(lessonNames(), 4).includes(name))
+  // The checks cost as much as the story itself, so `npm test` judges every sixth lesson.
+  if (sampled(lessonNames(), 6).includes(name))
     test('nothing is violated', () => {
       const { branch } = first.session
       expect(judge(branch.fork('judged', branch.head, ''))).toEqual([])

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { LineHint } from '../../../../session/protocol/hint-view.ts'
 import { Lab } from '../../../../session/testing/lab.ts'
-import { sampled } from '../../../../session/testing/sweep.ts'
+import { sampled } from '../../../../session/testing/sample.ts'
 import { HELP_EXAMPLES } from '../../../../tools/kubectl/help-examples.ts'
 import { HINTS } from './index.ts'
 import { lineHint } from './line-hint.ts'

@@ -1,6 +1,7 @@
 import { describe, expect, it, test } from 'vitest'
 import { LIMITS } from '../../../../../session/input/limits.ts'
 import type { Block, Inline } from '../../../../../session/protocol/markdown-document.ts'
+import { sampled } from '../../../../../session/testing/sample.ts'
 import { prepared } from './prepare.ts'
 import { readMarkdown } from './read-markdown.ts'
 
@@ -101,7 +102,7 @@ test('lists, tables and quotes keep their parts', () => {
   ])
 })
 
-test.each(['> ', '- ', '*a **b ', '[', '<details>', '~~a', '{{TRAFFIC_HOST1_80}}', '[a]('])(
+test.each(sampled(['> ', '- ', '*a **b ', '[', '<details>', '~~a', '{{TRAFFIC_HOST1_80}}', '[a]('], 2))(
   'a text that repeats "%s" is read without exhausting the stack',
   (part) => {
     expect(() => readMarkdown(part.repeat(LIMITS.exerciseText / part.length), '')).not.toThrow()

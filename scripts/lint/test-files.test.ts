@@ -1,0 +1,61 @@
+// No test file is forgotten: this test asks the test runners which files they would run, and compares the answer with the tree.
+import { execFile } from 'node:child_process'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, relative, resolve } from 'node:path'
+import { promisify } from 'node:util'
+import { normalizePath } from 'vite'
+import { expect, test } from 'vitest'
+import { COMPILED } from '../build/unit-tests.ts'
+
+const root = join(import.meta.dirname, '../..')
+const NO_SOURCES = /^(\..*|node_modules|dist|lib|test-results)$/
+
+/** A compiled test has the same name as its source. */
+const nameOf = (file: string): string =>
+  normalizePath(relative(root, file))
+    .replace(`${COMPILED}/`, '')
+    .replace(/\.\w+$/, '')
+
+const filesInTree = (): readonly string[] =>
+  readdirSync(root, { withFileTypes: true })
+    .filter(({ name }) => !NO_SOURCES.test(name))
+    .flatMap((entry) =>
+      entry.isDirectory()
+        ? readdirSync(join(root, entry.name), { recursive: true, encoding: 'utf8' }).map((file) =>
+            join(root, entry.name, file),
+          )
+        : [join(root, entry.name)],
+    )
+    .filter((file) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(file))
+
+async function jsonFrom(script: string, ...args: readonly string[]): Promise<string> {
+  // The sample of `npm test` must reach every file, so a full run asks about the sample, too.
+  const env = { ...process.env, VITRINE_FULL: 'false' }
+  const options = { cwd: root, env, maxBuffer: 16 * 1024 * 1024 }
+  const { stdout } = await promisify(execFile)(process.execPath, [`node_modules/${script}`, ...args], options)
+  return stdout
+}
+
+type Listed = readonly { readonly file: string }[]
+
+async function filesOfVitest(...args: readonly string[]): Promise<readonly string[]> {
+  const listed: Listed = JSON.parse(
+    await jsonFrom('vitest/vitest.mjs', 'list', ...args, '--filesOnly', '--json'),
+  )
+  return listed.map(({ file }) => file)
+}
+
+async function filesOfPlaywright(): Promise<readonly string[]> {
+  const args = ['test', '--project=chromium', '--list', '--reporter=json']
+  const { suites }: { suites: Listed } = JSON.parse(await jsonFrom('@playwright/test/cli.js', ...args))
+  return suites.map(({ file }) => resolve(root, 'e2e', file))
+}
+
+test('npm test runs every test file, except those of the real clients, which run every night', async () => {
+  const clients = await filesOfVitest('--config', 'e2e/clients/vitest.config.ts')
+  const run = new Set([...(await filesOfVitest()), ...(await filesOfPlaywright()), ...clients].map(nameOf))
+  const all = filesInTree().map(nameOf)
+  expect(all).toContain('scripts/lint/test-files.test')
+  expect(all.filter((name) => !run.has(name))).toEqual([])
+  expect(readFileSync(join(root, '.github/workflows/nightly.yml'), 'utf8')).toContain('run: npm run clients')
+})

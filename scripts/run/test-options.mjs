@@ -1,0 +1,44 @@
+// The command line of `npm test` and `npm run test:full`.
+
+import { parseArgs } from 'node:util'
+
+/** `static` has the checks that run no test: format, types, import rules, dead code and bundle size. */
+const PARTS = ['static', 'unit', 'e2e']
+
+const usage = `Usage: npm test -- [--only ${PARTS.join(',')}] [--shard N/M], and the same for npm run test:full`
+
+/** @param {string} text */
+function checkShard(text) {
+  const [, index = '0', count = '0'] = /^([1-9]\d*)\/([1-9]\d*)$/.exec(text) ?? []
+  if (Number(index) < 1 || Number(index) > Number(count))
+    throw new Error(`--shard ${text}: expected N/M with N from 1 to M, as in "--shard 2/4".`)
+}
+
+/** @param {readonly string[]} args */
+function parse(args) {
+  try {
+    const options = /** @type {const} */ ({
+      full: { type: 'boolean' },
+      only: { type: 'string' },
+      shard: { type: 'string' },
+    })
+    return parseArgs({ args: [...args], options }).values
+  } catch (error) {
+    throw new Error(`${error instanceof Error ? error.message : error}\n${usage}`)
+  }
+}
+
+/**
+ * The static checks can't be divided, so the first shard runs them all.
+ * @param {readonly string[]} args
+ * @returns {{ isFull: boolean, parts: readonly string[], shard: string | undefined }}
+ */
+export function readTestOptions(args) {
+  const { full = false, only, shard } = parse(args)
+  if (shard !== undefined) checkShard(shard)
+  const isFirstShard = shard === undefined || shard.startsWith('1/')
+  const parts = only?.split(',') ?? PARTS.filter((part) => part !== 'static' || isFirstShard)
+  if (!parts.every((part) => PARTS.includes(part)))
+    throw new Error(`--only ${only}: expected one or more of ${PARTS.join(', ')}, as in "--only unit,e2e".`)
+  return { isFull: full, parts, shard }
+}
