@@ -49,6 +49,8 @@ const offline = VitePWA({
   filename: 'service-worker.ts',
   injectRegister: false,
   injectManifest: {
+    // The page registers a classic script. The plugin builds its default, a module, with an option that Vite has deprecated.
+    rollupFormat: 'iife',
     globPatterns: ['**/*.{html,js,css,svg,png,woff2}', 'practice/**/*'],
     // The simulation is one large file.
     maximumFileSizeToCacheInBytes: 8_000_000,

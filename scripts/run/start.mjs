@@ -1,6 +1,8 @@
 // `npm start [-- --port N] [--exercises FOLDER]`: on a fresh clone, installs, builds and serves the page on this machine only.
 
+import { spawnSync } from 'node:child_process'
 import { createServer } from 'node:net'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ensureInstalled, root } from './install.mjs'
 
@@ -38,6 +40,13 @@ const isFree = (port) =>
     probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)))
   })
 
+/** The build needs about a gigabyte. A process of its own gives all of it back. */
+function buildPage() {
+  const args = [join(root, 'node_modules', 'vite', 'bin', 'vite.js'), 'build', '--logLevel', 'warn']
+  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
+  if (status !== 0) throw new Error('The page could not be built.')
+}
+
 const given = readArgs(process.argv.slice(3))
 const asked = portOf(given.port)
 if (asked !== undefined && !(await isFree(asked)))
@@ -45,8 +54,8 @@ if (asked !== undefined && !(await isFree(asked)))
 
 ensureInstalled()
 console.log('Building the page…')
-const { build, preview } = await import('vite')
-await build({ root, logLevel: 'warn' })
+buildPage()
+const { preview } = await import('vite')
 const { EXERCISES, serveExercises } = await import('../build/serve-exercises.mjs')
 const plugins = given.exercises === undefined ? [] : [serveExercises(given.exercises)]
 const port = asked ?? ((await isFree(preferredPort)) ? preferredPort : 0)
