@@ -27,6 +27,12 @@ test('npx vitrine runs without a build', async () => {
   expect(JSON.parse(stdout)).toMatchObject({ ok: true })
 })
 
+test('vitrine --version prints the newest version of the changelog', async () => {
+  const { stdout } = await run('npx', ['vitrine', '--version'], { cwd: folder })
+  const changelog = await readFile(join(root, 'CHANGELOG.md'), 'utf8')
+  expect(stdout.trim()).toBe(/^## (\d\S+)/m.exec(changelog)?.[1])
+})
+
 test('a test can start a cluster, break it, and learn why an object is as it is', async () => {
   await writeFile(
     join(folder, 'try.js'),

@@ -86,6 +86,11 @@ function removeOldBundles() {
     if (statSync(path).mtimeMs < old) rmSync(path, { recursive: true, force: true })
 }
 
+if (process.argv[2] === '--version') {
+  console.log(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version)
+  process.exit(0)
+}
+
 const isPackage = !existsSync(join(root, 'src'))
 if (isPackage) process.env.VITRINE_PAGE = join(root, 'lib', 'page')
 else ensureInstalled()

@@ -63,5 +63,5 @@ const overview = (): string =>
     '',
     ...commands.map(({ name, summary }) => `  ${name.padEnd(10)}${summary}`),
     '',
-    'Run "vitrine COMMAND --help" for the options of a command.',
+    'Run "vitrine COMMAND --help" for the options of a command, and "vitrine --version" for the version.',
   ].join('\n')
