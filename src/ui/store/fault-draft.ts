@@ -12,7 +12,7 @@ export interface FaultDraft {
 
 export const useFaultDraft = create<FaultDraft>(() => ({ count: 0, fault: '', target: '' }))
 
-/** On windows this narrow the page has no drawer (`app.css`). */
+/** On windows this narrow the page has no drawer (`page.css`). */
 const WITHOUT_DRAWER = '(max-width: 760px)'
 
 /** Opens the form with this fault and target. */
