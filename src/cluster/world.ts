@@ -6,12 +6,14 @@ import type { HostName, Message, ProcessDefinition, ProcessId } from '../kernel/
 import { hostName, processId } from '../kernel/process.ts'
 import type { JsonObject } from '../linux/encodings/json.ts'
 import type { AddedNode } from './api/added-node.ts'
-import { INSTANCE_TYPE_LABEL } from './api/labels.ts'
 import type { Machine, Naming } from './api/machine-names.ts'
-import { addressOfMachine, DOCKER_HOST, machineName, machineNamed } from './api/machine-names.ts'
+import { addressOfMachine, DOCKER_HOST, machineName } from './api/machine-names.ts'
+import type { ClusterProfile } from './api/profile.ts'
+import { DEFAULT_PROFILE } from './api/profile.ts'
 import { componentImage } from './api/release.ts'
 import { apiserver } from './apiserver/index.ts'
 import { FURTHER_KINDS, KINDS } from './apiserver/kinds/index.ts'
+import type { ServerConfig } from './apiserver/server-state.ts'
 import { controllerManagerFor } from './controllers/index.ts'
 import { DNS_IMAGE, KUBEADM_ADDONS, SMALL_ADDONS } from './controllers/kubeadm-addons.ts'
 import { etcdMember } from './etcd/member.ts'
@@ -23,7 +25,6 @@ import { dockerd, dockershim } from './node/docker/index.ts'
 import { kubelet } from './node/kubelet/index.ts'
 import type { KubeletConfig } from './node/kubelet/kubelet-state.ts'
 import { machineParts, systemd } from './node/lazy-machine.ts'
-import { sizeOfMachine } from './node/machine-size.ts'
 import { kubeProxy } from './node/proxy/index.ts'
 import { containerd } from './node/runtime/index.ts'
 import type { ContainerdConfig } from './node/runtime/runtime-state.ts'
@@ -43,13 +44,6 @@ export interface Topology {
   readonly kubeadm?: boolean | undefined
   /** True if another machine stands beside the cluster, with Docker alone. */
   readonly docker?: boolean | undefined
-  /**
-   * True if the machines are those of practice platforms: `controlplane` and `node01`, with 1 CPU and 2 GB each. A control
-   * plane without nodes takes Pods.
-   */
-  readonly practice?: boolean | undefined
-  /** True if a practice cluster says that it is k3s, whose nodes are load balancers, too. */
-  readonly k3s?: boolean | undefined
   /** The machines to which the balancer before the cluster sends visitors; absent: all nodes. */
   readonly balancer?: readonly string[] | undefined
   /**
@@ -92,8 +86,8 @@ export const definitions: Readonly<Record<string, ProcessDefinition>> = Object.f
   ),
 )
 
-function capacityOf(node: string): KubeletConfig['capacity'] {
-  const { cpus, gibibytes } = sizeOfMachine(node)
+function capacityOf({ machineSize }: ClusterProfile): KubeletConfig['capacity'] {
+  const { cpus, gibibytes } = machineSize
   return {
     cpu: String(cpus),
     memory: `${gibibytes}Gi`,
@@ -110,16 +104,15 @@ const MASTER_MARKS = {
 }
 /** Without nodes, an administrator lets the control plane take Pods. */
 const ONLY_NODE_MARKS = { labels: { [MASTER_ROLE]: '' }, taints: [] }
-const K3S_LABELS = { [INSTANCE_TYPE_LABEL]: 'k3s' }
 const NODE_MARKS = { labels: {}, taints: [] }
 
 /** Every node has it: it comes with the installation of the runtime. */
 const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10'
 
 /** Spawns all processes. Returns the `seq` of the boot, the root of everything that they do at their start. */
-export function buildCluster(kernel: Kernel, topology: Topology): number {
+export function buildCluster(kernel: Kernel, topology: Topology, profile: ClusterProfile): number {
   const boot = kernel.announce({ type: 'boot', topology } as Message)
-  const naming = topology.practice === true ? 'practice' : 'numbered'
+  const { naming } = profile
   const members = named(naming, 'etcd', topology.etcd).map(processId)
   const masters = named(naming, 'control-plane', topology.controlPlanes).map(hostName)
   const stacked = topology.stacked === true ? masters : []
@@ -131,13 +124,14 @@ export function buildCluster(kernel: Kernel, topology: Topology): number {
   })
   masters.forEach((host, index) => {
     if (stacked.length === 0) kernel.addHost(host, 'control-plane')
-    buildControlPlane(kernel, host, index + 1, { members, masters, topology, boot })
+    buildControlPlane(kernel, host, index + 1, { members, masters, topology, profile, boot })
   })
   const site: NodeSite = {
     ...{ apiserver: apiAddress(kernel), dns: topology.kubeadm === true },
     told: topology.images,
+    profile,
   }
-  if (topology.docker === true) buildDockerHost(kernel, site.apiserver, boot)
+  if (topology.docker === true) buildDockerHost(kernel, site, boot)
   for (const name of named(naming, 'node', topology.nodes)) buildNode(kernel, name, site, boot)
   return boot
 }
@@ -148,9 +142,7 @@ export function buildCluster(kernel: Kernel, topology: Topology): number {
  */
 export function addNode(kernel: Kernel, isOld = false): string {
   const names = new Set<string>(kernel.hosts().map(({ name }) => name))
-  const naming = [...names].some((name) => machineNamed(name)?.naming === 'practice')
-    ? 'practice'
-    : 'numbered'
+  const { naming } = profileOf(kernel)
   let number = 1
   while (names.has(machineName({ naming, role: 'node', number }))) number++
   const node = machineName({ naming, role: 'node', number })
@@ -171,15 +163,22 @@ export function apiAddress(kernel: Kernel): Address {
   const [only] = slots
   if (only === undefined || slots.length > 1) return { name: 'cluster-endpoint', servers }
   // kubeadm writes the machine's address into all files.
-  return machineNamed(only.host)?.naming === 'practice'
-    ? { name: addressOfMachine(only.host), servers }
-    : only.id
+  return profileOf(kernel).servesAtMachineAddress ? { name: addressOfMachine(only.host), servers } : only.id
+}
+
+/** The profile with which the cluster was built. */
+function profileOf(kernel: Kernel): ClusterProfile {
+  const config = kernel.slots().find(({ kind }) => kind === apiserver.kind)?.config as
+    | ServerConfig
+    | undefined
+  return config?.profile ?? DEFAULT_PROFILE
 }
 
 interface Site {
   readonly members: readonly ProcessId[]
   readonly masters: readonly HostName[]
   readonly topology: Topology
+  readonly profile: ClusterProfile
   readonly boot: number
 }
 
@@ -188,18 +187,19 @@ interface Site {
  * up.
  */
 function buildControlPlane(kernel: Kernel, host: HostName, index: number, site: Site): void {
-  const { members, masters, topology, boot } = site
+  const { members, masters, topology, profile, boot } = site
   const { apiQps } = topology
   const server = processId(`kube-apiserver-${index}`)
-  kernel.spawn(server, apiserver.kind, host, { etcd: members, hasPeers: masters.length > 1 }, boot)
+  kernel.spawn(server, apiserver.kind, host, { etcd: members, hasPeers: masters.length > 1, profile }, boot)
   const limits = apiQps === undefined ? {} : { qps: apiQps, burst: apiQps }
   const address = topology.controlPlanes === 1 ? apiAddress(kernel) : server
   const client = { apiserver: address, ...limits }
   const follows = topology.watchesAllKinds === true ? { follows: furtherKinds } : {}
-  const addons = topology.practice === true ? SMALL_ADDONS : KUBEADM_ADDONS
+  const addons = profile.hasSmallSystemRequests ? SMALL_ADDONS : KUBEADM_ADDONS
   const manager = {
     ...client,
     ...follows,
+    profile,
     ...(topology.kubeadm === true ? { controllers: ['*', addons] } : {}),
   }
   kernel.spawn(processId(`kube-controller-manager-${index}`), controllerManager.kind, host, manager, boot)
@@ -209,11 +209,16 @@ function buildControlPlane(kernel: Kernel, host: HostName, index: number, site: 
   const manifests = machineParts(kernel).controlPlaneManifests({
     host,
     etcd: hasEtcd ? [] : members,
-    isSmall: topology.practice === true,
+    isSmall: profile.hasSmallSystemRequests,
   })
-  const usual = topology.practice === true && topology.nodes === 0 ? ONLY_NODE_MARKS : MASTER_MARKS
-  const marks = topology.k3s === true ? { ...usual, labels: { ...usual.labels, ...K3S_LABELS } } : usual
-  buildNode(kernel, host, { apiserver: address, dns: true, manifests, marks, told: topology.images }, boot)
+  const usual = profile.untaintsLoneControlPlane && topology.nodes === 0 ? ONLY_NODE_MARKS : MASTER_MARKS
+  const marks = { ...usual, labels: { ...usual.labels, ...profile.controlPlaneLabels } }
+  buildNode(
+    kernel,
+    host,
+    { apiserver: address, dns: true, manifests, marks, told: topology.images, profile },
+    boot,
+  )
 }
 
 /** The processes of every node, in the order in which they start. */
@@ -224,17 +229,17 @@ function siteOf(kernel: Kernel): NodeSite {
   const other = kernel.slots().find(({ kind }) => kind === cni.kind)?.config as CniConfig | undefined
   const runtime = kernel.slots().find(({ id }) => String(id) === `${other?.node}/containerd`)
   const { told } = (runtime?.config ?? {}) as Partial<ContainerdConfig>
-  return { apiserver: apiAddress(kernel), dns: other?.dns === true, told }
+  return { apiserver: apiAddress(kernel), dns: other?.dns === true, told, profile: profileOf(kernel) }
 }
 
-function buildDockerHost(kernel: Kernel, apiserver: Address, boot: number): void {
+function buildDockerHost(kernel: Kernel, { apiserver, profile }: NodeSite, boot: number): void {
   const host = hostName(DOCKER_HOST)
   const runtime = processId(`${DOCKER_HOST}/containerd`)
   const network = processId(`${DOCKER_HOST}/cni`)
   kernel.addHost(host, 'docker')
   kernel.spawn(network, cni.kind, host, { node: DOCKER_HOST, apiserver, bridge: 'docker0' }, boot)
-  kernel.spawn(runtime, containerd.kind, host, { node: DOCKER_HOST, cni: network }, boot)
-  kernel.spawn(processId(`${DOCKER_HOST}/dockerd`), dockerd.kind, host, { runtime }, boot)
+  kernel.spawn(runtime, containerd.kind, host, { node: DOCKER_HOST, cni: network, profile }, boot)
+  kernel.spawn(processId(`${DOCKER_HOST}/dockerd`), dockerd.kind, host, { runtime, profile }, boot)
 }
 
 type Manifests = Readonly<Record<string, JsonObject>>
@@ -242,6 +247,7 @@ type Manifests = Readonly<Record<string, JsonObject>>
 interface NodeSite {
   readonly apiserver: Address
   readonly dns: boolean
+  readonly profile: ClusterProfile
   /** The manifests of the control plane, if it runs on this machine. */
   readonly manifests?: Manifests
   readonly marks?: Pick<KubeletConfig, 'labels' | 'taints'>
@@ -264,21 +270,20 @@ function buildDetour(kernel: Kernel, host: HostName, runtime: ProcessId, boot: n
 function installed(
   kernel: Kernel,
   host: string,
-  server: Address,
-  manifests?: Manifests,
+  { apiserver: server, manifests, profile }: NodeSite,
 ): Pick<ContainerdConfig, 'images' | 'files'> {
   const own = Object.keys(manifests ?? {}).map(componentImage)
   const images = [PAUSE_IMAGE, DNS_IMAGE, componentImage('kube-proxy'), ...own]
   const files = machineParts(kernel).firstFiles(
     host,
-    typeof server === 'object' ? `https://${server.name}:6443` : null,
+    profile.hasKubeconfigsOnDisk && typeof server === 'object' ? `https://${server.name}:6443` : null,
     manifests,
   )
   return files === null ? { images } : { images, files }
 }
 
 function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): void {
-  const { apiserver: address, dns, manifests, marks = NODE_MARKS, isOld = false, told } = site
+  const { apiserver: address, dns, manifests, marks = NODE_MARKS, isOld = false, told, profile } = site
   const host = hostName(name)
   const runtime = processId(`${name}/containerd`)
   const network = processId(`${name}/cni`)
@@ -289,13 +294,13 @@ function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): 
     containerd.kind,
     host,
     {
-      ...{ node: name, cni: network },
-      ...(dns ? installed(kernel, name, address, manifests) : { images: [PAUSE_IMAGE] }),
+      ...{ node: name, cni: network, profile },
+      ...(dns ? installed(kernel, name, site) : { images: [PAUSE_IMAGE] }),
       ...(told === undefined ? {} : { told }),
     },
     boot,
   )
-  const own = { node: name, apiserver: address, capacity: capacityOf(name), ...marks }
+  const own = { node: name, apiserver: address, capacity: capacityOf(profile), profile, ...marks }
   const asks = isOld
     ? { runtime: buildDetour(kernel, host, runtime, boot), containerd: runtime, release: OLD_RELEASE }
     : { runtime }

@@ -1,8 +1,6 @@
 // The world of a session: the simulated cluster of its scenario's topology, and the page's kubectl as its client.
 
-import { machineName } from '../cluster/api/machine-names.ts'
 import { clusterNetwork } from '../cluster/network/network.ts'
-import type { Topology } from '../cluster/world.ts'
 import { apiAddress, buildCluster, definitions } from '../cluster/world.ts'
 import type { LazyCode } from '../kernel/lazy-code.ts'
 import { micros } from '../kernel/micros.ts'
@@ -10,6 +8,8 @@ import type { ProcessDefinition } from '../kernel/process.ts'
 import { hostName, processId } from '../kernel/process.ts'
 import { runLine } from '../tools/terminal/line.ts'
 import { terminalProcess } from '../tools/terminal/terminal-process.ts'
+import type { ScenarioTopology } from './cluster-profiles.ts'
+import { profileFor } from './cluster-profiles.ts'
 import type { BranchWorld } from './history/branch.ts'
 import { remake } from './history/rewinder.ts'
 import { apiQpsFor, scaleOf } from './history/scale.ts'
@@ -17,16 +17,16 @@ import type { Scenario } from './scenarios/scenario.ts'
 
 /** The host of the user's own computer. */
 const LAPTOP = 'laptop'
-const SEAT = machineName({ naming: 'practice', role: 'control-plane', number: 1 })
 
 /** @param lazyCode the host's table. The host may add to it after the world is built. */
 export function worldFor(
-  { topology, chapters }: { readonly topology: Topology } & Pick<Scenario, 'chapters'>,
+  { topology, chapters }: { readonly topology: ScenarioTopology } & Pick<Scenario, 'chapters'>,
   seed: number,
   lazyCode: LazyCode,
   begin = micros(0),
 ): BranchWorld {
   const kubectl = terminalProcess(runLine)
+  const profile = profileFor(topology)
   return {
     options: {
       definitions: { ...definitions, [kubectl.kind]: kubectl as ProcessDefinition },
@@ -36,7 +36,7 @@ export function worldFor(
     },
     build(kernel) {
       kernel.now = begin
-      const boot = buildCluster(kernel, { ...apiQpsFor(topology.nodes), ...topology })
+      const boot = buildCluster(kernel, { ...apiQpsFor(topology.nodes), ...topology }, profile)
       kernel.addHost(hostName(LAPTOP), 'client')
       kernel.spawn(
         processId('kubectl'),
@@ -46,7 +46,7 @@ export function worldFor(
           apiserver: apiAddress(kernel),
           user: 'kubernetes-admin',
           entrances: topology.balancer,
-          ...(topology.practice === true ? { seat: SEAT } : {}),
+          profile,
         },
         boot,
       )

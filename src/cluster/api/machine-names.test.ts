@@ -19,7 +19,7 @@ describe('the names and addresses of machines', () => {
 
   test('a name says what the machine is', () => {
     const machine = machineNamed('node07')
-    expect(machine).toEqual({ naming: 'practice', role: 'node', number: 7 })
+    expect(machine).toEqual({ naming: 'compact', role: 'node', number: 7 })
     expect(machine && machineName(machine)).toBe('node07')
   })
 

@@ -2,13 +2,10 @@
 // cluster calls its machines in one of two ways, and each way has a network of its own.
 import { hashString } from '../../kernel/random.ts'
 
-/** `numbered`: `control-plane-1`, `node-1`. `practice`: `controlplane`, `node01`, as practice platforms and exams have them. */
-export type Naming = 'numbered' | 'practice'
+/** `numbered`: `control-plane-1`, `node-1`. `compact`: `controlplane`, `node01`. */
+export type Naming = 'numbered' | 'compact'
 
-export const NAMINGS: readonly Naming[] = ['numbered', 'practice']
-
-/** The folder from which practice platforms run an exercise's scripts. Some exercises put files beside them. */
-export const SCRIPTS = '/var/run/kc-internal/scenario-service'
+export const NAMINGS: readonly Naming[] = ['numbered', 'compact']
 
 export interface Machine {
   readonly naming: Naming
@@ -35,7 +32,7 @@ export function machineNamed(name: string): Machine | null {
   const [, role, dash, digits] = /^(control-?plane|node|etcd)(-?)(\d*)$/.exec(name) ?? []
   if (role === undefined) return null
   const machine: Machine = {
-    naming: dash === '-' ? 'numbered' : 'practice',
+    naming: dash === '-' ? 'numbered' : 'compact',
     role: role === 'node' || role === 'etcd' ? role : 'control-plane',
     number: Number(digits || 1),
   }
@@ -66,24 +63,24 @@ function numberedAt([third, fourth]: Place): Machine | null {
   return isThere ? { naming: 'numbered', role, number } : null
 }
 
-/** In a practice cluster the control plane has 172.30.1.2, and each node a network of its own behind it. */
-const practicePlace = ({ role, number }: Machine): Place =>
+/** With compact names the control plane has 172.30.1.2, and each node a network of its own behind it. */
+const compactPlace = ({ role, number }: Machine): Place =>
   role === 'node'
     ? [((number - 1) % IN_ONE_OCTET) + 2, Math.floor((number - 1) / IN_ONE_OCTET) + FIRST]
     : [1, number - 1 + FIRST]
 
-function practiceAt([third, fourth]: Place): Machine | null {
+function compactAt([third, fourth]: Place): Machine | null {
   if (third < 1 || fourth < FIRST) return null
   const rest = fourth - FIRST
   return third === 1
-    ? { naming: 'practice', role: 'control-plane', number: rest + 1 }
-    : { naming: 'practice', role: 'node', number: rest * IN_ONE_OCTET + third - 1 }
+    ? { naming: 'compact', role: 'control-plane', number: rest + 1 }
+    : { naming: 'compact', role: 'node', number: rest * IN_ONE_OCTET + third - 1 }
 }
 
 /** The address of a machine. Machines with names of their own have an address, too, but it doesn't lead back to them. */
 export function addressOfMachine(name: string): string {
   const machine = machineNamed(name)
-  if (machine?.naming === 'practice') return `172.30.${practicePlace(machine).join('.')}`
+  if (machine?.naming === 'compact') return `172.30.${compactPlace(machine).join('.')}`
   const digits = /\d+$/.exec(name)?.[0]
   const number = machine?.number ?? (digits === undefined ? hashString(name) % 60_000 : Number(digits))
   return `172.18.${numberedPlace(STARTS[machine?.role ?? 'node'] + number - 1).join('.')}`
@@ -94,6 +91,6 @@ export function machineNameAt(address: string): string | null {
   const [, network, third, fourth] = /^172\.(18|30)\.(\d+)\.(\d+)$/.exec(address) ?? []
   if (network === undefined) return null
   const place: Place = [Number(third), Number(fourth)]
-  const machine = network === '18' ? numberedAt(place) : practiceAt(place)
+  const machine = network === '18' ? numberedAt(place) : compactAt(place)
   return machine === null ? null : machineName(machine)
 }

@@ -6,6 +6,8 @@ import type { Micros } from '../../kernel/micros.ts'
 import type { ProcessId } from '../../kernel/process.ts'
 import type { TaskTable } from '../../kernel/task.ts'
 import { taskTable } from '../../kernel/task.ts'
+import type { ClusterProfile } from '../api/profile.ts'
+import { DEFAULT_PROFILE } from '../api/profile.ts'
 import { RELEASE } from '../api/release.ts'
 import type { RelayedStream } from '../api/stream-relay.ts'
 import type { EtcdWatchResponse } from '../etcd/messages.ts'
@@ -30,6 +32,8 @@ export interface ServerConfig {
   readonly etcd: readonly ProcessId[]
   /** True if other apiservers serve the same cluster. */
   readonly hasPeers?: boolean
+  /** Default: `DEFAULT_PROFILE`. */
+  readonly profile?: ClusterProfile
 }
 
 /** A client's watch, as etcd serves it. */
@@ -61,6 +65,7 @@ export interface ServerState {
   release: string
   /** True if other apiservers serve the same cluster. */
   readonly hasPeers: boolean
+  readonly profile: ClusterProfile
   /** The lease in etcd that shows that this apiserver is alive; 0: there is none. */
   ownLease: number
   readonly etcd: EtcdClientState
@@ -102,6 +107,7 @@ export function serverState(config: ServerConfig): ServerState {
   return {
     release: RELEASE,
     hasPeers: config.hasPeers === true,
+    profile: config.profile ?? DEFAULT_PROFILE,
     ownLease: 0,
     etcd: etcdClientState(config.etcd),
     kubelets: kubeletClientState(),

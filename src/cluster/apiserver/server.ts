@@ -9,7 +9,7 @@ import type { TaskState, Token } from '../../kernel/task.ts'
 import { TaskRunner } from '../../kernel/task.ts'
 import type { NetworkAnswer } from '../../linux/sockets/requests.ts'
 import type { HttpResponse } from '../api/http.ts'
-import { addressOfMachine, machineNamed } from '../api/machine-names.ts'
+import { addressOfMachine } from '../api/machine-names.ts'
 import type { CancelMessage, RequestMessage, ResponseMessage, StreamMessage } from '../api/messages.ts'
 import { RELEASE } from '../api/release.ts'
 import { cancelStream, relay } from '../api/stream-relay.ts'
@@ -255,9 +255,12 @@ function start(state: ServerState, context: Context): void {
   state.release = host?.apiserverRelease ?? RELEASE
   state.startedAt = context.clock
   for (const { id, cached } of SERVED_KINDS) if (cached) runner.start(state, 'syncKind', [id], context)
-  // kind calls its class `standard`; practice platforms keep the provisioner's own name.
-  const usualClass = machineNamed(context.host)?.naming === 'practice' ? 'local-path' : 'standard'
-  runner.start(state, 'bootstrap', [addressOfMachine(context.host), usualClass], context)
+  runner.start(
+    state,
+    'bootstrap',
+    [addressOfMachine(context.host), state.profile.defaultStorageClass],
+    context,
+  )
   startCompaction(state, context)
   if (state.hasPeers) startReconciling(state, context)
 }

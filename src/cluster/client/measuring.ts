@@ -2,8 +2,7 @@
 // clients ask the kubelets through the apiserver.
 
 import type { Task } from '../../kernel/task.ts'
-import { INSTANCE_TYPE_LABEL } from '../api/labels.ts'
-import { machineNamed } from '../api/machine-names.ts'
+import { clusterProfile } from '../api/profile.ts'
 import { NODES, resourcePath } from '../api/resources.ts'
 import type { StatsSummary, Usage } from '../api/stats.ts'
 import { usageIn } from '../api/stats.ts'
@@ -11,15 +10,9 @@ import { api } from './requests.ts'
 
 const METRICS_SERVICE = '/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io'
 
-/**
- * A cluster that kubeadm has made for practice measures nothing until metrics-server runs, as everywhere. k3s and all other clusters
- * here have it from the start.
- * @param machine the name of one of the cluster's machines
- */
-export function* hasMetrics(machine: string): Task<boolean> {
-  if (machineNamed(machine)?.naming !== 'practice') return true
-  const node = yield* api.get(NODES, null, machine)
-  if (node.ok && node.object.metadata.labels?.[INSTANCE_TYPE_LABEL] === 'k3s') return true
+/** True if the Metrics API answers: from the start, or once metrics-server runs, as the cluster's profile says. */
+export function* hasMetrics(): Task<boolean> {
+  if (!(yield* clusterProfile()).needsMetricsServer) return true
   const found = yield* api.raw({ method: 'GET', path: METRICS_SERVICE, query: {}, headers: {} })
   const { status } = (found.ok ? found.object : {}) as {
     readonly status?: { readonly conditions?: readonly { readonly status: string }[] }

@@ -16,7 +16,7 @@ import { cache, explain } from './shared/effects.ts'
 import { configMapInformer, namespaceInformer } from './shared/informers.ts'
 
 export const KUBEADM_ADDONS = 'kubeadm-addons'
-/** The same for machines with 1 CPU: practice platforms leave more of it to exercises. */
+/** The same with smaller requests, for a profile with `hasSmallSystemRequests`. */
 export const SMALL_ADDONS = 'kubeadm-small-addons'
 /** The version that kubeadm of Kubernetes 1.35 installs. */
 export const DNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.13.1'

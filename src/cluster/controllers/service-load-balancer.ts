@@ -1,15 +1,14 @@
 // Gives each Service of type LoadBalancer an address outside the cluster. Models the service controller of
 // cloud-controller-manager together with a provider that needs some seconds. The balancer itself is in `net/addresses.ts`.
-// In practice clusters nobody is the provider, but MetalLB gives addresses from its pools, and k3s those of its nodes.
+// By the cluster's profile, the addresses may instead come from the pools of MetalLB, or from a Node as in k3s.
 // Leaves out finalizers, load balancer classes and source ranges.
 
 import type { Task } from '../../kernel/task.ts'
 import type { JsonObject } from '../../linux/encodings/json.ts'
 import { numberOfIPv4, textOfIPv4 } from '../api/formats/ip-formats.ts'
-import { INSTANCE_TYPE_LABEL } from '../api/labels.ts'
-import { machineNamed } from '../api/machine-names.ts'
-import type { Node, Service } from '../api/objects.ts'
+import type { Service } from '../api/objects.ts'
 import { objectKey } from '../api/objects.ts'
+import { clusterProfile } from '../api/profile.ts'
 import { NODES, SERVICES } from '../api/resources.ts'
 import { api, failedWith, recordEvent, sleep } from '../client/index.ts'
 import { balancerAddress, MOST_BALANCERS } from '../network/addresses.ts'
@@ -52,9 +51,9 @@ function* sync(key: string): Task<SyncResult> {
     yield* explain({ did: 'release-load-balancer', service: key })
     return yield* setAddress(service, null)
   }
-  const nodes = yield* cache.list(NODES)
-  if (nodes.some(({ metadata }) => machineNamed(metadata.name)?.naming === 'practice'))
-    return yield* syncInPractice(service, nodes)
+  const { loadBalancers } = yield* clusterProfile()
+  if (loadBalancers === 'node-address') return yield* assignNodeAddress(service)
+  if (loadBalancers === 'address-pools') return yield* assignFromPools(service)
   yield* explain({ did: 'request-load-balancer', service: key })
   yield* tell(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
   yield* sleep(SET_UP_MICROS)
@@ -75,12 +74,18 @@ function* addressesTaken(): Task<ReadonlySet<string | undefined>> {
 
 /** The time after which MetalLB looks again for a pool with a free address. */
 const AGAIN_MICROS = 5_000_000
+const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane'
 const POOLS = '/apis/metallb.io/v1beta1/ipaddresspools'
 
-function* syncInPractice(service: Service, nodes: readonly Node[]): Task<SyncResult> {
-  const node = nodes.find(({ metadata }) => metadata.labels?.[INSTANCE_TYPE_LABEL] === 'k3s')
+/** Prefers a Node of the control plane. */
+function* assignNodeAddress(service: Service): Task<SyncResult> {
+  const nodes = yield* cache.list(NODES)
+  const node = nodes.find(({ metadata }) => metadata.labels?.[CONTROL_PLANE_ROLE] !== undefined) ?? nodes[0]
   const own = node?.status.addresses?.find(({ type }) => type === 'InternalIP')?.address
-  if (own !== undefined) return yield* setAddress(service, own)
+  return own === undefined ? { requeueAfterMicros: AGAIN_MICROS } : yield* setAddress(service, own)
+}
+
+function* assignFromPools(service: Service): Task<SyncResult> {
   const found = yield* api.raw({ method: 'GET', path: POOLS, query: {}, headers: {} })
   const pools = found.ok ? ((found.object as { readonly items?: readonly Pool[] }).items ?? []) : []
   const taken = yield* addressesTaken()

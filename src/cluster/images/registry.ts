@@ -3,6 +3,7 @@
 // those of Kubernetes.
 
 import { distance } from '../api/edit-distance.ts'
+import { DEFAULT_PROFILE } from '../api/profile.ts'
 import { RELEASE } from '../api/release.ts'
 import { parseImage } from './image-reference.ts'
 
@@ -115,8 +116,6 @@ const isVariant = (suffix: string, words: string): boolean =>
     .split('-')
     .map((part) => part.replace(/[\d.]+\w?$/, ''))
     .every((part) => part === '' || VARIANTS.has(part) || words.split(' ').includes(part))
-/** Authors of exercises write such tags where the pull has to fail. */
-const MADE_UP = /typo|exist|invalid|wrong|broken|nope|missing|fake|\bbad|bogus|not-?found|oops|mistake/
 /** Charts name full versions, which may be newer than the list. Who mistypes a version seldom writes all of it. */
 const NEWER = 10
 
@@ -155,14 +154,14 @@ export const isPublicRegistry = (registry: string): boolean =>
     registry,
   )
 
-/** The registry's answer to a pull of the image. */
-export function askRegistry(image: string): RegistryAnswer {
+/** The registry's answer to a pull of the image. For images that aren't listed here, the profile has the guess. */
+export function askRegistry(image: string, { missingTagPattern } = DEFAULT_PROFILE): RegistryAnswer {
   const { registry, repository, name, tag, digest } = parseImage(image)
   if (registry === 'registry.k8s.io' && /^kube-[\w-]+$/.test(repository)) return askForComponent(name, tag)
   if (registry === 'registry.k8s.io' && repository === 'etcd')
     return /^3\.[0-6]\.\d+-\d+$/.test(tag) ? 'found' : 'no-tag'
   if (registry !== 'docker.io' || repository !== `library/${name}`)
-    return isPublicRegistry(registry) && MADE_UP.test(tag) ? 'no-tag' : 'found'
+    return isPublicRegistry(registry) && new RegExp(missingTagPattern).test(tag) ? 'no-tag' : 'found'
   const official = Object.hasOwn(OFFICIAL, name) ? OFFICIAL[name] : undefined
   if (official === undefined) return 'denied'
   return digest !== '' || hasTag(official, tag) ? 'found' : 'no-tag'

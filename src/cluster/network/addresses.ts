@@ -2,6 +2,7 @@
 
 import type { Context, ProcessId } from '../../kernel/process.ts'
 import { processId } from '../../kernel/process.ts'
+import { isAddress } from '../../linux/sockets/internet.ts'
 import { machineName, machineNameAt, NAMINGS } from '../api/machine-names.ts'
 
 /** The init system of a machine, which handles the commands of logged-in users. */
@@ -30,8 +31,6 @@ export const isOfUsersComputer = (host: string): boolean =>
   (/^(?:127|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./.test(host) &&
     isAddress(host) &&
     machineNameAt(host) === null)
-
-export const isAddress = (host: string): boolean => /^\d{1,3}(\.\d{1,3}){3}$/.test(host)
 
 /** The provider gives load balancers addresses that documents use for examples: `203.0.113.1` to `203.0.113.254`. */
 const BALANCERS = '203.0.113.'

@@ -4,10 +4,11 @@
 import type { Micros } from '../../kernel/micros.ts'
 import { micros, milliseconds } from '../../kernel/micros.ts'
 import type { Context, Delivery, ProcessId } from '../../kernel/process.ts'
+import { isAddress } from '../../linux/sockets/internet.ts'
 import type { DnsAnswer, DnsQuestion, NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
 import { DNS_ADDRESS } from '../api/kubelet-config.ts'
 import { addressOfMachine, DOCKER_HOST, machineNamed } from '../api/machine-names.ts'
-import { isAddress, machineAt, networkOf, nodeBehindBalancer } from './addresses.ts'
+import { machineAt, networkOf, nodeBehindBalancer } from './addresses.ts'
 import type { Asker, DnsRequest, DnsResponse, TrafficAnswer, TrafficRequest, Visit } from './traffic.ts'
 
 /** Plain data, for the state of a process. */

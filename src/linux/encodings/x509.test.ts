@@ -1,8 +1,7 @@
 // Certificates: those of the real openssl can be read, and those written here can be read again.
 import { expect, test } from 'vitest'
-import { CLUSTER_CERTIFICATE, issue } from '../../cluster/api/cluster-authority.ts'
 import { formatTime } from './time.ts'
-import { parseCertificate, parseRequest, publicKeyOf, requestText, toPem } from './x509.ts'
+import { parseCertificate, parseRequest, toPem } from './x509.ts'
 
 const REAL_REQUEST = `-----BEGIN CERTIFICATE REQUEST-----
 MIIBGzCBwwIBADBhMQswCQYDVQQGEwJERTEPMA0GA1UECAwGSGVzc2VuMQwwCgYD
@@ -39,20 +38,6 @@ test('a certificate of the real openssl', () => {
   const found = parseCertificate(REAL_CERTIFICATE)
   expect(found).toMatchObject({ subject: [['CN', 'angela']], issuer: [['CN', 'angela']], serial: '1234' })
   expect(formatTime(found?.notBefore ?? 0)).toBe('2026-12-21T06:20:28Z')
-})
-
-test('what the cluster issues is for whoever asked, and for as long as it says', () => {
-  const publicKey = publicKeyOf(toPem('PRIVATE KEY', [1, 2, 3]))
-  const asked = { subject: [['CN', '小明'] as const, ['O', 'x'.repeat(300)] as const], publicKey }
-  const request = parseRequest(requestText(asked, 'somebody'))
-  expect(request).toEqual(asked)
-  const terms = { serial: 'ff01', notBefore: 0, notAfter: 86_400_000_000 }
-  expect(parseCertificate(issue(asked, terms))).toMatchObject({
-    ...asked,
-    ...terms,
-    issuer: [['CN', 'kubernetes']],
-    signedBy: parseCertificate(CLUSTER_CERTIFICATE)?.signedBy,
-  })
 })
 
 test.each([

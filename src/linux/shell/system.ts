@@ -45,6 +45,8 @@ export interface System {
   readonly hostname: string
   /** The address of the computer; empty: it has none. */
   readonly address: string
+  /** The name of the device that has this address. */
+  readonly networkDevice: string
   readonly installed: Installation
   /** The code of programs that are loaded on demand. */
   readonly lazyCode: LazyCode

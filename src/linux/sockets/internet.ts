@@ -35,6 +35,9 @@ const NAME_SERVERS: Readonly<Record<string, string>> = {
 /** The second addresses of the same name servers. */
 const SECOND_ADDRESSES = ['8.8.4.4', '1.0.0.1']
 
+/** True for an IPv4 address, false for a name. */
+export const isAddress = (host: string): boolean => /^\d{1,3}(\.\d{1,3}){3}$/.test(host)
+
 /** The address of a public name. Undefined: nobody here knows it. */
 export function publicAddress(name: string): string | undefined {
   const plain = name.toLowerCase().replace(/^www\./, '')

@@ -1,5 +1,6 @@
 // Several control planes: their addresses, their leaders, and the effects of losing one or all of them.
 import { expect, test } from 'vitest'
+import { DEFAULT_PROFILE } from '../../cluster/api/profile.ts'
 import { hostName, processId } from '../../kernel/process.ts'
 import type { TerminalConfig } from '../../tools/terminal/terminal-state.ts'
 import type { TrialCluster } from '../testing/trial-cluster.ts'
@@ -59,6 +60,7 @@ test('two apiservers that are asked at one moment never give out one address twi
   const askers = [1, 2, 3].map((number) => {
     const id = processId(`asker-${number}`)
     const config: TerminalConfig = {
+      profile: DEFAULT_PROFILE,
       apiserver: processId(`kube-apiserver-${number}`),
       user: 'kubernetes-admin',
     }

@@ -7,6 +7,7 @@ import { machineNamed } from '../../cluster/api/machine-names.ts'
 import { faults } from '../../cluster/faults/index.ts'
 import { checkParameters } from '../../cluster/faults/shared/fault.ts'
 import { readYaml, YamlRefusal } from '../../tools/shared/bounded-yaml.ts'
+import { profileFor } from '../cluster-profiles.ts'
 import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
 import { visitSpec } from '../input/visit-spec.ts'
@@ -418,7 +419,7 @@ function checkPatterns({ chapters }: Scenario): void {
 
 function checkReferences(scenario: Scenario): void {
   const { chapters, topology } = scenario
-  const naming = topology.practice === true ? 'practice' : 'numbered'
+  const { naming } = profileFor(topology)
   for (const machine of topology.balancer ?? []) {
     const node = machineNamed(machine)
     if (node?.naming !== naming || node.role !== 'node' || node.number > topology.nodes)

@@ -1,10 +1,9 @@
 // `kubeadm` on a machine of the cluster. Leaves out configuration files and further control planes.
 
-import { machineNamed } from '../../cluster/api/machine-names.ts'
+import { clusterProfile } from '../../cluster/api/profile.ts'
 import { componentImage, ETCD_RELEASE } from '../../cluster/api/release.ts'
 import type { Task } from '../../kernel/task.ts'
 import type { LongProgram, Run } from '../../linux/shell/program.ts'
-import { step } from '../../linux/shell/system.ts'
 import { Fatal } from '../crictl/runtime.ts'
 import { releaseHere } from '../kubectl/commands/discovery.ts'
 import { CommandFailure } from '../shared/failure.ts'
@@ -32,11 +31,10 @@ const notHere = (name: string): CommandFailure =>
     `"kubeadm ${name}" is not available here; there are ${Object.keys(COMMANDS).join(', ')}\n`,
   )
 
-/** Other clusters have components that no manifest can change. */
-const inPractice = (command: Command): Command =>
+/** A profile forbids these commands if no manifest can change the cluster's components. */
+const changingCluster = (command: Command): Command =>
   function* (run, release) {
-    const machine = machineNamed(yield* step(({ hostname }) => hostname))
-    if (machine?.naming !== 'practice') throw notHere(run.args.join(' '))
+    if (!(yield* clusterProfile()).allowsKubeadmChanges) throw notHere(run.args.join(' '))
     return yield* command(run, release)
   }
 
@@ -76,11 +74,11 @@ const version: Command = function* ({ args, streams }, release) {
 
 const COMMANDS: Readonly<Record<string, Command>> = {
   'certs check-expiration': checkExpiration,
-  'certs renew': inPractice(renew),
+  'certs renew': changingCluster(renew),
   'config images': images,
-  init: inPractice((run, release) => (run.args[1] === 'phase' ? initPhase : init)(run, release)),
-  join: inPractice(join),
-  reset: inPractice(reset),
+  init: changingCluster((run, release) => (run.args[1] === 'phase' ? initPhase : init)(run, release)),
+  join: changingCluster(join),
+  reset: changingCluster(reset),
   'token create': forAdministrators(
     printing(function* (args) {
       const token = yield* createToken(args.slice(2))
@@ -92,9 +90,9 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     return `${yield* generateToken()}\n`
   }),
   'token list': forAdministrators(printing(listTokens)),
-  'upgrade apply': inPractice(forAdministrators(applyUpgrade)),
+  'upgrade apply': changingCluster(forAdministrators(applyUpgrade)),
   'upgrade node': upgradeNode,
-  'upgrade plan': inPractice(forAdministrators(plan)),
+  'upgrade plan': changingCluster(forAdministrators(plan)),
   version,
 }
 

@@ -4,6 +4,7 @@
 import { ADMIN_CERTIFICATE, SERVER } from '../../cluster/api/admin-config.ts'
 import { CLIENT_CERTIFICATE } from '../../cluster/api/http.ts'
 import { machineNameAt, machineNamed } from '../../cluster/api/machine-names.ts'
+import { clusterProfile } from '../../cluster/api/profile.ts'
 import { SERVICE_ACCOUNT_PATH } from '../../cluster/api/service-account.ts'
 import { sleep } from '../../cluster/client/index.ts'
 import type { Task } from '../../kernel/task.ts'
@@ -148,7 +149,9 @@ function* reach(server: string): Task<void> {
   const machine = machineNamed(
     /^(?:localhost|127\.0\.0\.1)$/.test(host) ? here : (machineNameAt(host) ?? host),
   )
-  if (machine?.naming === 'practice') {
+  const { naming, servesAtMachineAddress } = yield* clusterProfile()
+  // A machine with the other naming is not in this cluster.
+  if (servesAtMachineAddress && machine?.naming === naming) {
     if (machine.role === 'control-plane' && port === '6443' && scheme === 'https') return
     throw refused(place)
   }

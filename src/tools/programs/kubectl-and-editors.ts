@@ -1,6 +1,7 @@
 // kubectl and editors as programs of a shell, on the user's computer and on machines that he has logged in to.
 
 import { machineName, machineNamed } from '../../cluster/api/machine-names.ts'
+import { clusterProfile } from '../../cluster/api/profile.ts'
 import type { LazyCode } from '../../kernel/lazy-code.ts'
 import type { Task } from '../../kernel/task.ts'
 import { loadedCode } from '../../kernel/task.ts'
@@ -100,7 +101,7 @@ function atEtcd(args: readonly string[]): readonly string[] | null {
   const words = args.slice(own.length + 1)
   const [, name = ''] = /(?:^|[ /])etcd-([a-z]\w*)/.exec(own.join(' ')) ?? []
   const machine = machineNamed(name)
-  if (machine?.naming !== 'practice') return null
+  if (machine === null) return null
   const copied = own
     .filter((word) => word.includes(':') || /[./]/.test(word))
     .map((word) => word.replace(/^.*etcd-/, ''))
@@ -117,7 +118,7 @@ const isInstalled = (program: string, path = ''): Task<boolean> =>
 export const kubectl: LongProgram = function* (run) {
   const { args, streams, directory, environment } = run
   const elsewhere = atEtcd(args)
-  if (elsewhere !== null) return yield* run.run(elsewhere)
+  if (elsewhere !== null && (yield* clusterProfile()).etcdPodActsOnMachine) return yield* run.run(elsewhere)
   const [verb = '', ...rest] = args
   const plugin = `kubectl-${verb.replaceAll('-', '_')}`
   if (/^\w/.test(verb) && !isCommand(verb) && (yield* isInstalled(plugin, environment.get('PATH'))))

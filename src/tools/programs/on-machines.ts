@@ -1,8 +1,8 @@
 // The programs of the cluster's machines: the usual Linux programs, kubectl, and the administrator's tools.
 
 import { ADMIN_CONFIG } from '../../cluster/api/admin-config.ts'
-import { machineNamed } from '../../cluster/api/machine-names.ts'
 import { PACKAGES_PATH, packagesIn } from '../../cluster/api/packages.ts'
+import type { ClusterProfile } from '../../cluster/api/profile.ts'
 import type { MachineView } from '../../cluster/node/machine/machine-calls.ts'
 import type { Task } from '../../kernel/task.ts'
 import type { FileTree } from '../../linux/files/files.ts'
@@ -42,7 +42,7 @@ import { CLIENT_PROGRAMS } from './kubectl-and-editors.ts'
 
 export const SSH_PROGRAMS = {
   ssh: sshWith(() => EQUIPMENT),
-  scp: scpWith((view) => installedOn(view)),
+  scp: scpWith((view, profile) => installedOn(view, profile)),
 } as const satisfies Readonly<Record<string, LongProgram>>
 
 const CONVERT = 'kubectl-convert'
@@ -73,7 +73,10 @@ const MACHINE_PROGRAMS: Programs = {
   written: (words) => (words[0] === 'logout' ? ['exit', ...words.slice(1)] : words),
 }
 
-export const EQUIPMENT: Equipment = { programs: MACHINE_PROGRAMS, installedOn: (view) => installedOn(view) }
+export const EQUIPMENT: Equipment = {
+  programs: MACHINE_PROGRAMS,
+  installedOn: (view, profile) => installedOn(view, profile),
+}
 
 const NAMES = [...Object.keys(MACHINE_PROGRAMS.quick), ...Object.keys(MACHINE_PROGRAMS.long)].filter(
   (name) => !TO_INSTALL.includes(name),
@@ -112,9 +115,8 @@ const OF_ADMINISTRATORS = treeOf({
 })
 
 /** The files that a machine has from the start, without the programs of removed packages. */
-function installedOn({ hostname, role, files }: MachineView): FileTree {
-  // A machine of a practice cluster has the administrator's files on its disk.
-  const isSeat = role === 'control-plane' && machineNamed(hostname)?.naming !== 'practice'
+function installedOn({ role, files }: MachineView, profile: ClusterProfile): FileTree {
+  const isSeat = role === 'control-plane' && !profile.hasKubeconfigsOnDisk
   const record = files.find(([path]) => path === PACKAGES_PATH)?.[1]
   if (!isSeat && record === undefined) return INSTALLED
   const tree = new Map([...INSTALLED, ...(isSeat ? OF_ADMINISTRATORS : [])])

@@ -1,6 +1,8 @@
 // Runs a shell or a program on a machine of the cluster over SSH. The program runs at the terminal, so kubectl and editors work in it.
 // Its writes go to the machine, and its output comes back.
 
+import type { ClusterProfile } from '../../cluster/api/profile.ts'
+import { clusterProfile } from '../../cluster/api/profile.ts'
 import type { MachineView } from '../../cluster/node/machine/machine-calls.ts'
 import type { Effect, Task } from '../../kernel/task.ts'
 import { perform } from '../../kernel/task.ts'
@@ -34,9 +36,10 @@ const AT_ONCE: ReadonlySet<string> = new Set(['print', 'now', 'speak-as', 'at-ho
  */
 export function* onMachine<R>(
   machine: string,
-  installedOn: (view: MachineView) => FileTree,
+  installedOn: (view: MachineView, profile: ClusterProfile) => FileTree,
   task: Task<R>,
 ): Task<R> {
+  const profile = yield* clusterProfile()
   let view: MachineView | null = null
   let next = task.next()
   while (!next.done) {
@@ -45,7 +48,13 @@ export function* onMachine<R>(
       const known: MachineView = view ?? (yield* answerOf(machine, { method: 'Look' }))
       view = known
       const { value, changes, signals } = yield* step((terminal) => {
-        const system = new MachineSystem(known, installedOn(known), terminal, effect.user)
+        const system = new MachineSystem(
+          known,
+          installedOn(known, profile),
+          profile.networkDevice,
+          terminal,
+          effect.user,
+        )
         return { value: effect.run(system), changes: system.changes, signals: system.signals }
       })
       if (changes.length > 0) view = yield* answerOf(machine, { method: 'Write', changes })

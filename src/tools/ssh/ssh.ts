@@ -1,6 +1,7 @@
 // `ssh` opens a shell on a machine of the cluster, or runs one command there. Every machine lets the user in as root without a password.
 
 import { machineName, machineNameAt, NAMINGS } from '../../cluster/api/machine-names.ts'
+import type { ClusterProfile } from '../../cluster/api/profile.ts'
 import type { MachineView } from '../../cluster/node/machine/machine-calls.ts'
 import type { Task } from '../../kernel/task.ts'
 import type { User } from '../../linux/files/accounts.ts'
@@ -26,7 +27,7 @@ export const NO_CONNECTION = 255
 /** Programs and files of a machine, for a login. */
 export interface Equipment {
   readonly programs: Programs
-  readonly installedOn: (view: MachineView) => FileTree
+  readonly installedOn: (view: MachineView, profile: ClusterProfile) => FileTree
 }
 
 const ROLES: Readonly<Record<string, 'node' | 'control-plane'>> = {

@@ -2,6 +2,8 @@
 
 import { ADMIN_CONFIG } from '../../cluster/api/admin-config.ts'
 import { CLUSTER_CERTIFICATE, CLUSTER_KEY } from '../../cluster/api/cluster-authority.ts'
+import { machineName } from '../../cluster/api/machine-names.ts'
+import type { ClusterProfile } from '../../cluster/api/profile.ts'
 import { assert } from '../../kernel/assert.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
@@ -71,8 +73,15 @@ const VARIABLES = {
   LANG: 'C.UTF-8',
 }
 
-/** @param seat the machine at which the user sits; undefined: at this computer */
-export const laptopState = (seat?: string): LaptopState => ({
+/** The login of a user who sits at the first machine of the control plane. */
+const firstLogin = ({ naming }: ClusterProfile): Login =>
+  Object.freeze({
+    machine: machineName({ naming, role: 'control-plane', number: 1 }),
+    shell: ROOT_SHELL,
+    waiter: null,
+  })
+
+export const laptopState = (profile: ClusterProfile): LaptopState => ({
   files: treeOf({
     [`${HOME}/.kube/config`]: ADMIN_CONFIG,
     ...Object.fromEntries(USUAL.map((path) => [path, ''])),
@@ -87,7 +96,7 @@ export const laptopState = (seat?: string): LaptopState => ({
   given: {},
   jobs: { waiting: [], ended: [] },
   shell: newShell(VARIABLES),
-  logins: seat === undefined ? [] : [Object.freeze({ machine: seat, shell: ROOT_SHELL, waiter: null })],
+  logins: profile.startsLoggedIn ? [firstLogin(profile)] : [],
 })
 
 /**
@@ -190,6 +199,7 @@ const systemOf = (
   now: context.clock,
   hostname: 'laptop',
   address: '192.168.1.20',
+  networkDevice: 'eth0',
   installed: TOOLS,
   lazyCode: context.lazyCode,
   files: laptopFiles(laptop, context.clock),

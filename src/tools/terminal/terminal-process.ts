@@ -1,7 +1,8 @@
 // The user's terminal as a process of the simulation. Each command line is a task. Its output is recorded as `output` events
 // under the `seq` of the command. Models kubectl 1.35. Several commands may run at once. `runLine` is passed in, so a host can
 // load the commands later.
-import { SCRIPTS } from '../../cluster/api/machine-names.ts'
+
+import { ASK_PROFILE } from '../../cluster/api/profile.ts'
 import { Client } from '../../cluster/client/index.ts'
 import { askFromOutside, asking, heard, isAnswer } from '../../cluster/network/asking.ts'
 import type { TrafficRequest } from '../../cluster/network/traffic.ts'
@@ -143,6 +144,7 @@ function perform(
   context: Context,
   task: TaskState,
 ): Outcome {
+  if (effect.effect === ASK_PROFILE.effect) return { value: state.profile }
   const own = effect as ComputerEffect
   switch (own.effect) {
     case 'print':
@@ -367,7 +369,7 @@ function startScript(
   context: Context,
 ): void {
   const { shell, ...place } = placeBeside(state)
-  const named = { ...shell, name: `${SCRIPTS}/${baseName(name)}` }
+  const named = { ...shell, name: `${state.profile.scriptFolder ?? '/tmp'}/${baseName(name)}` }
   begin(parts, state, { ...place, shell: named, stdin: '', isBeside: true, files }, text, context)
 }
 
@@ -471,13 +473,12 @@ const isForCommand = (
   handleStream(state, delivery, (token, value) => runner.resolve(state, token, value, context)) ||
   handleWatch(state, delivery, (token, value) => runner.resolve(state, token, value, context))
 
-/** @param runLine runs a line to its end */
 export function terminalProcess(runLine: RunLine): ProcessDefinition<TerminalState, TerminalConfig> {
   const parts = partsOf(runLine)
   return {
     kind: 'kubectl',
     pings: ['kube-apiserver'],
-    init: (_id, { apiserver, user, seat }, { now }) => ({
+    init: (_id, { apiserver, user, profile }, { now }) => ({
       client: parts.client.init(apiserver, user, { userAgent: USER_AGENT, dialsAnew: true }),
       tasks: taskTable(),
       commands: {},
@@ -491,7 +492,8 @@ export function terminalProcess(runLine: RunLine): ProcessDefinition<TerminalSta
       asking: asking(now),
       streams: {},
       daemons: daemonCalls(now),
-      laptop: laptopState(seat),
+      laptop: laptopState(profile),
+      profile,
     }),
     handle: (state, delivery, context) => handle(parts, state, delivery, context),
   }

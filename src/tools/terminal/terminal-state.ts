@@ -1,5 +1,6 @@
 // The state of the terminal process: its client, its running commands and their connections.
 
+import type { ClusterProfile } from '../../cluster/api/profile.ts'
 import type { ClientState } from '../../cluster/client/index.ts'
 import type { Asking } from '../../cluster/network/asking.ts'
 import type { Streams } from '../../cluster/network/visitors.ts'
@@ -16,8 +17,7 @@ export interface TerminalConfig {
   readonly user: string
   /** Machines that receive visitors from this computer. Default: all nodes. */
   readonly entrances?: readonly string[] | undefined
-  /** The machine at which the user sits as root. Default: his own computer. */
-  readonly seat?: string | undefined
+  readonly profile: ClusterProfile
 }
 
 /** A command line to run. Its output is recorded under the `seq` of this message's command. */
@@ -113,6 +113,7 @@ export interface OpenPort {
 }
 
 export interface TerminalState {
+  readonly profile: ClusterProfile
   readonly client: ClientState
   readonly tasks: TaskTable
   /** By running task: the `seq` of the line that shows its output. */

@@ -148,7 +148,7 @@ function* measured(
   const selector = parseLabelSelector(status.selector)
   const pods = 'error' in selector ? [] : yield* selectedPods(metadata.namespace, selector.value)
   const nodes = pods.flatMap(({ spec: { nodeName } }) => (nodeName === undefined ? [] : [nodeName]))
-  const usages = (yield* hasMetrics(nodes[0] ?? '')) ? yield* measure(nodes) : null
+  const usages = nodes.length === 0 || (yield* hasMetrics()) ? yield* measure(nodes) : null
   return askMetrics(spec, metadata.namespace, replicas, pods, usages, now)
 }
 

@@ -12,6 +12,8 @@ import type { Effect, Outcome, TaskState, TaskTable } from '../../../kernel/task
 import { TaskRunner, taskTable } from '../../../kernel/task.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
+import type { ClusterProfile } from '../../api/profile.ts'
+import { ASK_PROFILE, DEFAULT_PROFILE } from '../../api/profile.ts'
 import { RELEASE } from '../../api/release.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { cacheName } from '../../api/resources.ts'
@@ -63,6 +65,8 @@ export interface ControllerManagerConfig {
   readonly controllers?: readonly string[]
   /** Kinds that are watched from the start, beside those that every cluster's controllers need. */
   readonly follows?: readonly ResourceRef<KubeObject>[]
+  /** Default: `DEFAULT_PROFILE`. */
+  readonly profile?: ClusterProfile
 }
 
 export interface ControllerManagerState {
@@ -75,6 +79,7 @@ export interface ControllerManagerState {
   /** In the order of the controllers; null for one that does not run. */
   controllers: readonly (ControllerState | null)[]
   readonly enabled: readonly string[]
+  readonly profile: ClusterProfile
   readonly syncs: IdMap<Sync>
   /** The kinds that CustomResourceDefinitions add, while somebody follows them. */
   customKinds: readonly ResourceRef<KubeObject>[]
@@ -116,6 +121,7 @@ export function controllerManagerOf(
         term: 0,
         controllers: [],
         enabled: enabledOf(controllers, config.controllers ?? ['*']),
+        profile: config.profile ?? DEFAULT_PROFILE,
         syncs: new IdMap(),
         customKinds: [],
         followed: config.follows ?? [],
@@ -382,6 +388,7 @@ class ControllerRuntime implements SyncHost<S> {
   }
 
   private performOwn(state: S, effect: Effect, context: Context, task: TaskState): Outcome | null {
+    if (effect.effect === ASK_PROFILE.effect) return { value: state.profile }
     const sync = state.syncs.get(task.id)
     if (sync === undefined) return null
     const controller = this.runningPart(state, sync.controller)

@@ -130,6 +130,3 @@ export interface GatewayRules {
 
 /** The file in which the controller leaves the rules for the server beside it. */
 export const RULES_FILE = '/etc/nginx/conf.d/routes.json'
-
-/** The type that the Service of the server takes once there is a Gateway, as in releases that make a server for each. */
-export const LATER_TYPE = 'gateway.nginx.org/service-type'

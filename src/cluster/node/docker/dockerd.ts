@@ -14,6 +14,8 @@ import type {
   DockerStreamMessage,
 } from '../../api/docker-engine.ts'
 import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
+import type { ClusterProfile } from '../../api/profile.ts'
+import { ASK_PROFILE, DEFAULT_PROFILE } from '../../api/profile.ts'
 import type { RelayedStream } from '../../api/stream-relay.ts'
 import { cancelStream, relay } from '../../api/stream-relay.ts'
 import { containerBehaviour } from '../../images/index.ts'
@@ -30,6 +32,8 @@ export interface DockerdConfig {
   readonly runtime: ProcessId
   /** True if it only serves a kubelet. */
   readonly isDetour?: boolean
+  /** Default: `DEFAULT_PROFILE`. */
+  readonly profile?: ClusterProfile
 }
 
 export interface DockerdDisk {
@@ -41,6 +45,7 @@ export interface DockerdState {
   readonly runtime: ProcessId
   readonly detour: Detour | null
   readonly isBoot: boolean
+  readonly profile: ClusterProfile
   readonly tasks: TaskTable
   /** The clients that wait for the answers of tasks, by the task's id. */
   readonly clients: Record<number, { readonly to: ProcessId; readonly id: number }>
@@ -79,13 +84,16 @@ const PEOPLE = ['curie', 'darwin', 'euler', 'hopper', 'lovelace', 'noether', 'sh
 const runner: TaskRunner<DockerdState> = new TaskRunner<DockerdState>({
   functions: { answer, begin, wakeUp },
   table: (state) => state.tasks,
-  perform: (state, effect, token, context) => perform(state, effect as DockerEffect, token, context),
+  perform: (state, effect, token, context) =>
+    effect.effect === ASK_PROFILE.effect
+      ? { value: state.profile }
+      : perform(state, effect as DockerEffect, token, context),
   finished: reply,
 })
 
 export const dockerd: ProcessDefinition<DockerdState, DockerdConfig, Message> = {
   kind: 'dockerd',
-  init(_id, { runtime, isDetour = false }, { disk, boot, now }) {
+  init(_id, { runtime, isDetour = false, profile = DEFAULT_PROFILE }, { disk, boot, now }) {
     const kept = (disk as DockerdDisk | undefined) ?? { containers: new Map() }
     if (boot) for (const one of kept.containers.values()) afterPowerCut(kept, one, now)
     return {
@@ -93,6 +101,7 @@ export const dockerd: ProcessDefinition<DockerdState, DockerdConfig, Message> = 
         runtime,
         detour: isDetour ? detour({ next: runtime }) : null,
         isBoot: boot,
+        profile,
         tasks: taskTable(),
         clients: {},
         calls: {},

@@ -5,6 +5,7 @@
 import type { Task } from '../../../kernel/task.ts'
 import type { DockerCall, DockerMethod, DockerResult } from '../../api/docker-engine.ts'
 import { DOCKER_HOST } from '../../api/machine-names.ts'
+import { clusterProfile } from '../../api/profile.ts'
 import { askRegistry, fullImageName, parseImage } from '../../images/index.ts'
 import type { ContainerConfig, PodSandboxConfig } from '../runtime/cri.ts'
 import type { KeptContainer } from './effects.ts'
@@ -103,7 +104,7 @@ function* prepare({ id, name, config, starts, sandboxId, containerId }: KeptCont
 
 /** Null: it is there now. */
 function* pull(image: string): Task<string | null> {
-  const answer = askRegistry(image)
+  const answer = askRegistry(image, yield* clusterProfile())
   const { repository, tag, registry } = parseImage(image)
   const short = registry === 'docker.io' ? repository.replace(/^library\//, '') : `${registry}/${repository}`
   if (answer === 'denied')

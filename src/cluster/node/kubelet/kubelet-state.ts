@@ -6,6 +6,7 @@ import type { Micros } from '../../../kernel/micros.ts'
 import type { ProcessId } from '../../../kernel/process.ts'
 import type { TaskTable, Token } from '../../../kernel/task.ts'
 import type { Labels, Lease, Node, Pod, PodStatus, Taint } from '../../api/objects.ts'
+import type { ClusterProfile } from '../../api/profile.ts'
 import type { RelayedStream } from '../../api/stream-relay.ts'
 import type { ClientState, EventRecorderState, InformerSpec } from '../../client/index.ts'
 import type { Behaviour } from '../../images/index.ts'
@@ -30,6 +31,8 @@ export interface KubeletConfig {
   /** Absent: the current release. */
   readonly release?: NodeRelease
   readonly capacity: NodeCapacity
+  /** Default: `DEFAULT_PROFILE`. */
+  readonly profile?: ClusterProfile
   readonly labels?: Labels
   readonly taints?: readonly Taint[]
 }

@@ -9,9 +9,10 @@ import type { Context, Delivery, Message, ProcessDefinition, ProcessId } from '.
 import type { TaskHost, TaskState, Token } from '../../../kernel/task.ts'
 import { taskTable } from '../../../kernel/task.ts'
 import type { HttpResponse } from '../../api/http.ts'
-import { addressOfMachine, machineNamed } from '../../api/machine-names.ts'
+import { addressOfMachine } from '../../api/machine-names.ts'
 import type { CancelMessage, RequestMessage, ResponseMessage, StreamMessage } from '../../api/messages.ts'
 import type { KubeObject, Lease, Node, Pod } from '../../api/objects.ts'
+import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { RELEASE } from '../../api/release.ts'
 import { NODES, PODS } from '../../api/resources.ts'
 import { isMirror, uidOnNode } from '../../api/static-pods.ts'
@@ -297,8 +298,7 @@ function serveOther(state: KubeletState, message: RequestMessage, from: ProcessI
 function begin(state: KubeletState, context: Context): void {
   const rebooted = state.disk.bootID !== '' && state.booted
   if (state.disk.bootID === '' || state.booted) state.disk.bootID = randomUuid(context)
-  // Only practice clusters have addresses in their files.
-  if (machineNamed(context.host)?.naming === 'practice')
+  if ((state.config.profile ?? DEFAULT_PROFILE).hasKubeconfigsOnDisk)
     state.client.address = machineParts(context).addressToldTo(state, context)
   state.release = installedRelease(state, context)
   client.start(state, context)

@@ -6,7 +6,7 @@ import type { JsonObject } from '../../../linux/encodings/json.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
 import { adminConfig } from '../../api/admin-config.ts'
 import { dataFileText, FIRST_DATA } from '../../api/etcd-data-file.ts'
-import { machineNamed } from '../../api/machine-names.ts'
+import type { ClusterProfile } from '../../api/profile.ts'
 import { KUBELET_KUBECONFIG_PATH, kubeletKubeconfig, NODE_TEXTS } from '../runtime/programs/node-texts.ts'
 import { kubeadmTexts, kubeletTexts } from './kubeadm-files.ts'
 import { controlPlaneManifests, MANIFESTS } from './kubeadm-manifests.ts'
@@ -16,6 +16,7 @@ const OF_KUBELETS = /^\/(?:var\/lib\/kubelet|etc\/kubernetes)\//
 
 export function installationFor(
   { role, server }: Extract<MachineCall, { method: 'Installation' }>,
+  profile: ClusterProfile,
   { host, clock: at }: Context,
 ): Entries {
   const file = (text: string): FileEntry => ({ kind: 'file', text, mode: 0o600, at })
@@ -24,7 +25,7 @@ export function installationFor(
   const texts = new Map([...kubelet, ...own, [KUBELET_KUBECONFIG_PATH, kubeletKubeconfig(server)]])
   const entries = [...texts].map(([path, text]) => [path, file(text)] as const)
   if (role === 'node') return entries
-  const manifests = controlPlaneManifests({ host, etcd: [], isSmall: true })
+  const manifests = controlPlaneManifests({ host, etcd: [], isSmall: profile.hasSmallSystemRequests })
   return [
     ...entries,
     ...Object.entries(kubeadmTexts(host, at)).map(([path, text]) => [path, file(text)] as const),
@@ -36,7 +37,7 @@ export function installationFor(
 
 /**
  * The files of a machine in a new cluster, beside those that every node has. Null: there are none.
- * @param server the address of the apiserver, where it has one of its own
+ * @param server the address of the apiserver for the kubeconfigs; null: the machine has none on its disk
  * @param manifests of the control plane, if it runs on this machine
  */
 export function firstFiles(
@@ -45,7 +46,7 @@ export function firstFiles(
   manifests: Readonly<Record<string, JsonObject>> | undefined,
 ): Readonly<Record<string, FileEntry>> | null {
   const texts: Record<string, string> = manifests === undefined ? {} : { ...kubeadmTexts(host) }
-  if (server !== null && machineNamed(host)?.naming === 'practice') {
+  if (server !== null) {
     Object.assign(texts, kubeletTexts(host))
     texts[KUBELET_KUBECONFIG_PATH] = kubeletKubeconfig(server)
     if (manifests !== undefined)

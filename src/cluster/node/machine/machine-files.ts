@@ -7,7 +7,9 @@ import type { FileTree } from '../../../linux/files/files.ts'
 import { treeOf } from '../../../linux/files/files.ts'
 import { KERNEL_LOG } from '../../../linux/shell/devices.ts'
 import { journalLine } from '../../../linux/shell/programs/dates/journal-line.ts'
-import { addressOfMachine, machineName, machineNamed, SCRIPTS } from '../../api/machine-names.ts'
+import { addressOfMachine, machineName } from '../../api/machine-names.ts'
+import type { ClusterProfile } from '../../api/profile.ts'
+import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { mastersThere, nodesThere } from '../../network/addresses.ts'
 import { containerLog } from '../runtime/programs/exec.ts'
 import { filesOfNode, newDisk, placeOnDisk } from '../runtime/programs/node-disk.ts'
@@ -18,6 +20,9 @@ import type { SystemdDisk } from './machine-state.ts'
 
 export const runtimeOf = (context: Context): ContainerdDisk | null =>
   (context.diskOf(processId(`${context.host}/containerd`)) as ContainerdDisk | undefined) ?? null
+
+/** A machine without a runtime, such as one of etcd, has the default profile. */
+export const profileOn = (context: Context): ClusterProfile => runtimeOf(context)?.profile ?? DEFAULT_PROFILE
 
 /** To look at. */
 export function filesOfMachine({ files }: SystemdDisk, runtime: ContainerdDisk | null): FileTree {
@@ -31,8 +36,6 @@ export function filesOfMachine({ files }: SystemdDisk, runtime: ContainerdDisk |
 
 /** A reader of the machine gets all its files, so they hold less of a log than `kubectl logs` does. */
 const LINES_OF_FILE = 200
-
-const FIRST_OF_PRACTICE = machineName({ naming: 'practice', role: 'control-plane', number: 1 })
 
 /** Machines that `/etc/hosts` names. */
 const MOST_NAMED = 15
@@ -48,15 +51,16 @@ export function givenFiles(
   context: Context,
   journal: readonly JournalEntry[],
 ): FileTree {
+  const { naming, hasSyslog, firstMachineAliases, scriptFolder } = profileOn(context)
+  const isFirst = hostname === machineName({ naming, role: 'control-plane', number: 1 })
+  const names = [hostname, ...(isFirst ? firstMachineAliases : [])].join(' ')
   const tree = treeOf({
     [KERNEL_LOG]: `[    0.000000] Linux version 6.12.57 (gcc 14.2.0)\n[    0.000000] Command line: BOOT_IMAGE=/vmlinuz root=/dev/sda1 ro\n${fromKernel(journal)}`,
-    ...(machineNamed(hostname)?.naming === 'practice'
-      ? { '/var/log/syslog': syslog(journal, hostname) }
-      : {}),
+    ...(hasSyslog ? { '/var/log/syslog': syslog(journal, hostname) } : {}),
     '/etc/hostname': `${hostname}\n`,
-    '/etc/hosts': `127.0.0.1\tlocalhost\n${address}\t${hostname}${alias(hostname)}\n${otherMachines(hostname, context)}`,
+    '/etc/hosts': `127.0.0.1\tlocalhost\n${address}\t${names}\n${otherMachines(hostname, context)}`,
     '/etc/resolv.conf': 'nameserver 127.0.0.53\n',
-    ...(hostname === FIRST_OF_PRACTICE ? { [`${placeOnDisk(SCRIPTS)}/`]: '' } : {}),
+    ...(isFirst && scriptFolder !== null ? { [`${placeOnDisk(scriptFolder)}/`]: '' } : {}),
     ...(runtime === null ? {} : podFiles(runtime, context)),
   })
   if (runtime === null) return tree
@@ -77,15 +81,12 @@ const fromKernel = (journal: readonly JournalEntry[]): string =>
     .map(({ at, text }) => `[${(at / 1_000_000).toFixed(6).padStart(12)}] ${text}\n`)
     .join('')
 
-/** Machines of practice platforms run rsyslog. */
+/** The journal as rsyslog writes it. */
 const syslog = (journal: readonly JournalEntry[], hostname: string): string =>
   journal
     .slice(-LINES_OF_FILE)
     .map((entry) => `${journalLine(entry, hostname)}\n`)
     .join('')
-
-/** Practice platforms call the machine at which one sits `host01`, too. */
-const alias = (hostname: string): string => (hostname === FIRST_OF_PRACTICE ? ' host01' : '')
 
 /** The lines of the other machines. An administrator of a large cluster has DNS for them. */
 const otherMachines = (hostname: string, context: Context): string =>

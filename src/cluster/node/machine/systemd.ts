@@ -6,9 +6,9 @@ import { micros, seconds } from '../../../kernel/micros.ts'
 import type { Context, Delivery, Message, ProcessId } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
 import { addressOfMachine } from '../../api/machine-names.ts'
+import { memoryBytesOf } from '../../api/profile.ts'
 import type { EtcdRequest, EtcdResponse } from '../../etcd/messages.ts'
 import { DISK_BYTES } from '../disk.ts'
-import { memoryOfMachine } from '../machine-size.ts'
 import { serviceRulesOf } from '../network/rules-in-force.ts'
 import type { CriRequestMessage, CriResult, CriResultMessage } from '../runtime/cri.ts'
 import { diskSpace } from '../runtime/programs/disk-use.ts'
@@ -25,7 +25,7 @@ import type {
   MachineView,
   UnitOrder,
 } from './machine-calls.ts'
-import { filesOfMachine, givenFiles, noteWritten, runtimeOf } from './machine-files.ts'
+import { filesOfMachine, givenFiles, noteWritten, profileOn, runtimeOf } from './machine-files.ts'
 import { processesOf, signalProcess } from './machine-processes.ts'
 import type { SystemdState } from './machine-state.ts'
 import { processOfUnit, unitsOf } from './units.ts'
@@ -130,7 +130,7 @@ function answerTo(
     case 'Journal':
       return { entries: journalOf(unitsOf(state.disk, context), call.unit, context) }
     case 'Installation':
-      return { files: installationFor(call, context) }
+      return { files: installationFor(call, profileOn(context), context) }
     case 'Members':
       return { members: etcdMembers(context) }
     case 'Rules':
@@ -145,7 +145,7 @@ function viewOf({ disk }: SystemdState, context: Context): MachineView {
   const role = kinds.includes('kube-apiserver') ? 'control-plane' : kinds.includes('etcd') ? 'etcd' : 'node'
   const machine = { hostname: context.host, address: addressOfMachine(context.host) }
   return {
-    ...{ ...machine, role, memory: memoryOfMachine(context.host), units },
+    ...{ ...machine, role, memory: memoryBytesOf(profileOn(context)), units },
     disk:
       runtime === null
         ? { bytes: DISK_BYTES, free: DISK_BYTES * 0.9 }

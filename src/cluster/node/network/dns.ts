@@ -2,10 +2,9 @@
 // after the DNS specification of Kubernetes 1.1.0. Outside the cluster there are a few names (`net/outside.ts`): a lookup of another one
 // ends with NXDOMAIN.
 
-import { publicAddress } from '../../../linux/sockets/internet.ts'
+import { isAddress, publicAddress } from '../../../linux/sockets/internet.ts'
 import type { DnsQuestion, DnsRecord } from '../../../linux/sockets/requests.ts'
 import type { Endpoint, EndpointSlice, Service } from '../../api/objects.ts'
-import { isAddress } from '../../network/addresses.ts'
 import type { Corefile } from './corefile.ts'
 
 /** The cluster's Services and their endpoints, by `namespace/name`. */

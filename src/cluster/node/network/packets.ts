@@ -5,12 +5,12 @@
 import type { Micros } from '../../../kernel/micros.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
 import type { Context, Delivery, Message, ProcessId } from '../../../kernel/process.ts'
-import { answerFromOutside, isOutside } from '../../../linux/sockets/internet.ts'
+import { answerFromOutside, isAddress, isOutside } from '../../../linux/sockets/internet.ts'
 import type { DnsAnswer, NetworkAnswer } from '../../../linux/sockets/requests.ts'
 import { addressOfMachine, DOCKER_HOST } from '../../api/machine-names.ts'
 import type { ResponseMessage } from '../../api/messages.ts'
 import { RULES_FILE } from '../../images/gateway/objects.ts'
-import { isAddress, machineAt, networkOf } from '../../network/addresses.ts'
+import { machineAt, networkOf } from '../../network/addresses.ts'
 import type {
   Asker,
   DnsQuery,

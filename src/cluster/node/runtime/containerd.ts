@@ -9,6 +9,7 @@ import type { TaskState } from '../../../kernel/task.ts'
 import { TaskRunner, taskTable } from '../../../kernel/task.ts'
 import { parentOf } from '../../../linux/files/files.ts'
 import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
+import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { fullImageName } from '../../images/index.ts'
 import type { CniResult, CniResultMessage } from '../cni/messages.ts'
 import type { WrittenMessage } from '../network/access-log.ts'
@@ -123,7 +124,7 @@ const runner = new TaskRunner<ContainerdState>({
 export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Message> = {
   kind: 'containerd',
   init(_id, config, start) {
-    const disk = (start.disk as ContainerdDisk | undefined) ?? emptyDisk()
+    const disk = (start.disk as ContainerdDisk | undefined) ?? emptyDisk(config.profile ?? DEFAULT_PROFILE)
     for (const image of config.images ?? []) disk.images[fullImageName(image)] ??= imageRecord(image)
     if (config.files !== undefined && disk.programs === null) {
       disk.programs = noPrograms()

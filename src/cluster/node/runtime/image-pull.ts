@@ -62,7 +62,11 @@ export function requestImage(
     return 'pending'
   }
   const misled = addressInHosts(state.disk, want.image)
-  const fails = want.fails || isUnreachable(context) || misled !== null || askRegistry(want.image) !== 'found'
+  const fails =
+    want.fails ||
+    isUnreachable(context) ||
+    misled !== null ||
+    askRegistry(want.image, state.disk.profile) !== 'found'
   const bytes = fails ? 0 : missingBytes(state.disk, want.image)
   context.cause = context.trace({
     type: 'runtime',

@@ -3,6 +3,7 @@ import type { IdMap } from '../../../kernel/collections/id-map.ts'
 import type { ProcessId } from '../../../kernel/process.ts'
 import type { TaskTable, Token } from '../../../kernel/task.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
+import type { ClusterProfile } from '../../api/profile.ts'
 import type { ToldImages } from '../../images/index.ts'
 import type { Asking } from '../../network/asking.ts'
 import type { Streams } from '../../network/visitors.ts'
@@ -18,6 +19,8 @@ export interface ContainerdConfig {
   readonly images?: readonly string[]
   /** The behaviour of unknown images, from `images.yaml`. */
   readonly told?: ToldImages
+  /** Default: `DEFAULT_PROFILE`. */
+  readonly profile?: ClusterProfile
   /** Files that kubeadm has written here, by their paths. Absent: this is no machine of its control plane. */
   readonly files?: Readonly<Record<string, FileEntry>>
 }

@@ -4,6 +4,7 @@
 import { remembering } from '../../../kernel/collections/remembering.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { ClusterProfile } from '../../api/profile.ts'
 import type { Behaviour } from '../../images/index.ts'
 import { digestOf, fullImageName, imageBytes, imageLayers, imageRepository } from '../../images/index.ts'
 import type {
@@ -38,6 +39,8 @@ export interface ContainerRecord {
 
 /** The values are frozen: a change makes a new record. */
 export interface ContainerdDisk {
+  /** From the config. It is on the disk because systemd, which has no config, reads it there. */
+  readonly profile: ClusterProfile
   readonly sandboxes: Map<string, SandboxRecord>
   readonly containers: Map<string, ContainerRecord>
   readonly images: Record<string, RuntimeImage>
@@ -52,7 +55,8 @@ export interface ContainerdDisk {
   programs: Programs | null
 }
 
-export const emptyDisk = (): ContainerdDisk => ({
+export const emptyDisk = (profile: ClusterProfile): ContainerdDisk => ({
+  profile,
   sandboxes: new Map(),
   containers: new Map(),
   images: {},

@@ -1,6 +1,6 @@
 // The cluster that an exercise asks for.
 
-import type { Topology } from '../../../cluster/world.ts'
+import type { ScenarioTopology } from '../../../session/cluster-profiles.ts'
 import type { Exercise } from './format/exercise.ts'
 
 /** As practice platforms set it up: one control plane with etcd on it, where the reader is root. */
@@ -15,5 +15,5 @@ export function topologyFor({ machines: { cluster, nodes }, night }: Pick<Exerci
     practice: true,
     ...(cluster === 'k3s' ? { k3s: true } : {}),
     ...(images.length > 0 ? { images: Object.fromEntries(images) } : {}),
-  } as const satisfies Topology
+  } as const satisfies ScenarioTopology
 }

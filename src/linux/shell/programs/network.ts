@@ -1,13 +1,11 @@
 // Programs that send network requests: `wget`, `nslookup`, `dig`, `host`, `getent`, `nc`, `ping`, `traceroute`. Each prints the answers in its own
 // words. `curl` has a file of its own.
 
-import { machineNameAt } from '../../../cluster/api/machine-names.ts'
-import { isAddress } from '../../../cluster/network/addresses.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { GROUPS_PATH, rowsAt, USERS_PATH } from '../../files/accounts.ts'
 import { addressIn, HOSTS } from '../../files/hosts-file.ts'
-import { isOutside } from '../../sockets/internet.ts'
+import { isAddress, isOutside } from '../../sockets/internet.ts'
 import type { DnsAnswer } from '../../sockets/requests.ts'
 import { readOptions } from '../options.ts'
 import type { LongProgram, Run } from '../program.ts'
@@ -216,6 +214,9 @@ const ping: LongProgram = function* (run) {
 /** 10.96.0.0/12. */
 const OF_SERVICES = /^10\.(?:9[6-9]|10\d|11[01])\./
 
+/** Containers have their addresses in 10.0.0.0/8, behind the bridge of their machine. */
+const BEHIND_BRIDGES = /^10\./
+
 /** The router of the network that an address is in, as `ip route` names it. */
 const gatewayOf = (address: string): string => address.replace(/\d+$/, '1')
 
@@ -236,8 +237,8 @@ const traceroute: LongProgram = function* (run) {
   yield* stdout.write(`traceroute to ${host} (${address}), ${most} hops max, 46 byte packets\n`)
   const took = OF_SERVICES.test(address) ? null : yield* roundTrip(address, wait)
   const isNear = gatewayOf(address) === gatewayOf(own) || address.startsWith('127.')
-  const isOfPod = !isOutside(address) && machineNameAt(address) === null
-  const beyond = took !== null && isOfPod ? [gatewayOf(address)] : []
+  const isBehindBridge = BEHIND_BRIDGES.test(address)
+  const beyond = took !== null && isBehindBridge ? [gatewayOf(address)] : []
   const way = [...(isNear ? [] : [gatewayOf(own), ...beyond]), ...(took === null ? [] : [address])]
   const hops = took === null ? most : Math.min(most, way.length)
   for (let hop = 1; hop <= hops; hop++) {

@@ -1,5 +1,3 @@
-// Programs that tell of the computer, its processes and its environment.
-import { machineNamed } from '../../../cluster/api/machine-names.ts'
 import { groupName, identityOf, identityText, userName } from '../../files/accounts.ts'
 import { readOptions } from '../options.ts'
 import { readPattern } from '../pattern.ts'
@@ -162,14 +160,10 @@ const mount: Program = (call) => {
   return 0
 }
 
-/** Exercises name the device that the machines of practice platforms have. */
-const deviceOf = ({ hostname }: Call['system']): string =>
-  machineNamed(hostname)?.naming === 'practice' ? 'enp1s0' : 'eth0'
-
 /** `ip addr`, `ip link` and `ip route`, for all devices or one. Nothing can be changed. */
 const addresses: Program = (call) => {
   const { address } = call.system
-  const own = deviceOf(call.system)
+  const own = call.system.networkDevice
   const [object = '', ...rest] = call.args.filter((word) => !word.startsWith('-'))
   const named = rest.filter((word) => !['show', 'list', 'ls', 'dev', 'default'].includes(word))
   const isKind = (kind: string): boolean => object !== '' && kind.startsWith(object)
@@ -207,7 +201,7 @@ const addresses: Program = (call) => {
 
 const ifconfig: Program = (call) => {
   const { address } = call.system
-  call.out = `${deviceOf(call.system).padEnd(10)}Link encap:Ethernet\n          inet addr:${address}  Bcast:${address.replace(/\d+$/, '255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1450  Metric:1\n\nlo        Link encap:Local Loopback\n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n`
+  call.out = `${call.system.networkDevice.padEnd(10)}Link encap:Ethernet\n          inet addr:${address}  Bcast:${address.replace(/\d+$/, '255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1450  Metric:1\n\nlo        Link encap:Local Loopback\n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n`
   return 0
 }
 

@@ -1,6 +1,6 @@
 // The kinds of the Gateway API, and NGINX Gateway Fabric: a controller with its server in one Pod, as up to version 1.6.
 
-import { LATER_TYPE } from '../../../cluster/images/gateway/objects.ts'
+import { LATER_TYPE } from '../../../cluster/api/add-ons.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { definitions, namespace } from './objects.ts'
 

@@ -10,7 +10,6 @@ import { usageIn } from '../../../cluster/api/stats.ts'
 import { api, hasMetrics, measure, summaryOf } from '../../../cluster/client/index.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { step } from '../../../linux/shell/system.ts'
 import { print, printError } from '../../shared/effects.ts'
 import { apiFailure, failure } from '../../shared/failure.ts'
 import { byText, items, json, nameOf, namespaceOf, text } from '../../shared/fields.ts'
@@ -61,8 +60,7 @@ export const top: Command = {
 }
 
 function* requireMetrics(): Task<void> {
-  if (!(yield* hasMetrics(yield* step(({ hostname }) => hostname))))
-    throw failure('Metrics API not available')
+  if (!(yield* hasMetrics())) throw failure('Metrics API not available')
 }
 
 interface Row {

@@ -1,7 +1,6 @@
 // A cluster that has come up, and a terminal at it, for tests of whole command lines.
 
 import { clusterNetwork } from '../../../cluster/network/network.ts'
-import type { Topology } from '../../../cluster/world.ts'
 import { buildCluster, definitions } from '../../../cluster/world.ts'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
@@ -11,6 +10,8 @@ import type { Delivery, ProcessDefinition } from '../../../kernel/process.ts'
 import { hostName, processId } from '../../../kernel/process.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { isMessage } from '../../../kernel/trace.ts'
+import type { ScenarioTopology } from '../../../session/cluster-profiles.ts'
+import { profileFor } from '../../../session/cluster-profiles.ts'
 import { runLine } from '../line.ts'
 import { terminalProcess } from '../terminal-process.ts'
 import type { OpenText } from '../terminal-state.ts'
@@ -38,10 +39,14 @@ export class Terminal {
   }
   readonly kernel = new Kernel(this.options)
 
-  constructor(nodes = 2, more: Partial<Topology> = {}) {
-    const boot = buildCluster(this.kernel, { controlPlanes: 1, etcd: 1, nodes, ...more })
+  constructor(nodes = 2, more: Partial<ScenarioTopology> = {}, profile = profileFor(more)) {
+    const boot = buildCluster(this.kernel, { controlPlanes: 1, etcd: 1, nodes, ...more }, profile)
     this.kernel.addHost(hostName('laptop'), 'client')
-    const config = { apiserver: processId('kube-apiserver-1'), user: 'kubernetes-admin' }
+    const config = {
+      apiserver: processId('kube-apiserver-1'),
+      user: 'kubernetes-admin',
+      profile: { ...profile, startsLoggedIn: false },
+    }
     if (!this.kernel.slots().some((slot) => slot.id === KUBECTL))
       this.kernel.spawn(KUBECTL, 'kubectl', hostName('laptop'), config, boot)
     this.run(30)

@@ -21,9 +21,9 @@ import type { Installation, ProcessView, Signal, System } from '../../../../linu
 import { AUDIENCE, boundToken } from '../../../api/account-token.ts'
 import { CLUSTER_CERTIFICATE } from '../../../api/cluster-authority.ts'
 import { DNS_ADDRESS } from '../../../api/kubelet-config.ts'
+import { memoryBytesOf } from '../../../api/profile.ts'
 import { SERVICE_ACCOUNT_PATH } from '../../../api/service-account.ts'
 import { imageFiles, installationOf } from '../../../images/index.ts'
-import { memoryOfMachine } from '../../machine-size.ts'
 import type { ContainerConfig, ContainerMount } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../store.ts'
@@ -243,6 +243,11 @@ export class ContainerSystem implements System {
     return this.sandbox?.status.ip ?? ''
   }
 
+  /** A Pod in the machine's network has the machine's name and device. */
+  get networkDevice(): string {
+    return this.hostname === this.context.host ? this.state.disk.profile.networkDevice : 'eth0'
+  }
+
   get installed(): Installation {
     return installationOf(this.container.status.image)
   }
@@ -275,7 +280,7 @@ export class ContainerSystem implements System {
   }
 
   get memory(): number {
-    return this.container.config?.memoryLimit ?? memoryOfMachine(this.context.host)
+    return this.container.config?.memoryLimit ?? memoryBytesOf(this.state.disk.profile)
   }
 
   get disk(): System['disk'] {

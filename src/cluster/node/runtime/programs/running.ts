@@ -12,6 +12,7 @@ import { FOREVER } from '../../../../linux/shell/programs/dates/durations.ts'
 import { isShell } from '../../../../linux/shell/shell-program.ts'
 import type { ProcessEnd, ProcessStart, ProgramEffect, Signal } from '../../../../linux/shell/system.ts'
 import { INTERRUPT } from '../../../../linux/shell/system.ts'
+import { ASK_PROFILE } from '../../../api/profile.ts'
 import { CONTAINER_PROGRAMS } from '../../../images/index.ts'
 import type { Caller } from '../caller.ts'
 import { askNetwork } from '../program-requests.ts'
@@ -120,6 +121,7 @@ function perform(
   context: Context,
   task: TaskState,
 ): Outcome {
+  if (given.effect === ASK_PROFILE.effect) return { value: state.disk.profile }
   const effect = given as ProgramEffect
   const program = programOf(state, task)
   switch (effect.effect) {

@@ -1,0 +1,46 @@
+// The profiles that a scenario's topology can choose: the default one, and those of the platforms that exercises are written for.
+import { INSTANCE_TYPE_LABEL } from '../cluster/api/labels.ts'
+import type { ClusterProfile } from '../cluster/api/profile.ts'
+import { DEFAULT_PROFILE } from '../cluster/api/profile.ts'
+import type { Topology } from '../cluster/world.ts'
+
+export interface ScenarioTopology extends Topology {
+  /** True for a cluster as practice platforms and exams have it. */
+  readonly practice?: boolean | undefined
+  /** True if that cluster says that it is k3s. */
+  readonly k3s?: boolean | undefined
+}
+
+/** A bare kubeadm cluster on small machines. Exercises count on these details, for example on the size for preemption. */
+export const PRACTICE_PROFILE: ClusterProfile = {
+  ...DEFAULT_PROFILE,
+  naming: 'compact',
+  machineSize: { cpus: 1, gibibytes: 2 },
+  networkDevice: 'enp1s0',
+  hasSyslog: true,
+  firstMachineAliases: ['host01'],
+  scriptFolder: '/var/run/kc-internal/scenario-service',
+  startsLoggedIn: true,
+  untaintsLoneControlPlane: true,
+  hasSmallSystemRequests: true,
+  servesAtMachineAddress: true,
+  hasKubeconfigsOnDisk: true,
+  allowsKubeadmChanges: true,
+  etcdPodActsOnMachine: true,
+  defaultStorageClass: 'local-path',
+  needsMetricsServer: true,
+  loadBalancers: 'address-pools',
+}
+
+/** k3s brings its own metrics-server and load balancer. */
+const K3S_PROFILE: ClusterProfile = {
+  ...PRACTICE_PROFILE,
+  controlPlaneLabels: { [INSTANCE_TYPE_LABEL]: 'k3s' },
+  needsMetricsServer: false,
+  loadBalancers: 'node-address',
+}
+
+export function profileFor({ practice, k3s }: Pick<ScenarioTopology, 'practice' | 'k3s'>): ClusterProfile {
+  if (practice !== true) return DEFAULT_PROFILE
+  return k3s === true ? K3S_PROFILE : PRACTICE_PROFILE
+}
