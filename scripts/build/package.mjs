@@ -36,12 +36,12 @@ function prepare() {
   if (page === undefined) run(vite, 'build', '--outDir', 'lib/page', '--logLevel', 'error')
   else cpSync(page, join(built, 'page'), { recursive: true })
   run(vite, 'build', '--config', 'scripts/build/command-line.config.ts', '--outDir', 'lib/cli')
-  run(vite, 'build', '--config', 'scripts/build/test-cluster.config.ts', '--outDir', 'lib/test-cluster')
+  run(vite, 'build', '--config', 'scripts/build/test-cluster.config.ts', '--outDir', 'lib/hosts/test-cluster')
   run(
     'typescript/bin/tsc',
     ...['src/hosts/test-cluster/playwright.ts', '--ignoreConfig', '--declaration', '--emitDeclarationOnly'],
     '--allowImportingTsExtensions',
-    ...['--outDir', 'lib/test-cluster', '--target', 'es2023', '--module', 'esnext'],
+    ...['--outDir', 'lib/hosts/test-cluster', '--target', 'es2023', '--module', 'esnext'],
     ...['--moduleResolution', 'bundler', '--types', 'node', '--skipLibCheck'],
   )
   const text = readFileSync(manifest, 'utf8')
