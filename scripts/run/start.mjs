@@ -43,7 +43,8 @@ const isFree = (port) =>
 /** The build needs about a gigabyte. A process of its own gives all of it back. */
 function buildPage() {
   const args = [join(root, 'node_modules', 'vite', 'bin', 'vite.js'), 'build', '--logLevel', 'warn']
-  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
+  // Warnings and errors go to stderr. On stdout, the service worker's build reports its progress at any log level.
+  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] })
   if (status !== 0) throw new Error('The page could not be built.')
 }
 
