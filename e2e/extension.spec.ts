@@ -83,7 +83,7 @@ function extend(root: string): void {
     'traffic: trafficView,': '\n  writes: writesView,',
   })
   add(root, 'panel', 'src/ui/panels/writes/writes-panel.tsx', 'src/ui/panels/index.ts', {
-    "import { checkPanels } from '../app/panel.ts'":
+    "import { checkPanels } from './shared/panel.ts'":
       "\nimport { WritesPanel } from './writes/writes-panel.tsx'",
     'checkPanels([': "\n  { id: 'writes', place: 'drawer', title: () => 'Writes', component: WritesPanel },",
   })

@@ -8,7 +8,8 @@ import { expect, test } from 'vitest'
 import { COMPILED } from '../build/unit-tests.ts'
 
 const root = join(import.meta.dirname, '../..')
-const NO_SOURCES = /^(\..*|node_modules|dist|lib|test-results)$/
+/** An example is a project of its own, which e2e/clients/package.test.ts installs and tests. */
+const NO_SOURCES = /^(\..*|node_modules|dist|lib|test-results|examples)$/
 
 /** A compiled test has the same name as its source. */
 const nameOf = (file: string): string =>
