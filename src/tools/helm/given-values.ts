@@ -1,13 +1,12 @@
 // The values that a line gives: files with `-f`, then `--set` and its relatives. Models pkg/cli/values/options.go.
 
 import type { Task } from '../../kernel/task.ts'
-import { loadedCode } from '../../kernel/task.ts'
 import { own, parseJson, setMember } from '../../linux/encodings/json.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import { step } from '../../linux/shell/system.ts'
+import { exampleAt } from '../downloads/index.ts'
 import type { GoMap, GoValue } from '../go-template/value.ts'
 import { isGoMap } from '../go-template/value.ts'
-import { pageAt } from '../programs/lazy.ts'
 import { YamlRefusal } from '../shared/bounded-yaml.ts'
 import type { FlagSpec } from '../shared/flags.ts'
 import { flag } from '../shared/flags.ts'
@@ -43,7 +42,7 @@ export function* givenValues({ flags, directory, stdin }: Invocation): Task<GoMa
 }
 
 function* fileText(directory: string, path: string): Task<string> {
-  const page = /^https?:/.test(path) ? pageAt(yield* loadedCode(), path) : undefined
+  const page = /^https?:/.test(path) ? exampleAt(path) : undefined
   if (typeof page === 'string') return page
   if (/^https?:/.test(path))
     throw new HelmError(`failed to fetch ${path} : ${page === null ? 'no route to host' : '404 Not Found'}`)

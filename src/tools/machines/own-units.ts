@@ -159,3 +159,9 @@ export const manageOwn = (
       .join('')
     return { said, exitCode: 0 }
   })
+
+/** Starts the unit unless it runs. False: there is no such unit, or it fails. */
+export function* startUnit(name: string): Task<boolean> {
+  const unit = (yield* ownUnits([])).find((one) => one.name === name)
+  return unit !== undefined && (yield* manageOwn(unit, 'start')).exitCode === 0
+}

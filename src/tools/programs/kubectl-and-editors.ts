@@ -9,7 +9,6 @@ import { joinPath } from '../../linux/files/files.ts'
 import { publishedPage } from '../../linux/files/published-page.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
 import { attemptAt } from '../../linux/shell/program.ts'
-import type { Streams } from '../../linux/shell/streams.ts'
 import { OpenInput } from '../../linux/shell/streams.ts'
 import type { System } from '../../linux/shell/system.ts'
 import { step } from '../../linux/shell/system.ts'
@@ -17,27 +16,13 @@ import { quotedIfNeeded } from '../../linux/shell/words/quoting.ts'
 import type { LaterParts } from '../kubectl/command.ts'
 import { isCommand, runKubectl } from '../kubectl/command-line.ts'
 import type { Files } from '../kubectl/manifests/files.ts'
-import type { ComputerEffect } from '../shared/effects.ts'
 import { editText } from '../shared/effects.ts'
+import { printedTo } from '../shared/printed-to.ts'
 import { LAZY_TOOLS, pageAt } from './lazy.ts'
 
 const MAX_WORDS = 1_000
 /** The most files to pass to kubectl. A line usually needs only a few. */
 const MAX_FILES = 200
-
-/** Sends the output of a command to the shell's streams. */
-export function* printedTo<R>(streams: Streams, task: Task<R>): Task<R> {
-  let next = task.next()
-  while (!next.done) {
-    const effect = next.value as ComputerEffect
-    if (effect.effect === 'print') {
-      yield* streams.stdout.write(effect.stdout)
-      yield* streams.stderr.write(effect.stderr)
-      next = task.next(undefined)
-    } else next = task.next(yield effect)
-  }
-  return next.value
-}
 
 /**
  * Collects the files for a command: first those that the words may name, then the working directory and the home directory. A

@@ -12,7 +12,7 @@ import { MACHINE_CODE } from '../../linux/shell/program.ts'
 import { PROGRAMS } from '../../linux/shell/programs/index.ts'
 import { crictl } from '../crictl/index.ts'
 import { DAEMON_FILES } from '../docker/on-machine/daemon.ts'
-import { CONTAINER_TOOLS } from '../docker/on-machine/index.ts'
+import { containerTools } from '../docker/on-machine/index.ts'
 import { ETCD_PROGRAMS } from '../etcdctl/index.ts'
 import { git } from '../git/index.ts'
 import { helm } from '../helm/index.ts'
@@ -26,6 +26,7 @@ import { file } from '../machines/file-types.ts'
 import { RULE_PROGRAMS } from '../machines/ipvsadm.ts'
 import { KERNEL_FILES, KERNEL_PROGRAMS } from '../machines/kernel-settings.ts'
 import { SERVER_PROGRAMS } from '../machines/local-servers.ts'
+import { startUnit } from '../machines/own-units.ts'
 import { SYSTEMD_PROGRAMS } from '../machines/systemctl.ts'
 import { APT_PROGRAMS } from '../packages/apt.ts'
 import { DPKG_PROGRAMS } from '../packages/dpkg.ts'
@@ -67,7 +68,7 @@ const MACHINE_PROGRAMS: Programs = {
     ...ROOT_PROGRAMS,
     ...{ ...CLIENT_PROGRAMS, ...SSH_PROGRAMS, ...SYSTEMD_PROGRAMS },
     ...{ ...ETCD_PROGRAMS, ...RULE_PROGRAMS, ...SERVER_PROGRAMS, ...CRON_PROGRAMS, crictl, helm, kubeadm },
-    ...{ ...APT_PROGRAMS, ...DPKG_PROGRAMS, ...CONTAINER_TOOLS, [CONVERT]: convert },
+    ...{ ...APT_PROGRAMS, ...DPKG_PROGRAMS, ...containerTools(startUnit), [CONVERT]: convert },
     ...{ python, python3: python, ...SNAP_PROGRAMS.long },
   },
   written: (words) => (words[0] === 'logout' ? ['exit', ...words.slice(1)] : words),

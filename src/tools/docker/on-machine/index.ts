@@ -5,7 +5,6 @@ import type { Task } from '../../../kernel/task.ts'
 import { WRITE } from '../../../linux/files/identity.ts'
 import type { LongProgram, Run } from '../../../linux/shell/program.ts'
 import { step } from '../../../linux/shell/system.ts'
-import { manageOwn, ownUnits } from '../../machines/own-units.ts'
 import { CommandFailure } from '../../shared/failure.ts'
 import type { FlagSpec, Flags } from '../../shared/flags.ts'
 import { firstWord, flag, parseFlags } from '../../shared/flags.ts'
@@ -18,6 +17,9 @@ import { pullImage } from './pulling.ts'
 import { cri, follow, RUN_FLAGS, remove, start, stop } from './running.ts'
 import type { LocalImage } from './store.ts'
 import { addImage, findContainer, findImage, removeImage, shortName } from './store.ts'
+
+/** Asks systemd to start a unit. False: there is no such unit, or it fails. */
+type StartUnit = (name: string) => Task<boolean>
 
 interface Command {
   readonly flags: readonly FlagSpec[]
@@ -203,7 +205,7 @@ function withoutGroup([group = '', verb = '', ...rest]: readonly string[]): read
 }
 
 /** `podman` needs no daemon. Docker's own is started by its socket, when a client connects. */
-function* reachDaemon(): Task<void> {
+function* reachDaemon(startUnit: StartUnit): Task<void> {
   const mayWrite = yield* step(({ files }) => {
     const socket = files.find(DOCKER_SOCKET)
     return socket === undefined ? undefined : files.may(socket, WRITE)
@@ -212,12 +214,10 @@ function* reachDaemon(): Task<void> {
     throw new CommandFailure(
       'permission denied while trying to connect to the docker API at unix:///var/run/docker.sock\n',
     )
-  const daemon = (yield* ownUnits([])).find(({ name }) => name === 'docker')
-  if (mayWrite === undefined || daemon === undefined || (yield* manageOwn(daemon, 'start')).exitCode !== 0)
-    throw new CommandFailure(NO_DAEMON)
+  if (mayWrite === undefined || !(yield* startUnit('docker'))) throw new CommandFailure(NO_DAEMON)
 }
 
-const containerTool: LongProgram = function* (run) {
+function* runCommand(run: Run, startUnit: StartUnit): Task<number> {
   const { name: program, args, streams } = run
   const [name = '', ...words] = withoutGroup(args)
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
@@ -227,7 +227,7 @@ const containerTool: LongProgram = function* (run) {
         `Error: unrecognized command \`${program} ${name}\`; there are ${Object.keys(COMMANDS).join(', ')}\n`,
         125,
       )
-    if (program === 'docker' && name !== 'version') yield* reachDaemon()
+    if (program === 'docker' && name !== 'version') yield* reachDaemon(startUnit)
     const at = command.isRunner === true ? firstWord(words, command.flags) : -1
     const { args: own, flags } = parseFlags(
       `${program} ${name}`,
@@ -243,6 +243,8 @@ const containerTool: LongProgram = function* (run) {
   }
 }
 
-export const CONTAINER_TOOLS: Readonly<Record<string, LongProgram>> = {
-  ...{ docker: containerTool, podman: containerTool },
+/** `docker` and `podman`. A request to Docker's socket makes systemd start the daemon. */
+export function containerTools(startUnit: StartUnit): Readonly<Record<string, LongProgram>> {
+  const program: LongProgram = (run) => runCommand(run, startUnit)
+  return { docker: program, podman: program }
 }

@@ -1,0 +1,19 @@
+// Connects a command that prints by effects to the streams of the shell that runs it.
+
+import type { Task } from '../../kernel/task.ts'
+import type { Streams } from '../../linux/shell/streams.ts'
+import type { ComputerEffect } from './effects.ts'
+
+/** Sends the output of a command to the shell's streams. */
+export function* printedTo<R>(streams: Streams, task: Task<R>): Task<R> {
+  let next = task.next()
+  while (!next.done) {
+    const effect = next.value as ComputerEffect
+    if (effect.effect === 'print') {
+      yield* streams.stdout.write(effect.stdout)
+      yield* streams.stderr.write(effect.stderr)
+      next = task.next(undefined)
+    } else next = task.next(yield effect)
+  }
+  return next.value
+}
