@@ -14,7 +14,6 @@ import { crictl } from '../crictl/index.ts'
 import { DAEMON_FILES } from '../docker/on-machine/daemon.ts'
 import { containerTools } from '../docker/on-machine/index.ts'
 import { ETCD_PROGRAMS } from '../etcdctl/index.ts'
-import { git } from '../git/index.ts'
 import { helm } from '../helm/index.ts'
 import { jq } from '../jq/index.ts'
 import { kubeadm } from '../kubeadm/index.ts'
@@ -32,7 +31,6 @@ import { APT_PROGRAMS } from '../packages/apt.ts'
 import { DPKG_PROGRAMS } from '../packages/dpkg.ts'
 import { KUBERNETES, SOURCE_FILE, sourceLine } from '../packages/repositories.ts'
 import { MICROK8S, SNAP_PROGRAMS } from '../packages/snaps.ts'
-import { python } from '../python/index.ts'
 import { ConnectionLost } from '../shared/ask-machine.ts'
 import { onMachine } from '../ssh/on-machine.ts'
 import type { Equipment } from '../ssh/ssh.ts'
@@ -60,7 +58,6 @@ const MACHINE_PROGRAMS: Programs = {
     file,
     jq,
     yq,
-    git,
     ...SNAP_PROGRAMS.quick,
   },
   long: {
@@ -69,7 +66,7 @@ const MACHINE_PROGRAMS: Programs = {
     ...{ ...CLIENT_PROGRAMS, ...SSH_PROGRAMS, ...SYSTEMD_PROGRAMS },
     ...{ ...ETCD_PROGRAMS, ...RULE_PROGRAMS, ...SERVER_PROGRAMS, ...CRON_PROGRAMS, crictl, helm, kubeadm },
     ...{ ...APT_PROGRAMS, ...DPKG_PROGRAMS, ...containerTools(startUnit), [CONVERT]: convert },
-    ...{ python, python3: python, ...SNAP_PROGRAMS.long },
+    ...SNAP_PROGRAMS.long,
   },
   written: (words) => (words[0] === 'logout' ? ['exit', ...words.slice(1)] : words),
 }

@@ -99,6 +99,10 @@ describe('the set-up', () => {
 
 it.each([
   ['helmfile sync', 'helmfile'],
+  ['git init', 'git'],
+  ['apt-get install -y git; git init', 'git'],
+  ["echo '{}' | python3 -m json.tool", 'python3'],
+  [`printf '#!/usr/bin/env python3\\nprint(1)\\n' > a.py; chmod +x a.py; ./a.py`, 'python3'],
   ['kubectl get gadgets', 'gadgets'],
 ])('"%s" asks for something that is not there', (solution, missing) => {
   expect(run('true', solution).missing).toEqual([missing])
