@@ -2,6 +2,8 @@
 
 const COMPLAINTS = [
   /^(?:\S+: )?(?:line \d+: )?(?:\d+: )?([\w./-]+): (?:command )?not found$/gm,
+  // A script names its interpreter as in `#!/usr/bin/env python3`.
+  /^env: ['‘]?([\w./-]+)['’]?: No such file or directory$/gm,
   /the server doesn't have a resource type "([^"]+)"/g,
   /no matches for kind "([^"]+)"/g,
 ]
