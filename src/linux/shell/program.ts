@@ -46,7 +46,7 @@ export class Call {
 
   constructor(
     [name = '', ...args]: readonly string[],
-    { environment, directory, dialect }: Place,
+    { environment, directory, dialect }: Pick<Place, 'environment' | 'directory' | 'dialect'>,
     system: System,
     input: string | null,
     given: ReadonlyMap<string, string> = new Map(),

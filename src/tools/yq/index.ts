@@ -1,163 +1,193 @@
 // `yq`, the one of Mike Farah, which reads and changes YAML: `yq '.spec.replicas' web.yaml`, `yq -i '.spec.replicas = 3' web.yaml`.
-import { isScalar, Scalar } from 'yaml'
+// It is a thin layer: the package `yaml` reads and writes the documents, and jq runs the expression.
+// Left out: `eval-all`, formats other than YAML and JSON, and the operators for comments, styles and anchors.
+import { isNode, isScalar } from 'yaml'
+import type { Json } from '../../linux/encodings/json.ts'
 import { FileFailure } from '../../linux/files/files.ts'
 import type { Options } from '../../linux/shell/options.ts'
 import { readOptions } from '../../linux/shell/options.ts'
-import type { Call, Program } from '../../linux/shell/program.ts'
-import type { YamlTree } from '../shared/bounded-yaml.ts'
-import { readYamlTrees, YamlRefusal } from '../shared/bounded-yaml.ts'
-import type { Source } from './candidate.ts'
-import { Candidate, isTrue } from './candidate.ts'
-import { evaluate } from './evaluate.ts'
-import type { Expression } from './expression.ts'
-import { ExpressionError, parseExpression } from './expression.ts'
-import { AS_WRITTEN, textOf } from './nodes.ts'
-import { asPretty, jsonText, yamlText } from './printing.ts'
-import type { Scope } from './scope.ts'
+import type { Program } from '../../linux/shell/program.ts'
+import { Call } from '../../linux/shell/program.ts'
+import { jq } from '../jq/index.ts'
+import { unfitAsJson, YamlRefusal } from '../shared/bounded-yaml.ts'
+import { items } from '../shared/fields.ts'
+import type { Source } from './documents.ts'
+import { createNode, readDocuments, updateNode, yamlText } from './documents.ts'
+import { errorOf, isUpdate, jqProgram, unsupported, YqError } from './expression.ts'
 
 const VERSION = 'yq (https://github.com/mikefarah/yq/) version v4.44.3\n'
-const COMMANDS = ['eval', 'e', 'eval-all', 'ea']
-const EFFORT = 2_000_000
 
-const LONG = {
-  ...{
-    inplace: 'i',
-    'null-input': 'n',
-    'output-format': 'o',
-    'input-format': 'p',
-    prettyPrint: 'P',
-    indent: 'I',
-  },
-  ...{
-    'exit-status': 'e',
-    'no-doc': 'N',
-    unwrapScalar: 'r',
-    colors: 'C',
-    'no-colors': 'M',
-    tojson: 'j',
-    version: 'V',
-  },
-  ...{ expression: 'x', 'from-file': 'f', help: 'h', verbose: 'v' },
+const LONG_FLAGS = {
+  inplace: 'i',
+  'null-input': 'n',
+  'output-format': 'o',
+  'input-format': 'p',
+  prettyPrint: 'P',
+  indent: 'I',
+  'exit-status': 'e',
+  'no-doc': 'N',
+  unwrapScalar: 'r',
+  colors: 'C',
+  'no-colors': 'M',
+  tojson: 'j',
+  version: 'V',
+  expression: 'x',
+  'from-file': 'f',
+  help: 'h',
+  verbose: 'v',
 }
 
-/** A problem that yq reports before it ends. */
-class Problem extends Error {}
+interface Input extends Source {
+  readonly documentIndex: number
+  readonly fileIndex: number
+}
 
-function textAt(call: Call, name: string): string {
+interface Result {
+  readonly value: Json
+  readonly input: Input
+  /** Where the value lies in the input. Undefined: the expression has computed it. */
+  readonly path: readonly Json[] | undefined
+}
+
+const NULL_INPUT: Input = { value: null, tree: null, documentIndex: 0, fileIndex: 0 }
+
+function readFile(call: Call, name: string): string {
   if (name === '-') return call.stdin
   try {
     return call.system.files.read(call.path(name))
   } catch (error) {
-    if (error instanceof FileFailure) throw new Problem(`open ${name}: ${error.message.toLowerCase()}`)
+    if (error instanceof FileFailure) throw new YqError(`open ${name}: ${error.message.toLowerCase()}`)
     throw error
   }
 }
 
-function treesIn(call: Call, name: string): readonly YamlTree[] {
+function parse(text: string, name: string): readonly Source[] {
   try {
-    return [...readYamlTrees(textAt(call, name), AS_WRITTEN)]
+    return readDocuments(text)
   } catch (error) {
     if (error instanceof YamlRefusal)
-      throw new Problem(`bad file '${name}': yaml: line ${error.line}: ${error.message}`)
+      throw new YqError(`bad file '${name}': yaml: line ${error.line}: ${error.message}`)
     throw error
   }
 }
 
-const candidatesIn = (call: Call, names: readonly string[]): readonly Candidate[] =>
-  names.flatMap((file, fileIndex) =>
-    treesIn(call, file).map((tree, document) => {
-      const source: Source = { tree, document, file, fileIndex }
-      return new Candidate(tree.contents ?? new Scalar(null), source)
-    }),
-  )
-
-/** The expression and the names of the files. The first word is the expression unless a file has this name. */
-function readWords(
-  call: Call,
-  options: Options,
-): { readonly text: string; readonly names: readonly string[] } {
+/** The first word is the expression, unless a file has this name. */
+function readWords(call: Call, options: Options): { expression: string; files: readonly string[] } {
   const words = options.rest
-  const given = options.get('x') ?? (options.has('f') ? textAt(call, options.get('f') ?? '') : undefined)
-  if (given !== undefined) return { text: given, names: words }
-  const [first = ''] = words
+  const given = options.get('x') ?? (options.has('f') ? readFile(call, options.get('f') ?? '') : undefined)
+  if (given !== undefined) return { expression: given, files: words }
+  const [first = '.', ...others] = words
   const isFile = first === '-' || call.find(first)?.kind === 'file'
-  return words.length === 0 || isFile ? { text: '.', names: words } : { text: first, names: words.slice(1) }
+  return isFile ? { expression: '.', files: words } : { expression: first, files: others }
 }
 
 /** The value of a flag, which may have a sign before it: `-o=json`. */
-const valueOfFlag = (options: Options, name: string): string => (options.get(name) ?? '').replace(/^=/, '')
+const flagValue = (options: Options, name: string): string => (options.get(name) ?? '').replace(/^=/, '')
 
-function printed(results: readonly Candidate[], options: Options): string {
-  const isJson = options.has('j') || valueOfFlag(options, 'o').startsWith('j')
-  const indent = /^\d$/.test(valueOfFlag(options, 'I')) ? Number(valueOfFlag(options, 'I')) : 2
-  const isRaw = valueOfFlag(options, 'r') !== 'false'
-  let text = ''
-  let before: Candidate | null = null
-  for (const one of results) {
-    const isOther =
-      before !== null &&
-      (before.source.document !== one.source.document || before.source.fileIndex !== one.source.fileIndex)
-    if (isOther && !isJson && !options.has('N')) text += '---\n'
-    before = one
-    const { target } = one
-    if (isJson) text += jsonText(one, indent)
-    else if (isScalar(target) && isRaw) text += `${textOf(target)}\n`
-    else text += yamlText(options.has('P') ? asPretty(one.node) : one.node, indent)
-  }
-  return text
+function evaluate(call: Call, expression: string, inputs: readonly Input[]): readonly Result[] {
+  const program = jqProgram(expression, {
+    environment: call.environment,
+    parse: (text) => parse(text, '-')[0]?.value ?? null,
+    read: (path) => readFile(call, path),
+  })
+  const stdin = inputs.map((one) => JSON.stringify([one.value, one.documentIndex, one.fileIndex])).join('\n')
+  const inner = new Call(['jq', '-c', program], call, call.system, stdin)
+  // After an error jq goes on with the next document, and its exit code is that of the last one.
+  if (jq(inner) !== 0 || inner.err !== '') throw errorOf(inner.err)
+  const lines = inner.out.split('\n')
+  return inputs.flatMap((input, i) => {
+    const answer: Json = JSON.parse(lines[i] || 'null')
+    const problem = unfitAsJson(answer)
+    if (problem !== null) throw new YqError(`bad result: ${problem}`)
+    const paths = items(answer, 'paths')
+    return items(answer, 'values').map((value, at) => ({
+      value,
+      input,
+      path: at < paths.length ? items(paths, at) : undefined,
+    }))
+  })
 }
 
-function results(
-  expression: Expression,
-  candidates: readonly Candidate[],
-  scope: Scope,
-): readonly Candidate[] {
-  if (scope.isTogether) return evaluate(expression, candidates, scope)
-  return candidates.flatMap((one) => evaluate(expression, [one], scope))
+function printResult({ value, input, path }: Result, options: Options, keepsDocument: boolean): string {
+  const indent = /^\d$/.test(flagValue(options, 'I')) ? Number(flagValue(options, 'I')) : 2
+  const isJson = options.has('j') || flagValue(options, 'o').startsWith('j')
+  const unwraps = options.has('r') ? flagValue(options, 'r') !== 'false' : !isJson
+  if (unwraps && typeof value === 'string') return `${value}\n`
+  if (isJson) return `${JSON.stringify(value, null, indent)}\n`
+  const { tree } = input
+  const found = path === undefined ? undefined : tree?.getIn(path, true)
+  if (unwraps && (typeof value !== 'object' || value === null))
+    return `${isScalar(found) ? (found.source ?? value) : value}\n`
+  const isWhole = path === undefined ? keepsDocument : path.length === 0
+  const node = isWhole
+    ? updateNode(tree?.contents, input.value, value)
+    : isNode(found)
+      ? found
+      : createNode(value)
+  return yamlText(
+    node,
+    isWhole ? tree : null,
+    indent,
+    options.has('P') || flagValue(options, 'p').startsWith('j'),
+  )
 }
 
-function run(call: Call): number {
-  const [command = ''] = call.args
-  const hasCommand = COMMANDS.includes(command)
-  const options = readOptions(call.args.slice(hasCommand ? 1 : 0), 'ino:p:PI:eNr::CMjVf:hv', LONG, 'x:')
-  if (options.unknown !== '')
-    throw new Problem(
-      options.unknown.startsWith('--')
-        ? `unknown flag: ${options.unknown}`
-        : `unknown shorthand flag: '${options.unknown}' in -${options.unknown}`,
-    )
+function printResults(results: readonly Result[], options: Options, keepsDocument: boolean): string {
+  const hasSeparators = !options.has('N') && !options.has('j') && !flagValue(options, 'o').startsWith('j')
+  return results
+    .map((result, i) => {
+      const startsDocument = i > 0 && results[i - 1]?.input !== result.input
+      return (hasSeparators && startsDocument ? '---\n' : '') + printResult(result, options, keepsDocument)
+    })
+    .join('')
+}
+
+function readFlags([command = '', ...rest]: readonly string[]): Options {
+  if (command === 'eval-all' || command === 'ea') throw unsupported('eval-all')
+  const words = ['eval', 'e', ''].includes(command) ? rest : [command, ...rest]
+  const options = readOptions(words, 'ino:p:PI:eNr::CMjVf:hv', LONG_FLAGS, 'x:')
+  const { unknown } = options
+  if (unknown.startsWith('--')) throw new YqError(`unknown flag: ${unknown}`)
+  if (unknown !== '') throw new YqError(`unknown shorthand flag: '${unknown}' in -${unknown}`)
+  for (const format of [flagValue(options, 'o'), flagValue(options, 'p')])
+    if (!/^(?:|a|auto|y|ya?ml|j|json)$/.test(format)) throw unsupported(`the format ${format}`)
+  return options
+}
+
+function run(call: Call): void {
+  const options = readFlags(call.args)
   if (options.has('V')) {
     call.out = VERSION
-    return 0
+    return
   }
-  const { text, names } = readWords(call, options)
-  const expression = parseExpression(text)
-  const scope: Scope = {
-    variables: new Map(),
-    environment: call.environment,
-    read: (path) => (call.find(path)?.kind === 'file' ? textAt(call, path) : null),
-    effort: { left: EFFORT },
-    isTogether: command === 'eval-all' || command === 'ea',
-  }
-  const nothing = new Candidate(new Scalar(null), { tree: null, document: 0, file: '', fileIndex: 0 })
-  const isInPlace = options.has('i')
-  const files = options.has('n') ? [] : names.length === 0 ? ['-'] : names
-  if (isInPlace && files.length === 0)
-    throw new Problem('write in place flag only applicable when giving an expression and at least one file')
-  const candidates = files.length === 0 ? [nothing] : candidatesIn(call, files)
-  const found = results(expression, candidates, scope)
-  const output = printed(found, options)
-  if (isInPlace) call.system.files.write(call.path(files[0] ?? ''), output)
+  const { expression, files } = readWords(call, options)
+  const [target] = files
+  if (options.has('i') && target === undefined)
+    throw new YqError('write in place flag only applicable when giving an expression and at least one file')
+  const names = options.has('n') ? [] : target === undefined ? ['-'] : files
+  const inputs = names.flatMap((name, fileIndex) =>
+    parse(readFile(call, name), name).map((source, documentIndex) => ({
+      ...source,
+      documentIndex,
+      fileIndex,
+    })),
+  )
+  // An empty file is a null, too, so that an assignment can fill it.
+  const isEmpty = inputs.length === 0 && (options.has('n') || isUpdate(expression))
+  const results = evaluate(call, expression, isEmpty ? [NULL_INPUT] : inputs)
+  const output = printResults(results, options, isUpdate(expression))
+  if (options.has('i')) call.system.files.write(call.path(target ?? ''), output)
   else call.out = output
-  if (!options.has('e') || found.some(isTrue)) return 0
-  throw new Problem('no matches found')
+  if (options.has('e') && results.every(({ value }) => value === null || value === false))
+    throw new YqError('no matches found')
 }
 
 export const yq: Program = (call) => {
   try {
-    return run(call)
+    run(call)
+    return 0
   } catch (error) {
-    if (!(error instanceof Problem || error instanceof ExpressionError)) throw error
+    if (!(error instanceof YqError)) throw error
     call.err += `Error: ${error.message}\n`
     return 1
   }

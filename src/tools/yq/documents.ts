@@ -1,0 +1,102 @@
+// Reads and writes the documents of yq. jq sees only their values, so this file carries comments, quotes and the order of keys over
+// from the source to the result.
+import type { Node, SchemaOptions } from 'yaml'
+import { Document, isAlias, isCollection, isMap, isNode, isScalar, isSeq, Pair, Scalar, visit } from 'yaml'
+import type { Json } from '../../linux/encodings/json.ts'
+import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
+import type { YamlTree } from '../shared/bounded-yaml.ts'
+import { readYaml, readYamlTrees } from '../shared/bounded-yaml.ts'
+import { at } from '../shared/fields.ts'
+
+/** Numbers are written as they were read. Otherwise the mode `0644` would become `644`, which means something else to Kubernetes. */
+const OPTIONS: SchemaOptions = {
+  merge: true,
+  customTags: (tags) =>
+    tags.map((tag) => {
+      if (typeof tag === 'string' || tag.collection !== undefined || !/:(?:int|float)$/.test(tag.tag))
+        return tag
+      return { ...tag, stringify: ({ source, value }: Scalar) => source ?? String(value) }
+    }),
+}
+
+export interface Source {
+  readonly value: Json
+  /** Null: there is no text, as with `--null-input`. */
+  readonly tree: YamlTree | null
+}
+
+/** @throws {YamlRefusal} at the first error */
+export function readDocuments(text: string): readonly Source[] {
+  const trees = [...readYamlTrees(text, OPTIONS)]
+  return [...readYaml(text, OPTIONS, false)].map(({ value }, i) => ({
+    value: value as Json,
+    tree: trees[i] ?? null,
+  }))
+}
+
+export const createNode = (value: Json): Node => new Document(null, OPTIONS).createNode(value)
+
+/** A node for the value `after`. It reuses all that is unchanged in `node`, whose value is `before`. */
+export function updateNode(node: unknown, before: Json | undefined, after: Json): Node {
+  if (!isNode(node)) return createNode(after)
+  if (JSON.stringify(before) === JSON.stringify(after)) return node
+  const copy = node.clone()
+  if (isMap(copy) && isJsonObject(after)) {
+    const pairs = new Map(copy.items.map((pair) => [String(pair.key), pair]))
+    const keys = new Set([...pairs.keys(), ...Object.keys(after)].filter((key) => Object.hasOwn(after, key)))
+    copy.flow = copy.flow === true && pairs.size > 0
+    copy.items = [...keys].map((key) => {
+      const pair = pairs.get(key)
+      return new Pair(
+        pair?.key ?? createNode(key),
+        updateNode(pair?.value, at(before, key), after[key] ?? null),
+      )
+    })
+    return copy
+  }
+  if (isSeq(copy) && isJsonArray(after) && before !== undefined && isJsonArray(before)) {
+    const old = copy.items
+    // Items keep their places in a list of the same length. Otherwise they are recognised by their values.
+    const places = new Map(before.map((item, i) => [JSON.stringify(item), i]))
+    copy.flow = copy.flow === true && old.length > 0
+    copy.items = after.map((item, i) => {
+      const place = after.length === before.length ? i : (places.get(JSON.stringify(item)) ?? -1)
+      return updateNode(old[place], before[place], item)
+    })
+    return copy
+  }
+  const created = createNode(after)
+  if (isScalar(created) && isScalar(node) && typeof after === 'string' && node.type?.startsWith('QUOTE'))
+    created.type = node.type
+  if (!isAlias(created) && node.anchor !== undefined) created.anchor = node.anchor
+  return Object.assign(created, { comment: node.comment, commentBefore: node.commentBefore })
+}
+
+/**
+ * Writes a node as yq does: with its comments, and without empty lines.
+ * @param tree its comments go around the node, if the node stands for the whole document
+ * @param isPretty true: block style everywhere, and no needless quotes
+ */
+export function yamlText(node: Node, tree: YamlTree | null, indent: number, isPretty: boolean): string {
+  const document = new Document(node.clone(), OPTIONS)
+  document.commentBefore = tree?.commentBefore ?? null
+  document.comment = tree?.comment ?? null
+  visit(document, (_key, one) => {
+    if (isNode(one)) one.spaceBefore = false
+    if (isPretty && isCollection(one)) one.flow = false
+    // Kubernetes reads YAML 1.1, in which these words are booleans unless they have quotes.
+    if (
+      isPretty &&
+      isScalar(one) &&
+      one.type?.startsWith('QUOTE') &&
+      !/^(?:y|yes|n|no|on|off)$/i.test(String(one.value))
+    )
+      one.type = String(one.value).includes('\n') ? Scalar.BLOCK_LITERAL : Scalar.PLAIN
+  })
+  return document.toString({
+    indent: Math.max(1, indent),
+    lineWidth: 0,
+    flowCollectionPadding: false,
+    verifyAliasOrder: false,
+  })
+}
