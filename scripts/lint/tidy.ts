@@ -29,11 +29,15 @@ const clocks = [
 /** Tests in other folders drive real browsers and programs, and may report how long those took. */
 const unitTestFolders = ['src/', 'scripts/']
 
-/** Pages of the web keep the names that they have there. */
-const namedByOthers = 'src/tools/downloads/documentation/'
+/** Pages of the web keep the names that they have there, and Helm prescribes the names in a chart. */
+const namedByOthers = [
+  'src/tools/downloads/documentation/',
+  'src/tools/helm/published/charts/',
+  'src/tools/helm/published/shared/',
+]
 
 function checkName(path: string): readonly string[] {
-  if (path.startsWith(namedByOthers)) return []
+  if (namedByOthers.some((folder) => path.startsWith(folder))) return []
   return path.split('/').flatMap((segment) => {
     const stem = segment.split('.')[0] ?? ''
     if (segment === 'README.md') return []

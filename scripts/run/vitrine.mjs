@@ -49,7 +49,9 @@ function keyOfSources(planted) {
   for (const source of sources) {
     const directory = join(root, 'src', source)
     const entries = readdirSync(directory, { recursive: true, withFileTypes: true })
-    const files = entries.filter((entry) => entry.isFile() && /(?<!\.test)\.(ts|yaml)$/.test(entry.name))
+    const files = entries.filter(
+      (entry) => entry.isFile() && /(?<!\.test)\.(ts|yaml|tpl|txt)$/.test(entry.name),
+    )
     for (const path of files.map(({ parentPath, name }) => join(parentPath, name)).sort()) add(path)
   }
   return hash.digest('hex').slice(0, 16)

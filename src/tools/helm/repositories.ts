@@ -13,9 +13,8 @@ import { fitsVersion } from './chart/dependencies.ts'
 import type { Invocation } from './command.ts'
 import { HelmError } from './errors.ts'
 import { yamlIn } from './functions/encodings.ts'
-import { chartsAt } from './published/index.ts'
-import type { PublishedChart } from './published/parts.ts'
-import { filesOf } from './published/parts.ts'
+import type { PublishedChart } from './published/index.ts'
+import { chartsAt, filesOf } from './published/index.ts'
 
 export const REPOSITORY_FLAGS: readonly FlagSpec[] = [
   ...['version', 'repo', 'username', 'password', 'ca-file'].map((name) => flag(name)),

@@ -124,7 +124,7 @@ tolerations: []
 affinity: {}
 `
 
-export const helpers = (name: string): string => `{{/* The chart's name, or the one that replaces it. */}}
+const helpers = (name: string): string => `{{/* The chart's name, or the one that replaces it. */}}
 {{- define "${name}.name" -}}
 {{- .Values.nameOverride | default .Chart.Name | trunc 63 | trimSuffix "-" }}
 {{- end }}

@@ -1,0 +1,23 @@
+controller:
+  kind: deployment
+  replicaCount: 1
+  image:
+    registry: registry.k8s.io
+    image: ingress-nginx/controller
+    tag: ""
+  ingressClass:
+    name: nginx
+    create: true
+  service:
+    type: LoadBalancer
+    annotations: {}
+    ports:
+      http: 80
+      https: 443
+    nodePorts:
+      http: ""
+      https: ""
+  resources: {}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}

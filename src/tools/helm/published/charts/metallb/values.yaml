@@ -1,0 +1,15 @@
+replicaCount: 1
+image:
+  repository: quay.io/metallb/controller
+  tag: ""
+  pullPolicy: IfNotPresent
+serviceAccount:
+  create: true
+service:
+  type: ClusterIP
+  port: 443
+resources: {}
+nodeSelector: {}
+tolerations: []
+affinity: {}
+args: []

@@ -1,0 +1,5 @@
+service:
+  type: LoadBalancer
+nginx:
+  service:
+    type: LoadBalancer

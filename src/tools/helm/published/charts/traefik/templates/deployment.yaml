@@ -1,0 +1,45 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ include "chart.fullname" . }}
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "chart.partLabels" (dict "root" .) | nindent 4 }}
+spec:
+  replicas: {{ .Values.deployment.replicas }}
+  selector:
+    matchLabels:
+      {{- include "chart.partSelector" (dict "root" .) | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "chart.partLabels" (dict "root" .) | nindent 8 }}
+    spec:
+      {{- with .Values.nodeSelector }}
+      nodeSelector: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.tolerations }}
+      tolerations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.affinity }}
+      affinity: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      containers:
+      - name: {{ .Chart.Name }}
+        image: "{{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+        {{- if kindIs "map" .Values.image }}
+        {{- with .Values.image.pullPolicy }}
+        imagePullPolicy: {{ . }}
+        {{- end }}
+        {{- end }}
+        args:
+        - --entryPoints.web.address=:{{ .Values.ports.web.port }}/tcp
+        - --entryPoints.websecure.address=:{{ .Values.ports.websecure.port }}/tcp
+        ports:
+        - name: web
+          containerPort: {{ .Values.ports.web.port }}
+        - name: websecure
+          containerPort: {{ .Values.ports.websecure.port }}
+        {{- with .Values.resources }}
+        resources: {{- toYaml . | nindent 10 }}
+        {{- end }}
