@@ -74,7 +74,7 @@ export const layers: readonly Layer[] = [
   {
     path: 'src/linux/',
     imports: ['src/kernel/'],
-    packages: ['unbash', '@noble/hashes', 'fflate'],
+    packages: ['unbash', '@noble/hashes', '@scure/base', 'fflate'],
     why: 'A shell and its programs are the same in a container and on a machine, so they know neither.',
   },
   {

@@ -1,22 +1,10 @@
 // Base64 of texts, as the data of Secrets has it: the bytes are those of UTF-8.
 
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-
-/** Two digits for each number of 12 bits. */
-const PAIRS = [...ALPHABET].flatMap((first) => [...ALPHABET].map((second) => first + second))
+import { base64 } from '@scure/base'
 
 export const encodeBase64 = (text: string): string => encodeBytes(utf8(text))
 
-export function encodeBytes(bytes: readonly number[]): string {
-  const groups: string[] = []
-  for (let i = 0; i < bytes.length; i += 3) {
-    const group = ((bytes[i] ?? 0) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0)
-    groups.push(PAIRS[group >> 12] ?? '', PAIRS[group & 0xfff] ?? '')
-  }
-  const missing = (3 - (bytes.length % 3)) % 3
-  const text = groups.join('')
-  return text.slice(0, text.length - missing) + '='.repeat(missing)
-}
+export const encodeBytes = (bytes: readonly number[]): string => base64.encode(Uint8Array.from(bytes))
 
 /** Undefined where the text is no base64. */
 export function decodeBase64(text: string): string | undefined {
@@ -33,15 +21,9 @@ export function decodeBytes(text: string): number[] | undefined {
   const [, plain = '', padding = ''] = /^([A-Za-z0-9+/]*)(={0,2})$/.exec(digits) ?? [undefined, '', '-']
   const isWhole = padding === '' ? plain.length % 4 !== 1 : digits.length % 4 === 0
   if (padding === '-' || !isWhole) return undefined
-  const bytes: number[] = []
-  let held = 0
-  for (let i = 0; i < plain.length; i++) {
-    held = ((held << 6) | ALPHABET.indexOf(plain.charAt(i))) & 0xffffff
-    // Each digit but the first of four completes a byte.
-    const left = 6 - 2 * (i % 4)
-    if (i % 4 > 0) bytes.push((held >> left) & 255)
-  }
-  return bytes
+  // The library refuses unused bits that are set, and Go accepts them. So decode a whole last group, and drop the extra bytes.
+  const bytes = base64.decode(plain.padEnd(Math.ceil(plain.length / 4) * 4, 'A'))
+  return [...bytes.subarray(0, Math.floor((plain.length * 3) / 4))]
 }
 
 export function utf8(text: string): number[] {

@@ -1,4 +1,5 @@
 // `base64` and `base32`.
+import { base32 as rfc4648 } from '@scure/base'
 import { decodeBytes, encodeBytes } from '../../../encodings/base64.ts'
 import { bytesOfText, textOfBytes } from '../../../encodings/byte-text.ts'
 import { readOptions } from '../../options.ts'
@@ -28,29 +29,21 @@ const base64: Program = (call) => {
   return call.fail('invalid input')
 }
 
-const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
-
 const base32: Program = (call) => {
   const options = readOptions(call.args, 'dw:i', { decode: 'd', wrap: 'w' })
   const [text = ''] = call.texts(options.rest)
   if (text === null) return 1
-  const [from, to] = options.has('d') ? [5, 8] : [8, 5]
-  const units = options.has('d')
-    ? [...text.replace(/[\s=]/g, '')].map((one) => DIGITS.indexOf(one))
-    : [...bytesOfText(text)]
-  const found: number[] = []
-  let [held, bits] = [0, 0]
-  for (const unit of units) {
-    held = ((held << from) | unit) & 0xffff
-    for (bits += from; bits >= to; bits -= to) found.push((held >> (bits - to)) & ((1 << to) - 1))
-  }
-  if (options.has('d')) {
-    call.out = textOfBytes(Uint8Array.from(found))
+  if (!options.has('d')) {
+    call.out = wrapped(rfc4648.encode(bytesOfText(text)), Number(options.get('w') ?? 76))
     return 0
   }
-  if (bits > 0) found.push((held << (to - bits)) & 31)
-  const digits = found.map((digit) => DIGITS.charAt(digit)).join('')
-  call.out = wrapped(digits.padEnd(Math.ceil(digits.length / 8) * 8, '='), Number(options.get('w') ?? 76))
+  let bytes: Uint8Array
+  try {
+    bytes = rfc4648.decode(text.replace(/\s/g, ''))
+  } catch {
+    return call.fail('invalid input')
+  }
+  call.out = textOfBytes(bytes)
   return 0
 }
 
