@@ -72,7 +72,8 @@ export const DEFAULT_PROFILE: ClusterProfile = deepFreeze({
   missingTagPattern: 'typo|exist|invalid|wrong|broken|nope|missing|fake|\\bbad|bogus|not-?found|oops|mistake',
 })
 
-export const memoryBytesOf = ({ machineSize }: ClusterProfile): number => machineSize.gibibytes * 1024 ** 3
+export const memoryBytesOf = ({ machineSize }: ClusterProfile): number =>
+  machineSize.gibibytes * 1024 * 1024 * 1024
 
 /** The process that runs a task answers this effect with the profile in its config. */
 export const ASK_PROFILE: Effect = Object.freeze({ effect: 'cluster-profile', isConstant: true })
