@@ -14,6 +14,7 @@ const TOP_LEVEL = [
   'scripts',
   'package.json',
   'tsconfig.json',
+  'tsconfig.simulation.json',
   'vite.config.ts',
   'index.html',
 ]
