@@ -10,7 +10,7 @@ import { Kernel } from '../src/kernel/kernel.ts'
 import { diagnoseAtCursor } from '../src/session/diagnosis/index.ts'
 import { apiQpsFor } from '../src/session/history/scale.ts'
 import { Player } from '../src/session/playback/player.ts'
-import { emptyStage, foldStage } from '../src/session/projections/stage.ts'
+import { emptyStage, reduceStage } from '../src/session/projections/stage.ts'
 import { parseScenario } from '../src/session/scenarios/scenario-file.ts'
 import { Session } from '../src/session/session.ts'
 import { worldFor } from '../src/session/world.ts'
@@ -65,7 +65,7 @@ function measureMoves(name: string, step: string): Row[] {
     screen.frame()
   })
   const lengths = shares(seeks).map((share) => Math.floor(session.branch.recording.length * share))
-  const fold = time(seeks, (call) => void session.branch.stage.at(lengths[call] ?? 0))
+  const projection = time(seeks, (call) => void session.branch.stage.at(lengths[call] ?? 0))
   session.goTo(end)
   const forward = time(30, () => {
     session.step('message', 1)
@@ -73,20 +73,20 @@ function measureMoves(name: string, step: string): Row[] {
   })
   return [
     [`${name}: a seek and its frame, anywhere in ten minutes`, inWords(seek)],
-    [`${name}: the stage at any event, folded from the nearest keyframe`, inWords(fold)],
+    [`${name}: the stage at any event, folded from the nearest keyframe`, inWords(projection)],
     [`${name}: a message step and its frame`, inWords(forward)],
   ]
 }
 
 /** Measures a single pass over all events, as for opening a long recording. */
-function measureFold(): Row[] {
+function measureProjection(): Row[] {
   const session = open('pod-creation')
   session.goTo(session.start + tenMinutes)
   const { kernel, recording } = session.branch
   const events = recording.all()
   const all = time(5, () => {
     let stage = emptyStage({ hosts: kernel.hosts(), processes: kernel.slots() })
-    for (const event of events) stage = foldStage(stage, event)
+    for (const event of events) stage = reduceStage(stage, event)
   })
   return [['folding one event into the stage', `${((all.median * 1000) / events.length).toFixed(2)} µs`]]
 }
@@ -153,7 +153,7 @@ const rows: Row[] = [
   ...measureRest(),
   ...measureMoves('pod-creation', '13.3'),
   ...measureMoves('node-down', 'elsewhere'),
-  ...measureFold(),
+  ...measureProjection(),
   ...measureCheckpoints(),
   ...measureDiagnosis(),
 ]

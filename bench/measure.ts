@@ -7,20 +7,20 @@ export interface Timing {
 }
 
 /** Milliseconds of wall time of each call. */
-export function time(times: number, act: (call: number) => void): Timing {
+export function time(times: number, action: (call: number) => void): Timing {
   const lengths: number[] = []
   for (let call = 0; call < times; call++) {
     const started = performance.now()
-    act(call)
+    action(call)
     lengths.push(performance.now() - started)
   }
   return summary(lengths)
 }
 
 /** Milliseconds of this process's CPU time. */
-export function cpuOf(act: () => void): number {
+export function cpuOf(action: () => void): number {
   const before = process.cpuUsage()
-  act()
+  action()
   const { user, system } = process.cpuUsage(before)
   return (user + system) / 1000
 }

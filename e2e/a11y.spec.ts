@@ -39,7 +39,7 @@ for (const language of sampled(languages, 2))
     await expectAccessible(page)
   })
 
-test('axe finds nothing while a beat moves', async ({ page, open }) => {
+test('axe finds nothing while a step moves', async ({ page, open }) => {
   const vitrine = await open({ query: { step: '2' } })
   await vitrine.toLab()
   // The change is on its way to the watchers: the stage shows packets with labels, and a half-full ring.
@@ -185,20 +185,20 @@ const drawings = {
   },
   map: {
     scenario: 'who-keeps-it',
-    moving: '.react-flow__viewport, .leg, .leg circle, .pod-place',
-    travelled: '.leg[data-state="done"], .leg[data-state="lost"], .trial-verdict, .is-finding',
+    moving: '.react-flow__viewport, .hop, .hop circle, .pod-place',
+    travelled: '.hop[data-state="done"], .hop[data-state="lost"], .node-verdict-text, .is-finding',
   },
 }
 
 for (const [view, drawing] of sampled(Object.entries(drawings), 2, 1))
-  test(`who asked for less motion sees the end of each beat, still, and the ways of what changed it (${view})`, async ({
+  test(`who asked for less motion sees the end of each step, still, and the ways of what changed it (${view})`, async ({
     page,
     open,
   }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const vitrine = await open({ query: { scenario: drawing.scenario, view } })
-    const beats = (await vitrine.state()).lesson?.beats ?? 0
-    for (let beat = 1; beat < beats; ) {
+    const steps = (await vitrine.state()).lesson?.beats ?? 0
+    for (let step = 1; step < steps; ) {
       const { millis, ways, pictures } = await page.evaluate(async ({ moving, travelled }) => {
         const started = performance.now()
         await window.vitrine!.next()
@@ -218,10 +218,10 @@ for (const [view, drawing] of sampled(Object.entries(drawings), 2, 1))
       }, drawing)
       const { lesson } = await vitrine.state()
       expect(lesson?.waiting).toBe(true)
-      expect(pictures, `beat ${lesson?.beat}: nothing moves`).toBe(1)
-      if (lesson?.beat === beat) continue
-      beat = lesson?.beat ?? beats
-      expect(ways, `beat ${beat}: what travelled`).toBeGreaterThan(0)
+      expect(pictures, `step ${lesson?.beat}: nothing moves`).toBe(1)
+      if (lesson?.beat === step) continue
+      step = lesson?.beat ?? steps
+      expect(ways, `step ${step}: what travelled`).toBeGreaterThan(0)
       expect(millis).toBeLessThan(2_000)
     }
   })

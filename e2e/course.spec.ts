@@ -20,26 +20,26 @@ async function openStart(page: Page): Promise<void> {
 }
 
 /** The column says at which beat the lesson stands. */
-const standsAt = (page: Page, beat: number, beats: number): Promise<void> =>
-  expect(page.getByRole('navigation').getByText(en.lesson.beatOf(beat, beats), { exact: true })).toBeVisible()
+const standsAt = (page: Page, step: number, steps: number): Promise<void> =>
+  expect(page.getByRole('navigation').getByText(en.lesson.stepOf(step, steps), { exact: true })).toBeVisible()
 
 test('somebody new begins the first lesson, and later goes on where he left it', async ({ page }) => {
   await openStart(page)
   const { course, lesson, app } = en
   const title = 'Docker works. Why Kubernetes?'
   const begin = page.getByRole('link', { name: course.invite.begin(title) })
-  const onShelf = page.getByRole('listitem').getByRole('link', { name: title }).locator('.shelf-state')
-  const minutes = Number(/\d+/.exec(await onShelf.innerText())?.[0])
+  const listItem = page.getByRole('listitem').getByRole('link', { name: title }).locator('.lesson-list-state')
+  const minutes = Number(/\d+/.exec(await listItem.innerText())?.[0])
   await begin.click()
   await page.getByRole('button', { name: /^3: / }).click()
-  const beats = await page.getByRole('navigation').getByRole('listitem').count()
-  await standsAt(page, 3, beats)
+  const steps = await page.getByRole('navigation').getByRole('listitem').count()
+  await standsAt(page, 3, steps)
 
   await page.getByRole('link', { name: app.name, exact: true }).click()
   const goOn = page.getByRole('link', { name: course.invite.continue(title) })
-  await expect(onShelf).toHaveText(course.left(minutesLeft(minutes, 3, beats)))
+  await expect(listItem).toHaveText(course.left(minutesLeft(minutes, 3, steps)))
   await goOn.click()
-  await standsAt(page, 3, beats)
+  await standsAt(page, 3, steps)
   await expect(page.getByRole('button', { name: lesson.playByItself })).toBeVisible()
 })
 

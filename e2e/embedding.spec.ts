@@ -155,7 +155,7 @@ test('the line of the Share panel puts the lesson into a page of another site, a
   // No question follows this step.
   const vitrine = await open({ query: { step: '4', present: '1' } })
   const { page, texts } = vitrine
-  const { beat } = (await vitrine.state()).lesson ?? {}
+  const { beat: step } = (await vitrine.state()).lesson ?? {}
   await vitrine.button(texts.app.endPresent).click()
   await vitrine.button(texts.app.share).click()
   await page.getByRole('dialog').getByText(texts.course.embed, { exact: true }).click()
@@ -182,15 +182,15 @@ test('the line of the Share panel puts the lesson into a page of another site, a
   const inside = other.frames()[1]!
   const lessonInside = () => inside.evaluate(async () => (await window.vitrine!.state()).lesson)
   await inside.evaluate(() => window.vitrine!.ready)
-  expect(await lessonInside()).toMatchObject({ beat, waiting: true })
+  expect(await lessonInside()).toMatchObject({ beat: step, waiting: true })
   // The outer page gets the keys until the user clicks into the frame.
   await other.locator('#own').click()
   await other.keyboard.type('kubectl ')
   await expect(other.locator('#own')).toHaveValue('kubectl ')
-  expect(await lessonInside()).toMatchObject({ beat })
+  expect(await lessonInside()).toMatchObject({ beat: step })
   await frame.getByRole('heading', { level: 2 }).first().click()
   await other.keyboard.press('PageDown')
-  await expect.poll(lessonInside).toMatchObject({ beat: (beat ?? 0) + 1 })
+  await expect.poll(lessonInside).toMatchObject({ beat: (step ?? 0) + 1 })
   expect(faults.filter((fault) => !fault.includes(address))).toEqual([])
   await context.close()
   host.close()

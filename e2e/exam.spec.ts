@@ -3,7 +3,7 @@
 import { expectAccessible } from './accessible.ts'
 import { expect, test, VitrinePage } from './vitrine-page.ts'
 
-test('an exam keeps quiet, judges each task, and shows it again afterwards', async ({ page }) => {
+test('an exam keeps quiet, checks each task, and shows it again afterwards', async ({ page }) => {
   await page.goto('./?exam=developer&seed=7&lang=en')
   const { exam, exercise } = new VitrinePage(page, 'en').texts
   await expectAccessible(page)

@@ -7,14 +7,14 @@ import { expect, literally, test } from './vitrine-page.ts'
 /** The menu's words for a fault and for its end. */
 const words = {
   'host-down': {
-    act: { en: 'Cut the power', 'zh-CN': '切断电源' },
+    action: { en: 'Cut the power', 'zh-CN': '切断电源' },
     heal: {
       en: (what: string) => `Turn ${what} back on`,
       'zh-CN': (what: string) => `恢复 ${what} 的供电`,
     },
   },
   'process-down': {
-    act: { en: 'Stop it', 'zh-CN': '停止' },
+    action: { en: 'Stop it', 'zh-CN': '停止' },
     heal: {
       en: (what: string) => `Start ${what} again`,
       'zh-CN': (what: string) => `重新启动 ${what}`,
@@ -52,7 +52,7 @@ test('whatever can be broken is broken and restored from its context menu, in bo
   let vitrine = await open()
   for (const { thing, fault, isUp } of breakables) {
     const nameBefore = await vitrine.thing(thing).getAttribute('aria-label')
-    await vitrine.choose(thing, words[fault].act[vitrine.language])
+    await vitrine.choose(thing, words[fault].action[vitrine.language])
     await expect.poll(async () => isUp(await vitrine.state()), thing).toBe(false)
     await expect(vitrine.thing(thing)).not.toHaveAccessibleName(nameBefore ?? '')
     expect((await vitrine.state()).faults).toMatchObject([{ fault }])
@@ -66,7 +66,7 @@ test('whatever can be broken is broken and restored from its context menu, in bo
 
 test('with two of three etcd members down the terminal shows what kubectl really says', async ({ open }) => {
   const vitrine = await open()
-  for (const member of ['etcd-2', 'etcd-3']) await vitrine.choose(member, words['process-down'].act.en)
+  for (const member of ['etcd-2', 'etcd-3']) await vitrine.choose(member, words['process-down'].action.en)
   // While the last member still takes itself for the leader, the error is another one.
   await vitrine.pass(10)
   const output = await vitrine.kubectl('kubectl create configmap greeting --from-literal=hello=world')
@@ -87,7 +87,7 @@ test('after a power cut the page shows the record and reality apart, in both lan
   const pod = (await vitrine.state()).pods.find(({ name }) => name.startsWith('web-'))
   const card = vitrine.thing(`Pod ${pod?.name}`)
   await expect(card).toHaveAccessibleName(new RegExp(texts.stage.pod.running))
-  await vitrine.choose(pod?.node ?? '', words['host-down'].act[vitrine.language])
+  await vitrine.choose(pod?.node ?? '', words['host-down'].action[vitrine.language])
 
   const isApart = async (inLanguage: VitrinePage): Promise<void> => {
     const { column, texts } = inLanguage
@@ -110,10 +110,10 @@ test('what cannot be broken says why, in the language of the page', async ({ ope
   await expect(vitrine.notices).toContainText(`default/${pod!.name} 的容器都没有设置 probe`)
 })
 
-test('the list of faults names what is active, and mends it', async ({ open }) => {
+test('the list of faults names what is active, and fixes it', async ({ open }) => {
   const vitrine = await open()
   const { page, texts } = vitrine
-  await vitrine.choose('kube-scheduler-1', words['process-down'].act.en)
+  await vitrine.choose('kube-scheduler-1', words['process-down'].action.en)
   await vitrine.openTab(texts.faults.title)
   const active = page.getByRole('region', { name: texts.faults.active })
   await expect(active).toContainText('kube-scheduler-1')

@@ -13,9 +13,9 @@ declare global {
 }
 
 /** Runs a hostile act. Afterwards the session must be unchanged, and the page must answer within a second. */
-async function bearsIt(vitrine: VitrinePage, act: () => Promise<unknown>): Promise<void> {
+async function bearsIt(vitrine: VitrinePage, action: () => Promise<unknown>): Promise<void> {
   const before = await vitrine.state()
-  await act()
+  await action()
   const after = await vitrine.page.evaluate(async () => {
     const started = performance.now()
     const state = await window.vitrine!.state()

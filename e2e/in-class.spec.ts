@@ -53,8 +53,8 @@ for (const language of sampled(languages, 2))
     while (!(await recap.isVisible())) {
       const { lesson } = await vitrine.state()
       await vitrine.settled()
-      for (const small of await smallTexts(vitrine, inClass)) found.push(`beat ${lesson?.beat}: ${small}`)
-      for (const name of await hiddenNames(vitrine)) found.push(`beat ${lesson?.beat}: ${name}`)
+      for (const small of await smallTexts(vitrine, inClass)) found.push(`step ${lesson?.beat}: ${small}`)
+      for (const name of await hiddenNames(vitrine)) found.push(`step ${lesson?.beat}: ${name}`)
       const isAsked = (await question.isVisible()) && !(await answer.isVisible())
       const before = await column.innerText()
       // A press in haste would not count.
@@ -192,7 +192,7 @@ const settings = Object.entries(screens).flatMap(([screen, given]) =>
 )
 /** The lessons take turns with the screens and languages. The longest lesson comes first, in Chinese on a phone. */
 const readings = lessons
-  .toSorted((a, b) => b.beats.length - a.beats.length)
+  .toSorted((a, b) => b.steps.length - a.steps.length)
   .map(({ name }, index) => ({ name, ...settings.at(-1 - (index % settings.length))! }))
 
 for (const reading of sampled(readings, readings.length))
@@ -214,7 +214,7 @@ for (const reading of sampled(readings, readings.length))
       if (await recap.isVisible()) break
       await expect(goOn).toBeInViewport({ ratio: 1 })
       for (const fault of [...(await hiddenNames(vitrine)), ...(await smallTexts(vitrine, given.least))])
-        found.push(`after beat ${lesson?.beat}: ${fault}`)
+        found.push(`after step ${lesson?.beat}: ${fault}`)
     }
     expect([...new Set(found)]).toEqual([])
   })

@@ -77,7 +77,7 @@ test('the page stays where it is, however much the terminal and the column have 
   expect(moved).toEqual([0, 0, 0])
 })
 
-test('time passes as it was chosen, also when visitors come', async ({ open, page }) => {
+test('time passes as it was chosen, also when clients come', async ({ open, page }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const { timeline } = vitrine.texts
   await page.evaluate(async () => {

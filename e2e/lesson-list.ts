@@ -1,7 +1,7 @@
 // All lessons with their beats, from the scenario files.
 
 import { readdirSync, readFileSync } from 'node:fs'
-import { beatsOf } from '../src/features/lessons/model/beats.ts'
+import { lessonStepsOf } from '../src/features/lessons/model/beats.ts'
 import { parseScenario } from '../src/session/scenarios/scenario-file.ts'
 
 const folder = 'src/features/lessons/scenarios'
@@ -10,7 +10,7 @@ export const lessons = readdirSync(folder)
   .filter((file) => file.endsWith('.yaml'))
   .map((file) => {
     const scenario = parseScenario(readFileSync(`${folder}/${file}`, 'utf8'))
-    return { name: scenario.name, beats: beatsOf(scenario) }
+    return { name: scenario.name, steps: lessonStepsOf(scenario) }
   })
   // A scenario with fewer than two beats has no lesson.
-  .filter(({ beats }) => beats.length > 1)
+  .filter(({ steps }) => steps.length > 1)

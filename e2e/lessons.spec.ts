@@ -7,14 +7,14 @@ import { lessons } from './lesson-list.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, hiddenNames, languages, literally, test, unreadable } from './vitrine-page.ts'
 
-const MOST_WORDS = { en: 45, 'zh-CN': 90 } as const
-const LEAST_MILLIS = 2_000
-const MOST_MILLIS = 8_000
-const MOST_KNOWN_MILLIS = 3_000
+const MAX_WORDS = { en: 45, 'zh-CN': 90 } as const
+const MIN_MILLIS = 2_000
+const MAX_MILLIS = 8_000
+const MAX_KNOWN_MILLIS = 3_000
 /** The extra time that a busy machine may add to a motion. */
 const LATE_MILLIS = 1_500
 /** The longest wait for a motion. The page simulates the next beat while the user reads, but here nobody does. */
-const MOST_WAIT_MILLIS = 10_000
+const MAX_WAIT_MILLIS = 10_000
 
 interface Press {
   readonly beat: number
@@ -57,22 +57,22 @@ const wordsOf = ({ column }: VitrinePage): Promise<string> =>
 /** A short lesson. */
 const IN_FULL_MOTION = 'etcd-speed'
 /** The greatest median of a frame, with another test on the same machine. `npm run perf` measures the page alone. */
-const MOST_FRAME_MILLIS = 34
+const MAX_FRAME_MILLIS = 34
 
 /** The visible faults of a beat, in the page's current language. */
 async function faultsOf(vitrine: VitrinePage): Promise<string[]> {
   const { language } = vitrine
   const found: string[] = []
   const words = wordsIn(await wordsOf(vitrine), language)
-  if (words === 0 || words > MOST_WORDS[language]) found.push(`${words} words`)
+  if (words === 0 || words > MAX_WORDS[language]) found.push(`${words} words`)
   await vitrine.settled()
   found.push(...(await hiddenNames(vitrine)), ...(await unreadable(vitrine)))
   return found.map((fault) => `${fault} (${language})`)
 }
 
 /** Machines, Pods and components by name; groups such as `nodes` and names that only the cluster knows are left out. */
-const lookOf = (beat: (typeof lessons)[number]['beats'][number] | undefined): readonly string[] =>
-  (beat?.milestones.findLast(({ look }) => look !== undefined)?.look ?? []).filter(
+const lookOf = (step: (typeof lessons)[number]['steps'][number] | undefined): readonly string[] =>
+  (step?.milestones.findLast(({ look }) => look !== undefined)?.look ?? []).filter(
     (name) => /^(kubectl|kube-[a-z-]+-\d|node-\d+|pods\/.*[a-z0-9])$/.test(name) && !name.includes('$'),
   )
 
@@ -108,7 +108,7 @@ async function cutHints({ column, recap, texts }: VitrinePage): Promise<string[]
 /** src/features/lessons/scenarios/lessons.test.ts plays each lesson in Node.js. */
 const played = sampled([...lessons.entries()], 9, 1)
 
-for (const [index, { name, beats }] of played)
+for (const [index, { name, steps }] of played)
   test(`${name} is played by Continue alone, in both languages`, async ({ page, open }) => {
     test.setTimeout(300_000)
     // src/features/lessons/scenarios/lessons.test.ts checks the length of each motion without a page. One lesson checks here that the page keeps to it.
@@ -118,39 +118,39 @@ for (const [index, { name, beats }] of played)
     expect((await vitrine.state()).lesson).toEqual({
       scenario: name,
       beat: 1,
-      beats: beats.length,
+      beats: steps.length,
       waiting: true,
     })
     const found: string[] = []
     const frames: number[] = []
-    for (let beat = 1; ; ) {
+    for (let step = 1; ; ) {
       const after = await press(vitrine)
       frames.push(...after.frames)
-      expect(after.waiting, `beat ${after.beat}`).toBe(true)
+      expect(after.waiting, `step ${after.beat}`).toBe(true)
       if (await vitrine.recap.isVisible()) break
       // This press has asked or answered a question, without a new beat.
-      if (after.beat === beat) continue
-      expect(after.beat).toBe(beat + 1)
-      beat = after.beat
-      const id = beats[beat - 1]?.milestones[0]?.id
-      const isKnown = beats[beat - 1]?.milestones.some(({ known }) => known)
-      const most = (isKnown ? MOST_KNOWN_MILLIS : MOST_MILLIS) + LATE_MILLIS
-      if (!isCalm && (after.waited + after.moved < LEAST_MILLIS || after.moved > most))
+      if (after.beat === step) continue
+      expect(after.beat).toBe(step + 1)
+      step = after.beat
+      const id = steps[step - 1]?.milestones[0]?.id
+      const isKnown = steps[step - 1]?.milestones.some(({ known }) => known)
+      const most = (isKnown ? MAX_KNOWN_MILLIS : MAX_MILLIS) + LATE_MILLIS
+      if (!isCalm && (after.waited + after.moved < MIN_MILLIS || after.moved > most))
         found.push(`${id} moves for ${Math.round(after.moved)} ms`)
-      if (after.waited > MOST_WAIT_MILLIS) found.push(`${id} begins after ${Math.round(after.waited)} ms`)
+      if (after.waited > MAX_WAIT_MILLIS) found.push(`${id} begins after ${Math.round(after.waited)} ms`)
       for (const fault of [
         ...(await faultsOf(vitrine)),
-        ...(await missing(vitrine, lookOf(beats[beat - 1]))),
+        ...(await missing(vitrine, lookOf(steps[step - 1]))),
       ])
         found.push(`${id}: ${fault}`)
-      if (beat !== Math.ceil(beats.length / 2)) continue
+      if (step !== Math.ceil(steps.length / 2)) continue
       vitrine = await vitrine.inOtherLanguage()
       for (const fault of await faultsOf(vitrine)) found.push(`${id}: ${fault}`)
     }
     expect(found).toEqual([])
     const median = frames.sort((a, b) => a - b)[frames.length >> 1] ?? 0
-    if (!isCalm) expect(median, 'milliseconds of a frame').toBeLessThanOrEqual(MOST_FRAME_MILLIS)
-    expect((await vitrine.state()).lesson?.beat).toBe(beats.length)
+    if (!isCalm) expect(median, 'milliseconds of a frame').toBeLessThanOrEqual(MAX_FRAME_MILLIS)
+    expect((await vitrine.state()).lesson?.beat).toBe(steps.length)
     expect(await cutHints(vitrine)).toEqual([])
   })
 
@@ -183,32 +183,32 @@ const pictureOf = async (vitrine: VitrinePage): Promise<readonly string[]> => {
 }
 
 /** The name of the button that leads to a beat: its mark in the progress, or its step on the rail. */
-function markOf({ texts }: VitrinePage, lesson: string, beat: number): RegExp {
-  const step = lessons.find(({ name }) => name === lesson)?.beats[beat - 1]?.milestones[0]?.id ?? ''
+function markOf({ texts }: VitrinePage, lesson: string, lessonStep: number): RegExp {
+  const step = lessons.find(({ name }) => name === lesson)?.steps[lessonStep - 1]?.milestones[0]?.id ?? ''
   const onRail = step === '0' ? `0 ${texts.architecture.listThenWatch}` : texts.architecture.stepName(step)
-  return new RegExp(`^${beat}: |^${literally(onRail).source}$`)
+  return new RegExp(`^${lessonStep}: |^${literally(onRail).source}$`)
 }
 
 /** A dead machine leaves most behind that could differ. */
 for (const name of sampled(['node-down', 'pod-creation', 'rolling-update'], 3))
-  test(`${name}: a beat has one picture, however one came to it`, async ({ page, open }) => {
+  test(`${name}: a step has one picture, however one came to it`, async ({ page, open }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const vitrine = await open({ query: { scenario: name } })
-    const goTo = (beat: number): Promise<void> =>
+    const goTo = (step: number): Promise<void> =>
       vitrine.column
         .getByRole('navigation')
-        .getByRole('button', { name: markOf(vitrine, name, beat) })
+        .getByRole('button', { name: markOf(vitrine, name, step) })
         .click()
-    const beatNow = async (): Promise<number> => (await vitrine.state()).lesson?.beat ?? 0
+    const stepNow = async (): Promise<number> => (await vitrine.state()).lesson?.beat ?? 0
     const played: (readonly string[])[] = []
-    for (let beat = 1; beat <= 5; beat++) {
-      while ((await beatNow()) < beat) await page.evaluate(() => window.vitrine!.next())
-      played[beat] = await pictureOf(vitrine)
+    for (let step = 1; step <= 5; step++) {
+      while ((await stepNow()) < step) await page.evaluate(() => window.vitrine!.next())
+      played[step] = await pictureOf(vitrine)
     }
-    for (const beat of [4, 2, 5, 3]) {
-      await goTo(beat)
-      await expect.poll(beatNow).toBe(beat)
-      expect(await pictureOf(vitrine), `beat ${beat}`).toEqual(played[beat])
+    for (const step of [4, 2, 5, 3]) {
+      await goTo(step)
+      await expect.poll(stepNow).toBe(step)
+      expect(await pictureOf(vitrine), `step ${step}`).toEqual(played[step])
     }
   })
 
@@ -220,7 +220,7 @@ test('a task begins without the losses of its lesson, and keeps its hint and its
   const vitrine = await open({ query: { scenario: 'node-down' } })
   const { column, texts } = vitrine
   await vitrine.finishLesson()
-  await expect(page.locator('.floor-missed')).toBeVisible()
+  await expect(page.locator('.map-chart-missed')).toBeVisible()
   await column.getByRole('article').first().getByRole('button').click()
   await expect(page.locator('.request-totals')).toContainText(/\D0 lost/)
   await vitrine.kubectl('scale deployment web --replicas=2')

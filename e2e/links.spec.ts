@@ -90,7 +90,7 @@ test('who leaves the lab finds his cluster again, and a link pasted into its tab
   await isReady()
   await expect.poll(pods).toBe(before + 2)
   await page.goBack()
-  await page.getByRole('link', { name: texts.course.practice.startAnew }).click()
+  await page.getByRole('link', { name: texts.course.practice.startOver }).click()
   await isReady()
   await expect.poll(pods).toBe(before)
   await page.goBack()

@@ -3,22 +3,22 @@
 import { expectAccessible, expectNoFaults } from './accessible.ts'
 import { expect, test, VitrinePage } from './vitrine-page.ts'
 
-test('one sees symptoms, mends them in the terminal, and reads what it was', async ({ page }) => {
+test('one sees symptoms, fixes them in the terminal, and reads what it was', async ({ page }) => {
   await page.goto('./?night=1&lang=en')
-  const { night, results } = new VitrinePage(page, 'en').texts
+  const { incident, results } = new VitrinePage(page, 'en').texts
   const column = page.getByRole('complementary')
-  await expect(column).toContainText(night.fails(1, 1, 'shop'), { timeout: 60_000 })
-  await expect(page.getByText(night.leave(1, 1))).toBeVisible()
+  await expect(column).toContainText(incident.fails(1, 1, 'shop'), { timeout: 60_000 })
+  await expect(page.getByText(incident.leave(1, 1))).toBeVisible()
   // It's dark in both themes.
   await expectNoFaults(page, 'html', false, 'at night')
-  await column.getByRole('button', { name: night.hint }).click()
+  await column.getByRole('button', { name: incident.hint }).click()
   await column.getByRole('button', { name: 'get deployments' }).click()
   await expect(page.getByRole('log').first()).toContainText('0/0')
   await page.keyboard.type('kubectl -n shop scale deployment shop --replicas=6')
   await page.keyboard.press('Enter')
-  await column.getByRole('button', { name: night.skip }).click({ timeout: 60_000 })
+  await column.getByRole('button', { name: incident.skip }).click({ timeout: 60_000 })
   await expect(column.getByRole('heading').first()).toContainText(/Fixed in \d/)
-  await expect(page.getByText(night.clueHere)).toBeVisible()
+  await expect(page.getByText(incident.clueHere)).toBeVisible()
   await expect(page.getByRole('main')).toContainText('Somebody scaled the shop to 0')
   await expectAccessible(page)
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
@@ -26,7 +26,7 @@ test('one sees symptoms, mends them in the terminal, and reads what it was', asy
   await column.getByRole('button', { name: results.copyNow, exact: true }).click()
   await expect(column.getByRole('button', { name: results.copied })).toBeVisible()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('help=1')
-  await column.getByRole('button', { name: night.backToTerminal }).click()
+  await column.getByRole('button', { name: incident.backToTerminal }).click()
   await expect(page.getByRole('log').first()).toContainText('0/0')
-  await expect(column.getByRole('link', { name: night.next })).toHaveCount(0)
+  await expect(column.getByRole('link', { name: incident.next })).toHaveCount(0)
 })

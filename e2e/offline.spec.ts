@@ -21,7 +21,7 @@ const isKept = (page: Page, version = ''): Promise<void> =>
     while (await isBusy()) await new Promise(requestAnimationFrame)
   }, version)
 
-test('after one visit everything works without a network', async ({ page, context }) => {
+test('after one request everything works without a network', async ({ page, context }) => {
   const { en, 'zh-CN': chinese } = catalogues
   await page.goto('./?lang=en')
   await isKept(page)
@@ -55,7 +55,7 @@ test('the page can be installed', async ({ page, request }) => {
   }
 })
 
-test('a new version is there at the next visit, with and without a network, from any folder', async ({
+test('a new version is there at the next request, with and without a network, from any folder', async ({
   browser,
 }) => {
   const host = await serveInFolder('dist', '/some/where/')

@@ -18,7 +18,7 @@ function report(what: string, figures: Readonly<Record<string, number>>): void {
 }
 
 /** The lengths of the frames after a press of Continue, in milliseconds. */
-const framesOfBeat = ({ page }: VitrinePage) =>
+const framesOfStep = ({ page }: VitrinePage) =>
   page.evaluate(async () => {
     const lengths: number[] = []
     let isMoving = true
@@ -41,7 +41,7 @@ test('pod-creation plays at more than 50 frames a second, without a stall', asyn
   for (let attempt = 1; ; attempt++) {
     const vitrine = await open()
     const frames: number[] = []
-    while (!(await vitrine.recap.isVisible())) frames.push(...(await framesOfBeat(vitrine)))
+    while (!(await vitrine.recap.isVisible())) frames.push(...(await framesOfStep(vitrine)))
     const longest = Math.max(...frames)
     const median = 1000 / quantile(frames, 0.5)
     const total = frames.reduce((sum, length) => sum + length, 0)
@@ -287,18 +287,18 @@ test('in the lab, kubectl get pods answers within 200 ms, whatever is playing', 
     }
     return quantile(times, 0.5)
   }
-  const visitors = await medianOf(scale)
+  const clients = await medianOf(scale)
   const replay = await medianOf(() => vitrine.button(kubectl.replaySlowly).last().click())
   await vitrine.openSettings()
   await page.getByRole('combobox', { name: timeline.clockMode }).selectOption('teaching')
   await page.keyboard.press('Escape')
   const slowMotion = await medianOf(scale)
   report('median of 5', {
-    'real time with visitors, ms': visitors,
+    'real time with visitors, ms': clients,
     'a replay, ms': replay,
     'slow motion, ms': slowMotion,
   })
-  expect(Math.max(visitors, replay, slowMotion)).toBeLessThan(200)
+  expect(Math.max(clients, replay, slowMotion)).toBeLessThan(200)
 })
 
 // `EXERCISES=FOLDER npm run perf` measures somebody else's.

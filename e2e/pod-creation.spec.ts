@@ -30,20 +30,20 @@ test('a newcomer sees a cluster at work, goes on, and a Pod of his own comes to 
   )
 })
 
-test('each beat can be gone to in the progress, and is then the one that is told', async ({ open }) => {
+test('each step can be gone to in the progress, and is then the one that is reported', async ({ open }) => {
   const vitrine = await open({ query: { scenario: 'node-down' } })
   const { column, texts } = vitrine
   const marks = column.getByRole('navigation', { name: texts.lesson.progress }).getByRole('button')
-  const beats = (await vitrine.state()).lesson?.beats ?? 0
-  expect(beats).toBeGreaterThan(8)
-  await expect(marks).toHaveCount(beats)
-  for (const beat of [beats, 2, Math.floor(beats / 2), 1]) {
-    const mark = marks.nth(beat - 1)
+  const steps = (await vitrine.state()).lesson?.beats ?? 0
+  expect(steps).toBeGreaterThan(8)
+  await expect(marks).toHaveCount(steps)
+  for (const step of [steps, 2, Math.floor(steps / 2), 1]) {
+    const mark = marks.nth(step - 1)
     const title = (await mark.getAttribute('aria-label'))?.replace(/^\d+: /, '') ?? ''
     await mark.click()
     await expect(mark).toHaveAttribute('aria-current', 'step')
     await expect(column.getByRole('heading', { name: title, exact: true })).toBeVisible()
-    expect((await vitrine.state()).lesson).toMatchObject({ beat, waiting: true })
+    expect((await vitrine.state()).lesson).toMatchObject({ beat: step, waiting: true })
   }
 })
 
@@ -53,14 +53,14 @@ test('each step can be gone to on the rail, and the column counts it by the same
   const vitrine = await open()
   const { column, texts } = vitrine
   const rail = column.getByRole('navigation', { name: texts.architecture.rail })
-  const beats = lessons.find(({ name }) => name === 'pod-creation')?.beats ?? []
+  const steps = lessons.find(({ name }) => name === 'pod-creation')?.steps ?? []
   for (const step of ['13.3', '1', '7', '4']) {
     const mark = rail.getByRole('button', { name: texts.architecture.stepName(step), exact: true })
     await mark.click()
     await expect(mark).toHaveAttribute('aria-current', 'step')
     await expect(column.getByText(texts.architecture.stepOf(step), { exact: true })).toBeVisible()
-    const beat = beats.findIndex(({ milestones }) => milestones.some(({ id }) => id === step)) + 1
-    expect((await vitrine.state()).lesson).toMatchObject({ beat, waiting: true })
+    const lessonStep = steps.findIndex(({ milestones }) => milestones.some(({ id }) => id === step)) + 1
+    expect((await vitrine.state()).lesson).toMatchObject({ beat: lessonStep, waiting: true })
     expect(await vitrine.milestone()).toBe(step)
   }
 })
@@ -138,7 +138,7 @@ for (const [mark, query] of [
   test(`Space continues while ${mark} has the focus`, async ({ open }) => {
     const vitrine = await open({ query })
     const before = (await vitrine.state()).lesson?.beat ?? 0
-    await vitrine.currentBeat.focus()
+    await vitrine.currentStep.focus()
     await vitrine.page.keyboard.press('Space')
     await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(before + 1)
   })

@@ -96,7 +96,7 @@ test('the time bar counts the requests, and the Map has no chart', async ({ open
   await vitrine.pass(30)
   await expect(timeBar).toContainText(/[1-9]\d lost/)
   await expect(timeBar).toContainText('node-1 off')
-  await expect(page.locator('.floor')).toHaveCount(0)
+  await expect(page.locator('.map-chart')).toHaveCount(0)
 })
 
 test('each machine has a switch, and a root cause has its pin in both views', async ({ open, page }) => {

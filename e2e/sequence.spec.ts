@@ -38,8 +38,8 @@ test("steps, selection and moments are the map's", async ({ open }) => {
 
   const { sequence: chinese } = (await vitrine.inOtherLanguage()).texts
   const inChinese = page.getByRole('region', { name: chinese.title, exact: true })
-  const told = inChinese.locator('[aria-current="step"]')
-  await expect(told.getByRole('button', { name: literally(chinese.step('4')) })).toBeVisible()
+  const reported = inChinese.locator('[aria-current="step"]')
+  await expect(reported.getByRole('button', { name: literally(chinese.step('4')) })).toBeVisible()
 })
 
 /** The size of the smallest text in the picture, in pixels. */

@@ -106,7 +106,7 @@ test('a double click on a fix repairs one thing, although the next fix moves int
     await window.vitrine!.fault({ fault: 'process-down', target: 'kube-scheduler-1' })
     await window.vitrine!.seek({ at: (await window.vitrine!.state()).now + 70_000_000 })
   })
-  const fixes = vitrine.now.locator('[data-acts]')
+  const fixes = vitrine.now.locator('[data-action]')
   await expect(fixes).toHaveCount(2)
   await isSettled(page)
   const { x, y, width, height } = (await fixes.first().boundingBox())!
@@ -208,15 +208,15 @@ test('news does not scroll the history away from somebody who reads it', async (
   await expect(rows.first()).toBeInViewport()
 })
 
-test('visitors stand still while the user has paused the lab', async ({ page, open }) => {
+test('clients stand still while the user has paused the lab', async ({ page, open }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   const vitrine = await open({ query: { scenario: 'lab' } })
   await vitrine.openShop()
   await vitrine.pass(5)
   await page.evaluate(() => window.vitrine!.pause())
-  const visitors = page.locator('.streets use')
-  const places = () => visitors.evaluateAll((all) => all.map((one) => one.getAttribute('transform')))
-  await expect(visitors.first()).toBeAttached()
+  const clients = page.locator('.traffic-lanes use')
+  const places = () => clients.evaluateAll((all) => all.map((one) => one.getAttribute('transform')))
+  await expect(clients.first()).toBeAttached()
   await page.waitForTimeout(1_000)
   const paused = await places()
   await page.waitForTimeout(500)

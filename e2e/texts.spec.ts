@@ -70,9 +70,9 @@ test('in Chinese every text of the page is Chinese', async ({ open }) => {
   expect(english.size).toBeGreaterThan(200)
   await expectChinese(vitrine, 'first screen')
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  for (let beat = 2; beat < 8; beat++) {
+  for (let step = 2; step < 8; step++) {
     await page.evaluate(() => window.vitrine!.next())
-    await expectChinese(vitrine, `press ${beat}`)
+    await expectChinese(vitrine, `press ${step}`)
   }
   for (const tab of [texts.yaml.title, texts.faults.title]) {
     await vitrine.openTab(tab)

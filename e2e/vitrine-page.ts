@@ -127,7 +127,7 @@ export class VitrinePage {
   }
 
   /** The mark of the current beat in the lesson's progress, or of the current step on its rail. */
-  get currentBeat(): Locator {
+  get currentStep(): Locator {
     return this.column.getByRole('navigation').locator('[aria-current="step"]')
   }
 
@@ -271,7 +271,7 @@ export const hiddenNames = ({ stage }: VitrinePage): Promise<string[]> =>
       return null
     }
     // `elementFromPoint` ignores packets and their numbers, so compare their positions.
-    const above = [...box.querySelectorAll('.pill:not(.is-spare), .leg-number rect')]
+    const above = [...box.querySelectorAll('.pill:not(.is-spare), .hop-number rect')]
       .map((element) => element.getBoundingClientRect())
       .filter(({ width }) => width > 0)
     const lanes = [...box.querySelectorAll('.lane')].map((lane) => lane.getBoundingClientRect())

@@ -13,7 +13,7 @@ interface Thing {
   spec?: Record<string, unknown>
 }
 interface Informer {
-  on(verb: string, told: (object: Thing) => void): void
+  on(verb: string, listener: (object: Thing) => void): void
   start(): Promise<void>
   stop(): Promise<void>
   list(): readonly Thing[]

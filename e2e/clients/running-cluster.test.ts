@@ -51,13 +51,13 @@ test('a watch gets its events in the version that it asked for, in order', async
       versions: ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema })),
     },
   }
-  const door = {
+  const created = {
     apiVersion: 'example.com/v1',
     kind: 'Door',
     metadata: { name: 'front' },
     spec: { address: 'shop:1' },
   }
-  for (const object of [definition, door]) {
+  for (const object of [definition, created]) {
     await runWell(cluster, `echo '${JSON.stringify(object)}' | kubectl create -f -`)
     await cluster.advance('2s')
   }

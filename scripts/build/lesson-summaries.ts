@@ -5,21 +5,21 @@ import { readFile } from 'node:fs/promises'
 import type { Plugin } from 'vite'
 import type { LessonSummary } from '../../src/features/lessons/ui/course/lesson-summary.ts'
 import type { Scenario } from '../../src/session/scenarios/scenario.ts'
-import { lessonBeats, readingTime, scenarioReader } from './page-sources.ts'
+import { lessonSteps, readingTime, scenarioReader } from './page-sources.ts'
 
 /** The average motion of a beat before its words. */
 const MOTION_MILLIS = 5_000
 
 async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
-  const { beatsOf, beatText } = await lessonBeats()
+  const { lessonStepsOf, lessonStepText } = await lessonSteps()
   const { readingMillis } = await readingTime()
   const { name, title, about } = scenario
-  const beats = beatsOf(scenario)
+  const steps = lessonStepsOf(scenario)
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
   const minutes = (language: 'en' | 'zh-CN'): number => {
-    const words = beats.map((beat) => {
-      const hasProof = beat.milestones.at(-1)?.proof?.kind !== 'none'
-      return MOTION_MILLIS + readingMillis(beatText(scenario, beat).words[language], language, hasProof)
+    const words = steps.map((step) => {
+      const hasProof = step.milestones.at(-1)?.proof?.kind !== 'none'
+      return MOTION_MILLIS + readingMillis(lessonStepText(scenario, step).words[language], language, hasProof)
     })
     const guesses = questions.map(({ ask, options }) => {
       const because = options.find(({ right }) => right)?.because[language] ?? ''
@@ -32,8 +32,8 @@ async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
     name,
     title,
     about,
-    beats: beats.map((beat) => beatText(scenario, beat).id),
-    ends: beats.map((beat) => beat.milestones.at(-1)?.id ?? beatText(scenario, beat).id),
+    steps: steps.map((step) => lessonStepText(scenario, step).id),
+    ends: steps.map((step) => step.milestones.at(-1)?.id ?? lessonStepText(scenario, step).id),
     minutes: { en: minutes('en'), 'zh-CN': minutes('zh-CN') },
   }
 }

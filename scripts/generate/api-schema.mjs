@@ -59,7 +59,7 @@ const ROOTS = [
   'V1ClusterRoleBinding',
   'V1CertificateSigningRequest',
 ]
-const FURTHER_ROOTS = [
+const EXTRA_ROOTS = [
   'V1Endpoints',
   'V1PodTemplate',
   'V1RuntimeClass',
@@ -196,10 +196,10 @@ try {
   const types = new Map()
   const lines = generate(models, ROOTS, types)
   writeFileSync(target('schema'), `${header}export const SCHEMA_TEXT = \`\n${lines.join('\n')}\n\`\n`)
-  const further = generate(models, FURTHER_ROOTS, types)
+  const extra = generate(models, EXTRA_ROOTS, types)
   writeFileSync(
-    target('further-schema'),
-    `${header}export const FURTHER_SCHEMA_TEXT = \`\n${further.join('\n')}\n\`\n`,
+    target('extra-schema'),
+    `${header}export const EXTRA_SCHEMA_TEXT = \`\n${extra.join('\n')}\n\`\n`,
   )
   console.log(`${types.size} types written`)
 } finally {

@@ -52,7 +52,7 @@ async function filesOfPlaywright(): Promise<readonly string[]> {
   return suites.map(({ file }) => resolve(root, 'e2e', file))
 }
 
-test('npm test runs every test file, except those of the real clients, which run every night', async () => {
+test('npm test runs every test file, except those of the real clients, which run every incident', async () => {
   const clients = await filesOfVitest('--config', 'e2e/clients/vitest.config.ts')
   const run = new Set([...(await filesOfVitest()), ...(await filesOfPlaywright()), ...clients].map(nameOf))
   const all = filesInTree().map(nameOf)

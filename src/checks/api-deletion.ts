@@ -11,9 +11,9 @@ import type { Change, Recorded } from './recorded.ts'
 import { RUNTIME_EVENTS, RunningContainers } from './running-containers.ts'
 
 /** A write that waits for etcd's majority takes effect once there is a majority again. */
-const WAITS_AT_MOST_MICROS = 600_000_000
+const MAX_WAIT_MICROS = 600_000_000
 /** The most objects whose last requests are remembered. */
-const MOST_ASKED = 10_000
+const MAX_ASKED = 10_000
 
 /** Finalizers that decide about the dependents. Each deletion request chooses them anew. */
 const CHOSEN_BY_DELETIONS: readonly string[] = ['orphan', 'foregroundDeletion']
@@ -99,7 +99,7 @@ class Deletions {
     )
     if (finalizers.length === 0) return fine
     const asked = this.asked.get(`${namespace}/${name}`) ?? Number.NEGATIVE_INFINITY
-    const mayBeReleased = deletionTimestamp !== undefined && at - asked <= WAITS_AT_MOST_MICROS
+    const mayBeReleased = deletionTimestamp !== undefined && at - asked <= MAX_WAIT_MICROS
     return mayBeReleased ? fine : [`${key} is gone in spite of its finalizer ${finalizers.join(', ')}`]
   }
 
@@ -133,7 +133,7 @@ function remember(moments: Map<string, number>, key: string, at: number): void {
   moments.delete(key)
   moments.set(key, at)
   const oldest = moments.keys().next()
-  if (moments.size > MOST_ASKED && oldest.done !== true) moments.delete(oldest.value)
+  if (moments.size > MAX_ASKED && oldest.done !== true) moments.delete(oldest.value)
 }
 
 /** True if a client asked for it recently enough to be served now, for this object or for all of its kind. */
@@ -143,7 +143,7 @@ const isRecent = (
   at: number,
 ): boolean =>
   [name, ''].some(
-    (whom) => at - (asked.get(`${namespace}/${whom}`) ?? Number.NEGATIVE_INFINITY) <= WAITS_AT_MOST_MICROS,
+    (whom) => at - (asked.get(`${namespace}/${whom}`) ?? Number.NEGATIVE_INFINITY) <= MAX_WAIT_MICROS,
   )
 
 type Query = Readonly<Record<string, string>>

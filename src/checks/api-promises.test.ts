@@ -69,9 +69,9 @@ describe('watches of the API', () => {
       (h) => tell(tell(h, 'ADDED', 2, 'a'), 'BOOKMARK', 3),
       /not told of .*b/,
     ],
-  ])('%s is found', (_name, act, message) => {
+  ])('%s is found', (_name, action, message) => {
     const history = open(new History(apiWatch)).store(pod('a'), object('a')).store(pod('b'), object('b'))
-    expect(act(history).found.join('; ')).toMatch(message)
+    expect(action(history).found.join('; ')).toMatch(message)
   })
 
   test('a watch that selects may leave out what it does not select', () => {
@@ -160,11 +160,11 @@ describe('deletion', () => {
     ['a deletion taken back', (h) => h.store(WEB, object('web')), /is not any more/],
     ['one put off', (h) => h.store(WEB, marked({ deletionTimestamp: '2025-01-01T00:01:00Z' })), /put off/],
     ['a new finalizer', (h) => h.store(WEB, marked({ finalizers: ['a', 'c'] })), /gets the finalizer c/],
-  ])('%s is found', (_name, act, message) => {
-    expect(act(deleting({ finalizers: ['a'] })).found[0]).toMatch(message)
+  ])('%s is found', (_name, action, message) => {
+    expect(action(deleting({ finalizers: ['a'] })).found[0]).toMatch(message)
   })
 
-  test('another deletion may choose anew what becomes of the dependents, and nobody else may', () => {
+  test('another deletion may choose again what becomes of the dependents, and nobody else may', () => {
     const chosen = (path: string): History =>
       request(deleting({ finalizers: ['orphan'] }), 'kubectl', 5, {
         method: 'DELETE',

@@ -8,8 +8,8 @@ import { fine } from './check.ts'
 
 const MINUTE = 60_000_000
 /** The limit for one minute. A Lease is renewed every 2 s, and a crashing container causes a few reports. */
-const MOST_REQUESTS = 36
-const MOST_PASSES = 60
+const MAX_REQUESTS = 36
+const MAX_PASSES = 60
 
 class Activity {
   readonly sees = ['request', 'reconcile']
@@ -43,7 +43,7 @@ class Activity {
     this.turnTo(now)
     const found: string[] = []
     for (const [what, times] of this.before)
-      if (times > (what.includes(' reconciles ') ? MOST_PASSES : MOST_REQUESTS))
+      if (times > (what.includes(' reconciles ') ? MAX_PASSES : MAX_REQUESTS))
         found.push(`${what} ${times} times in a minute in which nothing was left to do`)
     return found
   }

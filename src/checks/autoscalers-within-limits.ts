@@ -8,7 +8,7 @@ type Autoscaler = KubeObject & {
   readonly status?: { readonly desiredReplicas?: number }
 }
 
-function judge(key: string, { spec, status }: Autoscaler, before: Autoscaler | undefined): Complaints {
+function check(key: string, { spec, status }: Autoscaler, before: Autoscaler | undefined): Complaints {
   const wanted = status?.desiredReplicas ?? 0
   const least = spec.minReplicas ?? 1
   // With no replicas, scaling is switched off. An unchanged number was set before the limits changed.
@@ -28,7 +28,7 @@ export const autoscalersWithinLimits: Check = {
   start: () => ({
     changed: ({ key, resource, object, previous }) =>
       resource === 'horizontalpodautoscalers' && object !== null
-        ? judge(key, object as Autoscaler, previous?.object as Autoscaler | undefined)
+        ? check(key, object as Autoscaler, previous?.object as Autoscaler | undefined)
         : fine,
   }),
 }

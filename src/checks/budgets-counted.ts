@@ -22,8 +22,8 @@ function miscounted(recorded: Recorded): Complaints {
         hasLabels(pod, spec.selector?.matchLabels) &&
         isWell(pod as Pod),
     ).length
-    const told = status?.currentHealthy ?? 0
-    return told === well ? [] : [`${key} says that ${told} Pods are well, where ${well} are`]
+    const reported = status?.currentHealthy ?? 0
+    return reported === well ? [] : [`${key} says that ${reported} Pods are well, where ${well} are`]
   })
 }
 

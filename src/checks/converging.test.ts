@@ -308,7 +308,7 @@ describe('surplus Pods', () => {
     expect(more(stored().wait(90))).toEqual([message])
   })
 
-  test('what has ended, is being deleted or has gone does not count, nor does a wish of a minute ago', () => {
+  test('what has ended, is being deleted or has gone does not count, nor does an affinity term of a minute ago', () => {
     const gone = { deletionTimestamp: '2025-01-01T00:00:30Z' }
     expect(more(stored().store('/registry/pods/default/a', pod('a', {}, gone)))).toEqual([])
     expect(

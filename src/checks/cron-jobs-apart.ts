@@ -13,7 +13,7 @@ const ownerOf = ({ metadata }: KubeObject): string | undefined =>
 const isOver = (job: KubeObject): boolean =>
   job.metadata.deletionTimestamp !== undefined || hasCondition(job, 'Complete', 'Failed')
 
-function judge(recorded: Recorded, { key, resource, object, previous }: Change): Complaints {
+function check(recorded: Recorded, { key, resource, object, previous }: Change): Complaints {
   const owner = object === null ? undefined : ownerOf(object)
   if (resource !== 'jobs' || previous !== undefined || owner === undefined) return fine
   const cronJob = [...recorded.of('cronjobs').values()].find(({ object: one }) => one.metadata.uid === owner)
@@ -31,5 +31,5 @@ export const cronJobsApart: Check = {
     en: 'With the concurrency policy Forbid, a CronJob starts no Job while the one before is at work.',
     'zh-CN': '并发策略为 Forbid 时，上一个 Job 还在运行，CronJob 就不会启动新的 Job。',
   },
-  start: (recorded) => ({ changed: (change) => judge(recorded, change) }),
+  start: (recorded) => ({ changed: (change) => check(recorded, change) }),
 }

@@ -79,7 +79,7 @@ describe('linearizability', () => {
     expect(history.found).toHaveLength(1)
   })
 
-  test('a key that was given up as too busy is not begun anew by an old answer that found nothing', () => {
+  test('a key that was given up as too busy is not begun again by an old answer that found nothing', () => {
     const history = new History(etcdLinearizable)
     for (let id = 1; id <= 70; id++) ask(history, id, READ)
     ask(history, 71, cas(0, 'a'))
@@ -136,10 +136,10 @@ describe('linearizability', () => {
       /no order/,
     ],
     ['a revision for two writes', (h) => answer(ask(h, 9, cas(2, 'b')), 9, 2, WRITTEN), /two writes/],
-  ])('%s is found', (_name, act, message) => {
+  ])('%s is found', (_name, action, message) => {
     const history = answer(ask(new History(etcdLinearizable), 1, cas(0, 'a')), 1, 2, WRITTEN)
     expect(history.found).toEqual([])
-    expect(act(history).found[0]).toMatch(message)
+    expect(action(history).found[0]).toMatch(message)
   })
 
   test('what a member that is gone was asked counts as unanswered, and numbers may be used again', () => {
@@ -194,8 +194,8 @@ describe('watches of etcd', () => {
     ['an event left out', (h) => tell(tell(h, 2, [pod('a'), 2]), 4, [pod('c'), 4]), /leaves out revision 3/],
     ['progress that is not true', (h) => tell(tell(h, 2, [pod('a'), 2]), 4), /without .*b of revision 3/],
     ['what nobody stored', (h) => tell(h, 9, [pod('a'), 2], [pod('x'), 9]), /which no member has stored/],
-  ])('%s is found', (_name, act, message) => {
-    expect(act(stored('a', 'b', 'c')).found[0]).toMatch(message)
+  ])('%s is found', (_name, action, message) => {
+    expect(action(stored('a', 'b', 'c')).found[0]).toMatch(message)
   })
 
   test('another object than was stored is found', () => {

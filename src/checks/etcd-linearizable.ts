@@ -43,7 +43,7 @@ class Histories {
   private readonly unjudged = new Set<string>()
   private readonly begun = new Set<string>()
   private readonly written = new Map<number, number>()
-  private told = 0
+  private acknowledged = 0
   private readonly recorded: Recorded
 
   constructor(recorded: Recorded) {
@@ -61,7 +61,7 @@ class Histories {
     const name = `${from} ${to} ${id}`
     const before = this.calls.get(name)
     if (before !== undefined) this.unanswered(before)
-    this.calls.set(name, { seq, client: from, member: to, op: request, floor: this.told })
+    this.calls.set(name, { seq, client: from, member: to, op: request, floor: this.acknowledged })
     const single = this.singleKey(request)
     if (single !== undefined) this.register(single.key).invoke(seq, single.operation)
     return fine
@@ -78,7 +78,7 @@ class Histories {
       return fine
     }
     const wrong = [...this.order(call, revision, result), ...this.contents(call, revision, result)]
-    if (!isStale(call.op)) this.told = Math.max(this.told, revision)
+    if (!isStale(call.op)) this.acknowledged = Math.max(this.acknowledged, revision)
     return wrong
   }
 

@@ -77,7 +77,7 @@ describe('every place has its Pod', () => {
 
 test('a budget knows how many of its Pods are ready', () => {
   const web = { labels: { app: 'web' } }
-  const told = (currentHealthy: number): readonly string[] =>
+  const textOf = (currentHealthy: number): readonly string[] =>
     new History(budgetsCounted)
       .store('/registry/pods/default/a', object('a', { status: ready }, web))
       .store('/registry/pods/default/b', object('b', { status: {} }, web))
@@ -87,8 +87,8 @@ test('a budget knows how many of its Pods are ready', () => {
         object('web', { spec: { selector: { matchLabels: web.labels } }, status: { currentHealthy } }),
       )
       .settle().found
-  expect(told(1)).toEqual([])
-  expect(told(2)).toEqual([
+  expect(textOf(1)).toEqual([])
+  expect(textOf(2)).toEqual([
     '/registry/poddisruptionbudgets/default/web says that 2 Pods are well, where 1 are',
   ])
 })
@@ -122,7 +122,7 @@ test('a role that is made of others has their rules', () => {
   expect(joined(read, write)).toEqual(['ClusterRole whole has a rule that none of its parts has'])
 })
 
-test('an autoscaler keeps its limits, and is not judged by new ones for what it wanted before', () => {
+test('an autoscaler keeps its limits, and is not checked by new ones for what it wanted before', () => {
   const key = '/registry/horizontalpodautoscalers/default/web'
   const wanting = (desiredReplicas: number, maxReplicas = 3): object =>
     object('web', { spec: { minReplicas: 2, maxReplicas }, status: { desiredReplicas } })

@@ -19,9 +19,9 @@ function miscounted(recorded: Recorded): Complaints {
     if (spec.scopes !== undefined) continue
     for (const name of Object.keys(spec.hard ?? {})) {
       const there = amountOf(recorded, object.metadata.namespace ?? '', name)
-      const told = milliValue(status?.used?.[name] ?? '0')
-      if (there !== undefined && there !== told)
-        found.push(`${key} says that ${told / 1000} of ${name} is used, where ${there / 1000} is`)
+      const reported = milliValue(status?.used?.[name] ?? '0')
+      if (there !== undefined && there !== reported)
+        found.push(`${key} says that ${reported / 1000} of ${name} is used, where ${there / 1000} is`)
     }
   }
   return found

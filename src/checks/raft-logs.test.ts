@@ -65,7 +65,7 @@ test('a vote for a candidate whose log is older than the voter’s own is found'
   ])
 })
 
-test('a log that was cut is judged as it is now', () => {
+test('a log that was cut is checked as it is now', () => {
   const history = new History(raftElectionSafety)
   for (const index of [1, 2, 3]) entry(history, 'etcd-3', 'persisted', index, 2)
   state(history, 'etcd-3', 'follower', 3, 1)
@@ -149,11 +149,11 @@ test('committing an older term’s entry by counting is found (figure 8)', () =>
 })
 
 test('committing an older term’s entries by being elected is found, told before or after the election', () => {
-  const elect = (told: 'before' | 'after', commit: number): History => {
+  const elect = (reportedAt: 'before' | 'after', commit: number): History => {
     const history = state(new History(raftLeaderCompleteness), 'etcd-1', 'candidate', 4, 3, 1)
-    if (told === 'before') entry(history, 'etcd-2', 'committed', 3, 2)
+    if (reportedAt === 'before') entry(history, 'etcd-2', 'committed', 3, 2)
     state(history, 'etcd-1', 'leader', 4, 4, commit)
-    return told === 'before' ? history : entry(history, 'etcd-1', 'committed', 3, 2)
+    return reportedAt === 'before' ? history : entry(history, 'etcd-1', 'committed', 3, 2)
   }
   const message = 'etcd-1 commits entry 3 of term 2 by becoming leader of term 4'
   expect(elect('before', 3).found).toEqual([message])

@@ -17,7 +17,7 @@ interface Applied {
 
 /** The changes of one revision, as the first member reported them. */
 interface Revision {
-  readonly teller: string
+  readonly reporter: string
   readonly byKey: Map<string, Applied>
 }
 
@@ -48,7 +48,7 @@ class Stores {
     if (revision < before) return [`${process} applied revision ${revision} after revision ${before}`]
     const same = this.changes.get(revision)
     if (same === undefined) {
-      this.changes.set(revision, { teller: process, byKey: new Map([[key, { op, object }]]) })
+      this.changes.set(revision, { reporter: process, byKey: new Map([[key, { op, object }]]) })
       this.changes.delete(revision - REVISIONS_KEPT)
       return fine
     }
@@ -56,7 +56,7 @@ class Stores {
     if (other === undefined) {
       same.byKey.set(key, { op, object })
       // The first member has reported all keys of its transaction at once.
-      return process === same.teller ? fine : [differs(process, revision, key)]
+      return process === same.reporter ? fine : [differs(process, revision, key)]
     }
     return other.op === op && deepEqual(other.object, object) ? fine : [differs(process, revision, key)]
   }

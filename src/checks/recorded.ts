@@ -50,9 +50,9 @@ const isApiObject = (value: unknown): boolean =>
 export class Recorded {
   /** The newest revision that any member has reported. */
   revision = 0
-  private teller = ''
+  private reporter = ''
   /** The reported keys of the newest revision. */
-  private readonly told = new Set<string>()
+  private readonly reportedKeys = new Set<string>()
   private readonly byKey = new Map<string, Stored>()
   private readonly byResource = new Map<string, Map<string, Stored>>()
 
@@ -72,11 +72,12 @@ export class Recorded {
     if (revision < this.revision) return undefined
     // A transaction can change several keys. The first member to report the revision reports all of them, and may repeat them
     // after a restart.
-    if (revision === this.revision && (event.process !== this.teller || this.told.has(key))) return undefined
-    if (revision > this.revision) this.told.clear()
-    this.told.add(key)
+    if (revision === this.revision && (event.process !== this.reporter || this.reportedKeys.has(key)))
+      return undefined
+    if (revision > this.revision) this.reportedKeys.clear()
+    this.reportedKeys.add(key)
     this.revision = revision
-    this.teller = event.process
+    this.reporter = event.process
     const previous = this.byKey.get(key)
     const resource = previous?.resource ?? resourceOf(key)
     const object = event.op === 'put' ? (event.object as KubeObject) : null

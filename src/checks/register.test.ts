@@ -79,15 +79,15 @@ function accepts(calls: readonly Call[]): boolean {
   const register = new Register()
   let ok = true
   const moments = calls.flatMap(({ operation, asked, answered, answer }, id) => {
-    const ask = { at: asked, act: () => register.invoke(id, operation) }
-    const lose = { at: asked + 0.5, act: () => register.unanswered(id) }
+    const ask = { at: asked, action: () => register.invoke(id, operation) }
+    const lose = { at: asked + 0.5, action: () => register.unanswered(id) }
     if (answered === null) return [ask, lose]
     const tell = (): void => {
       ok = register.answered(id, answer) && ok
     }
-    return [ask, { at: answered, act: tell }]
+    return [ask, { at: answered, action: tell }]
   })
-  for (const { act } of moments.sort((one, other) => one.at - other.at)) act()
+  for (const { action } of moments.sort((one, other) => one.at - other.at)) action()
   return ok
 }
 

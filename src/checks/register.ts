@@ -45,10 +45,10 @@ interface Configuration {
   readonly floor: number
 }
 
-const MOST_CONFIGURATIONS = 256
-const MOST_OPEN = 64
+const MAX_CONFIGURATIONS = 256
+const MAX_OPEN = 64
 /** The most guesses for one answer. */
-const MOST_GUESSES = 2_000
+const MAX_GUESSES = 2_000
 const NONE: ReadonlySet<number> = new Set()
 
 export class Register {
@@ -67,7 +67,7 @@ export class Register {
   invoke(id: number, operation: Operation): void {
     if (this.abandoned) return
     this.open.set(id, { operation, since: ++this.step, isLost: false })
-    if (this.open.size > MOST_OPEN) this.abandon()
+    if (this.open.size > MAX_OPEN) this.abandon()
   }
 
   /** No client will receive an answer. A write may still take effect, and a read no longer matters. */
@@ -135,7 +135,7 @@ export class Register {
       if (other === id || between.kind === 'read' || from.done.has(other) || this.abandoned) continue
       const before = meet(between.expected, from)
       if (before === undefined) continue
-      if (++this.guesses > MOST_GUESSES) return this.abandon()
+      if (++this.guesses > MAX_GUESSES) return this.abandon()
       const done = new Set(from.done).add(other)
       const { content } = between
       const value = content === null ? null : { revision: null, content }
@@ -147,7 +147,7 @@ export class Register {
   private keep(found: Configuration[], one: Configuration): void {
     if (found.some((other) => isSame(other, one))) return
     found.push(one)
-    if (found.length > MOST_CONFIGURATIONS) this.abandon()
+    if (found.length > MAX_CONFIGURATIONS) this.abandon()
   }
 
   /** Drops a lost write once it has certainly taken effect, or never can. */

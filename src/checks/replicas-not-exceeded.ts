@@ -15,7 +15,7 @@ const MINUTE = 60_000_000
 const CONTROL_PLANE = /control-plane|kube-|\*/
 const CONTROLLERS = 'kube-controller-manager'
 
-interface Wish {
+interface DesiredCount {
   readonly at: number
   readonly wanted: number
 }
@@ -26,7 +26,7 @@ class Surplus {
   private readonly faults = new Set<string>()
   private troubledAt = Number.NEGATIVE_INFINITY
   /** By the uid of the ReplicaSet: its desired numbers, newest last, and its Pods that have not ended and will stay. */
-  private readonly wishes = new Map<string, readonly Wish[]>()
+  private readonly desiredCounts = new Map<string, readonly DesiredCount[]>()
   private readonly pods = new Map<string, Set<string>>()
 
   see(event: TraceEvent): Complaints {
@@ -54,15 +54,15 @@ class Surplus {
 
   private replicaSet(at: number, now: ReplicaSet | null, uid: string): void {
     if (now === null) {
-      this.wishes.delete(uid)
+      this.desiredCounts.delete(uid)
       return
     }
     const wanted = now.spec.replicas ?? 1
-    const known = this.wishes.get(now.metadata.uid) ?? []
+    const known = this.desiredCounts.get(now.metadata.uid) ?? []
     if (known[known.length - 1]?.wanted === wanted) return
     // A wish that is older than a minute counts until it was replaced.
     const kept = known.filter((_, index) => (known[index + 1]?.at ?? at) > at - MINUTE)
-    this.wishes.set(now.metadata.uid, [...kept, { at, wanted }])
+    this.desiredCounts.set(now.metadata.uid, [...kept, { at, wanted }])
   }
 
   private pod(at: number, key: string, now: Pod | null, before: Pod | undefined): Complaints {
@@ -79,7 +79,7 @@ class Surplus {
 
   private made(at: number, key: string, owner: string, has: number): Complaints {
     if (this.faults.size > 0 || at - this.troubledAt < MINUTE) return fine
-    const known = this.wishes.get(owner) ?? []
+    const known = this.desiredCounts.get(owner) ?? []
     const recent = known.filter((_, index) => (known[index + 1]?.at ?? at) > at - MINUTE)
     const most = Math.max(...recent.map(({ wanted }) => wanted))
     if (recent.length === 0 || has <= most) return fine

@@ -71,17 +71,17 @@ function replicated({ spec }: Owner, pods: readonly Pod[]): string {
 function incomplete(recorded: Recorded): Complaints {
   const pods = podsByOwner(recorded)
   const nodes = [...recorded.of('nodes').values()].map(({ object }) => object as Node)
-  const judges: Readonly<Record<string, (owner: Owner, own: readonly Pod[]) => string>> = {
+  const checks: Readonly<Record<string, (owner: Owner, own: readonly Pod[]) => string>> = {
     statefulsets: statefulSet,
     daemonsets: (_owner, own) => daemonSet(own, nodes),
     replicationcontrollers: replicated,
     jobs: job,
   }
-  return Object.entries(judges).flatMap(([resource, judge]) =>
+  return Object.entries(checks).flatMap(([resource, check]) =>
     [...recorded.of(resource).values()].flatMap(({ key, object }) => {
       const isGoing =
         object.metadata.deletionTimestamp !== undefined || hasCondition(object as Owner, 'ReplicaFailure')
-      const wrong = isGoing ? '' : judge(object as Owner, pods.get(object.metadata.uid) ?? [])
+      const wrong = isGoing ? '' : check(object as Owner, pods.get(object.metadata.uid) ?? [])
       return wrong === '' ? [] : [`${key} ${wrong}`]
     }),
   )

@@ -7,7 +7,7 @@ import type { Check, CheckRun, Complaints, Processes, Violation } from './check.
 import { Recorded } from './recorded.ts'
 
 /** The most violations that are reported of one check. More of them tell nothing new. */
-const MOST_OF_ONE_CHECK = 20
+const MAX_OF_ONE_CHECK = 20
 
 const nothing: readonly Violation[] = Object.freeze([])
 
@@ -102,7 +102,7 @@ export class Suite {
   ): void {
     if (complaints === undefined || complaints.length === 0) return
     for (const message of complaints) {
-      if (running.found >= MOST_OF_ONE_CHECK) return
+      if (running.found >= MAX_OF_ONE_CHECK) return
       running.found++
       this.violations.push({ check: running.name, at, seq, message })
     }

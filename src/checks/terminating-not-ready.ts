@@ -5,7 +5,7 @@ import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Change, Recorded } from './recorded.ts'
 
-function judge(recorded: Recorded, { resource, key, object }: Change): Complaints {
+function check(recorded: Recorded, { resource, key, object }: Change): Complaints {
   if (resource !== 'endpointslices' || object === null) return fine
   for (const { addresses, conditions } of (object as EndpointSlice).endpoints ?? []) {
     if (conditions?.ready !== true || conditions.terminating !== true) continue
@@ -25,5 +25,5 @@ export const terminatingNotReady: Check = {
     en: 'A Pod that is being stopped leaves the ready endpoints of its Service at once, so that no new connection goes to it.',
     'zh-CN': 'Pod 一旦开始终止，就立即离开其 Service 的就绪端点，不再有新连接发往它。',
   },
-  start: (recorded) => ({ changed: (change) => judge(recorded, change) }),
+  start: (recorded) => ({ changed: (change) => check(recorded, change) }),
 }

@@ -12,12 +12,12 @@ import type { ClusterProfile } from './api/profile.ts'
 import { DEFAULT_PROFILE } from './api/profile.ts'
 import { componentImage } from './api/release.ts'
 import { apiserver } from './apiserver/index.ts'
-import { FURTHER_KINDS, KINDS } from './apiserver/kinds/index.ts'
+import { EXTRA_KINDS, KINDS } from './apiserver/kinds/index.ts'
 import type { ServerConfig } from './apiserver/server-state.ts'
 import { controllerManagerFor } from './controllers/index.ts'
 import { DNS_IMAGE, KUBEADM_ADDONS, SMALL_ADDONS } from './controllers/kubeadm-addons.ts'
 import { etcdMember } from './etcd/member.ts'
-import type { ToldImages } from './images/index.ts'
+import type { ImageOverrides } from './images/index.ts'
 import type { CniConfig } from './node/cni/index.ts'
 import { cni } from './node/cni/index.ts'
 import { DISK_GIBIBYTES } from './node/disk.ts'
@@ -52,7 +52,7 @@ export interface Topology {
    */
   readonly watchesAllKinds?: boolean | undefined
   /** The behaviour of unknown images. */
-  readonly images?: ToldImages | undefined
+  readonly images?: ImageOverrides | undefined
   /**
    * The requests per second that kube-controller-manager and kube-scheduler may make, as set by `--kube-api-qps` and
    * `--kube-api-burst`; operators of large clusters raise them. Absent: the components' own defaults.
@@ -61,10 +61,10 @@ export interface Topology {
 }
 
 /** The garbage collector gets the kinds from here, and not from discovery. It learns of custom kinds by their definitions. */
-const furtherKinds = FURTHER_KINDS.map(({ ref }) => ref)
+const extraKinds = EXTRA_KINDS.map(({ ref }) => ref)
 const controllerManager = controllerManagerFor(
   KINDS.all.map(({ ref }) => ref),
-  furtherKinds,
+  extraKinds,
 )
 
 /** Keyed by kind. A duplicate is a mistake in the list. */
@@ -128,7 +128,7 @@ export function buildCluster(kernel: Kernel, topology: Topology, profile: Cluste
   })
   const site: NodeSite = {
     ...{ apiserver: apiAddress(kernel), dns: topology.kubeadm === true },
-    told: topology.images,
+    imageOverrides: topology.images,
     profile,
   }
   if (topology.docker === true) buildDockerHost(kernel, site, boot)
@@ -194,7 +194,7 @@ function buildControlPlane(kernel: Kernel, host: HostName, index: number, site: 
   const limits = apiQps === undefined ? {} : { qps: apiQps, burst: apiQps }
   const address = topology.controlPlanes === 1 ? apiAddress(kernel) : server
   const client = { apiserver: address, ...limits }
-  const follows = topology.watchesAllKinds === true ? { follows: furtherKinds } : {}
+  const follows = topology.watchesAllKinds === true ? { follows: extraKinds } : {}
   const addons = profile.hasSmallSystemRequests ? SMALL_ADDONS : KUBEADM_ADDONS
   const manager = {
     ...client,
@@ -216,7 +216,7 @@ function buildControlPlane(kernel: Kernel, host: HostName, index: number, site: 
   buildNode(
     kernel,
     host,
-    { apiserver: address, dns: true, manifests, marks, told: topology.images, profile },
+    { apiserver: address, dns: true, manifests, marks, imageOverrides: topology.images, profile },
     boot,
   )
 }
@@ -228,8 +228,13 @@ const nodeProcesses: readonly Pick<ProcessDefinition, 'kind'>[] = [cni, containe
 function siteOf(kernel: Kernel): NodeSite {
   const other = kernel.slots().find(({ kind }) => kind === cni.kind)?.config as CniConfig | undefined
   const runtime = kernel.slots().find(({ id }) => String(id) === `${other?.node}/containerd`)
-  const { told } = (runtime?.config ?? {}) as Partial<ContainerdConfig>
-  return { apiserver: apiAddress(kernel), dns: other?.dns === true, told, profile: profileOf(kernel) }
+  const { imageOverrides } = (runtime?.config ?? {}) as Partial<ContainerdConfig>
+  return {
+    apiserver: apiAddress(kernel),
+    dns: other?.dns === true,
+    imageOverrides,
+    profile: profileOf(kernel),
+  }
 }
 
 function buildDockerHost(kernel: Kernel, { apiserver, profile }: NodeSite, boot: number): void {
@@ -252,7 +257,7 @@ interface NodeSite {
   readonly manifests?: Manifests
   readonly marks?: Pick<KubeletConfig, 'labels' | 'taints'>
   readonly isOld?: boolean
-  readonly told?: ToldImages | undefined
+  readonly imageOverrides?: ImageOverrides | undefined
 }
 
 const OLD_RELEASE = { kubelet: 'v1.23.17', runtime: 'docker://20.10.7' }
@@ -283,7 +288,15 @@ function installed(
 }
 
 function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): void {
-  const { apiserver: address, dns, manifests, marks = NODE_MARKS, isOld = false, told, profile } = site
+  const {
+    apiserver: address,
+    dns,
+    manifests,
+    marks = NODE_MARKS,
+    isOld = false,
+    imageOverrides,
+    profile,
+  } = site
   const host = hostName(name)
   const runtime = processId(`${name}/containerd`)
   const network = processId(`${name}/cni`)
@@ -296,7 +309,7 @@ function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): 
     {
       ...{ node: name, cni: network, profile },
       ...(dns ? installed(kernel, name, site) : { images: [PAUSE_IMAGE] }),
-      ...(told === undefined ? {} : { told }),
+      ...(imageOverrides === undefined ? {} : { imageOverrides }),
     },
     boot,
   )

@@ -11,7 +11,7 @@ export const KERNEL: ProcessId = processId('kernel')
 /** Stands in the digest for a message that repeats others. */
 const ECHO: object = Object.freeze([])
 
-export interface ChronicleOptions {
+export interface TraceRecorderOptions {
   /** The types of messages that repeat others. */
   readonly echoes: ReadonlySet<string>
   /** Called with each event as it is recorded, and the digest of everything up to it. */
@@ -22,7 +22,7 @@ export interface ChronicleOptions {
   readonly digests: boolean
 }
 
-export class Chronicle {
+export class TraceRecorder {
   /** The last number given to an event of the trace. */
   seq = 0
   /**
@@ -31,10 +31,10 @@ export class Chronicle {
    * alone, so that a digest doesn't depend on who reads them.
    */
   digest = 0
-  private readonly options: ChronicleOptions
+  private readonly options: TraceRecorderOptions
   private readonly hasher = new PlainHasher()
 
-  constructor(options: ChronicleOptions) {
+  constructor(options: TraceRecorderOptions) {
     this.options = options
   }
 
@@ -51,7 +51,7 @@ export class Chronicle {
   /** Records an event of the kernel. Returns its `seq`. */
   record(event: KernelEvent, at: Micros, cause: number): number {
     const recorded: RecordedEvent = { seq: ++this.seq, at, process: KERNEL, cause, ...event }
-    this.fold(event, recorded.seq, at, -1, -1, cause)
+    this.addToDigest(event, recorded.seq, at, -1, -1, cause)
     this.options.onEvent(recorded, this.digest)
     return recorded.seq
   }
@@ -74,12 +74,19 @@ export class Chronicle {
     if (this.options.digests) {
       const { message, type, seq, deliveredAt, cause } = delivery
       const content = this.options.echoes.has(type) ? ECHO : message
-      this.fold(content, seq, deliveredAt, from, to, cause)
+      this.addToDigest(content, seq, deliveredAt, from, to, cause)
     }
     this.options.onEvent(delivery, this.digest)
   }
 
-  private fold(content: object, seq: number, at: Micros, from: number, to: number, cause: number): void {
+  private addToDigest(
+    content: object,
+    seq: number,
+    at: Micros,
+    from: number,
+    to: number,
+    cause: number,
+  ): void {
     if (!this.options.digests) return
     const ends = from * 65_537 + to
     const header = hashInteger(ends, hashInteger(cause, hashInteger(at, hashInteger(seq, this.digest))))

@@ -2,7 +2,7 @@
 // `handle`.
 
 import type { Address } from './address.ts'
-import type { Chronicle } from './chronicle.ts'
+import type { TraceRecorder } from './chronicle.ts'
 import type { LazyCode } from './lazy-code.ts'
 import type { Micros } from './micros.ts'
 import type { Context, Delivery, HostName, Message, ProcessId } from './process.ts'
@@ -32,12 +32,12 @@ export class DeliveryContext implements Context {
   now = 0 as Micros
   readonly lazyCode: LazyCode
   private slot: Slot | undefined
-  private readonly chronicle: Chronicle
+  private readonly recorder: TraceRecorder
   private readonly services: ContextServices
 
-  constructor(chronicle: Chronicle, lazyCode: LazyCode, services: ContextServices) {
+  constructor(recorder: TraceRecorder, lazyCode: LazyCode, services: ContextServices) {
     this.lazyCode = lazyCode
-    this.chronicle = chronicle
+    this.recorder = recorder
     this.services = services
   }
 
@@ -83,15 +83,15 @@ export class DeliveryContext implements Context {
   }
 
   trace(event: LocalEvent): number {
-    return this.chronicle.recordLocal(this.self, event, this.now, this.cause)
+    return this.recorder.recordLocal(this.self, event, this.now, this.cause)
   }
 
   reads(type: LocalEvent['type']): boolean {
-    return this.chronicle.reads(type)
+    return this.recorder.reads(type)
   }
 
   traceUnread(count: number): number {
-    return this.chronicle.skip(count)
+    return this.recorder.skip(count)
   }
 
   impairment(name: string): ImpairmentValue | undefined {

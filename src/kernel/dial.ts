@@ -3,7 +3,7 @@
 // message would then travel twice.
 import type { Address } from './address.ts'
 import type { ProcessId } from './delivery.ts'
-import type { MachineRoom } from './machine-room.ts'
+import type { FaultContext } from './machine-room.ts'
 import { carries } from './machines.ts'
 import type { Slot } from './slot.ts'
 
@@ -11,16 +11,16 @@ import type { Slot } from './slot.ts'
  * One of the living servers, by the address of the client's host: all that one host sends goes to one server, and hosts take
  * turns (`balance source` of HAProxy). A connection that stands stays where it is. Where none lives, the first is dialed in vain.
  */
-export function dial(room: MachineRoom, from: Slot, address: Address): ProcessId {
+export function dial(context: FaultContext, from: Slot, address: Address): ProcessId {
   if (typeof address === 'string') return address
-  const living = address.servers.filter((id) => isLiving(room, from, room.slotOf(id)))
+  const living = address.servers.filter((id) => isLiving(context, from, context.slotOf(id)))
   const number = Number(/[0-9]+$/.exec(from.host)?.[0] ?? 1)
   return living[(number - 1) % living.length] ?? (address.servers[0] as ProcessId)
 }
 
 /** The result of the balancer's health checks, which notice a failure at once. */
-const isLiving = (room: MachineRoom, from: Slot, server: Slot): boolean =>
+const isLiving = (context: FaultContext, from: Slot, server: Slot): boolean =>
   server.up &&
   !server.frozen &&
-  carries(room, from.host, server.host) &&
-  carries(room, server.host, from.host)
+  carries(context, from.host, server.host) &&
+  carries(context, server.host, from.host)

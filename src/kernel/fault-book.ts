@@ -1,9 +1,9 @@
 // The active faults, and the levers that end each one.
-import type { ActiveFault, Lever } from './machine-room.ts'
-import { sameLever } from './machines.ts'
+import type { ActiveFault, FaultPrimitive } from './machine-room.ts'
+import { samePrimitive } from './machines.ts'
 import type { Micros } from './micros.ts'
 
-export class FaultBook {
+export class ActiveFaults {
   active: readonly ActiveFault[]
   /** The number of the next fault. */
   next: number
@@ -16,13 +16,14 @@ export class FaultBook {
   /** Enters a fault under a new id. Returns it, and its levers with ids that are this fault's own. */
   enter(
     { fault, target, heal }: Pick<ActiveFault, 'fault' | 'target' | 'heal'>,
-    levers: readonly Lever[],
+    primitives: readonly FaultPrimitive[],
     until: Micros | null,
-  ): { readonly id: string; readonly levers: readonly Lever[] } {
+  ): { readonly id: string; readonly primitives: readonly FaultPrimitive[] } {
     const id = `fault-${this.next++}`
-    const own = (lever: Lever): Lever => ('id' in lever ? { ...lever, id: `${id}/${lever.id}` } : lever)
+    const own = (primitive: FaultPrimitive): FaultPrimitive =>
+      'id' in primitive ? { ...primitive, id: `${id}/${primitive.id}` } : primitive
     this.active = [...this.active, { id, fault, target, until, heal: heal.map(own) }]
-    return { id, levers: levers.map(own) }
+    return { id, primitives: primitives.map(own) }
   }
 
   /** Strikes a fault out. Undefined: there is none with this id (any more). */
@@ -33,12 +34,12 @@ export class FaultBook {
   }
 
   /** True if healing one of the active faults would pull this lever. */
-  holds(heal: Lever): boolean {
-    return this.active.some((fault) => fault.heal.some((other) => sameLever(other, heal)))
+  holds(heal: FaultPrimitive): boolean {
+    return this.active.some((fault) => fault.heal.some((other) => samePrimitive(other, heal)))
   }
 
   /** The fault that pulled the lever with this id. */
-  ownerOf(lever: string): ActiveFault | undefined {
-    return this.active.find(({ id }) => lever.startsWith(`${id}/`))
+  ownerOf(primitive: string): ActiveFault | undefined {
+    return this.active.find(({ id }) => primitive.startsWith(`${id}/`))
   }
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { seconds } from './micros.ts'
 import { World } from './testing/diarists.ts'
 
-test('a server that hangs for 45 s is given up: what it answers late reaches nobody, and what is asked anew does', () => {
+test('a server that hangs for 45 s is given up: what it answers late reaches nobody, and what is asked again does', () => {
   const world = new World()
   world.say('b', 'a')
   world.run(10_000)
@@ -13,16 +13,16 @@ test('a server that hangs for 45 s is given up: what it answers late reaches nob
   expect(world.resets('b')).toEqual([])
   world.run(seconds(2))
   expect(world.resets('b')).toEqual(['a'])
-  const anew = world.say('b', 'a')
+  const again = world.say('b', 'a')
   world.run(seconds(2))
   world.kernel.heal(frozen)
   world.run(seconds(1))
   expect([world.heard('a', old), world.answered('b', old)]).toEqual([true, false])
-  expect([world.heard('a', anew), world.answered('b', anew)]).toEqual([true, true])
+  expect([world.heard('a', again), world.answered('b', again)]).toEqual([true, true])
   expect([world.resets('a'), world.resets('b')]).toEqual([['b'], ['a']])
 })
 
-test('one that thaws in time keeps its connections, and the next time that it hangs counts anew', () => {
+test('one that thaws in time keeps its connections, and the next time that it hangs counts again', () => {
   const world = new World()
   world.say('b', 'a')
   world.run(10_000)
@@ -42,10 +42,10 @@ test('one that thaws in time keeps its connections, and the next time that it ha
 test('who tries again while it hangs is told again each 45 s', () => {
   const world = new World()
   const frozen = world.freeze('a')
-  for (let tries = 1; tries <= 3; tries++) {
+  for (let attempts = 1; attempts <= 3; attempts++) {
     world.say('b', 'a')
     world.run(seconds(45))
-    expect(world.resets('b')).toHaveLength(tries)
+    expect(world.resets('b')).toHaveLength(attempts)
   }
   const last = world.say('b', 'a')
   world.kernel.heal(frozen)

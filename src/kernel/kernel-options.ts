@@ -1,5 +1,5 @@
 // The options of a kernel: the kinds of processes, the network, the seed and the listener.
-import { Chronicle } from './chronicle.ts'
+import { TraceRecorder } from './chronicle.ts'
 import type { LazyCode } from './lazy-code.ts'
 import type { Network } from './machine-room.ts'
 import type { ProcessDefinition } from './process.ts'
@@ -19,8 +19,8 @@ export interface KernelOptions {
   readonly digests?: boolean
 }
 
-export const chronicleFor = ({ definitions, onEvent, unread, digests }: KernelOptions): Chronicle =>
-  new Chronicle({
+export const traceRecorderFor = ({ definitions, onEvent, unread, digests }: KernelOptions): TraceRecorder =>
+  new TraceRecorder({
     echoes: new Set(Object.values(definitions).flatMap(({ echoes = [] }) => echoes)),
     onEvent: onEvent ?? (() => {}),
     unread: unread ?? new Set(),

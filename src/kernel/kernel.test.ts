@@ -137,7 +137,7 @@ test('a crash resets the connections at once, keeps the disk, and a supervisor r
   kernel.inject(
     'process-crash',
     'b',
-    [{ lever: 'crash', process: processId('b'), reason: 'killed', restartAfterMicros: 50_000 }],
+    [{ op: 'crash', process: processId('b'), reason: 'killed', restartAfterMicros: 50_000 }],
     [],
     null,
   )
@@ -155,8 +155,8 @@ test('a power cut tells nobody; peers find out after 45 s', () => {
   kernel.inject(
     'host-down',
     'two',
-    [{ lever: 'power-off', host: hostName('two') }],
-    [{ lever: 'power-on', host: hostName('two') }],
+    [{ op: 'power-off', host: hostName('two') }],
+    [{ op: 'power-on', host: hostName('two') }],
     null,
   )
   kernel.runUntil(seconds(45))
@@ -171,8 +171,8 @@ test('a partition strands what TCP would send again, and healing delivers it', (
   const id = kernel.inject(
     'partition',
     'two',
-    [{ lever: 'block', id: '', from: ['one'], to: ['two'] }],
-    [{ lever: 'unlink', id: '' }],
+    [{ op: 'block', id: '', from: ['one'], to: ['two'] }],
+    [{ op: 'unlink', id: '' }],
     null,
   )
   kernel.runUntil(seconds(1))
@@ -191,8 +191,8 @@ test('a frozen process handles nothing until it thaws, and then everything in or
   const id = kernel.inject(
     'freeze',
     'b',
-    [{ lever: 'freeze', process: processId('b') }],
-    [{ lever: 'thaw', process: processId('b') }],
+    [{ op: 'freeze', process: processId('b') }],
+    [{ op: 'thaw', process: processId('b') }],
     500_000,
   )
   const frozen = (kernel.stateOf(processId('b')) as PingState).disk.written

@@ -2,25 +2,25 @@
 // Checkpoints are lazy: a process's state is copied only before it changes (`slot.ts`). `machines.ts` pulls levers.
 import { assert } from './assert.ts'
 import type { Checkpoint } from './checkpoint.ts'
-import type { Chronicle } from './chronicle.ts'
+import type { TraceRecorder } from './chronicle.ts'
 import { KERNEL } from './chronicle.ts'
 import { UNKNOWN_PLACE } from './collections/due-heap.ts'
 import { EventQueue } from './collections/event-queue.ts'
 import { Connections } from './connections.ts'
 import { DeliveryContext } from './context.ts'
 import { clonePlain } from './copies.ts'
-import { isOfDeadConnection, isTold, noteTold } from './dead-connections.ts'
+import { isNotified, isOfDeadConnection, noteNotified } from './dead-connections.ts'
 import { Sent } from './delivery.ts'
 import { dial } from './dial.ts'
-import { FaultBook } from './fault-book.ts'
+import { ActiveFaults } from './fault-book.ts'
 import { HostTable } from './host-table.ts'
 import { isInFlight, takeInFlight } from './in-flight.ts'
 import type { KernelOptions } from './kernel-options.ts'
-import { chronicleFor } from './kernel-options.ts'
+import { traceRecorderFor } from './kernel-options.ts'
 import type { Latency } from './latency.ts'
 import { LazyCode } from './lazy-code.ts'
-import type { ActiveFault, Host, Lever, MachineRoom, Network } from './machine-room.ts'
-import { carries, ownLength, pullLever, SLOW } from './machines.ts'
+import type { ActiveFault, FaultContext, FaultPrimitive, Host, Network } from './machine-room.ts'
+import { applyPrimitive, carries, ownLength, SLOW } from './machines.ts'
 import type { Micros } from './micros.ts'
 import type { Order } from './order.ts'
 import { deepFreeze } from './plain-data.ts'
@@ -32,7 +32,7 @@ import { SlotTable } from './slot-table.ts'
 import { supervision } from './supervision.ts'
 import type { KernelEvent } from './trace.ts'
 
-export class Kernel implements MachineRoom {
+export class Kernel implements FaultContext {
   now = 0 as Micros
   /** Deliveries handled so far: the position that commands and checkpoints refer to. */
   delivered = 0
@@ -44,13 +44,13 @@ export class Kernel implements MachineRoom {
   private hostTable = new HostTable([])
   /** Messages that a partition holds up. They are sent again when the link heals, as TCP would do. */
   private stranded: readonly Delivery[] = []
-  private faultBook = new FaultBook([], 1)
+  private activeFaults = new ActiveFaults([], 1)
   private queue = new EventQueue()
   private readonly slotTable = new SlotTable()
   private readonly definitions: Readonly<Record<string, ProcessDefinition>>
   /** The definitions of all processes, by the places of their slots. */
   private readonly served: ProcessDefinition[] = []
-  private readonly chronicle: Chronicle
+  private readonly recorder: TraceRecorder
   private readonly context: DeliveryContext
 
   constructor(options: KernelOptions) {
@@ -59,8 +59,8 @@ export class Kernel implements MachineRoom {
     this.networkState = options.network.init()
     this.seed = options.seed
     this.lazyCode = options.lazyCode ?? new LazyCode()
-    this.chronicle = chronicleFor(options)
-    this.context = new DeliveryContext(this.chronicle, this.lazyCode, {
+    this.recorder = traceRecorderFor(options)
+    this.context = new DeliveryContext(this.recorder, this.lazyCode, {
       send: (from, to, message, cause) => this.transmit(from, to, message, cause),
       timer: (from, after, message, cause) => this.timer(from, after, message, cause),
       dial: (from, address) => dial(this, from, address),
@@ -71,16 +71,16 @@ export class Kernel implements MachineRoom {
 
   /** The last number given to an event of the trace. */
   get seq(): number {
-    return this.chronicle.seq
+    return this.recorder.seq
   }
 
   get faults(): readonly ActiveFault[] {
-    return this.faultBook.active
+    return this.activeFaults.active
   }
 
-  /** A running hash of everything that happened; see `Chronicle`. */
+  /** A running hash of everything that happened; see `TraceRecorder`. */
   get digest(): number {
-    return this.chronicle.digest
+    return this.recorder.digest
   }
 
   // ── time ──────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -124,9 +124,9 @@ export class Kernel implements MachineRoom {
       return
     }
     if (mine.impairments.length > 0) this.occupy(mine)
-    const told = delivery.type === 'reset' ? this.endConnection(mine, delivery) : delivery
-    this.context.begin(mine, told)
-    this.served[place]?.handle(mine.state, told, this.context)
+    const delivered = delivery.type === 'reset' ? this.endConnection(mine, delivery) : delivery
+    this.context.begin(mine, delivered)
+    this.served[place]?.handle(mine.state, delivered, this.context)
   }
 
   /** A slow process needs time for each delivery; later ones wait meanwhile. */
@@ -154,7 +154,7 @@ export class Kernel implements MachineRoom {
 
   /** Tells a process that a connection is gone, and drops its undelivered messages. Returns the message for it. */
   private endConnection(slot: Slot, delivery: Delivery): Delivery {
-    const { peer, upTo } = noteTold(this, slot.id, delivery)
+    const { peer, upTo } = noteNotified(this, slot.id, delivery)
     this.stranded = this.stranded.filter(
       ({ from, to, type }) => from !== slot.id || to !== peer || type === 'reset',
     )
@@ -171,7 +171,7 @@ export class Kernel implements MachineRoom {
     if (!hostUp || delivery.type === 'reset' || this.slotOf(delivery.from).startSeq > delivery.seq) return
     const dead = slot.up && isOfDeadConnection(this, slot, delivery)
     // A peer that has been told has a new connection, which a second reset would hit.
-    if (dead && isTold(slot, delivery.from)) return
+    if (dead && isNotified(slot, delivery.from)) return
     // A peer that gave the connection up itself may have a new one since, whose messages aren't lost.
     const since = slot.unaware.get(delivery.from) ?? 0
     const hasGivenUp = dead && since < 0 && slot.startSeq <= -since
@@ -183,7 +183,7 @@ export class Kernel implements MachineRoom {
     const order = delivery.message as Order
     if (order.type === 'heal') this.heal(order.id)
     else if (order.type === 'next') this.goOn(order.process, order.at)
-    else for (const lever of order.levers) pullLever(this, lever, delivery.cause)
+    else for (const primitive of order.primitives) applyPrimitive(this, primitive, delivery.cause)
   }
 
   // ── from outside ──────────────────────────────────────────────────────────────────────────────────────────────
@@ -229,32 +229,32 @@ export class Kernel implements MachineRoom {
   inject(
     fault: string,
     target: string,
-    levers: readonly Lever[],
-    heal: readonly Lever[],
+    primitives: readonly FaultPrimitive[],
+    heal: readonly FaultPrimitive[],
     forMicros: number | null,
   ): string {
-    const lasts = forMicros ?? ownLength(levers, heal)
+    const lasts = forMicros ?? ownLength(primitives, heal)
     const until = lasts === null ? null : ((this.now + lasts) as Micros)
-    const { id, levers: own } = this.faultBook.enter({ fault, target, heal }, levers, until)
+    const { id, primitives: own } = this.activeFaults.enter({ fault, target, heal }, primitives, until)
     const cause = this.record({ type: 'fault', step: 'injected', id, fault, target, until }, 0)
-    for (const lever of own) pullLever(this, lever, cause)
+    for (const primitive of own) applyPrimitive(this, primitive, cause)
     if (until !== null) this.order({ type: 'heal', id }, until, cause)
     return id
   }
 
   /** Ends a fault. False when there is none with this id (it may have healed by itself). */
   heal(id: string): boolean {
-    const entry = this.faultBook.strikeOut(id)
+    const entry = this.activeFaults.strikeOut(id)
     if (entry === undefined) return false
     const { fault, target, heal } = entry
     const cause = this.record({ type: 'fault', step: 'healed', id, fault, target, until: null }, 0)
     // A lever that another fault still holds stays as it is.
-    for (const lever of heal) if (!this.isHeld(lever)) pullLever(this, lever, cause)
+    for (const primitive of heal) if (!this.isHeld(primitive)) applyPrimitive(this, primitive, cause)
     return true
   }
 
-  isHeld(heal: Lever): boolean {
-    return this.faultBook.holds(heal)
+  isHeld(heal: FaultPrimitive): boolean {
+    return this.activeFaults.holds(heal)
   }
 
   // ── checkpoints ───────────────────────────────────────────────────────────────────────────────────────────────
@@ -272,22 +272,22 @@ export class Kernel implements MachineRoom {
       networkState: clonePlain(this.networkState),
       stranded: this.stranded,
       faults: this.faults,
-      nextFault: this.faultBook.next,
+      nextFault: this.activeFaults.next,
     }
   }
 
   static restore(options: KernelOptions, checkpoint: Checkpoint): Kernel {
     const kernel = new Kernel(options)
     kernel.now = checkpoint.now
-    kernel.chronicle.seq = checkpoint.seq
+    kernel.recorder.seq = checkpoint.seq
     kernel.delivered = checkpoint.delivered
-    kernel.chronicle.digest = checkpoint.digest
+    kernel.recorder.digest = checkpoint.digest
     kernel.queue = new EventQueue(checkpoint.queue)
     kernel.connections = new Connections(checkpoint.connections, checkpoint.slots)
     kernel.hostTable = new HostTable(checkpoint.hosts)
     kernel.networkState = clonePlain(checkpoint.networkState)
     kernel.stranded = checkpoint.stranded
-    kernel.faultBook = new FaultBook(checkpoint.faults, checkpoint.nextFault)
+    kernel.activeFaults = new ActiveFaults(checkpoint.faults, checkpoint.nextFault)
     for (const slot of checkpoint.slots) kernel.enter(slot)
     return kernel
   }
@@ -336,8 +336,8 @@ export class Kernel implements MachineRoom {
     this.post(KERNEL, slot.id, { type: 'start' }, this.now, cause)
   }
 
-  schedule(levers: readonly Lever[], afterMicros: number, cause: number): void {
-    this.order({ type: 'levers', levers }, (this.now + afterMicros) as Micros, cause)
+  schedule(primitives: readonly FaultPrimitive[], afterMicros: number, cause: number): void {
+    this.order({ type: 'primitives', primitives }, (this.now + afterMicros) as Micros, cause)
   }
 
   reset(
@@ -400,7 +400,7 @@ export class Kernel implements MachineRoom {
   // ── sending and recording ─────────────────────────────────────────────────────────────────────────────────────
 
   record(event: KernelEvent, cause: number): number {
-    return this.chronicle.record(event, this.now, cause)
+    return this.recorder.record(event, this.now, cause)
   }
 
   /** Puts a message on the link between two processes. */
@@ -413,7 +413,7 @@ export class Kernel implements MachineRoom {
     const latency = connections.latencies[way] ?? this.latencyOf(way, sender, place)
     const arrival = (this.now + flightTime(latency, sender)) as Micros
     const delivery = this.compose(sender.id, to, message, connections.send(way, arrival, true), cause)
-    this.chronicle.recordMessage(delivery, sender.place, place)
+    this.recorder.recordMessage(delivery, sender.place, place)
     this.queue.add(delivery, place)
     return delivery.seq
   }
@@ -432,7 +432,7 @@ export class Kernel implements MachineRoom {
     const arrival = route.arrives ? route.deliveredAt : this.now
     const deliveredAt = this.connections.send(way, arrival, ordered)
     const delivery = this.compose(sender.id, target.id, message, deliveredAt, cause)
-    this.chronicle.recordMessage(delivery, sender.place, target.place)
+    this.recorder.recordMessage(delivery, sender.place, target.place)
     if (route.arrives) {
       this.queue.add(delivery, target.place)
       if (route.againAt !== undefined) this.repeat(delivery, route.againAt)
@@ -441,7 +441,7 @@ export class Kernel implements MachineRoom {
       if (route.stranded) this.stranded = [...this.stranded, delivery]
       if (route.spent !== undefined) {
         // Messages sent within this delivery must not meet the same fault again.
-        this.network.pull(this.networkState, { lever: 'unlink', id: route.spent })
+        this.network.apply(this.networkState, { op: 'unlink', id: route.spent })
         this.end(route.spent, delivery.seq)
       }
     }
@@ -451,13 +451,13 @@ export class Kernel implements MachineRoom {
   /** A message arrives a second time: a message of its own, of which the first is the cause. */
   private repeat({ from, to, message, seq }: Delivery, at: Micros): void {
     const copy = this.compose(from, to, message, at, seq)
-    this.chronicle.recordMessage(copy, this.slotTable.placeOf(from), this.slotTable.placeOf(to))
+    this.recorder.recordMessage(copy, this.slotTable.placeOf(from), this.slotTable.placeOf(to))
     this.queue.add(copy)
   }
 
   /** The fault that pulled this lever is over. */
-  private end(lever: string, cause: number): void {
-    const fault = this.faultBook.ownerOf(lever)
+  private end(primitive: string, cause: number): void {
+    const fault = this.activeFaults.ownerOf(primitive)
     if (fault !== undefined) this.order({ type: 'heal', id: fault.id }, this.now, cause)
   }
 
@@ -486,7 +486,7 @@ export class Kernel implements MachineRoom {
     deliveredAt: Micros,
     cause: number,
   ): Delivery {
-    const seq = ++this.chronicle.seq
+    const seq = ++this.recorder.seq
     return new Sent(seq, cause, from, to, this.now, deliveredAt, deepFreeze(message))
   }
 

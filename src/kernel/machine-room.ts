@@ -50,7 +50,7 @@ export interface Network<N = unknown> {
   route(state: N, from: Endpoint, to: Endpoint, message: Message, now: Micros): Route
   /** True if messages from one host to the other are being lost now. `by` asks about one block alone. */
   blocked(state: N, from: HostName, to: HostName, by?: string): boolean
-  pull(state: N, lever: LinkLever): void
+  apply(state: N, primitive: LinkPrimitive): void
 }
 
 /** One way between two groups of hosts, by name; `*` is every host. */
@@ -60,66 +60,66 @@ export interface Selection {
 }
 
 /** Levers on links. What a connection cannot do (lose, repeat, reorder) befalls only messages that have none. */
-export type LinkLever =
+export type LinkPrimitive =
   /** Messages are lost. */
-  | (Selection & { readonly lever: 'block'; readonly id: string })
+  | (Selection & { readonly op: 'block'; readonly id: string })
   /** Messages take this much longer. */
-  | (Selection & { readonly lever: 'delay'; readonly id: string; readonly extraMicros: number })
+  | (Selection & { readonly op: 'delay'; readonly id: string; readonly extraMicros: number })
   /** This share of messages is lost; on a connection each loss costs the time to send again. */
-  | (Selection & { readonly lever: 'lose'; readonly id: string; readonly percent: number })
+  | (Selection & { readonly op: 'lose'; readonly id: string; readonly percent: number })
   /** This share of messages arrives twice. */
-  | (Selection & { readonly lever: 'duplicate'; readonly id: string; readonly percent: number })
+  | (Selection & { readonly op: 'duplicate'; readonly id: string; readonly percent: number })
   /** Messages take up to this much longer, each its own time, and overtake each other. */
-  | (Selection & { readonly lever: 'reorder'; readonly id: string; readonly spreadMicros: number })
+  | (Selection & { readonly op: 'reorder'; readonly id: string; readonly spreadMicros: number })
   /** The next event of a watch to this process, about this resource (any: ''), is lost. */
-  | { readonly lever: 'swallow'; readonly id: string; readonly to: ProcessId; readonly kind: string }
+  | { readonly op: 'swallow'; readonly id: string; readonly to: ProcessId; readonly kind: string }
   /** Ends the lever with this id. */
-  | { readonly lever: 'unlink'; readonly id: string }
+  | { readonly op: 'unlink'; readonly id: string }
 
 /** All effects that faults can have. Each is data, so that a fault is data, too. */
-export type Lever =
-  | LinkLever
+export type FaultPrimitive =
+  | LinkPrimitive
   /** The process dies. With `restartAfterMicros` its supervisor starts it again. */
   | {
-      readonly lever: 'crash'
+      readonly op: 'crash'
       readonly process: ProcessId
       readonly reason: string
       readonly restartAfterMicros?: number
     }
-  | { readonly lever: 'start'; readonly process: ProcessId }
+  | { readonly op: 'start'; readonly process: ProcessId }
   /** The process stops handling deliveries; they wait until `thaw`. */
-  | { readonly lever: 'freeze'; readonly process: ProcessId }
-  | { readonly lever: 'thaw'; readonly process: ProcessId }
+  | { readonly op: 'freeze'; readonly process: ProcessId }
+  | { readonly op: 'thaw'; readonly process: ProcessId }
   /** Every process of the host dies at once and nobody is told. */
-  | { readonly lever: 'power-off'; readonly host: HostName }
+  | { readonly op: 'power-off'; readonly host: HostName }
   /** The host boots: its processes start again, from their disks. */
-  | { readonly lever: 'power-on'; readonly host: HostName }
+  | { readonly op: 'power-on'; readonly host: HostName }
   /** Empties the disk of a process that is down. */
-  | { readonly lever: 'lose-disk'; readonly process: ProcessId }
+  | { readonly op: 'lose-disk'; readonly process: ProcessId }
   /** A defect in the process's surroundings until `mend` with the same id; see `Context.impairment`. */
   | {
-      readonly lever: 'impair'
+      readonly op: 'impair'
       readonly id: string
       readonly process: ProcessId
       readonly name: string
       readonly value: ImpairmentValue
     }
-  | { readonly lever: 'mend'; readonly id: string; readonly process: ProcessId }
+  | { readonly op: 'recover'; readonly id: string; readonly process: ProcessId }
   /**
    * Sends this message to a process as if from nobody, if it runs: an event in the part of the world that the process looks
    * after.
    */
-  | { readonly lever: 'signal'; readonly process: ProcessId; readonly message: Message }
+  | { readonly op: 'signal'; readonly process: ProcessId; readonly message: Message }
   /** Every connection between the groups is reset, and messages on their way there are lost. */
-  | (Selection & { readonly lever: 'cut' })
+  | (Selection & { readonly op: 'cut' })
   /** The message with this `seq`, still in flight, is lost. */
-  | { readonly lever: 'drop'; readonly message: number }
+  | { readonly op: 'drop'; readonly message: number }
   /**
    * Connections that a block, or a host or server that went down or was frozen at `since`, has kept dead until now are
    * given up, as HTTP/2 health checks do. The kernel schedules it.
    */
   | {
-      readonly lever: 'give-up-dead-connections'
+      readonly op: 'give-up-dead-connections'
       readonly because:
         | { readonly block: string }
         | { readonly host: HostName; readonly since: number }
@@ -132,11 +132,11 @@ export interface ActiveFault {
   readonly target: string
   /** The time at which the fault heals by itself; null: somebody has to heal it. */
   readonly until: Micros | null
-  readonly heal: readonly Lever[]
+  readonly heal: readonly FaultPrimitive[]
 }
 
 /** The part of the kernel that levers need. */
-export interface MachineRoom {
+export interface FaultContext {
   readonly now: Micros
   readonly seq: number
   readonly network: Network
@@ -154,9 +154,9 @@ export interface MachineRoom {
   initialize(slot: Slot, boot: boolean, cause: number): void
   record(event: KernelEvent, cause: number): number
   /** Pulls levers later, for events that take time: a supervisor's restart, the detection of a dead peer. */
-  schedule(levers: readonly Lever[], afterMicros: number, cause: number): void
+  schedule(primitives: readonly FaultPrimitive[], afterMicros: number, cause: number): void
   /** True if healing an active fault would pull this lever. Until then, the broken part stays broken. */
-  isHeld(heal: Lever): boolean
+  isHeld(heal: FaultPrimitive): boolean
   /** Tells a process that its connection to `peer` is gone, over the link between them or (`locally`) at once. */
   reset(
     process: ProcessId,

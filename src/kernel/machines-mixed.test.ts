@@ -7,7 +7,7 @@ import { noteOf, World } from './testing/diarists.ts'
 import { isMessage } from './trace.ts'
 
 const name = fc.constantFrom('a', 'b', 'c')
-const act = fc.oneof(
+const action = fc.oneof(
   { weight: 6, arbitrary: fc.record({ do: fc.constant('say' as const), from: name, to: name }) },
   fc.record({ do: fc.constant('crash' as const), of: name, after: fc.constantFrom(0, 300, 5_000) }),
   fc.record({ do: fc.constantFrom('kill' as const, 'freeze' as const, 'powerOff' as const), of: name }),
@@ -18,14 +18,14 @@ const act = fc.oneof(
   fc.record({ do: fc.constant('slow' as const), of: name }),
   { weight: 3, arbitrary: fc.record({ do: fc.constant('heal' as const), nth: fc.nat(20) }) },
 )
-const acts = fc.array(fc.tuple(act, fc.constantFrom(0, 100, 400, 2_000, 50_000, 46_000_000)), {
+const actions = fc.array(fc.tuple(action, fc.constantFrom(0, 100, 400, 2_000, 50_000, 46_000_000)), {
   minLength: 5,
   maxLength: 40,
 })
 
 function play(
   world: World,
-  steps: readonly (readonly [typeof act extends fc.Arbitrary<infer A> ? A : never, number])[],
+  steps: readonly (readonly [typeof action extends fc.Arbitrary<infer A> ? A : never, number])[],
 ): void {
   for (const [step, wait] of steps) {
     if (step.do === 'say') {
@@ -44,7 +44,7 @@ function play(
 
 test('whatever happens, each question is answered or covered by a reset, no answer follows its reset, and all heals in the end', () => {
   fc.assert(
-    fc.property(acts, (steps) => {
+    fc.property(actions, (steps) => {
       const world = new World()
       play(world, steps)
       checkContract(world)
@@ -54,12 +54,12 @@ test('whatever happens, each question is answered or covered by a reset, no answ
       // Lost messages are still being sent again.
       world.run(seconds(10))
       // The first try tells everybody about broken connections; the second has to get through.
-      for (let tries = 0; tries < 2; tries++) {
+      for (let attempts = 0; attempts < 2; attempts++) {
         const asked = ['ab', 'bc', 'ca', 'ba', 'cb', 'ac'].map(
           ([from = '', to = '']) => [from, world.say(from, to)] as const,
         )
         world.run(seconds(1))
-        if (tries === 1) for (const [from, n] of asked) expect(world.answered(from, n)).toBe(true)
+        if (attempts === 1) for (const [from, n] of asked) expect(world.answered(from, n)).toBe(true)
       }
       checkContract(world)
       expect(waitingInVain(world)).toEqual([])
@@ -79,8 +79,10 @@ function waitingInVain(world: World): string[] {
       if (event.type !== 'hello' || !isMessage(event) || event.from !== of || event.seq < (born?.seq ?? 0))
         continue
       const { n = 0 } = event.message as Note
-      const isTold = world.diary(of)?.resets.some(({ peer, upTo }) => peer === event.to && upTo >= event.seq)
-      if (!world.answered(of, n) && isTold !== true) vain.push(`${n} from ${of} to ${event.to}`)
+      const isNotified = world
+        .diary(of)
+        ?.resets.some(({ peer, upTo }) => peer === event.to && upTo >= event.seq)
+      if (!world.answered(of, n) && isNotified !== true) vain.push(`${n} from ${of} to ${event.to}`)
     }
   }
   return vain

@@ -18,7 +18,7 @@ test('a process that restarted and crashed again before it answered resets those
   expect(world.resets('b')).toEqual(['a', 'a'])
 })
 
-test('what is stranded for a process does not reach its successor, and its sender is told', () => {
+test('what is stranded for a process does not reach its successor, and its sender is reported', () => {
   const world = new World()
   world.say('b', 'a')
   world.run(10_000)
@@ -70,8 +70,8 @@ test('what a booted process asks at once follows the reset of its predecessor, a
     world.say('b', 'a')
     world.run(10_000)
     const power = world.inject(
-      [{ lever: 'power-off', host: hostName('host-a') }],
-      [{ lever: 'power-on', host: hostName('host-a') }],
+      [{ op: 'power-off', host: hostName('host-a') }],
+      [{ op: 'power-on', host: hostName('host-a') }],
     )
     world.run(10_000)
     world.kernel.heal(power)
@@ -105,7 +105,7 @@ test('of two hosts that boot at the same moment each answers the other or resets
     world.run(10_000)
     for (const fault of faults) world.kernel.heal(fault)
     const asked: number[] = []
-    for (let tries = 0; tries < 6; tries++) {
+    for (let attempts = 0; attempts < 6; attempts++) {
       asked.push(world.say('a', 'b'))
       world.run(100)
     }
@@ -113,8 +113,8 @@ test('of two hosts that boot at the same moment each answers the other or resets
     const sent = world.events.filter(({ type, process }) => type === 'hello' && process === 'a').slice(-6)
     for (const [place, n] of asked.entries()) {
       const { seq } = sent[place] ?? { seq: 0 }
-      const isTold = world.diary('a')?.resets.some(({ upTo }) => upTo >= seq) === true
-      expect(world.answered('a', n) || isTold, `question ${place + 1} after boot ${cycle + 1}`).toBe(true)
+      const isNotified = world.diary('a')?.resets.some(({ upTo }) => upTo >= seq) === true
+      expect(world.answered('a', n) || isNotified, `question ${place + 1} after boot ${cycle + 1}`).toBe(true)
     }
   }
 })
@@ -204,8 +204,8 @@ test('a crash is over when the supervisor has done its work; one that heals by i
   world.run(60_000)
   expect(world.kernel.faults).toEqual([])
   const cut = world.inject(
-    [{ lever: 'power-off', host: hostName('host-a') }],
-    [{ lever: 'power-on', host: hostName('host-a') }],
+    [{ op: 'power-off', host: hostName('host-a') }],
+    [{ op: 'power-on', host: hostName('host-a') }],
     100_000,
   )
   world.run(50_000)
@@ -301,9 +301,9 @@ test('a message in flight or held by a frozen process can be lost; a timer, a st
   const n = world.say('b', 'a')
   world.run(10_000)
   const hello = world.events.find((event) => event.type === 'hello')?.seq ?? 0
-  world.inject([{ lever: 'drop', message: hello }])
+  world.inject([{ op: 'drop', message: hello }])
   world.crash('c', 1_000)
-  for (const { seq } of world.kernel.pending().slice()) world.inject([{ lever: 'drop', message: seq }])
+  for (const { seq } of world.kernel.pending().slice()) world.inject([{ op: 'drop', message: seq }])
   world.run(10_000)
   expect(world.diary('c')?.life).toBe(2)
   for (const { id } of world.kernel.faults) world.kernel.heal(id)
@@ -364,7 +364,7 @@ test('a slow process that is frozen and crashes forgets what waited, and its suc
   expect(said.map((n) => world.heard('a', n))).toEqual([true, true])
 })
 
-test('connections that are cut lose what was on its way, both ends are told, and new ones work', () => {
+test('connections that are cut lose what was on its way, both ends are reported, and new ones work', () => {
   const world = new World()
   world.say('a', 'b')
   world.run(10_000)

@@ -2,11 +2,11 @@
 // The systemd of a machine can also start and stop the machine's processes.
 import type { Supervision } from './context.ts'
 import type { HostName, ProcessId } from './delivery.ts'
-import type { ActiveFault, Host, Lever, MachineRoom } from './machine-room.ts'
-import { pullLever, sameLever } from './machines.ts'
+import type { ActiveFault, FaultContext, FaultPrimitive, Host } from './machine-room.ts'
+import { applyPrimitive, samePrimitive } from './machines.ts'
 
 /** The part of the kernel that supervision needs. */
-interface Overseer extends MachineRoom {
+interface Overseer extends FaultContext {
   readonly faults: readonly ActiveFault[]
   hosts(): readonly Host[]
   spawn(id: ProcessId, kind: string, host: HostName, config: unknown, cause: number): void
@@ -18,7 +18,7 @@ const FAREWELL_MICROS = 100_000
 
 export const supervision = (kernel: Overseer): Supervision => ({
   exit: (process, reason, restartAfterMicros, cause) =>
-    kernel.schedule([{ lever: 'crash', process, reason, restartAfterMicros }], 0, cause),
+    kernel.schedule([{ op: 'crash', process, reason, restartAfterMicros }], 0, cause),
   activate(process, kind, host, cause) {
     if (!kernel.hosts().some(({ name }) => name === host)) return false
     if (!kernel.slots().some(({ id }) => id === process)) kernel.spawn(process, kind, host, {}, cause)
@@ -26,19 +26,19 @@ export const supervision = (kernel: Overseer): Supervision => ({
   },
   neighbours: (host) => kernel.slots().filter((slot) => slot.host === host),
   manage(process, order, cause) {
-    if (order === 'stop') return pullLever(kernel, { lever: 'crash', process, reason: 'stopped' }, cause)
+    if (order === 'stop') return applyPrimitive(kernel, { op: 'crash', process, reason: 'stopped' }, cause)
     // A user who starts a process by hand also ends the fault that kept it down.
-    const start: Lever = { lever: 'start', process }
-    for (const { id, heal } of kernel.faults) if (heal.some((one) => sameLever(one, start))) kernel.heal(id)
-    pullLever(kernel, start, cause)
+    const start: FaultPrimitive = { op: 'start', process }
+    for (const { id, heal } of kernel.faults)
+      if (heal.some((one) => samePrimitive(one, start))) kernel.heal(id)
+    applyPrimitive(kernel, start, cause)
   },
   reboot(host, bootMicros, cause) {
     const stops = kernel
       .slots()
       .filter((slot) => slot.host === host)
-      .map(({ id }): Lever => ({ lever: 'crash', process: id, reason: 'stopped' }))
-    kernel.schedule([...stops, { lever: 'power-off', host }], FAREWELL_MICROS, cause)
-    if (bootMicros !== null)
-      kernel.schedule([{ lever: 'power-on', host }], FAREWELL_MICROS + bootMicros, cause)
+      .map(({ id }): FaultPrimitive => ({ op: 'crash', process: id, reason: 'stopped' }))
+    kernel.schedule([...stops, { op: 'power-off', host }], FAREWELL_MICROS, cause)
+    if (bootMicros !== null) kernel.schedule([{ op: 'power-on', host }], FAREWELL_MICROS + bootMicros, cause)
   },
 })

@@ -26,7 +26,7 @@ export const PRACTICE_PROFILE: ClusterProfile = {
   servesAtMachineAddress: true,
   hasKubeconfigsOnDisk: true,
   allowsKubeadmChanges: true,
-  etcdPodActsOnMachine: true,
+  etcdPodActionsOnMachine: true,
   defaultStorageClass: 'local-path',
   needsMetricsServer: true,
   loadBalancers: 'address-pools',

@@ -4,7 +4,7 @@
 import type { Micros } from '../kernel/micros.ts'
 import { micros } from '../kernel/micros.ts'
 import type { AttachedHistory } from './attached/attached-history.ts'
-import { ActsElsewhere } from './attached/remote-cluster.ts'
+import { RemoteActionError } from './attached/remote-cluster.ts'
 import type { SessionCommand, StampedCommand } from './commands/commands.ts'
 import { CommandError } from './commands/commands.ts'
 import type { BranchWorld } from './history/branch.ts'
@@ -100,12 +100,12 @@ export class Session {
 
   /** Lets the cluster come to rest, and runs the commands that prepare it. */
   private open(settled: number, tell: (share: number) => void): void {
-    let told = 0
+    let reported = 0
     const { branch, scenario } = this
     const begin = branch.head
     this.simulate(begin + settled, () => {
-      if (branch.recording.length - told < EVENTS_BETWEEN_WORDS) return false
-      told = branch.recording.length
+      if (branch.recording.length - reported < EVENTS_BETWEEN_WORDS) return false
+      reported = branch.recording.length
       tell((branch.head - begin) / settled)
       return false
     })
@@ -130,10 +130,10 @@ export class Session {
     // Without a chapter there is nothing for a script to decide.
     const script = hasBegun(branch) && !branch.isFree ? this.script : null
     while (branch.head < until) {
-      const told = attached?.due(branch.kernel.delivered, until)
-      if (told !== undefined) {
-        branch.stand(told.at)
-        branch.act(told.command, told.scripted)
+      const reported = attached?.due(branch.kernel.delivered, until)
+      if (reported !== undefined) {
+        branch.stand(reported.at)
+        branch.perform(reported.command, reported.scripted)
         attached?.pass()
         continue
       }
@@ -169,7 +169,7 @@ export class Session {
   }
 
   /** The commands on this branch since the story began. */
-  get deeds(): readonly StampedCommand[] {
+  get actions(): readonly StampedCommand[] {
     return this.branch.commands.filter((command) => !this.preparation.has(command))
   }
 
@@ -186,26 +186,26 @@ export class Session {
   // ── acting ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Does a command just after the cursor, and returns what `perform` returns for it. */
-  act(command: SessionCommand): number | string {
+  perform(command: SessionCommand): number | string {
     const { attached, branch, cursor } = this
     if (attached !== null) {
       const done = attached.takeAnswer()
-      if (done === null) throw new ActsElsewhere(command)
+      if (done === null) throw new RemoteActionError(command)
       this.goTo(done.at)
       return done.result
     }
     this.standAfterCursor(command.do, this.kept)
-    const result = this.actOrLeave(command, branch, cursor)
+    const result = this.performOrLeave(command, branch, cursor)
     this.settleNow()
     return result
   }
 
   kubectl(line: string, files: Readonly<Record<string, string>>, typed = false): number {
-    return Number(this.act({ do: 'kubectl', line, files, ...(typed ? { typed } : {}) }))
+    return Number(this.perform({ do: 'kubectl', line, files, ...(typed ? { typed } : {}) }))
   }
 
   fault(spec: FaultSpec): string {
-    return String(this.act({ do: 'fault', spec, as: null }))
+    return String(this.perform({ do: 'fault', spec, as: null }))
   }
 
   /** Runs the next chapter with operations. Returns false if there is none, or if the current chapter is still running. */
@@ -238,9 +238,9 @@ export class Session {
   }
 
   /** If the command is refused, removes the branch that was made for it. */
-  private actOrLeave(command: SessionCommand, before: Branch, cursor: number): number | string {
+  private performOrLeave(command: SessionCommand, before: Branch, cursor: number): number | string {
     try {
-      return this.branch.act(command, false)
+      return this.branch.perform(command, false)
     } catch (refusal) {
       if (this.branch !== before) {
         this.branches.delete(this.branch.id)
@@ -265,7 +265,7 @@ export class Session {
   }
 
   /** Returns to a moment before the story and drops everything after it. */
-  beginAnewAt(at: number): void {
+  restartAt(at: number): void {
     const { branch } = this
     const twin = branch.fork(branch.id, at, branch.label)
     this.branches.set(branch.id, twin)
@@ -458,7 +458,11 @@ export class Session {
     const { seen } = branch
     let reached = this.reachedMilestone(milestone)
     let stops = false
-    for (let tries = 0; reached === undefined && !stops && tries <= scenario.chapters.length * 2; tries++) {
+    for (
+      let attempts = 0;
+      reached === undefined && !stops && attempts <= scenario.chapters.length * 2;
+      attempts++
+    ) {
       this.cursor = this.branch.head
       this.branch.seen = this.branch.head
       if (this.isChapterOver() && !this.runChapter()) break

@@ -48,7 +48,7 @@ const FIRST = 2
 
 /** The addresses of numbered machines follow each other. These are the first ones of each role. */
 const STARTS = { 'control-plane': 0, etcd: 4, docker: 9, node: 10 } as const
-const MOST_MASTERS = 3
+const MAX_MASTERS = 3
 
 const numberedPlace = (index: number): Place => [
   Math.floor(index / IN_ONE_OCTET) % 256,
@@ -59,7 +59,7 @@ function numberedAt([third, fourth]: Place): Machine | null {
   const index = third * IN_ONE_OCTET + fourth - FIRST
   const role = index >= STARTS.node ? 'node' : index === STARTS.docker ? 'docker' : 'control-plane'
   const number = index - STARTS[role] + 1
-  const isThere = number > 0 && (role !== 'control-plane' || number <= MOST_MASTERS)
+  const isThere = number > 0 && (role !== 'control-plane' || number <= MAX_MASTERS)
   return isThere ? { naming: 'numbered', role, number } : null
 }
 

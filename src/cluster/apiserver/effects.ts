@@ -60,7 +60,7 @@ export type ServerEffect =
       readonly client: StreamEnd
     }
   | { readonly effect: 'webhook'; readonly call: HookPlace; readonly body: string }
-  | { readonly effect: 'visit'; readonly endpoint: Endpoint; readonly request: NetworkRequest }
+  | { readonly effect: 'request-endpoint'; readonly endpoint: Endpoint; readonly request: NetworkRequest }
   | { readonly effect: 'sleep'; readonly micros: Micros }
   | { readonly effect: 'ready'; readonly kind: string }
   | { readonly effect: 'fresh'; readonly kind: string; readonly revision: number }
@@ -110,8 +110,8 @@ export const askWebhooks = (
 ): Task<Called[]> =>
   all(calls.map(({ call, body }): ServerEffect & Effect => ({ effect: 'webhook', call, body })))
 /** Passes a request on to a Pod. */
-export const visitEndpoint = (endpoint: Endpoint, request: NetworkRequest): Task<NetworkAnswer> =>
-  ask({ effect: 'visit', endpoint, request })
+export const requestEndpoint = (endpoint: Endpoint, request: NetworkRequest): Task<NetworkAnswer> =>
+  ask({ effect: 'request-endpoint', endpoint, request })
 export const sleep = (micros: Micros): Task<void> => ask({ effect: 'sleep', micros })
 /** Waits for the kind's cache to have its first list. */
 export const untilReady = (kind: string): Task<void> => ask({ effect: 'ready', kind })

@@ -11,7 +11,7 @@ import type {
   Called,
   HookCall,
   HookVerdict,
-  Judgement,
+  PolicyResult,
   RuledRequest,
   RuleWorld,
 } from './rules/ruled-request.ts'
@@ -32,7 +32,7 @@ export interface RuleParts {
   policyErrors(policy: KubeObject): readonly FieldError[]
   bindingErrors(binding: KubeObject): readonly FieldError[]
   webhookErrors(configuration: KubeObject): readonly FieldError[]
-  judgeByPolicies(request: RuledRequest, world: RuleWorld): Judgement
+  validateByPolicies(request: RuledRequest, world: RuleWorld): PolicyResult
   /** The calls that a request needs, in order, or why it is refused before them. */
   hookCalls(
     kind: 'mutating' | 'validating',

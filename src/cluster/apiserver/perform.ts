@@ -17,7 +17,7 @@ import { installList, waitForRevision } from './watches/cache-sync.ts'
 import { open, selectedObjects } from './watches/open-watches.ts'
 import type { WatchCache } from './watches/watch-cache.ts'
 import { cachedObject } from './watches/watch-cache.ts'
-import { callWebhook, visit } from './webhooks/webhook-client.ts'
+import { callWebhook, sendRequest } from './webhooks/webhook-client.ts'
 
 export interface WakeMessage {
   readonly type: 'wake'
@@ -46,9 +46,9 @@ export function performEffect(
       return DONE
     case 'webhook':
       return callWebhook(state, effect.call, effect.body, token, context)
-    case 'visit': {
+    case 'request-endpoint': {
       const { host, port } = effect.request
-      visit(state, effect.endpoint, effect.request, { token, host, port, isProxied: true }, context)
+      sendRequest(state, effect.endpoint, effect.request, { token, host, port, isProxied: true }, context)
       return 'pending'
     }
     case 'sleep': {

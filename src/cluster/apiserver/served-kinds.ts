@@ -1,12 +1,12 @@
 // The kinds of the registry with their prefix in etcd and the field by which their watchers are indexed.
 
-import { remembering } from '../../kernel/collections/remembering.ts'
+import { memoize } from '../../kernel/collections/remembering.ts'
 import type { KubeObject } from '../api/objects.ts'
 import { resourceText } from '../api/status.ts'
 import { STORAGE_PATHS } from '../api/storage-paths.ts'
 import { customDefinition, isCustom } from './custom/custom-kinds.ts'
 import { EXTRA_DEFINITIONS } from './further/definitions.ts'
-import { FURTHER_KINDS } from './kinds/further-kinds.ts'
+import { EXTRA_KINDS } from './kinds/further-kinds.ts'
 import { FORMER_KINDS, KINDS, VIEWS } from './kinds/index.ts'
 import type { KindDefinition } from './kinds/shared/kind-definition.ts'
 
@@ -28,14 +28,14 @@ const TRIGGER_FIELDS: Readonly<Record<string, string>> = { pods: 'spec.nodeName'
 
 export const SERVED_KINDS: readonly ServedKind[] = KINDS.all.map(serve)
 /** The ids of the kinds that few clusters look at. They have no watch cache. */
-const FURTHER: ReadonlySet<string> = new Set(FURTHER_KINDS.map(resourceText))
+const EXTRA: ReadonlySet<string> = new Set(EXTRA_KINDS.map(resourceText))
 const SERVED_EXTRAS = EXTRA_DEFINITIONS.map((definition) => ({ ...serve(definition), cached: false }))
 const SERVED_VIEWS: readonly ServedKind[] = VIEWS.map(serve)
 const BY_ID: ReadonlyMap<string, ServedKind> = new Map(
   [...SERVED_KINDS, ...SERVED_EXTRAS, ...SERVED_VIEWS].map((served) => [served.id, served]),
 )
 
-export const isFurther = ({ id }: ServedKind): boolean => FURTHER.has(id)
+export const isExtra = ({ id }: ServedKind): boolean => EXTRA.has(id)
 
 /** True if the kind is computed from others and stores no objects. */
 export const isView = (served: ServedKind): boolean => SERVED_VIEWS.includes(served)
@@ -54,7 +54,7 @@ function serve(definition: KindDefinition): ServedKind {
 }
 
 // cache: kinds of somebody's own, at most 64, by their ids.
-const customKind = remembering(64, (id: string): ServedKind => {
+const customKind = memoize(64, (id: string): ServedKind => {
   const definition = customDefinition(id)
   const prefix = `/registry/${definition.group}/${definition.resource}/`
   return { id, definition, prefix, cached: false, trigger: undefined }
@@ -76,7 +76,7 @@ export function servedResource(group: string, version: string, resource: string)
     VIEWS.find(isIt) ??
     former?.stored ??
     former?.definition ??
-    FURTHER_KINDS.find(isIt)
+    EXTRA_KINDS.find(isIt)
   return found === undefined ? undefined : BY_ID.get(resourceText(found))
 }
 

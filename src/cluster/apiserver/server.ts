@@ -127,10 +127,10 @@ function handle(state: ServerState, delivery: Delivery<ServerMessage>, context: 
     case 'request':
       return accept(state, delivery.seq, delivery.from, message, context)
     case 'etcd-response':
-      if (!isSameCluster(state.etcd, message)) return beginAnew(context)
+      if (!isSameCluster(state.etcd, message)) return restart(context)
       return etcdAnswered(state, delivery.from, message, context, goOn)
     case 'etcd-watch':
-      return etcdTold(state, message, context)
+      return onEtcdWatchResponse(state, message, context)
     case 'cancel':
       return cancel(state, delivery.from, message.id, context)
     case 'wake':
@@ -210,7 +210,7 @@ const directHost = (state: ServerState, context: Context): DirectHost => ({
   convert: (kind, message) => void runner.start(state, 'convertEvents', [kind, message], context),
 })
 
-function etcdTold(state: ServerState, message: EtcdWatchResponse, context: Context): void {
+function onEtcdWatchResponse(state: ServerState, message: EtcdWatchResponse, context: Context): void {
   if (directAnswered(state, message, directHost(state, context), context)) return
   watchAnswered(
     state,
@@ -269,7 +269,7 @@ function start(state: ServerState, context: Context): void {
  * The caches hold the objects of another cluster. The real server goes on with them until somebody restarts it, as the documentation
  * asks for.
  */
-function beginAnew(context: Context): void {
+function restart(context: Context): void {
   context.exit('etcd has other data', RESTART_MICROS)
 }
 

@@ -115,8 +115,8 @@ test('errors are values: not found, refused, reset, timed out', () => {
   world.runFor(1)
   world.tell({ type: 'get', name: 'a' })
   world.runFor(1)
-  const told = world.log().filter((line) => !/ (add|synced)/.test(line))
-  expect(told).toEqual([
+  const reported = world.log().filter((line) => !/ (add|synced)/.test(line))
+  expect(reported).toEqual([
     '1.0 got a',
     '1.0 NotFound',
     '7.0 ClientTimeout',

@@ -16,7 +16,7 @@ export type EventObject = Draft<Event> & {
  * The last version of an Event, linked to earlier Events about the same object. The newest stands for the object: there is
  * one for nearly every object, so it is kept small.
  */
-interface Told {
+interface RecentEvent {
   readonly type: string
   readonly reason: string
   /** The part of the object that it is about; null for one that stands for several messages. */
@@ -30,7 +30,7 @@ interface Told {
   readonly groups: readonly Group[]
   /** The time at which the spam filter's bucket is full again. */
   readonly fullAt: number
-  readonly earlier: Told | null
+  readonly earlier: RecentEvent | null
   /** The length of this list, with the earlier Events. */
   readonly size: number
 }
@@ -50,9 +50,9 @@ interface Group {
 export interface CorrelatorState {
   /** The object of the last Event, since the next one is usually about the same. It is in no table yet. */
   key: string
-  newest: Told | null
-  recent: CowMap<Told>
-  older: CowMap<Told>
+  newest: RecentEvent | null
+  recent: CowMap<RecentEvent>
+  older: CowMap<RecentEvent>
 }
 
 export type Verdict =
@@ -62,7 +62,7 @@ export type Verdict =
 
 const TABLE_SIZE = 2048
 /** The number of different Events that are remembered for one object. */
-const TOLD_AT_MOST = 64
+const MAX_RECENT_EVENTS = 64
 const AGGREGATE_AFTER = 10
 const AGGREGATE_WITHIN_MICROS = 600_000_000
 const SPAM_BURST = 25
@@ -85,7 +85,7 @@ export function correlate(state: CorrelatorState, event: EventObject, now: numbe
   const message = combined ? `(combined from similar events): ${said}` : said
   // Two containers of a Pod have their own Events, but spam together, and are combined together.
   const part = combined ? null : (event.involvedObject.fieldPath ?? '')
-  const same = toldOf(before, type, reason, part, combined ? null : message)
+  const same = findRecent(before, type, reason, part, combined ? null : message)
   const { metadata } = event
   const name = same?.name ?? metadata.name
   const count = (same?.count ?? 0) + 1
@@ -93,8 +93,8 @@ export function correlate(state: CorrelatorState, event: EventObject, now: numbe
   const wasFullAt = before?.fullAt ?? 0
   const fullAt = Math.max(wasFullAt, now)
   const spam = fullAt - now > (SPAM_BURST - 1) * SPAM_REFILL_MICROS
-  const earlier = same === null ? atMost(before, TOLD_AT_MOST - 1) : without(before, same)
-  const told: Told = {
+  const earlier = same === null ? atMost(before, MAX_RECENT_EVENTS - 1) : without(before, same)
+  const recent: RecentEvent = {
     type,
     reason,
     part,
@@ -108,7 +108,7 @@ export function correlate(state: CorrelatorState, event: EventObject, now: numbe
     earlier,
     size: earlier === null ? 1 : earlier.size + 1,
   }
-  state.newest = Object.freeze(told)
+  state.newest = Object.freeze(recent)
   if (spam) return { action: 'drop' }
   // The first time it is as it was composed.
   if (count === 1 && !combined && event.count === 1) return { action: 'create', event }
@@ -120,16 +120,16 @@ export function correlate(state: CorrelatorState, event: EventObject, now: numbe
 /**
  * The last Event of this type, reason and part, with this message; null: there was none. A `message` of null matches any.
  */
-function toldOf(
-  newest: Told | null,
+function findRecent(
+  newest: RecentEvent | null,
   type: string,
   reason: string,
   part: string | null,
   message: string | null,
-): Told | null {
-  for (let told = newest; told !== null; told = told.earlier) {
-    if (told.reason !== reason || told.part !== part || told.type !== type) continue
-    if (message === null || told.message === message) return told
+): RecentEvent | null {
+  for (let recent = newest; recent !== null; recent = recent.earlier) {
+    if (recent.reason !== reason || recent.part !== part || recent.type !== type) continue
+    if (message === null || recent.message === message) return recent
   }
   return null
 }
@@ -139,7 +139,7 @@ function toldOf(
  * a long silence.
  */
 function messagesOf(
-  before: Told | null,
+  before: RecentEvent | null,
   type: string,
   reason: string,
   message: string,
@@ -152,7 +152,7 @@ function messagesOf(
       const known = group.messages.slice(1 - AGGREGATE_AFTER)
       return known.includes(message) ? known : [...known, message]
     }
-  for (let other: Told | null = before; other !== null; other = other.earlier) {
+  for (let other: RecentEvent | null = before; other !== null; other = other.earlier) {
     if (other.reason !== reason || other.type !== type) continue
     const alone = other.message === message || now - other.lastAt > AGGREGATE_WITHIN_MICROS
     return alone ? null : [other.message, message]
@@ -178,7 +178,7 @@ function grouped(
 }
 
 /** The Events without the oldest ones, if there are more than `size`. */
-function atMost(newest: Told | null, size: number): Told | null {
+function atMost(newest: RecentEvent | null, size: number): RecentEvent | null {
   if (newest === null || newest.size <= size) return newest
   let oldest = newest
   while (oldest.earlier !== null) oldest = oldest.earlier
@@ -186,7 +186,7 @@ function atMost(newest: Told | null, size: number): Told | null {
 }
 
 /** The Events without this one. */
-function without(newest: Told | null, gone: Told): Told | null {
+function without(newest: RecentEvent | null, gone: RecentEvent): RecentEvent | null {
   if (newest === gone) return gone.earlier
   if (newest === null) return null
   const earlier = without(newest.earlier, gone)
@@ -199,17 +199,17 @@ function objectKeyOf({ involvedObject: { kind = '', namespace = '', name = '', u
 }
 
 /** Finds the Events about an object, and makes it the newest object. */
-function lookUp(state: CorrelatorState, key: string): Told | null {
+function lookUp(state: CorrelatorState, key: string): RecentEvent | null {
   if (state.key === key) return state.newest
   if (state.newest !== null) store(state, state.key, state.newest)
   state.key = key
   return state.recent.get(key) ?? (state.older.size === 0 ? null : (state.older.get(key) ?? null))
 }
 
-function store(state: CorrelatorState, key: string, told: Told): void {
+function store(state: CorrelatorState, key: string, recent: RecentEvent): void {
   if (state.recent.size >= TABLE_SIZE && !state.recent.has(key)) {
     state.older = state.recent
     state.recent = cowMap()
   }
-  state.recent.set(key, told)
+  state.recent.set(key, recent)
 }

@@ -76,7 +76,7 @@ export interface EventRecorderHost<S> {
 
 const POST = 'events/post'
 const QUEUE_LIMIT = 1000
-const TRIES = 12
+const ATTEMPTS = 12
 const RETRY_MICROS = 10_000_000
 
 export function eventRecorderState(component: string, host: string): EventRecorderState {
@@ -166,7 +166,7 @@ export const eventRecorderTasks = {
       // The server would reject the same Event again. If there was no answer, it may just be restarting.
       if (result.ok || result.status.code !== 0) return
       yield* sleep(RETRY_MICROS)
-      if (attempt === TRIES) return
+      if (attempt === ATTEMPTS) return
       first = yield* perform<ApiResult<unknown>>(requestFor(action, event))
     }
   },

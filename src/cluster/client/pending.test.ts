@@ -21,7 +21,7 @@ const pendingOf = (id: number, deadline: number): Pending => {
   return new Pending(waiter, message, id, deadline, 0)
 }
 
-const act = fc.oneof(
+const action = fc.oneof(
   { weight: 3, arbitrary: fc.record({ adds: fc.nat(50) }) },
   { weight: 2, arbitrary: fc.record({ removes: fc.nat(30) }) },
   fc.record({ takesUpTo: fc.nat(20) }),
@@ -29,11 +29,11 @@ const act = fc.oneof(
 
 test('whatever comes and goes, what waits is found by its id', () => {
   fc.assert(
-    fc.property(fc.array(act, { maxLength: 60 }), (acts) => {
+    fc.property(fc.array(action, { maxLength: 60 }), (actions) => {
       const state: Waiting = { newest: null, older: [], olderCount: 0 }
       const there = new Map<number, Pending>()
       let lastId = 0
-      for (const one of acts) {
+      for (const one of actions) {
         if ('adds' in one) {
           const pending = pendingOf(++lastId, one.adds)
           addPending(state, pending)

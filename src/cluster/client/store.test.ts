@@ -26,7 +26,7 @@ function objectOf(name: string, colours: readonly string[]): KubeObject {
   return Object.freeze({ apiVersion: 'v1', kind: 'Thing', metadata })
 }
 
-const act = fc.record({
+const action = fc.record({
   name: fc.constantFrom('a', 'aa', 'b', 'c'),
   colours: fc.option(fc.uniqueArray(fc.constantFrom(...COLOURS))),
   asks: fc.boolean(),
@@ -35,10 +35,10 @@ const act = fc.record({
 
 test('what an index finds is what is there, whenever it was first asked for', () => {
   fc.assert(
-    fc.property(fc.array(act, { maxLength: 30 }), (acts) => {
+    fc.property(fc.array(action, { maxLength: 30 }), (actions) => {
       let store: Store = createStore()
       const there = new Map<string, KubeObject>()
-      for (const { name, colours, asks, copies } of acts) {
+      for (const { name, colours, asks, copies } of actions) {
         const object = objectOf(name, colours ?? [])
         const key = objectKey(object)
         if (colours === null) {

@@ -38,7 +38,7 @@ export interface TransportOptions {
   readonly qps?: number
   readonly burst?: number
   /** For programs that are started for each task and then dial anew: without open requests, they have no connection. */
-  readonly dialsAnew?: boolean
+  readonly redials?: boolean
 }
 
 export interface TransportState extends Waiting {
@@ -102,10 +102,10 @@ export function sendRequest(
   const { user } = identity ?? state
   const { userAgent } = identity ?? state.options
   // An open connection needs no dialing, so the search for open requests is skipped.
-  const dialsAnew = state.options.dialsAnew === true
-  if ((dialsAnew || !state.connected) && nothingWaits(state)) {
+  const redials = state.options.redials === true
+  if ((redials || !state.connected) && nothingWaits(state)) {
     state.dialedAt = context.now
-    if (dialsAnew) {
+    if (redials) {
       state.connected = false
       state.dialed = false
     }

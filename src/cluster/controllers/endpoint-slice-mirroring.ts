@@ -25,7 +25,7 @@ import { cache, explain } from './shared/effects.ts'
 import { BY_SERVICE, endpointSliceInformer, hasOwnEndpoints, serviceInformer } from './shared/informers.ts'
 
 const MIRRORED: Labels = { [SLICE_MANAGER_LABEL]: 'endpointslicemirroring-controller.k8s.io' }
-const MOST_ADDRESSES = 1000
+const MAX_ADDRESSES = 1000
 /** These annotations stay with the Endpoints. */
 const NOT_COPIED = [
   'endpoints.kubernetes.io/last-change-trigger-time',
@@ -96,8 +96,8 @@ function* wantedSlices(endpoints: Endpoints): Task<readonly Content[]> {
       ...addresses.map((address) => endpointAt(address, true)),
       ...notReadyAddresses.map((address) => endpointAt(address, false)),
     ]
-    skipped += Math.max(0, held.length - MOST_ADDRESSES)
-    for (const endpoint of held.slice(0, MOST_ADDRESSES)) {
+    skipped += Math.max(0, held.length - MAX_ADDRESSES)
+    for (const endpoint of held.slice(0, MAX_ADDRESSES)) {
       const addressType = isIPv6(endpoint.addresses[0] ?? '') ? 'IPv6' : 'IPv4'
       const slice = wanted.find((one) => one.addressType === addressType && deepEqual(one.ports, ports))
       if (slice === undefined) wanted.push({ addressType, endpoints: [endpoint], ports })
@@ -105,7 +105,7 @@ function* wantedSlices(endpoints: Endpoints): Task<readonly Content[]> {
     }
   }
   if (skipped > 0) {
-    const message = `A max of ${MOST_ADDRESSES} addresses can be mirrored to EndpointSlices per Endpoints subset. ${skipped} addresses were skipped`
+    const message = `A max of ${MAX_ADDRESSES} addresses can be mirrored to EndpointSlices per Endpoints subset. ${skipped} addresses were skipped`
     yield* recordEvent({ object: endpoints, type: 'Warning', reason: 'TooManyAddressesToMirror', message })
   }
   return wanted

@@ -38,11 +38,11 @@ import { ttlAfterFinishedController } from './ttl-after-finished.ts'
 
 /**
  * @param served every kind that the apiserver serves: the garbage collector handles all of them
- * @param further those that it handles only where custom objects may own some
+ * @param extra those that it handles only where custom objects may own some
  */
 export const controllersFor = (
   served: readonly ResourceRef<KubeObject>[],
-  further: readonly ResourceRef<KubeObject>[] = [],
+  extra: readonly ResourceRef<KubeObject>[] = [],
 ): readonly Controller[] =>
   registry([
     certificateCleaner,
@@ -56,7 +56,7 @@ export const controllersFor = (
     endpointSliceMirroringController,
     endpointsController,
     ephemeralVolumeController,
-    garbageCollectorOf(served, further),
+    garbageCollectorOf(served, extra),
     horizontalPodAutoscalerController,
     ingressAddressController,
     jobController,
@@ -83,5 +83,5 @@ export const controllersFor = (
 
 export const controllerManagerFor = (
   served: readonly ResourceRef<KubeObject>[],
-  further: readonly ResourceRef<KubeObject>[] = [],
-): ReturnType<typeof controllerManagerOf> => controllerManagerOf(controllersFor(served, further))
+  extra: readonly ResourceRef<KubeObject>[] = [],
+): ReturnType<typeof controllerManagerOf> => controllerManagerOf(controllersFor(served, extra))

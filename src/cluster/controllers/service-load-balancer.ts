@@ -11,7 +11,7 @@ import { objectKey } from '../api/objects.ts'
 import { clusterProfile } from '../api/profile.ts'
 import { NODES, SERVICES } from '../api/resources.ts'
 import { api, failedWith, recordEvent, sleep } from '../client/index.ts'
-import { balancerAddress, MOST_BALANCERS } from '../network/addresses.ts'
+import { balancerAddress, MAX_BALANCERS } from '../network/addresses.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain } from './shared/effects.ts'
 import { nodeInformer, serviceInformer } from './shared/informers.ts'
@@ -58,7 +58,7 @@ function* sync(key: string): Task<SyncResult> {
   yield* tell(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
   yield* sleep(SET_UP_MICROS)
   const taken = yield* addressesTaken()
-  for (let number = 1; number <= MOST_BALANCERS; number++) {
+  for (let number = 1; number <= MAX_BALANCERS; number++) {
     const address = balancerAddress(number)
     if (taken.has(address)) continue
     const result = yield* setAddress(service, address)
@@ -120,7 +120,7 @@ function addressFrom(
         if (number >= first && number <= last && !taken.has(wanted)) return wanted
         continue
       }
-      for (let number = first; number <= last && number < first + MOST_BALANCERS; number++)
+      for (let number = first; number <= last && number < first + MAX_BALANCERS; number++)
         if (!taken.has(textOfIPv4(number))) return textOfIPv4(number)
     }
   }

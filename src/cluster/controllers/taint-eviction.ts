@@ -13,7 +13,7 @@ import type { Change, ChangeTools, Controller, SyncResult } from './shared/contr
 import { cache, currentTime, enqueue, explain, memory, wallClock } from './shared/effects.ts'
 import { BY_NODE, nodeInformer, podInformer } from './shared/informers.ts'
 
-const TRIES = 5
+const ATTEMPTS = 5
 const RETRY_MICROS = 10_000
 
 /** A deletion that will happen unless the taint goes. */
@@ -122,7 +122,7 @@ function* evict(key: string): Task<SyncResult> {
   yield* explain({ did: 'evict-pod', pod: key })
   yield* report(key, `Marking for deletion Pod ${key}`)
   let error = ''
-  for (let attempt = 1; attempt <= TRIES; attempt++) {
+  for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     const failure = yield* markAndDelete(key)
     if (failure === null) return undefined
     error = failure

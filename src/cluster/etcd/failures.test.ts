@@ -1,7 +1,7 @@
 // Members and clients that die at awkward moments: responses to clients must still be true.
 import { expect, test } from 'vitest'
 import { Kernel } from '../../kernel/kernel.ts'
-import type { Lever } from '../../kernel/machine-room.ts'
+import type { FaultPrimitive } from '../../kernel/machine-room.ts'
 import { micros } from '../../kernel/micros.ts'
 import type { Message, ProcessDefinition, ProcessId } from '../../kernel/process.ts'
 import { hostName, processId } from '../../kernel/process.ts'
@@ -63,18 +63,18 @@ class Cluster {
     this.kernel.command(processId('client'), { type: 'ask', to: processId(to), send: message } as Message)
   }
 
-  inject(levers: readonly Lever[], heal: readonly Lever[]): string {
-    return this.kernel.inject('test', '', levers, heal, null)
+  inject(primitives: readonly FaultPrimitive[], heal: readonly FaultPrimitive[]): string {
+    return this.kernel.inject('test', '', primitives, heal, null)
   }
 
   crash(process: string, restartAfterMicros: number): void {
-    this.inject([{ lever: 'crash', process: processId(process), reason: 'crashed', restartAfterMicros }], [])
+    this.inject([{ op: 'crash', process: processId(process), reason: 'crashed', restartAfterMicros }], [])
   }
 
   kill(process: string): string {
     return this.inject(
-      [{ lever: 'crash', process: processId(process), reason: 'killed' }],
-      [{ lever: 'start', process: processId(process) }],
+      [{ op: 'crash', process: processId(process), reason: 'killed' }],
+      [{ op: 'start', process: processId(process) }],
     )
   }
 
@@ -83,12 +83,12 @@ class Cluster {
     const others = MEMBERS.filter((other) => other !== member)
     return this.inject(
       [
-        { lever: 'block', id: 'out', from: [member], to: others },
-        { lever: 'block', id: 'in', from: others, to: [member] },
+        { op: 'block', id: 'out', from: [member], to: others },
+        { op: 'block', id: 'in', from: others, to: [member] },
       ],
       [
-        { lever: 'unlink', id: 'out' },
-        { lever: 'unlink', id: 'in' },
+        { op: 'unlink', id: 'out' },
+        { op: 'unlink', id: 'in' },
       ],
     )
   }
@@ -189,7 +189,7 @@ test('reads asked after a write was acknowledged see it, whoever leads and whoev
 test('a write forwarded to a leader that died is answered after 7 s, and once', () => {
   const cluster = new Cluster()
   const { leader, follower } = cluster
-  cluster.inject([{ lever: 'power-off', host: hostName(leader) }], [])
+  cluster.inject([{ op: 'power-off', host: hostName(leader) }], [])
   cluster.ask(follower, 1, put('/a', 1))
   cluster.run(6.9)
   expect(cluster.answers(1)).toEqual([])
@@ -205,8 +205,8 @@ test('a restarted client gets no answer to what its predecessor asked under the 
     const { follower } = cluster
     // The followers' disks and links are too slow for an answer before the client is back.
     cluster.inject(
-      [{ lever: 'delay', id: 'slow', from: [follower], to: MEMBERS, extraMicros: 50_000 }],
-      [{ lever: 'unlink', id: 'slow' }],
+      [{ op: 'delay', id: 'slow', from: [follower], to: MEMBERS, extraMicros: 50_000 }],
+      [{ op: 'unlink', id: 'slow' }],
     )
     cluster.ask(follower, 1, op)
     cluster.run(0.005)
@@ -228,8 +228,8 @@ test('a restarted member answers nobody with what became of a command of its pre
   cluster.run(0.0012)
   cluster.crash(follower, 0)
   cluster.inject(
-    [{ lever: 'delay', id: 'slow', from: [follower], to: MEMBERS, extraMicros: 30_000 }],
-    [{ lever: 'unlink', id: 'slow' }],
+    [{ op: 'delay', id: 'slow', from: [follower], to: MEMBERS, extraMicros: 30_000 }],
+    [{ op: 'unlink', id: 'slow' }],
   )
   cluster.run(0.01)
   cluster.ask(follower, 2, put('/new', 2))
@@ -240,7 +240,7 @@ test('a restarted member answers nobody with what became of a command of its pre
   expect(cluster.answers(2)).toHaveLength(1)
 })
 
-test('every change of the store is told once by each member, across crashes', () => {
+test('every change of the store is reported once by each member, across crashes', () => {
   const cluster = new Cluster()
   for (let n = 1; n <= 20; n++) {
     cluster.ask(cluster.leader || 'etcd-1', n, put(`/k/${n}`, n))
@@ -249,12 +249,12 @@ test('every change of the store is told once by each member, across crashes', ()
   }
   cluster.run(5)
   for (const member of MEMBERS) {
-    const told = cluster.events.flatMap((event) =>
+    const reported = cluster.events.flatMap((event) =>
       event.type === 'storage' && 'revision' in event && event.process === member ? [event.revision] : [],
     )
-    expect(new Set(told).size).toBe(told.length)
-    expect(told).toEqual([...told].sort((a, b) => a - b))
-    expect(told.at(-1)).toBe(cluster.member(member).store.revision)
+    expect(new Set(reported).size).toBe(reported.length)
+    expect(reported).toEqual([...reported].sort((a, b) => a - b))
+    expect(reported.at(-1)).toBe(cluster.member(member).store.revision)
   }
 })
 
@@ -305,8 +305,8 @@ test('what a member acknowledged before it lost its disk counts no more, however
     const others = MEMBERS.filter((other) => other !== lost)
     const id = 'late'
     cluster.inject(
-      [{ lever: 'reorder', id, from: [lost], to: others, spreadMicros: 4_000_000 }],
-      [{ lever: 'unlink', id }],
+      [{ op: 'reorder', id, from: [lost], to: others, spreadMicros: 4_000_000 }],
+      [{ op: 'unlink', id }],
     )
     for (let i = 0; i < 40; i++) {
       cluster.ask(cluster.leader, i + 1, put(`/late/${i}`, i))
@@ -315,8 +315,8 @@ test('what a member acknowledged before it lost its disk counts no more, however
     const process = processId(lost)
     cluster.inject(
       [
-        { lever: 'crash', process, reason: 'disk lost', restartAfterMicros: 300_000 },
-        { lever: 'lose-disk', process },
+        { op: 'crash', process, reason: 'disk lost', restartAfterMicros: 300_000 },
+        { op: 'lose-disk', process },
       ],
       [],
     )

@@ -69,7 +69,7 @@ export interface Flush {
 }
 
 /** The state in the last `raft-state` event. */
-export interface ToldState {
+export interface ReportedState {
   role: Raft['role']
   term: number
   vote: string | null
@@ -109,7 +109,7 @@ export interface MemberState {
   /** Ticks since a snapshot was sent to a member that has not answered since. */
   readonly snapshotTicks: Map<string, number>
   /** The last `raft-state` that was recorded. */
-  readonly told: ToldState
+  readonly lastReported: ReportedState
   readonly disk: MemberDisk
 }
 
@@ -160,7 +160,15 @@ export function createMember(
     newSince: new Map(),
     askedAt: 0,
     snapshotTicks: new Map(),
-    told: { role: 'follower', term: -1, vote: null, leader: null, lastIndex: 0, commit: 0, applied: 0 },
+    lastReported: {
+      role: 'follower',
+      term: -1,
+      vote: null,
+      leader: null,
+      lastIndex: 0,
+      commit: 0,
+      applied: 0,
+    },
     disk: kept,
   }
 }

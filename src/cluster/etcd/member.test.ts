@@ -97,8 +97,8 @@ class Cluster {
     return this.kernel.inject(
       'process-down',
       id,
-      [{ lever: 'crash', process: processId(id), reason: 'killed' }],
-      [{ lever: 'start', process: processId(id) }],
+      [{ op: 'crash', process: processId(id), reason: 'killed' }],
+      [{ op: 'start', process: processId(id) }],
       null,
     )
   }

@@ -185,25 +185,25 @@ function tellCommitted(
 function tellState(state: MemberState, context: Context): void {
   const { role, term, vote, leader, log } = state.raft
   const lastIndex = log.offset + log.entries.length
-  const { told } = state
+  const { lastReported } = state
   const { committed, applied } = log
   if (
-    told.commit === committed &&
-    told.applied === applied &&
-    told.lastIndex === lastIndex &&
-    told.term === term &&
-    told.role === role &&
-    told.vote === vote &&
-    told.leader === leader
+    lastReported.commit === committed &&
+    lastReported.applied === applied &&
+    lastReported.lastIndex === lastIndex &&
+    lastReported.term === term &&
+    lastReported.role === role &&
+    lastReported.vote === vote &&
+    lastReported.leader === leader
   )
     return
-  told.role = role
-  told.term = term
-  told.vote = vote
-  told.leader = leader
-  told.lastIndex = lastIndex
-  told.commit = committed
-  told.applied = applied
+  lastReported.role = role
+  lastReported.term = term
+  lastReported.vote = vote
+  lastReported.leader = leader
+  lastReported.lastIndex = lastIndex
+  lastReported.commit = committed
+  lastReported.applied = applied
   if (!context.reads('raft-state')) {
     context.traceUnread(1)
     return

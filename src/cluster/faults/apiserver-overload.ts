@@ -16,7 +16,7 @@ export const apiserverOverload: Fault = {
     'zh-CN':
       '优先级与公平性（APF）以 429 和 Retry-After 拒绝请求。Lease 和 kubelet 的节点上报有专用的席位，不受影响。',
   },
-  told: {
+  wording: {
     did: { en: 'overloaded …', 'zh-CN': '让 … 过载了' },
     heal: {
       do: { en: 'Take the load off …', 'zh-CN': '卸下 … 的负载' },

@@ -69,9 +69,9 @@ test.each(all)('%s finds a target, heals what it pulls, and refuses what is not 
   expect(planned.length).toBeGreaterThan(name === 'disk-lost' ? -1 : 0)
   for (const plan of planned) {
     if (!plan.ok) continue
-    const ids = (levers: readonly object[]) =>
-      levers.flatMap((lever) => ('id' in lever ? [String(lever.id)] : [])).sort()
-    expect(ids(plan.heal)).toEqual(ids(plan.levers))
+    const ids = (primitives: readonly object[]) =>
+      primitives.flatMap((primitive) => ('id' in primitive ? [String(primitive.id)] : [])).sort()
+    expect(ids(plan.heal)).toEqual(ids(plan.primitives))
   }
   for (const nothing of ['', 'nowhere', 'a~b~c', '99', 'default/nothing']) {
     const plan = fault.plan(nothing, {}, machines)

@@ -14,7 +14,7 @@ export const certificateExpired: Fault = {
     'zh-CN':
       '对该客户端（节点即其 kubelet）的每个请求，kube-apiserver 都返回 401 Unauthorized。已有的监听不受影响。控制器重试失败工作的间隔会越来越长，最长 1000 秒；重启进程即可重新开始。',
   },
-  told: {
+  wording: {
     did: { en: 'let the certificate of … expire', 'zh-CN': '让 … 的证书过期了' },
     heal: {
       do: { en: 'Renew the certificate of …', 'zh-CN': '更新 … 的证书' },

@@ -23,7 +23,7 @@ export const clockSkew: Fault = {
     en: 'Every timestamp that this machine writes is wrong. If a node’s clock jumps back, it looks as if the node had stopped renewing its Lease.',
     'zh-CN': '这台机器写出的时间戳都是错的。节点的时钟回拨后，看起来就像不再续租。',
   },
-  told: {
+  wording: {
     did: { en: 'set the clock of … wrong', 'zh-CN': '把 … 的时钟调错了' },
     heal: {
       do: { en: 'Fix the clock of …', 'zh-CN': '把 … 的时钟调准' },

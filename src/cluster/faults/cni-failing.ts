@@ -11,7 +11,7 @@ export const cniFailing: Fault = {
     en: 'New Pods get no network: FailedCreatePodSandBox. Running Pods aren’t affected.',
     'zh-CN': '新的 Pod 接不上网络：FailedCreatePodSandBox。已在运行的 Pod 不受影响。',
   },
-  told: {
+  wording: {
     did: { en: 'broke the Pod network of …', 'zh-CN': '弄坏了 … 的 Pod 网络' },
     heal: {
       do: { en: 'Fix the Pod network of …', 'zh-CN': '修好 … 的 Pod 网络' },

@@ -11,12 +11,12 @@ export const connectionsCut: Fault = {
     en: 'Both ends get a TCP reset, and everything on its way is lost. They can reconnect at once.',
     'zh-CN': '两端都会收到 TCP RST，途中的数据全部丢失。随后可以马上重新建立连接。',
   },
-  told: {
+  wording: {
     did: { en: 'reset the connections of …', 'zh-CN': '重置了 … 的连接' },
   },
   plan(target, _parameters, machines) {
     const found = sidesOf(machines, target)
     if (!found.ok) return found
-    return { ok: true, levers: [{ lever: 'cut', ...found.sides }], heal: [] }
+    return { ok: true, primitives: [{ op: 'cut', ...found.sides }], heal: [] }
   },
 }

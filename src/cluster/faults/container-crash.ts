@@ -20,8 +20,8 @@ export const containerCrash: Fault = {
     en: 'The process in the container exits. The kubelet restarts it at once. If it kept crashing, the kubelet would wait longer each time: CrashLoopBackOff.',
     'zh-CN': '容器中的进程退出。kubelet 会马上重启容器；要是反复崩溃，每次就等得更久：CrashLoopBackOff。',
   },
-  told: {
-    act: { en: 'Crash its container', 'zh-CN': '让容器崩溃' },
+  wording: {
+    action: { en: 'Crash its container', 'zh-CN': '让容器崩溃' },
     do: { en: 'Crash the container in …', 'zh-CN': '弄崩 … 的容器' },
     did: { en: 'crashed the container in …', 'zh-CN': '弄崩了 … 的容器' },
   },

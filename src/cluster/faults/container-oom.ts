@@ -11,7 +11,7 @@ export const containerOom: Fault = {
     en: 'The OOM killer ends the process in the container: exit code 137, OOMKilled.',
     'zh-CN': 'OOM killer 终止容器中的进程：退出码 137，原因 OOMKilled。',
   },
-  told: {
+  wording: {
     did: { en: 'made … run out of memory', 'zh-CN': '让 … 内存不足' },
   },
   plan(target, _parameters, machines) {

@@ -11,7 +11,7 @@ export const diskFull: Fault = {
     en: 'The member raises the NOSPACE alarm: all of etcd refuses writes, but still answers reads and deletes. Restoring it makes room and clears the alarm.',
     'zh-CN': '该成员触发 NOSPACE 告警：整个 etcd 拒绝写入，仍可读取和删除。恢复时会腾出空间并解除告警。',
   },
-  told: {
+  wording: {
     did: { en: 'filled the disk of …', 'zh-CN': '写满了 … 的磁盘' },
     heal: {
       do: { en: 'Free space on the disk of …', 'zh-CN': '清出 … 的磁盘空间' },

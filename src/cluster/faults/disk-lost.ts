@@ -12,7 +12,7 @@ export const diskLost: Fault = {
     en: 'The member stops, and all its data is gone. When restored, it joins empty, gets everything from the leader, and only then votes.',
     'zh-CN': '该成员停止，数据全部丢失。恢复后作为空成员加入，先从 Leader 取得全部数据，之后才有投票权。',
   },
-  told: {
+  wording: {
     did: { en: 'destroyed the disk of …', 'zh-CN': '毁掉了 … 的磁盘' },
     heal: {
       do: { en: 'Give … an empty disk', 'zh-CN': '给 … 换一块空磁盘' },
@@ -38,11 +38,11 @@ export const diskLost: Fault = {
       )
     return {
       ok: true,
-      levers: [
-        { lever: 'crash', process, reason: 'disk lost' },
-        { lever: 'lose-disk', process },
+      primitives: [
+        { op: 'crash', process, reason: 'disk lost' },
+        { op: 'lose-disk', process },
       ],
-      heal: [{ lever: 'start', process }],
+      heal: [{ op: 'start', process }],
     }
   },
 }

@@ -23,7 +23,7 @@ export const diskSlow: Fault = {
     en: 'Each write to disk takes longer. An etcd member confirms nothing until it’s on disk.',
     'zh-CN': '每次写盘都会变慢。etcd 成员要等数据落盘才确认写入。',
   },
-  told: {
+  wording: {
     do: { en: 'Slow the disk of …', 'zh-CN': '让 … 的磁盘变慢' },
     did: { en: 'slowed the disk of … down', 'zh-CN': '让 … 的磁盘变慢了' },
     heal: {

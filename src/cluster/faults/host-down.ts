@@ -11,8 +11,8 @@ export const hostDown: Fault = {
     en: 'Everything on the machine stops at once, without a last message. The others only notice when its heartbeats stop.',
     'zh-CN': '机器上的一切马上停止，来不及通知。其他组件要等心跳中断才会发现。',
   },
-  told: {
-    act: { en: 'Cut the power', 'zh-CN': '切断电源' },
+  wording: {
+    action: { en: 'Cut the power', 'zh-CN': '切断电源' },
     do: { en: 'Cut the power to …', 'zh-CN': '切断 … 的电源' },
     did: { en: 'cut the power to …', 'zh-CN': '切断了 … 的电源' },
     heal: {
@@ -23,6 +23,6 @@ export const hostDown: Fault = {
   plan(target, _parameters, machines) {
     const host = findHost(machines, target)
     if (host === undefined) return noHost(machines, target)
-    return { ok: true, levers: [{ lever: 'power-off', host }], heal: [{ lever: 'power-on', host }] }
+    return { ok: true, primitives: [{ op: 'power-off', host }], heal: [{ op: 'power-on', host }] }
   },
 }

@@ -11,7 +11,7 @@ export const imagePullFailing: Fault = {
     en: 'The node can’t resolve the registry’s name: ErrImagePull, then ImagePullBackOff. Images that are already on the node still work.',
     'zh-CN': '无法解析镜像仓库的域名：先是 ErrImagePull，随后 ImagePullBackOff。节点上已有的镜像不受影响。',
   },
-  told: {
+  wording: {
     did: { en: 'cut … off from the image registry', 'zh-CN': '让 … 连不上镜像仓库' },
     heal: {
       do: { en: 'Reconnect … to the registry', 'zh-CN': '恢复 … 到镜像仓库的连接' },

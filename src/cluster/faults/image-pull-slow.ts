@@ -20,7 +20,7 @@ export const imagePullSlow: Fault = {
     en: 'Every download from the registry takes much longer.',
     'zh-CN': '从镜像仓库的每次下载都会慢很多。',
   },
-  told: {
+  wording: {
     did: { en: 'slowed image pulls on … down', 'zh-CN': '让 … 拉取镜像变慢了' },
     heal: {
       do: { en: 'Speed up image pulls on …', 'zh-CN': '恢复 … 拉取镜像的速度' },

@@ -21,7 +21,7 @@ export const latency: Fault = {
     en: 'Every message between the two sides takes longer.',
     'zh-CN': '两边之间的每条消息都会晚到。',
   },
-  told: {
+  wording: {
     did: { en: 'made the network slow: …', 'zh-CN': '让 … 的网络变慢' },
     heal: {
       do: { en: 'End the delay: …', 'zh-CN': '结束 … 的延迟' },
@@ -31,7 +31,7 @@ export const latency: Fault = {
   plan(target, parameters, machines) {
     const extraMicros = integerParameter(latency, parameters, 'milliseconds') * 1_000
     return onLink(machines, target, parameters.oneWay === true, (link) => ({
-      lever: 'delay',
+      op: 'delay',
       ...link,
       extraMicros,
     }))

@@ -11,7 +11,7 @@ export const messageDropped: Fault = {
     en: 'The message vanishes on its way, and neither side finds out.',
     'zh-CN': '消息在途中消失，双方都不知道。',
   },
-  told: {
+  wording: {
     did: { en: 'dropped a message on its way', 'zh-CN': '让一条消息在途中丢失了' },
   },
   plan(target, _parameters, machines) {
@@ -25,6 +25,6 @@ export const messageDropped: Fault = {
         `消息 ${message} 不在途中：它已送达、已丢失或从未发出；在途的有 ${others}`,
       )
     }
-    return { ok: true, levers: [{ lever: 'drop', message }], heal: [] }
+    return { ok: true, primitives: [{ op: 'drop', message }], heal: [] }
   },
 }

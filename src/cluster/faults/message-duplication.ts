@@ -15,7 +15,7 @@ export const messageDuplication: Fault = {
     en: 'Raft has to cope with messages that arrive twice. TCP protects every other protocol from that.',
     'zh-CN': 'Raft 必须能承受重复到达的消息。其他协议都由 TCP 保证不会重复。',
   },
-  told: {
+  wording: {
     did: { en: 'made the network repeat messages: …', 'zh-CN': '让 … 的网络重复发送消息' },
     heal: {
       do: { en: 'End the repeated messages: …', 'zh-CN': '结束 … 的消息重复' },
@@ -25,7 +25,7 @@ export const messageDuplication: Fault = {
   plan(target, parameters, machines) {
     const share = integerParameter(messageDuplication, parameters, 'percent')
     return onPeerLink(machines, target, parameters.oneWay === true, (link) => ({
-      lever: 'duplicate',
+      op: 'duplicate',
       ...link,
       percent: share,
     }))

@@ -21,7 +21,7 @@ export const messageReordering: Fault = {
     en: 'Each Raft message takes its own time, so later ones can overtake earlier ones. TCP keeps every other protocol in order.',
     'zh-CN': '每条 Raft 消息的延迟各不相同，后发的可能先到。其他协议都由 TCP 保证顺序。',
   },
-  told: {
+  wording: {
     did: { en: 'made the network mix up the order of messages: …', 'zh-CN': '让 … 的网络打乱消息顺序' },
     heal: {
       do: { en: 'End the mixed-up messages: …', 'zh-CN': '结束 … 的消息乱序' },
@@ -31,7 +31,7 @@ export const messageReordering: Fault = {
   plan(target, parameters, machines) {
     const spreadMicros = integerParameter(messageReordering, parameters, 'milliseconds') * 1_000
     return onPeerLink(machines, target, parameters.oneWay === true, (link) => ({
-      lever: 'reorder',
+      op: 'reorder',
       ...link,
       spreadMicros,
     }))

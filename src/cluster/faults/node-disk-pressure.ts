@@ -24,7 +24,7 @@ export const nodeDiskPressure: Fault = {
     'zh-CN':
       'kubelet 发现磁盘快满了：上报 DiskPressure，节点随之带上污点；先清理没有容器在用的镜像，再逐个驱逐 Pod。',
   },
-  told: {
+  wording: {
     did: { en: 'used up the disk of …', 'zh-CN': '耗尽了 … 的磁盘' },
     heal: {
       do: { en: 'Free disk space on …', 'zh-CN': '释放 … 的磁盘空间' },

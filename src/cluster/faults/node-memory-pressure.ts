@@ -20,7 +20,7 @@ export const nodeMemoryPressure: Fault = {
     en: 'The kubelet finds too little free memory. It reports MemoryPressure, which adds a taint, and evicts one Pod after another.',
     'zh-CN': 'kubelet 发现可用内存不足：上报 MemoryPressure，节点随之带上污点，Pod 被逐个驱逐。',
   },
-  told: {
+  wording: {
     did: { en: 'used up the memory of …', 'zh-CN': '耗尽了 … 的内存' },
     heal: {
       do: { en: 'Free memory on …', 'zh-CN': '释放 … 的内存' },

@@ -15,7 +15,7 @@ export const packetLoss: Fault = {
     en: 'TCP sends lost data again, so most messages only arrive later. Raft messages between the members of etcd get lost.',
     'zh-CN': 'TCP 会重传丢失的数据，所以大多数消息只是晚到。etcd 成员之间的 Raft 消息会直接丢失。',
   },
-  told: {
+  wording: {
     did: { en: 'made the network lose packets: …', 'zh-CN': '让 … 的网络丢包' },
     heal: {
       do: { en: 'End the packet loss: …', 'zh-CN': '结束 … 的丢包' },
@@ -26,7 +26,7 @@ export const packetLoss: Fault = {
     const share = integerParameter(packetLoss, parameters, 'percent')
     // At 100 %, no message ever gets across, however often it is sent again.
     return onLink(machines, target, parameters.oneWay === true, (link) =>
-      share === 100 ? { lever: 'block', ...link } : { lever: 'lose', ...link, percent: share },
+      share === 100 ? { op: 'block', ...link } : { op: 'lose', ...link, percent: share },
     )
   },
 }

@@ -13,7 +13,7 @@ export const partition: Fault = {
     en: 'TCP holds messages between the two sides back and gives up after 45 seconds. Raft messages are lost.',
     'zh-CN': '两边之间的消息会卡在 TCP 里，45 秒后放弃。Raft 消息直接丢失。',
   },
-  told: {
+  wording: {
     do: { en: 'Cut … off the network', 'zh-CN': '切断 … 的网络' },
     did: { en: 'cut the network of …', 'zh-CN': '切断了 … 的网络' },
     heal: {
@@ -22,5 +22,5 @@ export const partition: Fault = {
     },
   },
   plan: (target, parameters, machines) =>
-    onLink(machines, target, parameters.oneWay === true, (link) => ({ lever: 'block', ...link })),
+    onLink(machines, target, parameters.oneWay === true, (link) => ({ op: 'block', ...link })),
 }

@@ -21,7 +21,7 @@ export const probeFailing: Fault = {
     'zh-CN':
       '这个 Pod 的探针全部失败。readiness probe 失败会使它从 Service 中移除；liveness probe 失败会重启容器。',
   },
-  told: {
+  wording: {
     did: { en: 'made a probe of … fail', 'zh-CN': '让 … 的探针失败' },
     heal: {
       do: { en: 'Let the probe of … pass', 'zh-CN': '恢复 … 的探针' },

@@ -19,7 +19,7 @@ export const processCrash: Fault = {
     en: 'The process dies, and its supervisor restarts it a little later. It only keeps what’s on disk.',
     'zh-CN': '进程崩溃，稍后由 systemd 或 kubelet 重启。只有写入磁盘的内容得以保留。',
   },
-  told: {
+  wording: {
     did: { en: 'crashed …', 'zh-CN': '让 … 崩溃了' },
   },
   plan(target, parameters, machines) {
@@ -28,7 +28,7 @@ export const processCrash: Fault = {
     const restartAfterMicros = integerParameter(processCrash, parameters, 'restartSeconds') * 1_000_000
     return {
       ok: true,
-      levers: [{ lever: 'crash', process, reason: 'crashed', restartAfterMicros }],
+      primitives: [{ op: 'crash', process, reason: 'crashed', restartAfterMicros }],
       heal: [],
     }
   },

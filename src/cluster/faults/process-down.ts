@@ -11,8 +11,8 @@ export const processDown: Fault = {
     en: 'The process dies, and nothing restarts it. Its machine closes the connections, so the others notice at once.',
     'zh-CN': '进程停止，也不会重启。机器会关闭它的连接，对方马上发现。',
   },
-  told: {
-    act: { en: 'Stop it', 'zh-CN': '停止' },
+  wording: {
+    action: { en: 'Stop it', 'zh-CN': '停止' },
     do: { en: 'Stop …', 'zh-CN': '停止 …' },
     did: { en: 'stopped …', 'zh-CN': '停止了 …' },
     heal: {
@@ -25,8 +25,8 @@ export const processDown: Fault = {
     if (process === undefined) return noProcess(machines, target)
     return {
       ok: true,
-      levers: [{ lever: 'crash', process, reason: 'killed' }],
-      heal: [{ lever: 'start', process }],
+      primitives: [{ op: 'crash', process, reason: 'killed' }],
+      heal: [{ op: 'start', process }],
     }
   },
 }

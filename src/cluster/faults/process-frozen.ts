@@ -11,7 +11,7 @@ export const processFrozen: Fault = {
     en: 'The process hangs with its connections open. Everything that arrives waits until it’s unfrozen.',
     'zh-CN': '进程卡住，但连接仍然打开。到达的消息会一直等到它恢复。',
   },
-  told: {
+  wording: {
     did: { en: 'froze …', 'zh-CN': '让 … 卡住了' },
     heal: {
       do: { en: 'Unfreeze …', 'zh-CN': '恢复 … 的运行' },
@@ -21,6 +21,6 @@ export const processFrozen: Fault = {
   plan(target, _parameters, machines) {
     const process = findProcess(machines, target)
     if (process === undefined) return noProcess(machines, target)
-    return { ok: true, levers: [{ lever: 'freeze', process }], heal: [{ lever: 'thaw', process }] }
+    return { ok: true, primitives: [{ op: 'freeze', process }], heal: [{ op: 'thaw', process }] }
   },
 }

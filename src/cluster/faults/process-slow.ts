@@ -23,7 +23,7 @@ export const processSlow: Fault = {
     en: 'The process handles one thing at a time, slowly. Everything else waits in line.',
     'zh-CN': '进程一次只处理一件事，每件都很慢；期间到达的消息只能排队。',
   },
-  told: {
+  wording: {
     did: { en: 'slowed … down', 'zh-CN': '让 … 变慢了' },
     heal: {
       do: { en: 'Speed … up again', 'zh-CN': '恢复 … 的速度' },

@@ -22,7 +22,7 @@ export const watchEventLost: Fault = {
     'zh-CN':
       '发给这个客户端的下一个监听事件会丢失，双方都不知道。对象再次变化或重新 list 之前，它的缓存都是错的。',
   },
-  told: {
+  wording: {
     did: { en: 'hid the next watch event from …', 'zh-CN': '让 … 收不到下一个监听事件' },
     heal: {
       do: { en: 'Let … see every event', 'zh-CN': '恢复 … 的事件通知' },
@@ -35,8 +35,8 @@ export const watchEventLost: Fault = {
     const kind = stringParameter(watchEventLost, parameters, 'kind')
     return {
       ok: true,
-      levers: [{ lever: 'swallow', id: 'next', to: found.process, kind }],
-      heal: [{ lever: 'unlink', id: 'next' }],
+      primitives: [{ op: 'swallow', id: 'next', to: found.process, kind }],
+      heal: [{ op: 'unlink', id: 'next' }],
     }
   },
 }

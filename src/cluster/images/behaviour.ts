@@ -18,7 +18,7 @@ import { readsEnvironment, refusalOf } from './refusals.ts'
 import { CLIENTS, ENTRYPOINTS, isKnownProgram, onlyServes } from './servers.ts'
 import type { LogLine } from './start-lines.ts'
 import { nginxWithoutPort, startLines } from './start-lines.ts'
-import type { ToldImage } from './told-images.ts'
+import type { ImageOverride } from './told-images.ts'
 
 /** A value from a moment of the run on. */
 export interface UsageStep {
@@ -63,7 +63,7 @@ export interface Behaviour {
   /** True if the runtime runs the command. Otherwise the process behaves as described here. */
   readonly isProgram: boolean
   /** The behaviour that `images.yaml` gives its image. */
-  readonly told?: ToldImage
+  readonly imageOverride?: ImageOverride
 }
 
 export type ContainerShape = Pick<
@@ -125,9 +125,9 @@ function ownBehaviour(container: ContainerShape, annotations: Labels | undefined
   const log = read('log')
   const runSeconds = secondsOf(read('run-seconds'))
   const exitCode = integerOf(read('exit-code'))
-  const isTold = log !== undefined || runSeconds !== undefined || exitCode !== undefined
+  const isConfigured = log !== undefined || runSeconds !== undefined || exitCode !== undefined
   const command = commandOf(container, profile, name)
-  const isProgram = command !== null && !isTold && !LOOP_ALONE.test(command.join(' '))
+  const isProgram = command !== null && !isConfigured && !LOOP_ALONE.test(command.join(' '))
   const run = runOf(container, profile, name)
   const endsAnyway = runSeconds !== undefined || (exitCode !== undefined && run.runSeconds === null)
   const endsAfter = endsAnyway ? (runSeconds ?? 1) : isProgram ? null : run.runSeconds
@@ -179,14 +179,18 @@ function portsOf(
 }
 
 /** A program that does what somebody has said about its image, instead of what its command says. */
-export function asTold(usual: Behaviour, told: ToldImage, memoryLimit: number | undefined): Behaviour {
-  const { memory: written, lingers, command: _command, ...orders } = told
+export function withOverride(
+  usual: Behaviour,
+  override: ImageOverride,
+  memoryLimit: number | undefined,
+): Behaviour {
+  const { memory: written, lingers, command: _command, ...orders } = override
   const running =
     (written ?? lingers) !== undefined && Object.keys(orders).length === 0
       ? usual
       : {
           ...usual,
-          told,
+          imageOverride: override,
           isProgram: true,
           ports: [],
           log: [],

@@ -77,9 +77,9 @@ export function componentProblem(asked: ComponentCommand): ComponentProblem | nu
   }
   if (component === 'etcd') return null
   if (component !== 'kube-apiserver') {
-    const isTold = flags.some(([name, value]) => FINDS_APISERVER.includes(name) && value !== '')
+    const isConfigured = flags.some(([name, value]) => FINDS_APISERVER.includes(name) && value !== '')
     // In a Pod with a token, a component finds the apiserver without being told.
-    return isTold || asked.textAt(`${SERVICE_ACCOUNT_PATH}/token`) !== undefined
+    return isConfigured || asked.textAt(`${SERVICE_ACCOUNT_PATH}/token`) !== undefined
       ? null
       : problemOfKubeconfig('')
   }

@@ -26,14 +26,14 @@ export interface LogOptions {
 
 const PIECE = 64
 /** Rotation keeps about this much of a chatty container. */
-const MOST_LINES = 10_000
+const MAX_LINES = 10_000
 const MICROS = 1_000_000
 
 /** The rest of a longer line is left out. */
-const MOST_IN_LINE = 16_384
+const MAX_IN_LINE = 16_384
 
 /** At least the last lines of a log, and at most a few pieces of it. */
-export const newestOf = (log: LogPieces | undefined, lines = MOST_LINES): readonly LogEntry[] =>
+export const newestOf = (log: LogPieces | undefined, lines = MAX_LINES): readonly LogEntry[] =>
   log?.slice(-Math.ceil(lines / PIECE) - 1).flat() ?? []
 
 /** The log with new text at its end. */
@@ -53,11 +53,11 @@ export function withText(log: LogPieces, text: string, at: Micros): LogPieces {
     last.push(Object.freeze({ at, text: shortened(line) }))
   }
   pieces.push(Object.freeze(last))
-  return Object.freeze(pieces.slice(-Math.ceil(MOST_LINES / PIECE) - 1))
+  return Object.freeze(pieces.slice(-Math.ceil(MAX_LINES / PIECE) - 1))
 }
 
 const shortened = (line: string): string =>
-  line.length <= MOST_IN_LINE ? line : line.slice(0, MOST_IN_LINE) + (line.endsWith('\n') ? '\n' : '')
+  line.length <= MAX_IN_LINE ? line : line.slice(0, MAX_IN_LINE) + (line.endsWith('\n') ? '\n' : '')
 
 /** The lines that a program of the image writes by itself when it starts. */
 export const startEntries = (
@@ -74,7 +74,7 @@ export function logText(
   entries: readonly LogEntry[],
   { tailLines, sinceMicros = 0, timestamps = false }: LogOptions = {},
 ): string {
-  const kept = Math.min(MOST_LINES, tailLines ?? MOST_LINES)
+  const kept = Math.min(MAX_LINES, tailLines ?? MAX_LINES)
   if (kept <= 0) return ''
   return entries
     .filter(({ at }) => at >= sinceMicros)

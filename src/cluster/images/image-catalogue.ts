@@ -1,7 +1,7 @@
 // Known images: their layers, the ports they serve and the resources they use. An image that isn't listed has a size that
 // follows from its name, serves the ports that its container declares, and runs for ever.
 
-import { remembering } from '../../kernel/collections/remembering.ts'
+import { memoize } from '../../kernel/collections/remembering.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import { hashString } from '../../kernel/random.ts'
 import { fullImageName, parseImage } from './image-reference.ts'
@@ -140,7 +140,7 @@ function unlistedProfile(hash: number, cpuMilli = 1 + (hash % 5)): ImageProfile 
 
 // cache: the layers of images, at most 256: each node asks for them anew.
 /** The layers of an image, the base first. */
-export const imageLayers = remembering(256, (image: string): readonly ImageLayer[] => {
+export const imageLayers = memoize(256, (image: string): readonly ImageLayer[] => {
   const reference = parseImage(image)
   const listed = listedAs(reference.name)
   const name = fullImageName(image)

@@ -1,7 +1,7 @@
 // The files in an image: its programs, its usual directories, and the files that people look at or change. One tree for each
 // kind of image, which all its containers share.
 
-import { remembering } from '../../kernel/collections/remembering.ts'
+import { memoize } from '../../kernel/collections/remembering.ts'
 import { seconds } from '../../kernel/micros.ts'
 import type { FileEntry, FileTree } from '../../linux/files/files.ts'
 import { treeOf } from '../../linux/files/files.ts'
@@ -102,7 +102,7 @@ const RELEASES: Readonly<Record<string, string>> = {
 }
 
 // cache: the files of images, at most 64 trees, which the containers of an image share.
-export const imageFiles = remembering(64, (image: string): ReadonlyMap<string, FileEntry> => {
+export const imageFiles = memoize(64, (image: string): ReadonlyMap<string, FileEntry> => {
   const { name } = parseImage(image)
   const [kind, more = ''] = kindOf(image)
   const texts: Record<string, string> = {}

@@ -1,6 +1,6 @@
 // Parses and completes an image's name, as containerd's reference parser does: `nginx` is `docker.io/library/nginx:latest`.
 // Models github.com/distribution/reference.
-import { remembering } from '../../kernel/collections/remembering.ts'
+import { memoize } from '../../kernel/collections/remembering.ts'
 
 export interface ImageReference {
   readonly registry: string
@@ -17,7 +17,7 @@ export interface ImageReference {
 const NGINX: ReadonlySet<string> = new Set(['nginx-slim', 'nginx-unprivileged'])
 
 // cache: the names that were read of late, at most 1,024: each container of an image asks for it.
-export const parseImage = remembering(1024, (image: string): ImageReference => {
+export const parseImage = memoize(1024, (image: string): ImageReference => {
   const at = image.indexOf('@')
   const digest = at < 0 ? '' : image.slice(at + 1)
   const tagged = at < 0 ? image : image.slice(0, at)
@@ -39,7 +39,7 @@ export const parseImage = remembering(1024, (image: string): ImageReference => {
 
 // cache: complete names, at most 1,024, so that everything made of an image shares its name.
 /** The complete name, by which the runtime stores an image. */
-export const fullImageName = remembering(1024, (image: string): string => {
+export const fullImageName = memoize(1024, (image: string): string => {
   const colon = image.lastIndexOf(':')
   const slash = image.indexOf('/')
   const hasTag = colon > image.lastIndexOf('/')

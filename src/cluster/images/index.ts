@@ -4,12 +4,12 @@ export { accessLine } from './access-line.ts'
 export type { Behaviour } from './behaviour.ts'
 export {
   asConfigured,
-  asTold,
   containerBehaviour,
   isAnnotated,
   isReadinessAnnotated,
   TERMINATION_LOG,
   usageAt,
+  withOverride,
   withPortTaken,
 } from './behaviour.ts'
 export type { LogEntry, LogOptions, LogPieces } from './container-log.ts'
@@ -24,7 +24,7 @@ export { answerProbe, portNumber, refusal } from './probes.ts'
 export { missingVariable } from './refusals.ts'
 export { askRegistry, isAssumed, isPublicRegistry, nearestImage } from './registry.ts'
 export { CONTAINER_PROGRAMS, isKnownProgram } from './servers.ts'
-export type { ToldImages } from './told-images.ts'
-export { ORDERS, TOLD_PROGRAM, toldFor } from './told-images.ts'
+export type { ImageOverrides } from './told-images.ts'
+export { ORDERS, OVERRIDE_PROGRAM, overrideFor } from './told-images.ts'
 export { withUnwritableRoot } from './unwritable-root.ts'
 export { readPage } from './web-pages.ts'

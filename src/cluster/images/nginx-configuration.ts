@@ -16,7 +16,7 @@ export const MAIN = '/etc/nginx/nginx.conf'
 const DIRECTORY = '/etc/nginx'
 const DEFAULT_ROOT = '/usr/share/nginx/html'
 /** Files that include each other. */
-export const MOST_DEPTH = 5
+export const MAX_DEPTH = 5
 
 export const WORDS =
   /#[^\n]*|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|([{};])|(?:\$\{\w+\}|\\.|[^\s{};"'#])(?:\$\{\w+\}|\\.|[^\s{};])*/g
@@ -27,7 +27,7 @@ export const includedBy = (pattern: string, files: Files): readonly string[] =>
 
 function read(files: Files, path: string, depth = 0): readonly Directive[] {
   const entry = files.find(path)
-  if (entry?.kind !== 'file' || depth > MOST_DEPTH) return []
+  if (entry?.kind !== 'file' || depth > MAX_DEPTH) return []
   const open: { readonly name: string; readonly args: readonly string[]; readonly inside: Directive[] }[] = []
   const top: Directive[] = []
   let words: string[] = []

@@ -28,7 +28,7 @@ test.each([
   expect(problemOf(text)).toBe(`nginx: [emerg] ${why} in ${OWN}:${line}`)
 })
 
-test('only images with the usual modules are judged', () => {
+test('only images with the usual modules are checked', () => {
   const images = [
     'nginx:1.29',
     'public.ecr.aws/nginx/nginx',

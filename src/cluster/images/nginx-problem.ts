@@ -2,7 +2,7 @@
 // their arguments and places, and knows only the first word of each name.
 import type { Files } from '../../linux/files/files.ts'
 import { parseImage } from './image-reference.ts'
-import { includedBy, MAIN, MOST_DEPTH, WORDS } from './nginx-configuration.ts'
+import { includedBy, MAIN, MAX_DEPTH, WORDS } from './nginx-configuration.ts'
 
 /** The names of all directives of nginx's own modules begin with one of these words. */
 const FIRST_WORDS: ReadonlySet<string> = new Set(
@@ -35,7 +35,7 @@ export function nginxProblem(files: Files): string | null {
 
 function problemIn(files: Files, path: string, isTable: boolean, depth: number): string | null {
   const entry = files.find(path)
-  if (entry?.kind !== 'file' || depth > MOST_DEPTH) return null
+  if (entry?.kind !== 'file' || depth > MAX_DEPTH) return null
   const { text } = entry
   const at = (index: number, why: string): string =>
     `${why} in ${path}:${text.slice(0, index).split('\n').length}`

@@ -33,7 +33,7 @@ const VARIANTS: ReadonlySet<string> = new Set(
 )
 
 /** Official images whose versions are not listed here. Each tag with a number exists, and so does each name of a variant. */
-const FURTHER_OFFICIAL: readonly string[] =
+const EXTRA_OFFICIAL: readonly string[] =
   `adminer almalinux amazoncorretto amazonlinux archlinux buildpack-deps cassandra chronograf cirros clickhouse composer consul couchbase
   couchdb dart docker eclipse-mosquitto eclipse-temurin elixir emqx erlang flink fluentd gcc gradle groovy haskell ibmjava influxdb jetty
   julia kapacitor kibana kong liquibase logstash matomo maven mediawiki mongo-express nats nats-streaming neo4j nextcloud odoo
@@ -86,7 +86,7 @@ const OFFICIAL: Readonly<Record<string, Official>> = {
   wordpress: { versions: '4-6', words: 'apache fpm cli php8.1 php8.2 php8.3' },
   zookeeper: { versions: '3.3-9' },
   ...Object.fromEntries(
-    FURTHER_OFFICIAL.map((name) => [name, { versions: '0-9999', words: [...VARIANTS].join(' ') }]),
+    EXTRA_OFFICIAL.map((name) => [name, { versions: '0-9999', words: [...VARIANTS].join(' ') }]),
   ),
 }
 

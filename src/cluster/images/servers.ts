@@ -12,7 +12,7 @@ import { IMAGE_STAND_INS } from './lazy-programs.ts'
 import { nginxPorts } from './nginx-configuration.ts'
 import { nginxProblem } from './nginx-problem.ts'
 import { digitsOfPi } from './pi.ts'
-import { TOLD_PROGRAM, toldImage } from './told-images.ts'
+import { OVERRIDE_PROGRAM, overrideProgram } from './told-images.ts'
 import { webhookCertificates } from './webhook-certificates.ts'
 
 /** Images that are no server and no shell: the command that gets the arguments. */
@@ -85,8 +85,8 @@ const server: LongProgram = function* (run) {
     return yield* serve(run, ports ?? listedProfile(image)?.ports ?? [])
   }
   const version = environment.get('NGINX_VERSION') ?? '1.29.4'
-  const told = args[args.indexOf('-s') + 1]
-  if (args.includes('-s')) yield* step((system) => system.signal(1, told === 'reload' ? 'HUP' : 'QUIT'))
+  const signalName = args[args.indexOf('-s') + 1]
+  if (args.includes('-s')) yield* step((system) => system.signal(1, signalName === 'reload' ? 'HUP' : 'QUIT'))
   else if (isTest) {
     const file = 'nginx: the configuration file /etc/nginx/nginx.conf syntax is ok'
     yield* streams.stderr.write(
@@ -163,7 +163,7 @@ export const CONTAINER_PROGRAMS: Programs = {
     pg_isready: client('/var/run/postgresql:5432 - accepting connections\n'),
     mysqladmin: client('mysqld is alive\n'),
     'kube-webhook-certgen': webhookCertificates,
-    [TOLD_PROGRAM]: toldImage,
+    [OVERRIDE_PROGRAM]: overrideProgram,
     *'docker-entrypoint.sh'(run) {
       return yield* run.run(run.args)
     },

@@ -27,14 +27,14 @@ const NGINX = [
 export function nginxWithoutPort(port: number): readonly LogLine[] {
   const failed = `bind() to 0.0.0.0:${port} failed (98: Address already in use)`
   const twice = (says: string): readonly string[] => [`%T [emerg] 1#1: ${says}`, `nginx: [emerg] ${says}`]
-  const tries = [0, 0.5, 1, 1.5, 2].flatMap((afterSeconds) =>
+  const attempts = [0, 0.5, 1, 1.5, 2].flatMap((afterSeconds) =>
     [...twice(failed), '%T [notice] 1#1: try again to bind() after 500ms'].map((line) => ({
       afterSeconds,
       line,
     })),
   )
   const end = twice('still could not bind()').map((line) => ({ afterSeconds: 2.5, line }))
-  return [...lines(NGINX.filter((line) => !line.startsWith('%T'))), ...tries, ...end]
+  return [...lines(NGINX.filter((line) => !line.startsWith('%T'))), ...attempts, ...end]
 }
 
 const HELLO_WORLD = [

@@ -15,7 +15,7 @@ import type { Container, Labels } from '../api/objects.ts'
 import { SERVICE_ACCOUNT_PATH } from '../api/service-account.ts'
 import { parseImage } from './image-reference.ts'
 
-export interface ToldImage {
+export interface ImageOverride {
   /** Counts only for containers whose command line has this text. */
   readonly command?: string | undefined
   /** The time until it is ready or ends, such as `3s`. */
@@ -35,31 +35,31 @@ export interface ToldImage {
   /** The time for which it goes on serving after SIGTERM, such as `2s`. Like `memory`, it leaves the image its usual program. */
   readonly lingers?: string | undefined
   /** Its verdicts as an admission webhook, by their paths. Elsewhere it allows without changes. */
-  readonly webhooks?: Readonly<Record<string, ToldVerdict>> | undefined
+  readonly webhooks?: Readonly<Record<string, OverrideVerdict>> | undefined
 }
 
-interface ToldVerdict {
+interface OverrideVerdict {
   /** The reason with which it refuses each request. */
   readonly denies?: string | undefined
   /** The operations of a JSON patch. */
   readonly patch?: readonly unknown[] | undefined
 }
 
-function responseOf({ denies, patch }: ToldVerdict): object {
+function responseOf({ denies, patch }: OverrideVerdict): object {
   if (denies !== undefined) return { allowed: false, status: { code: 403, message: denies } }
   if (patch === undefined) return { allowed: true }
   return { allowed: true, patchType: 'JSONPatch', patch: encodeBase64(JSON.stringify(patch)) }
 }
 
 /** By the image's name. Without a tag it counts for all, and `*` at the end stands for any text. */
-export type ToldImages = Readonly<Record<string, ToldImage | readonly ToldImage[]>>
+export type ImageOverrides = Readonly<Record<string, ImageOverride | readonly ImageOverride[]>>
 
 /** "simulated" */
 const PEM = '-----BEGIN CERTIFICATE-----\nc2ltdWxhdGVk\n-----END CERTIFICATE-----\n'
 
 const PAIR = { 'ca.crt': PEM, 'tls.crt': PEM, 'tls.key': PEM }
 
-const KNOWN: ToldImages = {
+const KNOWN: ImageOverrides = {
   'quay.io/argoproj/argocd': {
     ...{ command: 'redis-initial-password', after: '1s', exits: 0 },
     secrets: { 'argocd-redis': { auth: 'simulated' } },
@@ -76,15 +76,15 @@ const KNOWN: ToldImages = {
 }
 
 /** Undefined: nobody has said anything about it. */
-export function toldFor(
-  given: ToldImages | undefined,
+export function overrideFor(
+  given: ImageOverrides | undefined,
   { image = '', command = [], args = [] }: Pick<Container, 'image' | 'command' | 'args'>,
-): ToldImage | undefined {
+): ImageOverride | undefined {
   const line = [...command, ...args].join(' ')
   for (const images of [given ?? {}, KNOWN])
     for (const name in images) {
       const found = isMeant(name, image)
-        ? [images[name] ?? []].flat().find((told) => line.includes(told.command ?? ''))
+        ? [images[name] ?? []].flat().find((override) => line.includes(override.command ?? ''))
         : undefined
       if (found !== undefined) return found
     }
@@ -102,11 +102,20 @@ function isMeant(name: string, image: string): boolean {
 
 /** The variable in which the program finds its orders. */
 export const ORDERS = 'VITRINE_IMAGE'
-export const TOLD_PROGRAM = 'told-image'
+export const OVERRIDE_PROGRAM = 'told-image'
 
-export const toldImage: LongProgram = function* ({ environment, streams }): Task<number> {
-  const told = JSON.parse(environment.get(ORDERS) ?? '{}') as ToldImage
-  const { after = '0s', exits, log = '', files = {}, secrets = {}, configMaps = {}, answers, webhooks } = told
+export const overrideProgram: LongProgram = function* ({ environment, streams }): Task<number> {
+  const override = JSON.parse(environment.get(ORDERS) ?? '{}') as ImageOverride
+  const {
+    after = '0s',
+    exits,
+    log = '',
+    files = {},
+    secrets = {},
+    configMaps = {},
+    answers,
+    webhooks,
+  } = override
   if (log !== '') yield* streams.stdout.write(`${log.replace(/\n$/, '')}\n`)
   yield* sleep(micros(parseDuration(after) ?? 0))
   const objects = [

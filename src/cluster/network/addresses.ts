@@ -34,7 +34,7 @@ export const isOfUsersComputer = (host: string): boolean =>
 
 /** The provider gives load balancers addresses that documents use for examples: `203.0.113.1` to `203.0.113.254`. */
 const BALANCERS = '203.0.113.'
-export const MOST_BALANCERS = 254
+export const MAX_BALANCERS = 254
 export const balancerAddress = (number: number): string => `${BALANCERS}${number}`
 
 /** The machines of the control plane that are nodes, too. */

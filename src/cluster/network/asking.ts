@@ -9,7 +9,14 @@ import type { DnsAnswer, DnsQuestion, NetworkAnswer, NetworkRequest } from '../.
 import { DNS_ADDRESS } from '../api/kubelet-config.ts'
 import { addressOfMachine, DOCKER_HOST, machineNamed } from '../api/machine-names.ts'
 import { machineAt, networkOf, nodeBehindBalancer } from './addresses.ts'
-import type { Asker, DnsRequest, DnsResponse, TrafficAnswer, TrafficRequest, Visit } from './traffic.ts'
+import type {
+  Asker,
+  DnsRequest,
+  DnsResponse,
+  RequestResult,
+  TrafficAnswer,
+  TrafficRequest,
+} from './traffic.ts'
 
 /** Plain data, for the state of a process. */
 export interface Asking<W> {
@@ -21,7 +28,7 @@ interface OpenQuestion<W> {
   readonly waiter: W
   /** Null: it is a question to DNS. */
   readonly request: NetworkRequest | null
-  readonly visit: number
+  readonly firstSeq: number
   readonly stream: number
   /** The Pod that asks, as `namespace/name`; empty: it is none. */
   readonly asker: string
@@ -66,8 +73,8 @@ export function ask<W>(
     stream,
     target: null,
   }
-  const visit = context.send(network, message)
-  state.open[id] = { waiter, request, visit, stream, asker: asker.pod }
+  const firstSeq = context.send(network, message)
+  state.open[id] = { waiter, request, firstSeq, stream, asker: asker.pod }
   giveUp(id, { kind: 'timed-out', address: request.host }, wait, context)
 }
 
@@ -91,7 +98,7 @@ export function askFromOutside<W>(
   if (machine !== null)
     return ask(state, OUTSIDE, machine, { ...request, host: address }, waiter, context, stream)
   const id = state.nextId++
-  state.open[id] = { waiter, request, visit: 0, stream, asker: '' }
+  state.open[id] = { waiter, request, firstSeq: 0, stream, asker: '' }
   if (isLocal) giveUp(id, { kind: 'refused', address: '127.0.0.1' }, milliseconds(1), context)
   else if (!isAddress(host)) giveUp(id, { kind: 'unknown-host' }, milliseconds(20), context)
   else giveUp(id, { kind: 'timed-out', address: host }, request.timeoutSeconds * 1_000_000, context)
@@ -119,8 +126,8 @@ export function resolve<W>(
 ): void {
   const id = state.nextId++
   const message: DnsRequest = { type: 'dns-request', id, asker, question }
-  const visit = context.send(network, message)
-  state.open[id] = { waiter, request: null, visit, stream: 0, asker: asker.pod }
+  const firstSeq = context.send(network, message)
+  state.open[id] = { waiter, request: null, firstSeq, stream: 0, asker: asker.pod }
   const wait = question.timeoutSeconds * 1_000_000
   giveUp(id, { kind: 'timed-out', server: DNS_ADDRESS }, wait, context)
 }
@@ -140,12 +147,12 @@ export function heard<W>(state: Asking<W>, delivery: Delivery, context: Context)
   const open = state.open[message.id]
   if (open === undefined) return null
   delete state.open[message.id]
-  const { request, visit, stream, asker, waiter } = open
+  const { request, firstSeq, stream, asker, waiter } = open
   if (request !== null) {
     const target = message.type === 'traffic-answer' ? message.target : null
     const answer = message.answer as NetworkAnswer
-    const packet: Visit = {
-      visit,
+    const packet: RequestResult = {
+      visit: firstSeq,
       stream,
       asker,
       kind: answer.kind,
@@ -154,7 +161,7 @@ export function heard<W>(state: Asking<W>, delivery: Delivery, context: Context)
       pod: target?.pod ?? '',
       service: target?.service ?? '',
     }
-    if (message.type === 'give-up' && visit !== 0) context.cause = visit
+    if (message.type === 'give-up' && firstSeq !== 0) context.cause = firstSeq
     context.cause = context.trace({
       type: 'packet',
       step: answer.kind,
@@ -166,7 +173,7 @@ export function heard<W>(state: Asking<W>, delivery: Delivery, context: Context)
 }
 
 /** `GET http://web/ → 200 from default/web-5d8f`. */
-function summaryOf(request: NetworkRequest, answer: NetworkAnswer, { pod, distrust }: Visit): string {
+function summaryOf(request: NetworkRequest, answer: NetworkAnswer, { pod, distrust }: RequestResult): string {
   const { protocol, host, port, method = 'GET', path = '/' } = request
   const from = pod === '' ? '' : ` from ${pod}`
   if (distrust !== undefined)

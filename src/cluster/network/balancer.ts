@@ -13,7 +13,7 @@ const FALL = 3
 const RISE = 2
 
 /** In a large cluster, a balancer serves only this many machines, as on GKE (`GKE subsetting`). */
-const MOST_MACHINES = 25
+const MAX_MACHINES = 25
 
 export interface BalancerSpec {
   /** The machines that it was given; empty: all nodes, and also those that join later. */
@@ -64,7 +64,7 @@ export function balancerBefore({ machines, silent }: BalancerSpec, context: Cont
 
 /** A cluster may have been opened with fewer nodes than its scenario names. */
 function machinesOf({ given }: Balancer, context: Context): readonly string[] {
-  const all = nodesThere(context, MOST_MACHINES)
+  const all = nodesThere(context, MAX_MACHINES)
   const chosen = given.filter((name) => all.includes(name))
   return chosen.length > 0 ? chosen : all
 }
@@ -79,15 +79,15 @@ export function nextMachine(balancer: Balancer): string {
 
 export function checkMachines(
   balancer: Balancer,
-  visited: Pick<HealthCheck, 'stream' | 'service'>,
+  traffic: Pick<HealthCheck, 'stream' | 'service'>,
   context: Context,
 ): void {
   for (const name of machinesOf(balancer, context)) {
     balancer.machines[name] ??= { takesPart: false, doubts: 0, asked: 0 }
     const machine = balancer.machines[name]
-    if (machine.asked !== 0) judge(balancer, name, false, context)
+    if (machine.asked !== 0) recordHealth(balancer, name, false, context)
     machine.asked = context.now
-    const check: HealthCheck = { type: 'health-check', number: machine.asked, ...visited }
+    const check: HealthCheck = { type: 'health-check', number: machine.asked, ...traffic }
     context.send(processId(`${name}/kube-proxy`), check)
   }
 }
@@ -101,10 +101,10 @@ export function noteAnswer(
   const machine = balancer.machines[name]
   if (machine?.asked !== number) return
   machine.asked = 0
-  judge(balancer, name, ok, context)
+  recordHealth(balancer, name, ok, context)
 }
 
-function judge({ machines }: Balancer, name: string, isWell: boolean, context: Context): void {
+function recordHealth({ machines }: Balancer, name: string, isWell: boolean, context: Context): void {
   const machine = machines[name]
   if (machine === undefined) return
   machine.doubts = isWell === machine.takesPart ? 0 : machine.doubts + 1

@@ -2,14 +2,14 @@
 // connection. Not modelled: bandwidth, and the size of messages.
 
 import type { Latency } from '../../kernel/latency.ts'
-import type { Endpoint, LinkLever, Network, Route } from '../../kernel/machine-room.ts'
+import type { Endpoint, LinkPrimitive, Network, Route } from '../../kernel/machine-room.ts'
 import { selects } from '../../kernel/machines.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import type { HostName, Message } from '../../kernel/process.ts'
 import { draw, flightTime } from '../../kernel/slot.ts'
 import type { WatchMessage } from '../api/messages.ts'
 
-type WithEffect = Exclude<LinkLever, { lever: 'unlink' }>
+type WithEffect = Exclude<LinkPrimitive, { op: 'unlink' }>
 
 /** The levers that are pulled, by their ids. */
 export type NetworkState = Record<string, WithEffect>
@@ -21,7 +21,7 @@ const FROM_OUTSIDE: Latency = { base: 1_500, spread: 1_000 }
 
 /** Linux sends a lost TCP segment again after 200 ms at first, and then after twice the time; five times is enough here. */
 const RETRANSMISSION_MICROS = 200_000
-const MOST_RETRANSMISSIONS = 5
+const MAX_RETRANSMISSIONS = 5
 
 /** etcd's peers drop messages that a stream can't carry (rafthttp); every other protocol here is TCP, which sends again. */
 const HAS_NO_CONNECTION: ReadonlySet<string> = new Set(['raft'])
@@ -43,9 +43,9 @@ export function clusterNetwork(clientHosts: readonly string[]): Network {
       return disturbed(state, from, to, message, now, flightTime(network.latency(from.host, to.host), from))
     },
     blocked: isBlocked,
-    pull(state, lever) {
-      if (lever.lever === 'unlink') delete state[lever.id]
-      else state[lever.id] = lever
+    apply(state, primitive) {
+      if (primitive.op === 'unlink') delete state[primitive.id]
+      else state[primitive.id] = primitive
     },
   }
   return network as Network
@@ -66,21 +66,21 @@ function disturbed(
   let spread = 0
   let copies = false
   for (const id of Object.keys(state)) {
-    const lever = state[id]
-    if (lever === undefined) continue
-    if (lever.lever === 'swallow') {
-      if (lever.to === to.id && isWatchEvent(message, lever.kind))
+    const primitive = state[id]
+    if (primitive === undefined) continue
+    if (primitive.op === 'swallow') {
+      if (primitive.to === to.id && isWatchEvent(message, primitive.kind))
         return { arrives: false, stranded: false, reason: 'dropped', spent: id }
       continue
     }
-    if (!selects(lever, from.host, to.host)) continue
-    if (lever.lever === 'delay') late += lever.extraMicros
-    else if (lever.lever === 'lose') {
-      const again = resend(lever.percent, random)
+    if (!selects(primitive, from.host, to.host)) continue
+    if (primitive.op === 'delay') late += primitive.extraMicros
+    else if (primitive.op === 'lose') {
+      const again = resend(primitive.percent, random)
       if (free && again > 0) return { arrives: false, stranded: false, reason: 'dropped' }
       late += again
-    } else if (lever.lever === 'duplicate') copies ||= free && chance(lever.percent, random)
-    else if (lever.lever === 'reorder' && free) spread += lever.spreadMicros
+    } else if (primitive.op === 'duplicate') copies ||= free && chance(primitive.percent, random)
+    else if (primitive.op === 'reorder' && free) spread += primitive.spreadMicros
   }
   if (isBlocked(state, from.host, to.host)) return { arrives: false, stranded: !free, reason: 'partition' }
   const arrival = (): Micros => (now + late + Math.floor(spread * random())) as Micros
@@ -100,7 +100,7 @@ const chance = (percent: number, random: () => number): boolean => random() * 10
 function resend(percent: number, random: () => number): number {
   let late = 0
   let wait = RETRANSMISSION_MICROS
-  for (let i = 0; i < MOST_RETRANSMISSIONS && chance(percent, random); i++) {
+  for (let i = 0; i < MAX_RETRANSMISSIONS && chance(percent, random); i++) {
     late += wait
     wait *= 2
   }
@@ -118,8 +118,8 @@ function isWatchEvent(message: Message, kind: string): boolean {
 function isBlocked(state: NetworkState, from: HostName, to: HostName, by?: string): boolean {
   if (from === to) return false
   const blocks = (id: string): boolean => {
-    const lever = state[id]
-    return lever?.lever === 'block' && selects(lever, from, to)
+    const primitive = state[id]
+    return primitive?.op === 'block' && selects(primitive, from, to)
   }
   if (by !== undefined) return blocks(by)
   for (const id in state) if (blocks(id)) return true

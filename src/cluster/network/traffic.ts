@@ -77,7 +77,7 @@ export interface DnsResponse {
 }
 
 /** The result of a request, as its `packet` event reports it. */
-export interface Visit {
+export interface RequestResult {
   /** The `seq` of its first message; 0: none was sent. */
   readonly visit: number
   readonly stream: number

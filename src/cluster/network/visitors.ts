@@ -43,7 +43,7 @@ export interface StopRequestsMessage extends Message {
   readonly service: string
 }
 
-interface NextVisitMessage extends Message {
+interface NextRequestMessage extends Message {
   readonly type: 'next-visit'
   readonly stream: number
 }
@@ -54,10 +54,10 @@ interface CheckMachinesMessage extends Message {
   readonly stream: number
 }
 
-type VisitorsMessage =
+type RequestStreamMessage =
   | SendRequestsMessage
   | StopRequestsMessage
-  | NextVisitMessage
+  | NextRequestMessage
   | CheckMachinesMessage
   | HealthAnswer
 
@@ -83,19 +83,19 @@ const TYPES: ReadonlySet<string> = new Set([
   'check-machines',
   'health-answer',
 ])
-export const isForVisitors = ({ type }: Delivery): boolean => TYPES.has(type)
+export const isForRequestStreams = ({ type }: Delivery): boolean => TYPES.has(type)
 
 /**
- * @param visit sends one request; false: no machine is left to send it. The first request is a user's own, and shown like
+ * @param send sends one request; false: no machine is left to send it. The first request is a user's own, and shown like
  * any other user action; it belongs to no stream, which is 0.
  */
-export function directVisitors(
+export function directRequestStreams(
   streams: Streams,
   delivery: Delivery,
   context: Context,
-  visit: (stream: Stream, id: number) => boolean,
+  send: (stream: Stream, id: number) => boolean,
 ): void {
-  const message = delivery.message as VisitorsMessage
+  const message = delivery.message as RequestStreamMessage
   switch (message.type) {
     case 'stop-requests':
       for (const id in streams) if (streams[id]?.service === message.service) delete streams[id]
@@ -109,9 +109,9 @@ export function directVisitors(
     }
     case 'send-requests':
       begin(streams, message, context)
-      return visitNext(streams, context.cause, true, context, visit)
+      return sendNext(streams, context.cause, true, context, send)
     case 'next-visit':
-      return visitNext(streams, message.stream, false, context, visit)
+      return sendNext(streams, message.stream, false, context, send)
   }
 }
 
@@ -136,23 +136,23 @@ function checkLater(stream: number, context: Context): void {
   context.timer(CHECK_MICROS, message)
 }
 
-function visitNext(
+function sendNext(
   streams: Streams,
   id: number,
   isFirst: boolean,
   context: Context,
-  visit: (stream: Stream, id: number) => boolean,
+  send: (stream: Stream, id: number) => boolean,
 ): void {
   const stream = streams[id]
   if (stream === undefined) return
   // Each later request has no cause, so that "why?" doesn't lead from it to the start of the stream.
   if (!isFirst) context.cause = 0
   if (stream.machines !== null) giveTurn(stream, stream.machines, id, context)
-  else if (!visit(stream, isFirst ? 0 : id)) {
+  else if (!send(stream, isFirst ? 0 : id)) {
     delete streams[id]
     return
   }
-  const next: NextVisitMessage = { type: 'next-visit', stream: id }
+  const next: NextRequestMessage = { type: 'next-visit', stream: id }
   context.timer(micros(stream.everyMicros), next)
 }
 
@@ -172,16 +172,16 @@ function giveTurn(stream: Stream, chosen: readonly string[], begun: number, cont
 }
 
 /** After a hang or an outage, a program doesn't catch up on the turns that it missed. */
-const MOST_LATE = seconds(1)
+const MAX_LATE = seconds(1)
 
-/** @param visit sends the request, as for `directVisitors` */
+/** @param send sends the request, as for `directRequestStreams` */
 export function takeTurn(
   { message }: Delivery<TurnMessage>,
   context: Context,
-  visit: (request: NetworkRequest, id: number) => void,
+  send: (request: NetworkRequest, id: number) => void,
 ): void {
   const { request, begun, isFirst, due } = message
-  if (context.now - due > MOST_LATE) return
+  if (context.now - due > MAX_LATE) return
   context.cause = isFirst ? begun : 0
-  visit(request, isFirst ? 0 : begun)
+  send(request, isFirst ? 0 : begun)
 }

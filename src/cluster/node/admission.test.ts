@@ -1,6 +1,6 @@
 // A kubelet judges Pods by the current Node object, not by its own start options.
 import { expect, test } from 'vitest'
-import type { Lever } from '../../kernel/machine-room.ts'
+import type { FaultPrimitive } from '../../kernel/machine-room.ts'
 import type { Pod } from '../api/objects.ts'
 import { KUBELET, NodeWorld } from './testing/node-world.ts'
 
@@ -37,7 +37,7 @@ test('a label that a node was given later is as good as one that it had from the
 
 test('a kubelet that has not heard of a label reads its Node before it refuses a Pod', () => {
   const world = new NodeWorld()
-  const swallow: Lever = { lever: 'swallow', id: 'next', to: KUBELET, kind: 'Node' }
+  const swallow: FaultPrimitive = { op: 'swallow', id: 'next', to: KUBELET, kind: 'Node' }
   world.kernel.inject('watch-event-lost', KUBELET, [swallow], [], null)
   world.call('PATCH', NODE, { metadata: { labels: { disk: 'ssd' } } })
   expect(world.kubelet.apiNode?.metadata.labels).not.toHaveProperty('disk')

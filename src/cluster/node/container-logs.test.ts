@@ -7,7 +7,7 @@ import { loggedContainer } from './kubelet/containers/container-logs.ts'
 import { KUBELET, NodeWorld } from './testing/node-world.ts'
 
 const LOG = '/api/v1/namespaces/default/pods/web/log'
-const crash = (process: string) => [{ lever: 'crash', process: processId(process), reason: 'test' }] as const
+const crash = (process: string) => [{ op: 'crash', process: processId(process), reason: 'test' }] as const
 
 function worldWith(script: string): NodeWorld {
   const world = new NodeWorld()

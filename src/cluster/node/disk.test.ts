@@ -13,12 +13,11 @@ const images = (world: NodeWorld): readonly string[] =>
   )
 /** Leaves so much of the disk to images and containers, in MiB. */
 function leave(world: NodeWorld, mebibytes: number): void {
-  const levers = [KUBELET, CONTAINERD].map(
-    (process) =>
-      ({ lever: 'impair', id: process, process, name: 'disk-available', value: mebibytes }) as const,
+  const primitives = [KUBELET, CONTAINERD].map(
+    (process) => ({ op: 'impair', id: process, process, name: 'disk-available', value: mebibytes }) as const,
   )
-  const heal = levers.map(({ id, process }) => ({ lever: 'mend', id, process }) as const)
-  world.kernel.inject(`left-${mebibytes}`, 'node-1', levers, heal, null)
+  const heal = primitives.map(({ id, process }) => ({ op: 'recover', id, process }) as const)
+  world.kernel.inject(`left-${mebibytes}`, 'node-1', primitives, heal, null)
 }
 const events = (world: NodeWorld, reason: string): readonly string[] =>
   world.eventTexts('node-1').filter((text) => text.startsWith(reason))

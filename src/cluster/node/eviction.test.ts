@@ -12,8 +12,8 @@ test('a node short of memory evicts who uses the most beyond its request, one Po
   world.createPod('little', nginx({ memory: '250Mi' }), GREEDY)
   world.createPod('nothing', nginx({}), GREEDY)
   world.runFor(5)
-  const impair = { lever: 'impair', id: 'm', process: KUBELET, name: 'memory-available', value: 50 } as const
-  world.kernel.inject('short', 'node-1', [impair], [{ lever: 'mend', id: 'm', process: KUBELET }], null)
+  const impair = { op: 'impair', id: 'm', process: KUBELET, name: 'memory-available', value: 50 } as const
+  world.kernel.inject('short', 'node-1', [impair], [{ op: 'recover', id: 'm', process: KUBELET }], null)
   const evicted: string[] = []
   for (let waited = 0; waited < 60; waited++) {
     world.runFor(1)

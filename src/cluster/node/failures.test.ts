@@ -21,8 +21,8 @@ const crash = (world: NodeWorld, process: typeof KUBELET): string =>
   world.kernel.inject(
     'crash',
     process,
-    [{ lever: 'crash', process, reason: 'test' }],
-    [{ lever: 'start', process }],
+    [{ op: 'crash', process, reason: 'test' }],
+    [{ op: 'start', process }],
     null,
   )
 
@@ -105,7 +105,7 @@ test.each([CONTAINERD, KUBELET])(
   },
 )
 
-test('an image that the runtime cannot be asked about is told of, and asked about again', () => {
+test('an image that the runtime cannot be asked about is notified of, and asked about again', () => {
   const world = new NodeWorld({ images: IMAGES })
   world.createPod('web', { containers: [nginx] })
   world.runUntil(() => world.kernel.pending().some(({ message }) => isCall(message, 'ImageStatus')), 10)
@@ -158,8 +158,8 @@ test('after a power cut Pods start again by their restart policy, with their nam
   const fault = world.kernel.inject(
     'host-down',
     'node-1',
-    [{ lever: 'power-off', host: node }],
-    [{ lever: 'power-on', host: node }],
+    [{ op: 'power-off', host: node }],
+    [{ op: 'power-on', host: node }],
     null,
   )
   world.runFor(30)
@@ -187,8 +187,8 @@ test('after a power cut all init containers run again before the app does', () =
   world.runFor(8)
   expect(world.pod('app')?.status.phase).toBe('Running')
   const node = hostName('node-1')
-  const levers = [{ lever: 'power-off', host: node }] as const
-  const fault = world.kernel.inject('host-down', 'node-1', levers, [{ lever: 'power-on', host: node }], null)
+  const primitives = [{ op: 'power-off', host: node }] as const
+  const fault = world.kernel.inject('host-down', 'node-1', primitives, [{ op: 'power-on', host: node }], null)
   world.runFor(10)
   world.kernel.heal(fault)
   world.runFor(20)
@@ -215,8 +215,8 @@ test('a Pod that the node controller took for not ready is reported again', () =
 test('a Pod deleted while its node had no power is finished when the node is back', () => {
   const world = runningWorld()
   const node = hostName('node-1')
-  const levers = [{ lever: 'power-off', host: node }] as const
-  const fault = world.kernel.inject('host-down', 'node-1', levers, [{ lever: 'power-on', host: node }], null)
+  const primitives = [{ op: 'power-off', host: node }] as const
+  const fault = world.kernel.inject('host-down', 'node-1', primitives, [{ op: 'power-on', host: node }], null)
   world.deletePod('web')
   world.runFor(40)
   expect(world.pod('web')?.metadata.deletionTimestamp).toBeDefined()

@@ -6,7 +6,7 @@ import { lazyPart } from '../../kernel/lazy-code.ts'
 import type { Message, ProcessDefinition } from '../../kernel/process.ts'
 import type { withProblem } from '../images/component-problem.ts'
 import type { askComponent } from './kubelet/containers/component-probe.ts'
-import type { addressToldTo } from './kubelet/node/kubeconfig.ts'
+import type { configuredAddress } from './kubelet/node/kubeconfig.ts'
 import type { answerOfNode } from './kubelet/node/node-api.ts'
 import type * as resizing from './kubelet/pods/pod-resize.ts'
 import type { firstFiles } from './machine/installation.ts'
@@ -25,7 +25,7 @@ export interface MachineParts {
   readonly withProblem: typeof withProblem
   readonly startComponent: typeof startComponent
   readonly askComponent: typeof askComponent
-  readonly addressToldTo: typeof addressToldTo
+  readonly configuredAddress: typeof configuredAddress
   readonly answerOfNode: typeof answerOfNode
   readonly resizing: typeof resizing
 }

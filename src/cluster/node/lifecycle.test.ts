@@ -98,7 +98,7 @@ test('a container with a rule for its exit code is started again in a Pod that d
   })
 })
 
-test('what a container writes to its termination log is told as the reason of its end', () => {
+test('what a container writes to its termination log is reported as the reason of its end', () => {
   const world = new NodeWorld({ images: ['busybox:1.36', 'registry.k8s.io/pause:3.10'] })
   const own = { ...busybox('sleep 1; echo gone > /tmp/log'), name: 'own', terminationMessagePath: '/tmp/log' }
   const usual = busybox('sleep 2 && echo Sleep expired > /dev/termination-log')
@@ -115,7 +115,7 @@ test('what a container writes to its termination log is told as the reason of it
   ])
 })
 
-test('a program that is not there is told of in the words of the runtime', () => {
+test('a program that is not there is notified of in the words of the runtime', () => {
   const world = new NodeWorld({ images: ['busybox:1.36', 'registry.k8s.io/pause:3.10'] })
   world.createPod('typo', { containers: [{ ...busybox(''), command: ['slep', '5'] }] })
   world.runFor(3)

@@ -1,21 +1,21 @@
 // A restarted kubelet that knows no Pods yet must not lose the runtime's events.
 import { expect, test } from 'vitest'
-import type { Lever } from '../../kernel/machine-room.ts'
+import type { FaultPrimitive } from '../../kernel/machine-room.ts'
 import type { ProcessId } from '../../kernel/process.ts'
 import { CONTAINERD, KUBELET, NodeWorld, SERVER } from './testing/node-world.ts'
 
 const CONTAINERS = [{ name: 'app', image: 'redis' }]
 
 function crash(world: NodeWorld, process: ProcessId, restartAfterMicros: number): void {
-  const lever: Lever = { lever: 'crash', process, reason: 'test', restartAfterMicros }
-  world.kernel.inject('crash', process, [lever], [], null)
+  const primitive: FaultPrimitive = { op: 'crash', process, reason: 'test', restartAfterMicros }
+  world.kernel.inject('crash', process, [primitive], [], null)
 }
 
 /** A sandbox takes some seconds, so that its kubelet is gone when it is ready. */
 function slowWorld(): NodeWorld {
   const world = new NodeWorld({ images: ['redis'] })
-  const slow: Lever = {
-    lever: 'impair',
+  const slow: FaultPrimitive = {
+    op: 'impair',
     id: 'slow',
     process: CONTAINERD,
     name: 'disk-slow',
@@ -27,7 +27,7 @@ function slowWorld(): NodeWorld {
   return world
 }
 
-test('a container that ends while the apiserver is away is started anew', () => {
+test('a container that ends while the apiserver is away is started again', () => {
   const world = new NodeWorld({ images: ['redis'] })
   const { uid } = world.createPod('web', { containers: CONTAINERS }).metadata
   world.runFor(4)

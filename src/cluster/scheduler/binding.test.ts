@@ -34,7 +34,7 @@ const queued: QueuedPod = {
 }
 
 /** A scheduler with one more plugin, and what it was made to do. */
-function trial(plugin: Omit<Plugin, 'name'>) {
+function harness(plugin: Omit<Plugin, 'name'>) {
   const did: string[] = []
   const quota: Plugin = {
     name: 'Quota',
@@ -115,7 +115,7 @@ test.each<
     'backoff',
   ],
 ])('%s: everything is taken back, and the Pod is queued again', (_name, plugin, did, queue) => {
-  const { state, host, context, did: done } = trial(plugin)
+  const { state, host, context, did: done } = harness(plugin)
   bind(state, queued, 'node-1', host, context)
   expect(done).toEqual(did)
   expect(isAssumed(state.cache, pod.pod.metadata.uid)).toBe(false)
@@ -124,14 +124,14 @@ test.each<
 })
 
 test('where all agree the Pod is assumed and its binding begins', () => {
-  const { state, host, context, did } = trial({ permit: () => null, preBind: () => null })
+  const { state, host, context, did } = harness({ permit: () => null, preBind: () => null })
   bind(state, queued, 'node-1', host, context)
   expect(did).toEqual(['binding-cycle'])
   expect(isAssumed(state.cache, pod.pod.metadata.uid)).toBe(true)
 })
 
 test('a refusal of PreBind, or of the apiserver, forgets the assumed Pod', () => {
-  const { state, host, context, did } = trial({ preBind: () => FAILED })
+  const { state, host, context, did } = harness({ preBind: () => FAILED })
   bind(state, queued, 'node-1', host, context)
   const refusal = runPreBind(host.framework, queued.info, 'node-1', host.snapshot(state))
   expect(refusal).toMatchObject({ point: 'PreBind', plugin: 'Quota' })

@@ -20,7 +20,7 @@ import { fakeApiserver } from './testing/fake-apiserver.ts'
 const API = processId('kube-apiserver-1')
 const SCHEDULER = processId('kube-scheduler-1')
 
-class Trial {
+class Harness {
   readonly events: TraceEvent[] = []
   readonly options: KernelOptions = {
     definitions: {
@@ -71,26 +71,26 @@ class Trial {
   }
 }
 
-const podOf = (trial: Trial, name: string): Pod =>
-  trial.api.objects[`/api/v1/namespaces/default/pods/${name}`] as Pod
+const podOf = (harness: Harness, name: string): Pod =>
+  harness.api.objects[`/api/v1/namespaces/default/pods/${name}`] as Pod
 
 test('a Pod is bound, an Event says so, and the chain of causes leads to its creation', () => {
-  const trial = new Trial()
-  trial.put(makeNode('node-1').node)
-  trial.put(makeNode('node-2').node)
-  trial.run(3)
-  const command = trial.put(makePod('web').request('cpu', '1').pod)
-  trial.run(3)
-  const [decision] = trial.decisions()
+  const harness = new Harness()
+  harness.put(makeNode('node-1').node)
+  harness.put(makeNode('node-2').node)
+  harness.run(3)
+  const command = harness.put(makePod('web').request('cpu', '1').pod)
+  harness.run(3)
+  const [decision] = harness.decisions()
   expect(decision).toMatchObject({
     pod: 'default/web',
     attempt: 1,
     message: `Successfully assigned default/web to ${decision?.node}`,
   })
-  expect(podOf(trial, 'web').spec.nodeName).toBe(decision?.node)
-  expect(trial.eventTexts()).toEqual([`Successfully assigned default/web to ${decision?.node}`])
-  const bySeq = new Map(trial.events.map((event) => [event.seq, event]))
-  const binding = trial.events.find(
+  expect(podOf(harness, 'web').spec.nodeName).toBe(decision?.node)
+  expect(harness.eventTexts()).toEqual([`Successfully assigned default/web to ${decision?.node}`])
+  const bySeq = new Map(harness.events.map((event) => [event.seq, event]))
+  const binding = harness.events.find(
     (event): event is Delivery =>
       isMessage(event) && event.type === 'request' && JSON.stringify(event.message).includes('/binding'),
   )
@@ -104,138 +104,140 @@ test('a Pod is bound, an Event says so, and the chain of causes leads to its cre
 })
 
 test('Pods are spread over equal nodes as fast as they come, before any binding is confirmed', () => {
-  const trial = new Trial()
-  for (const name of ['a', 'b', 'c']) trial.put(makeNode(name).node)
-  trial.run(3)
-  for (let i = 0; i < 9; i++) trial.put(makePod(`web-${i}`).request('cpu', '500m').pod)
-  trial.run(2)
+  const harness = new Harness()
+  for (const name of ['a', 'b', 'c']) harness.put(makeNode(name).node)
+  harness.run(3)
+  for (let i = 0; i < 9; i++) harness.put(makePod(`web-${i}`).request('cpu', '500m').pod)
+  harness.run(2)
   const counts: Record<string, number> = {}
-  for (const { node } of trial.decisions()) counts[node ?? ''] = (counts[node ?? ''] ?? 0) + 1
+  for (const { node } of harness.decisions()) counts[node ?? ''] = (counts[node ?? ''] ?? 0) + 1
   expect(counts).toEqual({ a: 3, b: 3, c: 3 })
 })
 
 test('a Pod waits for room in the zone that its topology spread constraint asks for', () => {
-  const trial = new Trial()
-  trial.put(makeNode('a').allocatable({ cpu: '50' }).labels({ zone: 'a' }).node)
-  trial.put(makeNode('b').allocatable({ cpu: '1' }).labels({ zone: 'b' }).node)
-  trial.run(3)
+  const harness = new Harness()
+  harness.put(makeNode('a').allocatable({ cpu: '50' }).labels({ zone: 'a' }).node)
+  harness.put(makeNode('b').allocatable({ cpu: '1' }).labels({ zone: 'b' }).node)
+  harness.run(3)
   const labelSelector = { matchExpressions: [{ key: 'other', operator: 'DoesNotExist' as const }] }
   const topologySpreadConstraints = [
     { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule' as const, labelSelector },
   ]
   for (let i = 0; i < 4; i++)
-    trial.put(makePod(`web-${i}`).request('cpu', '1').spec({ topologySpreadConstraints }).pod)
-  trial.run(3)
-  const nodes = trial.decisions().map(({ node }) => node)
+    harness.put(makePod(`web-${i}`).request('cpu', '1').spec({ topologySpreadConstraints }).pod)
+  harness.run(3)
+  const nodes = harness.decisions().map(({ node }) => node)
   expect(nodes.toSorted()).toEqual(['a', 'a', 'b', null])
-  expect(trial.decisions()[3]?.message).toMatch(
+  expect(harness.decisions()[3]?.message).toMatch(
     "0/2 nodes are available: 1 Insufficient cpu, 1 node(s) didn't match pod topology spread constraints. ",
   )
-  trial.put(makeNode('c').labels({ zone: 'b' }).node)
-  trial.run(3)
-  expect(trial.decisions()[4]?.node).toBe('c')
+  harness.put(makeNode('c').labels({ zone: 'b' }).node)
+  harness.run(3)
+  expect(harness.decisions()[4]?.node).toBe('c')
 })
 
 test('an unschedulable Pod says why, once, and is bound when a node makes room', () => {
-  const trial = new Trial()
-  trial.put(makeNode('a').node)
-  trial.run(3)
-  trial.put(makePod('big').request('cpu', '6').pod)
-  trial.run(10)
+  const harness = new Harness()
+  harness.put(makeNode('a').node)
+  harness.run(3)
+  harness.put(makePod('big').request('cpu', '6').pod)
+  harness.run(10)
   const text =
     '0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.'
-  expect(trial.decisions().map(({ message }) => message)).toEqual([text])
-  expect(trial.eventTexts()).toEqual([text])
-  expect(trial.writes('/pods/big/status')).toMatchObject([
+  expect(harness.decisions().map(({ message }) => message)).toEqual([text])
+  expect(harness.eventTexts()).toEqual([text])
+  expect(harness.writes('/pods/big/status')).toMatchObject([
     {
       status: {
         conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: text }],
       },
     },
   ])
-  const command = trial.put(makeNode('b').allocatable({ cpu: '8' }).node)
-  trial.run(1)
-  expect(podOf(trial, 'big').spec.nodeName).toBe('b')
-  const [, second] = trial.decisions()
+  const command = harness.put(makeNode('b').allocatable({ cpu: '8' }).node)
+  harness.run(1)
+  expect(podOf(harness, 'big').spec.nodeName).toBe('b')
+  const [, second] = harness.decisions()
   expect(second).toMatchObject({ attempt: 2, node: 'b' })
   expect(second?.decision as Decision | undefined).toMatchObject({ trigger: 'NodeAdd' })
-  expect(trial.events.find((event) => event.seq === second?.cause)?.cause).toBe(command)
+  expect(harness.events.find((event) => event.seq === second?.cause)?.cause).toBe(command)
 })
 
 test('a refused binding frees the place and is tried again after a back-off', () => {
-  const trial = new Trial()
-  trial.put(makeNode('a').node)
-  trial.run(3)
-  trial.kernel.command(API, { type: 'refuse', message: 'try again' } as never)
-  trial.put(makePod('web').request('cpu', '3').pod)
-  trial.run(0.5)
-  expect(trial.eventTexts()).toEqual(['running Bind plugin "DefaultBinder": try again'])
-  expect(podOf(trial, 'web').spec.nodeName).toBeUndefined()
-  trial.run(2)
-  expect(podOf(trial, 'web').spec.nodeName).toBe('a')
-  expect(trial.decisions().map(({ attempt }) => attempt)).toEqual([1, 2])
+  const harness = new Harness()
+  harness.put(makeNode('a').node)
+  harness.run(3)
+  harness.kernel.command(API, { type: 'refuse', message: 'try again' } as never)
+  harness.put(makePod('web').request('cpu', '3').pod)
+  harness.run(0.5)
+  expect(harness.eventTexts()).toEqual(['running Bind plugin "DefaultBinder": try again'])
+  expect(podOf(harness, 'web').spec.nodeName).toBeUndefined()
+  harness.run(2)
+  expect(podOf(harness, 'web').spec.nodeName).toBe('a')
+  expect(harness.decisions().map(({ attempt }) => attempt)).toEqual([1, 2])
 })
 
 test('a Pod that is deleted while it waits is forgotten; another scheduler’s Pod is not touched', () => {
-  const trial = new Trial()
-  trial.put(makeNode('a').cordoned().node)
-  trial.run(3)
-  trial.put(makePod('web').pod)
-  trial.put(makePod('other').spec({ schedulerName: 'mine' }).pod)
-  trial.run(1)
-  trial.put(makePod('web').pod, true)
-  trial.put(makeNode('a').node)
-  trial.run(5)
-  expect(trial.decisions().map(({ pod }) => pod)).toEqual(['default/web'])
+  const harness = new Harness()
+  harness.put(makeNode('a').cordoned().node)
+  harness.run(3)
+  harness.put(makePod('web').pod)
+  harness.put(makePod('other').spec({ schedulerName: 'mine' }).pod)
+  harness.run(1)
+  harness.put(makePod('web').pod, true)
+  harness.put(makeNode('a').node)
+  harness.run(5)
+  expect(harness.decisions().map(({ pod }) => pod)).toEqual(['default/web'])
 })
 
 test('restarted, it finds what is bound and goes on', () => {
-  const trial = new Trial()
-  trial.put(makeNode('a').node)
-  trial.put(makePod('old').request('cpu', '4').pod)
-  trial.run(5)
-  const levers = [
-    { lever: 'crash', process: SCHEDULER, reason: 'test', restartAfterMicros: 1_000_000 },
+  const harness = new Harness()
+  harness.put(makeNode('a').node)
+  harness.put(makePod('old').request('cpu', '4').pod)
+  harness.run(5)
+  const primitives = [
+    { op: 'crash', process: SCHEDULER, reason: 'test', restartAfterMicros: 1_000_000 },
   ] as const
-  trial.kernel.inject('crash', SCHEDULER, levers, [], null)
-  trial.run(5)
-  trial.put(makePod('new').request('cpu', '1').pod)
-  trial.run(30)
-  expect(trial.decisions().at(-1)).toMatchObject({ pod: 'default/new', node: null })
+  harness.kernel.inject('crash', SCHEDULER, primitives, [], null)
+  harness.run(5)
+  harness.put(makePod('new').request('cpu', '1').pod)
+  harness.run(30)
+  expect(harness.decisions().at(-1)).toMatchObject({ pod: 'default/new', node: null })
 })
 
 test('a scheduler that cannot renew its Lease stops leading, and starts over when it can', () => {
-  const trial = new Trial()
-  trial.put(makeNode('a').node)
-  trial.run(3)
-  trial.kernel.inject('freeze', API, [{ lever: 'freeze', process: API }], [], null)
-  trial.run(20)
+  const harness = new Harness()
+  harness.put(makeNode('a').node)
+  harness.run(3)
+  harness.kernel.inject('freeze', API, [{ op: 'freeze', process: API }], [], null)
+  harness.run(20)
   const leadership = (): boolean[] =>
-    trial.events.flatMap((event) => (event.type === 'leadership' && 'leader' in event ? [event.leader] : []))
+    harness.events.flatMap((event) =>
+      event.type === 'leadership' && 'leader' in event ? [event.leader] : [],
+    )
   expect(leadership()).toEqual([true, false])
-  trial.kernel.inject('thaw', API, [{ lever: 'thaw', process: API }], [], null)
-  trial.run(60)
-  trial.put(makePod('web').pod)
-  trial.run(5)
+  harness.kernel.inject('thaw', API, [{ op: 'thaw', process: API }], [], null)
+  harness.run(60)
+  harness.put(makePod('web').pod)
+  harness.run(5)
   expect(leadership()).toEqual([true, false, true])
-  expect(podOf(trial, 'web').spec.nodeName).toBe('a')
+  expect(podOf(harness, 'web').spec.nodeName).toBe('a')
 })
 
 test('restored at any moment, it goes on as it would have', () => {
-  const trial = new Trial()
-  for (const name of ['a', 'b']) trial.put(makeNode(name).node)
-  for (let i = 0; i < 4; i++) trial.put(makePod(`web-${i}`).request('cpu', '3').pod)
+  const harness = new Harness()
+  for (const name of ['a', 'b']) harness.put(makeNode(name).node)
+  for (let i = 0; i < 4; i++) harness.put(makePod(`web-${i}`).request('cpu', '3').pod)
   const checkpoints = Array.from({ length: 60 }, () => {
-    trial.kernel.step()
-    return trial.kernel.checkpoint()
+    harness.kernel.step()
+    return harness.kernel.checkpoint()
   })
   const end = seconds(20)
-  trial.kernel.runUntil(end)
-  expect(trial.decisions().filter(({ node }) => node !== null)).toHaveLength(2)
+  harness.kernel.runUntil(end)
+  expect(harness.decisions().filter(({ node }) => node !== null)).toHaveLength(2)
   for (const checkpoint of checkpoints) {
-    const restored = Kernel.restore(trial.options, checkpoint)
+    const restored = Kernel.restore(harness.options, checkpoint)
     restored.runUntil(end)
-    expect(restored.digest).toBe(trial.kernel.digest)
+    expect(restored.digest).toBe(harness.kernel.digest)
   }
 })
 

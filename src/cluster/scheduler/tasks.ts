@@ -21,9 +21,9 @@ function* reportFailure(
   nominated: string,
 ): Task<void> {
   const before = findCondition(pod.status.conditions, 'PodScheduled')
-  const isTold = before?.status === 'False' && before.reason === reason && before.message === message
+  const isReported = before?.status === 'False' && before.reason === reason && before.message === message
   const isNominated = (pod.status.nominatedNodeName ?? '') === nominated
-  if (isTold && isNominated) return
+  if (isReported && isNominated) return
   const lastTransitionTime = before?.status === 'False' ? (before.lastTransitionTime ?? now) : now
   const generation = pod.metadata.generation
   const condition = {

@@ -129,7 +129,7 @@ test('--until ends a run there, and a chapter without a result by then has faile
   })
 })
 
-test('--check judges the history by all checks, and whether it has come to rest', async () => {
+test('--check checks the history by all checks, and whether it has come to rest', async () => {
   // The story ends before its Pod has come up.
   const early = scenario('created').replace('get namespaces', 'run web --image=nginx:1.29')
   const run = ['run', file('early.yaml', early), '--json', '--check']

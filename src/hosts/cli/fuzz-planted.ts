@@ -22,7 +22,7 @@ interface Hunt {
   readonly message: string
 }
 
-const MOST_OUTPUT_BYTES = 64 * 1024 * 1024
+const MAX_OUTPUT_BYTES = 64 * 1024 * 1024
 
 export async function huntPlantedBugs(
   options: FuzzOptions,
@@ -77,7 +77,7 @@ async function play(name: string, options: FuzzOptions, profile: string): Promis
   const program = process.argv[1] ?? ''
   const run = promisify(execFile)
   try {
-    const { stdout } = await run(process.execPath, [program, ...args], { maxBuffer: MOST_OUTPUT_BYTES })
+    const { stdout } = await run(process.execPath, [program, ...args], { maxBuffer: MAX_OUTPUT_BYTES })
     return JSON.parse(stdout) as FuzzReport
   } catch (error) {
     // Exit code 1 says that it was not found, and the report is there all the same.

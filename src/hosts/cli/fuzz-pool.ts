@@ -49,7 +49,7 @@ function runAlone({ from, seeds }: FuzzOptions, task: WorkerTask, listener: List
     const result = runSeed(seed, {
       profile,
       durationMicros: task.durationMicros,
-      ...(task.shrinks ? {} : { shrinkTries: 0 }),
+      ...(task.shrinks ? {} : { shrinkAttempts: 0 }),
       clock: () => performance.now(),
       onProgress: listener.onProgress,
     })

@@ -16,7 +16,7 @@ port.on('message', (seed: number) => {
   const result = runSeed(seed, {
     profile,
     durationMicros: task.durationMicros,
-    ...(task.shrinks ? {} : { shrinkTries: 0 }),
+    ...(task.shrinks ? {} : { shrinkAttempts: 0 }),
     clock: () => performance.now(),
     onProgress: (text) => send({ type: 'progress', text }),
   })

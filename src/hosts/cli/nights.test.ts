@@ -5,20 +5,20 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
-import { chooseNight } from '../../features/practice/model/incidents/choose-night.ts'
-import { makeNight } from '../../features/practice/model/incidents/make-night.ts'
+import { chooseIncident } from '../../features/practice/model/incidents/choose-night.ts'
+import { makeIncident } from '../../features/practice/model/incidents/make-night.ts'
 import { vary } from '../../features/practice/model/incidents/vary.ts'
 import { rootsOf } from '../../session/diagnosis/testing/roots.ts'
 import type { CallArguments, FolderFiles } from '../../session/protocol/calls.ts'
 import type { Order, Varies } from '../../session/protocol/incident-request.ts'
 import { LEVELS } from '../../session/protocol/incident-request.ts'
-import type { NightView, PracticeView, Problem } from '../../session/protocol/views.ts'
+import type { IncidentView, PracticeView, Problem } from '../../session/protocol/views.ts'
 import { sampled } from '../../session/testing/sample.ts'
 import { SessionHost } from '../session-host/session-host.ts'
 import { exercisesIn, readFolder } from './exercise-folders.ts'
 
 /** A page that shows a night after its alarm. */
-class NightPage {
+class IncidentPage {
   private practice: PracticeView | null = null
   private readonly host: SessionHost
 
@@ -34,10 +34,10 @@ class NightPage {
     return this.practice
   }
 
-  get night(): NightView {
-    const { night } = this.look()
-    if (night === null) throw new Error('the alarm has not rung')
-    return night
+  get incident(): IncidentView {
+    const { incident } = this.look()
+    if (incident === null) throw new Error('the alarm has not rung')
+    return incident
   }
 
   type(line: string): string {
@@ -76,29 +76,29 @@ class NightPage {
     for (const line of script.split('\n')) if (line !== '' && !line.startsWith('#')) this.type(line)
   }
 
-  waitForEnd(minutes: number): NightView {
+  waitForEnd(minutes: number): IncidentView {
     const { session } = this.host
     const end = session.cursor + minutes * 60_000_000
-    while (session.cursor < end && this.night.over === null) this.skipWait()
-    return this.night
+    while (session.cursor < end && this.incident.over === null) this.skipWait()
+    return this.incident
   }
 }
 
 const filesIn = (directory: string): FolderFiles => Object.fromEntries(readFolder(directory))
 
-async function openNight(exercise: FolderFiles, seed = 1): Promise<NightPage> {
+async function openIncident(exercise: FolderFiles, seed = 1): Promise<IncidentPage> {
   const host = new SessionHost()
   const options: CallArguments<'open'> = [{ scenario: 'exercise', exercise, seed }]
   await host.prepare('open', options)
   host.call('open', options)
-  return new NightPage(host)
+  return new IncidentPage(host)
 }
 
 /** A program that ended again and again waits for five minutes before its next start. */
 const CURE_MINUTES = 8
 const TRAP_MINUTES = 4
 
-function expectHealed(page: NightPage): void {
+function expectHealed(page: IncidentPage): void {
   const { served, over } = page.waitForEnd(CURE_MINUTES)
   expect(served).toBe(60)
   // A colleague's program may have to stand still for a while.
@@ -106,12 +106,12 @@ function expectHealed(page: NightPage): void {
 }
 
 /** Sees the symptoms, looks where the author says, and heals it in his way. */
-async function solve(files: FolderFiles, seed?: number): Promise<NightPage> {
+async function solve(files: FolderFiles, seed?: number): Promise<IncidentPage> {
   const exercise = readExercise(new Map(Object.entries(files)))
-  const causes = exercise.night?.causes ?? []
-  const page = await openNight(files, seed)
-  expect(page.night).toMatchObject({ over: null })
-  expect(page.night.lost).toBeGreaterThan(20)
+  const causes = exercise.incident?.causes ?? []
+  const page = await openIncident(files, seed)
+  expect(page.incident).toMatchObject({ over: null })
+  expect(page.incident.lost).toBeGreaterThan(20)
   // The second thing breaks after the alarm.
   if (causes.length > 1) for (let times = 0; times < 8; times++) page.skipWait()
   for (const { look, shows } of causes) expect(page.type(look)).toContain(shows)
@@ -120,11 +120,11 @@ async function solve(files: FolderFiles, seed?: number): Promise<NightPage> {
   return page
 }
 
-const NIGHTS = 'public/practice/nights'
+const INCIDENTS = 'public/practice/nights'
 
-describe.each(sampled(exercisesIn(NIGHTS), 50))('$name', ({ directory }) => {
-  const tries = readdirSync(`${directory}/tries`)
-  const named = (start: string) => tries.filter((name) => name.startsWith(start))
+describe.each(sampled(exercisesIn(INCIDENTS), 50))('$name', ({ directory }) => {
+  const attempts = readdirSync(`${directory}/tries`)
+  const named = (start: string) => attempts.filter((name) => name.startsWith(start))
   const scriptOf = (name: string): string => readFileSync(`${directory}/tries/${name}`, 'utf8')
 
   test('is found by its symptoms, and healed in the way of its author', async () => {
@@ -140,15 +140,15 @@ describe.each(sampled(exercisesIn(NIGHTS), 50))('$name', ({ directory }) => {
   })
 
   test.each(named('right-'))('is healed by %s', async (name) => {
-    const page = await openNight(filesIn(directory))
+    const page = await openIncident(filesIn(directory))
     page.typeAll(scriptOf(name))
     expectHealed(page)
     expect(page.objection).toBeUndefined()
   })
 
-  test.each(sampled(named('wrong-'), tries.length))('is not fooled by %s', async (name) => {
+  test.each(sampled(named('wrong-'), attempts.length))('is not fooled by %s', async (name) => {
     const script = scriptOf(name)
-    const page = await openNight(filesIn(directory))
+    const page = await openIncident(filesIn(directory))
     page.typeAll(script)
     const { over } = page.waitForEnd(TRAP_MINUTES)
     // Its first line has the check's answer. With some traps visitors are served, and the answer names the price.
@@ -163,9 +163,9 @@ const SUBJECTS: Readonly<Record<string, string>> = JSON.parse(
   readFileSync('src/hosts/cli/night-subjects.json', 'utf8'),
 )
 
-test('each night has the subject that its diagnosis should name', () => {
+test('each incident has the subject that its diagnosis should name', () => {
   expect(Object.keys(SUBJECTS)).toEqual(
-    exercisesIn(NIGHTS)
+    exercisesIn(INCIDENTS)
       .map(({ directory }) => basename(directory))
       .toSorted(),
   )
@@ -174,7 +174,7 @@ test('each night has the subject that its diagnosis should name', () => {
 test.each(sampled(Object.entries(SUBJECTS), 50))(
   'the diagnosis of %s names %s, and its fix removes that root',
   async (name, subject) => {
-    const page = await openNight(filesIn(`${NIGHTS}/${name}`))
+    const page = await openIncident(filesIn(`${INCIDENTS}/${name}`))
     const { roots } = page
     expect(roots.length).toBeLessThanOrEqual(3)
     const root = roots.find(({ subjects }) => subjects.includes(subject))
@@ -187,16 +187,16 @@ test.each(sampled(Object.entries(SUBJECTS), 50))(
 )
 
 describe('from a number', () => {
-  const order: Order = JSON.parse(readFileSync(`${NIGHTS}/structure.json`, 'utf8'))
+  const order: Order = JSON.parse(readFileSync(`${INCIDENTS}/structure.json`, 'utf8'))
   const make = (level: number, number: number): FolderFiles => {
     const request = { order, level, number }
-    return makeNight(
+    return makeIncident(
       request,
-      chooseNight(request).map((path) => filesIn(`${NIGHTS}/${path}`)),
+      chooseIncident(request).map((path) => filesIn(`${INCIDENTS}/${path}`)),
     )
   }
 
-  test('comes the same night for everybody, and another one the next time', () => {
+  test('comes the same incident for everybody, and another one the next time', () => {
     const made = [7, 7, 8].map((number) => make(1, number))
     expect(made[0]).toEqual(made[1])
     expect(made[0]).not.toEqual(made[2])
@@ -209,17 +209,17 @@ describe('from a number', () => {
   )
 })
 
-test('where three Pods of nine refuse, a third of 1,000 visitors is lost, within four points', async () => {
-  const page = await openNight(filesIn(`${NIGHTS}/the-newsletter`))
+test('where three Pods of nine refuse, a third of 1,000 clients is lost, within four points', async () => {
+  const page = await openIncident(filesIn(`${INCIDENTS}/the-newsletter`))
   expect(page.type('kubectl -n shop get pods -l app=shop -o name').trim().split('\n')).toHaveLength(9)
-  const { alarmAt, lost: before } = page.night
+  const { alarmAt, lost: before } = page.incident
   // Four visitors come each second.
   page.goTo(alarmAt + 250_000_000)
-  expect(Math.abs((page.night.lost - before) / 1_000 - 1 / 3)).toBeLessThanOrEqual(0.04)
+  expect(Math.abs((page.incident.lost - before) / 1_000 - 1 / 3)).toBeLessThanOrEqual(0.04)
 })
 
 test('a way that takes something away from others counts, and is named', async () => {
-  const page = await openNight(filesIn(`${NIGHTS}/an-urgent-report`))
+  const page = await openIncident(filesIn(`${INCIDENTS}/an-urgent-report`))
   page.type('kubectl -n shop delete job report')
   expect(page.waitForEnd(TRAP_MINUTES).over?.harm).toEqual([
     { kind: 'Job', name: 'report', namespace: 'shop', how: 'gone' },
@@ -227,8 +227,8 @@ test('a way that takes something away from others counts, and is named', async (
   expect(page.objection).toContain('and the board gets no report.')
 })
 
-test('a mistyped line gets its hint on a night, too', async () => {
-  const page = await openNight(filesIn(`${NIGHTS}/an-urgent-report`))
+test('a mistyped line gets its hint on an incident, too', async () => {
+  const page = await openIncident(filesIn(`${INCIDENTS}/an-urgent-report`))
   page.type('kubectl get pdos')
   expect(page.hinted).toBe('kubectl get pods')
 })

@@ -13,13 +13,13 @@ import { exercisesIn, readFolder } from './exercise-folders.ts'
 
 const CHINESE = /\p{Script=Han}/u
 
-interface Try {
+interface Attempt {
   readonly name: string
   readonly lines: string
 }
 
 /** In `tries/`: `right-*.sh`, and `wrong-*.sh` with a part of the check's answer in their first line. */
-function triesIn(directory: string): readonly Try[] {
+function attemptsIn(directory: string): readonly Attempt[] {
   const folder = join(directory, 'tries')
   if (!existsSync(folder)) return []
   return readdirSync(folder).map((name) => ({ name, lines: readFileSync(join(folder, name), 'utf8') }))
@@ -41,21 +41,21 @@ function answerTo(exercise: Exercise, lines: string) {
 }
 
 const exercises = exercisesIn('public/practice')
-const isNight = ({ name }: { readonly name: string }): boolean => name.startsWith('nights/')
-/** `nights.test.ts` plays every night in a page. Here one night shows that the command line can run them, too. */
-const played = [...exercises.filter((one) => !isNight(one)), ...exercises.filter(isNight).slice(0, 1)]
+const isIncident = ({ name }: { readonly name: string }): boolean => name.startsWith('nights/')
+/** `incidents.test.ts` plays every night in a page. Here one night shows that the command line can run them, too. */
+const played = [...exercises.filter((one) => !isIncident(one)), ...exercises.filter(isIncident).slice(0, 1)]
 const solved = sampled(played, 10, 2)
 const failed = sampled(played, 14, 5)
 
 describe.each(exercises)('$name', (own) => {
   const { directory } = own
   const exercise = readExercise(readFolder(directory))
-  const tries = triesIn(directory)
+  const attempts = attemptsIn(directory)
   const right = [
     { name: 'solution', lines: exercise.steps.at(-1)?.solution ?? '' },
-    ...tries.filter(({ name }) => name.startsWith('right-')),
+    ...attempts.filter(({ name }) => name.startsWith('right-')),
   ]
-  const wrong = tries.filter(({ name }) => name.startsWith('wrong-'))
+  const wrong = attempts.filter(({ name }) => name.startsWith('wrong-'))
 
   test('has two right ways and two wrong ones', () => {
     expect([right.length >= 2, wrong.length >= 2]).toEqual([true, true])

@@ -12,7 +12,7 @@ export function readExtent(text: string | undefined): Extent | undefined {
 }
 
 /** Adds violations to the failures of a run. */
-export function judged({ session, result }: HeadlessRun, extent: Extent | undefined): RunResult {
+export function checkedRun({ session, result }: HeadlessRun, extent: Extent | undefined): RunResult {
   if (extent === undefined) return result
   const suite = new CheckSuite()
   const { recording, kernel } = session.branch

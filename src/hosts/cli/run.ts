@@ -10,7 +10,7 @@ import { findScenario, scenarioNames } from '../session-host/built-in-scenarios.
 import { lazyCode } from '../session-host/lazy-code.ts'
 import type { Command } from './command.ts'
 import { readArguments, readDuration, readInteger, UsageError } from './command.ts'
-import { judged, readExtent } from './run-checks.ts'
+import { checkedRun, readExtent } from './run-checks.ts'
 import type { Terminal } from './terminal.ts'
 
 const MAX_SEED = 4_294_967_295
@@ -50,7 +50,7 @@ Exit code: 0 every scenario came out as expected, 1 one did not, 2 the command l
     for (const scenario of scenarios) {
       const played = play(scenario, seed, until, terminal)
       if (values.trace !== undefined) writeTrace(values.trace, played)
-      const result = judged(played, extent)
+      const result = checkedRun(played, extent)
       terminal.print(values.json === true ? JSON.stringify(result) : report(result))
       ok &&= result.ok
     }

@@ -13,7 +13,7 @@ import { readArguments, readInteger, UsageError } from './command.ts'
 import { isForeign, removeTemporary, writeKubeconfig } from './kubeconfig.ts'
 import type { Terminal } from './terminal.ts'
 
-const MOST_SPEED = 10_000
+const MAX_SPEED = 10_000
 
 export const serve: Command = {
   name: 'serve',
@@ -118,8 +118,8 @@ function textOf(file: string): string {
 
 function readSpeed(text: string): number {
   const speed = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN
-  if (speed <= MOST_SPEED) return speed
-  throw new UsageError(`--speed ${text}: expected a number from 0 to ${MOST_SPEED}`)
+  if (speed <= MAX_SPEED) return speed
+  throw new UsageError(`--speed ${text}: expected a number from 0 to ${MAX_SPEED}`)
 }
 
 async function started(

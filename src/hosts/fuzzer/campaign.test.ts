@@ -48,7 +48,7 @@ test('the simulated cluster takes its Pod', () => {
   const story: Story = {
     ...{ seed: 1, profile: 'calm', settle: 20_000, end: 5_000, settled: false },
     topology: { controlPlanes: 1, etcd: 1, nodes: 1 },
-    steps: [{ at: 0, deed: { kubectl: 'create -f pod.json', files } }],
+    steps: [{ at: 0, action: { kubectl: 'create -f pod.json', files } }],
   }
   const printed: unknown[] = []
   playStory(story, {

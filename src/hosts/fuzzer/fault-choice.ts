@@ -15,7 +15,7 @@ import type { FaultSpec } from '../../session/protocol/views.ts'
 import { worldFor } from '../../session/world.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
 import type { Random } from './random.ts'
-import type { Deed, Topology } from './story.ts'
+import type { StoryAction, Topology } from './story.ts'
 import { PODS } from './workload.ts'
 
 interface Rule {
@@ -100,9 +100,9 @@ export function chooseFault(
  * The repair for an expired certificate. After twenty refusals within a few seconds, Kubernetes' controllers wait a quarter of
  * an hour before the next try. An administrator who has renewed the certificate restarts them, so they try again at once.
  */
-export function mendedByRestart({ fault, target }: FaultSpec): Pick<Deed, 'mendedBy'> {
+export function recoveryByRestart({ fault, target }: FaultSpec): Pick<StoryAction, 'recovery'> {
   if (fault !== 'certificate-expired' || !target.startsWith('kube-controller-manager')) return {}
-  return { mendedBy: { fault: { fault: 'process-crash', target, restartSeconds: 1 } } }
+  return { recovery: { fault: { fault: 'process-crash', target, restartSeconds: 1 } } }
 }
 
 function chooseParameters(random: Random, fault: Fault): Parameters {

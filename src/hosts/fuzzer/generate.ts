@@ -1,12 +1,12 @@
 // Generates a story from a seed: a cluster, the acts of its user, and faults at the same time. At the end all faults heal, and
 // the cluster gets time to come to rest.
 import { seconds } from '../../kernel/micros.ts'
-import { chooseFault, faultNames, machinesOf, mendedByRestart, weightsOf } from './fault-choice.ts'
+import { chooseFault, faultNames, machinesOf, recoveryByRestart, weightsOf } from './fault-choice.ts'
 import { FLAVOURS } from './manifests.ts'
 import type { Profile } from './profiles.ts'
 import { Random } from './random.ts'
 import type { Step, Story, Topology } from './story.ts'
-import { healedAt, mendingOf } from './story.ts'
+import { healedAt, recoveryOf } from './story.ts'
 import { actionNames, actionWeights, doAction, emptyWorkload } from './workload.ts'
 
 const SETTLE_MILLIS = 20_000
@@ -19,12 +19,12 @@ const CONVERGE_MILLIS = 360_000
 /** The cluster must stay quiet for this long afterwards. */
 const QUIET_MILLIS = 60_000
 /** Times for repairs after the last fault has healed. The apiserver answers again by then. */
-const MENDING_MILLIS = [10_000, 40_000] as const
+const RECOVERY_MILLIS = [10_000, 40_000] as const
 
 const REST_MILLIS = SETTLE_MILLIS + CONVERGE_MILLIS + QUIET_MILLIS
 
 /** A scenario file may have 200 operations: steps, waits between them, and repairs. */
-const MOST_USER_STEPS = 45
+const MAX_USER_STEPS = 45
 
 /** The shortest story leaves some time for its acts and faults. */
 export const SHORTEST_MICROS = seconds(REST_MILLIS / 1000 + 30)
@@ -38,12 +38,14 @@ export function generateStory(seed: number, profile: Profile, durationMicros: nu
     nodes: random.integer(...profile.nodes),
   }
   const active = Math.floor(durationMicros / 1000) - REST_MILLIS
-  const deeds = userSteps(random, topology, active)
+  const actions = userSteps(random, topology, active)
   const troubles = faultSteps(random, topology, profile, active)
-  const steps = inOrder([...deeds, ...troubles])
+  const steps = inOrder([...actions, ...troubles])
   const healed = Math.min(active, healedAt({ steps }))
-  const mends = mendingOf([...deeds, ...troubles]).flatMap((deed, index) =>
-    MENDING_MILLIS.map((after): Step => ({ at: healed + after + index * 100, deed, mends: true })),
+  const recoveries = recoveryOf([...actions, ...troubles]).flatMap((storyAction, index) =>
+    RECOVERY_MILLIS.map(
+      (after): Step => ({ at: healed + after + index * 100, action: storyAction, isRecovery: true }),
+    ),
   )
   const end = healed + CONVERGE_MILLIS + QUIET_MILLIS
   return {
@@ -51,7 +53,7 @@ export function generateStory(seed: number, profile: Profile, durationMicros: nu
     profile: profile.name,
     topology,
     settle: SETTLE_MILLIS,
-    steps: inOrder([...steps, ...mends]),
+    steps: inOrder([...steps, ...recoveries]),
     end,
     settled: true,
   }
@@ -67,10 +69,10 @@ function userSteps(random: Random, topology: Topology, active: number): readonly
   const pause = random.magnitude(1_000, 20_000)
   const steps: Step[] = []
   // The first act comes at once, so that the faults have something to hit.
-  for (let at = 100; at < active && steps.length < MOST_USER_STEPS; at += random.magnitude(1, pause * 2)) {
+  for (let at = 100; at < active && steps.length < MAX_USER_STEPS; at += random.magnitude(1, pause * 2)) {
     const action = steps.length === 0 ? 'create-deployment' : random.weighted(weights)
-    const deed = action === undefined ? undefined : doAction(action, workload)
-    if (deed !== undefined) steps.push({ at, deed })
+    const storyAction = action === undefined ? undefined : doAction(action, workload)
+    if (storyAction !== undefined) steps.push({ at, action: storyAction })
   }
   return steps
 }
@@ -88,7 +90,7 @@ function faultSteps(random: Random, topology: Topology, profile: Profile, active
     const name = random.weighted(weights)
     const fault = name === undefined ? undefined : chooseFault(random, name, machines, profile.places)
     if (fault === undefined) continue
-    steps.push(endingBy(active, { at: moment(), deed: { fault, ...mendedByRestart(fault) } }))
+    steps.push(endingBy(active, { at: moment(), action: { fault, ...recoveryByRestart(fault) } }))
   }
   return steps
 }

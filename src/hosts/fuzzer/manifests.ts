@@ -2,7 +2,7 @@
 // never run would say nothing about convergence.
 import { stringify } from 'yaml'
 import type { Random } from './random.ts'
-import type { Deed } from './story.ts'
+import type { StoryAction } from './story.ts'
 
 export type Flavour =
   | 'probes'
@@ -186,7 +186,7 @@ export const configMap = (name: string, value: number, finalizers: readonly stri
 })
 
 /** `kubectl VERB -f FILE` with a single object. */
-export function withFile(verb: string, name: string, object: object): Deed {
+export function withFile(verb: string, name: string, object: object): StoryAction {
   const file = `${name}.yaml`
   return { kubectl: `${verb} -f ${file}`, files: { [file]: stringify(object) } }
 }

@@ -9,16 +9,16 @@ import type { LocalEvent, TraceEvent } from '../../kernel/trace.ts'
 import { CommandError, perform } from '../../session/commands/commands.ts'
 import { worldFor } from '../../session/world.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
-import type { Deed, Story } from './story.ts'
+import type { Story, StoryAction } from './story.ts'
 
 /** Events that most checks don't need. They cost time, so processes report them only for a check or a listener that reads them. */
-const TELLING: readonly LocalEvent['type'][] = [
+const DETAIL_EVENTS: readonly LocalEvent['type'][] = [
   ...(['phase', 'raft-state', 'raft-entry', 'reconcile', 'schedule', 'runtime', 'disk'] as const),
   ...(['network', 'packet', 'leadership', 'output', 'note'] as const),
 ]
 
 /** The limit for a story. A normal one has about 200,000 deliveries, so this many mean an endless loop. */
-const MOST_DELIVERIES = 5_000_000
+const MAX_DELIVERIES = 5_000_000
 
 /** The check's name for a failed assertion of the program itself. */
 export const INVARIANT = 'invariant'
@@ -67,7 +67,7 @@ class Play {
     const world = worldFor({ topology: story.topology, chapters: [] }, story.seed, lazyCode)
     this.kernel = new Kernel({
       ...world.options,
-      unread: new Set(onEvent === undefined ? TELLING.filter((type) => !this.suite.wants(type)) : []),
+      unread: new Set(onEvent === undefined ? DETAIL_EVENTS.filter((type) => !this.suite.wants(type)) : []),
       digests,
       onEvent: (event, digest) => {
         onEvent?.(event, digest)
@@ -86,14 +86,14 @@ class Play {
     this.advance(start + 1)
     let now = 0
     let moment = start + 1
-    for (const [index, { at, deed }] of story.steps.entries()) {
+    for (const [index, { at, action }] of story.steps.entries()) {
       if (at > now) {
         moment += (at - now) * 1000
         now = at
         this.advance(moment)
       }
       if (this.isOver()) return
-      this.act(index, deed)
+      this.perform(index, action)
     }
     this.advance(moment + (story.end - now) * 1000)
     if (this.isOver() || !story.settled) return
@@ -115,10 +115,10 @@ class Play {
     return this.violation !== undefined || this.kernel.now > this.until
   }
 
-  private act(index: number, deed: Deed): void {
+  private perform(index: number, action: StoryAction): void {
     try {
-      if ('fault' in deed) perform(this.kernel, { do: 'fault', spec: deed.fault, as: null })
-      else perform(this.kernel, { do: 'kubectl', line: deed.kubectl, files: deed.files ?? {} })
+      if ('fault' in action) perform(this.kernel, { do: 'fault', spec: action.fault, as: null })
+      else perform(this.kernel, { do: 'kubectl', line: action.kubectl, files: action.files ?? {} })
     } catch (error) {
       if (!(error instanceof CommandError)) throw error
       this.refused.push(index)
@@ -132,7 +132,7 @@ class Play {
       const next = kernel.nextAt()
       if (next === undefined || next > until) kernel.runUntil(until as Micros)
       else kernel.step()
-      if (kernel.delivered > MOST_DELIVERIES) this.giveUp()
+      if (kernel.delivered > MAX_DELIVERIES) this.giveUp()
     }
   }
 

@@ -30,7 +30,7 @@ export interface SeedOptions {
   readonly profile: Profile
   readonly durationMicros: number
   /** 0 reports a violation without shrinking its story. */
-  readonly shrinkTries?: number
+  readonly shrinkAttempts?: number
   readonly clock: () => number
   readonly onProgress?: (what: string) => void
 }
@@ -45,10 +45,10 @@ export function runSeed(seed: number, options: SeedOptions): SeedResult {
   if (violation === undefined) return { ...result, finding: undefined }
   // Refused steps had no effect, but would stop a scenario.
   const done: Story = { ...story, steps: story.steps.filter((_, index) => !refused.includes(index)) }
-  const maxTries = options.shrinkTries
+  const maxAttempts = options.shrinkAttempts
   const { story: shrunk, violation: shown } = shrink(done, violation, {
-    ...(maxTries === undefined ? {} : { maxTries }),
-    onTry: (tries) => onProgress(`seed ${seed}: ${violation.check} fails; making it small (${tries})`),
+    ...(maxAttempts === undefined ? {} : { maxAttempts }),
+    onTry: (attempts) => onProgress(`seed ${seed}: ${violation.check} fails; making it small (${attempts})`),
   })
   const causes = causesOf(shrunk, shown)
   return { ...result, finding: { seed, violation, shrunk, shown, causes } }

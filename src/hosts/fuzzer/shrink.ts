@@ -4,28 +4,28 @@ import type { Violation } from '../../checks/check.ts'
 import type { Outcome } from './play.ts'
 import { playStory } from './play.ts'
 import type { Step, Story, Topology } from './story.ts'
-import { healedAt, withoutIdleMends } from './story.ts'
+import { healedAt, withoutIdleRecoveries } from './story.ts'
 
 export interface Shrunk {
   readonly story: Story
   readonly violation: Violation
   /** Stories played to get there. */
-  readonly tries: number
+  readonly attempts: number
 }
 
 export interface ShrinkOptions {
-  readonly maxTries?: number
-  readonly onTry?: (tries: number) => void
+  readonly maxAttempts?: number
+  readonly onTry?: (attempts: number) => void
   readonly play?: (story: Story) => Pick<Outcome, 'violation' | 'refused'>
 }
 
 /** The most plays for shrinking a story. The result may not be the smallest one. */
-const MOST_TRIES = 150
+const MAX_ATTEMPTS = 150
 
 class Shrinker {
   story: Story
   violation: Violation
-  tries = 0
+  attempts = 0
   private readonly options: Required<ShrinkOptions>
 
   constructor(story: Story, violation: Violation, options: Required<ShrinkOptions>) {
@@ -35,13 +35,13 @@ class Shrinker {
   }
 
   get isSpent(): boolean {
-    return this.tries >= this.options.maxTries
+    return this.attempts >= this.options.maxAttempts
   }
 
   /** Takes the story over if the same check fails in it. */
   try(candidate: Story): boolean {
     if (this.isSpent) return false
-    this.options.onTry(++this.tries)
+    this.options.onTry(++this.attempts)
     const { violation, refused } = this.options.play(candidate)
     if (violation?.check !== this.violation.check) return false
     this.violation = violation
@@ -61,9 +61,9 @@ function cutAfter(story: Story, violation: Violation): Story {
 export function shrink(
   story: Story,
   violation: Violation,
-  { maxTries = MOST_TRIES, onTry = () => {}, play = playStory }: ShrinkOptions = {},
+  { maxAttempts = MAX_ATTEMPTS, onTry = () => {}, play = playStory }: ShrinkOptions = {},
 ): Shrunk {
-  const shrinker = new Shrinker(story, violation, { maxTries, onTry, play })
+  const shrinker = new Shrinker(story, violation, { maxAttempts, onTry, play })
   for (let size = Number.POSITIVE_INFINITY; measure(shrinker.story) < size && !shrinker.isSpent; ) {
     size = measure(shrinker.story)
     cut(shrinker)
@@ -71,7 +71,7 @@ export function shrink(
     smallerTopology(shrinker)
     shorterWaits(shrinker)
   }
-  return { story: shrinker.story, violation: shrinker.violation, tries: shrinker.tries }
+  return { story: shrinker.story, violation: shrinker.violation, attempts: shrinker.attempts }
 }
 
 const measure = ({ steps, topology, end }: Story): number =>
@@ -107,16 +107,16 @@ function leaveOut(shrinker: Shrinker, size: number): boolean {
 
 /** The steps that can be removed one by one. Repairs are removed together with the steps that need them. */
 const ownSteps = ({ steps, settled }: Story): readonly Step[] =>
-  settled ? steps.filter((step) => step.mends === undefined) : steps
+  settled ? steps.filter((step) => step.isRecovery === undefined) : steps
 
 /** Replaces the story's own steps. The repairs and the time to come to rest move with the end of the last fault. */
 function retold(story: Story, own: readonly Step[]): Story {
   if (!story.settled) return { ...story, steps: own }
   const shift = healedAt({ steps: own }) - healedAt({ steps: ownSteps(story) })
-  const mends = story.steps
-    .filter((step) => step.mends === true)
+  const recoveries = story.steps
+    .filter((step) => step.isRecovery === true)
     .map((step) => ({ ...step, at: step.at + shift }))
-  return { ...story, steps: withoutIdleMends([...own, ...mends]), end: story.end + shift }
+  return { ...story, steps: withoutIdleRecoveries([...own, ...recoveries]), end: story.end + shift }
 }
 
 function smallerTopology(shrinker: Shrinker): void {
@@ -150,6 +150,6 @@ function squeezed(story: Story, isMeant: (pause: number) => boolean): Story {
   }
   const own = ownSteps(story)
   const steps = own.map((step, index) => ({ ...step, at: halved(index, step.at) }))
-  const told = retold(story, steps)
-  return story.settled ? told : { ...told, end: halved(own.length, story.end) }
+  const shrunk = retold(story, steps)
+  return story.settled ? shrunk : { ...shrunk, end: halved(own.length, story.end) }
 }

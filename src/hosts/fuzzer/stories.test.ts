@@ -29,10 +29,10 @@ test.each([...profiles.values()].map((profile) => [profile.name, profile] as con
       expect(profile.members).toContain(etcd)
       expect(nodes >= profile.nodes[0] && nodes <= profile.nodes[1]).toBe(true)
       expect(one.steps.map(({ at }) => at)).toEqual(one.steps.map(({ at }) => at).sort((a, b) => a - b))
-      const own = one.steps.filter(({ mends }) => mends === undefined)
+      const own = one.steps.filter(({ isRecovery: recoveries }) => recoveries === undefined)
       expect(one.end - healedAt({ steps: own })).toBeGreaterThanOrEqual(420_000)
       expect((one.settle + one.end) * 1000).toBeLessThanOrEqual(TEN_MINUTES)
-      expect(own.filter(({ deed }) => 'fault' in deed).length).toBeLessThanOrEqual(profile.count[1])
+      expect(own.filter(({ action }) => 'fault' in action).length).toBeLessThanOrEqual(profile.count[1])
     }
   },
 )
@@ -40,7 +40,7 @@ test.each([...profiles.values()].map((profile) => [profile.name, profile] as con
 test('every fault of the catalogue is chosen sooner or later, but for those that have to be aimed', () => {
   const chosen = new Set<string>()
   for (let seed = 1; seed <= 200; seed++)
-    for (const { deed } of story(seed).steps) if ('fault' in deed) chosen.add(deed.fault.fault)
+    for (const { action } of story(seed).steps) if ('fault' in action) chosen.add(action.fault.fault)
   const aimed = ['message-dropped', 'watch-event-lost']
   expect([...chosen, ...aimed].sort()).toEqual([...faults.keys()].sort())
 })
@@ -58,8 +58,8 @@ test.each(sampled([2, 6, 14], 3))(
     }
     const { digest, refused, violation } = playStory(short, { digests: true })
     expect(violation).toBeUndefined()
-    const told: Story = { ...short, steps: short.steps.filter((_, index) => !refused.includes(index)) }
-    const text = scenarioText(told, { check: 'none', at: 0, seq: 0, message: 'nothing' })
+    const shrunk: Story = { ...short, steps: short.steps.filter((_, index) => !refused.includes(index)) }
+    const text = scenarioText(shrunk, { check: 'none', at: 0, seq: 0, message: 'nothing' })
     const { result } = playScenario(parseScenario(text), lazyCode)
     expect(result.failures).toEqual([])
     expect(result.digest).toBe(digest)
@@ -74,11 +74,11 @@ test('what nobody reads changes nothing', { timeout: 300_000 }, () => {
   expect(playStory(short, { digests: true })).toEqual(read)
 })
 
-test('what led to a violation is told from the user’s act on', () => {
+test('what led to a violation is reported from the user’s action on', () => {
   const create = { kubectl: 'create deployment web --image=nginx:1.29' }
   const short: Story = {
     ...story(1),
-    ...{ topology: { controlPlanes: 1, etcd: 1, nodes: 1 }, steps: [{ at: 0, deed: create }] },
+    ...{ topology: { controlPlanes: 1, etcd: 1, nodes: 1 }, steps: [{ at: 0, action: create }] },
     ...{ end: 10_000, settled: false },
   }
   let shown: Violation = { check: 'none', at: 0, seq: 0, message: '' }
@@ -96,8 +96,8 @@ test('what led to a violation is told from the user’s act on', () => {
 
 test('a failing story is made small while the same check fails', () => {
   const violation = (at: number): Violation => ({ check: 'broken', at, seq: 1, message: 'it broke' })
-  const isGuilty = ({ deed }: Story['steps'][number]): boolean =>
-    'kubectl' in deed ? deed.kubectl === 'guilty' : deed.fault.target === 'guilty'
+  const isGuilty = ({ action }: Story['steps'][number]): boolean =>
+    'kubectl' in action ? action.kubectl === 'guilty' : action.fault.target === 'guilty'
   const play = ({ steps, topology, settle, end }: Story) => {
     const guilty = steps.filter(isGuilty)
     const last = guilty[1]
@@ -106,7 +106,7 @@ test('a failing story is made small while the same check fails', () => {
   }
   const steps: Story['steps'] = Array.from({ length: 40 }, (_, index) => ({
     at: 1000 + index * 1000,
-    deed:
+    action:
       index === 7
         ? { kubectl: 'guilty' }
         : index === 29
@@ -115,10 +115,10 @@ test('a failing story is made small while the same check fails', () => {
   }))
   const big: Story = { ...story(1), topology: { controlPlanes: 1, etcd: 5, nodes: 4 }, steps, end: 90_000 }
   const small = shrink(big, violation(50_000_000), { play })
-  expect(small.story.steps.map(({ deed }) => deed)).toEqual([steps[7]?.deed, steps[29]?.deed])
+  expect(small.story.steps.map(({ action }) => action)).toEqual([steps[7]?.action, steps[29]?.action])
   expect(small.story.topology).toEqual({ controlPlanes: 1, etcd: 3, nodes: 1 })
   expect(small.story.end).toBeLessThan(1_000)
   expect(small.story.settled).toBe(false)
   expect(small.violation.check).toBe('broken')
-  expect(small.tries).toBeLessThanOrEqual(150)
+  expect(small.attempts).toBeLessThanOrEqual(150)
 })

@@ -12,20 +12,20 @@ export interface Topology {
   readonly nodes: number
 }
 
-export type Deed = (
+export type StoryAction = (
   | { readonly kubectl: string; readonly files?: Readonly<Record<string, string>> }
   | { readonly fault: FaultSpec }
 ) & {
   /** A repair that the cluster needs after all faults have healed. Without it the cluster would never come to rest. */
-  readonly mendedBy?: Deed
+  readonly recovery?: StoryAction
 }
 
 /** An act, with its time in milliseconds after the story's start. */
 export interface Step {
   readonly at: number
-  readonly deed: Deed
+  readonly action: StoryAction
   /** True for a repair. It is removed together with the steps that need it. */
-  readonly mends?: true
+  readonly isRecovery?: true
 }
 
 export interface Story {
@@ -50,24 +50,26 @@ export function healedAt(story: Pick<Story, 'steps'>): number {
 }
 
 /** The repairs that these steps need, without duplicates. */
-export function mendingOf(steps: readonly Step[]): readonly Deed[] {
-  const mends = new Map<string, Deed>()
-  for (const { deed } of steps)
-    if (deed.mendedBy !== undefined) mends.set(JSON.stringify(deed.mendedBy), deed.mendedBy)
-  return [...mends.values()]
+export function recoveryOf(steps: readonly Step[]): readonly StoryAction[] {
+  const recoveries = new Map<string, StoryAction>()
+  for (const { action } of steps)
+    if (action.recovery !== undefined) recoveries.set(JSON.stringify(action.recovery), action.recovery)
+  return [...recoveries.values()]
 }
 
 /** Removes repairs that no remaining step needs. */
-export function withoutIdleMends(steps: readonly Step[]): readonly Step[] {
-  const needed = new Set(mendingOf(steps).map((deed) => JSON.stringify(deed)))
-  return steps.filter(({ deed, mends }) => mends === undefined || needed.has(JSON.stringify(deed)))
+export function withoutIdleRecoveries(steps: readonly Step[]): readonly Step[] {
+  const needed = new Set(recoveryOf(steps).map((action) => JSON.stringify(action)))
+  return steps.filter(
+    ({ action, isRecovery }) => isRecovery === undefined || needed.has(JSON.stringify(action)),
+  )
 }
 
-function endOf({ at, deed }: Step): number {
-  if (!('fault' in deed)) return at
-  const micros = deed.fault.for === undefined ? 0 : (parseDuration(deed.fault.for) ?? 0)
+function endOf({ at, action }: Step): number {
+  if (!('fault' in action)) return at
+  const micros = action.fault.for === undefined ? 0 : (parseDuration(action.fault.for) ?? 0)
   // A crash ends with the restart of its process.
-  const restart = typeof deed.fault.restartSeconds === 'number' ? deed.fault.restartSeconds : 0
+  const restart = typeof action.fault.restartSeconds === 'number' ? action.fault.restartSeconds : 0
   return at + Math.max(Math.ceil(micros / 1000), restart * 1000)
 }
 
@@ -75,13 +77,13 @@ function endOf({ at, deed }: Step): number {
 function operationsOf({ steps, end }: Pick<Story, 'steps' | 'end'>): Operation[] {
   const operations: Operation[] = []
   let now = 0
-  for (const { at, deed } of steps) {
+  for (const { at, action } of steps) {
     if (at > now) operations.push({ wait: `${at - now}ms` })
     now = Math.max(now, at)
     operations.push(
-      'fault' in deed
-        ? { fault: deed.fault }
-        : { kubectl: deed.kubectl, files: { ...deed.files }, background: true },
+      'fault' in action
+        ? { fault: action.fault }
+        : { kubectl: action.kubectl, files: { ...action.files }, background: true },
     )
   }
   if (end > now) operations.push({ wait: `${end - now}ms` })

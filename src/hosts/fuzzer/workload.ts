@@ -23,7 +23,7 @@ import {
   without,
 } from './manifests.ts'
 import type { Random } from './random.ts'
-import type { Deed, Topology } from './story.ts'
+import type { StoryAction, Topology } from './story.ts'
 
 export interface Workload {
   readonly random: Random
@@ -42,7 +42,7 @@ export interface Workload {
   readonly services: Set<string>
 }
 
-type Action = (workload: Workload) => Deed | undefined
+type Action = (workload: Workload) => StoryAction | undefined
 
 const DEPLOYMENTS = ['web', 'api', 'db'] as const
 const REPLICA_SETS = ['front', 'back'] as const
@@ -51,42 +51,42 @@ const SETS: readonly SetKind[] = ['DaemonSet', 'Job', 'StatefulSet']
 const CONFIG_MAPS = ['settings', 'flags'] as const
 
 /** By name: the act, and its relative frequency. */
-const ACTIONS: Readonly<Record<string, { readonly weight: number; readonly act: Action }>> = {
-  'create-deployment': { weight: 6, act: createDeployment },
-  'change-deployment': { weight: 4, act: changeDeployment },
-  'scale-deployment': { weight: 6, act: scaleDeployment },
-  'delete-deployment': { weight: 2, act: deleteDeployment },
-  'undo-rollout': { weight: 1, act: undoRollout },
-  'break-rollout': { weight: 1, act: breakRollout },
-  'create-replica-set': { weight: 2, act: createReplicaSet },
-  'scale-replica-set': { weight: 2, act: scaleReplicaSet },
-  'delete-replica-set': { weight: 1, act: deleteReplicaSet },
-  'create-set': { weight: 2, act: createSet },
-  'scale-set': { weight: 2, act: scaleSet },
-  'delete-set': { weight: 1, act: deleteSet },
-  'replication-controller': { weight: 1, act: replicate },
-  'cron-job': { weight: 1, act: schedule },
-  autoscale: { weight: 1, act: autoscale },
-  budget: { weight: 2, act: budget },
-  'important-pod': { weight: 3, act: createImportantPod },
-  certificate: { weight: 2, act: certify },
-  role: { weight: 1, act: changeRole },
-  'custom-resource': { weight: 1, act: customise },
-  'network-policy': { weight: 1, act: isolate },
-  quota: { weight: 1, act: quota },
-  'create-pod': { weight: 3, act: createPod },
-  'delete-pod': { weight: 2, act: deletePod },
-  'delete-pods': { weight: 2, act: deletePods },
-  'release-pods': { weight: 1, act: releasePods },
-  'create-service': { weight: 3, act: createService },
-  'delete-service': { weight: 1, act: deleteService },
-  'write-config-map': { weight: 4, act: writeConfigMap },
-  'delete-config-map': { weight: 2, act: deleteConfigMap },
-  cordon: { weight: 1, act: cordon },
-  drain: { weight: 1, act: drain },
-  taint: { weight: 1, act: taint },
-  read: { weight: 2, act: read },
-  namespace: { weight: 1, act: namespace },
+const ACTIONS: Readonly<Record<string, { readonly weight: number; readonly action: Action }>> = {
+  'create-deployment': { weight: 6, action: createDeployment },
+  'change-deployment': { weight: 4, action: changeDeployment },
+  'scale-deployment': { weight: 6, action: scaleDeployment },
+  'delete-deployment': { weight: 2, action: deleteDeployment },
+  'undo-rollout': { weight: 1, action: undoRollout },
+  'break-rollout': { weight: 1, action: breakRollout },
+  'create-replica-set': { weight: 2, action: createReplicaSet },
+  'scale-replica-set': { weight: 2, action: scaleReplicaSet },
+  'delete-replica-set': { weight: 1, action: deleteReplicaSet },
+  'create-set': { weight: 2, action: createSet },
+  'scale-set': { weight: 2, action: scaleSet },
+  'delete-set': { weight: 1, action: deleteSet },
+  'replication-controller': { weight: 1, action: replicate },
+  'cron-job': { weight: 1, action: schedule },
+  autoscale: { weight: 1, action: autoscale },
+  budget: { weight: 2, action: budget },
+  'important-pod': { weight: 3, action: createImportantPod },
+  certificate: { weight: 2, action: certify },
+  role: { weight: 1, action: changeRole },
+  'custom-resource': { weight: 1, action: customise },
+  'network-policy': { weight: 1, action: isolate },
+  quota: { weight: 1, action: quota },
+  'create-pod': { weight: 3, action: createPod },
+  'delete-pod': { weight: 2, action: deletePod },
+  'delete-pods': { weight: 2, action: deletePods },
+  'release-pods': { weight: 1, action: releasePods },
+  'create-service': { weight: 3, action: createService },
+  'delete-service': { weight: 1, action: deleteService },
+  'write-config-map': { weight: 4, action: writeConfigMap },
+  'delete-config-map': { weight: 2, action: deleteConfigMap },
+  cordon: { weight: 1, action: cordon },
+  drain: { weight: 1, action: drain },
+  taint: { weight: 1, action: taint },
+  read: { weight: 2, action: read },
+  namespace: { weight: 1, action: namespace },
 }
 
 export const actionNames = (): readonly string[] => Object.keys(ACTIONS)
@@ -95,7 +95,8 @@ export const actionWeights = (names: readonly string[]): ReadonlyMap<string, num
   new Map(names.map((name) => [name, ACTIONS[name]?.weight ?? 0]))
 
 /** Undefined if there is no object for this act. */
-export const doAction = (name: string, workload: Workload): Deed | undefined => ACTIONS[name]?.act(workload)
+export const doAction = (name: string, workload: Workload): StoryAction | undefined =>
+  ACTIONS[name]?.action(workload)
 
 export const emptyWorkload = (
   random: Random,
@@ -125,93 +126,93 @@ function chooseSize({ random, topology, flavours }: Workload): Size {
   }
 }
 
-function mendedByScaling({ flavours }: Workload, workload: string): Pick<Deed, 'mendedBy'> {
-  return flavours.includes('heavy') ? { mendedBy: { kubectl: `scale ${workload} --replicas=1` } } : {}
+function recoveryByScaling({ flavours }: Workload, workload: string): Pick<StoryAction, 'recovery'> {
+  return flavours.includes('heavy') ? { recovery: { kubectl: `scale ${workload} --replicas=1` } } : {}
 }
 
-function createDeployment(workload: Workload): Deed {
+function createDeployment(workload: Workload): StoryAction {
   const name = workload.random.pick(DEPLOYMENTS)
   const verb = workload.random.chance(0.3) ? 'create' : 'apply'
   workload.deployments.add(name)
   const isRecreated = workload.recreated.includes(name)
   const object = deployment(workload.random, name, workload.flavours, chooseSize(workload), isRecreated)
-  return { ...withFile(verb, name, object), ...mendedByScaling(workload, `deployment ${name}`) }
+  return { ...withFile(verb, name, object), ...recoveryByScaling(workload, `deployment ${name}`) }
 }
 
-function changeDeployment({ random, deployments }: Workload): Deed | undefined {
+function changeDeployment({ random, deployments }: Workload): StoryAction | undefined {
   const name = random.pick([...deployments])
   return name === undefined
     ? undefined
     : { kubectl: `set image deployment/${name} main=${chooseImage(random)}` }
 }
 
-function scaleDeployment(workload: Workload): Deed | undefined {
+function scaleDeployment(workload: Workload): StoryAction | undefined {
   const name = workload.random.pick([...workload.deployments])
   if (name === undefined) return undefined
   const kubectl = `scale deployment ${name} --replicas=${chooseSize(workload).replicas}`
-  return { kubectl, ...mendedByScaling(workload, `deployment ${name}`) }
+  return { kubectl, ...recoveryByScaling(workload, `deployment ${name}`) }
 }
 
 const cascade = (random: Random): string =>
   random.pick(['', '', ' --cascade=foreground', ' --cascade=orphan'] as const)
 
-function deleteDeployment({ random, deployments }: Workload): Deed | undefined {
+function deleteDeployment({ random, deployments }: Workload): StoryAction | undefined {
   const name = random.pick([...deployments])
   if (name === undefined) return undefined
   deployments.delete(name)
   return { kubectl: `delete deployment ${name}${cascade(random)}` }
 }
 
-function undoRollout({ random, deployments }: Workload): Deed | undefined {
+function undoRollout({ random, deployments }: Workload): StoryAction | undefined {
   const name = random.pick([...deployments])
   return name === undefined ? undefined : { kubectl: `rollout undo deployment/${name}` }
 }
 
-function breakRollout({ random, deployments }: Workload): Deed | undefined {
+function breakRollout({ random, deployments }: Workload): StoryAction | undefined {
   const name = random.pick([...deployments])
   if (name === undefined) return undefined
   const line = `set image deployment/${name} main=`
-  return { kubectl: `${line}registry.invalid/none:1`, mendedBy: { kubectl: `${line}nginx:1.29` } }
+  return { kubectl: `${line}registry.invalid/none:1`, recovery: { kubectl: `${line}nginx:1.29` } }
 }
 
-function createReplicaSet(workload: Workload): Deed {
+function createReplicaSet(workload: Workload): StoryAction {
   const name = workload.random.pick(REPLICA_SETS)
   workload.replicaSets.add(name)
   const object = replicaSet(workload.random, name, workload.flavours, chooseSize(workload))
-  return { ...withFile('create', name, object), ...mendedByScaling(workload, `replicaset ${name}`) }
+  return { ...withFile('create', name, object), ...recoveryByScaling(workload, `replicaset ${name}`) }
 }
 
-function scaleReplicaSet(workload: Workload): Deed | undefined {
+function scaleReplicaSet(workload: Workload): StoryAction | undefined {
   const name = workload.random.pick([...workload.replicaSets])
   if (name === undefined) return undefined
   const kubectl = `scale replicaset ${name} --replicas=${chooseSize(workload).replicas}`
-  return { kubectl, ...mendedByScaling(workload, `replicaset ${name}`) }
+  return { kubectl, ...recoveryByScaling(workload, `replicaset ${name}`) }
 }
 
-function deleteReplicaSet({ random, replicaSets }: Workload): Deed | undefined {
+function deleteReplicaSet({ random, replicaSets }: Workload): StoryAction | undefined {
   const name = random.pick([...replicaSets])
   if (name === undefined) return undefined
   replicaSets.delete(name)
   return { kubectl: `delete replicaset ${name}${cascade(random)}` }
 }
 
-function createSet(workload: Workload): Deed {
+function createSet(workload: Workload): StoryAction {
   const kind = workload.random.pick(SETS) ?? 'StatefulSet'
   const name = kind.toLowerCase()
   const object = set(workload.random, kind, without(workload.flavours, 'heavy'), chooseSize(workload))
   return withFile('create', name, object)
 }
 
-function deleteSet({ random }: Workload): Deed {
+function deleteSet({ random }: Workload): StoryAction {
   const name = (random.pick(SETS) ?? 'StatefulSet').toLowerCase()
   return { kubectl: `delete ${name} ${name}${cascade(random)}` }
 }
 
-function scaleSet({ random }: Workload): Deed {
+function scaleSet({ random }: Workload): StoryAction {
   return { kubectl: `scale statefulset statefulset --replicas=${random.integer(0, 4)}` }
 }
 
-function replicate(workload: Workload): Deed {
+function replicate(workload: Workload): StoryAction {
   const { random } = workload
   const name = 'classic'
   if (random.chance(0.3)) return { kubectl: `delete rc ${name}${cascade(random)}` }
@@ -226,19 +227,19 @@ function replicate(workload: Workload): Deed {
 }
 
 /** A new Job each minute. Some Jobs take longer than a minute. */
-function schedule({ random }: Workload): Deed {
-  const mendedBy = { kubectl: 'delete cronjob tick --ignore-not-found' }
-  return { ...withFile('create', 'tick', cronJob(random, 'tick')), mendedBy }
+function schedule({ random }: Workload): StoryAction {
+  const recovery = { kubectl: 'delete cronjob tick --ignore-not-found' }
+  return { ...withFile('create', 'tick', cronJob(random, 'tick')), recovery }
 }
 
-function autoscale({ random, deployments }: Workload): Deed | undefined {
+function autoscale({ random, deployments }: Workload): StoryAction | undefined {
   const name = random.pick([...deployments])
   if (name === undefined) return undefined
   const kubectl = `autoscale deployment ${name} --min=1 --max=${random.integer(1, 3)} --cpu-percent=80`
-  return { kubectl, mendedBy: { kubectl: 'delete hpa --all' } }
+  return { kubectl, recovery: { kubectl: 'delete hpa --all' } }
 }
 
-function budget({ random, deployments, replicaSets }: Workload): Deed | undefined {
+function budget({ random, deployments, replicaSets }: Workload): StoryAction | undefined {
   const app = random.pick([...deployments, ...replicaSets])
   if (app === undefined) return undefined
   if (random.chance(0.2)) return { kubectl: `delete pdb ${app}` }
@@ -247,13 +248,13 @@ function budget({ random, deployments, replicaSets }: Workload): Deed | undefine
 }
 
 /** A Pod that needs most of a node, so the scheduler must evict others. */
-function createImportantPod({ random }: Workload): Deed {
+function createImportantPod({ random }: Workload): StoryAction {
   const name = random.pick(['urgent', 'important-1', 'important-2', 'important-3'] as const)
-  const mendedBy = { kubectl: `delete pod ${name} --wait=false --ignore-not-found` }
-  return { ...withFile('apply', name, importantPod(random, name)), mendedBy }
+  const recovery = { kubectl: `delete pod ${name} --wait=false --ignore-not-found` }
+  return { ...withFile('apply', name, importantPod(random, name)), recovery }
 }
 
-function certify({ random }: Workload): Deed {
+function certify({ random }: Workload): StoryAction {
   const name = random.pick(['ann', 'bob'] as const)
   const verb = random.pick(['create', 'create', 'approve', 'approve', 'deny', 'delete'] as const)
   if (verb === 'create') return withFile('create', name, signingRequest(name))
@@ -261,29 +262,29 @@ function certify({ random }: Workload): Deed {
 }
 
 /** Changes a role that `view` includes, and so do `edit` and `admin`. */
-function changeRole({ random }: Workload): Deed {
+function changeRole({ random }: Workload): StoryAction {
   if (random.chance(0.3)) return { kubectl: 'delete clusterrole more-to-view' }
   return withFile('apply', 'role', partOfView('more-to-view', random.pick(['leases', 'secrets'] as const)))
 }
 
-function customise({ random }: Workload): Deed {
+function customise({ random }: Workload): StoryAction {
   if (random.chance(0.3)) return { kubectl: 'delete crd crontabs.stable.example.com --wait=false' }
   if (random.chance(0.5)) return withFile('apply', 'crontab-kind', customKind())
   return withFile('apply', 'crontab', customResource(random))
 }
 
-function isolate({ random }: Workload): Deed {
+function isolate({ random }: Workload): StoryAction {
   if (random.chance(0.3)) return { kubectl: 'delete networkpolicy closed' }
   return withFile('apply', 'closed', networkPolicy(random.pick(DEPLOYMENTS)))
 }
 
 /** A quota that is large enough for every story. It counts, but refuses nothing. */
-function quota({ random }: Workload): Deed {
+function quota({ random }: Workload): StoryAction {
   if (random.chance(0.3)) return { kubectl: 'delete quota room' }
   return { kubectl: 'create quota room --hard=pods=500,count/configmaps=100,count/deployments.apps=100' }
 }
 
-function createPod({ random, pods, flavours }: Workload): Deed {
+function createPod({ random, pods, flavours }: Workload): StoryAction {
   const name = random.pick(PODS)
   pods.add(name)
   return withFile('create', name, pod(random, name, flavours, random.integer(1, 6) * 10))
@@ -292,50 +293,50 @@ function createPod({ random, pods, flavours }: Workload): Deed {
 const grace = (random: Random): string =>
   random.pick(['', '', ' --grace-period=3', ' --now', ' --force', ' --grace-period=0 --force'] as const)
 
-function deletePod({ random, pods }: Workload): Deed | undefined {
+function deletePod({ random, pods }: Workload): StoryAction | undefined {
   const name = random.pick([...pods])
   if (name === undefined) return undefined
   pods.delete(name)
   return { kubectl: `delete pod ${name}${grace(random)}` }
 }
 
-function deletePods({ random, deployments, replicaSets }: Workload): Deed | undefined {
+function deletePods({ random, deployments, replicaSets }: Workload): StoryAction | undefined {
   const app = random.pick([...deployments, ...replicaSets])
   return app === undefined ? undefined : { kubectl: `delete pods -l app=${app}${grace(random)}` }
 }
 
 /** Changes the label of a workload's Pods. Its controller then creates new ones. The released Pods are deleted at the end. */
-function releasePods({ random, deployments, replicaSets }: Workload): Deed | undefined {
+function releasePods({ random, deployments, replicaSets }: Workload): StoryAction | undefined {
   const app = random.pick([...deployments, ...replicaSets])
   if (app === undefined) return undefined
-  const mendedBy = { kubectl: 'delete pods -l app=released --wait=false' }
-  return { kubectl: `label pods -l app=${app} app=released --overwrite`, mendedBy }
+  const recovery = { kubectl: 'delete pods -l app=released --wait=false' }
+  return { kubectl: `label pods -l app=${app} app=released --overwrite`, recovery }
 }
 
-function createService({ random, services, deployments, replicaSets }: Workload): Deed | undefined {
+function createService({ random, services, deployments, replicaSets }: Workload): StoryAction | undefined {
   const app = random.pick([...deployments, ...replicaSets])
   if (app === undefined) return undefined
   services.add(app)
   return withFile('create', `service-${app}`, service(app, app, random))
 }
 
-function deleteService({ random, services }: Workload): Deed | undefined {
+function deleteService({ random, services }: Workload): StoryAction | undefined {
   const name = random.pick([...services])
   if (name === undefined) return undefined
   services.delete(name)
   return { kubectl: `delete service ${name}` }
 }
 
-function writeConfigMap({ random, configMaps }: Workload): Deed {
+function writeConfigMap({ random, configMaps }: Workload): StoryAction {
   const name = random.pick(CONFIG_MAPS)
   configMaps.add(name)
   const value = random.integer(1, 1_000_000)
   if (!random.chance(0.15)) return withFile('apply', name, configMap(name, value, []))
   const kubectl = `patch configmap ${name} --type=merge -p '{"metadata":{"finalizers":null}}'`
-  return { ...withFile('apply', name, configMap(name, value, ['vitrine.sim/kept'])), mendedBy: { kubectl } }
+  return { ...withFile('apply', name, configMap(name, value, ['vitrine.sim/kept'])), recovery: { kubectl } }
 }
 
-function deleteConfigMap({ random, configMaps }: Workload): Deed | undefined {
+function deleteConfigMap({ random, configMaps }: Workload): StoryAction | undefined {
   const name = random.pick([...configMaps])
   if (name === undefined) return undefined
   configMaps.delete(name)
@@ -344,26 +345,26 @@ function deleteConfigMap({ random, configMaps }: Workload): Deed | undefined {
 
 const chooseNode = ({ random, topology }: Workload): string => `node-${random.integer(1, topology.nodes)}`
 
-function cordon(workload: Workload): Deed {
+function cordon(workload: Workload): StoryAction {
   const node = chooseNode(workload)
-  const mendedBy = { kubectl: `uncordon ${node}` }
-  return workload.random.chance(0.5) ? { kubectl: `cordon ${node}`, mendedBy } : mendedBy
+  const recovery = { kubectl: `uncordon ${node}` }
+  return workload.random.chance(0.5) ? { kubectl: `cordon ${node}`, recovery } : recovery
 }
 
-function drain(workload: Workload): Deed {
+function drain(workload: Workload): StoryAction {
   const node = chooseNode(workload)
   const kubectl = `drain ${node} --ignore-daemonsets --force --delete-emptydir-data --timeout=60s`
-  return { kubectl, mendedBy: { kubectl: `uncordon ${node}` } }
+  return { kubectl, recovery: { kubectl: `uncordon ${node}` } }
 }
 
-function taint(workload: Workload): Deed {
+function taint(workload: Workload): StoryAction {
   const node = chooseNode(workload)
   const effect = workload.random.pick(['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const)
   const kubectl = `taint node ${node} maintenance=yes:${effect} --overwrite`
-  return { kubectl, mendedBy: { kubectl: `taint node ${node} maintenance-` } }
+  return { kubectl, recovery: { kubectl: `taint node ${node} maintenance-` } }
 }
 
-function read({ random }: Workload): Deed {
+function read({ random }: Workload): StoryAction {
   const kind = random.pick([
     'pods',
     'nodes',
@@ -376,7 +377,7 @@ function read({ random }: Workload): Deed {
 }
 
 /** Creates or deletes a whole namespace with its content. */
-function namespace({ random, flavours, topology }: Workload): Deed {
+function namespace({ random, flavours, topology }: Workload): StoryAction {
   const name = 'team'
   if (random.chance(0.4)) return { kubectl: `delete namespace ${name}` }
   if (random.chance(0.5)) return { kubectl: `create namespace ${name}` }

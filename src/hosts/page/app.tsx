@@ -8,12 +8,12 @@ import '../../ui/architecture/page-layout.css'
 import { lazy, Suspense, useEffect } from 'react'
 import { useAutoplayEnds } from '../../features/lessons/ui/lesson/use-reading-pause.ts'
 import { useNotes } from '../../features/lessons/ui/notes/use-notes.ts'
-import { useIsTold } from '../../features/practice/ui/incident/night.ts'
+import { useIsStoryShown } from '../../features/practice/ui/incident/night.ts'
 import { ArchitectureView } from '../../ui/architecture/architecture-view.tsx'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
 import { Guard } from '../../ui/design/guard.tsx'
 import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
-import { fulfil } from '../../ui/keyboard/actions.ts'
+import { runKeyCommand } from '../../ui/keyboard/actions.ts'
 import { shortcut } from '../../ui/keyboard/keys.ts'
 import { useKeys } from '../../ui/keyboard/use-keys.ts'
 import { MapView } from '../../ui/map/map-view.tsx'
@@ -21,7 +21,7 @@ import { useDocumentAttributes } from '../../ui/page-frame/document-attributes.t
 import { Notices } from '../../ui/page-frame/notices.tsx'
 import { openNotes } from '../../ui/page-frame/open-notes.ts'
 import { PanelSlotsContext } from '../../ui/panels/shared/panel-slots.ts'
-import { useHasNight, usePractice } from '../../ui/store/exercise.ts'
+import { useHasIncident, usePractice } from '../../ui/store/exercise.ts'
 import { openDialog, setPresent, useMode } from '../../ui/store/mode.ts'
 import { useSettings } from '../../ui/store/settings.ts'
 import { useShownView } from '../../ui/store/shown-view.ts'
@@ -38,9 +38,9 @@ import { PracticeBar } from './practice-parts.ts'
 import { TerminalStrip } from './terminal-strip.tsx'
 import { Transcript } from './transcript.tsx'
 
-const NightPicture = lazy(() =>
+const IncidentScene = lazy(() =>
   import('../../features/practice/ui/incident/index.tsx').then((module) => ({
-    default: module.NightPicture,
+    default: module.IncidentScene,
   })),
 )
 // A lesson begins without these two. They are fetched right after its first picture.
@@ -70,15 +70,15 @@ function Waiting() {
 }
 
 /** The current moment, in the view that is chosen. */
-function Picture() {
+function MainView() {
   const view = useShownView()
-  const hasNight = useHasNight()
+  const hasIncident = useHasIncident()
   const isAway = useView(({ lesson }) => lesson?.away === true)
   const restMillis = useIsBand() && isAway ? CLASS_REST_MILLIS : REST_MILLIS
-  if (hasNight)
+  if (hasIncident)
     return (
       <Suspense fallback={null}>
-        <NightPicture />
+        <IncidentScene />
       </Suspense>
     )
   if (view === 'architecture') return <ArchitectureView restMillis={restMillis} />
@@ -155,7 +155,7 @@ function Page() {
   const hasColumn = !embed || teaches
   const isPractising = usePractice() !== null
   const hasMap = useSettings(({ map }) => map)
-  const isTold = useIsTold()
+  const isStoryShown = useIsStoryShown()
   const isLab = useIsLab() && !isPractising
   const isTask = useView(({ lesson }) => lesson?.challenge != null)
   const shown = useShownView()
@@ -170,7 +170,7 @@ function Page() {
   useEffect(() => {
     import('../../ui/store/steady-presses.ts').then(({ watchPresses }) => watchPresses())
   }, [])
-  useNotes(fulfil)
+  useNotes(runKeyCommand)
   if (lost !== null && !opened) return <HostFailed reason={lost} />
   return (
     <div className="page">
@@ -189,8 +189,8 @@ function Page() {
       >
         <div className="stage-place">
           {embed || present ? <Title /> : null}
-          {!opened ? <Waiting /> : isPractising && !hasMap && !isTold ? null : <Picture />}
-          {isPractising && !isTold ? (
+          {!opened ? <Waiting /> : isPractising && !hasMap && !isStoryShown ? null : <MainView />}
+          {isPractising && !isStoryShown ? (
             <Suspense fallback={null}>
               <PracticeBar />
             </Suspense>
@@ -198,7 +198,7 @@ function Page() {
           <PassedBanner />
           {hasColumn ? null : <PastNotice />}
           {present ? <LeavePresent /> : null}
-          {embed || isTold || hasDock ? null : isPractising ? <TerminalStrip /> : <LastCommand />}
+          {embed || isStoryShown || hasDock ? null : isPractising ? <TerminalStrip /> : <LastCommand />}
         </div>
         {hasColumn ? <Column /> : null}
         <Suspense fallback={null}>

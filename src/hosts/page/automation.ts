@@ -15,9 +15,9 @@ import type {
   FaultSpec,
   LogEntry,
   Problem,
+  RequestStreamSpec,
   RowPage,
   RowQuery,
-  VisitSpec,
 } from '../../session/protocol/views.ts'
 import { defaultScenario, parseMicros } from '../../ui/page-frame/page-address.ts'
 import { call } from '../../ui/store/host.ts'
@@ -47,7 +47,7 @@ export interface VitrineApi {
   /** Adds a node to the cluster. */
   addNode(): Promise<{ readonly name: string }>
   /** Starts visits to a Service: `{service: "default/web", perSecond: 5}`, until `stopRequests("default/web")`. */
-  sendRequests(spec: VisitSpec): Promise<void>
+  sendRequests(spec: RequestStreamSpec): Promise<void>
   stopRequests(service: string): Promise<void>
   state(): Promise<ClusterState>
   events(filter?: Partial<RowQuery>): Promise<RowPage>

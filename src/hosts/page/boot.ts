@@ -2,7 +2,7 @@
 
 import type { ComponentType } from 'react'
 import { lab, lessonNamed } from '../../features/lessons/ui/course/lessons.ts'
-import { beatReached } from '../../features/lessons/ui/course/next-lesson.ts'
+import { stepReached } from '../../features/lessons/ui/course/next-lesson.ts'
 import { showFirstFrame } from '../../features/lessons/ui/lesson/first-frame.ts'
 import { isTaskOfExam } from '../../features/practice/ui/exercise/quiet.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
@@ -128,7 +128,7 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
 function openPasted(): void {
   const { search, hash } = window.location
   const address = parseAddress(search, hash)
-  if (address.exercise !== null || address.night !== null) return window.location.reload()
+  if (address.exercise !== null || address.incident !== null) return window.location.reload()
   if (address.shared === null || document.getElementById(address.shared) !== null) return
   openAndReport(openOptions({ ...address, position: null }, defaultScenario)).catch((error: unknown) => {
     if (useView.getState().lost === null) notify(reasonOf(error))
@@ -164,7 +164,7 @@ async function openExercise(address: PageAddress): Promise<void> {
   // From the moment at which one can type, the exam has to wait for the typed lines.
   if (isTaskOfExam) (await import('../../features/practice/ui/exam/keep-task.ts')).keepTask()
   const { scenario: _scenario, ...options } = openOptions(address, '')
-  const seed = address.seed ?? address.night
+  const seed = address.seed ?? address.incident
   const opened = openAndReport({
     ...options,
     scenario: 'exercise',
@@ -175,7 +175,7 @@ async function openExercise(address: PageAddress): Promise<void> {
   const hasIntroduction = (text.pages[0]?.blocks.en.length ?? 0) > 0
   if (address.shared !== null) await call('play', { speed: 1, mode: 'real' })
   // On a night, the scripts of the first step break something at their own time.
-  else if (!hasIntroduction && text.night === null) await call('turnTo', 1)
+  else if (!hasIntroduction && text.incident === null) await call('turnTo', 1)
 }
 
 /** Shows the cluster of the server that has sent this page. */
@@ -192,7 +192,7 @@ async function attach(): Promise<void> {
 }
 
 async function open(given: PageAddress): Promise<void> {
-  if (given.exercise !== null || given.night !== null)
+  if (given.exercise !== null || given.incident !== null)
     return openExercise(given).catch((error: unknown) => {
       useView.setState({ lost: reasonOf(error) })
       throw error
@@ -227,9 +227,9 @@ function placeLeft(address: PageAddress): Pick<OpenOptions, 'position'> {
   )
     return {}
   const lesson = lessonNamed(scenario)
-  const beat = lesson === undefined ? 1 : beatReached(lesson, useProgress.getState())
-  const step = lesson?.ends[beat - 1]
-  return beat === 1 || step === undefined ? {} : { position: { step } }
+  const lessonStep = lesson === undefined ? 1 : stepReached(lesson, useProgress.getState())
+  const step = lesson?.ends[lessonStep - 1]
+  return lessonStep === 1 || step === undefined ? {} : { position: { step } }
 }
 
 /** Explains why the address can't be opened, and opens the most similar scenario. */

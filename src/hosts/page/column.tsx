@@ -9,7 +9,7 @@ import { useIsBand } from '../../ui/architecture/use-is-band.ts'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/panels/index.ts'
 import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
-import { useHasNight, usePractice } from '../../ui/store/exercise.ts'
+import { useHasIncident, usePractice } from '../../ui/store/exercise.ts'
 import { comeBack, useFollowed } from '../../ui/store/lesson.ts'
 import { select, useSelection } from '../../ui/store/selection.ts'
 import { useShownView } from '../../ui/store/shown-view.ts'
@@ -21,14 +21,16 @@ import { Resizer } from './resizer.tsx'
 const LabColumn = lazy(() =>
   import('../../ui/column/lab-column.tsx').then((module) => ({ default: module.LabColumn })),
 )
-const Night = lazy(() =>
-  import('../../features/practice/ui/incident/index.tsx').then((module) => ({ default: module.Night })),
+const IncidentPanel = lazy(() =>
+  import('../../features/practice/ui/incident/index.tsx').then((module) => ({
+    default: module.IncidentPanel,
+  })),
 )
 const PastBar = lazy(() =>
   import('../../ui/timeline/past-bar.tsx').then((module) => ({ default: module.PastBar })),
 )
-const ActRow = lazy(() =>
-  import('../../ui/diagram/context-menu/act-row.tsx').then((module) => ({ default: module.ActRow })),
+const ActionRow = lazy(() =>
+  import('../../ui/diagram/context-menu/act-row.tsx').then((module) => ({ default: module.ActionRow })),
 )
 
 /** An embedded page without a lesson has this alone. */
@@ -58,7 +60,7 @@ function Content() {
   const inspector = panels.find(({ place }) => place === 'inspector')
   const challenge = useView((view) => view.lesson?.challenge)
   const practice = usePractice()
-  const hasNight = useHasNight()
+  const hasIncident = useHasIncident()
   if (isLooking && inspector !== undefined)
     return (
       <>
@@ -67,17 +69,17 @@ function Content() {
           <span aria-hidden="true">‹</span> {lesson === null ? app.backFromLook : app.backToLesson}
         </button>
         <Suspense fallback={null}>
-          <ActRow />
+          <ActionRow />
         </Suspense>
         <div className="column-look">
           <PanelBody panel={inspector} />
         </div>
       </>
     )
-  if (hasNight)
+  if (hasIncident)
     return (
       <Suspense fallback={null}>
-        <Night />
+        <IncidentPanel />
       </Suspense>
     )
   if (practice !== null)

@@ -27,7 +27,7 @@ function Open({ panel }: { readonly panel: Panel }) {
         <h2 id="dialog-title">{panel.title(texts)}</h2>
         <button
           type="button"
-          className="fold"
+          className="collapse-button"
           aria-label={texts.app.close}
           title={texts.app.close}
           onClick={() => openDialog(null)}

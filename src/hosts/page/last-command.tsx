@@ -13,13 +13,13 @@ import { fullLine, useTerminal } from '../../ui/store/terminal.ts'
 import { useView } from '../../ui/store/view.ts'
 
 /** The most lines of output. More would push the stage away, and the terminal shows everything. */
-const MOST_LINES = 8
-const MOST_IN_A_LINE = 2
+const MAX_LINES = 8
+const MAX_IN_A_LINE = 2
 /** The longest output that fits beside its command, in characters. */
-const MOST_BESIDE = 60
+const MAX_BESIDE = 60
 /** The most characters in a line, and for the larger text of a presentation. */
-const MOST_COLUMNS = 80
-const MOST_IN_CLASS = 50
+const MAX_COLUMNS = 80
+const MAX_IN_CLASS = 50
 
 const asLine = (line: string) => <span>{`${line}\n`}</span>
 
@@ -42,9 +42,9 @@ export function LastCommand() {
     .join('')
     .trimEnd()
   const lines = printed === '' ? [] : printed.split('\n')
-  const isWhole = isProof && (lines.length > 1 || printed.length > MOST_BESIDE)
+  const isWhole = isProof && (lines.length > 1 || printed.length > MAX_BESIDE)
   const isTabular = isTable(printed)
-  const room = { lines: MOST_LINES, columns: present ? MOST_IN_CLASS : MOST_COLUMNS }
+  const room = { lines: MAX_LINES, columns: present ? MAX_IN_CLASS : MAX_COLUMNS }
   return (
     <section className={`last-command${isWhole ? ' is-whole' : ''}`} aria-label={texts.typed}>
       <b>{texts.you}</b>
@@ -58,7 +58,7 @@ export function LastCommand() {
           {command.sign} <WholeWords>{fullLine(command)}</WholeWords>
         </code>
         {/* A table on one line would say nothing. */}
-        {lines.length > 0 && lines.length <= MOST_IN_A_LINE && !isWhole && !isTabular ? (
+        {lines.length > 0 && lines.length <= MAX_IN_A_LINE && !isWhole && !isTabular ? (
           <code className="printed">{lines.join(' · ')}</code>
         ) : null}
         {isTabular && !isWhole ? <span className="printed">{texts.rows(lines.length - 1)}</span> : null}

@@ -12,14 +12,14 @@ import { CONTENT_OPENAPI_2, encodeOpenapi2, OPENAPI_2_SENT } from './protobuf/op
 
 export const CONTENT_YAML = 'application/yaml'
 
-const MOST_UNREAD_BYTES = 16 * 1024 * 1024
+const MAX_UNREAD_BYTES = 16 * 1024 * 1024
 
 /**
  * Ends an endless answer whose client has stopped reading, before it fills the memory. The client of a watch lists again, as upstream.
  * @param first the bytes with which the answer began
  */
 export function endIfUnread(response: ServerResponse, first = 0): void {
-  if (response.writableLength > first + MOST_UNREAD_BYTES) response.destroy()
+  if (response.writableLength > first + MAX_UNREAD_BYTES) response.destroy()
 }
 
 export type Format = typeof CONTENT_JSON | typeof CONTENT_YAML | typeof CONTENT_OPENAPI_2
@@ -101,7 +101,7 @@ export function writerFor(
       if (method === 'HEAD') response.end()
       else response.flushHeaders()
     },
-    told(event) {
+    onWatchEvent(event) {
       if (response.destroyed || response.writableEnded) return
       response.write(`${asJson(event)}\n`)
       endIfUnread(response)

@@ -17,5 +17,5 @@ test('a clock that is late takes a request at once, and does not simulate first'
   await pause(30)
   const { now } = cluster
   expect(now).toBeGreaterThan(begun)
-  expect(clock.act(() => cluster.now)).toBe(now)
+  expect(clock.perform(() => cluster.now)).toBe(now)
 })

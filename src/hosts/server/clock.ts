@@ -8,7 +8,7 @@ import type { Cluster } from './cluster.ts'
 const BUSY_MILLIS = 1
 const IDLE_MILLIS = 20
 /** The longest delay that is made up for. After a longer one, the cluster continues from its old time. */
-const MOST_BEHIND_MILLIS = 60_000
+const MAX_BEHIND_MILLIS = 60_000
 /** The simulation works at most this long without a break, so that the server can accept requests. */
 const SLICE_MILLIS = 25
 
@@ -84,10 +84,10 @@ export class ServerClock {
   }
 
   /** Runs an action at the present moment. While the clock is paused, advances time until the answer is there. */
-  act<T>(deed: () => T): T {
+  perform<T>(action: () => T): T {
     // A busy clock catches up all the time. If each request waited for a slice of its own, clients would have to take turns.
     if (!this.isBusy) this.catchUp()
-    const result = this.done(deed)
+    const result = this.done(action)
     if (this.isStanding) this.guard(() => this.cluster.answerAll())
     else this.schedule()
     return result
@@ -119,7 +119,7 @@ export class ServerClock {
     const perMilli = 1_000 * (isCalling ? Math.min(this.speed, 1) : this.speed)
     const late = isCalling ? 0 : this.behind
     const target =
-      this.cluster.now + Math.round(Math.min(late + passed * perMilli, MOST_BEHIND_MILLIS * perMilli))
+      this.cluster.now + Math.round(Math.min(late + passed * perMilli, MAX_BEHIND_MILLIS * perMilli))
     this.move(target)
     this.behind += target - this.cluster.now - late
   }

@@ -17,7 +17,7 @@ export type StreamPart = Omit<StreamMessage, 'type' | 'id' | 'stdin'>
 export interface Listener {
   /** Called once. For a watch this is only the response's head. */
   answered(response: HttpResponse): void
-  told(event: WatchEvent): void
+  onWatchEvent(event: WatchEvent): void
   /** Called with the output of a command in a container, or of a followed log. The last part contains the exit code or an error. */
   streamed(part: StreamPart): void
   ended(): void
@@ -45,7 +45,7 @@ export class Cluster {
   readonly session: Session
   private readonly exchanges = new Map<number, Exchange>()
   /** Callbacks for the answers of Pods, by the `seq` of the command. */
-  private readonly visitors = new Map<number, (answer: NetworkAnswer) => void>()
+  private readonly forwarded = new Map<number, (answer: NetworkAnswer) => void>()
   /** Calls of the cluster to real programs, with the commands that led to them, both by `seq`. */
   private readonly calls = new Map<number, number>()
   private callProgram: CallProgram = () => {}
@@ -64,7 +64,7 @@ export class Cluster {
 
   /** True while a client waits for an answer. An open watch has already been answered. */
   get isAsked(): boolean {
-    if (this.visitors.size > 0) return true
+    if (this.forwarded.size > 0) return true
     for (const { isAnswered } of this.exchanges.values()) if (!isAnswered) return true
     return false
   }
@@ -77,19 +77,19 @@ export class Cluster {
   /** From now on the cluster can call real programs on this computer. */
   reachPrograms(call: CallProgram): void {
     this.callProgram = call
-    this.session.act({ do: 'reach-programs' })
+    this.session.perform({ do: 'reach-programs' })
   }
 
   /** Sends a request. Returns its id for `hangUp` and `passInput`. */
   ask(request: OutsideRequest, listener: Listener): number {
-    const id = Number(this.session.act({ do: 'request', ...request }))
+    const id = Number(this.session.perform({ do: 'request', ...request }))
     this.exchanges.set(id, { listener, isAnswered: false, isEndless: request.method === 'GET' })
     return id
   }
 
   /** Sends a request to a port of a Pod. */
-  visit(request: ForwardedRequest, answered: (answer: NetworkAnswer) => void): void {
-    this.visitors.set(Number(this.session.act({ do: 'forward', ...request })), answered)
+  forward(request: ForwardedRequest, answered: (answer: NetworkAnswer) => void): void {
+    this.forwarded.set(Number(this.session.perform({ do: 'forward', ...request })), answered)
   }
 
   /** True if the request may still get more data. */
@@ -111,11 +111,11 @@ export class Cluster {
     const exchange = this.exchanges.get(id)
     if (exchange === undefined) return
     exchange.isAnswered = false
-    this.session.act({ do: 'pass-input', request: id, stdin })
+    this.session.perform({ do: 'pass-input', request: id, stdin })
   }
 
   hangUp(id: number): void {
-    if (this.exchanges.delete(id)) this.session.act({ do: 'hang-up', request: id })
+    if (this.exchanges.delete(id)) this.session.perform({ do: 'hang-up', request: id })
   }
 
   /**
@@ -139,7 +139,7 @@ export class Cluster {
   /** Advances time until all requests have an answer, and all watches their first events. */
   answerAll(): void {
     const limit = this.now + LONGEST_ANSWER_MICROS
-    while ((this.canAnswer || this.isTelling()) && this.now < limit) {
+    while ((this.canAnswer || this.hasWatchEventInFlight()) && this.now < limit) {
       this.moveTo(limit, () => {
         this.pass()
         return !this.canAnswer
@@ -152,11 +152,11 @@ export class Cluster {
     if (this.calls.size === 0) return this.isAsked
     const held = new Set(this.calls.values())
     for (const [id, { isAnswered }] of this.exchanges) if (!isAnswered && !held.has(id)) return true
-    return this.visitors.size > 0
+    return this.forwarded.size > 0
   }
 
   /** True if a watch event is on its way to a program outside. */
-  private isTelling(): boolean {
+  private hasWatchEventInFlight(): boolean {
     const { kernel } = this.session.branch
     return kernel.pending().some(({ to, type }) => to === 'kubectl' && type === 'watch')
   }
@@ -177,20 +177,20 @@ export class Cluster {
     this.calls.set(call, origin?.seq ?? 0)
     this.callProgram(request as NetworkRequest, (answer) => {
       this.calls.delete(call)
-      this.session.act({ do: 'answer-call', call, answer })
+      this.session.perform({ do: 'answer-call', call, answer })
     })
   }
 
   private tell({ command, part, content }: RecordedEvent & { readonly type: 'passed-on' }): void {
     if (part === 'network') {
-      this.visitors.get(command)?.(content as NetworkAnswer)
-      this.visitors.delete(command)
+      this.forwarded.get(command)?.(content as NetworkAnswer)
+      this.forwarded.delete(command)
       return
     }
     const exchange = this.exchanges.get(command)
     if (exchange === undefined) return
     const { listener } = exchange
-    if (part === 'watch-event') return listener.told(content as WatchEvent)
+    if (part === 'watch-event') return listener.onWatchEvent(content as WatchEvent)
     if (part === 'stream') {
       const { prompt, ...rest } = content as StreamPart
       const isOver = rest.exitCode !== undefined || rest.error !== undefined

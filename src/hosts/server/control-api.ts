@@ -60,8 +60,12 @@ export async function serveControl(
       const [kind = '', namespace = '', name = ''] = ['kind', 'namespace', 'name'].map(
         (member) => searchParams.get(member) ?? '',
       )
-      const told = explain(controlled.host.session, { kind, namespace, name })
-      return send(response, told === null ? 404 : 200, `${told ?? `there has been no ${kind} ${name}`}\n`)
+      const explanation = explain(controlled.host.session, { kind, namespace, name })
+      return send(
+        response,
+        explanation === null ? 404 : 200,
+        `${explanation ?? `there has been no ${kind} ${name}`}\n`,
+      )
     }
     const answer = await answerTo(controlled, `${request.method} ${pathname}`, () => jsonOf(request))
     if (answer === undefined)
@@ -95,24 +99,24 @@ async function answerTo(
     case 'POST /faults': {
       // The host checks the body.
       const spec = (await body()) as FaultSpec
-      return clock.act(() => host.call('fault', [spec]))
+      return clock.perform(() => host.call('fault', [spec]))
     }
     case 'POST /acts':
-      return actIn(host, clock, await body())
+      return performIn(host, clock, await body())
   }
   const [, id] = /^DELETE \/faults\/([^/]+)$/.exec(order) ?? []
   if (id === undefined) return undefined
-  clock.act(() => host.call('heal', [id]))
+  clock.perform(() => host.call('heal', [id]))
   return { id }
 }
 
 /** An act of somebody at an attached page. */
-function actIn(host: SessionHost, clock: ServerClock, body: unknown): RemoteAnswer {
+function performIn(host: SessionHost, clock: ServerClock, body: unknown): RemoteAnswer {
   const { success, data } = readersCommand.safeParse(body)
   if (!success || hasProtoMember(body))
     throw new CommandError('BadArguments', 'acts: expected a command of a session')
-  return clock.act(() => {
-    const result = host.session.act(data as SessionCommand)
+  return clock.perform(() => {
+    const result = host.session.perform(data as SessionCommand)
     return { result, at: host.session.branch.commands.at(-1)?.at ?? 0 }
   })
 }

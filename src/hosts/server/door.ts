@@ -8,7 +8,7 @@ const FAREWELL_MILLIS = 500
 /** Go's clients keep idle connections for 90 s. If the server closed one first, the next request on it would be lost. */
 const IDLE_MILLIS = 120_000
 
-export class Door {
+export class Listener {
   private readonly server: Server
   /** Sockets that no longer speak HTTP. The server doesn't close them. */
   private readonly upgraded = new Set<Duplex>()

@@ -20,18 +20,18 @@ export function sendHistory(
   response.writeHead(200, { 'content-type': 'application/x-ndjson', 'cache-control': 'no-store' })
   response.write(`${JSON.stringify(options)}\n`)
   let { length: sent } = session.branch.commands
-  let told = 0
+  let reported = 0
   const tell = (commands: readonly StampedCommand[]): void => {
     const { kernel, head } = session.branch
     const isSettled = (kernel.nextAt() ?? Number.POSITIVE_INFINITY) > head
     const until = isSettled ? head + 1 : head
-    if (until === told && commands.length === 0) return
-    told = until
+    if (until === reported && commands.length === 0) return
+    reported = until
     const { speed, paused } = clock.state
     const news: HistoryNews = { until, speed: paused ? 0 : speed, commands }
     response.write(`${JSON.stringify(news)}\n`)
   }
-  tell(session.deeds)
+  tell(session.actions)
   const { writableLength: first } = response
   const timer = setInterval(() => {
     const { commands } = session.branch

@@ -46,9 +46,9 @@ export async function serveKubernetes(
   // Clients that keep answers would take old ones for new, as the cluster's clock may be ahead of theirs.
   response.setHeader('cache-control', 'no-cache, private')
   response.setHeader('date', new Date(formatTime(clock.state.now)).toUTCString())
-  const id = clock.act(() => cluster.ask(asked, writerFor(request, response, format, authority)))
+  const id = clock.perform(() => cluster.ask(asked, writerFor(request, response, format, authority)))
   response.once('close', () => {
-    if (cluster.isOpen(id)) clock.act(() => cluster.hangUp(id))
+    if (cluster.isOpen(id)) clock.perform(() => cluster.hangUp(id))
   })
 }
 

@@ -257,9 +257,9 @@ async function create(name: string, query = ''): Promise<object> {
   return { status, ...JSON.parse(text) }
 }
 
-test('a webhook on this computer judges and changes objects', async () => {
+test('a webhook on this computer checks and changes objects', async () => {
   const { url, caBundle, asked } = program
-  const endJudging = await configure(server, 'validating', {
+  const endValidation = await configure(server, 'validating', {
     clientConfig: { url: `${url}/judge`, caBundle },
   })
   const message = 'admission webhook "hook.example.com" denied the request: bad names are bad'
@@ -273,7 +273,7 @@ test('a webhook on this computer judges and changes objects', async () => {
     ...{ operation: 'DELETE', object: null, oldObject: { metadata: { name: 'spared' } } },
     options: { kind: 'DeleteOptions', propagationPolicy: 'Background' },
   })
-  await endJudging()
+  await endValidation()
   const endChanging = await configure(server, 'mutating', {
     clientConfig: { url: `${url}/change`, caBundle },
   })
@@ -355,7 +355,7 @@ async function attach(): Promise<SessionHost> {
 }
 
 function names({ session: { branch } }: SessionHost): string[] {
-  const objects = branch.folds.objects.at(branch.recording.length)
+  const objects = branch.projections.objects.at(branch.recording.length)
   return [...objects.keys()].filter((key) => key.startsWith('/registry/configmaps/default/'))
 }
 
@@ -373,8 +373,8 @@ test('an attached session repeats what others do, event by event, and what it do
   })
   await vi.waitFor(() => {
     page.call('seek', [{ end: 'head' }])
-    const told = page.call('log', []).map(({ text }) => text.en)
-    expect(told.at(-1)).toBe('A client created ConfigMap after')
+    const reported = page.call('log', []).map(({ text }) => text.en)
+    expect(reported.at(-1)).toBe('A client created ConfigMap after')
   })
   expect(() => page.call('replayWithout', [page.call('log', []).at(-1)?.seq ?? 0])).toThrow(
     /only one history/,

@@ -13,7 +13,7 @@ import { sendStatus } from './answers.ts'
 import { ServerClock } from './clock.ts'
 import { Cluster } from './cluster.ts'
 import { PAGE, serveControl } from './control-api.ts'
-import { Door } from './door.ts'
+import { Listener } from './door.ts'
 import type { Served } from './kubernetes-api.ts'
 import { serveKubernetes } from './kubernetes-api.ts'
 import { refusalOf } from './loopback.ts'
@@ -66,7 +66,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const closing = new AbortController()
   cluster.reachPrograms((asked, answered) => {
     void callProgram(asked, secured?.authority, closing.signal).then((answer) => {
-      if (!closing.signal.aborted) clock.act(() => answered(answer))
+      if (!closing.signal.aborted) clock.perform(() => answered(answer))
     })
   })
   // The cluster has come up within no time of its own, and now catches up with the clock on the wall.
@@ -89,16 +89,16 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     return secured === null ? kubernetes(request, response) : notHere(response)
   }
   const upgrades = new Upgrades(served)
-  const plain = new Door(createServer(answering(beside)), secured === null ? upgrades : null)
+  const plain = new Listener(createServer(answering(beside)), secured === null ? upgrades : null)
   const api =
-    secured === null ? plain : new Door(createTlsServer(secured.options, answering(kubernetes)), upgrades)
-  const doors = new Set([api, plain])
+    secured === null ? plain : new Listener(createTlsServer(secured.options, answering(kubernetes)), upgrades)
+  const listeners = new Set([api, plain])
   try {
     await api.open(port, tls?.address ?? LOOPBACK)
     if (plain !== api) await plain.open(0, LOOPBACK)
   } catch (error) {
     clock.end()
-    for (const door of doors) void door.close()
+    for (const listener of listeners) void listener.close()
     throw error
   }
   const closed = new Promise<void>((resolve, reject) => {
@@ -106,7 +106,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
       clock.end()
       closing.abort()
       cluster.endAll()
-      void Promise.all([...doors].map((door) => door.close())).then(() =>
+      void Promise.all([...listeners].map((listener) => listener.close())).then(() =>
         failure === undefined ? resolve() : reject(failure),
       )
     }

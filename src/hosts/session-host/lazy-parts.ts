@@ -3,14 +3,14 @@
 
 import { loadAllCode } from './lazy-code.ts'
 
-export type Later = Awaited<ReturnType<typeof loadLater>>
+export type LazyParts = Awaited<ReturnType<typeof loadLazyParts>>
 
-export async function loadLater() {
+export async function loadLazyParts() {
   const [
     log,
     hints,
     diagnosis,
-    trials,
+    benchmarks,
     sequence,
     inspector,
     state,
@@ -44,7 +44,7 @@ export async function loadLater() {
     lineHint: hints.lineHint,
     hintFor: hints.hintFor,
     diagnose: diagnosis.diagnoseAtCursor,
-    trialsOf: trials.trialsOf,
+    benchmarksOf: benchmarks.benchmarksOf,
     sequenceOf: sequence.sequenceOf,
     inspect: inspector.inspect,
     clusterState: state.clusterState,

@@ -21,7 +21,7 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'log',
   'forecast',
   'logView',
-  'trials',
+  'benchmarks',
   'diagnose',
   'sequence',
   'digest',

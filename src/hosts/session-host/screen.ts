@@ -2,30 +2,30 @@
 // by identity: an unchanged entry is the same object.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
-import { beatsOf, beatText } from '../../features/lessons/model/beats.ts'
+import { lessonStepsOf, lessonStepText } from '../../features/lessons/model/beats.ts'
 import type { Lesson } from '../../features/lessons/model/lesson.ts'
 import type { Practice } from '../../features/practice/model/practice.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import { asTyped } from '../../session/commands/typed-line.ts'
-import { actLabel, branchLabel, shortLabel, targetOf } from '../../session/frames/act-labels.ts'
+import { actionLabel, branchLabel, shortLabel, targetOf } from '../../session/frames/act-labels.ts'
 import type { checksAt as Checks } from '../../session/frames/checks-at.ts'
 import { FleetScreen } from '../../session/frames/fleet-screen.ts'
 import type { Branch } from '../../session/history/branch.ts'
 import { recordingView } from '../../session/history/kept-events.ts'
-import { MOST_CARDS } from '../../session/history/scale.ts'
+import { MAX_CARDS } from '../../session/history/scale.ts'
 import { sharedUntil } from '../../session/history/shared-until.ts'
 import { milestonesBySeq } from '../../session/inspector/milestone-names.ts'
 import { rowAt } from '../../session/inspector/row-at.ts'
 import type { Player } from '../../session/playback/player.ts'
 import { watchLabel } from '../../session/pod-creation/messages.ts'
-import { teachesSteps } from '../../session/pod-creation/teaches-steps.ts'
+import { teachesCreationSteps } from '../../session/pod-creation/teaches-steps.ts'
 import { factsOf } from '../../session/projections/facts.ts'
 import { fleetViews } from '../../session/projections/fleet-views.ts'
 import type { ViewName } from '../../session/projections/index.ts'
 import { views } from '../../session/projections/index.ts'
-import { legWords } from '../../session/projections/leg-words.ts'
-import type { Picture } from '../../session/projections/picture.ts'
+import { hopWords } from '../../session/projections/leg-words.ts'
+import type { StageState } from '../../session/projections/picture.ts'
 import { change } from '../../session/projections/picture.ts'
 import type { Row } from '../../session/projections/rows.ts'
 import type { Table } from '../../session/projections/tables.ts'
@@ -69,7 +69,7 @@ export class Screen {
   private readonly lesson: Lesson
   private readonly practice: Practice | null
   private taught: LessonView | null | undefined
-  private shown: Picture | null = null
+  private shown: StageState | null = null
   private fleet: FleetScreen | null = null
   private focused: FleetFocus = { nodes: [], pods: [] }
   private readonly sent = new Map<string, string>()
@@ -114,7 +114,7 @@ export class Screen {
     const stage = withCounters(session.branch.stage.at(length), session.branch.recording.noiseIn(length))
     const clock = {
       ...player.clock(),
-      beatMillis: this.lesson.millis,
+      stepMillis: this.lesson.millis,
       ...(this.lesson.moving ? { playing: true } : {}),
     }
     const patch = this.patch(stage)
@@ -145,8 +145,8 @@ export class Screen {
     this.fleet?.look(focus)
   }
 
-  private patch(stage: Picture): Pick<Frame, 'stage' | 'fleet'> {
-    if (this.session.scenario.topology.nodes <= MOST_CARDS) return { stage: patchStage(this.shown, stage) }
+  private patch(stage: StageState): Pick<Frame, 'stage' | 'fleet'> {
+    if (this.session.scenario.topology.nodes <= MAX_CARDS) return { stage: patchStage(this.shown, stage) }
     if (this.fleet === null) {
       this.fleet = new FleetScreen(stage)
       this.fleet.look(this.focused)
@@ -183,7 +183,7 @@ export class Screen {
     if (isLater) return {}
     const changed: Record<string, unknown> = {}
     for (const name of Object.keys(views) as ViewName[]) {
-      const state = this.session.branch.folds[name].at(length)
+      const state = this.session.branch.projections[name].at(length)
       if (this.viewed.get(name) === state) continue
       this.viewed.set(name, state)
       changed[name] = this.shownView(name, state)
@@ -234,7 +234,7 @@ export class Screen {
 
   private wordsOf(event: Delivery): Flight['words'] {
     const { requestOf } = this.session.branch.recording
-    const words = wordsOfMessages.get(event) ?? legWords(event, factsOf(event, requestOf))
+    const words = wordsOfMessages.get(event) ?? hopWords(event, factsOf(event, requestOf))
     wordsOfMessages.set(event, words)
     return words
   }
@@ -313,8 +313,8 @@ export class Screen {
       if (at !== undefined && at <= head)
         marks.push({ at, kind: 'chapter', id: chapter.id, seq: first?.seq ?? 0, label: named(chapter.id) })
     }
-    for (const { at, command } of this.session.deeds) {
-      const label = command.do === 'chapter' ? null : actLabel(command, branch)
+    for (const { at, command } of this.session.actions) {
+      const label = command.do === 'chapter' ? null : actionLabel(command, branch)
       if (label === null) continue
       const kind = command.do === 'fault' || command.do === 'heal' ? command.do : 'command'
       const target = targetOf(command, branch)
@@ -397,7 +397,7 @@ function laterOf(order: readonly string[], a: string | undefined, b: string | un
   return order.indexOf(a) >= order.indexOf(b) ? a : b
 }
 
-const withCounters = (stage: Picture, hidden: number): Picture =>
+const withCounters = (stage: StageState, hidden: number): StageState =>
   stage.counters.get('hidden') === hidden
     ? stage
     : change(stage, 'counters', stage.counters.put('hidden', hidden))
@@ -408,7 +408,7 @@ const TABLES = [
   'members',
   'nodes',
   'pods',
-  'berths',
+  'podSlots',
   'workloads',
   'watches',
   'requests',
@@ -418,7 +418,7 @@ const TABLES = [
   'counters',
 ] as const
 
-function patchStage(before: Picture | null, after: Picture): StagePatch {
+function patchStage(before: StageState | null, after: StageState): StagePatch {
   const patch: Record<string, TablePatch<unknown>> = {}
   for (const name of TABLES) {
     const now: Table<unknown> = after[name]
@@ -449,8 +449,8 @@ export function scenarioView({ scenario, seed }: Pick<Session, 'scenario' | 'see
         questions: chapter.questions,
       }
     }),
-    beats: beatsOf(scenario).map((beat) => beatText(scenario, beat)),
-    teachesSteps: teachesSteps(scenario),
+    steps: lessonStepsOf(scenario).map((step) => lessonStepText(scenario, step)),
+    teachesCreationSteps: teachesCreationSteps(scenario),
     recap: scenario.recap,
     advice: scenario.advice,
     challenges: scenario.challenges.map(({ id, title, compare, goal, broken = null, within }) => {

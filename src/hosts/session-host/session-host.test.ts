@@ -126,19 +126,19 @@ test.each([
       return host
     }
     const reader = await openedAt()
-    const { beats } = scenarioView(reader.session)
+    const { steps } = scenarioView(reader.session)
     for (const number of numbers) {
-      while (reader.frame()?.lesson?.beat !== number) {
+      while (reader.frame()?.lesson?.step !== number) {
         // He reads for a while, and the host uses the time, piece by piece.
         let asked = 0
         while (!reader.rehearse(() => ++asked % 500 === 0));
         reader.call('next', [])
       }
       if (reader.playing) reader.call('next', [])
-      const { id, milestones } = beats[number - 1] ?? { id: '', milestones: [] }
+      const { id, milestones } = steps[number - 1] ?? { id: '', milestones: [] }
       const step = milestones.at(-1) ?? id
       const other = await openedAt({ step })
-      expect(other.frame()?.lesson?.beat, step).toBe(number)
+      expect(other.frame()?.lesson?.step, step).toBe(number)
       expect(other.session.cursor, step).toBe(reader.session.cursor)
       expect(podsOf(other), step).toEqual(podsOf(reader))
     }
@@ -149,7 +149,7 @@ const podsOf = ({ session }: SessionHost): readonly unknown[] => [
   ...session.branch.stage.at(session.length).pods.values(),
 ]
 
-test('while the words of a beat stand, no time passes for the cluster', async () => {
+test('while the words of a step stand, no time passes for the cluster', async () => {
   const host = new SessionHost()
   await host.prepare('open', [{ scenario: 'pod-creation' }])
   host.call('open', [{ scenario: 'pod-creation' }])

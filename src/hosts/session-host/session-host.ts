@@ -13,7 +13,7 @@ import { SimulationFailure } from '../../kernel/simulation-failure.ts'
 import { AttachedHistory } from '../../session/attached/attached-history.ts'
 import { catchUp } from '../../session/attached/catch-up.ts'
 import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
-import { ActsElsewhere } from '../../session/attached/remote-cluster.ts'
+import { RemoteActionError } from '../../session/attached/remote-cluster.ts'
 import { CommandError } from '../../session/commands/commands.ts'
 import { faultCatalogue } from '../../session/commands/fault-plans.ts'
 import type { Scale } from '../../session/history/scale.ts'
@@ -46,8 +46,8 @@ import {
   scenarioSummaries,
 } from './built-in-scenarios.ts'
 import { lazyCode, loadCodeFor } from './lazy-code.ts'
-import type { Later } from './lazy-parts.ts'
-import { loadLater } from './lazy-parts.ts'
+import type { LazyParts } from './lazy-parts.ts'
+import { loadLazyParts } from './lazy-parts.ts'
 import { readsExercises } from './questions.ts'
 import { Screen, scenarioView } from './screen.ts'
 
@@ -80,20 +80,20 @@ export class SessionHost {
   private readonly remote: RemoteCluster | null
   private attached: Attached | null = null
   private current: Opened | null = null
-  private loaded: Later | null = null
+  private loaded: LazyParts | null = null
   private reader: typeof OpenExercise | null = null
   private packer: typeof PackedLink | null = null
   private readonly handlers: Handlers = {
     open: (options) => this.open(options),
     scenarios: () => scenarioSummaries(),
     catalogue: () => faultCatalogue(),
-    checks: () => this.later.checkEntries,
+    checks: () => this.lazy.checkEntries,
     kinds: () =>
       KINDS.all.map((one) => ({ kind: one.kind, names: [one.resource, one.singular, ...one.shortNames] })),
     next: () => this.taught((lesson) => lesson.next()),
     back: () => this.taught((lesson) => lesson.back()),
     challenge: (id) => this.taught((lesson) => lesson.take(id)),
-    beat: (number) => this.taught((lesson) => lesson.goTo(number)),
+    goToStep: (number) => this.taught((lesson) => lesson.goTo(number)),
     play: ({ speed, mode }) => this.done(() => this.byHand.player.play(speed, mode)),
     replaySlowly: (at) => this.done(() => this.replaySlowly(at)),
     pause: () => this.done(() => this.opened.player.pause()),
@@ -106,41 +106,44 @@ export class SessionHost {
     seek: (position) => this.seek(position),
     runChapter: () => this.done(() => this.opened.session.runChapter()),
     answer: ({ question, option }) => this.answer(question, option),
-    kubectl: (options) => runLine({ ...this.acting, keepsRunning: this.opened.practice !== null }, options),
+    kubectl: (options) =>
+      runLine({ ...this.actionTarget, keepsRunning: this.opened.practice !== null }, options),
     course: (files) => this.exercises.readCourse(new Map(Object.entries(files))),
     exercise: (files) =>
       this.exercises.showExercise(this.exercises.readExercise(new Map(Object.entries(files)))),
-    chooseIncident: (request) => this.exercises.chooseNight(request),
-    makeIncident: (request) => this.exercises.makeNight(request, request.folders),
+    chooseIncident: (request) => this.exercises.chooseIncident(request),
+    makeIncident: (request) => this.exercises.makeIncident(request, request.folders),
     linesOf: (shared) => this.exercises.linesIn(shared),
     turnTo: (page) => this.practised((practice) => practice.turnTo(page)) ?? null,
-    check: ({ trial }) => this.practised((practice) => practice.check(trial)),
+    check: ({ dryRun }) => this.practised((practice) => practice.check(dryRun)),
     objection: () => this.practice.objection(),
-    hint: () => this.later.lineHint(this.opened.session, this.opened.practice?.shownTexts ?? null),
+    hint: () => this.lazy.lineHint(this.opened.session, this.opened.practice?.shownTexts ?? null),
     skipWait: () => this.practised((practice) => practice.skipWait()) ?? null,
-    fault: (spec) => ({ id: this.acting.session.fault(spec) }),
-    heal: (id) => this.done(() => this.acting.session.act({ do: 'heal', id })),
-    addNode: () => ({ name: String(this.acting.session.act({ do: 'add-node' })) }),
-    sendRequests: (spec) => this.done(() => this.acting.session.act({ do: 'send-requests', ...spec })),
-    stopRequests: (service) => this.done(() => this.acting.session.act({ do: 'stop-requests', service })),
-    state: () => this.later.clusterState(this.opened.session, this.opened.lesson.view()),
+    fault: (spec) => ({ id: this.actionTarget.session.fault(spec) }),
+    heal: (id) => this.done(() => this.actionTarget.session.perform({ do: 'heal', id })),
+    addNode: () => ({ name: String(this.actionTarget.session.perform({ do: 'add-node' })) }),
+    sendRequests: (spec) =>
+      this.done(() => this.actionTarget.session.perform({ do: 'send-requests', ...spec })),
+    stopRequests: (service) =>
+      this.done(() => this.actionTarget.session.perform({ do: 'stop-requests', service })),
+    state: () => this.lazy.clusterState(this.opened.session, this.opened.lesson.view()),
     events: (query) => queryRows(this.opened.session, query),
     focus: (focus) => this.done(() => this.opened.screen.focus(focus)),
     follow: (options) => this.done(() => this.opened.player.follower.follow(options)),
     skipRest: () => this.done(() => this.opened.player.pacer.skipRest()),
-    inspect: (subject) => this.later.inspect(this.opened.session, subject, this.later.hintFor),
-    log: () => this.later.log(this.opened.session),
-    forecast: () => this.later.forecast(this.opened.session),
-    logView: () => this.later.logView(this.opened.session),
+    inspect: (subject) => this.lazy.inspect(this.opened.session, subject, this.lazy.hintFor),
+    log: () => this.lazy.log(this.opened.session),
+    forecast: () => this.lazy.forecast(this.opened.session),
+    logView: () => this.lazy.logView(this.opened.session),
     replayWithout: (seq) =>
-      this.moved((session) => this.later.replayWithout(session, seq, this.opened.practice !== null)),
-    diagnose: () => this.later.diagnose(this.opened.session),
-    trials: () => this.later.trialsOf(this.opened.session),
-    sequence: () => this.later.sequenceOf(this.opened.session, this.opened.lesson),
+      this.moved((session) => this.lazy.replayWithout(session, seq, this.opened.practice !== null)),
+    diagnose: () => this.lazy.diagnose(this.opened.session),
+    benchmarks: () => this.lazy.benchmarksOf(this.opened.session),
+    sequence: () => this.lazy.sequenceOf(this.opened.session, this.opened.lesson),
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),
-    switchBranch: (id) => this.moved(() => this.acting.session.switchBranch(id)),
+    switchBranch: (id) => this.moved(() => this.actionTarget.session.switchBranch(id)),
     share: () => this.checkedLink(),
-    export: (format) => this.later.exportAs(this.opened.session, format),
+    export: (format) => this.lazy.exportAs(this.opened.session, format),
   }
 
   /**
@@ -161,7 +164,7 @@ export class SessionHost {
   /** Loads the code and the scenarios for a call. Await it before `call`. The arguments are not checked yet. */
   async prepare(name: string, args: readonly unknown[]): Promise<void> {
     if (name === 'scenarios') await loadScenarios()
-    if (!isPlain(name, args)) this.loaded ??= await loadLater()
+    if (!isPlain(name, args)) this.loaded ??= await loadLazyParts()
     if (readsExercises(name) || hasExercise(args))
       this.reader ??= await import('../../features/practice/model/open-exercise.ts')
     if (name === 'share' || hasPacked(args[0]))
@@ -213,7 +216,7 @@ export class SessionHost {
 
   /** Throws errors that `errorOf` can convert. */
   call<Name extends CallName>(name: Name, args: CallArguments<Name>): CallAnswer<Name> {
-    if (!isPlain(name, args)) this.later.checkCall(name, args)
+    if (!isPlain(name, args)) this.lazy.checkCall(name, args)
     try {
       return this.handlers[name](...args)
     } catch (error) {
@@ -227,8 +230,8 @@ export class SessionHost {
     try {
       return this.call(name, args)
     } catch (error) {
-      if (!(error instanceof ActsElsewhere) || this.remote === null) throw error
-      await this.session.attached?.answered(await this.remote.act(error.command))
+      if (!(error instanceof RemoteActionError) || this.remote === null) throw error
+      await this.session.attached?.answered(await this.remote.perform(error.command))
       return this.call(name, args)
     }
   }
@@ -290,7 +293,7 @@ export class SessionHost {
   }
 
   private readLink(text: string): SharedSession {
-    return (hasPacked({ shared: text }) ? this.packer : null)?.readPacked(text) ?? this.later.readShared(text)
+    return (hasPacked({ shared: text }) ? this.packer : null)?.readPacked(text) ?? this.lazy.readShared(text)
   }
 
   private get exercises(): typeof OpenExercise {
@@ -299,8 +302,8 @@ export class SessionHost {
   }
 
   /** Acts in the exercise. The cluster's time then runs on, at the pace of a real one. */
-  private practised<T>(act: (practice: Practice) => T): T {
-    const result = act(this.practice)
+  private practised<T>(action: (practice: Practice) => T): T {
+    const result = action(this.practice)
     const { player } = this.opened
     player.moved()
     player.play(1, 'real')
@@ -314,7 +317,7 @@ export class SessionHost {
     return practice
   }
 
-  private get later(): Later {
+  private get lazy(): LazyParts {
     if (this.loaded === null) throw new Error('await prepare before this call')
     return this.loaded
   }
@@ -326,7 +329,7 @@ export class SessionHost {
   }
 
   /** An action ends a replay first, so it happens in the present and makes no branch. */
-  private get acting(): Opened {
+  private get actionTarget(): Opened {
     const { player } = this.opened
     player.endReplay()
     player.catchUp()
@@ -338,10 +341,10 @@ export class SessionHost {
     else this.byHand.player.beginReplay(at)
   }
 
-  private taught(act: (lesson: Lesson) => void): null {
+  private taught(action: (lesson: Lesson) => void): null {
     const { lesson, player } = this.opened
     player.endReplay()
-    act(lesson)
+    action(lesson)
     player.moved()
     return null
   }
@@ -356,14 +359,14 @@ export class SessionHost {
     return null
   }
 
-  private done(act: () => unknown): null {
-    act()
+  private done(action: () => unknown): null {
+    action()
     return null
   }
 
-  private moved(act: (session: Session) => void): null {
+  private moved(action: (session: Session) => void): null {
     const { session, player } = this.byHand
-    act(session)
+    action(session)
     player.moved()
     return null
   }
@@ -374,13 +377,13 @@ export class SessionHost {
     const { attached } = this
     const options = attached?.options ?? wanted
     const shared = options.shared === undefined ? null : this.readLink(options.shared)
-    const { file, startTime, images: told } = shared ?? options
+    const { file, startTime, images: imageOverrides } = shared ?? options
     const own =
-      file === undefined ? findScenario(shared?.scenario ?? options.scenario) : this.later.parseScenario(file)
+      file === undefined ? findScenario(shared?.scenario ?? options.scenario) : this.lazy.parseScenario(file)
     const { topology } = own
     const scenario = wantedScenario(own, {
       size: { ...options, ...shared },
-      images: told === undefined ? undefined : this.later.parseImages(told),
+      images: imageOverrides === undefined ? undefined : this.lazy.parseImages(imageOverrides),
       isTimed: startTime !== undefined,
       // Nobody teaches on a cluster that others use.
       isFree: attached !== null || options.free === true,
@@ -401,10 +404,10 @@ export class SessionHost {
       })
       return { session, lesson: new Lesson(session) }
     }
-    const { session, lesson, ...replayed } = shared === null ? start() : this.later.restore(start, shared)
+    const { session, lesson, ...replayed } = shared === null ? start() : this.lazy.restore(start, shared)
     if (options.position !== undefined) beginAt(options.position, session, lesson)
     if (attached !== null) catchUp(session, attached.history, this.onOpening)
-    const texts = { file, startTime, images: told }
+    const texts = { file, startTime, images: imageOverrides }
     // The start page and an attached page are there to watch messages, so they begin in slow motion, like a lesson.
     const isLab = own.chapters.length === 0 && attached === null
     const view = this.show({ session, lesson, texts, practice: null }, isLab ? 'real' : 'teaching')

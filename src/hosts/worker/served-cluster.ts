@@ -9,19 +9,19 @@ export class ServedCluster implements RemoteCluster {
   private address = ''
 
   /** @param address the control API of the server */
-  async attach(address: string, told: (news: HistoryNews | null) => void): Promise<OpenOptions> {
+  async attach(address: string, onNews: (news: HistoryNews | null) => void): Promise<OpenOptions> {
     this.address = address
     const lines = linesOf(await fetch(`${address}/history`))
     const { value } = await lines.next()
     if (value === undefined) throw new CommandError('NotThere', `${address} has no history`)
     // The commands so far belong to the first picture.
     const first = await lines.next()
-    if (first.value !== undefined) told(JSON.parse(first.value) as HistoryNews)
-    this.follow(lines, told)
+    if (first.value !== undefined) onNews(JSON.parse(first.value) as HistoryNews)
+    this.follow(lines, onNews)
     return JSON.parse(value) as OpenOptions
   }
 
-  async act(command: object): Promise<RemoteAnswer> {
+  async perform(command: object): Promise<RemoteAnswer> {
     const response = await fetch(`${this.address}/acts`, { method: 'POST', body: JSON.stringify(command) })
     const answer: unknown = await response.json()
     if (response.ok) return answer as RemoteAnswer
@@ -31,14 +31,14 @@ export class ServedCluster implements RemoteCluster {
 
   private async follow(
     lines: AsyncGenerator<string>,
-    told: (news: HistoryNews | null) => void,
+    onNews: (news: HistoryNews | null) => void,
   ): Promise<void> {
     try {
-      for await (const line of lines) told(JSON.parse(line) as HistoryNews)
+      for await (const line of lines) onNews(JSON.parse(line) as HistoryNews)
     } catch {
       // The server has ended, as at the end of its lines.
     }
-    told(null)
+    onNews(null)
   }
 }
 

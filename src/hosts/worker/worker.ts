@@ -74,10 +74,10 @@ async function answer({ id, name, arguments: args }: CallMessage): Promise<void>
     // Load the other parts after the first picture. If this fails, the first call that needs them tries again and reports the error.
     if (name === 'open') host.prepare('checks', []).catch(() => {})
   } catch (error) {
-    const told = errorOf(error)
-    if (told.code === 'Failure') postFrame()
+    const failure = errorOf(error)
+    if (failure.code === 'Failure') postFrame()
     else showWhatCameOf(name)
-    post({ type: 'error', id, error: told })
+    post({ type: 'error', id, error: failure })
   }
   keepTicking()
   keepRehearsing()

@@ -27,18 +27,18 @@ describe.each(Object.keys(kinds) as (keyof typeof kinds)[])('%s', (kind) => {
       if (version === undefined) continue
       const [map, oracle] = version
       const key = `/registry/pods/${below(150)}`
-      const deed = below(200)
-      if (deed < 80) {
+      const action = below(200)
+      if (action < 80) {
         expect(map.set(key, step)).toBe(!oracle.has(key))
         oracle.set(key, step)
-      } else if (deed < 120) expect(map.delete(key)).toBe(oracle.delete(key))
-      else if (deed < 160) expect(map.get(key)).toBe(oracle.get(key))
-      else if (deed < 180) expect(map.has(key)).toBe(oracle.has(key))
-      else if (deed < 184) expect(map.minKey()).toBe([...oracle.keys()].sort()[0])
-      else if (deed < 188) expect(map.maxKey()).toBe([...oracle.keys()].sort().at(-1))
-      else if (deed < 190) expect(contents(map)).toEqual([...oracle].sort(byKey))
-      else if (deed < 191 && versions.length < 6) versions.push([map.clone(), new Map(oracle)])
-      else if (deed < 192 && versions.length > 4) versions.splice(below(versions.length), 1)
+      } else if (action < 120) expect(map.delete(key)).toBe(oracle.delete(key))
+      else if (action < 160) expect(map.get(key)).toBe(oracle.get(key))
+      else if (action < 180) expect(map.has(key)).toBe(oracle.has(key))
+      else if (action < 184) expect(map.minKey()).toBe([...oracle.keys()].sort()[0])
+      else if (action < 188) expect(map.maxKey()).toBe([...oracle.keys()].sort().at(-1))
+      else if (action < 190) expect(contents(map)).toEqual([...oracle].sort(byKey))
+      else if (action < 191 && versions.length < 6) versions.push([map.clone(), new Map(oracle)])
+      else if (action < 192 && versions.length > 4) versions.splice(below(versions.length), 1)
       expect(map.size).toBe(oracle.size)
     }
     for (const [map, oracle] of versions) {
@@ -47,7 +47,7 @@ describe.each(Object.keys(kinds) as (keyof typeof kinds)[])('%s', (kind) => {
     }
   })
 
-  test('a range ends before its end, or where a visit says so', () => {
+  test('a range ends before its end, or where a request says so', () => {
     const map = kinds[kind]<number>()
     for (let i = 0; i < 100; i++) map.set(String.fromCharCode(32 + i), i)
     const seen: number[] = []

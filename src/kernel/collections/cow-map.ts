@@ -100,7 +100,7 @@ abstract class MapWithTree<V> extends CowMap<V> {
 const FEW = 24
 
 /** A tree that lags behind by so many entries, and by half of those it has, is given up. */
-const BEHIND_AT_MOST = 64
+const MAX_BEHIND = 64
 
 /**
  * Copies share the tree. It is created for the first request for order or for a copy, and updated for later ones. A copy
@@ -185,7 +185,7 @@ class IndexedMap<V> extends MapWithTree<V> {
     if (this.behind === undefined) this.behind = new Set()
     this.behind.add(key)
     // The list of changes must not grow for ever when nobody asks for the order.
-    if (this.behind.size <= (this.tree?.size ?? 0) / 2 + BEHIND_AT_MOST) return
+    if (this.behind.size <= (this.tree?.size ?? 0) / 2 + MAX_BEHIND) return
     this.tree = undefined
     this.behind = undefined
   }

@@ -67,7 +67,7 @@ test.each([
   },
 )
 
-test('what is removed is told, and the rest keeps its order', () => {
+test('what is removed is reported, and the rest keeps its order', () => {
   const queue = new EventQueue()
   for (let seq = 1; seq <= 100; seq++) queue.add(due(seq % 7, seq))
   const removed = queue.remove(({ seq }) => seq % 2 === 0)

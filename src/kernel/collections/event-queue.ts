@@ -11,7 +11,7 @@ const SLICE_MICROS = 16_384
 const SLICES = 1_024
 
 /** More than this due at once is a message loop, not a load. */
-const MOST_DUE = 20_000_000
+const MAX_DUE = 20_000_000
 
 /** Entries in no order, with the places of their receivers' slots. */
 interface Slice {
@@ -60,7 +60,7 @@ export class EventQueue {
   /** @param place of the receiver's slot, where it is known */
   add(delivery: Delivery, place = UNKNOWN_PLACE): void {
     const number = sliceOf(delivery)
-    if (this.soon.items.length > MOST_DUE) assert(false, 'the event queue is full')
+    if (this.soon.items.length > MAX_DUE) assert(false, 'the event queue is full')
     if (number <= this.present) this.soon.add(delivery, place)
     else this.put(number, delivery, place)
   }

@@ -30,7 +30,7 @@ test('does what a Map does, in the order of its keys', () => {
   }
 })
 
-test('what is deleted while it is visited is visited, and what is added is not', () => {
+test('what is deleted while it gets requests gets them, and what is added is not', () => {
   const map = new IdMap<string>()
   for (const id of [3, 1, 2]) map.set(id, `v${id}`)
   const seen: number[] = []

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { remembering } from './remembering.ts'
+import { memoize } from './remembering.ts'
 
-const boxes = (most: number) => remembering(most, (key: string) => ({ key }))
+const boxes = (most: number) => memoize(most, (key: string) => ({ key }))
 
 it('hands out the same value for the same key', () => {
   const boxOf = boxes(2)

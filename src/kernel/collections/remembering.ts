@@ -4,7 +4,7 @@
  * `make` is a function of its key alone. At most `most` values are kept: when they are that many, all are let go, and those
  * still in use come back by and by.
  */
-export function remembering<K, V>(most: number, make: (key: K) => V): (key: K) => V {
+export function memoize<K, V>(most: number, make: (key: K) => V): (key: K) => V {
   const known = new Map<K, V>()
   return (key) => {
     const same = known.get(key)

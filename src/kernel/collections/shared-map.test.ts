@@ -34,19 +34,19 @@ describe('a shared map', () => {
       if (version === undefined) continue
       const [map, oracle] = version
       const key = below(10) < 3 ? (COLLIDING[below(6)] ?? '') : `/registry/pods/${below(400)}`
-      const deed = below(200)
-      if (deed < 90) {
+      const action = below(200)
+      if (action < 90) {
         const value = item(key, step)
         expect(map.set(key, value)).toBe(!oracle.has(key))
         oracle.set(key, value)
-      } else if (deed < 130) expect(map.delete(key)).toBe(oracle.delete(key))
-      else if (deed < 160) expect(map.get(key)).toBe(oracle.get(key))
-      else if (deed < 180) expect(map.has(key)).toBe(oracle.has(key))
-      else if (deed < 184) expect(map.minKey()).toBe([...oracle.keys()].sort()[0])
-      else if (deed < 188) expect(map.maxKey()).toBe([...oracle.keys()].sort().at(-1))
-      else if (deed < 190) expect(map.valuesArray()).toEqual([...oracle.values()].sort(byKey))
-      else if (deed < 191 && versions.length < 6) versions.push([map.clone(), new Map(oracle)])
-      else if (deed < 192 && versions.length > 4) versions.splice(below(versions.length), 1)
+      } else if (action < 130) expect(map.delete(key)).toBe(oracle.delete(key))
+      else if (action < 160) expect(map.get(key)).toBe(oracle.get(key))
+      else if (action < 180) expect(map.has(key)).toBe(oracle.has(key))
+      else if (action < 184) expect(map.minKey()).toBe([...oracle.keys()].sort()[0])
+      else if (action < 188) expect(map.maxKey()).toBe([...oracle.keys()].sort().at(-1))
+      else if (action < 190) expect(map.valuesArray()).toEqual([...oracle.values()].sort(byKey))
+      else if (action < 191 && versions.length < 6) versions.push([map.clone(), new Map(oracle)])
+      else if (action < 192 && versions.length > 4) versions.splice(below(versions.length), 1)
       expect(map.size).toBe(oracle.size)
       expect(map.anyValue() === undefined).toBe(oracle.size === 0)
     }
@@ -194,7 +194,7 @@ describe('a shared map', () => {
     expect(late.version).not.toBe(deleted)
   })
 
-  test('a range ends before its end, or where a visit says so', () => {
+  test('a range ends before its end, or where a request says so', () => {
     const map = sharedMap<Item>()
     for (let i = 0; i < 100; i++) map.set(String.fromCharCode(32 + i), item(String.fromCharCode(32 + i), i))
     const seen: number[] = []

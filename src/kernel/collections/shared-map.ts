@@ -153,7 +153,7 @@ export function forgetSharedMaps(): void {
 }
 
 /** An order that lags behind by so many changes, and by half of the keys, is given up. */
-const BEHIND_AT_MOST = 64
+const MAX_BEHIND = 64
 
 /**
  * Two versions that were one a change ago differ in few chunks, and in some hundreds after a member fell behind. So a few
@@ -258,7 +258,7 @@ class SharedMap<V extends Keyed> extends CowMap<V> {
   /** Moves on by one change. */
   private moveTo(version: Version<V>): void {
     this.goTo(version)
-    if (this.order !== undefined && ++this.behind > version.size / 2 + BEHIND_AT_MOST) this.order = undefined
+    if (this.order !== undefined && ++this.behind > version.size / 2 + MAX_BEHIND) this.order = undefined
   }
 
   private goTo(version: Version<V>): void {

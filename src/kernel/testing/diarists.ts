@@ -1,7 +1,7 @@
 // Three processes that greet each other and keep a diary of all messages, and the levers to disturb them.
 import { clusterNetwork } from '../../cluster/network/network.ts'
 import { Kernel } from '../kernel.ts'
-import type { Lever } from '../machine-room.ts'
+import type { FaultPrimitive } from '../machine-room.ts'
 import { micros } from '../micros.ts'
 import type { Message, ProcessDefinition } from '../process.ts'
 import { hostName, processId } from '../process.ts'
@@ -85,65 +85,67 @@ export class World {
     return (this.diary(at)?.resets ?? []).map(({ peer }) => peer)
   }
 
-  inject(levers: readonly Lever[], heal: readonly Lever[] = [], forMicros: number | null = null): string {
-    return this.kernel.inject('test', 'target', levers, heal, forMicros)
+  inject(
+    primitives: readonly FaultPrimitive[],
+    heal: readonly FaultPrimitive[] = [],
+    forMicros: number | null = null,
+  ): string {
+    return this.kernel.inject('test', 'target', primitives, heal, forMicros)
   }
 
   crash(process: string, restartAfterMicros: number): string {
-    return this.inject([
-      { lever: 'crash', process: processId(process), reason: 'crashed', restartAfterMicros },
-    ])
+    return this.inject([{ op: 'crash', process: processId(process), reason: 'crashed', restartAfterMicros }])
   }
 
   kill(process: string): string {
     return this.inject(
-      [{ lever: 'crash', process: processId(process), reason: 'killed' }],
-      [{ lever: 'start', process: processId(process) }],
+      [{ op: 'crash', process: processId(process), reason: 'killed' }],
+      [{ op: 'start', process: processId(process) }],
     )
   }
 
   freeze(process: string): string {
     return this.inject(
-      [{ lever: 'freeze', process: processId(process) }],
-      [{ lever: 'thaw', process: processId(process) }],
+      [{ op: 'freeze', process: processId(process) }],
+      [{ op: 'thaw', process: processId(process) }],
     )
   }
 
   powerOff(of: string): string {
     const host = hostName(`host-${of}`)
-    return this.inject([{ lever: 'power-off', host }], [{ lever: 'power-on', host }])
+    return this.inject([{ op: 'power-off', host }], [{ op: 'power-on', host }])
   }
 
   block(from: string, to: string): string {
     return this.inject(
-      [{ lever: 'block', id: 'x', from: [`host-${from}`], to: [`host-${to}`] }],
-      [{ lever: 'unlink', id: 'x' }],
+      [{ op: 'block', id: 'x', from: [`host-${from}`], to: [`host-${to}`] }],
+      [{ op: 'unlink', id: 'x' }],
     )
   }
 
   slow(process: string, micros: number): string {
     const id = 'slow'
     return this.inject(
-      [{ lever: 'impair', id, process: processId(process), name: 'slow', value: micros }],
-      [{ lever: 'mend', id, process: processId(process) }],
+      [{ op: 'impair', id, process: processId(process), name: 'slow', value: micros }],
+      [{ op: 'recover', id, process: processId(process) }],
     )
   }
 
   cut(from: string, to: string): string {
-    return this.inject([{ lever: 'cut', from: [`host-${from}`], to: [`host-${to}`] }])
+    return this.inject([{ op: 'cut', from: [`host-${from}`], to: [`host-${to}`] }])
   }
 
   lose(from: string, to: string, percent: number): string {
     return this.inject(
-      [{ lever: 'lose', id: 'x', from: [`host-${from}`], to: [`host-${to}`], percent }],
-      [{ lever: 'unlink', id: 'x' }],
+      [{ op: 'lose', id: 'x', from: [`host-${from}`], to: [`host-${to}`], percent }],
+      [{ op: 'unlink', id: 'x' }],
     )
   }
 
   delay(from: string, to: string, extraMicros: number): string {
     return this.inject(
-      [{ lever: 'delay', id: 'x', from: [`host-${from}`], to: [`host-${to}`], extraMicros }],
-      [{ lever: 'unlink', id: 'x' }],
+      [{ op: 'delay', id: 'x', from: [`host-${from}`], to: [`host-${to}`], extraMicros }],
+      [{ op: 'unlink', id: 'x' }],
     )
   }
 }

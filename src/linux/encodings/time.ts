@@ -1,6 +1,6 @@
 // RFC 3339 times from virtual time. Virtual time counts microseconds from 2026-01-01T00:00:00Z.
 // Civil dates are computed by hand (days from civil, after Howard Hinnant), since the simulation has no Date.
-import { remembering } from '../../kernel/collections/remembering.ts'
+import { memoize } from '../../kernel/collections/remembering.ts'
 
 const MICROS_PER_SECOND = 1_000_000
 const SECONDS_PER_DAY = 86_400
@@ -10,7 +10,7 @@ export const VIRTUAL_EPOCH_SECONDS = daysFromCivil(2026, 1, 1) * SECONDS_PER_DAY
 
 // cache: the texts of the latest seconds, at most 16, which objects share: a status has the times of the last few seconds.
 // `join` makes one flat string; `+` would keep its parts in memory. An estimated 3 % of a large start.
-const textOf = remembering(16, (seconds: number) => [dateAndTime(seconds), 'Z'].join(''))
+const textOf = memoize(16, (seconds: number) => [dateAndTime(seconds), 'Z'].join(''))
 
 /** metav1.Time: whole seconds, cut and not rounded. */
 export const formatTime = (micros: number): string => textOf(Math.floor(micros / MICROS_PER_SECOND))

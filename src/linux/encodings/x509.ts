@@ -81,7 +81,7 @@ export function certificateText(
 }
 
 /** The same certificate with another signature. Undefined: it is none. */
-export function signedAnew(
+export function signedAgain(
   pem: string,
   sign: (info: Bytes, signature: Bytes) => Bytes | null,
 ): string | undefined {

@@ -49,13 +49,13 @@ export class FileFailure extends Error {}
 export const SINK = '/dev/null'
 const NOT_FOUND = 'No such file or directory'
 const DENIED = 'Permission denied'
-const MOST_LINKS = 16
+const MAX_LINKS = 16
 /** The limit for a file, and for every other text of a process, in characters. */
-export const MOST_TEXT = 4_194_304
+export const MAX_TEXT = 4_194_304
 /** Entries of one tree, and the characters of all its files. Those of small ones are not counted. */
-const MOST_ENTRIES = 10_000
+const MAX_ENTRIES = 10_000
 const SMALL = 4_096
-const MOST_IN_TREE = 16 * MOST_TEXT
+const MAX_IN_TREE = 16 * MAX_TEXT
 /** The size in bytes from which a single write or removal matters to the node. */
 const LARGE = 1_000_000
 
@@ -166,7 +166,7 @@ export class Files {
     if (old?.kind === 'directory') throw new FileFailure('Is a directory')
     const before = append && old?.kind === 'file' ? old.text : ''
     // A text above the limit fails as on a full disk.
-    if (before.length + text.length > MOST_TEXT) throw new FileFailure('No space left on device')
+    if (before.length + text.length > MAX_TEXT) throw new FileFailure('No space left on device')
     const kept = old?.kind === 'file' ? old : { mode }
     const length = append && 'bytes' in kept ? { ...kept, bytes: (kept.bytes ?? 0) + text.length } : {}
     this.put(real, { ...length, kind: 'file', text: before + text, mode: kept.mode, at: this.now })
@@ -229,7 +229,7 @@ export class Files {
    */
   assume(path: string, entry: FileEntry): boolean {
     const { tree, key, mount } = this.placeOf(path)
-    if (mount !== null || FILLED_LATER.test(path) || tree.size >= MOST_ENTRIES) return false
+    if (mount !== null || FILLED_LATER.test(path) || tree.size >= MAX_ENTRIES) return false
     for (let at = parentOf(path); this.entryAt(at) === undefined; at = parentOf(at)) tree.set(at, ROOT)
     tree.set(key, entry)
     return true
@@ -252,7 +252,7 @@ export class Files {
     if (old === undefined) this.checkParent(path)
     else if (!this.may(old, WRITE)) throw new FileFailure(DENIED)
     const entry = old === undefined ? this.owned(given, mount) : withOwnerOf(old, given)
-    if ((tree.size >= MOST_ENTRIES && !tree.has(key)) || !hasRoom(tree, key, entry))
+    if ((tree.size >= MAX_ENTRIES && !tree.has(key)) || !hasRoom(tree, key, entry))
       throw new FileFailure('No space left on device')
     this.movedMuch ||= roomOf(entry) >= LARGE || roomOf(tree.get(key)) >= LARGE
     tree.set(key, Object.freeze(entry))
@@ -274,7 +274,7 @@ export class Files {
   }
 
   private resolve(path: string, followsLast: boolean): string | undefined {
-    let left = MOST_LINKS
+    let left = MAX_LINKS
     let parts = path.split('/').filter((part) => part !== '')
     let real = ''
     while (parts.length > 0) {
@@ -349,15 +349,15 @@ function hasRoom(tree: FileTree, key: string, entry: FileEntry): boolean {
   let sum = sizeOf(entry)
   if (sum <= SMALL) return true
   for (const [path, other] of tree) if (path !== key) sum += sizeOf(other)
-  return sum <= MOST_IN_TREE
+  return sum <= MAX_IN_TREE
 }
 
 const sizeOf = (entry: FileEntry): number => (entry.kind === 'file' ? entry.text.length : 0)
 
 /** Runs file operations. Returns the error; empty: there was none. */
-export function tryFiles(act: () => void): string {
+export function tryFiles(action: () => void): string {
   try {
-    act()
+    action()
     return ''
   } catch (error) {
     if (error instanceof FileFailure) return error.message

@@ -10,7 +10,7 @@ import type {
 } from 'unbash'
 import type { Task } from '../../kernel/task.ts'
 import { testExpression } from './conditions/test-expression.ts'
-import { ExpansionError, Leaving } from './leaving.ts'
+import { ControlFlow, ExpansionError } from './leaving.ts'
 import { Moved } from './moving.ts'
 import { globPattern, PatternError } from './pattern.ts'
 import type { ShellContext } from './shell-context.ts'
@@ -56,7 +56,7 @@ export function* runCompound(shell: ShellContext, node: CompoundCommand): Task<v
     case 'BraceGroup':
       return yield* shell.list(node.body.commands)
     case 'TestCommand':
-      return yield* judged(shell, node.expression)
+      return yield* evaluate(shell, node.expression)
     case 'ArithmeticCommand':
       return yield* calculated(shell, node)
     case 'Select':
@@ -65,7 +65,7 @@ export function* runCompound(shell: ShellContext, node: CompoundCommand): Task<v
 }
 
 /** `[[ ]]`: with a pattern that cannot be read the answer is neither yes nor no. */
-function* judged(shell: ShellContext, expression: TestExpression): Task<void> {
+function* evaluate(shell: ShellContext, expression: TestExpression): Task<void> {
   if (shell.dialect === 'dash') return yield* shell.run(['[['])
   try {
     shell.status = (yield* testExpression(expression, shell)) ? 0 : 1
@@ -154,8 +154,8 @@ function* round(shell: ShellContext, body: CompoundList): Task<boolean> {
     yield* shell.list(body.commands)
     return true
   } catch (error) {
-    if (!(error instanceof Leaving) || (error.way !== 'break' && error.way !== 'continue')) throw error
-    if (error.value > 1 && shell.loops > 1) throw new Leaving(error.way, error.value - 1)
+    if (!(error instanceof ControlFlow) || (error.way !== 'break' && error.way !== 'continue')) throw error
+    if (error.value > 1 && shell.loops > 1) throw new ControlFlow(error.way, error.value - 1)
     shell.status = 0
     return error.way === 'continue'
   } finally {

@@ -1,12 +1,12 @@
 // The ways out of a running script that are not its end.
 
 /** `exit`, `return`, `break` and `continue`. */
-export class Leaving extends Error {
+export class ControlFlow extends Error {
   readonly way: 'exit' | 'return' | 'break' | 'continue'
   /** The exit code, or the number of loops still to leave. */
   readonly value: number
 
-  constructor(way: Leaving['way'], value: number) {
+  constructor(way: ControlFlow['way'], value: number) {
     super(way)
     this.way = way
     this.value = value

@@ -1,25 +1,25 @@
 // The limits of a process: the length of its texts, its depth of calls, and the number of commands before it has to ask for
 // time. A process that reaches a limit ends with a plain message, in every engine at the same point.
 import type { Task } from '../../kernel/task.ts'
-import { MOST_TEXT } from '../files/files.ts'
+import { MAX_TEXT } from '../files/files.ts'
 import { ShellError } from './leaving.ts'
 import type { Signal } from './system.ts'
 import { work } from './system.ts'
 
 /** Functions, subshells and scripts that run inside each other. */
-const MOST_DEPTH = 100
+const MAX_DEPTH = 100
 /** The number of commands that are paid for together. */
 const COMMANDS_PER_WORK = 50
 /** For one task, which remembers all its commands. Only a loop at the top level goes on in another task. */
-const MOST_COMMANDS = 100_000
+const MAX_COMMANDS = 100_000
 
 /** Ends the whole process, and not only the subshell that came to the limit: it would go on with the next one. */
 export class LimitReached extends ShellError {}
 
 /** The same text, unless it is too long. To be asked while a text grows, and not only when it is done. */
 export function limited(text: string): string {
-  if (text.length <= MOST_TEXT) return text
-  throw new LimitReached(`out of memory: a text has at most ${MOST_TEXT} characters here`)
+  if (text.length <= MAX_TEXT) return text
+  throw new LimitReached(`out of memory: a text has at most ${MAX_TEXT} characters here`)
 }
 
 /** Shared by all shells of one process. */
@@ -68,19 +68,19 @@ export class Effort {
     const spent = this.commands
     this.commands = 0
     this.all += spent
-    if (this.all > MOST_COMMANDS) {
+    if (this.all > MAX_COMMANDS) {
       this.all = 0
       throw new LimitReached(
-        `too long: at most ${MOST_COMMANDS} commands run here in one go; only a while loop that is inside of nothing has no end`,
+        `too long: at most ${MAX_COMMANDS} commands run here in one go; only a while loop that is inside of nothing has no end`,
       )
     }
     yield* work(spent)
   }
 
   *inside<R>(run: () => Task<R>): Task<R> {
-    if (this.depth >= MOST_DEPTH)
+    if (this.depth >= MAX_DEPTH)
       throw new LimitReached(
-        `too deep: at most ${MOST_DEPTH} functions and subshells run inside each other here`,
+        `too deep: at most ${MAX_DEPTH} functions and subshells run inside each other here`,
       )
     this.depth++
     try {

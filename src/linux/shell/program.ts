@@ -2,7 +2,7 @@
 // functions that run in one step of the system. A few take time or wait for input, and are tasks.
 import type { Task } from '../../kernel/task.ts'
 import type { FileEntry } from '../files/files.ts'
-import { FileFailure, joinPath, MOST_TEXT } from '../files/files.ts'
+import { FileFailure, joinPath, MAX_TEXT } from '../files/files.ts'
 import { DEVICE_BYTES, deviceText, isEndless } from './devices.ts'
 import { writeAt } from './file-steps.ts'
 import type { Effort } from './limits.ts'
@@ -136,7 +136,7 @@ export class Call {
   /** Some of what a device without an end gives: as much as the arguments ask for, or a usual amount. */
   private bytesFrom(device: string): string {
     const asked = this.args.flatMap((word) => word.match(/\d+/g) ?? []).map(Number)
-    const length = Math.min(MOST_TEXT, Math.max(DEVICE_BYTES, ...asked))
+    const length = Math.min(MAX_TEXT, Math.max(DEVICE_BYTES, ...asked))
     return deviceText(device, length, () => this.system.random())
   }
 

@@ -2,7 +2,7 @@
 import type { SyntaxNode } from 'unbash'
 import { forEachChild, parse } from 'unbash'
 import type { Task } from '../../kernel/task.ts'
-import { Leaving, ShellError } from './leaving.ts'
+import { ControlFlow, ShellError } from './leaving.ts'
 import { Shell } from './shell.ts'
 import type { ShellSetup } from './shell-state.ts'
 import type { OpenInput } from './streams.ts'
@@ -29,10 +29,10 @@ export class InteractiveShell extends Shell {
         if (typed === undefined) noteTyped(this.variables, text)
         yield* this.outermost(text, at)
       } catch (error) {
-        if (error instanceof Leaving && error.way === 'exit') return error.value
+        if (error instanceof ControlFlow && error.way === 'exit') return error.value
         if (error instanceof Interrupted) this.status = 130
         else if (error instanceof ShellError) yield* this.complain(error.message)
-        else if (!(error instanceof Leaving || error instanceof BrokenPipe)) throw error
+        else if (!(error instanceof ControlFlow || error instanceof BrokenPipe)) throw error
       }
     }
   }

@@ -7,7 +7,7 @@ import { runCommand, runWithoutFunctions, runWords } from './commands.ts'
 import { runCompound, runLoop } from './compound.ts'
 import { bodyOf } from './functions.ts'
 import { lastCommands, lastOf } from './last-commands.ts'
-import { ExpansionError, Leaving, ShellError } from './leaving.ts'
+import { ControlFlow, ExpansionError, ShellError } from './leaving.ts'
 import { LimitReached } from './limits.ts'
 import { matchingPaths } from './paths.ts'
 import { runPipeline } from './piping.ts'
@@ -157,7 +157,7 @@ export class Shell extends ShellState implements ShellContext {
       yield* run()
       return yield* this.leave(this.status)
     } catch (error) {
-      if (error instanceof Leaving) {
+      if (error instanceof ControlFlow) {
         this.hasLeft = error.way === 'exit'
         return yield* this.leave(error.value)
       }
@@ -178,7 +178,7 @@ export class Shell extends ShellState implements ShellContext {
     try {
       yield* this.script(last)
     } catch (error) {
-      if (!(error instanceof Leaving)) throw error
+      if (!(error instanceof ControlFlow)) throw error
       return error.value
     }
     return status
@@ -212,7 +212,7 @@ export class Shell extends ShellState implements ShellContext {
     yield* this.pipeline(command)
     if (this.status === 0 || this.conditions > 0 || !mayEnd(command)) return
     yield* this.runTrap('ERR')
-    if (this.options.has('e')) throw new Leaving('exit', this.status)
+    if (this.options.has('e')) throw new ControlFlow('exit', this.status)
   }
 
   /** Runs the command of `trap` for `ERR` or `DEBUG`. Functions have none of their own without `set -E` or `set -T`. */
@@ -279,11 +279,13 @@ export class Shell extends ShellState implements ShellContext {
       return
     }
     const isTimed = node.prefixes.some(({ type }) => type === 'Time')
-    yield* isTimed ? timed(this.streams, () => this.judged(node), this.get('TIMEFORMAT')) : this.judged(node)
+    yield* isTimed
+      ? timed(this.streams, () => this.runChecked(node), this.get('TIMEFORMAT'))
+      : this.runChecked(node)
   }
 
   /** `!` turns the result around. */
-  private *judged(node: Pipeline): Task<void> {
+  private *runChecked(node: Pipeline): Task<void> {
     const isNegated = node.prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
     yield* isNegated ? this.condition(() => this.pipe(node)) : this.pipe(node)
     if (isNegated) this.status = this.status === 0 ? 1 : 0
@@ -367,7 +369,7 @@ export class Shell extends ShellState implements ShellContext {
     try {
       yield* this.effort.inside(() => this.command(body))
     } catch (error) {
-      if (!(error instanceof Leaving) || error.way !== 'return') throw error
+      if (!(error instanceof ControlFlow) || error.way !== 'return') throw error
       this.status = error.value
     } finally {
       for (const [variable, saved] of own) this.variables.restore(variable, saved)

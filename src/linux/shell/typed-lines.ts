@@ -5,12 +5,12 @@ import type { Variables } from './variables.ts'
 import { listOf } from './words/arrays.ts'
 
 const NAME = '[typed'
-const MOST = 100
+const MAX = 100
 
 export function noteTyped(variables: Variables, line: string): void {
   if (line.trim() === '') return
   const lines = [...linesIn(variables), line.trimEnd()]
-  variables.set(NAME, listOf(lines.slice(-MOST)))
+  variables.set(NAME, listOf(lines.slice(-MAX)))
 }
 
 const linesIn = (variables: Variables): readonly string[] => {

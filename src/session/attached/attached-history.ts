@@ -12,7 +12,7 @@ export interface HistoryNews {
 }
 
 /** An attached page shows motion slowly, and then catches up. It stays at most this much behind, in milliseconds of the wall clock. */
-const MOST_BEHIND_MILLIS = 10_000
+const MAX_BEHIND_MILLIS = 10_000
 /** With more, it doesn't play what it has missed. */
 const LOST_MILLIS = 60_000
 
@@ -70,7 +70,7 @@ export class AttachedHistory {
 
   /** The least rate at this moment, in microseconds a millisecond of the screen. The further behind, the faster. */
   leastRate(at: number): number {
-    return this.pace * ((this.end - at) / (this.pace * MOST_BEHIND_MILLIS)) ** 2
+    return this.pace * ((this.end - at) / (this.pace * MAX_BEHIND_MILLIS)) ** 2
   }
 
   /** True if the page was in the background for so long that its user has lost the thread. */

@@ -6,12 +6,12 @@ import type { AttachedHistory } from './attached-history.ts'
 export function catchUp(session: Session, history: AttachedHistory, tell: (share: number) => void): void {
   const from = session.start
   const length = Math.max(1, history.end - from)
-  let told = 0
+  let reported = 0
   session.attached = history
   session.simulate(history.end, () => {
     const share = (session.branch.head - from) / length
-    if (share - told < 0.02) return false
-    told = share
+    if (share - reported < 0.02) return false
+    reported = share
     tell(share)
     return false
   })

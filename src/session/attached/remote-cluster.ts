@@ -7,15 +7,15 @@ import type { HistoryNews, RemoteAnswer } from './attached-history.ts'
 export interface RemoteCluster {
   /**
    * Resolves with the options that this cluster was opened with.
-   * @param told called with each piece of its history, and with null when it has ended
+   * @param onNews called with each piece of its history, and with null when it has ended
    */
-  attach(address: string, told: (news: HistoryNews | null) => void): Promise<OpenOptions>
+  attach(address: string, onNews: (news: HistoryNews | null) => void): Promise<OpenOptions>
   /** Rejects with `CommandError` if the cluster refuses the command. */
-  act(command: SessionCommand): Promise<RemoteAnswer>
+  perform(command: SessionCommand): Promise<RemoteAnswer>
 }
 
 /** Thrown by an act of an attached session. The host sends the command to the cluster, and repeats the call with its result. */
-export class ActsElsewhere extends Error {
+export class RemoteActionError extends Error {
   readonly command: SessionCommand
   constructor(command: SessionCommand) {
     super('this command belongs to a cluster that runs elsewhere')

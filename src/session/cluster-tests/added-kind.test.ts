@@ -34,16 +34,16 @@ spec:
 
 beforeAll(loadAllCode)
 
-test('a new workload kind has its controller, kubectl, the shelf and completion', async () => {
+test('a new workload kind has its controller, kubectl, the list and completion', async () => {
   const page = await openPage('lab')
-  const shelf = () => page.stage.workloads.get('choirs/default/bach')
+  const recordOf = () => page.stage.workloads.get('choirs/default/bach')
   page.wait(20)
   expect(page.type('create -f choir.yaml', { 'choir.yaml': CHOIR })).toBe('choir.apps/bach created\n')
-  expect(shelf()).toMatchObject({ kind: 'Choir', name: 'bach', progress: { ready: 0, wanted: 2 } })
+  expect(recordOf()).toMatchObject({ kind: 'Choir', name: 'bach', progress: { ready: 0, wanted: 2 } })
   expect(page.type('rollout status choir/bach', {}, 30)).toMatch(
     /^Waiting for singers\.\.\.\n[\s\S]*choir "bach" sings\n$/,
   )
-  expect(shelf()?.progress).toEqual({ ready: 2, wanted: 2 })
+  expect(recordOf()?.progress).toEqual({ ready: 2, wanted: 2 })
   expect(page.type('get ch')).toMatch(/^NAME +SINGERS +AGE\nbach +2 +\d+s\n$/)
   expect(page.type('get all')).toMatch(/^choir.apps\/bach +2 /m)
   const sheet = page.type('describe choir bach')
@@ -55,7 +55,7 @@ test('a new workload kind has its controller, kubectl, the shelf and completion'
   )
   page.type('delete choir bach')
   page.wait(60)
-  expect(shelf()).toBeUndefined()
+  expect(recordOf()).toBeUndefined()
   expect(page.type('get pods')).toBe('No resources found in default namespace.\n')
   const host = new SessionHost()
   await host.prepare('kinds', [])

@@ -53,7 +53,7 @@ describe('a node is added', () => {
 
   test('and a Pod that waited for room runs on it', () => {
     expect(phasesOf(session)).toEqual(['Pending', 'Running', 'Running', 'Running'])
-    expect(session.act({ do: 'add-node' })).toBe('node-4')
+    expect(session.perform({ do: 'add-node' })).toBe('node-4')
     wait(session, 40)
     const { nodes, pods } = stageOf(session)
     expect(nodes.get('node-4')).toMatchObject({ ready: 'True', podCIDR: '10.244.4.0/24', takes: 'any' })
@@ -86,14 +86,14 @@ describe('a node is added', () => {
     session.kubectl('delete deployment web', {})
     wait(session, 5)
     expect(stageOf(session).hosts.has('node-4')).toBe(false)
-    expect(session.act({ do: 'add-node' })).toBe('node-4')
+    expect(session.perform({ do: 'add-node' })).toBe('node-4')
   })
 })
 
 test('the same is done twice with the same digest', () => {
   const digest = (): string => {
     const session = withTooManyPods()
-    session.act({ do: 'add-node' })
+    session.perform({ do: 'add-node' })
     wait(session, 30)
     return session.branch.recording.digestAt(session.length)
   }
@@ -131,6 +131,6 @@ test('a shared link, and a scenario file made of the session, add it again', asy
 test('there are no more than can be shown as cards', () => {
   const scenario = { ...findScenario('lab'), topology: { controlPlanes: 1, etcd: 1 as const, nodes: 15 } }
   const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1, lazyCode) })
-  expect(() => session.act({ do: 'add-node' })).toThrow(/up to 15/)
+  expect(() => session.perform({ do: 'add-node' })).toThrow(/up to 15/)
   expect(session.branch.commands).toEqual([])
 })

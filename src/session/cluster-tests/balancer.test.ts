@@ -16,14 +16,17 @@ function openShop(more: Partial<Topology> = {}, policy = 'Cluster', replicas = 3
   return cluster
 }
 
-const shareOf = ({ visits }: Programs): number | null | undefined => visits.services[SHOP]?.share
+const shareOf = ({ serviceRequests }: Programs): number | null | undefined =>
+  serviceRequests.services[SHOP]?.share
 
 /** The machines that receive visitors during the next two seconds. */
 function entrances(cluster: Programs): readonly string[] {
   const since = cluster.kernel.now
   cluster.run(2)
   return [
-    ...new Set(cluster.visits.journeys.filter(({ at }) => at > since).map(({ entrance }) => entrance)),
+    ...new Set(
+      cluster.serviceRequests.journeys.filter(({ at }) => at > since).map(({ entrance }) => entrance),
+    ),
   ].sort()
 }
 
@@ -31,7 +34,7 @@ const strike = (cluster: Programs, fault: string, target: string): string =>
   String(cluster.do({ do: 'fault', spec: { fault, target }, as: null }))
 
 test.each(['node-1', 'node-3'])(
-  'visitors outlive a power cut of %s, and come by it again afterwards',
+  'clients outlive a power cut of %s, and come by it again afterwards',
   (node) => {
     const cluster = openShop()
     const others = ['node-1', 'node-2', 'node-3'].filter((name) => name !== node)
@@ -72,7 +75,7 @@ test('of a single machine the balancer has no choice', () => {
   expect(shareOf(cluster)).toBe(100)
 })
 
-test('a cordoned node goes on taking visitors, and one that joins takes some soon', () => {
+test('a cordoned node goes on taking clients, and one that joins takes some soon', () => {
   const cluster = openShop()
   cluster.kubectl('cordon node-1')
   cluster.do({ do: 'add-node' })
@@ -81,7 +84,7 @@ test('a cordoned node goes on taking visitors, and one that joins takes some soo
   expect(shareOf(cluster)).toBe(100)
 })
 
-test('where only Pods of the same node count, visitors come in where there is one', () => {
+test('where only Pods of the same node count, clients come in where there is one', () => {
   const cluster = openShop({}, 'Local', 1)
   const [taking, ...others] = entrances(cluster)
   expect(others).toEqual([])
@@ -92,13 +95,13 @@ test('where only Pods of the same node count, visitors come in where there is on
   expect(shareOf(cluster)).toBe(100)
 })
 
-test('where DNS leads visitors to all machines, one without a Pod drops them', () => {
+test('where DNS leads clients to all machines, one without a Pod drops them', () => {
   const cluster = openShop({}, 'Local', 2)
   cluster.do({ do: 'stop-requests', service: SHOP })
   cluster.do({ do: 'send-requests', service: SHOP, doors: ['node-1', 'node-2', 'node-3'] })
   cluster.run(20)
   expect(shareOf(cluster)).toBe(67)
-  const ends = cluster.visits.journeys.flatMap(({ end }) => end?.how ?? [])
+  const ends = cluster.serviceRequests.journeys.flatMap(({ end }) => end?.how ?? [])
   expect(new Set(ends)).toEqual(new Set(['200', 'timed-out']))
 })
 
@@ -113,7 +116,7 @@ function openWithin(): Programs {
 }
 
 test.each(['node-1', 'node-3'])(
-  'visitors on nodes outlive a power cut of %s, and come back with it',
+  'clients on nodes outlive a power cut of %s, and come back with it',
   (node) => {
     const cluster = openWithin()
     const others = ['node-1', 'node-2', 'node-3'].filter((name) => name !== node)
@@ -133,7 +136,7 @@ test.each(['node-1', 'node-3'])(
   },
 )
 
-test('a Service without an address has visitors in Pods, who outlive a power cut, too', () => {
+test('a Service without an address has clients in Pods, who outlive a power cut, too', () => {
   const cluster = new Programs(3)
   cluster.kubectl('create deployment web --image=nginx:1.27 --replicas=3', {}, 10)
   cluster.kubectl('expose deployment web --port=80 --cluster-ip=None')
@@ -149,25 +152,25 @@ test('a Service without an address has visitors in Pods, who outlive a power cut
   expect(shareOf(cluster)).toBe(100)
 })
 
-test('without any power nobody visits, and nobody waits for an answer; with it all go on', () => {
+test('without any power nobody sends requests, and nobody waits for an answer; with it all go on', () => {
   const cluster = openWithin()
   const cuts = ['node-1', 'node-2', 'node-3'].map((node) => strike(cluster, 'host-down', node))
   cluster.run(3)
   expect(entrances(cluster)).toEqual([])
-  expect(cluster.visits.services[SHOP]?.perSecond).toBe(5)
-  expect(cluster.visits.journeys.filter(({ end }) => end === null)).toEqual([])
+  expect(cluster.serviceRequests.services[SHOP]?.perSecond).toBe(5)
+  expect(cluster.serviceRequests.journeys.filter(({ end }) => end === null)).toEqual([])
   for (const id of cuts) cluster.do({ do: 'heal', id })
   cluster.run(90)
   expect(entrances(cluster)).toEqual(['node-1', 'node-2', 'node-3'])
   expect(shareOf(cluster)).toBe(100)
 })
 
-test('a machine that hung does not catch up on its visits', () => {
+test('a machine that hung does not catch up on its requests', () => {
   const cluster = openWithin()
   const id = strike(cluster, 'process-frozen', 'node-2/containerd')
   cluster.run(20)
   cluster.do({ do: 'heal', id })
   const { now } = cluster.kernel
   cluster.run(2)
-  expect(cluster.visits.journeys.filter(({ at }) => at > now).length).toBeLessThanOrEqual(10)
+  expect(cluster.serviceRequests.journeys.filter(({ at }) => at > now).length).toBeLessThanOrEqual(10)
 })

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { FaultSpec } from '../protocol/views.ts'
-import { judge, runFor } from '../testing/judged.ts'
+import { findViolations, runFor } from '../testing/judged.ts'
 import { played } from '../testing/played.ts'
 import { sampled } from '../testing/sample.ts'
 
@@ -38,9 +38,9 @@ describe('the flagship story with something killed', () => {
     const found: unknown[] = []
     for (const at of moments.filter((_, index) => index % every === 0)) {
       const branch = reference.fork('struck', at, '')
-      for (const spec of faults) branch.act({ do: 'fault', spec, as: null }, false)
+      for (const spec of faults) branch.perform({ do: 'fault', spec, as: null }, false)
       runFor(branch, 400 * SECOND)
-      found.push(...judge(branch).map((violation) => ({ struck: at, ...violation })))
+      found.push(...findViolations(branch).map((violation) => ({ struck: at, ...violation })))
     }
     expect(found).toEqual([])
   })

@@ -26,9 +26,9 @@ function runPrograms(): void {
 const inClient = (command: string): string => page.type(`kubectl exec client -- ${command}`, {}, 20)
 
 /** The seconds that something takes. */
-function taken(act: () => void): number {
+function taken(action: () => void): number {
   const began = page.session.cursor
-  act()
+  action()
   return (page.session.cursor - began) / 1e6
 }
 

@@ -39,7 +39,7 @@ test('each node has a Pod, also one that joins, and one that is cordoned', async
     /Warning: ignoring DaemonSet-managed Pods: default\/agent-\w+, kube-system\/kube-proxy-\w+\n[\s\S]*drained\n$/,
   )
   page.type(`delete pod -l app=agent --field-selector spec.nodeName=${before[0]}`, {}, 20)
-  const name = page.session.act({ do: 'add-node' })
+  const name = page.session.perform({ do: 'add-node' })
   page.wait(40)
   expect(nodes()).toEqual([...before, name].toSorted())
 })

@@ -1,7 +1,7 @@
 // Former mistakes of faults, where the simulation differed from a real cluster. Each was found by trying to break the catalogue.
 import { expect, test } from 'vitest'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
-import type { TrialCluster } from '../testing/trial-cluster.ts'
+import type { ClusterHarness } from '../testing/trial-cluster.ts'
 import { startCluster } from '../testing/trial-cluster.ts'
 
 const DEPLOYMENT = (name: string, replicas: number): string =>
@@ -68,7 +68,7 @@ test('of two Pods of one name the newer is hit', () => {
   expect(cluster.runUntil(10, () => restartsOf(cluster, 'x') === 1)).toBe(true)
 })
 
-const restartsOf = (cluster: TrialCluster, name: string): number | undefined =>
+const restartsOf = (cluster: ClusterHarness, name: string): number | undefined =>
   cluster.pods().find(({ metadata }) => metadata.name === name)?.status.containerStatuses?.[0]?.restartCount
 
 test('a container that its liveness probe kills again and again is kept waiting ever longer', () => {

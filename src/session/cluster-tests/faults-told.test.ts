@@ -53,12 +53,12 @@ test.each([
     GET,
     'Unable to connect to the server: dial tcp kube-apiserver-1:6443: i/o timeout',
   ],
-])('under %s at %s with %j, %s', (fault, target, parameters, line, told) => {
+])('under %s at %s with %j, %s', (fault, target, parameters, line, expected) => {
   const cluster = startCluster(1)
   expect(cluster.output('get nodes')).toContain('node-1')
   cluster.fault({ fault, target, ...parameters })
   cluster.run(2)
-  expect(cluster.output(line).trim()).toBe(told)
+  expect(cluster.output(line).trim()).toBe(expected)
 })
 
 test.each([
@@ -68,11 +68,13 @@ test.each([
     'failed to do request: Head "https://registry.k8s.io/v2/e2e-test-images/agnhost/manifests/2.53": dial tcp: lookup registry.k8s.io: no such host',
   ],
   ['cni-failing', 'FailedCreatePodSandBox', 'plugin type="bridge" failed (add)'],
-])('under %s an Event %s says: %s', (fault, reason, told) => {
+])('under %s an Event %s says: %s', (fault, reason, expected) => {
   const cluster = startCluster(1)
   cluster.fault({ fault, target: 'node-1' })
   cluster.kubectl(
     'create deployment during --image=registry.k8s.io/e2e-test-images/agnhost:2.53 --replicas=4',
   )
-  expect(cluster.runUntil(60, () => cluster.events(reason).some((text) => text.includes(told)))).toBe(true)
+  expect(cluster.runUntil(60, () => cluster.events(reason).some((text) => text.includes(expected)))).toBe(
+    true,
+  )
 })

@@ -3,48 +3,48 @@
 import { expect, test } from 'vitest'
 import { faults } from '../../cluster/faults/index.ts'
 import { sampled } from '../testing/sample.ts'
-import type { Size, TrialCluster } from '../testing/trial-cluster.ts'
+import type { ClusterHarness, Size } from '../testing/trial-cluster.ts'
 import { nameOfRunningPod, startCluster } from '../testing/trial-cluster.ts'
 
 interface Case {
   readonly fault: string
   /** Sizes of etcd for this test. Default: both. */
   readonly etcd?: readonly Size[]
-  readonly target: string | ((cluster: TrialCluster) => string)
+  readonly target: string | ((cluster: ClusterHarness) => string)
   readonly parameters?: Readonly<Record<string, unknown>>
   /** Makes the effect visible. */
-  readonly provoke?: (cluster: TrialCluster) => void
+  readonly provoke?: (cluster: ClusterHarness) => void
   /** True if the stated effect is there. It must appear within `shows` seconds (default: 60). */
-  readonly effect: (cluster: TrialCluster) => boolean
+  readonly effect: (cluster: ClusterHarness) => boolean
   readonly shows?: number
   /** Seconds after healing until all nodes are Ready and a new Deployment is available. Default: 120. */
   readonly recovers?: number
 }
 
-const deploy = (cluster: TrialCluster): void => {
+const deploy = (cluster: ClusterHarness): void => {
   cluster.kubectl(
     'create deployment during --image=registry.k8s.io/e2e-test-images/agnhost:2.53 --replicas=4',
   )
 }
 /** Runs long enough for a working scheduler. */
-const waitForPods = (cluster: TrialCluster): void => {
+const waitForPods = (cluster: ClusterHarness): void => {
   deploy(cluster)
   cluster.run(15)
 }
-const unscheduled = (cluster: TrialCluster): number =>
+const unscheduled = (cluster: ClusterHarness): number =>
   cluster.pods().filter(({ spec }) => spec.nodeName === undefined).length
-const reasons = (cluster: TrialCluster): readonly string[] =>
+const reasons = (cluster: ClusterHarness): readonly string[] =>
   cluster
     .pods()
     .flatMap(({ status }) =>
       (status.containerStatuses ?? []).map(({ state }) => state?.waiting?.reason ?? ''),
     )
-const ready = (cluster: TrialCluster, node: string): string | undefined =>
+const ready = (cluster: ClusterHarness, node: string): string | undefined =>
   cluster.condition(node, 'Ready')?.status
-const onPods = (name: string) => (cluster: TrialCluster) =>
+const onPods = (name: string) => (cluster: ClusterHarness) =>
   cluster.pods().filter((pod) => pod.metadata.name.startsWith(name))
 const web = onPods('web-')
-const terminated = (cluster: TrialCluster) =>
+const terminated = (cluster: ClusterHarness) =>
   web(cluster).flatMap(({ status }) =>
     (status.containerStatuses ?? []).map(({ lastState }) => lastState?.terminated),
   )

@@ -12,10 +12,10 @@ async function lab() {
 test('a Job runs to its end, is waited for, and leaves its log', async () => {
   const page = await lab()
   expect(page.type('create job hello --image=busybox -- echo hi')).toBe('job.batch/hello created\n')
-  const shelf = () => page.stage.workloads.get('jobs/default/hello')?.progress
-  expect(shelf()).toEqual({ ready: 0, wanted: 1, ends: true })
+  const recordOf = () => page.stage.workloads.get('jobs/default/hello')?.progress
+  expect(recordOf()).toEqual({ ready: 0, wanted: 1, ends: true })
   expect(page.type('wait --for=condition=complete job/hello', {}, 30)).toBe('job.batch/hello condition met\n')
-  expect(shelf()).toEqual({ ready: 1, wanted: 1, ends: true })
+  expect(recordOf()).toEqual({ ready: 1, wanted: 1, ends: true })
   expect(page.type('get jobs')).toMatch(
     /^NAME +STATUS +COMPLETIONS +DURATION +AGE\nhello +Complete +1\/1 +\ds +\ds\n$/,
   )
@@ -49,7 +49,7 @@ test('a Job survives the node that its Pod is on', async () => {
   expect(wait('SuccessCriteriaMet')).toBe('job.batch/long condition met\n')
   // The Job isn't complete while the node may still run the first Pod.
   expect(page.type('get job long --no-headers')).toMatch(/^long +SuccessCriteriaMet +1\/1 /)
-  page.session.act({ do: 'heal', id: String(id) })
+  page.session.perform({ do: 'heal', id: String(id) })
   expect(wait('complete')).toBe('job.batch/long condition met\n')
 })
 

@@ -3,27 +3,27 @@ import { expect, test } from 'vitest'
 import { DEFAULT_PROFILE } from '../../cluster/api/profile.ts'
 import { hostName, processId } from '../../kernel/process.ts'
 import type { TerminalConfig } from '../../tools/terminal/terminal-state.ts'
-import type { TrialCluster } from '../testing/trial-cluster.ts'
+import type { ClusterHarness } from '../testing/trial-cluster.ts'
 import { startCluster } from '../testing/trial-cluster.ts'
 
 const MASTERS = ['control-plane-1', 'control-plane-2', 'control-plane-3'] as const
 
-const endpoints = (cluster: TrialCluster): string =>
+const endpoints = (cluster: ClusterHarness): string =>
   cluster.output("get endpointslice kubernetes -o jsonpath='{.endpoints[*].addresses[0]}'")
 
 /** The host of the component that holds the Lease. */
-const leaderOf = (cluster: TrialCluster, component: string): string =>
+const leaderOf = (cluster: ClusterHarness, component: string): string =>
   cluster
     .output(`get lease ${component} -n kube-system -o jsonpath='{.spec.holderIdentity}'`)
     .replace(/_.*/, '')
 
 /** The state of each container, with its start time. */
-const startTimes = (cluster: TrialCluster): readonly string[] =>
+const startTimes = (cluster: ClusterHarness): readonly string[] =>
   cluster
     .pods()
     .map(({ metadata, status }) => `${metadata.name} ${JSON.stringify(status.containerStatuses?.[0]?.state)}`)
 
-const runningPods = (cluster: TrialCluster): number =>
+const runningPods = (cluster: ClusterHarness): number =>
   cluster.pods().filter(({ status }) => status.phase === 'Running').length
 
 test('another apiserver takes over the clients of one that dies, and its address is no endpoint any more', () => {

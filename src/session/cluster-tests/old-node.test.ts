@@ -31,12 +31,12 @@ test('the same calls take a detour, and a Pod cannot tell', () => {
   expect(terminal.type('kubectl logs web --tail=1').stdout).toContain('start worker process')
 
   const daemon = processId('node-2/dockerd')
-  const crash = { lever: 'crash', process: daemon, reason: 'stopped' } as const
+  const crash = { op: 'crash', process: daemon, reason: 'stopped' } as const
   const fault = terminal.kernel.inject(
     'process-down',
     daemon,
     [crash],
-    [{ lever: 'start', process: daemon }],
+    [{ op: 'start', process: daemon }],
     null,
   )
   terminal.run(60)

@@ -1,29 +1,29 @@
 // Two faults at once: healing one leaves the other in effect, in either order, and healing both restores the cluster.
 import { expect, test } from 'vitest'
 import { sampled } from '../testing/sample.ts'
-import type { TrialCluster } from '../testing/trial-cluster.ts'
+import type { ClusterHarness } from '../testing/trial-cluster.ts'
 import { nameOfRunningPod, startCluster } from '../testing/trial-cluster.ts'
 
 interface Strike {
   readonly fault: string
-  readonly target: string | ((cluster: TrialCluster) => string)
+  readonly target: string | ((cluster: ClusterHarness) => string)
   readonly parameters?: Readonly<Record<string, unknown>>
   /** True while the fault has its effect. */
-  readonly holds: (cluster: TrialCluster) => boolean
+  readonly holds: (cluster: ClusterHarness) => boolean
 }
 
 const impaired =
   (process: string, name: string, value?: number | string) =>
-  (cluster: TrialCluster): boolean => {
+  (cluster: ClusterHarness): boolean => {
     const found = cluster.kernel
       .slotOf(cluster.process(process))
       .impairments.findLast((each) => each.name === name)
     return found !== undefined && (value === undefined || found.value === value)
   }
-const isDown = (process: string) => (cluster: TrialCluster) => !cluster.isUp(process)
-const isFrozen = (process: string) => (cluster: TrialCluster) =>
+const isDown = (process: string) => (cluster: ClusterHarness) => !cluster.isUp(process)
+const isFrozen = (process: string) => (cluster: ClusterHarness) =>
   cluster.kernel.slotOf(cluster.process(process)).frozen
-const isBlocked = (from: string, to: string) => (cluster: TrialCluster) =>
+const isBlocked = (from: string, to: string) => (cluster: ClusterHarness) =>
   cluster.kernel.network.blocked(
     cluster.kernel.networkState,
     cluster.kernel.slotOf(cluster.process(from)).host,

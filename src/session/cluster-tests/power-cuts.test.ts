@@ -16,7 +16,7 @@ await loadScenarios()
 const NOTICED_MICROS = 90_000_000
 const REPLACED_MICROS = 480_000_000
 /** The most nodes to try. The others are equal to them. */
-const MOST_NODES = 3
+const MAX_NODES = 3
 
 function readerOf(name: string): { readonly session: Session; readonly lesson: Lesson } {
   const scenario = findScenario(name)
@@ -34,13 +34,13 @@ function machinesOf({ branch, length }: Session): readonly string[] {
     .at(length)
     .hosts.values()
     .filter(({ up, role }) => up && role !== 'client')
-  const nodes = living.filter(({ role }) => role === 'node').slice(-MOST_NODES)
+  const nodes = living.filter(({ role }) => role === 'node').slice(-MAX_NODES)
   return [...living.filter(({ role }) => role !== 'node'), ...nodes].map(({ name }) => name)
 }
 
 /** The contradictions after a power cut, at each checked moment. */
-function afterCut({ session, lesson }: ReturnType<typeof readerOf>, beat: number, machine: string): string[] {
-  lesson.goTo(beat)
+function afterCut({ session, lesson }: ReturnType<typeof readerOf>, step: number, machine: string): string[] {
+  lesson.goTo(step)
   const known = contradictions(session)
   session.fault({ fault: 'host-down', target: machine })
   const cutAt = session.cursor
@@ -50,7 +50,7 @@ function afterCut({ session, lesson }: ReturnType<typeof readerOf>, beat: number
   const found = [NOTICED_MICROS, ...(isLong ? [REPLACED_MICROS] : [])].flatMap((after) => {
     session.goTo(cutAt + after)
     return contradictions(session, known).map(
-      ({ says }) => `step ${beat}, ${machine}, after ${after / 1_000_000} s: ${says}`,
+      ({ says }) => `step ${step}, ${machine}, after ${after / 1_000_000} s: ${says}`,
     )
   })
   lesson.next()
@@ -64,11 +64,11 @@ const cuts = lessonNames().flatMap((name, turn) =>
 
 test.each(sampled(cuts, 19, 1))('$name: a power cut of $role is one story', ({ name, turn, role }) => {
   const reader = readerOf(name)
-  const beat = 1 + (turn % reader.lesson.beats.length)
-  reader.lesson.goTo(beat)
+  const step = 1 + (turn % reader.lesson.steps.length)
+  reader.lesson.goTo(step)
   const all = machinesOf(reader.session)
   const ofRole = all.filter((machine) => machine.startsWith('node-') === (role === 'a node'))
   // A step may have no living machine of this role.
   const machines = ofRole.length > 0 ? ofRole : all
-  expect(afterCut(reader, beat, machines[turn % machines.length]!)).toEqual([])
+  expect(afterCut(reader, step, machines[turn % machines.length]!)).toEqual([])
 })

@@ -7,7 +7,7 @@ const kindOf = (cluster: Programs, url: string, from?: string): string => {
   return answer.kind === 'answered' ? `${answer.status}` : answer.kind
 }
 
-const DOOR = `apiVersion: v1
+const ENTRY_SERVICE = `apiVersion: v1
 kind: Service
 metadata: {name: door}
 spec: {type: NodePort, selector: {app: web}, ports: [{port: 80, nodePort: 30080}]}
@@ -18,7 +18,7 @@ beforeAll(() => {
   cluster = new Programs()
   cluster.kubectl('create deployment web --image=nginx:1.27 --replicas=2', {}, 10)
   cluster.kubectl('expose deployment web --port=80')
-  cluster.kubectl('apply -f door.yaml', { 'door.yaml': DOOR })
+  cluster.kubectl('apply -f door.yaml', { 'door.yaml': ENTRY_SERVICE })
   cluster.kubectl('expose deployment web --name=cloud --type=LoadBalancer --port=80')
   cluster.kubectl('expose deployment web --name=members --cluster-ip=None --port=80')
   cluster.kubectl('create service clusterip empty --tcp=80')
@@ -84,7 +84,7 @@ test.each([
   ['cloud', 6],
   ['members', 6],
   ['alias', 6],
-])('visitors of %s find their own way in', (name, answers) => {
+])('clients of %s find their own way in', (name, answers) => {
   cluster.outcomes()
   cluster.do({ do: 'send-requests', service: `default/${name}`, perSecond: 2 })
   cluster.run(2.9)
@@ -96,7 +96,7 @@ test.each([
   [{ service: 'default/nothing' }, 'there is no Service default/nothing'],
   [{ service: 'default/web', from: 'outside' }, 'it can’t be reached from outside the cluster'],
   [{ service: 'default/web', from: 'default/nobody' }, 'no running Pod "default/nobody"'],
-])('visitors who cannot come are refused: %j', (spec, why) => {
+])('clients who cannot come are refused: %j', (spec, why) => {
   expect(() => cluster.do({ do: 'send-requests', ...spec })).toThrow(why)
 })
 

@@ -5,7 +5,7 @@ import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-s
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import type { PodView } from '../projections/stage-view.ts'
 import { Session } from '../session.ts'
 import { sampled } from '../testing/sample.ts'
@@ -41,7 +41,7 @@ function createdPod(controlPlanes: number): {
   return { branch, start, moments: [...times], end }
 }
 
-const stageOf = (branch: Branch): Picture => branch.stage.at(branch.recording.length)
+const stageOf = (branch: Branch): StageState => branch.stage.at(branch.recording.length)
 
 const runningPods = (branch: Branch): PodView[] =>
   stageOf(branch)
@@ -93,7 +93,7 @@ test.each(['etcd-1', 'etcd-2', 'etcd-3'])(
     const failed: number[] = []
     for (const at of moments) {
       const branch = reference.fork('struck', at, '')
-      branch.act({ do: 'fault', spec: { fault: 'process-down', target: member }, as: null }, false)
+      branch.perform({ do: 'fault', spec: { fault: 'process-down', target: member }, as: null }, false)
       if (!runUntil(branch, 120, () => runningPods(branch).length === 1)) failed.push(at)
     }
     expect(failed).toEqual([])
@@ -112,13 +112,13 @@ test('killing two members stops writes within the real time-outs, and restoring 
     const pair = pairs[index % 3] ?? pairs[0]
     const branch = reference.fork('struck', at, '')
     const faults = pair.map((target) =>
-      String(branch.act({ do: 'fault', spec: { fault: 'process-down', target }, as: null }, false)),
+      String(branch.perform({ do: 'fault', spec: { fault: 'process-down', target }, as: null }, false)),
     )
     // The majority may have committed one more write just before it failed.
     runUntil(branch, 1, () => false)
     const revision = stageOf(branch).counters.get('revision')
     const line = 'create configmap probe --from-literal=a=b --request-timeout=30s'
-    const seq = Number(branch.act({ do: 'kubectl', line, files: {} }, false))
+    const seq = Number(branch.perform({ do: 'kubectl', line, files: {} }, false))
     const answer = (): string | undefined =>
       branch.recording
         .all()
@@ -132,10 +132,10 @@ test('killing two members stops writes within the real time-outs, and restoring 
       `no answer to a write at ${at}`,
     ).toBe(true)
     expect(stageOf(branch).counters.get('revision')).toBe(revision)
-    branch.act({ do: 'heal', id: faults[0] ?? '' }, false)
+    branch.perform({ do: 'heal', id: faults[0] ?? '' }, false)
     runUntil(branch, 30, () => false)
     // A user whose command was refused gives it again.
-    if (stageOf(branch).workloads.get('replicasets/default/web') === undefined) branch.act(submit, false)
+    if (stageOf(branch).workloads.get('replicasets/default/web') === undefined) branch.perform(submit, false)
     expect(
       runUntil(branch, 240, () => runningPods(branch).length === 1),
       `struck at ${at}`,
@@ -150,7 +150,7 @@ test('killing the chosen node at any message ends with the Pod running elsewhere
   // Each takes eight minutes of the cluster's time.
   for (const at of spread(messages, 6)) {
     const branch = reference.fork('struck', at, '')
-    branch.act({ do: 'fault', spec: { fault: 'host-down', target: chosen }, as: null }, false)
+    branch.perform({ do: 'fault', spec: { fault: 'host-down', target: chosen }, as: null }, false)
     const elsewhere = (): boolean => runningPods(branch).some((pod) => pod.node !== chosen)
     if (!runUntil(branch, 480, elsewhere)) failed.push(at)
   }
@@ -169,10 +169,10 @@ test('three control planes bear the loss of one apiserver and of the leading con
       .find((process) => process.kind === 'kube-controller-manager' && process.leader === true)
     const targets = [`kube-apiserver-${1 + (index % 3)}`, leader?.id ?? 'nobody']
     for (const target of targets)
-      branch.act({ do: 'fault', spec: { fault: 'process-down', target }, as: null }, false)
+      branch.perform({ do: 'fault', spec: { fault: 'process-down', target }, as: null }, false)
     runUntil(branch, 1, () => false)
     // A user whose command was lost with its apiserver gives it again.
-    if (stageOf(branch).workloads.get('replicasets/default/web') === undefined) branch.act(submit, false)
+    if (stageOf(branch).workloads.get('replicasets/default/web') === undefined) branch.perform(submit, false)
     if (!runUntil(branch, 120, () => runningPods(branch).length === 1))
       failed.push(`${at}: ${targets.join()}`)
   })

@@ -72,9 +72,9 @@ function secondsSinceStart({ events }: Programs, refusal: number): number {
 
 test('packets follow the links as they are, and the rules that kube-proxy has left', () => {
   const cluster = openShop()
-  const during = (spec: FaultSpec, act = (): void => {}): ReturnType<typeof tally> => {
+  const during = (spec: FaultSpec, action = (): void => {}): ReturnType<typeof tally> => {
     const id = String(cluster.do({ do: 'fault', spec, as: null }))
-    act()
+    action()
     cluster.run(10)
     const counts = tally(cluster)
     cluster.do({ do: 'heal', id })

@@ -5,11 +5,11 @@ import type { Kernel } from '../../kernel/kernel.ts'
 import type { Message } from '../../kernel/process.ts'
 import { processId } from '../../kernel/process.ts'
 import type { GivenFile } from '../../tools/terminal/line.ts'
-import { MOST_CARDS } from '../history/scale.ts'
+import { MAX_CARDS } from '../history/scale.ts'
 import type { ForwardedRequest } from '../input/forwarded-request.ts'
 import type { OutsideRequest } from '../input/outside-request.ts'
 import type { ProgramAnswer } from '../input/program-answer.ts'
-import type { VisitSpec } from '../projections/visits.ts'
+import type { RequestStreamSpec } from '../projections/visits.ts'
 import type { FaultSpec } from '../protocol/views.ts'
 import { CommandError } from './command-error.ts'
 import { injectFault } from './fault-plans.ts'
@@ -51,7 +51,7 @@ export type SessionCommand =
   /** Adds a node to the cluster. */
   | { readonly do: 'add-node'; readonly isOld?: boolean }
   /** Starts visits to a Service, until `stop-requests`. */
-  | ({ readonly do: 'send-requests' } & VisitSpec)
+  | ({ readonly do: 'send-requests' } & RequestStreamSpec)
   | { readonly do: 'stop-requests'; readonly service: string }
   /** The story continues with a chapter that has operations. */
   | { readonly do: 'chapter'; readonly chapter: string }
@@ -112,7 +112,7 @@ export function perform(kernel: Kernel, command: SessionCommand): number | strin
       if (!kernel.heal(command.id)) throw new CommandError('NoSuchFault', noSuchFault(kernel, command.id))
       return command.id
     case 'add-node':
-      if (kernel.hosts().filter(({ role }) => role === 'node').length >= MOST_CARDS)
+      if (kernel.hosts().filter(({ role }) => role === 'node').length >= MAX_CARDS)
         throw new CommandError('NoRoom', NO_ROOM)
       return addNode(kernel, command.isOld)
     case 'send-requests': {
@@ -128,8 +128,8 @@ export function perform(kernel: Kernel, command: SessionCommand): number | strin
 }
 
 const NO_ROOM = {
-  en: `nodes can be added up to ${MOST_CARDS}; open the lab with more nodes instead`,
-  'zh-CN': `最多可以添加到 ${MOST_CARDS} 个节点；需要更多节点时，请用更大的集群重新打开实验室`,
+  en: `nodes can be added up to ${MAX_CARDS}; open the lab with more nodes instead`,
+  'zh-CN': `最多可以添加到 ${MAX_CARDS} 个节点；需要更多节点时，请用更大的集群重新打开实验室`,
 }
 
 const noSuchFault = (kernel: Kernel, id: string): string => {

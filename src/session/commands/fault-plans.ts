@@ -15,7 +15,7 @@ export function injectFault(kernel: Kernel, spec: FaultSpec): string {
   const { fault, forMicros } = checkFault(spec)
   const plan = fault.plan(spec.target, spec, machinesOf(kernel))
   if (!plan.ok) throw new CommandError('BadTarget', plan.error)
-  return kernel.inject(fault.name, spec.target, plan.levers, plan.heal, forMicros)
+  return kernel.inject(fault.name, spec.target, plan.primitives, plan.heal, forMicros)
 }
 
 /** Checks the parts of a fault that don't depend on the cluster. */
@@ -40,13 +40,13 @@ function checkFault(spec: FaultSpec): { readonly fault: Fault; readonly forMicro
 }
 
 export const faultCatalogue = (): readonly FaultEntry[] =>
-  [...faults.values()].map(({ name, title, explains, told, targets, kinds, parameters }) => ({
+  [...faults.values()].map(({ name, title, explains, wording, targets, kinds, parameters }) => ({
     name,
     title,
     explains,
-    act: told.act ?? title,
+    act: wording.action ?? title,
     does: faultButton({ fault: name, target: '…' }),
-    heals: told.heal?.do ?? null,
+    heals: wording.heal?.do ?? null,
     targets,
     ...(kinds === undefined ? {} : { kinds }),
     parameters,

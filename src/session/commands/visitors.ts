@@ -7,7 +7,7 @@ import type { BalancerSpec } from '../../cluster/network/balancer.ts'
 import type { SendRequestsMessage, StopRequestsMessage, Streams } from '../../cluster/network/visitors.ts'
 import type { DockerdState } from '../../cluster/node/docker/dockerd.ts'
 import type { KubeProxyState } from '../../cluster/node/proxy/index.ts'
-import { takesVisitors } from '../../cluster/node/proxy/index.ts'
+import { acceptsRequests } from '../../cluster/node/proxy/index.ts'
 import { aPodOf, askerOf } from '../../cluster/node/runtime/program-requests.ts'
 import { filesOfNode } from '../../cluster/node/runtime/programs/node-disk.ts'
 import type { ContainerdState } from '../../cluster/node/runtime/runtime-state.ts'
@@ -17,7 +17,7 @@ import { processId } from '../../kernel/process.ts'
 import type { Slot } from '../../kernel/slot.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { TerminalConfig, TerminalState } from '../../tools/terminal/terminal-state.ts'
-import type { VisitSpec } from '../projections/visits.ts'
+import type { RequestStreamSpec } from '../projections/visits.ts'
 import { CommandError } from './command-error.ts'
 
 const LAPTOP = processId('kubectl')
@@ -29,7 +29,7 @@ const USUAL_RATE = 5
 const PATIENCE_SECONDS = 1
 
 /** Returns the `seq` of the command. */
-export function sendRequests(kernel: Kernel, spec: VisitSpec): number {
+export function sendRequests(kernel: Kernel, spec: RequestStreamSpec): number {
   const { perSecond = USUAL_RATE, path = '/', https } = spec
   const { from, entry } = wayTo(kernel, spec)
   const isPod = from.includes('/')
@@ -57,7 +57,7 @@ export function sendRequests(kernel: Kernel, spec: VisitSpec): number {
 /** The part of a browser's request that encrypts it. */
 function browsing(
   kernel: Kernel,
-  { host, authority }: NonNullable<VisitSpec['https']>,
+  { host, authority }: NonNullable<RequestStreamSpec['https']>,
 ): Partial<NetworkRequest> {
   const seat = kernel.hosts().find(({ role }) => role === 'control-plane')?.name
   const runtime = kernel.stateOf(processId(`${seat}/containerd`)) as ContainerdState | undefined
@@ -65,17 +65,17 @@ function browsing(
   return { headers: { host }, tls: { from: 1.2, to: 1.3, trusted: file?.kind === 'file' ? file.text : '' } }
 }
 
-const isOfDocker = ({ service }: VisitSpec): boolean => service.startsWith(`${DOCKER_HOST}/`)
+const isOfDocker = ({ service }: RequestStreamSpec): boolean => service.startsWith(`${DOCKER_HOST}/`)
 
 /** The load balancer in front of the cluster, with the health of the machines before the first visitor. */
-function balancerFor(kernel: Kernel, { service, doors }: VisitSpec): BalancerSpec {
-  if (doors !== undefined) return { machines: doors, silent: [], isBlind: true }
+function balancerFor(kernel: Kernel, { service, doors: entryNodes }: RequestStreamSpec): BalancerSpec {
+  if (entryNodes !== undefined) return { machines: entryNodes, silent: [], isBlind: true }
   const { entrances = [] } = kernel.slotOf(LAPTOP).config as TerminalConfig
   const silent = kernel
     .slots()
     .filter(({ kind, up, frozen, state }) => {
       if (kind !== 'kube-proxy') return false
-      return !up || frozen || !takesVisitors(state as KubeProxyState, service)
+      return !up || frozen || !acceptsRequests(state as KubeProxyState, service)
     })
     .map(({ host }) => host)
   return { machines: entrances, silent }
@@ -86,7 +86,7 @@ interface Way {
   readonly entry: { readonly host: string; readonly port: number }
 }
 
-function wayTo(kernel: Kernel, spec: VisitSpec): Way {
+function wayTo(kernel: Kernel, spec: RequestStreamSpec): Way {
   const { service: name, from: wanted } = spec
   if (isOfDocker(spec)) {
     const port = publishedPort(kernel, name)

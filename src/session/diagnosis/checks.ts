@@ -46,12 +46,14 @@ const isLost = ({ end }: RequestPath): boolean =>
   end !== null && (end.kind !== 'answered' || end.status >= 400)
 
 const lostRequests: Check = (cluster) => {
-  const { visits, paths, now } = cluster.view
-  return Object.entries(visits.services).flatMap(([service, { perSecond, share, seconds }]) => {
+  const { serviceRequests, paths, now } = cluster.view
+  return Object.entries(serviceRequests.services).flatMap(([service, { perSecond, share, seconds }]) => {
     if (perSecond === 0 || share === null || share === 100) return []
     const lost = paths.filter(
       (path) =>
-        visits.streams[path.stream] === service && isLost(path) && now - (path.end?.at ?? 0) < RECENT_MICROS,
+        serviceRequests.streams[path.stream] === service &&
+        isLost(path) &&
+        now - (path.end?.at ?? 0) < RECENT_MICROS,
     )
     // Of the requests that took the same way, the newest one speaks for all.
     const ways = new Map(lost.map((path) => [`${path.entrance} ${path.hops.at(-1)?.target.address}`, path]))
@@ -268,7 +270,7 @@ export function otherFaults(cluster: Cluster, healed: ReadonlySet<string>): Find
 export const USER_CHECKS: readonly Check[] = [lostRequests, workloads((object) => !isSystem(object)), kubectl]
 
 /** What a user would notice next. Each is shown only if it leads to a root that hasn't been named. */
-export const FURTHER_CHECKS: readonly Check[] = [
+export const EXTRA_CHECKS: readonly Check[] = [
   services,
   clients,
   ingresses,

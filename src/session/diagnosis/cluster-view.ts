@@ -10,66 +10,66 @@ import { apiErrors } from '../projections/api-errors.ts'
 import { registryKeyOf } from '../projections/facts.ts'
 import type { StorageEvent } from '../projections/newest-writes.ts'
 import { newestWrites } from '../projections/newest-writes.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import type { RequestPaths } from '../projections/request-paths.ts'
 import { requestPaths } from '../projections/request-paths.ts'
 import type { ServicesState } from '../projections/services.ts'
 import { servicesView } from '../projections/services.ts'
-import { foldStage } from '../projections/stage.ts'
+import { reduceStage } from '../projections/stage.ts'
 import type { Table } from '../projections/tables.ts'
-import type { Visits, VisitsState } from '../projections/visits.ts'
-import { visitsView } from '../projections/visits.ts'
+import type { ServiceRequests, ServiceRequestsState } from '../projections/visits.ts'
+import { serviceRequestsView } from '../projections/visits.ts'
 
 export interface ClusterView {
   /** Microseconds of virtual time. */
   readonly now: number
   /** Machines, processes, etcd members, the real state of Pods, and the faults in force. */
-  readonly stage: Omit<Picture, 'terminal'>
+  readonly stage: Omit<StageState, 'terminal'>
   /** The newest write to each object, by etcd's key. */
   readonly objects: Table<StorageEvent>
   /** The endpoints of each Service, and each node's rules. */
   readonly services: ServicesState
   /** The results of the visitors' requests by second, and the paths of the last ones. */
-  readonly visits: Visits
+  readonly serviceRequests: ServiceRequests
   readonly paths: RequestPaths
   readonly errors: ApiErrors
 }
 
 /** A view with all that `reduceCluster` needs to go on. Rules get it as a `ClusterView`. */
 export interface ClusterSnapshot extends ClusterView {
-  readonly stage: Picture
-  readonly visits: VisitsState
+  readonly stage: StageState
+  readonly serviceRequests: ServiceRequestsState
 }
 
 /** The cluster after the first `length` events of a branch. */
-export const clusterAt = ({ folds }: Branch, length: number, now: number): ClusterSnapshot => ({
+export const clusterAt = ({ projections }: Branch, length: number, now: number): ClusterSnapshot => ({
   now,
-  stage: folds.stage.at(length),
-  objects: folds.objects.at(length),
-  services: folds.services.at(length),
-  visits: folds.visits.at(length),
-  paths: folds.paths.at(length),
-  errors: folds.apiErrors.at(length),
+  stage: projections.stage.at(length),
+  objects: projections.objects.at(length),
+  services: projections.services.at(length),
+  serviceRequests: projections.serviceRequests.at(length),
+  paths: projections.paths.at(length),
+  errors: projections.apiErrors.at(length),
 })
 
 /** The cluster after one more event. Returns the same snapshot, with its old time, if the event changes nothing. */
 export function reduceCluster(before: ClusterSnapshot, event: TraceEvent): ClusterSnapshot {
-  const stage = foldStage(before.stage, event)
-  const objects = newestWrites.fold(before.objects, event)
-  const services = servicesView.fold(before.services, event)
-  const visits = visitsView.fold(before.visits, event)
-  const paths = requestPaths.fold(before.paths, event)
-  const errors = apiErrors.fold(before.errors, event)
+  const stage = reduceStage(before.stage, event)
+  const objects = newestWrites.reduce(before.objects, event)
+  const services = servicesView.reduce(before.services, event)
+  const serviceRequests = serviceRequestsView.reduce(before.serviceRequests, event)
+  const paths = requestPaths.reduce(before.paths, event)
+  const errors = apiErrors.reduce(before.errors, event)
   const isSame =
     stage === before.stage &&
     objects === before.objects &&
     services === before.services &&
-    visits === before.visits &&
+    serviceRequests === before.serviceRequests &&
     paths === before.paths &&
     errors === before.errors
   if (isSame) return before
   const now = isMessage(event) ? event.deliveredAt : event.at
-  return { now, stage, objects, services, visits, paths, errors }
+  return { now, stage, objects, services, serviceRequests, paths, errors }
 }
 
 /** The stored object, if there is one. `key` is like `pods/default/web`. */

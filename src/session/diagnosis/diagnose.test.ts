@@ -20,7 +20,8 @@ const shapeOf = ({ kind, causes, number }: Problem): string =>
 
 const off = (target: string): Step => ({ fault: 'host-down', target })
 const stop = (target: string): Step => ({ fault: 'process-down', target })
-const visit: Step = ({ session }) => void session.act({ do: 'send-requests', service: 'default/web' })
+const sendRequests: Step = ({ session }) =>
+  void session.perform({ do: 'send-requests', service: 'default/web' })
 const POLICY =
   '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {}}}'
 const deny: Step = ({ session }) =>
@@ -43,8 +44,13 @@ const BROKEN: readonly (readonly [
   roots: readonly string[],
   hasFix: boolean,
 ])[] = [
-  ['a node without power', [visit, 3, off('node-1'), 8], ['no-power node-1'], true],
-  ['a node that is cut off', [visit, 3, { fault: 'partition', target: 'node-2' }, 8], ['fault node-2'], true],
+  ['a node without power', [sendRequests, 3, off('node-1'), 8], ['no-power node-1'], true],
+  [
+    'a node that is cut off',
+    [sendRequests, 3, { fault: 'partition', target: 'node-2' }, 8],
+    ['fault node-2'],
+    true,
+  ],
   ['one member of etcd', [off('etcd-1'), 5], ['no-power etcd-1'], true],
   ['the master', [off('control-plane-1'), 5], ['no-power control-plane-1'], true],
   ['a full etcd', [{ fault: 'disk-full', target: 'etcd-1' }, 12], ['fault etcd-1'], true],
@@ -57,7 +63,7 @@ const BROKEN: readonly (readonly [
   ],
   [
     'old rules',
-    [visit, stop('node-1/kube-proxy'), 'scale deployment web --replicas=1', 8],
+    [sendRequests, stop('node-1/kube-proxy'), 'scale deployment web --replicas=1', 8],
     ['fault node-1/kube-proxy'],
     true,
   ],
@@ -135,7 +141,7 @@ const BROKEN: readonly (readonly [
     [`wrong-target-port ${SERVICE}`],
     true,
   ],
-  ['a deleted Service', [visit, 2, 'delete service web', 8], [`object-missing ${SERVICE}`], true],
+  ['a deleted Service', [sendRequests, 2, 'delete service web', 8], [`object-missing ${SERVICE}`], true],
   [
     'a mistyped image behind a missing scheduler',
     [stop('kube-scheduler-1'), 'set image deployment/web nginx=ngnix:1.29'],
@@ -169,7 +175,7 @@ test.each(BROKEN)('%s', (_, steps, expected, hasFix) => {
 })
 
 test('a root that two symptoms share has one number, and either member would give etcd its majority', () => {
-  lab.try(visit, 3, off('node-1'), 8)
+  lab.try(sendRequests, 3, off('node-1'), 8)
   expect(now().map(shapeOf)).toEqual(['requests-lost(stale-endpoints(1))'])
   expect(now()[0]?.causes[0]?.notes.map(({ kind }) => kind)).toEqual(['still-ready'])
   for (const step of [off('etcd-1'), off('etcd-2'), 60]) lab.do(step)
@@ -206,7 +212,7 @@ test('no rollback is offered to a revision that has no server either', () => {
   lab.try('create deployment box --image=busybox', 20)
   for (const { fix } of rootsOf(now())) if (fix !== undefined) apply(fix)
   for (const step of [10, 'expose deployment box --port=80', 3]) lab.do(step)
-  lab.session.act({ do: 'send-requests', service: 'default/box' })
+  lab.session.perform({ do: 'send-requests', service: 'default/box' })
   lab.wait(5)
   expect(rootsOf(now()).map(({ kind, fix }) => [kind, fix])).toEqual([['no-server', undefined]])
 })
@@ -227,7 +233,7 @@ test('each node says why a Pod doesn’t fit there, and equal reasons merge', ()
 })
 
 test('what is only on its way is no problem, at any moment', () => {
-  lab.try(visit)
+  lab.try(sendRequests)
   const seen = new Set<string>()
   for (const line of [
     'create deployment api --image=httpd:2.4 --replicas=2',

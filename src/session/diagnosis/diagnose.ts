@@ -4,7 +4,7 @@ import { allOf } from '../texts/diagnosis/fixes.ts'
 import { wordsOf } from '../texts/diagnosis/index.ts'
 import { whoOf } from '../texts/who.ts'
 import { whyServiceFails } from './causes/services.ts'
-import { FURTHER_CHECKS, otherFaults, USER_CHECKS } from './checks.ts'
+import { EXTRA_CHECKS, otherFaults, USER_CHECKS } from './checks.ts'
 import { Cluster } from './cluster.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { Finding, Findings } from './finding.ts'
@@ -84,7 +84,7 @@ function findSymptoms(cluster: Cluster): Findings {
     }
   }
   for (const check of USER_CHECKS) for (const symptom of check(cluster)) consider(symptom, true)
-  for (const check of FURTHER_CHECKS) for (const symptom of check(cluster)) consider(symptom, false)
+  for (const check of EXTRA_CHECKS) for (const symptom of check(cluster)) consider(symptom, false)
   return [...symptoms, ...otherFaults(cluster, heals)]
 }
 

@@ -1,7 +1,7 @@
 // Sorts all Pods in one pass, so that the checks only look closely at those that may have a problem.
 
 import type { Pod } from '../../cluster/api/objects.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 
 export interface SortedPods {
   /** The Pods that have not ended, by the uid of their controller. */
@@ -22,7 +22,7 @@ interface Summary {
 // cache: what the record of a Pod says. Reading 10,000 records takes longer than the rest of a diagnosis.
 const summaries = new WeakMap<Pod, Summary>()
 // cache: the uids of the Pods with a running container.
-const runningIn = new WeakMap<Picture['pods'], ReadonlySet<string>>()
+const runningIn = new WeakMap<StageState['pods'], ReadonlySet<string>>()
 
 function summaryOf(pod: Pod): Summary {
   const known = summaries.get(pod)
@@ -45,10 +45,10 @@ function summaryOf(pod: Pod): Summary {
 
 // cache: the last answer. Most calls find no Pod changed.
 let last:
-  | { readonly pods: readonly Pod[]; readonly real: Picture['pods']; readonly sorted: SortedPods }
+  | { readonly pods: readonly Pod[]; readonly real: StageState['pods']; readonly sorted: SortedPods }
   | undefined
 
-export function sortPods(pods: readonly Pod[], real: Picture['pods']): SortedPods {
+export function sortPods(pods: readonly Pod[], real: StageState['pods']): SortedPods {
   if (last?.pods === pods && last.real === real) return last.sorted
   const running =
     runningIn.get(real) ??

@@ -54,8 +54,8 @@ export function clusterState(session: Session, lesson: LessonView | null): Clust
         ? null
         : {
             scenario: session.scenario.name,
-            beat: lesson.beat,
-            beats: lesson.beats,
+            beat: lesson.step,
+            beats: lesson.steps,
             waiting: lesson.phase !== 'moving',
           },
   }

@@ -10,12 +10,12 @@ import type { StorageEvent } from '../projections/newest-writes.ts'
 import { sentenceOf } from '../projections/phrases/index.ts'
 import { changeOf } from '../sequence/change.ts'
 import type { Session } from '../session.ts'
-import { faultDeed } from '../texts/fault-words.ts'
+import { faultPhrase } from '../texts/fault-words.ts'
 
-const MOST_WRITES = 20
-const MOST_EVENTS = 10
+const MAX_WRITES = 20
+const MAX_EVENTS = 10
 /** How many things that an object owns are told of, too. */
-const MOST_OWNED = 3
+const MAX_OWNED = 3
 
 export interface ObjectName {
   readonly kind: string
@@ -51,7 +51,7 @@ export function explain(session: Session, { kind, namespace, name }: ObjectName)
   // etcd holds more than objects: ranges of addresses and ports, for example.
   const isObject = (write: StorageEvent): boolean =>
     (objectIn(write) as Partial<Explained> | null)?.metadata !== undefined
-  const newest = session.branch.folds.objects.at(session.length).values().filter(isObject)
+  const newest = session.branch.projections.objects.at(session.length).values().filter(isObject)
   const found = newest.find((write) => {
     const object = objectIn(write)
     return (
@@ -61,7 +61,7 @@ export function explain(session: Session, { kind, namespace, name }: ObjectName)
   if (found === undefined) return null
   const isThere = ({ op }: StorageEvent): boolean => op === 'put'
   const objects = newest.filter(isThere).map(objectIn)
-  const faults = session.branch.kernel.faults.map((fault) => faultDeed(fault).did.en)
+  const faults = session.branch.kernel.faults.map((fault) => faultPhrase(fault).did.en)
   return [
     isThere(found) ? `${nameOf(objectIn(found))}` : `${nameOf(objectIn(found))} has been deleted:`,
     ...historyOf(session, found.key),
@@ -73,7 +73,7 @@ export function explain(session: Session, { kind, namespace, name }: ObjectName)
 function historyOf(session: Session, key: string): readonly string[] {
   const near = lookNear(session.branch)
   const { resource } = parseRegistryKey(key)
-  const told = writesTo(session, key).flatMap((write) => {
+  const lines = writesTo(session, key).flatMap((write) => {
     const after = write.op === 'put' ? write.object : null
     const change = changeOf(resource, after, write.previous)
     if (change.weight === 'count') return []
@@ -84,7 +84,7 @@ function historyOf(session: Session, key: string): readonly string[] {
       `  ${timeOf(write.at)} ${what}, by ${writer ?? 'an earlier request'}${why === '' ? '' : `: ${why}`}`,
     ]
   })
-  return told.slice(-MOST_WRITES)
+  return lines.slice(-MAX_WRITES)
 }
 
 /** The controller's finding that led to this write. */
@@ -100,7 +100,7 @@ function stateOf(object: Explained, objects: readonly Explained[], isOwned = fal
   const troubles = [...conditionsOf(object), ...containersOf(object)]
   const events = objects
     .filter(({ kind, involvedObject }) => kind === 'Event' && involvedObject?.uid === uid)
-    .slice(-MOST_EVENTS)
+    .slice(-MAX_EVENTS)
     .map(({ type, reason, message, count = 1 }) => {
       const times = count > 1 ? ` (${count} times)` : ''
       return `  Event ${type} ${reason}${times}: ${message}`
@@ -115,8 +115,8 @@ function stateOf(object: Explained, objects: readonly Explained[], isOwned = fal
     isOwned ? `Its ${nameOf(object)}:` : 'Now:',
     ...said,
     ...events,
-    ...owned.slice(0, MOST_OWNED).flat(),
-    ...(owned.length > MOST_OWNED ? [`  and ${owned.length - MOST_OWNED} more like these`] : []),
+    ...owned.slice(0, MAX_OWNED).flat(),
+    ...(owned.length > MAX_OWNED ? [`  and ${owned.length - MAX_OWNED} more like these`] : []),
   ]
 }
 

@@ -119,18 +119,18 @@ function exportMermaid(session: Session): string {
 const participant = (process: string): string => process.replaceAll(/[^A-Za-z0-9]/g, '_')
 
 /** The longest name of a scenario, in characters. */
-const MOST_NAME = 63
+const MAX_NAME = 63
 const REPLAYED = '-replayed'
 
 /** Exports the commands up to the cursor as a scenario with one chapter that repeats them. */
-function exportScenario({ scenario, seed, branch, deeds, cursor, start, settled }: Session): string {
+function exportScenario({ scenario, seed, branch, actions, cursor, start, settled }: Session): string {
   const operations: object[] = []
   let last = start
   let faults = 0
   for (const stamped of branch.commands) {
     const { at, command } = stamped
     if (command.do === 'fault') faults++
-    if (at > cursor || !deeds.includes(stamped)) continue
+    if (at > cursor || !actions.includes(stamped)) continue
     if (command.do === 'chapter' || command.do === 'waited') continue
     // These commands changed nothing: a program read something, or no longer waited for an answer, or could be called.
     if (
@@ -165,7 +165,7 @@ function exportScenario({ scenario, seed, branch, deeds, cursor, start, settled 
   }
   const both = (text: string): object => ({ en: text, 'zh-CN': text })
   return stringify({
-    name: `${scenario.name.slice(0, MOST_NAME - REPLAYED.length)}${REPLAYED}`,
+    name: `${scenario.name.slice(0, MAX_NAME - REPLAYED.length)}${REPLAYED}`,
     title: scenario.title,
     about: scenario.about,
     seed,

@@ -38,10 +38,10 @@ function rounded(micros: number): string {
 }
 
 function textOf({ title, lines }: Part): string {
-  const told = [...lines].map(([line, times]) =>
+  const entries = [...lines].map(([line, times]) =>
     times > 1 && isCounted(line) ? `  ${line} (${times} times)\n` : `  ${line}\n`,
   )
-  return `\n${title}\n${told.sort().join('')}`
+  return `\n${title}\n${entries.sort().join('')}`
 }
 
 /** True if the count of a line is stable. The number of retries or updates depends on milliseconds, the number of containers doesn't. */

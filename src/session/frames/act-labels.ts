@@ -7,12 +7,12 @@ import type { FaultSpec } from '../commands/fault-spec.ts'
 import { outsideWrite } from '../commands/outside-write.ts'
 import type { Branch } from '../history/branch.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
-import { faultDeed } from '../texts/fault-words.ts'
+import { faultPhrase } from '../texts/fault-words.ts'
 
 const same = (text: string): LocalizedText => ({ en: text, 'zh-CN': text })
 
 /** Null for a command that no user gave: a step of the script, or a program that only reads. */
-export function actLabel(
+export function actionLabel(
   command: SessionCommand,
   { commands }: Pick<Branch, 'commands'>,
 ): LocalizedText | null {
@@ -24,10 +24,10 @@ export function actLabel(
     case 'request':
       return requestLabel(command)
     case 'fault':
-      return faultDeed(command.spec).did
+      return faultPhrase(command.spec).did
     case 'heal': {
       const spec = faultWithId(command.id, commands)
-      const ended = spec === undefined ? undefined : faultDeed(spec).heal?.did
+      const ended = spec === undefined ? undefined : faultPhrase(spec).heal?.did
       return ended ?? same(command.id)
     }
     case 'add-node':
@@ -91,10 +91,10 @@ function requestLabel({
 export function branchLabel(branch: Branch, { challenges }: Pick<Scenario, 'challenges'>): LocalizedText {
   const challenge = challenges.find(({ id }) => id === branch.label)
   if (challenge !== undefined) return challenge.title
-  const left = branch.without === null ? null : actLabel(branch.without, branch)
+  const left = branch.without === null ? null : actionLabel(branch.without, branch)
   if (left !== null) return { en: `without “${left.en}”`, 'zh-CN': `去掉“${left['zh-CN']}”` }
   const first = branch.commands.find(({ at, scripted }) => at >= branch.forkedAt && !scripted)
-  return (first === undefined ? null : actLabel(first.command, branch)) ?? same(branch.label)
+  return (first === undefined ? null : actionLabel(first.command, branch)) ?? same(branch.label)
 }
 
 /** The thing that a fault hits, or that is restored; undefined: the act is no fault. */

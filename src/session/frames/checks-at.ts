@@ -1,7 +1,7 @@
 // The checks as they stand at a moment of a branch.
 
 import type { Branch } from '../history/branch.ts'
-import { Judge } from '../history/judge.ts'
+import { BranchChecker } from '../history/judge.ts'
 import type { ChecksView } from '../protocol/frame.ts'
 
 export { checkEntries } from '../history/judge.ts'
@@ -12,7 +12,7 @@ const isWhole = ({ recording }: Branch): boolean =>
 
 /** After the first `length` events; null where the cluster is too large for them. */
 export function checksAt(branch: Branch, length: number): ChecksView | null {
-  if (!branch.world.scale.checked || (branch.judge === null && !isWhole(branch))) return null
-  branch.judge ??= new Judge(branch.recording)
-  return branch.judge.at(length)
+  if (!branch.world.scale.checked || (branch.checker === null && !isWhole(branch))) return null
+  branch.checker ??= new BranchChecker(branch.recording)
+  return branch.checker.at(length)
 }

@@ -1,7 +1,7 @@
 // The frames of a large cluster: a few bytes for each node, and full tables only for the control plane and the nodes in focus.
 // The size of a frame depends on the number of changes, not on the size of the cluster.
 import type { FleetFocus, FleetPatch } from '../projections/fleet-patch.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import { POD_LOOKS, podLook } from '../projections/pod-look.ts'
 import type { PodView } from '../projections/stage-view.ts'
 import type { Table } from '../projections/tables.ts'
@@ -12,7 +12,7 @@ const WAITING_SHOWN = 60
 
 const READY = ['True', 'False', 'Unknown'] as const
 
-type Name = keyof Picture
+type Name = keyof StageState
 type Shown = Map<string, unknown>
 
 /** Tables that are sent completely for every cluster. */
@@ -38,15 +38,15 @@ export class FleetScreen {
   private readonly readyOn: Uint16Array
   private readonly states: Uint8Array
   private readonly sent = new Map<string, Shown>()
-  private shown: Picture | undefined
+  private shown: StageState | undefined
   private focus: FleetFocus = { nodes: [], pods: [] }
   private focused: ReadonlySet<string> = new Set()
   private isFocusNew = true
   private ready = 0
   private watches = 0
 
-  constructor(picture: Picture) {
-    const hosts = picture.hosts.values()
+  constructor(state: StageState) {
+    const hosts = state.hosts.values()
     this.names = hosts.flatMap(({ name, role }) => (role === 'node' ? [name] : []))
     this.places = new Map(this.names.map((name, place) => [name, place]))
     this.readyOn = new Uint16Array(this.names.length)
@@ -59,31 +59,31 @@ export class FleetScreen {
     this.isFocusNew = true
   }
 
-  frame(picture: Picture): { readonly stage: StagePatch; readonly fleet: FleetPatch | null } {
+  frame(state: StageState): { readonly stage: StagePatch; readonly fleet: FleetPatch | null } {
     const before = this.shown
-    if (before === picture && !this.isFocusNew) return { stage: {}, fleet: null }
-    const stage = this.tables(picture, before)
-    const fleet = before === picture ? null : this.fleet(picture, before)
-    this.shown = picture
+    if (before === state && !this.isFocusNew) return { stage: {}, fleet: null }
+    const stage = this.tables(state, before)
+    const fleet = before === state ? null : this.fleet(state, before)
+    this.shown = state
     this.isFocusNew = false
     return { stage, fleet }
   }
 
   // ── the painted fleet ─────────────────────────────────────────────────────────────────────────────────────────
 
-  private fleet(picture: Picture, before: Picture | undefined): FleetPatch {
-    const changed = this.changedPlaces(picture, before)
+  private fleet(stage: StageState, before: StageState | undefined): FleetPatch {
+    const changed = this.changedPlaces(stage, before)
     const states = new Uint8Array(changed.length)
     const counts = new Uint16Array(changed.length)
     const looks: number[] = []
     changed.forEach((place, at) => {
       const name = this.names[place] ?? ''
-      const up = picture.hosts.get(name)?.up ?? true
-      const node = picture.nodes.get(name)
-      const uids = picture.berths.get(name) ?? []
+      const up = stage.hosts.get(name)?.up ?? true
+      const node = stage.nodes.get(name)
+      const uids = stage.podSlots.get(name) ?? []
       let ready = 0
       for (const uid of uids) {
-        const pod = picture.pods.get(uid)
+        const pod = stage.pods.get(uid)
         const look = pod === undefined ? 'going' : podLook(pod, up)
         if (pod?.ready === true) ready++
         looks.push(POD_LOOKS.indexOf(look))
@@ -98,38 +98,38 @@ export class FleetScreen {
       states[at] = state
       counts[at] = uids.length
     })
-    this.countWatches(picture, before)
+    this.countWatches(stage, before)
     return {
       ...(before === undefined ? { names: this.names } : {}),
       places: Uint16Array.from(changed),
       states,
       counts,
       looks: Uint8Array.from(looks),
-      pods: picture.pods.size,
+      pods: stage.pods.size,
       ready: this.ready,
       watches: this.watches,
     }
   }
 
-  private changedPlaces(picture: Picture, before: Picture | undefined): readonly number[] {
+  private changedPlaces(state: StageState, before: StageState | undefined): readonly number[] {
     if (before === undefined) return this.names.map((_name, place) => place)
     const changed = new Set<number>()
     const add = (name: string | null | undefined): void => {
       const place = name == null ? undefined : this.places.get(name)
       if (place !== undefined) changed.add(place)
     }
-    for (const name of ['hosts', 'nodes', 'berths'] as const) {
-      const { set, gone } = changesOf(picture, before, name)
+    for (const name of ['hosts', 'nodes', 'podSlots'] as const) {
+      const { set, gone } = changesOf(state, before, name)
       for (const [key] of set) add(key)
       for (const key of gone) add(key)
     }
-    const { set, gone } = picture.pods.changesSince(before.pods)
+    const { set, gone } = state.pods.changesSince(before.pods)
     for (const [, pod] of set) add(pod.node)
     for (const uid of gone) add(before.pods.get(uid)?.node)
     return [...changed]
   }
 
-  private countWatches({ watches }: Picture, before: Picture | undefined): void {
+  private countWatches({ watches }: StageState, before: StageState | undefined): void {
     const { set, gone } = watches.changesSince(before?.watches)
     for (const [key] of set)
       if (this.places.has(hostOf(key)) && before?.watches.has(key) !== true) this.watches++
@@ -138,54 +138,54 @@ export class FleetScreen {
 
   // ── the nodes in focus ────────────────────────────────────────────────────────────────────────────────────────
 
-  private tables(picture: Picture, before: Picture | undefined): StagePatch {
-    if (this.isFocusNew) this.focused = this.nodesInFocus(picture)
+  private tables(state: StageState, before: StageState | undefined): StagePatch {
+    if (this.isFocusNew) this.focused = this.nodesInFocus(state)
     const patch: Record<string, TablePatch<unknown>> = {}
     const add = (name: Name, { set, gone }: TablePatch<unknown>): void => {
       if (gone.length > 0 || Object.keys(set).length > 0) patch[name] = { set, gone }
     }
     for (const name of WHOLE) {
-      const { set, gone } = changesOf(picture, before, name)
+      const { set, gone } = changesOf(state, before, name)
       add(name, { set: Object.fromEntries(set), gone })
     }
-    for (const name of BY_HOST) add(name, this.byHost(name, picture, before))
-    const uids = new Set([...picture.waiting.first(WAITING_SHOWN), ...this.focus.pods])
-    const berths: Shown = new Map()
+    for (const name of BY_HOST) add(name, this.byHost(name, state, before))
+    const uids = new Set([...state.waiting.first(WAITING_SHOWN), ...this.focus.pods])
+    const podSlots: Shown = new Map()
     for (const node of this.focused) {
-      const berth = picture.berths.get(node)
-      if (berth === undefined) continue
-      berths.set(node, berth)
-      for (const uid of berth) uids.add(uid)
+      const slot = state.podSlots.get(node)
+      if (slot === undefined) continue
+      podSlots.set(node, slot)
+      for (const uid of slot) uids.add(uid)
     }
-    add('berths', this.differences('berths', berths))
+    add('podSlots', this.differences('podSlots', podSlots))
     const pods: Shown = new Map()
     for (const uid of uids) {
-      const pod: PodView | undefined = picture.pods.get(uid)
+      const pod: PodView | undefined = state.pods.get(uid)
       if (pod !== undefined) pods.set(uid, pod)
     }
     add('pods', this.differences('pods', pods))
     return patch as StagePatch
   }
 
-  private nodesInFocus(picture: Picture): ReadonlySet<string> {
-    const ofPods = this.focus.pods.flatMap((uid) => picture.pods.get(uid)?.node ?? [])
+  private nodesInFocus(state: StageState): ReadonlySet<string> {
+    const ofPods = this.focus.pods.flatMap((uid) => state.pods.get(uid)?.node ?? [])
     return new Set([...this.focus.nodes, ...ofPods].filter((name) => this.places.has(name)))
   }
 
   private byHost(
     name: (typeof BY_HOST)[number],
-    picture: Picture,
-    before: Picture | undefined,
+    state: StageState,
+    before: StageState | undefined,
   ): TablePatch<unknown> {
     const isShown = (key: string): boolean => {
       const host = hostsOf[name](key)
       return !this.places.has(host) || this.focused.has(host)
     }
     if (this.isFocusNew) {
-      const table: Table<unknown> = picture[name]
+      const table: Table<unknown> = state[name]
       return this.differences(name, new Map(table.entries().filter(([key]) => isShown(key))))
     }
-    const { set, gone } = changesOf(picture, before, name)
+    const { set, gone } = changesOf(state, before, name)
     const sent = this.sentOf(name)
     const patch = { set: Object.fromEntries(set.filter(([key]) => isShown(key))), gone: gone.filter(isShown) }
     for (const key of patch.gone) sent.delete(key)
@@ -213,11 +213,11 @@ export class FleetScreen {
 }
 
 function changesOf(
-  picture: Picture,
-  before: Picture | undefined,
+  state: StageState,
+  before: StageState | undefined,
   name: Name,
 ): ReturnType<Table<unknown>['changesSince']> {
-  const now: Table<unknown> = picture[name]
+  const now: Table<unknown> = state[name]
   const old: Table<unknown> | undefined = before?.[name]
   return now.changesSince(old)
 }

@@ -17,7 +17,7 @@ test('who goes back to just before a command and does something else does not do
   expect(found).not.toContain('first')
 })
 
-test('something to try begins where the words of its beat stood, not with the lesson’s next command', async () => {
+test('something to try begins where the words of its step stood, not with the lesson’s next command', async () => {
   const { session } = await openPage('etcd-speed')
   const lesson = new Lesson(session)
   for (let press = 0; press < 40 && lesson.view()?.phase !== 'end'; press++) lesson.next()

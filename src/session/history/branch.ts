@@ -12,24 +12,24 @@ import type { SessionCommand, StampedCommand } from '../commands/commands.ts'
 import { perform } from '../commands/commands.ts'
 import { TeachingTime } from '../playback/teaching-time.ts'
 import { processKind } from '../projections/facts.ts'
-import type { Folds } from '../projections/index.ts'
-import { foldsOver } from '../projections/index.ts'
+import type { Projections } from '../projections/index.ts'
+import { projectionsOver } from '../projections/index.ts'
 import type { MilestoneState } from '../projections/milestones.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import type { View } from '../projections/view.ts'
 import type { Milestone } from '../scenarios/scenario.ts'
 import { thinCheckpoints } from './checkpoints.ts'
 import type { EventSource, Timeline } from './fold-timeline.ts'
-import { FOLDED_TOGETHER, FoldTimeline, foldTogether } from './fold-timeline.ts'
-import type { Judge } from './judge.ts'
+import { PROJECTION_BATCH, ProjectionTimeline, reduceTogether } from './fold-timeline.ts'
+import type { BranchChecker } from './judge.ts'
 import { Recording } from './recording.ts'
 import type { Scale } from './scale.ts'
 import type { Segment } from './segment.ts'
 import { startOf } from './segment.ts'
-import { Shelf } from './shelf.ts'
+import { SegmentCache } from './shelf.ts'
 
 /** Types of events that can change the result of an expectation. */
-const TELLING: ReadonlySet<string> = new Set([
+const RELEVANT_EVENTS: ReadonlySet<string> = new Set([
   'storage',
   'runtime',
   'process',
@@ -54,15 +54,20 @@ export interface BranchWorld {
   remake(branch: Branch, segment: Segment): Segment
 }
 
-type Timelines = { readonly [Name in keyof Folds]: Timeline<Folds[Name]['initial']> }
+type Timelines = { readonly [Name in keyof Projections]: Timeline<Projections[Name]['initial']> }
 
 /** @param known the timelines of the branch that this one leaves after `length` events; null: it leaves none */
-function timelinesOf(folds: Folds, events: EventSource, known: Timelines | null, length: number): Timelines {
-  const timelines = Object.entries<View<unknown>>(folds).map(([name, view]) => {
-    const parent: Timeline<unknown> | undefined = known?.[name as keyof Folds]
+function timelinesOf(
+  projections: Projections,
+  events: EventSource,
+  known: Timelines | null,
+  length: number,
+): Timelines {
+  const timelines = Object.entries<View<unknown>>(projections).map(([name, view]) => {
+    const parent: Timeline<unknown> | undefined = known?.[name as keyof Projections]
     return [
       name,
-      parent?.upTo(length, events, view.fold) ?? new FoldTimeline(view.initial, view.fold, events),
+      parent?.upTo(length, events, view.reduce) ?? new ProjectionTimeline(view.initial, view.reduce, events),
     ]
   })
   return Object.fromEntries(timelines)
@@ -83,7 +88,7 @@ export class Branch {
   readonly recording: Recording
   readonly commands: StampedCommand[]
   /** Each registered fold over the recording, by name. */
-  readonly folds: Timelines
+  readonly projections: Timelines
   readonly teaching: TeachingTime
   /** The latest moment that the user has seen. Later events were only simulated ahead. */
   seen = 0
@@ -92,19 +97,19 @@ export class Branch {
   /** The command that this branch leaves out of its parent's history. Null: it is no such replay. */
   without: SessionCommand | null = null
   /** Checks the invariants up to the cursor. Null until the checks are loaded. */
-  judge: Judge | null = null
+  checker: BranchChecker | null = null
   readonly kernel: Kernel
   readonly world: BranchWorld
-  private readonly shelf: Shelf
+  private readonly segmentCache: SegmentCache
   private taught: number
-  private folded: number
+  private projected: number
   /** Index of the first segment that `sweep` has not finished. */
   private swept = 0
 
   private constructor(
     world: BranchWorld,
     origin: { id: string; parent: string | null; forkedAt: number; label: string },
-    shelf: Shelf,
+    segmentCache: SegmentCache,
     from: { readonly parent: Branch; readonly segment: Segment; readonly commands: StampedCommand[] } | null,
   ) {
     this.id = origin.id
@@ -112,14 +117,14 @@ export class Branch {
     this.forkedAt = origin.forkedAt
     this.label = origin.label
     this.world = world
-    this.shelf = shelf
+    this.segmentCache = segmentCache
     this.commands = from?.commands ?? []
     const options = {
       ...world.options,
       onEvent: (event: TraceEvent, digest: number) => this.recording.append(event, digest),
     }
     if (from === null) {
-      this.recording = new Recording(shelf)
+      this.recording = new Recording(segmentCache)
       this.kernel = new Kernel(options)
       world.build(this.kernel)
       this.teaching = new TeachingTime()
@@ -127,18 +132,23 @@ export class Branch {
     } else {
       const { parent, segment } = from
       const { length, teaching } = segment.before
-      this.recording = new Recording(shelf, { of: parent.recording, segment })
+      this.recording = new Recording(segmentCache, { of: parent.recording, segment })
       this.kernel = Kernel.restore(options, startOf(segment).checkpoint)
       this.teaching = new TeachingTime({ of: parent.teaching, mark: teaching })
       this.taught = length
     }
-    this.folded = this.taught
-    const folds = foldsOver({
+    this.projected = this.taught
+    const projections = projectionsOver({
       milestones: world.milestones,
       events: this.recording,
       seed: () => ({ hosts: this.kernel.hosts(), processes: this.kernel.slots() }),
     })
-    this.folds = timelinesOf(folds, this.recording, from?.parent.folds ?? null, this.folded)
+    this.projections = timelinesOf(
+      projections,
+      this.recording,
+      from?.parent.projections ?? null,
+      this.projected,
+    )
     this.recording.remake = (segment) => {
       const first = world.remake(this, segment)
       this.swept = Math.min(this.swept, this.recording.segments.indexOf(first))
@@ -148,7 +158,7 @@ export class Branch {
 
   static root(world: BranchWorld): Branch {
     const origin = { id: 'main', parent: null, forkedAt: 0, label: '' }
-    return new Branch(world, origin, new Shelf(world.scale.events), null)
+    return new Branch(world, origin, new SegmentCache(world.scale.events), null)
   }
 
   /** A branch with the same history up to and including `at`. */
@@ -164,7 +174,11 @@ export class Branch {
       id === this.id
         ? { id, parent: this.parent, forkedAt: this.forkedAt, label }
         : { id, parent: this.id, forkedAt: at, label }
-    const twin = new Branch(this.world, origin, this.shelf, { parent: this, segment, commands: replayed })
+    const twin = new Branch(this.world, origin, this.segmentCache, {
+      parent: this,
+      segment,
+      commands: replayed,
+    })
     twin.freeSince = this.freeSince === null ? null : Math.min(this.freeSince, at)
     if (id === this.id) twin.without = this.without
     twin.replay(before.slice(replayed.length), at)
@@ -172,16 +186,16 @@ export class Branch {
     return twin
   }
 
-  get stage(): Timeline<Picture> {
-    return this.folds.stage
+  get stage(): Timeline<StageState> {
+    return this.projections.stage
   }
 
   get milestones(): Timeline<MilestoneState> {
-    return this.folds.milestones
+    return this.projections.milestones
   }
 
   get timelines(): readonly Timeline<unknown>[] {
-    return Object.values(this.folds)
+    return Object.values(this.projections)
   }
 
   get isFree(): boolean {
@@ -200,7 +214,7 @@ export class Branch {
   /** Handles the next delivery. Returns false if nothing is pending. */
   step(): boolean {
     const handled = this.kernel.step() !== undefined
-    if (this.recording.length - this.folded >= FOLDED_TOGETHER) this.fold()
+    if (this.recording.length - this.projected >= PROJECTION_BATCH) this.project()
     if (this.kernel.delivered - this.recording.cutAt >= this.world.scale.deliveries) this.keepCheckpoint()
     return handled
   }
@@ -211,7 +225,7 @@ export class Branch {
   }
 
   /** Performs a command at the head and records it. */
-  act(command: SessionCommand, scripted: boolean): number | string {
+  perform(command: SessionCommand, scripted: boolean): number | string {
     const stamped: StampedCommand = {
       at: this.kernel.now,
       delivered: this.kernel.delivered,
@@ -242,16 +256,16 @@ export class Branch {
 
   /**
    * True if an event after the first `length` may change the result of an expectation.
-   * @param visits true to count each visit of a steady visitor, too
+   * @param withRequests true to count each visit of a steady visitor, too
    */
-  changedSince(length: number, visits: boolean): boolean {
+  changedSince(length: number, withRequests: boolean): boolean {
     const { recording } = this
     for (let index = length; index < recording.length; index++) {
       const event = recording.event(index)
-      if (visits && event?.type === 'packet') return true
+      if (withRequests && event?.type === 'packet') return true
       // A command about noise, such as `kubectl get leases`, inherits that level. A script still waits for its end.
       if (event?.type === 'output') return true
-      if (event === undefined || !TELLING.has(event.type)) continue
+      if (event === undefined || !RELEVANT_EVENTS.has(event.type)) continue
       if (recording.standingBySeq(event.seq).inherited !== 'noise') return true
     }
     return false
@@ -261,23 +275,23 @@ export class Branch {
     for (const { at, delivered, command, scripted } of commands) {
       while (this.kernel.delivered < delivered) this.step()
       this.stand(at)
-      this.act(command, scripted)
+      this.perform(command, scripted)
     }
     for (let next = this.kernel.nextAt(); next !== undefined && next <= until; next = this.kernel.nextAt())
       this.step()
     this.stand(until)
   }
 
-  private fold(): void {
-    foldTogether(this.timelines, this.folded, this.recording.length)
-    this.folded = this.recording.length
+  private project(): void {
+    reduceTogether(this.timelines, this.projected, this.recording.length)
+    this.projected = this.recording.length
   }
 
   private keepCheckpoint(): void {
     const { recording, kernel } = this
     // All folds, the judge and the teaching time must read these events before they may be dropped.
     for (const timeline of this.timelines) timeline.keep(recording.length)
-    this.judge?.at(recording.length)
+    this.checker?.at(recording.length)
     this.teach()
     recording.cut(kernel.checkpoint(), this.teaching.mark())
     thinCheckpoints(recording.segments, this.world.scale, (from, to) => this.thin(from, to))

@@ -20,16 +20,16 @@ export interface Timeline<S> {
   /** Drops the keyframes between two lengths, but not those at the lengths. */
   thin(from: number, to: number): void
   /** A copy for a fork: the same keyframes up to `length`, over events that are equal up to there. */
-  upTo(length: number, events: EventSource, fold: (state: S, event: TraceEvent) => S): Timeline<S>
+  upTo(length: number, events: EventSource, reduce: (state: S, event: TraceEvent) => S): Timeline<S>
 }
 
 /** Each timeline folds this many events in turn. Then the events are still in the processor's cache for the next timeline. */
-export const FOLDED_TOGETHER = 256
+export const PROJECTION_BATCH = 256
 
 /** Folds all timelines up to `to`. Their states at `from` must be known. */
-export function foldTogether(timelines: readonly Timeline<unknown>[], from: number, to: number): void {
+export function reduceTogether(timelines: readonly Timeline<unknown>[], from: number, to: number): void {
   for (let length = from; length < to; ) {
-    length = Math.min(to, length + FOLDED_TOGETHER)
+    length = Math.min(to, length + PROJECTION_BATCH)
     for (const timeline of timelines) timeline.advance(length)
   }
 }
@@ -39,31 +39,31 @@ interface Keyframe<S> {
   readonly state: S
 }
 
-export class FoldTimeline<S> implements Timeline<S> {
+export class ProjectionTimeline<S> implements Timeline<S> {
   /** Sorted by length; the first is at 0. */
   private readonly keyframes: Keyframe<S>[]
-  private readonly fold: (state: S, event: TraceEvent) => S
+  private readonly reduce: (state: S, event: TraceEvent) => S
   private readonly events: EventSource
   /** The last requested state. The next request is usually just after it. */
   private last: Keyframe<S>
   /** The state at the end of the last `advance`. */
   private ahead: Keyframe<S>
 
-  constructor(initial: S, fold: (state: S, event: TraceEvent) => S, events: EventSource) {
+  constructor(initial: S, reduce: (state: S, event: TraceEvent) => S, events: EventSource) {
     this.last = { length: 0, state: initial }
     this.ahead = this.last
     this.keyframes = [this.last]
-    this.fold = fold
+    this.reduce = reduce
     this.events = events
   }
 
   at(length: number): S {
-    this.last = this.foldedTo(length)
+    this.last = this.reducedTo(length)
     return this.last.state
   }
 
   advance(length: number): void {
-    this.ahead = this.foldedTo(length)
+    this.ahead = this.reducedTo(length)
   }
 
   keep(length: number): void {
@@ -71,12 +71,12 @@ export class FoldTimeline<S> implements Timeline<S> {
     if (this.ahead.length === length) this.insert(this.ahead)
   }
 
-  private foldedTo(length: number): Keyframe<S> {
+  private reducedTo(length: number): Keyframe<S> {
     let { length: now, state, since } = this.nearest(length)
     while (now < length) {
       const event = this.events.event(now)
       if (event === undefined) break
-      state = this.fold(state, event)
+      state = this.reduce(state, event)
       now++
       if (++since >= KEYFRAME_EVENTS) {
         this.insert({ length: now, state })
@@ -92,8 +92,12 @@ export class FoldTimeline<S> implements Timeline<S> {
     this.keyframes.splice(first, end - first)
   }
 
-  upTo(length: number, events: EventSource, fold: (state: S, event: TraceEvent) => S): FoldTimeline<S> {
-    const twin = new FoldTimeline(this.last.state, fold, events)
+  upTo(
+    length: number,
+    events: EventSource,
+    reduce: (state: S, event: TraceEvent) => S,
+  ): ProjectionTimeline<S> {
+    const twin = new ProjectionTimeline(this.last.state, reduce, events)
     twin.keyframes.splice(0, 1, ...this.keyframes.slice(0, this.placeAfter(length)))
     twin.last = twin.keyframes[twin.keyframes.length - 1] ?? twin.last
     twin.ahead = twin.last

@@ -14,10 +14,10 @@ export const checkEntries: readonly CheckEntry[] = checks.map(
 
 const ALL_HOLD: ChecksView = Object.freeze({ total: checks.length, broken: Object.freeze([]) })
 
-export class Judge {
+export class BranchChecker {
   private readonly suite = new CheckSuite()
   private readonly events: EventSource
-  private judged = 0
+  private checked = 0
 
   constructor(events: EventSource) {
     this.events = events
@@ -25,8 +25,8 @@ export class Judge {
 
   /** The checks after the first `length` events. */
   at(length: number): ChecksView {
-    for (; this.judged < length; this.judged++) {
-      const event = this.events.event(this.judged)
+    for (; this.checked < length; this.checked++) {
+      const event = this.events.event(this.checked)
       if (event === undefined) break
       this.suite.see(event)
     }

@@ -12,7 +12,7 @@ import { Recording } from './recording.ts'
 import { refill } from './rewinder.ts'
 import type { Segment } from './segment.ts'
 import { startOf } from './segment.ts'
-import { Shelf } from './shelf.ts'
+import { SegmentCache } from './shelf.ts'
 
 const message = (seq: number, type: string, from: string, to: string, id: number): Delivery =>
   ({
@@ -85,8 +85,8 @@ const checkpoint = ({ seq, at }: TraceEvent): Checkpoint =>
   bareCheckpoint({ now: at, seq, delivered: seq, digest: seq * 1_000 })
 
 /** The events up to `length`, in segments of so many. */
-function inSegments(events: readonly TraceEvent[], each: number, shelf?: Shelf): Recording {
-  const recording = new Recording(shelf)
+function inSegments(events: readonly TraceEvent[], each: number, segmentCache?: SegmentCache): Recording {
+  const recording = new Recording(segmentCache)
   events.forEach((event, index) => {
     recording.append(event, event.seq * 1_000)
     if ((index + 1) % each === 0) recording.cut(checkpoint(event), TEACHING_START)
@@ -123,8 +123,8 @@ function remakeFrom(recording: Recording): readonly Segment[] {
 
 test.each([2, 3, 4])('in segments of %i, and with most of them dropped, it is the same recording', (each) => {
   const whole = recordingOf(EVENTS)
-  const shelf = new Shelf(2)
-  const recording = inSegments(EVENTS, each, shelf)
+  const segmentCache = new SegmentCache(2)
+  const recording = inSegments(EVENTS, each, segmentCache)
   const remade = remakeFrom(recording)
   if (each < 3) expect(Object.keys(droppedTypes(recording))).toContain('etcd-request')
   for (let length = 0; length <= EVENTS.length; length++) {
@@ -139,7 +139,7 @@ test.each([2, 3, 4])('in segments of %i, and with most of them dropped, it is th
 })
 
 test('events that many look for in turn are made again once', () => {
-  const recording = inSegments(EVENTS, 2, new Shelf(2))
+  const recording = inSegments(EVENTS, 2, new SegmentCache(2))
   const remade = remakeFrom(recording)
   for (let turn = 0; turn < 5; turn++)
     for (const seq of [3, 5]) expect(recording.find(seq)).toBe(EVENTS[seq - 1])
@@ -147,7 +147,7 @@ test('events that many look for in turn are made again once', () => {
 })
 
 test('a request that was answered long after is known without making again what was dropped since', () => {
-  const recording = new Recording(new Shelf(50_000))
+  const recording = new Recording(new SegmentCache(50_000))
   recording.remake = () => expect.unreachable()
   const append = (event: TraceEvent, isLast = false): void => {
     recording.append(event, 0)

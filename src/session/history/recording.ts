@@ -16,9 +16,9 @@ import type { Before } from './segment.ts'
 import { Segment, startOf } from './segment.ts'
 import type { Body } from './segment-body.ts'
 import { emptyBody, isStanding, pairUp, put, takesLong } from './segment-body.ts'
-import { Shelf } from './shelf.ts'
+import { SegmentCache } from './shelf.ts'
 
-const MOST_FOUND_AGAIN = 1_000
+const MAX_FOUND_AGAIN = 1_000
 
 const BEGINNING: Before = {
   length: 0,
@@ -37,7 +37,7 @@ export class Recording implements CauseLookup {
   readonly segments: Segment[]
   /** Simulates the events of a dropped segment again. */
   remake: (segment: Segment) => void = () => {}
-  private readonly shelf: Shelf
+  private readonly segmentCache: SegmentCache
   private current: Segment
   /** The segment of the last question. */
   private asked: Segment
@@ -59,10 +59,10 @@ export class Recording implements CauseLookup {
   longestFlight: number
 
   constructor(
-    shelf: Shelf = new Shelf(Number.MAX_SAFE_INTEGER),
+    segmentCache: SegmentCache = new SegmentCache(Number.MAX_SAFE_INTEGER),
     from?: { readonly of: Recording; readonly segment: Segment },
   ) {
-    this.shelf = shelf
+    this.segmentCache = segmentCache
     const before = from?.segment.before ?? BEGINNING
     const shared = from === undefined ? [] : from.of.segments.slice(0, from.of.segments.indexOf(from.segment))
     const { checkpoint, open } =
@@ -78,7 +78,8 @@ export class Recording implements CauseLookup {
     this.longestFlight = before.longestFlight
     for (const [seq, request] of from?.of.oldRequests ?? [])
       if (seq <= before.seq) this.oldRequests.set(seq, request)
-    for (const [message, told] of from?.of.lost ?? []) if (told <= before.seq) this.lost.set(message, told)
+    for (const [message, lostAt] of from?.of.lost ?? [])
+      if (lostAt <= before.seq) this.lost.set(message, lostAt)
   }
 
   get length(): number {
@@ -134,14 +135,14 @@ export class Recording implements CauseLookup {
     )
     this.segments.push(this.current)
     // The events before the first checkpoint can't be simulated again, so they are never dropped.
-    if (current.checkpoint !== null) this.shelf.keep(current)
+    if (current.checkpoint !== null) this.segmentCache.keep(current)
   }
 
   /** Puts the events back into a dropped segment. */
   restore(segment: Segment, body: Body): void {
     segment.body = body
     segment.isRemade = true
-    this.shelf.keep(segment)
+    this.segmentCache.keep(segment)
   }
 
   // ── reading ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -169,7 +170,7 @@ export class Recording implements CauseLookup {
   private noteFoundAgain(event: TraceEvent): void {
     const { foundAgain } = this
     for (const oldest of foundAgain.keys()) {
-      if (foundAgain.size < MOST_FOUND_AGAIN) break
+      if (foundAgain.size < MAX_FOUND_AGAIN) break
       foundAgain.delete(oldest)
     }
     foundAgain.set(event.seq, event)
@@ -268,7 +269,7 @@ export class Recording implements CauseLookup {
   bodyOf(segment: Segment): Body {
     if (segment !== this.asked) {
       this.asked = segment
-      this.shelf.look(segment)
+      this.segmentCache.look(segment)
     }
     if (segment.body === null) this.remake(segment)
     return segment.body ?? emptyBody()

@@ -9,7 +9,7 @@ import { isMessage } from '../../kernel/trace.ts'
 import { perform } from '../commands/commands.ts'
 import type { Branch } from './branch.ts'
 import { thinCheckpoints } from './checkpoints.ts'
-import { foldTogether } from './fold-timeline.ts'
+import { reduceTogether } from './fold-timeline.ts'
 import type { Recording } from './recording.ts'
 import type { Segment } from './segment.ts'
 import { startOf } from './segment.ts'
@@ -47,7 +47,7 @@ export function remake(past: Past, target: Segment): Segment {
     const next = segments[place + 1]
     assert(segment !== undefined && next !== undefined, 'a dropped segment has an end')
     if (place > first) {
-      foldTogether(timelines, segments[place - 1]?.before.length ?? 0, segment.before.length)
+      reduceTogether(timelines, segments[place - 1]?.before.length ?? 0, segment.before.length)
       for (const timeline of timelines) timeline.keep(segment.before.length)
     }
     if (place > first && AROUND.includes(last - place)) {

@@ -20,7 +20,7 @@ await loadScenarios()
 
 const LITTLE: Scale = { ...scaleOf(3), events: 1_500, deliveries: 500, checkpoints: 5 }
 
-function told(name: string, scale?: Scale): Session {
+function played(name: string, scale?: Scale): Session {
   const scenario = findScenario(name)
   const world = worldFor(scenario, scenario.seed, lazyCode)
   const session = new Session({
@@ -40,8 +40,8 @@ function told(name: string, scale?: Scale): Session {
 test.each(sampled(['pod-creation', 'node-down'], 2))(
   '%s is the same where next to nothing is kept',
   (name) => {
-    const whole = told(name)
-    const little = told(name, LITTLE)
+    const whole = played(name)
+    const little = played(name, LITTLE)
     const { recording } = little.branch
     expect(recording.length).toBe(whole.branch.recording.length)
     expect(recording.segments.filter(({ body }) => body === null).length).toBeGreaterThan(4)
@@ -81,7 +81,7 @@ test.each(sampled(['pod-creation', 'node-down'], 2))(
 )
 
 test('going back makes checkpoints where it ends and ever fewer before, and no more than a few in all', () => {
-  const { branch } = told('node-down', LITTLE)
+  const { branch } = played('node-down', LITTLE)
   const { segments } = branch.recording
   const withCheckpoint = (): number => segments.filter(({ checkpoint }) => checkpoint !== null).length
   const far = segments.findIndex(
@@ -102,7 +102,7 @@ test('going back makes checkpoints where it ends and ever fewer before, and no m
 })
 
 test('the inspector makes nothing again that takes long, says so, and still tells what it knows', () => {
-  const session = told('node-down', { ...LITTLE, again: 0 })
+  const session = played('node-down', { ...LITTLE, again: 0 })
   const { branch } = session
   const { recording } = branch
   recording.remake = () => expect.fail('made again')
@@ -110,7 +110,7 @@ test('the inspector makes nothing again that takes long, says so, and still tell
     const seen = inspect(session, { kind: 'pod', uid: pod.uid })
     expect(seen).toMatchObject({ kind: 'object', versions: [{ verb: expect.any(String) }] })
   }
-  const writes = branch.folds.objects.at(session.length).entries()
+  const writes = branch.projections.objects.at(session.length).entries()
   const isDropped = (seq: number): boolean => recording.segmentOf(seq)?.body === null
   const [key = ''] =
     writes.find(
@@ -139,7 +139,7 @@ test('the inspector makes nothing again that takes long, says so, and still tell
 })
 
 test('a chain that leads far back is searched without making all that is kept again', () => {
-  const session = told('node-down', LITTLE)
+  const session = played('node-down', LITTLE)
   const { recording } = session.branch
   const { remake } = recording
   let remade = 0
@@ -163,7 +163,7 @@ test('a chain that leads far back is searched without making all that is kept ag
 })
 
 test('what a finished chapter began with is not made again for each command', () => {
-  const session = told('node-down', LITTLE)
+  const session = played('node-down', LITTLE)
   const { recording } = session.branch
   const { remake } = recording
   let remade = 0

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { apiQpsFor, MOST_CARDS, readyMicros, scaleOf } from './scale.ts'
+import { apiQpsFor, MAX_CARDS, readyMicros, scaleOf } from './scale.ts'
 
 test('the larger a cluster, the less is kept of it', () => {
-  const scales = [1, MOST_CARDS, MOST_CARDS + 1, 250, 251, 1_500, 5_000].map(scaleOf)
+  const scales = [1, MAX_CARDS, MAX_CARDS + 1, 250, 251, 1_500, 5_000].map(scaleOf)
   for (const [index, scale] of scales.entries()) {
     const before = scales[index - 1] ?? scale
     expect(scale.events).toBeLessThanOrEqual(before.events)

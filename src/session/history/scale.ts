@@ -2,7 +2,7 @@
 // nor its digest: dropped events are simulated again when somebody needs them.
 
 /** The most nodes that the page draws as cards. With more, the cards would be unreadable on a laptop, so the page shows a fleet. */
-export const MOST_CARDS = 15
+export const MAX_CARDS = 15
 
 export interface Scale {
   /** The largest number of nodes for this scale. */
@@ -56,7 +56,7 @@ const AGAIN = 10_000
 
 const scales: readonly Scale[] = [
   {
-    nodes: MOST_CARDS,
+    nodes: MAX_CARDS,
     events: EVENTS,
     deliveries: 1_000,
     checkpoints: 400,

@@ -2,14 +2,14 @@
 // share this limit. The number of kept events stays bounded however long a session runs.
 import type { Segment } from './segment.ts'
 
-export class Shelf {
-  private readonly mostEvents: number
+export class SegmentCache {
+  private readonly maxEvents: number
   private readonly kept = new Set<Segment>()
   private events = 0
   private looks = 0
 
-  constructor(mostEvents: number) {
-    this.mostEvents = mostEvents
+  constructor(maxEvents: number) {
+    this.maxEvents = maxEvents
   }
 
   look(segment: Segment): void {
@@ -22,7 +22,7 @@ export class Shelf {
     this.kept.add(segment)
     this.events += segment.length
     this.look(segment)
-    while (this.events > this.mostEvents && this.kept.size > 1) this.drop(this.leastLooked(segment))
+    while (this.events > this.maxEvents && this.kept.size > 1) this.drop(this.leastLooked(segment))
   }
 
   private leastLooked(spared: Segment): Segment {

@@ -10,7 +10,7 @@ import type { Delivery } from '../../kernel/process.ts'
 import { rowAt } from '../inspector/row-at.ts'
 import { queryRows } from '../inspector/rows.ts'
 import { Player } from '../playback/player.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import type { Table } from '../projections/tables.ts'
 import { trafficView } from '../projections/traffic.ts'
 import type { StepSize } from '../protocol/calls.ts'
@@ -32,9 +32,9 @@ function open(name = 'pod-creation', seed?: number): Session {
   return new Session({ scenario, seed: chosen, world: worldFor(scenario, chosen, lazyCode) })
 }
 
-const plain = (picture: Picture): unknown =>
+const plain = (state: StageState): unknown =>
   Object.fromEntries(
-    Object.entries(picture).map(([name, table]) => [
+    Object.entries(state).map(([name, table]) => [
       name,
       Object.fromEntries((table as Table<unknown>).entries()),
     ]),
@@ -49,7 +49,7 @@ function sight(session: Session): unknown {
     digest: branch.recording.digestAt(length),
     stage: plain(branch.stage.at(length)),
     milestones: branch.milestones.at(length),
-    traffic: trafficView.show?.(branch.folds.traffic.at(length)),
+    traffic: trafficView.show?.(branch.projections.traffic.at(length)),
     rows: queryRows(session, { level: 'noise', limit: 50, offset: Math.max(0, length - 50) }).rows,
   }
 }
@@ -58,7 +58,7 @@ function sight(session: Session): unknown {
 const glance = (session: Session): number => hashPlain(sight(session), 0)
 
 /** Plays a story to its end, and returns the cursor to its start. */
-function told(name = 'pod-creation'): Session {
+function played(name = 'pod-creation'): Session {
   const session = open(name)
   while (session.runChapter()) {
     while (!session.script.isIdle(session.branch)) session.simulate(session.branch.head + 60_000_000)
@@ -70,7 +70,7 @@ function told(name = 'pod-creation'): Session {
 }
 
 /** A finished story for tests that only read. */
-const known = told()
+const known = played()
 
 const journeys = SIZES.flatMap((size) => ['start', '8', '13.1'].map((from) => [size, from] as const))
 
@@ -136,7 +136,7 @@ test('every event has a row with a label, and every answer to a client has its r
 })
 
 test('acting where nothing lies ahead does not fork; acting in the past does, and leaves the parent as it was', () => {
-  const session = told()
+  const session = played()
   session.seek({ end: 'head' })
   session.kubectl('get pods', {})
   expect(session.branches.size).toBe(1)
@@ -157,7 +157,7 @@ test('acting where nothing lies ahead does not fork; acting in the past does, an
   session.goTo(head)
   expect(session.branch.recording.digestAt(length)).toBe(digest)
   session.goTo(head + 5_000_000)
-  const untouched = told()
+  const untouched = played()
   untouched.seek({ end: 'head' })
   untouched.kubectl('get pods', {})
   untouched.goTo(head + 5_000_000)
@@ -183,7 +183,7 @@ test('acting within what was only simulated ahead replaces it, without a branch'
 })
 
 test('a fork at any moment that does nothing new is its parent over again', () => {
-  const session = told()
+  const session = played()
   const { branch } = session
   const { head } = branch
   for (let n = 0; n <= 20; n++) {
@@ -201,7 +201,7 @@ test('a fork at any moment that does nothing new is its parent over again', () =
 })
 
 test('a shared link leads to the same moment, on a branch too', () => {
-  const session = told()
+  const session = played()
   session.seek({ step: '9' })
   session.fault({ fault: 'process-crash', target: 'kube-controller-manager-1', restartSeconds: 1 })
   session.goTo(session.cursor + 4_000_000)
@@ -253,21 +253,21 @@ const journey = fc.array(
 
 test('the frames of any journey add up to what a page sees that joins at its end', () => {
   fc.assert(
-    fc.property(journey, (legs) => {
-      const session = told()
+    fc.property(journey, (hops) => {
+      const session = played()
       const player = new Player(session)
       const lesson = new Lesson(session)
       const screen = new Screen(session, player, lesson)
       let shown = apply({}, screen.frame())
-      for (const leg of legs) {
-        if (leg.do === 'seek')
-          session.goTo(Math.round(session.start + (session.branch.head - session.start) * leg.to))
-        else if (leg.do === 'step') session.step(leg.size, leg.forward ? 1 : -1)
-        else if (leg.do === 'strike') session.fault({ fault: 'process-crash', target: leg.target })
-        else if (leg.do === 'switch') session.switchBranch([...session.branches.keys()][leg.nth] ?? 'main')
-        if (leg.do === 'play') {
+      for (const hop of hops) {
+        if (hop.do === 'seek')
+          session.goTo(Math.round(session.start + (session.branch.head - session.start) * hop.to))
+        else if (hop.do === 'step') session.step(hop.size, hop.forward ? 1 : -1)
+        else if (hop.do === 'strike') session.fault({ fault: 'process-crash', target: hop.target })
+        else if (hop.do === 'switch') session.switchBranch([...session.branches.keys()][hop.nth] ?? 'main')
+        if (hop.do === 'play') {
           player.play(1, undefined)
-          player.tick(leg.millis)
+          player.tick(hop.millis)
         } else player.moved()
         shown = apply(shown, screen.frame())
       }

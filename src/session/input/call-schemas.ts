@@ -6,7 +6,7 @@ import type { CallName } from '../protocol/calls.ts'
 import { LEVELS } from '../protocol/incident-request.ts'
 import { files, hasProtoMember, upTo, within } from './basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from './limits.ts'
-import { visitSpec } from './visit-spec.ts'
+import { requestStreamSpec } from './visit-spec.ts'
 
 const nothing = z.tuple([])
 const position = z.union(
@@ -77,7 +77,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   next: nothing,
   back: nothing,
   challenge: z.tuple([upTo(64)]),
-  beat: z.tuple([z.int()]),
+  goToStep: z.tuple([z.int()]),
   runChapter: nothing,
   answer: z.tuple([z.strictObject({ question: upTo(64), option: upTo(64) })]),
   kubectl: z.tuple([
@@ -99,7 +99,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   hint: nothing,
   linesOf: z.tuple([upTo(LIMITS.link)]),
   turnTo: z.tuple([within(0, LIMITS.exerciseSteps + 1)]),
-  check: z.tuple([z.strictObject({ trial: z.optional(z.boolean()) })]),
+  check: z.tuple([z.strictObject({ dryRun: z.optional(z.boolean()) })]),
   fault: z.tuple([
     z.looseObject({
       fault: upTo(64),
@@ -109,8 +109,8 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   ]),
   heal: z.tuple([upTo(64)]),
   addNode: nothing,
-  sendRequests: z.tuple([visitSpec]),
-  stopRequests: z.tuple([visitSpec.shape.service]),
+  sendRequests: z.tuple([requestStreamSpec]),
+  stopRequests: z.tuple([requestStreamSpec.shape.service]),
   state: nothing,
   focus: z.tuple([z.strictObject({ nodes: list(LIMITS.focus), pods: list(LIMITS.focus) })]),
   follow: z.tuple([
@@ -144,7 +144,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   forecast: nothing,
   logView: nothing,
   replayWithout: z.tuple([z.int()]),
-  trials: nothing,
+  benchmarks: nothing,
   diagnose: nothing,
   sequence: nothing,
   digest: nothing,

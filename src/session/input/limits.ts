@@ -45,7 +45,7 @@ export const LIMITS = {
   /** The longest wait of a scenario, and the longest time for its cluster to come to rest, in microseconds. */
   waitMicros: 2 * HOUR_MICROS,
   settleMicros: HOUR_MICROS / 6,
-  visitorsPerSecond: 50,
+  requestsPerSecond: 50,
   /** The folder of an exercise: its files, their total size in bytes, and the steps. */
   exerciseFiles: 1_000,
   exerciseBytes: 16 * 1024 * 1024,

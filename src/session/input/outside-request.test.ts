@@ -36,15 +36,15 @@ function answersTo({ branch }: Session, command: number | string): readonly unkn
 /** Creates a Pod that a program beside the cluster refuses. Returns the number of the request. */
 function askWebhook(page: Awaited<ReturnType<typeof openPage>>): number | string {
   const { session } = page
-  session.act({ do: 'reach-programs' })
+  session.perform({ do: 'reach-programs' })
   const rules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }]
   const clientConfig = { url: 'https://127.0.0.1:9443/' }
   const hook = { name: 'a.b.c', rules, clientConfig, admissionReviewVersions: ['v1'], sideEffects: 'None' }
   const configurations = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations'
   const body = JSON.stringify({ metadata: { name: 'hook' }, webhooks: [hook] })
-  session.act(request('POST', configurations, { body }))
+  session.perform(request('POST', configurations, { body }))
   page.wait(1)
-  const made = session.act(request('POST', PODS, { body: POD }))
+  const made = session.perform(request('POST', PODS, { body: POD }))
   page.wait(1)
   const called = session.branch.recording.all().findLast((event) => event.type === 'program-call')
   if (called === undefined || !('call' in called)) throw new Error('the webhook was not called')
@@ -53,7 +53,7 @@ function askWebhook(page: Awaited<ReturnType<typeof openPage>>): number | string
   const review = { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', response }
   const headers = { 'content-type': 'application/json' }
   const answer = { status: 200, headers, body: JSON.stringify(review), address: '127.0.0.1' }
-  session.act({ do: 'answer-call', call: called.call, answer: { kind: 'answered', ...answer } })
+  session.perform({ do: 'answer-call', call: called.call, answer: { kind: 'answered', ...answer } })
   page.wait(1)
   return made
 }
@@ -61,30 +61,30 @@ function askWebhook(page: Awaited<ReturnType<typeof openPage>>): number | string
 test('a link asks the same again, with the same history', async () => {
   const page = await openPage('lab')
   const { session } = page
-  const watch = session.act(request('GET', PODS, { query: { watch: 'true' } }))
-  const made = session.act(request('POST', PODS, { body: POD }))
+  const watch = session.perform(request('GET', PODS, { query: { watch: 'true' } }))
+  const made = session.perform(request('POST', PODS, { body: POD }))
   page.wait(10)
   const upgrade = { headers: { upgrade: 'websocket' }, query: { stdin: 'true' } }
   const shell = Number(
-    session.act(request('POST', `${PODS}/one/exec`, { ...upgrade, body: '{"command":["sh"]}' })),
+    session.perform(request('POST', `${PODS}/one/exec`, { ...upgrade, body: '{"command":["sh"]}' })),
   )
   page.wait(1)
-  session.act({ do: 'pass-input', request: shell, stdin: 'echo "$((6 * 7))"\n' })
-  session.act({ do: 'pass-input', request: shell, stdin: null })
+  session.perform({ do: 'pass-input', request: shell, stdin: 'echo "$((6 * 7))"\n' })
+  session.perform({ do: 'pass-input', request: shell, stdin: null })
   page.wait(1)
   const place = { pod: 'default/one', address: page.type("get pod one -o jsonpath='{.status.podIP}'") }
   const ask = { ...place, port: 80, method: 'GET', path: '/', headers: {}, body: '' }
   const node = page.type("get pod one -o jsonpath='{.spec.nodeName}'")
-  const visit = session.act({ do: 'forward', ...ask, node })
-  const lost = session.act({ do: 'forward', ...ask, node: 'nowhere' })
+  const fetchPage = session.perform({ do: 'forward', ...ask, node })
+  const lost = session.perform({ do: 'forward', ...ask, node: 'nowhere' })
   page.wait(1)
-  session.act({ do: 'hang-up', request: Number(watch) })
-  const gone = session.act(request('DELETE', `${PODS}/one`))
+  session.perform({ do: 'hang-up', request: Number(watch) })
+  const gone = session.perform(request('DELETE', `${PODS}/one`))
   page.wait(10)
   expect(answersTo(session, made)).toEqual([201])
   expect(answersTo(session, gone)).toEqual([200])
   expect(answersTo(session, shell)).toContainEqual({ stdout: '42\n', exitCode: 0 })
-  expect(answersTo(session, visit)).toMatchObject([{ kind: 'answered', status: 200 }])
+  expect(answersTo(session, fetchPage)).toMatchObject([{ kind: 'answered', status: 200 }])
   expect(answersTo(session, lost)).toMatchObject([{ kind: 'refused' }])
   expect(answersTo(session, watch)).toEqual([200, 'ADDED', ...Array(3).fill('MODIFIED')])
   const refused = askWebhook(page)
@@ -101,7 +101,7 @@ test('what was asked is not yet so at a moment before', async () => {
   const before = page.session.cursor
   const { size } = page.stage.pods
   page.wait(1)
-  page.session.act(request('POST', PODS, { body: POD }))
+  page.session.perform(request('POST', PODS, { body: POD }))
   page.wait(10)
   expect(page.stage.pods.size).toBe(size + 1)
   page.session.seek({ at: before })
@@ -118,7 +118,7 @@ test.each([
   ['k8s', 'application/vnd.kubernetes.protobuf', 415],
   [POD, 'application/json; charset=utf-8', 201],
 ])('a body %j of type %j is answered with %i', (body, type, status) => {
-  const made = careless.session.act(request('POST', PODS, { body, headers: { 'content-type': type } }))
+  const made = careless.session.perform(request('POST', PODS, { body, headers: { 'content-type': type } }))
   careless.wait(1)
   expect(answersTo(careless.session, made)).toEqual([status])
 })
@@ -126,7 +126,7 @@ test.each([
 test('who cannot reach the apiserver is told so', async () => {
   const page = await openPage('lab')
   page.session.fault({ fault: 'host-down', target: 'control-plane-1' })
-  const asked = page.session.act(request('GET', PODS))
+  const asked = page.session.perform(request('GET', PODS))
   page.wait(60)
   expect(answersTo(page.session, asked)).toEqual(['broken'])
 })

@@ -9,9 +9,9 @@ const WITHOUT_ARGUMENTS: ReadonlySet<string> = new Set<CallName>([
   'catalogue',
   'kinds',
 ])
-const MOST_CHARACTERS = 64
+const MAX_CHARACTERS = 64
 
-const isName = (value: unknown): boolean => typeof value === 'string' && value.length <= MOST_CHARACTERS
+const isName = (value: unknown): boolean => typeof value === 'string' && value.length <= MAX_CHARACTERS
 
 const isNull = (value: unknown): boolean => value === null
 const isMillis = (value: unknown): boolean =>

@@ -3,7 +3,7 @@ import * as z from 'zod/mini'
 import { upTo } from './basic-schemas.ts'
 import { LIMITS } from './limits.ts'
 
-export const visitSpec = z.strictObject({
+export const requestStreamSpec = z.strictObject({
   service: upTo(LIMITS.name).check(
     z.regex(/^[^/]+\/[^/]+$/, 'has to be namespace/name'),
     z.describe('The Service, as `namespace/name`.'),
@@ -16,7 +16,7 @@ export const visitSpec = z.strictObject({
       ),
     ),
   perSecond: z
-    .optional(z.number().check(z.minimum(0.1), z.maximum(LIMITS.visitorsPerSecond)))
+    .optional(z.number().check(z.minimum(0.1), z.maximum(LIMITS.requestsPerSecond)))
     .check(z.describe('5 when absent.')),
   path: z.optional(z.string().check(z.startsWith('/'), z.maxLength(LIMITS.name))),
 })

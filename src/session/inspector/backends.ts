@@ -13,5 +13,5 @@ export function backendsOf({ branch, length }: Session, key: string): ServiceBac
     .values()
     .filter(({ kind, host }) => kind === 'kube-proxy' && stage.hosts.get(host)?.up !== false)
     .map(({ host }) => host)
-  return backendsIn(branch.folds.services.at(length), key, machines)
+  return backendsIn(branch.projections.services.at(length), key, machines)
 }

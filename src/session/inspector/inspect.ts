@@ -136,8 +136,8 @@ function followersOf(
 
 /** The recorded writes to an object (by etcd's key) up to the cursor, oldest first. The newest write is always included. */
 export function writesTo(session: Session, registryKey: string): readonly StorageEvent[] {
-  const { recording, folds } = session.branch
-  const last = folds.objects.at(session.length).get(registryKey)
+  const { recording, projections } = session.branch
+  const last = projections.objects.at(session.length).get(registryKey)
   if (last === undefined) return []
   const writes: StorageEvent[] = []
   for (let index = keptFrom(recording, session.length); index < session.length; index++) {

@@ -25,7 +25,7 @@ export function diskOf(session: Session, node: string): DiskView | null {
 /** The runtime keeps the containers of a Pod, also ended ones, as long as the Pod is there. */
 function imagesUsedOn({ branch, length }: Session, node: string): ReadonlySet<string> {
   const used = new Set([PAUSE_IMAGE])
-  for (const { key, op, object } of branch.folds.objects.at(length).values()) {
+  for (const { key, op, object } of branch.projections.objects.at(length).values()) {
     if (op !== 'put' || !key.startsWith('/registry/pods/')) continue
     const { spec } = object as Pod
     if (spec.nodeName !== node) continue

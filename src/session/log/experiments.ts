@@ -50,7 +50,7 @@ function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonl
     .find(({ node }) => hosts.get(node ?? '')?.up === true && nodes.get(node ?? '')?.ready === 'True')
   const expose = `kubectl expose deployment ${name}${flag} --port=${usualPort(image ?? '')}`
   return [
-    ...visits(now),
+    ...serviceRequests(now),
     ...(`${namespace}/${name}` in now.services.types || imageProfile(image ?? '').role !== 'server'
       ? []
       : [experiment('expose', { line: expose }, name)]),
@@ -68,14 +68,16 @@ function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonl
 }
 
 /** Visitors are offered once every machine has rules for the Service, so that a quick click loses no request. */
-function visits({ services, visits: visited }: ClusterSnapshot): readonly Experiment[] {
+function serviceRequests({ services, serviceRequests: requested }: ClusterSnapshot): readonly Experiment[] {
   const machines = Object.values(services.rules)
   const service = Object.keys(services.types).findLast(
     (key) => !isSystem(key) && key !== 'default/kubernetes',
   )
-  if (service === undefined || (visited.services[service]?.perSecond ?? 0) > 0) return []
+  if (service === undefined || (requested.services[service]?.perSecond ?? 0) > 0) return []
   const works = machines.length > 0 && machines.every((rules) => (rules[service]?.length ?? 0) > 0)
-  return works ? [experiment('visits', { visits: service }, service.replace(/^.*\//, ''))] : []
+  return works
+    ? [experiment('serviceRequests', { serviceRequests: service }, service.replace(/^.*\//, ''))]
+    : []
 }
 
 function withCluster({ stage }: ClusterSnapshot): readonly Experiment[] {

@@ -12,7 +12,7 @@ import { printedBy } from '../commands/printed-by.ts'
 import { objectSubject } from '../diagnosis/subject.ts'
 import type { Branch } from '../history/branch.ts'
 import { parseApiPath } from '../projections/facts.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import { hasOnlyWaited } from '../texts/log/refusals.ts'
 import type { Action, ActionEntry } from './action.ts'
 import { isChanging } from './command-verbs.ts'
@@ -23,7 +23,7 @@ import type { Recorded } from './rules/change.ts'
 const TERMINAL = 'kubectl'
 
 /** @param stage the cluster after the event */
-export function actionIn(event: TraceEvent, stage: Picture, branch: Branch): ActionEntry | null {
+export function actionIn(event: TraceEvent, stage: StageState, branch: Branch): ActionEntry | null {
   if (isMessage(event)) return event.to === TERMINAL ? writeIn(event, branch) : null
   if (event.type === 'command') return stamp(commandIn(event), event, event, branch)
   if (event.type === 'fault') return stamp(faultIn(event, branch), event, event, branch)
@@ -85,7 +85,7 @@ function writeIn(event: Delivery, branch: Branch): ActionEntry | null {
 /** The exit code after ^C. Nothing has refused such a command. */
 const INTERRUPTED = 130
 
-function refusalIn(event: Recorded<'output'>, { terminal }: Picture) {
+function refusalIn(event: Recorded<'output'>, { terminal }: StageState) {
   if (!event.exitCode || event.exitCode === INTERRUPTED) return null
   const command = terminal.get(String(event.command))
   if (command === undefined || !isChanging(command.line)) return null
@@ -100,7 +100,7 @@ function refusalIn(event: Recorded<'output'>, { terminal }: Picture) {
 const LATE_MICROS = 5_000_000
 
 /** A late failure has a line of its own, so the forecast can count down to it. */
-export function lateFailureIn(event: TraceEvent, stage: Picture) {
+export function lateFailureIn(event: TraceEvent, stage: StageState) {
   const refusal = !isMessage(event) && event.type === 'output' ? refusalIn(event, stage) : null
   if (refusal === null || event.at - refusal.command.at < LATE_MICROS) return []
   return [fact('command-failed', TERMINAL, { name: refusal.line, message: refusal.stderr })]

@@ -11,7 +11,7 @@ const POWER_OFF = { fault: 'host-down', target: 'node-1' }
 const withoutText = ({ text: _text, ...entry }: LogEntry) => entry
 
 test('the forecast has the entries of the next ten minutes, in the present tense', () => {
-  lab.try(() => session.act({ do: 'send-requests', service: 'default/web' }), POWER_OFF)
+  lab.try(() => session.perform({ do: 'send-requests', service: 'default/web' }), POWER_OFF)
   const ahead = forecast(session)
   const known = log(session).length
   expect(ahead.find(({ kind }) => kind === 'node-silent')?.text.en).toBe('mark node-1 NotReady')

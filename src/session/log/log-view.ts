@@ -41,7 +41,7 @@ export interface Experiment {
     | { readonly fault: FaultSpec }
     | { readonly adds: 'node' }
     /** The Service to visit, as `namespace/name`. */
-    | { readonly visits: string }
+    | { readonly serviceRequests: string }
 }
 
 /** The past and the future of the column at the cursor. */

@@ -1,14 +1,14 @@
 // Stories in a small cluster, and the entries that they leave in the log.
 import { describe, expect, test } from 'vitest'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
-import { MOST_CARDS } from '../history/scale.ts'
+import { MAX_CARDS } from '../history/scale.ts'
 import type { Step } from '../testing/lab.ts'
 import { Lab } from '../testing/lab.ts'
 import { openPage } from '../testing/page.ts'
 import { log, logView } from './index.ts'
 
 const lab = new Lab(1, true)
-const visit: Step = ({ session }) => session.act({ do: 'send-requests', service: 'default/web' })
+const sendRequests: Step = ({ session }) => session.perform({ do: 'send-requests', service: 'default/web' })
 const powerOff = (target: string, more = {}): Step => ({ fault: 'host-down', target, ...more })
 
 function linesAfter(...steps: readonly Step[]) {
@@ -22,7 +22,7 @@ type Story = readonly [name: string, steps: readonly Step[], expected: readonly 
 const STORIES: readonly Story[] = [
   [
     'a node loses its power, and comes back after its Pods were replaced',
-    [visit, 3, powerOff('node-1', { for: '370s' }), 400],
+    [sendRequests, 3, powerOff('node-1', { for: '370s' }), 400],
     [
       ...['fault node-1', 'went-down node-1', 'losing Service/default/web', 'node-silent node-1'],
       ...[
@@ -119,7 +119,7 @@ const STORIES: readonly Story[] = [
   ],
   [
     'a new node',
-    [({ session }) => session.act({ do: 'add-node' }), 5],
+    [({ session }) => session.perform({ do: 'add-node' }), 5],
     ['add-node node-4', 'node-joined node-4'],
   ],
   [
@@ -158,7 +158,7 @@ test('a cluster at rest and commands that only read leave no line', () => {
 })
 
 test('one outage begins once and ends once', () => {
-  lab.try(visit, 3, powerOff('node-1'), 90)
+  lab.try(sendRequests, 3, powerOff('node-1'), 90)
   const entries = log(lab.session).filter(({ actor, at }) => actor === 'web' && at > lab.base)
   expect(entries.map(({ kind }) => kind)).toEqual(['losing', 'recovered'])
 })
@@ -183,12 +183,12 @@ describe('a new lab', () => {
     while (taken.length < 3) {
       const [first] = logView(session).experiments
       if (first !== undefined && 'line' in first.does) session.kubectl(first.does.line, {})
-      if (first !== undefined && 'visits' in first.does)
-        session.act({ do: 'send-requests', service: first.does.visits })
+      if (first !== undefined && 'serviceRequests' in first.does)
+        session.perform({ do: 'send-requests', service: first.does.serviceRequests })
       taken.push(first?.id ?? '')
       wait(10)
     }
-    expect(taken).toEqual(['run', 'expose', 'visits'])
+    expect(taken).toEqual(['run', 'expose', 'serviceRequests'])
     const lines = logView(session).lines.slice(2)
     const words = lines.flatMap(({ actor, text, action }) => [
       ...(action === null ? [actor] : []),
@@ -198,17 +198,19 @@ describe('a new lab', () => {
     expect(words.length).toBeLessThanOrEqual(45)
   })
 
-  test('offers visitors only when no request would be lost', async () => {
+  test('offers clients only when no request would be lost', async () => {
     const { session, wait } = await openLab()
     session.kubectl('create deployment web --image=nginx:1.29', {})
     wait(0.1)
     session.kubectl('expose deployment web --port=80', {})
-    const isOffered = (): boolean => logView(session).experiments.some(({ id }) => id === 'visits')
-    for (let tries = 0; tries < 100 && !isOffered(); tries++) wait(0.1)
+    const isOffered = (): boolean => logView(session).experiments.some(({ id }) => id === 'serviceRequests')
+    for (let attempts = 0; attempts < 100 && !isOffered(); attempts++) wait(0.1)
     expect(isOffered()).toBe(true)
-    session.act({ do: 'send-requests', service: 'default/web' })
+    session.perform({ do: 'send-requests', service: 'default/web' })
     wait(5)
-    expect(session.branch.folds.visits.at(session.length).services['default/web']).toMatchObject({
+    expect(
+      session.branch.projections.serviceRequests.at(session.length).services['default/web'],
+    ).toMatchObject({
       share: 100,
       lost: 0,
     })
@@ -221,7 +223,7 @@ async function openLab() {
 }
 
 test('a large cluster has only the actions', async () => {
-  const page = await openPage('lab', { nodes: MOST_CARDS + 1 })
+  const page = await openPage('lab', { nodes: MAX_CARDS + 1 })
   page.type('create deployment web --image=nginx:1.29')
   page.session.fault({ fault: 'host-down', target: 'node-1' })
   page.wait(5)

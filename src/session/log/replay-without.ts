@@ -51,7 +51,7 @@ function faultIdOf({ at }: StampedCommand, actions: readonly ActionEntry[]): str
 /** Returns null if the command has lost its target, such as a fault of a node that was never added. */
 function repeat(session: Session, command: SessionCommand): string | null {
   try {
-    const result = session.branch.act(command, false)
+    const result = session.branch.perform(command, false)
     session.settleNow()
     return String(result)
   } catch (error) {

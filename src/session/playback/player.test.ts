@@ -178,10 +178,11 @@ test('between two frames the clock runs at the rate that the first one told', ()
   for (let n = 0; n < 400 && player.playing; n++) {
     const { now, rate, until } = player.clock()
     player.tick(10)
-    const told = Math.min(until, now + rate * 10)
+    const reported = Math.min(until, now + rate * 10)
     // Beyond `until` another rate holds, and a fraction of a microsecond is kept from tick to tick.
-    if (told < until - 1 && player.playing) expect(Math.abs(session.cursor - told)).toBeLessThanOrEqual(2)
-    else expect(session.cursor).toBeGreaterThanOrEqual(Math.floor(Math.min(told, until)) - 2)
+    if (reported < until - 1 && player.playing)
+      expect(Math.abs(session.cursor - reported)).toBeLessThanOrEqual(2)
+    else expect(session.cursor).toBeGreaterThanOrEqual(Math.floor(Math.min(reported, until)) - 2)
   }
 })
 

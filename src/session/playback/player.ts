@@ -79,7 +79,7 @@ export class Player {
   /** The cursor with its fraction of a microsecond. */
   private position: number
   /** The number of acts, and the screen milliseconds since the last act or since the cluster came to rest. */
-  private sinceAct = { acts: 0, millis: 0 }
+  private sinceAction = { actionCount: 0, millis: 0 }
 
   private replay: Replay | null = null
 
@@ -115,7 +115,7 @@ export class Player {
     const before = this.replay?.before ?? { mode, speed, playing: this.playing || this.ranBefore }
     this.session.seek({ at: from - 1 })
     this.replay = { from, hasRested: false, before }
-    this.sinceAct.millis = 0
+    this.sinceAction.millis = 0
     this.play(1, 'teaching')
   }
 
@@ -189,7 +189,7 @@ export class Player {
     if (this.chased?.isLost(this.position) === true) this.position = session.branch.head
     // An act moves the cursor on by a microsecond.
     this.position = Math.max(this.position, session.cursor)
-    this.countSinceAct(millis)
+    this.countSinceAction(millis)
     this.simulateAhead(this.nextStop())
     // The simulation may have found an earlier stop, and a long or fast tick would pass it.
     const stop = this.nextStop()
@@ -198,7 +198,7 @@ export class Player {
     const isPaced = this.isFree && this.mode === 'teaching'
     this.paced = isPaced ? this.pacer.advance(this.position, millis * this.speed * this.haste, usual) : null
     const wanted = this.paced?.position ?? usual
-    if (this.paced !== null) this.sinceAct.millis = 0
+    if (this.paced !== null) this.sinceAction.millis = 0
     const limit = Math.min(stop.at, session.branch.head)
     this.position = Math.min(wanted, limit)
     const before = session.cursor
@@ -209,7 +209,7 @@ export class Player {
   }
 
   /** The rate until the next frame, in microseconds per screen millisecond. */
-  clock(): Omit<ClockView, 'beatMillis'> {
+  clock(): Omit<ClockView, 'stepMillis'> {
     const { session } = this
     const now = session.cursor
     const stretch = session.branch.teaching.stretchAt(now)
@@ -327,13 +327,13 @@ export class Player {
     return allowed === null ? REAL_RATE : Math.min(TASK_IDLE_RATE, allowed / ALLOWED_MILLIS)
   }
 
-  private countSinceAct(millis: number): void {
+  private countSinceAction(millis: number): void {
     const { branch } = this.session
-    const acts = branch.commands.length
+    const actionCount = branch.commands.length
     const stretch = branch.teaching.stretchAt(this.position)
     const isOver = stretch === undefined || isRest(stretch)
-    const isNew = acts !== this.sinceAct.acts || isOver
-    this.sinceAct = { acts, millis: isNew ? 0 : this.sinceAct.millis + millis }
+    const isNew = actionCount !== this.sinceAction.actionCount || isOver
+    this.sinceAction = { actionCount, millis: isNew ? 0 : this.sinceAction.millis + millis }
   }
 
   /** The slowest pace that is allowed now, in microseconds a millisecond of the screen. */
@@ -342,7 +342,7 @@ export class Player {
     if (chased !== null) return chased.leastRate(this.position)
     if (this.mode === 'real') return REAL_RATE
     if (!this.isFree) return 0
-    const late = Math.max(0, this.sinceAct.millis / PATIENCE_MILLIS - 1)
+    const late = Math.max(0, this.sinceAction.millis / PATIENCE_MILLIS - 1)
     return Math.min(this.idleRate, REAL_RATE * Math.min(1, late ** 3))
   }
 

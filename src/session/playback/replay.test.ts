@@ -16,7 +16,7 @@ async function openLab(seconds: number) {
   const clock = (): Frame['clock'] => host.frame()!.clock
   type('kubectl create deployment web --image=nginx:1.29')
   watch(seconds * 1_000)
-  return { host, type, watch, clock, commandAt: host.session.deeds[0]!.at }
+  return { host, type, watch, clock, commandAt: host.session.actions[0]!.at }
 }
 
 test('from its first command on, the lab runs in real time', async () => {

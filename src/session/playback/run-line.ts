@@ -9,7 +9,7 @@ import type { Player } from './player.ts'
 /** A kubectl line that takes more virtual time than this is a watch or a wait, so the call returns before its end. */
 const COMMAND_MICROS = 120_000_000
 
-interface Acting {
+interface LineContext {
   readonly session: Session
   readonly player: Player
   /** True if the clock runs on after every line, as it does in an exercise. */
@@ -17,7 +17,7 @@ interface Acting {
 }
 
 export function runLine(
-  { session, player, keepsRunning }: Acting,
+  { session, player, keepsRunning }: LineContext,
   { line, files = {}, follow = false, typed = false }: CallArguments<'kubectl'>[0],
 ): OutputView {
   const seq = session.kubectl(line, files, typed)

@@ -7,7 +7,7 @@ const MESSAGE_MILLIS = 900
 /** The first 24 messages of a kind are shown at full length. Then the reader knows the kind, and its messages pass faster. */
 const UNFAMILIAR = 24
 /** The shortest time on the screen for a familiar message. */
-const LEAST_MILLIS = 150
+const MIN_MILLIS = 150
 /** The longest that a wait is shown, in screen milliseconds. */
 const SKIP_MILLIS = 700
 /** A wait of this many virtual microseconds or more is shown as a skip, with its length. */
@@ -82,7 +82,7 @@ export class TeachingTime {
   follow(message: Delivery, kind: string): void {
     const seen = (this.seen.get(kind) ?? 0) + 1
     this.seen.set(kind, seen)
-    const millis = Math.max(LEAST_MILLIS, MESSAGE_MILLIS * Math.min(1, UNFAMILIAR / seen))
+    const millis = Math.max(MIN_MILLIS, MESSAGE_MILLIS * Math.min(1, UNFAMILIAR / seen))
     this.announced.push({ sentAt: message.sentAt, deliveredAt: message.deliveredAt, millis })
   }
 

@@ -97,7 +97,7 @@ function controllerSteps(
   span: { readonly since: number; readonly until: number },
   moment: Moment,
 ): readonly FoundStep[] {
-  const [write, store, notify, act] = ROUNDS[round]
+  const [write, store, notify, actionId] = ROUNDS[round]
   const version = until(object.versions, span.until).at(-1)
   const isFirst = version === undefined || version === object.versions[0]
   const request = isFirst ? object.requests[0] : until(object.requests, version.at).at(-1)
@@ -107,7 +107,7 @@ function controllerSteps(
   return [
     ...writeSteps([write, store], object, { request, version }, moment),
     notifyStep(notify, object, version, { actor: 'kube-controller-manager', work }, moment),
-    { id: act, object, hops: [], event: work },
+    { id: actionId, object, hops: [], event: work },
   ]
 }
 

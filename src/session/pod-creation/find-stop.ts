@@ -2,7 +2,7 @@
 
 import type { StampedCommand } from '../commands/commands.ts'
 import { leadingMember } from '../projections/leaders.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import type { ProcessView } from '../projections/stage-view.ts'
 import { membersOf, missingIn, works } from '../projections/standstill.ts'
 import type { StepId } from '../protocol/creation-steps.ts'
@@ -24,12 +24,12 @@ export interface Situation {
   /** The time since the last message or step, in microseconds. */
   readonly idleMicros: number
   readonly now: number
-  readonly stage: Picture
+  readonly stage: StageState
   readonly commands: readonly StampedCommand[]
 }
 
 /** The processes of the control plane. Those of nodes have their host in their id, and may be thousands. */
-const ofKind = ({ processes }: Picture, kind: string): readonly ProcessView[] =>
+const ofKind = ({ processes }: StageState, kind: string): readonly ProcessView[] =>
   [1, 2, 3, 4, 5, 6, 7].flatMap((number) => processes.get(`${kind}-${number}`) ?? [])
 
 /** The components that have to do a step, beside the apiserver and etcd. Any one of each list will do. */
@@ -44,7 +44,7 @@ function workersOf(step: StepId, { creation, stage }: Situation): readonly (read
 }
 
 /** Null if one of the processes can work, or will start again by itself. */
-function blockerOf(processes: readonly ProcessView[], { hosts, faults }: Picture): Blocker | null {
+function blockerOf(processes: readonly ProcessView[], { hosts, faults }: StageState): Blocker | null {
   const blockers = processes.map((process): Blocker | null => {
     const { id, host } = process
     if (hosts.get(host)?.up === false) return { kind: 'power', host }
@@ -59,7 +59,7 @@ function blockerOf(processes: readonly ProcessView[], { hosts, faults }: Picture
   return blockers.includes(null) ? null : (blockers[0] ?? null)
 }
 
-function majorityBlocker(stage: Picture): Blocker | null {
+function majorityBlocker(stage: StageState): Blocker | null {
   const members = stage.members.values().flatMap(({ id }) => stage.processes.get(id) ?? [])
   const member = members.find((one) => !works(one))
   if (member === undefined) return null

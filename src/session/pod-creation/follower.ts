@@ -28,7 +28,7 @@ import { findStop, findWait } from './find-stop.ts'
 import type { Followed } from './followed-object.ts'
 import { newestChange } from './followed-object.ts'
 import { asObject } from './messages.ts'
-import { teachesSteps } from './teaches-steps.ts'
+import { teachesCreationSteps } from './teaches-steps.ts'
 import type { PlacedTicket } from './tickets.ts'
 import { labelOf, ticketsOf } from './tickets.ts'
 
@@ -65,7 +65,8 @@ export class Follower {
 
   /** @param options null if no view asks. A lesson that teaches the steps follows its Pod anyway, for its rail. */
   follow(options: FollowOptions | null): void {
-    this.options = options ?? (teachesSteps(this.session.scenario) ? { pod: null, restMillis: null } : null)
+    this.options =
+      options ?? (teachesCreationSteps(this.session.scenario) ? { pod: null, restMillis: null } : null)
   }
 
   view(): ArchitectureView | null {

@@ -49,7 +49,7 @@ export class StepPacer {
   /** The rest that has begun last, and how much of it has passed. */
   private rest = { at: -1, millis: 0 }
   /** The screen time since the last cue or act. */
-  private waited = { acts: 0, millis: 0 }
+  private waited = { actionCount: 0, millis: 0 }
   /** True from `skipRest` until the next action or step: the reader has asked for what comes next, so no wait begins in real time. */
   private isHurried = false
 
@@ -67,9 +67,9 @@ export class StepPacer {
     const { follower, session } = this
     if (follower.options?.restMillis == null) return null
     const here = follower.at(Math.floor(position))
-    const acts = session.branch.commands.length
-    if (this.waited.acts !== acts) this.isHurried = false
-    const waited = this.waited.acts === acts ? this.waited.millis + millis : 0
+    const actionCount = session.branch.commands.length
+    if (this.waited.actionCount !== actionCount) this.isHurried = false
+    const waited = this.waited.actionCount === actionCount ? this.waited.millis + millis : 0
     const waitRate = waitRateOf(here, waited, this.isHurried ? 0 : this.darkMillis)
     const reach = waitRate === null ? usual : this.simulate(position + millis * waitRate)
     // A step's first message belongs to it a microsecond after it has left.
@@ -84,7 +84,7 @@ export class StepPacer {
       ...cues.filter(({ from, until }) => from === position && until === position).map((cue) => cue.millis),
     )
     const flying = cues.filter(({ from, until }) => from <= position && position < until)
-    this.waited = { acts, millis: rest > 0 || flying.length > 0 ? 0 : waited }
+    this.waited = { actionCount, millis: rest > 0 || flying.length > 0 ? 0 : waited }
     if (rest > 0) {
       if (rest > MAX_BRIEF_MILLIS && this.rest.at !== position) this.isHurried = false
       this.rest = { at: position, millis: millis + (this.rest.at === position ? this.rest.millis : 0) }
@@ -100,7 +100,7 @@ export class StepPacer {
   /** Ends the present rest, and lets a wait for a dark node speed up at once. */
   skipRest(): void {
     this.rest.millis = Number.POSITIVE_INFINITY
-    this.waited = { acts: this.session.branch.commands.length, millis: 0 }
+    this.waited = { actionCount: this.session.branch.commands.length, millis: 0 }
     this.isHurried = true
   }
 

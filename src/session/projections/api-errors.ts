@@ -15,10 +15,10 @@ export interface ApiErrors {
 
 export const apiErrors: View<ApiErrors> = {
   initial: { unauthorized: [], isEtcdFull: false, repairedAt: 0 },
-  fold: foldErrors,
+  reduce: reduceErrors,
 }
 
-function foldErrors(errors: ApiErrors, event: TraceEvent): ApiErrors {
+function reduceErrors(errors: ApiErrors, event: TraceEvent): ApiErrors {
   if (event.type === 'storage' && !isMessage(event))
     return errors.isEtcdFull && event.op === 'put' ? { ...errors, isEtcdFull: false } : errors
   if ((event.type === 'fault' || event.type === 'host') && !isMessage(event)) {

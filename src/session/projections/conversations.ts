@@ -15,7 +15,7 @@ export interface Conversation {
   readonly isWatching: boolean
   readonly askedAt: readonly number[]
   /** When a watch brought news. */
-  readonly toldAt: readonly number[]
+  readonly eventsAt: readonly number[]
   /** The number of its newest request, which answers and watch events repeat. */
   readonly request: number | null
   /** The `seq` of the command or of its newest answer. One of these causes its next request. */
@@ -28,10 +28,10 @@ const MOMENTS_KEPT = 100
 /** A command that ends without a word, such as an interrupted one, is forgotten after so many others. */
 const COMMANDS_KEPT = 8
 
-export const conversationsView: View<readonly Conversation[]> = { initial: [], fold }
+export const conversationsView: View<readonly Conversation[]> = { initial: [], reduce }
 
-function fold(all: readonly Conversation[], event: TraceEvent): readonly Conversation[] {
-  if (isMessage(event)) return event.from === CLIENT || event.to === CLIENT ? foldMessage(all, event) : all
+function reduce(all: readonly Conversation[], event: TraceEvent): readonly Conversation[] {
+  if (isMessage(event)) return event.from === CLIENT || event.to === CLIENT ? reduceMessage(all, event) : all
   if (event.type === 'output')
     return event.exitCode == null && event.prompt == null
       ? all
@@ -48,12 +48,12 @@ function fold(all: readonly Conversation[], event: TraceEvent): readonly Convers
 
       objects: 0,
       askedAt: [],
-      toldAt: [],
+      eventsAt: [],
     },
   ]
 }
 
-function foldMessage(all: readonly Conversation[], event: Delivery): readonly Conversation[] {
+function reduceMessage(all: readonly Conversation[], event: Delivery): readonly Conversation[] {
   const message = event.message as ApiMessage
   const own = all.find(({ heard, request }) =>
     message.type === 'request' ? heard === event.cause : request === message.id,
@@ -76,7 +76,7 @@ function changeOf(own: Conversation, { seq, at }: Delivery, message: ApiMessage)
     case 'watch':
       return message.event.type === 'BOOKMARK'
         ? {}
-        : { objects: own.objects + 1, toldAt: withNow(own.toldAt) }
+        : { objects: own.objects + 1, eventsAt: withNow(own.eventsAt) }
     default:
       return {}
   }

@@ -199,10 +199,10 @@ function responseFacts(event: Delivery, request: Delivery | undefined): Facts {
 
 /** The facts of all other messages: their scalar fields, and those of the message inside. */
 /** The most characters that are kept of a stream's text. The text may have megabytes. */
-const MOST_TEXT = 60
+const MAX_TEXT = 60
 
 function streamFacts({ stdin, stdout = '', stderr = '', exitCode }: StreamMessage): Facts {
-  const [text = ''] = (stdin ?? (stdout === '' ? stderr : stdout)).slice(0, MOST_TEXT).split('\n', 1)
+  const [text = ''] = (stdin ?? (stdout === '' ? stderr : stdout)).slice(0, MAX_TEXT).split('\n', 1)
   return {
     carries: stdin !== undefined ? 'input' : text === '' ? 'nothing' : 'output',
     text,

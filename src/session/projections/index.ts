@@ -4,16 +4,16 @@ import { apiErrors } from './api-errors.ts'
 import { conversationsView } from './conversations.ts'
 import type { CauseLookup } from './lookup.ts'
 import type { MilestonePattern, RequestOf } from './milestones.ts'
-import { milestoneFold, noMilestones } from './milestones.ts'
+import { milestoneReducer, noMilestones } from './milestones.ts'
 import { newestWrites } from './newest-writes.ts'
 import { permissionsView } from './permissions.ts'
 import { requestPaths } from './request-paths.ts'
 import { servicesView } from './services.ts'
 import type { StageSeed } from './stage.ts'
-import { emptyStage, foldStage } from './stage.ts'
+import { emptyStage, reduceStage } from './stage.ts'
 import { trafficView } from './traffic.ts'
 import type { View } from './view.ts'
-import { visitsView } from './visits.ts'
+import { serviceRequestsView } from './visits.ts'
 
 /** The folds that panels show beside the stage: frames carry their states under their names, and the page's types follow. */
 export const views = {
@@ -21,7 +21,7 @@ export const views = {
   permissions: permissionsView,
   services: servicesView,
   traffic: trafficView,
-  visits: visitsView,
+  serviceRequests: serviceRequestsView,
 } as const
 
 interface Trace {
@@ -31,22 +31,22 @@ interface Trace {
   seed(): StageSeed
 }
 
-export const foldsOver = ({ milestones, events, seed }: Trace) => ({
+export const projectionsOver = ({ milestones, events, seed }: Trace) => ({
   stage: {
     get initial() {
       return emptyStage(seed())
     },
-    fold: foldStage,
+    reduce: reduceStage,
   },
   /** The newest write to each object. */
   objects: newestWrites,
   paths: requestPaths,
   apiErrors,
-  milestones: { initial: noMilestones, fold: milestoneFold(milestones, events, events.requestOf) },
+  milestones: { initial: noMilestones, reduce: milestoneReducer(milestones, events, events.requestOf) },
   ...views,
 })
 
-export type Folds = ReturnType<typeof foldsOver>
+export type Projections = ReturnType<typeof projectionsOver>
 export type ViewName = keyof typeof views
 export type ViewStates = {
   readonly [Name in ViewName]: (typeof views)[Name] extends View<infer _State, infer Shown> ? Shown : never

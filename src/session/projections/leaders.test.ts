@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import type { Leader } from './picture.ts'
-import { emptyStage, foldStage } from './stage.ts'
+import { emptyStage, reduceStage } from './stage.ts'
 
 const START = emptyStage({
   hosts: [],
@@ -23,7 +23,7 @@ const lease = (process: string, leader: boolean, at = 0) => event(process, 'lead
 const process = (target: string, step: string, at: number) => event(target, 'process', { step, at })
 
 const leaderAfter = (kind: string, events: readonly RecordedEvent[]): Leader | undefined =>
-  events.reduce(foldStage, START).leaders.get(kind)
+  events.reduce(reduceStage, START).leaders.get(kind)
 
 test.each([
   ['elected', [raft('etcd-1', 'leader', 2)], { id: 'etcd-1', term: 2, lostAt: null }],

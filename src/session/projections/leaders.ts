@@ -1,23 +1,23 @@
 // The leaders of components of which only one works at a time. The members of etcd elect one for a term, the others compete for a
 // Lease. A leader that is lost stays in the picture until the next one takes over.
 import type { RecordedEvent } from '../../kernel/trace.ts'
-import type { Leader, Picture } from './picture.ts'
+import type { Leader, StageState } from './picture.ts'
 import { change } from './picture.ts'
 import type { MemberView } from './stage-view.ts'
 
 type Recorded<Type extends RecordedEvent['type']> = RecordedEvent & { readonly type: Type }
 
 /** The member of etcd that leads now. While one is cut off, there may be two: the first of them. */
-export const leadingMember = ({ members }: Picture): MemberView | undefined =>
+export const leadingMember = ({ members }: StageState): MemberView | undefined =>
   members.values().find(({ up, role }) => up && role === 'leader')
 
-const lead = (stage: Picture, kind: string, leader: Leader): Picture =>
+const lead = (stage: StageState, kind: string, leader: Leader): StageState =>
   change(stage, 'leaders', stage.leaders.put(kind, leader))
 
 export function noteElection(
-  stage: Picture,
+  stage: StageState,
   { role, term, process: id, at }: Recorded<'raft-state'>,
-): Picture {
+): StageState {
   const last = stage.leaders.get('etcd')
   if (role === 'leader')
     return term > (last?.term ?? 0) ? lead(stage, 'etcd', { id, term, lostAt: null }) : stage
@@ -25,14 +25,17 @@ export function noteElection(
   return stepsDown ? lead(stage, 'etcd', { ...last, lostAt: at }) : stage
 }
 
-export function noteLease(stage: Picture, { process: id, leader, at }: Recorded<'leadership'>): Picture {
+export function noteLease(
+  stage: StageState,
+  { process: id, leader, at }: Recorded<'leadership'>,
+): StageState {
   const kind = stage.processes.get(id)?.kind
   if (kind === undefined) return stage
   return lead(stage, kind, { id, term: 0, lostAt: leader ? null : (stage.leaders.get(kind)?.lostAt ?? at) })
 }
 
 /** A leader does nothing while it is down or hangs. A leader by Lease also needs the apiserver of its machine. */
-export function noteLoss(stage: Picture, { target, step, at }: Recorded<'process'>): Picture {
+export function noteLoss(stage: StageState, { target, step, at }: Recorded<'process'>): StageState {
   if (step === 'up') return stage
   const hit = stage.processes.get(target)
   return stage.leaders.entries().reduce((next, [kind, leader]) => {
@@ -44,7 +47,7 @@ export function noteLoss(stage: Picture, { target, step, at }: Recorded<'process
 }
 
 /** A leader by Lease can do nothing while its machine is cut off. It notices that only ten seconds later. */
-export function noteCutOff(stage: Picture, { fault, target, step, at }: Recorded<'fault'>): Picture {
+export function noteCutOff(stage: StageState, { fault, target, step, at }: Recorded<'fault'>): StageState {
   if (fault !== 'partition') return stage
   return stage.leaders.entries().reduce((next, [kind, leader]) => {
     const process = stage.processes.get(leader.id)

@@ -7,7 +7,7 @@ import type { Facts } from './facts.ts'
 import { glanceOf } from './phrases/index.ts'
 import { same, text } from './phrases/phrase.ts'
 
-export function legWords(event: TraceEvent, facts: Facts): LocalizedText {
+export function hopWords(event: TraceEvent, facts: Facts): LocalizedText {
   if ('fact' in event) return glanceOf(event.fact)
   const kind = KINDS.nameOf(facts.resource ?? '')
   switch (facts.type) {
@@ -41,7 +41,7 @@ export function legWords(event: TraceEvent, facts: Facts): LocalizedText {
     case 'traffic-request':
       return { en: 'a request', 'zh-CN': '一个请求' }
     case 'traffic-answer':
-      return visitWords(facts)
+      return trafficWords(facts)
     case 'dns-response':
       return facts.answer === 'records'
         ? { en: 'its address', 'zh-CN': '查到地址' }
@@ -73,7 +73,7 @@ function streamWords({ carries, exitCode }: Facts): LocalizedText {
     : { en: 'it has ended', 'zh-CN': '命令已结束' }
 }
 
-function visitWords({ answer, status }: Facts): LocalizedText {
+function trafficWords({ answer, status }: Facts): LocalizedText {
   if (answer === 'refused') return { en: 'refused', 'zh-CN': '被拒绝' }
   return Number(status) < 400 ? { en: 'the page', 'zh-CN': '网页' } : same(status ?? '')
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import type { MilestonePattern } from './milestones.ts'
-import { milestoneFold, noMilestones } from './milestones.ts'
+import { milestoneReducer, noMilestones } from './milestones.ts'
 import { objectFacts } from './object-facts.ts'
 
 /** Makes a trace from short entries: `seq`, cause, and facts. */
@@ -24,8 +24,8 @@ const write = (key: string, object: object = {}): object => ({
 function reached(patterns: readonly MilestonePattern[], events: readonly TraceEvent[]): string[] {
   const find = (seq: number): TraceEvent | undefined => events.find((event) => event.seq === seq)
   const lookup = { find, causeOf: (seq: number): number => find(seq)?.cause ?? 0 }
-  const fold = milestoneFold(patterns, lookup, () => undefined)
-  return events.reduce(fold, noMilestones).reached.map(({ id, seq }) => `${id}@${seq}`)
+  const reduce = milestoneReducer(patterns, lookup, () => undefined)
+  return events.reduce(reduce, noMilestones).reached.map(({ id, seq }) => `${id}@${seq}`)
 }
 
 test('the first event that fits reaches a milestone, once', () => {
@@ -82,8 +82,8 @@ test('what reached a milestone may be dropped when another one asks for it', () 
     find: () => expect.fail('looked for a dropped event'),
     causeOf: (seq: number) => events.find((event) => event.seq === seq)?.cause ?? 0,
   }
-  const fold = milestoneFold(patterns, lookup, () => undefined)
-  expect(events.reduce(fold, noMilestones).reached.map(({ seq }) => seq)).toEqual([1, 3])
+  const reduce = milestoneReducer(patterns, lookup, () => undefined)
+  expect(events.reduce(reduce, noMilestones).reached.map(({ seq }) => seq)).toEqual([1, 3])
 })
 
 test('`after` asks only for what came before, and not for the same event', () => {

@@ -71,12 +71,12 @@ export const finds = (pattern: string, text: string): boolean =>
 
 // cache: compiled patterns, at most 1,000.
 const known = new Map<string, RegExp>()
-const MOST_KNOWN = 1_000
+const MAX_KNOWN = 1_000
 
 function compiled(pattern: string): RegExp {
   const found = known.get(pattern)
   if (found !== undefined) return found
-  if (known.size >= MOST_KNOWN) known.clear()
+  if (known.size >= MAX_KNOWN) known.clear()
   const made = new RegExp(pattern)
   known.set(pattern, made)
   return made
@@ -86,7 +86,7 @@ function compiled(pattern: string): RegExp {
 export type RequestOf = (event: Delivery) => Delivery | undefined
 
 /** A fold for one list of milestones. */
-export function milestoneFold(
+export function milestoneReducer(
   patterns: readonly MilestonePattern[],
   lookup: CauseLookup,
   requestOf: RequestOf,

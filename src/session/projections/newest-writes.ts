@@ -7,9 +7,9 @@ import type { View } from './view.ts'
 
 export type StorageEvent = RecordedEvent & { readonly type: 'storage' }
 
-export const newestWrites: View<Table<StorageEvent>> = { initial: Table.of(), fold: foldWrite }
+export const newestWrites: View<Table<StorageEvent>> = { initial: Table.of(), reduce: reduceWrite }
 
-function foldWrite(writes: Table<StorageEvent>, event: TraceEvent): Table<StorageEvent> {
+function reduceWrite(writes: Table<StorageEvent>, event: TraceEvent): Table<StorageEvent> {
   if (isMessage(event) || event.type !== 'storage' || !('revision' in event)) return writes
   // The other members report the same write later.
   return event.revision > (writes.get(event.key)?.revision ?? 0) ? writes.put(event.key, event) : writes

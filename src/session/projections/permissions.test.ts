@@ -32,7 +32,7 @@ const binding = save('rolebindings/lab/ann-reads', {
 })
 
 const shown = (...events: TraceEvent[]): PermissionView | null | undefined =>
-  permissionsView.show?.(events.reduce(permissionsView.fold, permissionsView.initial))
+  permissionsView.show?.(events.reduce(permissionsView.reduce, permissionsView.initial))
 
 test('without a Role nothing allows the request, and the answer says so', () => {
   expect(shown(ask('lab'), answer(403))).toEqual({
@@ -53,7 +53,7 @@ test('both count in their own namespace only', () => {
   expect(shown(role, binding, ask('shop'))).toMatchObject({ role: null, binding: null })
 })
 
-test('a judgement is open again after the rules have changed', () => {
+test('a validation is open again after the rules have changed', () => {
   expect(shown(role, ask('lab'), answer(403), binding)).toMatchObject({
     binding: 'ann-reads',
     isAllowed: null,

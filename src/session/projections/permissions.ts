@@ -44,12 +44,12 @@ export interface PermissionView extends Omit<Asked, 'id'> {
 /** Null: nobody has asked for anything in somebody's name. */
 export const permissionsView: View<PermissionsState, PermissionView | null> = {
   initial: { roles: {}, bindings: {}, asked: null },
-  fold,
+  reduce,
   show,
 }
 
-function fold(state: PermissionsState, event: TraceEvent): PermissionsState {
-  if (isMessage(event)) return foldMessage(state, event)
+function reduce(state: PermissionsState, event: TraceEvent): PermissionsState {
+  if (isMessage(event)) return reduceMessage(state, event)
   if (event.type !== 'storage') return state
   const { resource, object } = parseRegistryKey(event.key)
   const table = resource === 'roles' ? 'roles' : resource === 'rolebindings' ? 'bindings' : null
@@ -64,7 +64,7 @@ interface Review {
   readonly status?: { readonly allowed?: boolean }
 }
 
-function foldMessage(state: PermissionsState, { message }: Delivery): PermissionsState {
+function reduceMessage(state: PermissionsState, { message }: Delivery): PermissionsState {
   const { asked } = state
   const said = message as ApiMessage
   if (said.type === 'request') {

@@ -12,7 +12,7 @@ export interface Leader {
   readonly lostAt: number | null
 }
 
-export type Picture = {
+export type StageState = {
   readonly [Name in keyof StageView]: Table<StageView[Name][string]>
 } & {
   /** Pods without a node, by uid, in the order in which they came. */
@@ -22,8 +22,8 @@ export type Picture = {
 }
 
 /** Replaces one table, keeping the picture's identity where nothing changed. */
-export const change = <Name extends keyof Picture>(
-  picture: Picture,
+export const change = <Name extends keyof StageState>(
+  state: StageState,
   name: Name,
-  table: Picture[Name],
-): Picture => (picture[name] === table ? picture : { ...picture, [name]: table })
+  table: StageState[Name],
+): StageState => (state[name] === table ? state : { ...state, [name]: table })

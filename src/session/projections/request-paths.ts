@@ -1,7 +1,7 @@
 // The paths of the last requests of visitors: each hop from a machine to a Pod, and the result. The diagnosis reads from them where
 // requests are lost.
 
-import type { Target, TrafficRequest, Visit } from '../../cluster/network/traffic.ts'
+import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
@@ -32,7 +32,7 @@ export interface RequestPath {
   /** A fault has ended or a Service has changed since it began, so the same request might fare better now. */
   readonly isOutdated?: true
   /** Null: it is on its way. */
-  readonly end: (Pick<Visit, 'kind' | 'status' | 'distrust'> & { readonly at: number }) | null
+  readonly end: (Pick<RequestResult, 'kind' | 'status' | 'distrust'> & { readonly at: number }) | null
 }
 
 /** The newest requests of all streams, oldest first. */
@@ -40,15 +40,15 @@ export type RequestPaths = readonly RequestPath[]
 
 const MAX_PATHS = 160
 
-export const requestPaths: View<RequestPaths> = { initial: [], fold: foldPaths }
+export const requestPaths: View<RequestPaths> = { initial: [], reduce: reducePaths }
 
-function foldPaths(paths: RequestPaths, event: TraceEvent): RequestPaths {
+function reducePaths(paths: RequestPaths, event: TraceEvent): RequestPaths {
   if (isMessage(event)) return event.type === 'traffic-request' ? travel(paths, event) : paths
   if (paths.length > 0 && mayHelp(event)) return paths.map((path) => ({ ...path, isOutdated: true }))
   if (event.type !== 'packet' || event.step === 'routed') return paths
-  const { visit, kind, status, distrust } = event.packet as Visit
+  const { visit: firstSeq, kind, status, distrust } = event.packet as RequestResult
   const end = { at: event.at, kind, status, ...(distrust === undefined ? {} : { distrust }) }
-  return update(paths, visit, (path) => ({ ...path, end }))
+  return update(paths, firstSeq, (path) => ({ ...path, end }))
 }
 
 const mayHelp = (event: RecordedEvent): boolean =>
@@ -58,16 +58,16 @@ const mayHelp = (event: RecordedEvent): boolean =>
     /^\/registry\/(?:services\/specs|networkpolicies|secrets|ingress)/.test(event.key))
 
 function travel(paths: RequestPaths, event: Delivery): RequestPaths {
-  const { asker, visit, target, stream, request } = event.message as Message & TrafficRequest
+  const { asker, visit: firstSeq, target, stream, request } = event.message as Message & TrafficRequest
   if (stream === 0) return paths
-  if (visit === 0) {
+  if (firstSeq === 0) {
     const { host, port } = request
     const path = { seq: event.seq, stream, entrance: machineOf(event.to), host, port, client: asker }
     return [...paths.slice(1 - MAX_PATHS), { ...path, hops: [], end: null }]
   }
   if (target === null) return paths
   const hop: Hop = { machine: machineOf(event.from), client: asker.pod, target }
-  return update(paths, visit, (path) => ({ ...path, hops: [...path.hops, hop] }))
+  return update(paths, firstSeq, (path) => ({ ...path, hops: [...path.hops, hop] }))
 }
 
 function update(paths: RequestPaths, seq: number, change: (path: RequestPath) => RequestPath): RequestPaths {

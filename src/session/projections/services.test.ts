@@ -6,7 +6,7 @@ test('a Service has the list on record, and the machines whose rules have not fo
   const page = await openPage('lab')
   const services = () => {
     const { branch, length } = page.session
-    return servicesView.show!(branch.folds.services.at(length))
+    return servicesView.show!(branch.projections.services.at(length))
   }
   page.type('kubectl create deployment web --image=nginx:1.29 --replicas=2')
   page.type('kubectl expose deployment web --port=80')

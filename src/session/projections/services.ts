@@ -42,7 +42,7 @@ interface Slice {
 }
 
 /** Old lists name only the last Pods that left, because rules follow soon. */
-const MOST_OLD = 16
+const MAX_OLD = 16
 
 export interface ServicesState {
   readonly types: Readonly<Record<string, string>>
@@ -56,15 +56,15 @@ export interface ServicesState {
 
 export const servicesView: View<ServicesState, ServiceViews> = {
   initial: { types: {}, slices: {}, rules: {}, oldAddresses: {} },
-  fold: foldServices,
+  reduce: reduceServices,
   show: showServices,
 }
 
-function foldServices(state: ServicesState, event: TraceEvent): ServicesState {
+function reduceServices(state: ServicesState, event: TraceEvent): ServicesState {
   if (isMessage(event)) return state
   switch (event.type) {
     case 'storage':
-      return foldStorage(state, event)
+      return reduceStorage(state, event)
     case 'network':
       return event.rules === undefined
         ? state
@@ -78,7 +78,7 @@ function foldServices(state: ServicesState, event: TraceEvent): ServicesState {
   }
 }
 
-function foldStorage(state: ServicesState, event: RecordedEvent & { type: 'storage' }): ServicesState {
+function reduceStorage(state: ServicesState, event: RecordedEvent & { type: 'storage' }): ServicesState {
   const { resource, object: key } = parseRegistryKey(event.key)
   if (resource === 'services') {
     const type = event.op === 'put' ? ((event.object as Service).spec.type ?? 'ClusterIP') : null
@@ -99,7 +99,7 @@ function oldAddressesAfter(
   const gone = Object.entries(before?.addresses ?? {}).filter(([pod]) => after?.addresses[pod] === undefined)
   return gone.length === 0
     ? oldAddresses
-    : Object.fromEntries([...Object.entries(oldAddresses), ...gone].slice(-MOST_OLD))
+    : Object.fromEntries([...Object.entries(oldAddresses), ...gone].slice(-MAX_OLD))
 }
 
 function sliceOf(object: unknown): Slice {

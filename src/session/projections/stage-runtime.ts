@@ -1,14 +1,14 @@
 // The fold of the real cluster: containers and Pod networks on the machines. A power cut removes all of them at once, though the
 // record in etcd does not know yet.
 import type { RecordedEvent } from '../../kernel/trace.ts'
-import type { Picture } from './picture.ts'
+import type { StageState } from './picture.ts'
 import { change } from './picture.ts'
-import { leaveBerth, NO_LIVES, takeBerth } from './stage-storage.ts'
+import { leaveSlot, NO_LIVES, takeSlot } from './stage-storage.ts'
 import type { ContainerView, Lives, PodView } from './stage-view.ts'
 
 type RuntimeEvent = RecordedEvent & { readonly type: 'runtime' }
 
-export function foldRuntime(stage: Picture, event: RuntimeEvent): Picture {
+export function reduceRuntime(stage: StageState, event: RuntimeEvent): StageState {
   const known = stage.pods.get(event.uid)
   if (known === undefined) return isFirstOfDocker(stage, event) ? addContainer(stage, event) : stage
   const pod = changed(known, event)
@@ -19,17 +19,17 @@ export function foldRuntime(stage: Picture, event: RuntimeEvent): Picture {
     !isKept &&
     pod.sandbox === 'absent' &&
     pod.containers.every((container) => container.state !== 'running')
-  return gone ? leaveBerth(stage, known) : change(stage, 'pods', stage.pods.put(event.uid, pod))
+  return gone ? leaveSlot(stage, known) : change(stage, 'pods', stage.pods.put(event.uid, pod))
 }
 
 /** Only Docker makes a sandbox without a record in etcd. */
-const isFirstOfDocker = ({ hosts }: Picture, { step, pod }: RuntimeEvent): boolean =>
+const isFirstOfDocker = ({ hosts }: StageState, { step, pod }: RuntimeEvent): boolean =>
   step === 'sandbox-created' && hosts.get(hostOf(pod))?.role === 'docker'
 
 const hostOf = (pod: string): string => pod.slice(0, pod.indexOf('/'))
 
 /** Adds a container of Docker. The Pod and its only container have the same name. */
-function addContainer(stage: Picture, { uid, pod, seq, at }: RuntimeEvent): Picture {
+function addContainer(stage: StageState, { uid, pod, seq, at }: RuntimeEvent): StageState {
   const host = hostOf(pod)
   const name = pod.slice(host.length + 1)
   const view: PodView = {
@@ -55,7 +55,7 @@ function addContainer(stage: Picture, { uid, pod, seq, at }: RuntimeEvent): Pict
     ...{ accepted: true, sandbox: 'created', sandboxIp: null, sandboxLife: [at], seq },
     containers: [{ name, image: '', state: 'absent', exitCode: null, restarts: 0, lives: NO_LIVES }],
   }
-  return takeBerth(change(stage, 'pods', stage.pods.put(uid, view)), host, uid)
+  return takeSlot(change(stage, 'pods', stage.pods.put(uid, view)), host, uid)
 }
 
 function changed(pod: PodView, event: RuntimeEvent): PodView {
@@ -136,15 +136,15 @@ function withContainers(
 }
 
 /** Removes the real state of every Pod on a node that lost power. */
-export function loseNode(stage: Picture, node: string): Picture {
+export function loseNode(stage: StageState, node: string): StageState {
   let next = stage
-  for (const uid of stage.berths.get(node) ?? []) {
+  for (const uid of stage.podSlots.get(node) ?? []) {
     const pod = next.pods.get(uid)
     if (pod === undefined) continue
     next =
       pod.recorded || pod.isDocker === true
         ? change(next, 'pods', next.pods.put(uid, bare(pod)))
-        : leaveBerth(next, pod)
+        : leaveSlot(next, pod)
   }
   return next
 }

@@ -10,7 +10,7 @@ import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import { parseTime } from '../../linux/encodings/time.ts'
 import { parseRegistryKey } from './facts.ts'
-import type { Picture } from './picture.ts'
+import type { StageState } from './picture.ts'
 import { change } from './picture.ts'
 import type { ContainerView, Lives, NodeView, PodView, WorkloadView } from './stage-view.ts'
 
@@ -23,34 +23,34 @@ const OWN_RECORDS: ReadonlySet<string> = new Set(['configmaps', 'secrets', 'reso
 const isOwnRecord = (resource: string, object: string): boolean =>
   OWN_RECORDS.has(resource) && !object.startsWith('kube-') && !object.endsWith('/kube-root-ca.crt')
 
-export function foldStorage(stage: Picture, event: StorageEvent): Picture {
+export function reduceStorage(stage: StageState, event: StorageEvent): StageState {
   // The other members reach the same revision a little later.
   if (event.revision < (stage.counters.get('revision') ?? 0)) return stage
   const next = change(stage, 'counters', stage.counters.put('revision', event.revision))
   const { resource, object } = parseRegistryKey(event.key)
   switch (resource) {
     case 'pods':
-      return foldPod(next, event)
+      return reducePod(next, event)
     case 'nodes':
-      return foldNode(next, event, object)
+      return reduceNode(next, event, object)
     case 'leases':
       return renew(next, event, object)
     case 'events':
       return noteRefusal(next, event)
     default:
-      return isOnShelf(resource) || isOwnRecord(resource, object)
-        ? foldWorkload(next, event, resource, object)
+      return isInRecordRow(resource) || isOwnRecord(resource, object)
+        ? reduceWorkload(next, event, resource, object)
         : next
   }
 }
 
 /** True for resources that `kubectl get all` lists, and for those with a note of their own. */
-function isOnShelf(resource: string): boolean {
+function isInRecordRow(resource: string): boolean {
   const kind = KINDS.find(resource)
   return kind !== undefined && (kind.categories.includes('all') || kind.note !== undefined)
 }
 
-function foldPod(stage: Picture, event: StorageEvent): Picture {
+function reducePod(stage: StageState, event: StorageEvent): StageState {
   const pod = (event.op === 'put' ? event.object : event.previous) as Pod | null
   if (pod === null) return stage
   const uid = uidOnNode(pod)
@@ -61,18 +61,18 @@ function foldPod(stage: Picture, event: StorageEvent): Picture {
       known.sandbox !== 'absent' || known.containers.some((container) => container.state === 'running')
     const next = remains
       ? change(stage, 'pods', stage.pods.put(uid, { ...known, recorded: false, seq: event.seq }))
-      : leaveBerth(stage, known)
+      : leaveSlot(stage, known)
     return occupy(next, known.node, known.requests, -1)
   }
   const view = podView(pod, known, event.seq)
   const put = change(stage, 'pods', stage.pods.put(uid, view))
   const next = waits(put, uid, view.node === null)
   return known?.node == null && view.node !== null
-    ? occupy(takeBerth(next, view.node, uid), view.node, view.requests, 1)
+    ? occupy(takeSlot(next, view.node, uid), view.node, view.requests, 1)
     : next
 }
 
-const waits = (stage: Picture, uid: string, is: boolean): Picture =>
+const waits = (stage: StageState, uid: string, is: boolean): StageState =>
   stage.waiting.has(uid) === is
     ? stage
     : change(stage, 'waiting', is ? stage.waiting.put(uid, true) : stage.waiting.remove(uid))
@@ -81,9 +81,9 @@ const waits = (stage: Picture, uid: string, is: boolean): Picture =>
 const isOfCluster = ({ namespace }: PodView): boolean => namespace.startsWith('kube-')
 
 /** A Pod comes to a machine and gets the lowest place that is free there. */
-export function takeBerth(stage: Picture, node: string, uid: string): Picture {
-  const others = stage.berths.get(node) ?? []
-  const next = change(stage, 'berths', stage.berths.put(node, [...others, uid]))
+export function takeSlot(stage: StageState, node: string, uid: string): StageState {
+  const others = stage.podSlots.get(node) ?? []
+  const next = change(stage, 'podSlots', stage.podSlots.put(node, [...others, uid]))
   const pod = next.pods.get(uid)
   if (pod === undefined) return next
   const taken = new Set(
@@ -97,14 +97,14 @@ export function takeBerth(stage: Picture, node: string, uid: string): Picture {
 }
 
 /** Removes a Pod of which nothing is left. */
-export function leaveBerth(stage: Picture, { uid, node }: PodView): Picture {
+export function leaveSlot(stage: StageState, { uid, node }: PodView): StageState {
   const next = waits(change(stage, 'pods', stage.pods.remove(uid)), uid, false)
   if (node === null) return next
-  const others = (stage.berths.get(node) ?? []).filter((other) => other !== uid)
+  const others = (stage.podSlots.get(node) ?? []).filter((other) => other !== uid)
   return change(
     next,
-    'berths',
-    others.length === 0 ? next.berths.remove(node) : next.berths.put(node, others),
+    'podSlots',
+    others.length === 0 ? next.podSlots.remove(node) : next.podSlots.put(node, others),
   )
 }
 
@@ -180,11 +180,11 @@ function requestsOf(pod: Pod): PodView['requests'] {
 
 /** Adds one Pod to the usage of its node, or takes it away, so that no event needs a look at all Pods. */
 function occupy(
-  stage: Picture,
+  stage: StageState,
   name: string | null,
   { cpu, memory }: PodView['requests'],
   sign: 1 | -1,
-): Picture {
+): StageState {
   const node = name === null ? undefined : stage.nodes.get(name)
   if (node === undefined || (cpu === 0 && memory === 0)) return stage
   const view = {
@@ -195,7 +195,7 @@ function occupy(
   return change(stage, 'nodes', stage.nodes.put(node.name, view))
 }
 
-function foldNode(stage: Picture, event: StorageEvent, name: string): Picture {
+function reduceNode(stage: StageState, event: StorageEvent, name: string): StageState {
   if (event.op === 'delete') return change(stage, 'nodes', stage.nodes.remove(name))
   const node = event.object as Node
   const known = stage.nodes.get(name)
@@ -226,7 +226,7 @@ function foldNode(stage: Picture, event: StorageEvent, name: string): Picture {
 const NODE_LEASES = 'kube-node-lease/'
 
 /** Each kubelet renews the Lease of its node every 10 s. */
-function renew(stage: Picture, { op, at, object }: StorageEvent, lease: string): Picture {
+function renew(stage: StageState, { op, at, object }: StorageEvent, lease: string): StageState {
   const node = lease.startsWith(NODE_LEASES) ? stage.nodes.get(lease.slice(NODE_LEASES.length)) : undefined
   if (node === undefined || op === 'delete') return stage
   // etcd may save a renewal long after its machine has lost power, when it has a majority again.
@@ -251,7 +251,7 @@ interface WorkloadObject extends KubeObject {
 }
 
 /** An owner whose Pod was refused records an event. The Pod itself was never recorded. */
-function noteRefusal(stage: Picture, { op, object }: StorageEvent): Picture {
+function noteRefusal(stage: StageState, { op, object }: StorageEvent): StageState {
   if (op === 'delete') return stage
   const { reason, message, involvedObject: about } = object as Event
   if (reason !== 'FailedCreate' || message === undefined) return stage
@@ -269,7 +269,12 @@ function shortImage(image: string): string | null {
   return short.includes(':') ? short : `${short}:latest`
 }
 
-function foldWorkload(stage: Picture, event: StorageEvent, resource: string, object: string): Picture {
+function reduceWorkload(
+  stage: StageState,
+  event: StorageEvent,
+  resource: string,
+  object: string,
+): StageState {
   const key = `${resource}/${object}`
   if (event.op === 'delete') return change(stage, 'workloads', stage.workloads.remove(key))
   const workload = event.object as WorkloadObject
@@ -279,7 +284,7 @@ function foldWorkload(stage: Picture, event: StorageEvent, resource: string, obj
   const note = kind?.note?.(workload)
   const before = stage.workloads.get(key)
   const refusal = before?.refusal
-  const mostPods = resource === 'resourcequotas' ? workload.spec?.hard?.pods : undefined
+  const maxPods = resource === 'resourcequotas' ? workload.spec?.hard?.pods : undefined
   const view: WorkloadView = {
     key,
     kind: workload.kind,
@@ -288,7 +293,7 @@ function foldWorkload(stage: Picture, event: StorageEvent, resource: string, obj
     progress: kind?.progress?.(workload) ?? null,
     ...(note === undefined ? {} : { note }),
     ...(refusal === undefined ? {} : { refusal }),
-    ...(mostPods === undefined ? {} : { mostPods: unitValue(mostPods) }),
+    ...(maxPods === undefined ? {} : { maxPods: unitValue(maxPods) }),
     image: shortImage(image),
     owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,
     deleting: workload.metadata.deletionTimestamp !== undefined,

@@ -2,26 +2,26 @@
 import { expect, test } from 'vitest'
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import { emptyStage } from './stage.ts'
-import { foldCommand, foldOutput } from './stage-terminal.ts'
+import { reduceCommand, reduceOutput } from './stage-terminal.ts'
 
 const event = <T extends RecordedEvent['type']>(given: object): RecordedEvent & { type: T } =>
   ({ seq: 1, cause: 0, at: 0, process: 'kubectl', ...given }) as RecordedEvent & { type: T }
 
 function screenAfter(...texts: readonly string[]): string | undefined {
   const command = { type: 'kubectl', line: 'watch date', typed: true }
-  const begun = foldCommand(
+  const begun = reduceCommand(
     emptyStage({ hosts: [], processes: [] }),
     event<'command'>({ type: 'command', command }),
   )
   const output = { type: 'output', command: 1, stderr: '' }
   return texts
-    .reduce((picture, stdout) => foldOutput(picture, event<'output'>({ ...output, stdout })), begun)
+    .reduce((state, stdout) => reduceOutput(state, event<'output'>({ ...output, stdout })), begun)
     .terminal.get('1')
     ?.printed.map(({ text }) => text)
     .join('')
 }
 
-test('what clears the screen begins anew', () => {
+test('what clears the screen begins again', () => {
   expect(screenAfter('one\n', 'two\u001b[H\u001b[Jthree\n', 'four\n')).toBe('three\nfour\n')
 })
 

@@ -1,7 +1,7 @@
 // The terminal at the cursor: each command line with its output so far, from the user or from a lesson. Going back in time also
 // takes the terminal back.
 import type { RecordedEvent } from '../../kernel/trace.ts'
-import type { Picture } from './picture.ts'
+import type { StageState } from './picture.ts'
 import { change } from './picture.ts'
 import type { CommandView, PrintedView } from './stage-view.ts'
 
@@ -23,13 +23,13 @@ const SIGN = '$'
 const SEAT_SIGN = 'root@controlplane:~#'
 
 /** The newest command shows the prompt that waits for the next line. */
-const signAt = ({ terminal, hosts }: Picture): string => {
+const signAt = ({ terminal, hosts }: StageState): string => {
   const newest = terminal.keys().at(-1)
   if (newest === undefined && hosts.has('controlplane')) return SEAT_SIGN
   return (newest === undefined ? null : terminal.get(newest)?.prompt)?.trimEnd() ?? SIGN
 }
 
-export function foldCommand(stage: Picture, event: RecordedEvent & { type: 'command' }): Picture {
+export function reduceCommand(stage: StageState, event: RecordedEvent & { type: 'command' }): StageState {
   const { type, line, typed } = event.command as LineMessage
   // ^C is visible in the command that it ends.
   if (type !== 'kubectl' || line === undefined || line === '\u0003') return stage
@@ -52,7 +52,7 @@ export function foldCommand(stage: Picture, event: RecordedEvent & { type: 'comm
   return change(stage, 'terminal', kept.put(String(event.seq), command))
 }
 
-export function foldOutput(stage: Picture, event: RecordedEvent & { type: 'output' }): Picture {
+export function reduceOutput(stage: StageState, event: RecordedEvent & { type: 'output' }): StageState {
   const key = String(event.command)
   const known = stage.terminal.get(key)
   if (known === undefined) return stage

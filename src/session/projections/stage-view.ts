@@ -125,7 +125,7 @@ export interface WorkloadView {
   /** Text beside the name of an object without Pods, such as the schedule of a CronJob. */
   readonly note?: string
   /** For a ResourceQuota: the number of Pods that its namespace may have. */
-  readonly mostPods?: number
+  readonly maxPods?: number
   /** The newest event that says why it could not create a Pod. */
   readonly refusal?: string
   /** Its first image, without the registry and always with a tag: `nginx:1.29`. Null: it has none, or only a digest. */
@@ -230,7 +230,7 @@ export interface StageView {
   readonly nodes: Readonly<Record<string, NodeView>>
   readonly pods: Readonly<Record<string, PodView>>
   /** The uids of the Pods on each node, in the order of their arrival, by the name of the node. */
-  readonly berths: Readonly<Record<string, readonly string[]>>
+  readonly podSlots: Readonly<Record<string, readonly string[]>>
   readonly workloads: Readonly<Record<string, WorkloadView>>
   readonly watches: Readonly<Record<string, WatchView>>
   readonly requests: Readonly<Record<string, OpenRequestView>>

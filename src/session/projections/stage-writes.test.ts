@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { emptyStage, foldStage } from './stage.ts'
+import { emptyStage, reduceStage } from './stage.ts'
 
 /** An event has many fields, and the fold reads few. */
 const event = (fields: object): TraceEvent => fields as TraceEvent
@@ -18,11 +18,11 @@ const append = (at: number, to: string, ...indexes: number[]): TraceEvent => {
   return event({ seq: 1, cause: 0, type: 'raft', to, deliveredAt: at, message })
 }
 
-const fold = (...events: TraceEvent[]) =>
-  events.reduce(foldStage, emptyStage({ hosts: [], processes: [] })).proposals
+const reduce = (...events: TraceEvent[]) =>
+  events.reduce(reduceStage, emptyStage({ hosts: [], processes: [] })).proposals
 
 test('a member that stored a write is counted, though the leader has not heard of it when it commits', () => {
-  const proposals = fold(
+  const proposals = reduce(
     entry(0, 'etcd-1', 'proposed'),
     entry(1, 'etcd-2', 'persisted'),
     entry(1, 'etcd-3', 'persisted'),
@@ -33,7 +33,7 @@ test('a member that stored a write is counted, though the leader has not heard o
 })
 
 test('a follower works on a write as soon as it gets it, and tells what it is', () => {
-  const proposals = fold(entry(0, 'etcd-1', 'proposed'), append(4, 'etcd-2', 7))
+  const proposals = reduce(entry(0, 'etcd-1', 'proposed'), append(4, 'etcd-2', 7))
   expect(proposals.get('7')).toMatchObject({
     record: { kind: 'ConfigMap', object: 'default/one' },
     copies: { 'etcd-1': { since: 0, savedAt: null }, 'etcd-2': { since: 4, savedAt: null } },
@@ -41,7 +41,7 @@ test('a follower works on a write as soon as it gets it, and tells what it is', 
 })
 
 test('a write that waited for a busy disk took only the time that the disk spent on it', () => {
-  const proposals = fold(
+  const proposals = reduce(
     entry(0, 'etcd-1', 'proposed'),
     entry(0, 'etcd-1', 'proposed', { index: 8 }),
     append(1, 'etcd-2', 7),

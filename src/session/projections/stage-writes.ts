@@ -4,7 +4,7 @@ import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import { parseRegistryKey } from './facts.ts'
-import type { Picture } from './picture.ts'
+import type { StageState } from './picture.ts'
 import { change } from './picture.ts'
 import type { ProposalView } from './stage-view.ts'
 
@@ -14,7 +14,7 @@ type EntryEvent = RecordedEvent & { readonly type: 'raft-entry' }
 const PROPOSALS_SHOWN = 6
 
 /** A step of an entry's life on one member. */
-export function foldEntry(stage: Picture, event: EntryEvent): Picture {
+export function reduceEntry(stage: StageState, event: EntryEvent): StageState {
   if (event.step === 'proposed') return propose(stage, event)
   const known = stage.proposals.get(String(event.index))
   if (known === undefined || event.step === 'applied') return stage
@@ -29,10 +29,10 @@ export function foldEntry(stage: Picture, event: EntryEvent): Picture {
   )
 }
 
-const put = (stage: Picture, proposal: ProposalView): Picture =>
+const put = (stage: StageState, proposal: ProposalView): StageState =>
   change(stage, 'proposals', stage.proposals.put(String(proposal.index), proposal))
 
-function propose(stage: Picture, { at, index, term, process, proposal }: EntryEvent): Picture {
+function propose(stage: StageState, { at, index, term, process, proposal }: EntryEvent): StageState {
   const oldest = stage.proposals.keys()[0]
   const kept =
     stage.proposals.size >= PROPOSALS_SHOWN && oldest !== undefined
@@ -53,7 +53,7 @@ function propose(stage: Picture, { at, index, term, process, proposal }: EntryEv
 
 /** A disk writes one thing after the other, so it began with this one when it was done with the one before. */
 function savedCopy(
-  { proposals }: Picture,
+  { proposals }: StageState,
   { index, copies }: ProposalView,
   { at, process }: EntryEvent,
 ): ProposalView['copies'][string] {
@@ -74,7 +74,7 @@ interface Append extends Message {
 }
 
 /** A follower gets entries from the leader. */
-export function foldAppend(stage: Picture, { deliveredAt, to, message }: Delivery): Picture {
+export function reduceAppend(stage: StageState, { deliveredAt, to, message }: Delivery): StageState {
   const { type, entries = [] } = (message as Append).message
   if (type !== 'MsgApp') return stage
   let next = stage

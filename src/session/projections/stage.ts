@@ -12,13 +12,13 @@ import { parseApiPath, processKind } from './facts.ts'
 import { noteCutOff, noteElection, noteLease, noteLoss } from './leaders.ts'
 import { sentenceOf } from './phrases/index.ts'
 import { same } from './phrases/phrase.ts'
-import type { Picture } from './picture.ts'
+import type { StageState } from './picture.ts'
 import { change } from './picture.ts'
-import { foldRuntime, loseNode } from './stage-runtime.ts'
-import { foldStorage } from './stage-storage.ts'
-import { foldCommand, foldOutput } from './stage-terminal.ts'
+import { loseNode, reduceRuntime } from './stage-runtime.ts'
+import { reduceStorage } from './stage-storage.ts'
+import { reduceCommand, reduceOutput } from './stage-terminal.ts'
 import type { OpenRequestView, ProcessView } from './stage-view.ts'
-import { foldAppend, foldEntry } from './stage-writes.ts'
+import { reduceAppend, reduceEntry } from './stage-writes.ts'
 import { ELECTED, noteWaiting } from './standstill.ts'
 import { Table } from './tables.ts'
 
@@ -31,7 +31,7 @@ export interface StageSeed {
 const isSystem = (key: string): boolean => key.startsWith('kube-system/')
 
 /** The picture before the first event: every host and process of the topology, and no records. */
-export function emptyStage(seed: StageSeed): Picture {
+export function emptyStage(seed: StageSeed): StageState {
   const byId = <T extends { readonly id: string }>(items: readonly T[]): Table<T> =>
     Table.of(items.map((item) => [item.id, item]))
   const hasPeers = seed.processes.filter(({ kind }) => kind === 'kube-apiserver').length > 1
@@ -65,7 +65,7 @@ export function emptyStage(seed: StageSeed): Picture {
     faults: Table.of(),
     terminal: Table.of(),
     counters: Table.of(),
-    berths: Table.of(),
+    podSlots: Table.of(),
     waiting: Table.of(),
     leaders: Table.of(),
   }
@@ -84,11 +84,11 @@ const started = ({ id, kind, host }: StageSeed['processes'][number]): ProcessVie
   saysAt: 0,
 })
 
-export function foldStage(stage: Picture, event: TraceEvent): Picture {
-  return isMessage(event) ? foldMessage(stage, event) : foldRecorded(stage, event)
+export function reduceStage(stage: StageState, event: TraceEvent): StageState {
+  return isMessage(event) ? reduceMessage(stage, event) : reduceRecorded(stage, event)
 }
 
-function foldMessage(stage: Picture, event: Delivery): Picture {
+function reduceMessage(stage: StageState, event: Delivery): StageState {
   const message = event.message as ApiMessage | StreamMessage
   switch (message.type) {
     case 'stream': {
@@ -113,28 +113,32 @@ function foldMessage(stage: Picture, event: Delivery): Picture {
     case 'cancel':
       return closeOne(stage, `${event.from}/${message.id}`)
     default:
-      if (event.type === 'raft') return foldAppend(stage, event)
+      if (event.type === 'raft') return reduceAppend(stage, event)
       return event.type === 'reset' ? closeConnections(stage, event.to, event.from) : stage
   }
 }
 
-function openRequest(stage: Picture, event: Delivery, message: ApiMessage & { type: 'request' }): Picture {
+function openRequest(
+  stage: StageState,
+  event: Delivery,
+  message: ApiMessage & { type: 'request' },
+): StageState {
   const { method, path, query } = message.request
   const verb = query.watch === 'true' || query.watch === '1' ? 'WATCH' : method
   const request = { seq: event.seq, client: event.from, server: event.to, method: verb, path }
   return change(stage, 'requests', stage.requests.put(`${event.from}/${message.id}`, request))
 }
 
-function openWatch(stage: Picture, key: string, open: OpenRequestView): Picture {
+function openWatch(stage: StageState, key: string, open: OpenRequestView): StageState {
   const { resource } = parseApiPath(open.path)
   const watch = { key, client: open.client, server: open.server, resource, since: open.seq }
   return change(stage, 'watches', stage.watches.put(key, watch))
 }
 
-const closeOne = (stage: Picture, key: string): Picture =>
+const closeOne = (stage: StageState, key: string): StageState =>
   change(change(stage, 'watches', stage.watches.remove(key)), 'requests', stage.requests.remove(key))
 
-function closeConnections(stage: Picture, client: string, server: string): Picture {
+function closeConnections(stage: StageState, client: string, server: string): StageState {
   let next = stage
   for (const table of ['watches', 'requests'] as const) {
     for (const [key, line] of next[table].entries()) {
@@ -148,7 +152,7 @@ function closeConnections(stage: Picture, client: string, server: string): Pictu
 }
 
 /** A dead process has no connections, even if its peers have not noticed. */
-function closeAllOf(stage: Picture, process: string): Picture {
+function closeAllOf(stage: StageState, process: string): StageState {
   let next = stage
   for (const table of ['watches', 'requests'] as const) {
     for (const [key, line] of next[table].entries()) {
@@ -158,12 +162,12 @@ function closeAllOf(stage: Picture, process: string): Picture {
   return next
 }
 
-function foldRecorded(stage: Picture, event: RecordedEvent): Picture {
+function reduceRecorded(stage: StageState, event: RecordedEvent): StageState {
   switch (event.type) {
     case 'storage':
-      return foldStorage(stage, event)
+      return reduceStorage(stage, event)
     case 'runtime':
-      return foldRuntime(stage, event)
+      return reduceRuntime(stage, event)
     case 'raft-state': {
       const member = stage.members.get(event.process)
       if (member === undefined) return stage
@@ -172,7 +176,7 @@ function foldRecorded(stage: Picture, event: RecordedEvent): Picture {
       return noteElection(change(stage, 'members', stage.members.put(event.process, now)), event)
     }
     case 'raft-entry':
-      return foldEntry(stage, event)
+      return reduceEntry(stage, event)
     case 'reconcile':
       return event.step === 'start' && !isSystem(event.key)
         ? says(stage, event, sentenceOf(event.fact))
@@ -184,7 +188,7 @@ function foldRecorded(stage: Picture, event: RecordedEvent): Picture {
     case 'leadership':
       return noteLease(noteWaiting(changeProcess(stage, event.process, { leader: event.leader })), event)
     case 'process': {
-      const next = foldProcess(stage, event)
+      const next = reduceProcess(stage, event)
       // Nodes have many processes, and none of them can block the control plane.
       return event.target.includes('/') ? next : noteLoss(noteWaiting(next), event)
     }
@@ -195,9 +199,9 @@ function foldRecorded(stage: Picture, event: RecordedEvent): Picture {
       return event.step === 'down' ? loseNode(next, event.target) : next
     }
     case 'command':
-      return isAddedNode(event.command) ? addMachine(stage, event.command) : foldCommand(stage, event)
+      return isAddedNode(event.command) ? addMachine(stage, event.command) : reduceCommand(stage, event)
     case 'output':
-      return foldOutput(stage, event)
+      return reduceOutput(stage, event)
     case 'fault': {
       const { id, fault, target, until } = event
       const faults =
@@ -211,7 +215,7 @@ function foldRecorded(stage: Picture, event: RecordedEvent): Picture {
   }
 }
 
-function addMachine(stage: Picture, { node, processes }: AddedNode): Picture {
+function addMachine(stage: StageState, { node, processes }: AddedNode): StageState {
   const hosts = stage.hosts.put(node, { name: node, role: 'node', up: true })
   const all = processes.reduce(
     (table, process) => table.put(process.id, started({ ...process, host: node })),
@@ -220,10 +224,10 @@ function addMachine(stage: Picture, { node, processes }: AddedNode): Picture {
   return change(change(stage, 'hosts', hosts), 'processes', all)
 }
 
-const says = (stage: Picture, event: RecordedEvent, text: LocalizedText): Picture =>
+const says = (stage: StageState, event: RecordedEvent, text: LocalizedText): StageState =>
   changeProcess(stage, event.process, { says: text, saysSeq: event.seq, saysAt: event.at })
 
-function changeProcess(stage: Picture, id: string, fields: Partial<ProcessView>): Picture {
+function changeProcess(stage: StageState, id: string, fields: Partial<ProcessView>): StageState {
   const process = stage.processes.get(id)
   return process === undefined
     ? stage
@@ -233,7 +237,7 @@ function changeProcess(stage: Picture, id: string, fields: Partial<ProcessView>)
 /** A stopped member keeps its term, its vote and its log on its disk. */
 const STOPPED = { role: 'follower', leader: '' } as const
 
-function foldProcess(stage: Picture, event: RecordedEvent & { type: 'process' }): Picture {
+function reduceProcess(stage: StageState, event: RecordedEvent & { type: 'process' }): StageState {
   const { target, step } = event
   if (step === 'frozen' || step === 'thawed')
     return changeProcess(stage, target, { frozen: step === 'frozen' })

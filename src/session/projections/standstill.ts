@@ -1,13 +1,13 @@
 // The parts that the control plane can't work without. Every change needs an apiserver and a majority of etcd. Of the elected
 // components only the leader works, and for a while after its loss none does.
-import type { Picture } from './picture.ts'
+import type { StageState } from './picture.ts'
 import { change } from './picture.ts'
 import type { ProcessView } from './stage-view.ts'
 
 /** Several may run, but only the one that holds the Lease works. */
 export const ELECTED: ReadonlySet<string> = new Set(['kube-controller-manager', 'kube-scheduler'])
 
-type Processes = Pick<Picture, 'processes'>
+type Processes = Pick<StageState, 'processes'>
 
 export const works = ({ up, frozen }: ProcessView): boolean => up && !frozen
 
@@ -40,7 +40,7 @@ export function missingIn(stage: Processes): 'kube-apiserver' | 'etcd' | null {
 }
 
 /** Updates `waitsFor` after a change in the control plane. */
-export function noteWaiting(stage: Picture): Picture {
+export function noteWaiting(stage: StageState): StageState {
   const all = stage.processes.values()
   const missing = missingIn(stage)
   const leading = new Set(all.flatMap(({ kind, leader }) => (leader === true ? [kind] : [])))

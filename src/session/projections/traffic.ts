@@ -25,11 +25,11 @@ export const NOTHING: ClientTraffic = { lists: 0, gets: 0, writes: 0, watches: 0
 
 export const trafficView: View<Table<ClientTraffic>, Traffic> = {
   initial: Table.of(),
-  fold: foldTraffic,
+  reduce: reduceTraffic,
   show: (traffic) => Object.fromEntries(traffic.entries()),
 }
 
-function foldTraffic(traffic: Table<ClientTraffic>, event: TraceEvent): Table<ClientTraffic> {
+function reduceTraffic(traffic: Table<ClientTraffic>, event: TraceEvent): Table<ClientTraffic> {
   if (!isMessage(event)) return traffic
   const message = event.message as ApiMessage
   switch (message.type) {

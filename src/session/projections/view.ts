@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 
 export interface View<S, Shown = S> {
   readonly initial: S
-  fold(state: S, event: TraceEvent): S
+  reduce(state: S, event: TraceEvent): S
   /** Turns the state into plain data for the page. Absent: the state is plain already. */
   show?(state: S): Shown
 }

@@ -2,47 +2,47 @@
 // number stays small however long it lasts.
 
 /** The visitors that came within one column's time, by how their requests ended. */
-export interface VisitedColumn {
+export interface RequestColumn {
   readonly ok: number
   readonly lost: number
   /** Answered visitors by Pod, `namespace/name`. */
   readonly pods: Readonly<Record<string, number>>
 }
 
-export interface VisitedColumns {
+export interface RequestColumns {
   /** Second since the simulation began at which the first column starts. */
   readonly from: number
   /** Seconds per column: 1, 2, 4, … */
   readonly length: number
   /** Oldest first. */
-  readonly columns: readonly VisitedColumn[]
+  readonly columns: readonly RequestColumn[]
 }
 
-const MOST_COLUMNS = 120
-const nobody: VisitedColumn = { ok: 0, lost: 0, pods: {} }
+const MAX_COLUMNS = 120
+const nobody: RequestColumn = { ok: 0, lost: 0, pods: {} }
 
-export const noColumns: VisitedColumns = { from: 0, length: 1, columns: [] }
+export const noColumns: RequestColumns = { from: 0, length: 1, columns: [] }
 
 /** @param pod `namespace/name` of the Pod that answered; null: the visitor was lost */
-export function countVisitor(known: VisitedColumns, second: number, pod: string | null): VisitedColumns {
+export function countClient(known: RequestColumns, second: number, pod: string | null): RequestColumns {
   let all = known.columns.length === 0 ? { ...known, from: second } : known
   // A request may end after a later one has opened the first column.
   const at = (): number => Math.max(0, Math.floor((second - all.from) / all.length))
-  while (at() >= MOST_COLUMNS) all = halved(all)
+  while (at() >= MAX_COLUMNS) all = halved(all)
   const index = at()
   const columns = [...all.columns]
   while (columns.length <= index) columns.push(nobody)
-  columns[index] = withVisitor(columns[index] ?? nobody, pod)
+  columns[index] = withClient(columns[index] ?? nobody, pod)
   return { ...all, columns }
 }
 
 /** @param pod `namespace/name` of the Pod that answered; null: the visitor was lost */
-export const withVisitor = ({ ok, lost, pods }: VisitedColumn, pod: string | null): VisitedColumn =>
+export const withClient = ({ ok, lost, pods }: RequestColumn, pod: string | null): RequestColumn =>
   pod === null
     ? { ok, lost: lost + 1, pods }
     : { ok: ok + 1, lost, pods: { ...pods, [pod]: (pods[pod] ?? 0) + 1 } }
 
-const halved = ({ from, length, columns }: VisitedColumns): VisitedColumns => ({
+const halved = ({ from, length, columns }: RequestColumns): RequestColumns => ({
   from,
   length: length * 2,
   columns: columns.flatMap((column, index) =>
@@ -50,7 +50,7 @@ const halved = ({ from, length, columns }: VisitedColumns): VisitedColumns => ({
   ),
 })
 
-function joined(one: VisitedColumn, other: VisitedColumn): VisitedColumn {
+function joined(one: RequestColumn, other: RequestColumn): RequestColumn {
   const pods = { ...one.pods }
   for (const [pod, count] of Object.entries(other.pods)) pods[pod] = (pods[pod] ?? 0) + count
   return { ok: one.ok + other.ok, lost: one.lost + other.lost, pods }

@@ -9,13 +9,13 @@ import type { FollowOptions } from '../pod-creation/creation-view.ts'
 import type { FleetFocus } from '../projections/fleet-patch.ts'
 import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
-import type { VisitSpec } from '../projections/visits.ts'
+import type { RequestStreamSpec } from '../projections/visits.ts'
 import type { SequenceView } from '../sequence/view.ts'
 import type { CourseItem, ExerciseView } from './exercise-view.ts'
 import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
 import type { LineHint } from './hint-view.ts'
 import type { IncidentRequest } from './incident-request.ts'
-import type { TrialView } from './lesson-view.ts'
+import type { BenchmarkView } from './lesson-view.ts'
 import type { ReplayReport } from './replay-report.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
 
@@ -183,7 +183,7 @@ export interface Calls {
   /** Starts one of the lesson's tasks on a branch of its own. */
   challenge(id: string): null
   /** Goes to a beat of the lesson, counted from 1, and shows its words. */
-  beat(number: number): null
+  goToStep(number: number): null
   /** Runs the chapter's prepared command. */
   runChapter(): null
   answer(options: { readonly question: string; readonly option: string }): null
@@ -212,9 +212,9 @@ export interface Calls {
   turnTo(page: number): null
   /**
    * Runs the check of the open page to its end. The step is done if the exit code is 0; 124 means that it took too long. With
-   * `trial`, it runs on a copy of the cluster and leaves nothing behind.
+   * `dryRun`, it runs on a copy of the cluster and leaves nothing behind.
    */
-  check(options: { readonly trial?: boolean }): OutputView
+  check(options: { readonly dryRun?: boolean }): OutputView
   /** A fault of the reader's repair, such as that the next release undoes it. Null: it has none. */
   objection(): LocalizedText | null
   /** The hint for the newest line, if it was mistyped. In an exercise it corrects only the wording. */
@@ -226,7 +226,7 @@ export interface Calls {
   /** Adds a node to the running cluster. Returns its name. */
   addNode(): { readonly name: string }
   /** Starts visits to a Service. `stopRequests` ends them, and takes the Service as `namespace/name`. */
-  sendRequests(spec: VisitSpec): null
+  sendRequests(spec: RequestStreamSpec): null
   stopRequests(service: string): null
   state(): ClusterState
   events(query: RowQuery): RowPage
@@ -248,7 +248,7 @@ export interface Calls {
   /** What is wrong at the cursor: each symptom with its causes. Empty when all is well. */
   diagnose(): readonly Problem[]
   /** The current results of the lesson's trials. Each call continues them. */
-  trials(): readonly TrialView[]
+  benchmarks(): readonly BenchmarkView[]
   /** The history up to the cursor, as messages between lanes. */
   sequence(): SequenceView
   digest(): string

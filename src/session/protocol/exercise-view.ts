@@ -16,17 +16,17 @@ export interface ExerciseFacts {
   /** Pictures of the texts, by their path in the folder. */
   readonly pictures: Readonly<Record<string, Uint8Array>>
   /** Null: it is an ordinary exercise. */
-  readonly night: Night | null
+  readonly incident: Incident | null
 }
 
 /**
  * Something breaks while visitors come, and the reader sees symptoms only. The scripts of the first step break it. It's over when
  * everybody has been served for a minute.
  */
-export interface Night {
+export interface Incident {
   /** The visited Service, `namespace/name`. */
   readonly service: string
-  readonly visitors: NightVisitors
+  readonly clients: IncidentClients
   /** The memory that the programs of some images use over time, by image: `60Mi,200Mi@20s`. */
   readonly memory: Readonly<Record<string, string>>
   /** Nobody misses the objects in this namespace. Empty: there is none. */
@@ -35,7 +35,7 @@ export interface Night {
   readonly causes: readonly Cause[]
 }
 
-export interface NightVisitors {
+export interface IncidentClients {
   /** Default: 4. */
   readonly perSecond?: number | undefined
   /** So many come each second once the scripts of the first step have ended. Absent: as many as before. */
@@ -108,11 +108,11 @@ export interface PracticeView {
   /** All checks up to the cursor, in their order. */
   readonly answers: readonly CheckView[]
   /** Null: nothing has broken yet, or it is an ordinary exercise. */
-  readonly night: NightView | null
+  readonly incident: IncidentView | null
 }
 
 /** A night after its alarm. Moments are microseconds of virtual time. */
-export interface NightView {
+export interface IncidentView {
   readonly brokenAt: number
   readonly alarmAt: number
   /** The number of visitors lost since then. */
@@ -123,7 +123,7 @@ export interface NightView {
   readonly over: {
     readonly at: number
     /** The moment of the last loss. */
-    readonly mendedAt: number
+    readonly fixedAt: number
     readonly harm: readonly Harm[]
   } | null
 }

@@ -80,7 +80,7 @@ export interface ClockView {
   /** True from the call `replaySlowly` until the return to the present. */
   readonly isReplay: boolean
   /** Progress of the motion of the lesson's beat, in screen milliseconds. */
-  readonly beatMillis: number
+  readonly stepMillis: number
 }
 
 export interface TimelineMark {

@@ -4,7 +4,7 @@
 export const LEVELS = [1, 2, 3, 4] as const
 
 /** A night as `nights/structure.json` lists it. */
-export interface NightItem {
+export interface IncidentItem {
   readonly path: string
   /** From 1. */
   readonly level: number
@@ -17,7 +17,7 @@ export type Varies = Readonly<Record<string, readonly string[]>>
 
 /** The file `nights/structure.json`. */
 export interface Order {
-  readonly items: readonly NightItem[]
+  readonly items: readonly IncidentItem[]
   /** For all nights. */
   readonly varies: Varies
 }

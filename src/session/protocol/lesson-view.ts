@@ -18,7 +18,7 @@ export type Proof =
   /** The members of etcd and their data. */
   | { readonly kind: 'members' }
   /** Results of the requests to a Service, `namespace/name`. */
-  | { readonly kind: 'visits'; readonly service: string; readonly beside?: string | undefined }
+  | { readonly kind: 'requests'; readonly service: string; readonly beside?: string | undefined }
   /** The Pods behind a Service, `namespace/name`, from the Service's list and from the rules of each node. */
   | { readonly kind: 'backends'; readonly service: string }
   /** Requests and answers of each running command. The stage shows them as windows. */
@@ -26,12 +26,12 @@ export type Proof =
   /** The inside of a Pod, `namespace/name`. The stage shows it. */
   | { readonly kind: 'pod'; readonly pod: string }
   /** Times of the same command in clusters of other sizes. */
-  | { readonly kind: 'trials' }
+  | { readonly kind: 'benchmarks' }
   /** Files on the disk of a node. */
   | { readonly kind: 'disk'; readonly node: string }
   | { readonly kind: 'none' }
 
-export interface BeatText {
+export interface LessonStepText {
   /** The id of its first milestone; `opening` for the first beat. */
   readonly id: string
   readonly chapter: string | null
@@ -49,7 +49,7 @@ export interface BeatText {
 }
 
 /** One step of a beat's motion: messages that travel together, or something that a component does by itself. */
-export interface Leg {
+export interface Hop {
   /** Screen milliseconds since the motion began. */
   readonly from: number
   readonly to: number
@@ -82,11 +82,11 @@ export interface Leg {
 export interface Motion {
   /** Screen milliseconds. */
   readonly millis: number
-  readonly legs: readonly Leg[]
+  readonly hops: readonly Hop[]
 }
 
 /** The effect of the next press of Continue on the cluster. */
-export interface Act {
+export interface LessonAction {
   /** `own`: the lesson has its own words for it. */
   readonly kind: 'kubectl' | 'fault' | 'heal' | 'requests' | 'add' | 'own'
   /** The text of the button: the command line, or "Cut the power to node-2". */
@@ -94,7 +94,7 @@ export interface Act {
 }
 
 /** The current result of a trial. */
-export interface TrialView {
+export interface BenchmarkView {
   readonly label: LocalizedText
   /** Virtual microseconds from the command to the newest write, or to the end of a finished trial. */
   readonly micros: number
@@ -149,8 +149,8 @@ export interface ChallengeView {
 
 export interface LessonView {
   /** The number of the beat, from 1. */
-  readonly beat: number
-  readonly beats: number
+  readonly step: number
+  readonly steps: number
   /**
    * `words`: the words are shown, and nothing moves. `question`: the question waits for a guess. `answer`: the answer is shown.
    * `end`: the reader has finished the last beat.
@@ -177,7 +177,7 @@ export interface LessonView {
    * nobody chose one, as in a class that raised its hands.
    */
   readonly guess: { readonly question: string; readonly option: string | null } | null
-  readonly act: Act | null
+  readonly action: LessonAction | null
   /** True if the reader has left the script. */
   readonly away: boolean
   /** The reader's current task. */
@@ -186,7 +186,7 @@ export interface LessonView {
 
 /** The reader's position, as a link stores it. */
 export interface LessonPlace {
-  /** The number of the beat, from 1. */
+  /** The number of the step, from 1. Links store it under this name. */
   readonly beat: number
   /** The reader was at the end of the lesson, or returns there after his own acts. */
   readonly over: boolean

@@ -29,8 +29,8 @@ export interface Table {
 }
 
 /** A part that the reader opens, such as a hint or a solution. */
-export interface Fold {
-  readonly kind: 'fold'
+export interface Details {
+  readonly kind: 'details'
   readonly summary: readonly Inline[]
   readonly blocks: readonly Block[]
 }
@@ -51,7 +51,7 @@ export type Block =
   | Heading
   | List
   | Table
-  | Fold
+  | Details
   | { readonly kind: 'paragraph'; readonly content: readonly Inline[] }
   | { readonly kind: 'quote'; readonly blocks: readonly Block[] }
   /** A block of code. `language` is empty if the author doesn't name it. */

@@ -1,7 +1,7 @@
 // A scenario for the page: its texts, in the order of the story.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
-import type { AdviceText, BeatText, ChallengeText } from './lesson-view.ts'
+import type { AdviceText, ChallengeText, LessonStepText } from './lesson-view.ts'
 
 export interface MilestoneText {
   readonly id: string
@@ -55,9 +55,9 @@ export interface ScenarioView extends ScenarioSummary {
   /** True if Pods on the Map are as wide as their share of the machine's CPU. */
   readonly toScale?: boolean | undefined
   readonly chapters: readonly ChapterText[]
-  readonly beats: readonly BeatText[]
+  readonly steps: readonly LessonStepText[]
   /** True if its milestones are the numbered steps of a Pod's creation. */
-  readonly teachesSteps: boolean
+  readonly teachesCreationSteps: boolean
   /** The results of the lesson: a few words such as "50 s", and a sentence. */
   readonly recap: readonly { readonly lead: LocalizedText; readonly text: LocalizedText }[]
   readonly advice?: AdviceText | undefined

@@ -7,7 +7,7 @@ import { isQuiet } from '../history/quiet.ts'
 import { factsOf } from '../projections/facts.ts'
 import { leadingMember } from '../projections/leaders.ts'
 import { finds, matches } from '../projections/milestones.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import type { PodView } from '../projections/stage-view.ts'
 import { membersOf } from '../projections/standstill.ts'
 import type { Table } from '../projections/tables.ts'
@@ -18,7 +18,7 @@ type OutputEvent = RecordedEvent & { readonly type: 'output' }
 /** The data that an expectation can check, besides the picture. */
 export interface Situation {
   readonly branch: Branch
-  readonly stage: Picture
+  readonly stage: StageState
   /** Events recorded before the chapter began. */
   readonly chapterLength: number
 }
@@ -47,7 +47,8 @@ const losses = new WeakMap<Branch, Map<string, number>>()
 
 /** The number of lost visitors of a Service in this chapter, as in the chart. */
 function lostIn(service: string, { branch, chapterLength }: Situation): number {
-  const lostUntil = (length: number): number => branch.folds.visits.at(length).services[service]?.lost ?? 0
+  const lostUntil = (length: number): number =>
+    branch.projections.serviceRequests.at(length).services[service]?.lost ?? 0
   const known = losses.get(branch) ?? new Map<string, number>()
   losses.set(branch, known)
   const key = `${chapterLength} ${service}`
@@ -58,7 +59,7 @@ function lostIn(service: string, { branch, chapterLength }: Situation): number {
 
 type WantedPods = Extract<Expectation, { pods: unknown }>['pods']
 
-function podsHold(wanted: WantedPods, stage: Picture): boolean {
+function podsHold(wanted: WantedPods, stage: StageState): boolean {
   const node = wanted.node === undefined ? undefined : resolveNames(wanted.node, stage)
   const found = countPods(wanted, node, stage.pods)
   return wanted.count === undefined ? found > 0 : found === wanted.count
@@ -95,7 +96,7 @@ function countPods(wanted: WantedPods, node: string | undefined, pods: Table<Pod
   return found
 }
 
-const podsLike = (stage: Picture, namespace: string, prefix: string): PodView[] =>
+const podsLike = (stage: StageState, namespace: string, prefix: string): PodView[] =>
   stage.pods
     .values()
     .filter((pod) => pod.recorded && pod.namespace === namespace && pod.name.startsWith(prefix))
@@ -168,7 +169,7 @@ function eventHappened(
  * and the command that uses it refuses it.
  * @param gone machines and members that will be down by then
  */
-export function resolveNames(text: string, stage: Picture, gone: readonly string[] = []): string {
+export function resolveNames(text: string, stage: StageState, gone: readonly string[] = []): string {
   return text
     .replace(
       /\$nodeOf\(([^)]*)\)/,
@@ -204,5 +205,5 @@ export function resolveNames(text: string, stage: Picture, gone: readonly string
     .replace(/\$follower/, (all) => memberOf(stage, 'follower', gone) ?? all)
 }
 
-const memberOf = (stage: Picture, role: string, gone: readonly string[]): string | undefined =>
+const memberOf = (stage: StageState, role: string, gone: readonly string[]): string | undefined =>
   stage.members.values().find((member) => member.up && member.role === role && !gone.includes(member.id))?.id

@@ -5,7 +5,7 @@ import { LIMITS } from '../input/limits.ts'
 import { duration, list, name, prose } from './scenario-values.ts'
 
 const texts = z.record(name, upTo(LIMITS.file))
-const toldImage = z.strictObject({
+const imageOverride = z.strictObject({
   command: z.optional(name).check(z.describe('Counts only for containers whose command line has this text.')),
   after: z.optional(duration).check(z.describe('The time until it is ready or ends. Absent: none.')),
   exits: z
@@ -43,8 +43,8 @@ const toldImage = z.strictObject({
     )
     .check(z.describe('What it says as an admission webhook, by paths: why it denies, or a JSON patch.')),
 })
-export const toldImages = z
-  .record(name, z.union([toldImage, list(toldImage)]))
+export const imageOverrides = z
+  .record(name, z.union([imageOverride, list(imageOverride)]))
   .check(
     z.describe(
       'What images do that nobody here knows, by their names. `*` at the end of a name stands for any text. With a list, the first entry whose command fits counts.',

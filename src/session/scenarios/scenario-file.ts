@@ -10,8 +10,8 @@ import { readYaml, YamlRefusal } from '../../tools/shared/bounded-yaml.ts'
 import { profileFor } from '../cluster-profiles.ts'
 import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
-import { visitSpec } from '../input/visit-spec.ts'
-import { toldImages } from './images-schema.ts'
+import { requestStreamSpec } from '../input/visit-spec.ts'
+import { imageOverrides } from './images-schema.ts'
 import { OPENING } from './opening.ts'
 import { patternProblem } from './pattern-cost.ts'
 import { ScenarioError } from './scenario-error.ts'
@@ -83,7 +83,7 @@ const expectation = z.union([
   z.strictObject({ event: factPattern.check(z.describe('An event that happens in this chapter.')) }),
   z.strictObject({ never: factPattern.check(z.describe('An event that has not happened in this chapter.')) }),
   z.strictObject({
-    answered: visitSpec.shape.service.check(
+    answered: requestStreamSpec.shape.service.check(
       z.describe('A Service that has lost none of its visitors in this chapter.'),
     ),
   }),
@@ -111,9 +111,11 @@ const operation = z.union([
       .check(z.describe('Another machine joins the cluster; an old one has Kubernetes 1.23 and Docker.')),
   }),
   z.strictObject({
-    requests: visitSpec.check(z.describe('Somebody visits a Service, so many times a second.')),
+    requests: requestStreamSpec.check(z.describe('Somebody visits a Service, so many times a second.')),
   }),
-  z.strictObject({ stop: visitSpec.shape.service.check(z.describe('The Service whose visitors go.')) }),
+  z.strictObject({
+    stop: requestStreamSpec.shape.service.check(z.describe('The Service whose visitors go.')),
+  }),
   z.strictObject({ wait: duration }),
   z.strictObject({ until: list(expectation).check(z.minLength(1)) }),
 ])
@@ -134,13 +136,13 @@ const proof = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('members') }).check(z.describe('What each member of etcd has.')),
   z
     .strictObject({
-      kind: z.literal('visits'),
-      service: visitSpec.shape.service,
-      beside: z.optional(visitSpec.shape.service).check(z.describe('Another one, to compare.')),
+      kind: z.literal('requests'),
+      service: requestStreamSpec.shape.service,
+      beside: z.optional(requestStreamSpec.shape.service).check(z.describe('Another one, to compare.')),
     })
     .check(z.describe('How requests to a Service have ended.')),
   z
-    .strictObject({ kind: z.literal('backends'), service: visitSpec.shape.service })
+    .strictObject({ kind: z.literal('backends'), service: requestStreamSpec.shape.service })
     .check(z.describe('To which Pods requests to a Service go: by its list, and by the rules of each node.')),
   z
     .strictObject({ kind: z.literal('conversations') })
@@ -150,8 +152,8 @@ const proof = z.discriminatedUnion('kind', [
     .check(z.describe('The stage opens a Pod: its containers, pause, and the volumes that they share.')),
   z.strictObject({ kind: z.literal('disk'), node: name }).check(z.describe('What is on the disk of a node.')),
   z
-    .strictObject({ kind: z.literal('trials') })
-    .check(z.describe("How the scenario's `trials` have come out.")),
+    .strictObject({ kind: z.literal('benchmarks') })
+    .check(z.describe("How the scenario's `benchmarks` have come out.")),
   z.strictObject({ kind: z.literal('none') }),
 ])
 
@@ -170,7 +172,7 @@ const milestone = z.strictObject({
     ._default(z.boolean(), false)
     .check(
       z.describe(
-        'It is shown together with the milestone before it, in one beat whose words are the last one’s.',
+        'It is shown together with the milestone before it, in one step whose words are the last one’s.',
       ),
     ),
   known: z
@@ -187,7 +189,7 @@ const milestone = z.strictObject({
     .optional(view)
     .check(z.describe('The view that shows it. Absent: the view of the milestone before it.')),
   proof: z.optional(proof).check(z.describe('What proves it. Absent: what fits its event.')),
-  legs: z
+  hops: z
     .optional(list(factPattern))
     .check(z.describe('The messages to show, in this order. Absent: the chain of causes.')),
   on: z.union([factPattern, list(factPattern).check(z.minLength(1))]),
@@ -256,7 +258,7 @@ const challenge = z.strictObject({
     .check(z.describe('The time begins with the last command that contains this. Absent: with the task.')),
 })
 
-const trials = z.strictObject({
+const benchmarks = z.strictObject({
   kubectl: upTo(LIMITS.line).check(z.describe('The command line that each cluster runs.')),
   until: factPattern.check(z.describe('Facts of the write to etcd at which it is done.')),
   clusters: z
@@ -321,7 +323,7 @@ const scenarioFile = z
               'The nodes by which visitors from outside come in: a balancer sends them to each in turn, and leaves out those that do not answer. Absent: all nodes.',
             ),
           ),
-        images: z.optional(toldImages),
+        images: z.optional(imageOverrides),
       }),
       {},
     ),
@@ -347,8 +349,8 @@ const scenarioFile = z
     advice: z
       .optional(advice)
       .check(z.describe("Questions about the reader's own case at the end, and what follows for him.")),
-    trials: z
-      .optional(trials)
+    benchmarks: z
+      .optional(benchmarks)
       .check(z.describe('Clusters that nobody sees, built in other ways, which do the same, to compare.')),
     challenges: z._default(list(challenge), []).check(z.describe('Things to try. The cluster judges.')),
   })
@@ -367,7 +369,7 @@ export function parseScenario(source: string): Scenario {
 }
 
 /** Reads `images.yaml`. Throws a `ScenarioError` for a wrong one. */
-export const parseImages = (source: string) => readAs(toldImages, source, 'images')
+export const parseImages = (source: string) => readAs(imageOverrides, source, 'images')
 
 function readAs<Schema extends z.ZodMiniType>(
   schema: Schema,
@@ -437,8 +439,8 @@ function checkReferences(scenario: Scenario): void {
     'questions',
     chapters.flatMap((one) => one.questions.map(({ id }) => id)),
   )
-  for (const { label, faults: specs } of scenario.trials?.clusters ?? [])
-    for (const spec of specs) checkFaultOf(`trials: ${label.en}`, spec)
+  for (const { label, faults: specs } of scenario.benchmarks?.clusters ?? [])
+    for (const spec of specs) checkFaultOf(`benchmarks: ${label.en}`, spec)
   const injected = new Set<string>()
   for (const { id, milestones, questions, expect, do: operations } of chapters) {
     const named = [

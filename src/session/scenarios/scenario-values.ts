@@ -9,11 +9,11 @@ export const name = upTo(LIMITS.name)
 /** A list with a length limit. */
 export const list = <Item extends z.ZodMiniType>(item: Item) =>
   z.array(item).check(z.maxLength(LIMITS.entries))
-export const durationOf = (mostMicros: number, most: string) =>
+export const durationOf = (maxMicros: number, most: string) =>
   z.string().check(
     z.maxLength(32),
     z.regex(/^(\d+(\.\d+)?(h|m|s|ms))+$/, 'is not a duration such as "40s" or "1m30s"'),
-    z.refine((written) => (parseDuration(written) ?? 0) <= mostMicros, `is longer than ${most}`),
+    z.refine((written) => (parseDuration(written) ?? 0) <= maxMicros, `is longer than ${most}`),
     z.describe(`A duration of virtual time, such as "40s"; ${most} at most.`),
   )
 export const duration = durationOf(LIMITS.waitMicros, '2h')

@@ -7,7 +7,7 @@ import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'
 import { parseScenario } from './scenario-file.ts'
 
-const told = (operations: string): Session => {
+const played = (operations: string): Session => {
   const scenario = parseScenario(`
 name: script
 title: { en: Script, zh-CN: Script }
@@ -26,7 +26,7 @@ chapters:
 }
 
 test('an operation that the cluster refuses ends its chapter, which says why, and nothing else fails for it', () => {
-  const session = told(
+  const session = played(
     '[{ fault: { fault: host-down, target: node-1, for: 1s }, as: a }, { wait: 5s }, { heal: a }, { wait: 1s }]',
   )
   session.seek({ at: session.branch.head + 20_000_000 })
@@ -40,7 +40,7 @@ test('an operation that the cluster refuses ends its chapter, which says why, an
 })
 
 test('a name that was given to two faults is the later one', () => {
-  const session = told(
+  const session = played(
     '[{ fault: { fault: host-down, target: node-1 }, as: a }, { heal: a }, { fault: { fault: host-down, target: node-2 }, as: a }, { heal: a }]',
   )
   session.seek({ at: session.branch.head + 1_000_000 })

@@ -5,7 +5,7 @@ import type { SessionCommand, StampedCommand } from '../commands/commands.ts'
 import { CommandError } from '../commands/commands.ts'
 import type { Branch } from '../history/branch.ts'
 import { isQuiet } from '../history/quiet.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import type { Situation } from './expectations.ts'
 import { holds, resolveNames } from './expectations.ts'
 import { nextChapter } from './next-chapter.ts'
@@ -68,7 +68,7 @@ export class Script {
   }
 
   begin(branch: Branch, chapter: string): void {
-    branch.act({ do: 'chapter', chapter }, true)
+    branch.perform({ do: 'chapter', chapter }, true)
     this.advance(branch)
   }
 
@@ -103,7 +103,7 @@ export class Script {
   }
 
   /** Ends the running chapter if that is due, but runs no operation. A link brings those with it. */
-  judge(branch: Branch): void {
+  check(branch: Branch): void {
     const standing = this.standing(branch)
     if (standing === undefined || this.resultOf(branch, standing.chapter.id) !== undefined) return
     if (standing.done >= standing.chapter.do.length) this.conclude(branch, standing)
@@ -177,7 +177,7 @@ export class Script {
   /** Runs an operation. If the cluster refuses it, the refusal becomes the chapter's failure, because no user is there to read an error. */
   private run(branch: Branch, operation: Operation): Failure | undefined {
     try {
-      branch.act(this.commandOf(branch, operation), true)
+      branch.perform(this.commandOf(branch, operation), true)
     } catch (error) {
       if (!(error instanceof CommandError)) throw error
       return { expected: JSON.stringify(operation), actual: error.message }
@@ -187,7 +187,7 @@ export class Script {
 
   private commandOf(branch: Branch, operation: Operation): SessionCommand {
     const resolve = (text: string): string =>
-      text.includes('$') ? resolveNames(text, pictureOf(branch)) : text
+      text.includes('$') ? resolveNames(text, stageOf(branch)) : text
     if ('kubectl' in operation) {
       return { do: 'kubectl', line: resolve(operation.kubectl), files: operation.files }
     }
@@ -203,8 +203,8 @@ export class Script {
     if ('heal' in operation) return { do: 'heal', id: this.faultNamed(branch, operation.heal) }
     if ('add' in operation) return { do: 'add-node', isOld: operation.add === 'old-node' }
     if ('requests' in operation) {
-      const { from, ...visits } = operation.requests
-      return { do: 'send-requests', ...visits, ...(from === undefined ? {} : { from: resolve(from) }) }
+      const { from, ...spec } = operation.requests
+      return { do: 'send-requests', ...spec, ...(from === undefined ? {} : { from: resolve(from) }) }
     }
     if ('stop' in operation) return { do: 'stop-requests', service: operation.stop }
     return { do: 'waited' }
@@ -261,7 +261,7 @@ export class Script {
     const situation: Situation = {
       branch,
       get stage() {
-        return pictureOf(branch)
+        return stageOf(branch)
       },
       get chapterLength() {
         return lengthAtCommand(branch, standing.start)
@@ -271,7 +271,7 @@ export class Script {
   }
 }
 
-const pictureOf = (branch: Branch): Picture => branch.stage.at(branch.recording.length)
+const stageOf = (branch: Branch): StageState => branch.stage.at(branch.recording.length)
 
 // cache: the number of events before each command, once that number is final. Those events may be dropped later.
 const commandLengths = new WeakMap<StampedCommand, number>()
@@ -316,7 +316,7 @@ function commandEnded(branch: Branch, at: number): boolean {
 }
 
 function actualOf(branch: Branch): string {
-  const stage = pictureOf(branch)
+  const stage = stageOf(branch)
   const pods = stage.pods
     .values()
     .map(

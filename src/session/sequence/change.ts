@@ -11,10 +11,10 @@ export interface Change {
   /** Equal for repeated steps. */
   readonly kind: string
   /**
-   * `deed`: an intention or decision. It gets a row of its own, and its watchers are shown. `state`: a new state of a thing,
+   * `action`: an intention or decision. It gets a row of its own, and its watchers are shown. `state`: a new state of a thing,
    * shown in the row of the request that reports it. `count`: bookkeeping.
    */
-  readonly weight: 'deed' | 'state' | 'count'
+  readonly weight: 'action' | 'state' | 'count'
   /** The label of the write for a deed, and of the report for anything else. */
   readonly label: Label
   /** The label for a kubelet's report about its own Pod. */
@@ -40,12 +40,12 @@ export function changeOf(resource: string, after: unknown, before: unknown): Cha
   const now = after as Stored | null
   const was = before as Stored | null
   const kind = KINDS.nameOf(resource)
-  if (now === null) return deed('deleted', ERASED, label(text(`${kind} is gone`, `${kind} 已删除`)))
-  if (was === null) return deed('created', WRITTEN, label(text(`a new ${kind}`, `新的 ${kind}`)))
+  if (now === null) return action('deleted', ERASED, label(text(`${kind} is gone`, `${kind} 已删除`)))
+  if (was === null) return action('created', WRITTEN, label(text(`a new ${kind}`, `新的 ${kind}`)))
   // etcd holds more than objects: ranges of addresses and ports, for example.
   if ((now.metadata as object | undefined) === undefined) return bookkeeping
   if (now.metadata.deletionTimestamp !== undefined && was.metadata.deletionTimestamp === undefined)
-    return deed('deleting', WRITTEN, label(text(`${kind} must go`, `${kind} 需要删除`)))
+    return action('deleting', WRITTEN, label(text(`${kind} must go`, `${kind} 需要删除`)))
   switch (resource) {
     case 'pods':
       return podChange(after as Pod, before as Pod)
@@ -58,9 +58,9 @@ export function changeOf(resource: string, after: unknown, before: unknown): Cha
   }
 }
 
-const deed = (kind: string, written: Label, news: Label): Change => ({
+const action = (kind: string, written: Label, news: Label): Change => ({
   kind,
-  weight: 'deed',
+  weight: 'action',
   label: written,
   news,
 })
@@ -70,7 +70,7 @@ const bookkeeping: Change = { kind: 'count', weight: 'count', label: WRITTEN, ne
 function podChange(now: Pod, was: Pod): Change {
   const { nodeName } = now.spec
   if (nodeName !== undefined && was.spec.nodeName === undefined)
-    return deed(
+    return action(
       'bound',
       WRITTEN,
       label(
@@ -111,7 +111,7 @@ function nodeChange(now: Node, was: Node): Change {
       now.spec.unschedulable === true
         ? text(`no new Pods for ${name}`, `${name} 不再接收新 Pod`)
         : text(`${name} takes Pods again`, `${name} 恢复接收 Pod`)
-    return deed('cordon', WRITTEN, label(said))
+    return action('cordon', WRITTEN, label(said))
   }
   return taintChange(now, was)
 }
@@ -147,7 +147,7 @@ function endpointChange(now: Stored, was: Stored): Change {
 function specChange(kind: string, now: Stored, was: Stored): Change {
   const replicas = now.spec?.replicas
   if (replicas !== was.spec?.replicas)
-    return deed(
+    return action(
       'scaled',
       WRITTEN,
       label(
@@ -156,7 +156,7 @@ function specChange(kind: string, now: Stored, was: Stored): Change {
       ),
     )
   if (JSON.stringify(now.spec?.template) !== JSON.stringify(was.spec?.template))
-    return deed('changed', WRITTEN, label(text(`another ${kind}`, `${kind} 有变化`)))
+    return action('changed', WRITTEN, label(text(`another ${kind}`, `${kind} 有变化`)))
   const ready = now.status?.readyReplicas ?? 0
   if (ready === (was.status?.readyReplicas ?? 0)) return bookkeeping
   return {

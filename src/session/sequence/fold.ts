@@ -11,23 +11,23 @@ import { causesOf } from '../projections/lookup.ts'
 import type { Change } from './change.ts'
 import { changeOf } from './change.ts'
 import { APISERVER, ETCD, placeOf } from './lanes.ts'
-import type { BookedRow, Step } from './row-book.ts'
-import { keyOf, RowBook } from './row-book.ts'
+import type { CollectedRow, Step } from './row-book.ts'
+import { keyOf, RowCollector } from './row-book.ts'
 import { messageOf, stepOf, workOf } from './steps.ts'
 import * as words from './words.ts'
 
 interface Asked {
   readonly event: Delivery
   /** Null until the request turns out to deserve a row. */
-  row: BookedRow | null
+  row: CollectedRow | null
 }
 
 /** A stored change, the process that requested it, and the row that shows it to its watchers. */
-interface Told {
+interface StoredChange {
   readonly change: Change
   readonly resource: string
   readonly by: string
-  row: BookedRow | null
+  row: CollectedRow | null
 }
 
 /** Answers questions about an event that only the session can answer. */
@@ -43,24 +43,24 @@ const BORN: ReadonlySet<string> = new Set(['created', 'bound'])
 /** Resources without rows. They record events and signs of life. */
 const SILENT: ReadonlySet<string> = new Set(['events', 'leases'])
 /** The most writes to remember. Their news and votes follow soon. */
-const MOST_REMEMBERED = 2_000
+const MAX_REMEMBERED = 2_000
 /** The most causes between a step and the watch event that it reacts to. */
 const MAX_CAUSES = 16
 
 type Recorded<Type extends RecordedEvent['type']> = RecordedEvent & { readonly type: Type }
 
-export class SequenceFold {
-  readonly book = new RowBook()
+export class SequenceReducer {
+  readonly collector = new RowCollector()
   /** The number of events that were read. */
   length: number
   private readonly recording: Recording
   private readonly asked = new Map<number, Asked>()
   /** Keyed by revision. */
-  private readonly told = new Map<string, Told>()
+  private readonly changes = new Map<string, StoredChange>()
   /** The number of members that had the entry when it was committed, keyed by the `seq` of the request to etcd. */
   private readonly votes = new Map<number, number>()
   /** The row of each delivered watch event, keyed by its `seq`. */
-  private readonly delivered = new Map<number, BookedRow>()
+  private readonly delivered = new Map<number, CollectedRow>()
   private hostsAt = -1
   /** The term of the last known leader. */
   private term = 0
@@ -75,10 +75,10 @@ export class SequenceFold {
       const event = this.recording.event(this.length)
       if (event === undefined) continue
       const milestone = marks.milestoneOf(event.seq)
-      const add = (step: Step | null, isMilestone = true): BookedRow | null => {
+      const add = (step: Step | null, isMilestone = true): CollectedRow | null => {
         if (step === null) return null
         this.findActor(step, event)
-        return this.book.add(step, marks.groupOf(event), isMilestone ? milestone : null)
+        return this.collector.add(step, marks.groupOf(event), isMilestone ? milestone : null)
       }
       const row = this.read(event, add, milestone !== null)
       if (milestone === null || row?.milestone === milestone) continue
@@ -90,7 +90,7 @@ export class SequenceFold {
     }
   }
 
-  private read(event: TraceEvent, add: Add, isMilestone: boolean): BookedRow | null {
+  private read(event: TraceEvent, add: Add, isMilestone: boolean): CollectedRow | null {
     const { level } = this.recording.standingBySeq(event.seq)
     if (event.type === 'raft-state' && 'role' in event)
       return add(this.isElected(event) ? workOf(event, 'leads', words.leaderLabel(event.process)) : null)
@@ -126,7 +126,7 @@ export class SequenceFold {
     return isNew
   }
 
-  private readRequest(event: Delivery, add: Add): BookedRow | null {
+  private readRequest(event: Delivery, add: Add): CollectedRow | null {
     const { method, path, query, body } = requestIn(event)
     const { resource, subresource } = parseApiPath(path)
     const by = processKind(event.from)
@@ -153,15 +153,20 @@ export class SequenceFold {
     return null
   }
 
-  private readWrite(event: Recorded<'storage'>, add: Add, isMilestone: boolean): BookedRow | null {
+  private readWrite(event: Recorded<'storage'>, add: Add, isMilestone: boolean): CollectedRow | null {
     const { resource } = parseRegistryKey(event.key)
     if (SILENT.has(resource)) return null
     const change = changeOf(resource, event.op === 'delete' ? null : event.object, event.previous)
     const { asked, proposal } = this.requestBehind(event)
-    remember(this.told, String(event.revision), { change, resource, by: asked?.event.from ?? '', row: null })
+    remember(this.changes, String(event.revision), {
+      change,
+      resource,
+      by: asked?.event.from ?? '',
+      row: null,
+    })
     if (asked === undefined) return null
     const { seq, at } = event
-    if (change.weight === 'deed') {
+    if (change.weight === 'action') {
       if (asked.row === null) opened(asked, add(changeStep(asked.event, resource, change), false))
       const kind = `write ${resource} ${change.kind}`
       const way = { from: [APISERVER], to: [ETCD], isPart: true }
@@ -189,24 +194,24 @@ export class SequenceFold {
   }
 
   /** Adds a watcher to the change's row. All watchers of a change share one row. */
-  private readNews(event: Delivery, add: Add, isMilestone: boolean): BookedRow | null {
+  private readNews(event: Delivery, add: Add, isMilestone: boolean): CollectedRow | null {
     const { object } = (event.message as WatchMessage).event
     const { metadata } = object as { readonly metadata?: { readonly resourceVersion?: string } }
-    const told = this.told.get(metadata?.resourceVersion ?? '')
-    if (told === undefined || told.change.news === null) return null
-    const { change, resource, by } = told
+    const stored = this.changes.get(metadata?.resourceVersion ?? '')
+    if (stored === undefined || stored.change.news === null) return null
+    const { change, resource, by } = stored
     const step = messageOf(event, `news ${resource} ${change.kind}`, change.news ?? undefined, 'watch')
     if (step === null) return null
     // The client that asked for a change gets the event, too. It is shown only if it acts, or if no other client gets it.
     const isOwn = by === event.to && BORN.has(change.kind)
     const heard = { ...step, isPart: true, ...(isOwn ? { to: [], own: step.to } : {}) }
-    if (told.row === null) told.row = add(heard)
-    else this.book.touch(told.row, heard)
-    if (told.row === null) return null
-    remember(this.delivered, event.seq, told.row)
+    if (stored.row === null) stored.row = add(heard)
+    else this.collector.touch(stored.row, heard)
+    if (stored.row === null) return null
+    remember(this.delivered, event.seq, stored.row)
     // A milestone names the receiver that matters, so its arrow is right before that receiver has done anything.
-    if (isMilestone) for (const place of step.to) this.book.addActor(told.row, place)
-    return told.row
+    if (isMilestone) for (const place of step.to) this.collector.addActor(stored.row, place)
+    return stored.row
   }
 
   /** A component acts on a watch event if that event is the nearest one among the causes of the component's step. */
@@ -218,18 +223,18 @@ export class SequenceFold {
       const row = this.delivered.get(cause.seq)
       const receiver = placeOf((cause as Delivery).to)
       if (row === undefined || receiver === undefined) return
-      if (from.some((place) => keyOf(place) === keyOf(receiver))) this.book.addActor(row, receiver)
+      if (from.some((place) => keyOf(place) === keyOf(receiver))) this.collector.addActor(row, receiver)
       return
     }
   }
 }
 
-type Add = (step: Step | null, isMilestone?: boolean) => BookedRow | null
+type Add = (step: Step | null, isMilestone?: boolean) => CollectedRow | null
 
 const requestIn = (event: Delivery): HttpRequest => (event.message as RequestMessage).request
 
 /** Counts a request of this row that has no answer yet. */
-function opened(asked: Asked, row: BookedRow | null): BookedRow | null {
+function opened(asked: Asked, row: CollectedRow | null): CollectedRow | null {
   asked.row = row
   if (row !== null) row.open++
   return row
@@ -246,7 +251,7 @@ function changeStep(event: Delivery, resource: string, { kind }: Change): Step |
 function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
   map.set(key, value)
   for (const oldest of map.keys()) {
-    if (map.size <= MOST_REMEMBERED) break
+    if (map.size <= MAX_REMEMBERED) break
     map.delete(oldest)
   }
 }

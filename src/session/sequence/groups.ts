@@ -33,7 +33,7 @@ export function boundariesOf({ scenario, branch, start }: Session): readonly Bou
     const event = firstSince(branch, reached[first]?.seq ?? 0, reached[first - 1]?.seq ?? 0)
     return event === undefined ? [] : [{ id, title, at: event.at, seq: event.seq }]
   })
-  return [...chapters, ...actsOf(branch).filter(({ at }) => at >= start)].sort(
+  return [...chapters, ...actionsOf(branch).filter(({ at }) => at >= start)].sort(
     (a, b) => a.at - b.at || a.seq - b.seq,
   )
 }
@@ -46,11 +46,11 @@ function firstSince({ recording }: Branch, seq: number, before: number): TraceEv
   return first
 }
 
-function actsOf({ commands }: Branch): readonly Boundary[] {
+function actionsOf({ commands }: Branch): readonly Boundary[] {
   const faults = commands.flatMap(({ command }) => (command.do === 'fault' ? [command] : []))
   return commands.flatMap(({ at, command, scripted }, index): Boundary[] => {
     const title = scripted ? null : titleOf(command, faults)
-    return title === null ? [] : [{ id: `act-${index}`, title, at, seq: 0 }]
+    return title === null ? [] : [{ id: `action-${index}`, title, at, seq: 0 }]
   })
 }
 

@@ -6,48 +6,48 @@ import { milestonesBySeq } from '../inspector/milestone-names.ts'
 import type { Milestone } from '../scenarios/scenario.ts'
 import type { Session } from '../session.ts'
 import type { Marks } from './fold.ts'
-import { SequenceFold } from './fold.ts'
+import { SequenceReducer } from './fold.ts'
 import { boundariesOf, groupAt } from './groups.ts'
 import type { Lanes, Place } from './lanes.ts'
 import { lanesFor } from './lanes.ts'
 import type { Planned } from './planned.ts'
 import { plannedStep } from './planned.ts'
-import type { BookedRow } from './row-book.ts'
+import type { CollectedRow } from './row-book.ts'
 import type { SequenceRow, SequenceView } from './view.ts'
 
 // cache: the part of each branch that was read. The cursor mostly moves forward.
-const folds = new WeakMap<Branch, SequenceFold>()
+const reducers = new WeakMap<Branch, SequenceReducer>()
 
 /** The state of the lesson that decides which future steps the view shows. */
-export interface Telling {
+export interface LessonProgress {
   /** True if the reader has left the script, so its future steps no longer apply. */
   readonly away: boolean
   hasAnswered(question: string): boolean
 }
 
-export function sequenceOf(session: Session, lesson: Telling): SequenceView {
+export function sequenceOf(session: Session, lesson: LessonProgress): SequenceView {
   const { scenario, start, cursor } = session
   const boundaries = boundariesOf(session)
-  const fold = readUpTo(
+  const reducer = readUpTo(
     session,
     marksOf(session, (event) => groupAt(boundaries, event)),
   )
-  const booked = fold.book.rows
+  const collected = reducer.collector.rows
   const before = stepsBefore(session)
   const coming = lesson.away ? [] : stepsComing(session)
-  const told = untilQuestion(coming, session, lesson)
+  const upcoming = untilQuestion(coming, session, lesson)
   // The future steps get their lanes now, so the lanes don't move later.
   const planned = [...before, ...coming].map(({ step }) => step)
   const lanes = lanesFor([
-    ...booked.flatMap(placesOf),
+    ...collected.flatMap(placesOf),
     ...planned.flatMap(({ from, to }) => [...from, ...to]),
   ])
   const members = scenario.topology.etcd
-  const newest = fold.book.newest ?? null
+  const newest = reducer.collector.newest ?? null
   const rows = [
     ...before.map((one) => plannedRow(one, lanes, newest === null ? 'now' : 'past')),
-    ...booked.map((row) => rowOf(row, lanes, { cursor, members, newest })),
-    ...told.map((one) => plannedRow(one, lanes, 'coming')),
+    ...collected.map((row) => rowOf(row, lanes, { cursor, members, newest })),
+    ...upcoming.map((one) => plannedRow(one, lanes, 'coming')),
   ].filter(({ from }) => from.length > 0)
   const named = new Set(rows.map(({ group }) => group))
   const titles = [...scenario.chapters.map(({ id, title }) => ({ id, title })), ...boundaries]
@@ -55,18 +55,20 @@ export function sequenceOf(session: Session, lesson: Telling): SequenceView {
     const title = titles.find((one) => one.id === id)?.title
     return title === undefined ? [] : [{ id, title }]
   })
-  return { lanes: lanes.lanes, groups, rows, start, covered: told.length === 0 && coming.length > 0 }
+  return { lanes: lanes.lanes, groups, rows, start, covered: upcoming.length === 0 && coming.length > 0 }
 }
 
-function readUpTo({ branch, length, start }: Session, marks: Marks): SequenceFold {
+function readUpTo({ branch, length, start }: Session, marks: Marks): SequenceReducer {
   const { recording } = branch
-  const known = folds.get(branch)
+  const known = reducers.get(branch)
   const from = Math.max(branch.lengthAt(start), keptFrom(recording, length))
-  const fold =
-    known === undefined || known.length > length ? new SequenceFold(recording, Math.min(from, length)) : known
-  folds.set(branch, fold)
-  fold.readTo(length, marks)
-  return fold
+  const reducer =
+    known === undefined || known.length > length
+      ? new SequenceReducer(recording, Math.min(from, length))
+      : known
+  reducers.set(branch, reducer)
+  reducer.readTo(length, marks)
+  return reducer
 }
 
 type Located = Milestone & { readonly chapter: string }
@@ -128,7 +130,7 @@ function stepsComing(session: Session): readonly PlannedRow[] {
 function untilQuestion(
   coming: readonly PlannedRow[],
   { scenario, branch, length }: Session,
-  lesson: Telling,
+  lesson: LessonProgress,
 ): readonly PlannedRow[] {
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
   const open = new Set(questions.filter(({ id }) => !lesson.hasAnswered(id)).map(({ after }) => after))
@@ -165,7 +167,7 @@ const idsOf = (places: Iterable<Place>, lanes: Lanes): readonly string[] => [
   ...new Set([...places].flatMap((place) => lanes.idsOf(place))),
 ]
 
-const placesOf = ({ from, to, own = [] }: BookedRow): readonly Place[] => [
+const placesOf = ({ from, to, own = [] }: CollectedRow): readonly Place[] => [
   ...from.values(),
   ...to.values(),
   ...own,
@@ -174,10 +176,10 @@ const placesOf = ({ from, to, own = [] }: BookedRow): readonly Place[] => [
 interface Moment {
   readonly cursor: number
   readonly members: number
-  readonly newest: BookedRow | null
+  readonly newest: CollectedRow | null
 }
 
-function rowOf(row: BookedRow, lanes: Lanes, { cursor, members, newest }: Moment): SequenceRow {
+function rowOf(row: CollectedRow, lanes: Lanes, { cursor, members, newest }: Moment): SequenceRow {
   const { id, seq, seqs, at, milestone, group, shape, label, count, votes, power } = row
   const from = idsOf(row.from.values(), lanes)
   return {
@@ -205,7 +207,7 @@ function rowOf(row: BookedRow, lanes: Lanes, { cursor, members, newest }: Moment
 }
 
 function answerOf(
-  { shape, open, failed, count, answeredAt, from, to }: BookedRow,
+  { shape, open, failed, count, answeredAt, from, to }: CollectedRow,
   cursor: number,
 ): SequenceRow['answer'] {
   if (shape !== 'message' || ![...to.values()].some(({ kind }) => kind === 'apiserver')) return null

@@ -92,8 +92,8 @@ function stepOf(facts: Known, short: Label): Planned | null {
 function newsStep({ resource = '', toKind = '' }: Known): Planned | null {
   const to = placeOf(toKind)
   const kind = KINDS.nameOf(resource)
-  const told = toKind === 'kubelet' ? words.POD_FOR_NODE : label(text(`a new ${kind}`, `新的 ${kind}`))
-  return to === undefined ? null : { shape: 'watch', from: [APISERVER], to: [to], label: told }
+  const message = toKind === 'kubelet' ? words.POD_FOR_NODE : label(text(`a new ${kind}`, `新的 ${kind}`))
+  return to === undefined ? null : { shape: 'watch', from: [APISERVER], to: [to], label: message }
 }
 
 /** All kubelets watch, even if the pattern names only one. */

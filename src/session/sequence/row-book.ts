@@ -21,7 +21,7 @@ export interface Step {
   readonly isPart?: boolean
 }
 
-export interface BookedRow extends Omit<Step, 'from' | 'to' | 'label' | 'seq'> {
+export interface CollectedRow extends Omit<Step, 'from' | 'to' | 'label' | 'seq'> {
   readonly group: string
   /** The `seq` of the row's first event, as text. */
   readonly id: string
@@ -45,29 +45,29 @@ export interface BookedRow extends Omit<Step, 'from' | 'to' | 'label' | 'seq'> {
   failed: number
   answeredAt: number
   /** The row of the write that the request waited for. */
-  write: BookedRow | null
+  write: CollectedRow | null
   votes: number
 }
 
 /** After this pause a repeated step gets a new row. */
 const TOGETHER_MICROS = 10_000_000
 /** The most rows to keep. The oldest are removed. */
-const MOST_ROWS = 300
+const MAX_ROWS = 300
 /** The most events of a row that can be selected. */
-const MOST_SEQS = 64
+const MAX_SEQS = 64
 
 export const keyOf = ({ kind, node }: Place): string => `${kind} ${node}`
 
-export class RowBook {
-  readonly rows: BookedRow[] = []
+export class RowCollector {
+  readonly rows: CollectedRow[] = []
   /** The row with the newest event. */
-  newest: BookedRow | null = null
-  private readonly recent = new Map<string, BookedRow>()
+  newest: CollectedRow | null = null
+  private readonly recent = new Map<string, CollectedRow>()
   /** The first group that showed a kind of step, keyed by the kind. */
   private readonly firstSeen = new Map<string, string>()
 
   /** Adds a step. A milestone always gets a new row, and later repetitions join that row. */
-  add(step: Step, group: string, milestone: string | null): BookedRow {
+  add(step: Step, group: string, milestone: string | null): CollectedRow {
     const key = `${group}\n${step.kind}`
     const known = this.recent.get(key)
     if (known !== undefined && milestone === null && step.at - known.lastAt < TOGETHER_MICROS) {
@@ -78,7 +78,7 @@ export class RowBook {
     }
     const seenIn = this.firstSeen.get(step.kind)
     if (seenIn === undefined) this.firstSeen.set(step.kind, group)
-    const row: BookedRow = {
+    const row: CollectedRow = {
       ...step,
       id: String(step.seq),
       group,
@@ -94,23 +94,23 @@ export class RowBook {
       ...{ open: 0, failed: 0, answeredAt: 0, write: null, votes: 0 },
     }
     this.rows.push(row)
-    if (this.rows.length > MOST_ROWS) this.rows.shift()
+    if (this.rows.length > MAX_ROWS) this.rows.shift()
     this.recent.set(key, row)
     this.touch(row, step)
     return row
   }
 
   /** Marks a receiver that acts on the row's watch event. */
-  addActor(row: BookedRow, place: Place): void {
+  addActor(row: CollectedRow, place: Place): void {
     row.to.set(keyOf(place), place)
     row.actors.set(keyOf(place), place)
   }
 
   /** Adds an event to a row. */
-  touch(row: BookedRow, { seq, at, from, to }: Pick<Step, 'seq' | 'at' | 'from' | 'to'>): void {
+  touch(row: CollectedRow, { seq, at, from, to }: Pick<Step, 'seq' | 'at' | 'from' | 'to'>): void {
     for (const place of from) row.from.set(keyOf(place), place)
     for (const place of to) row.to.set(keyOf(place), place)
-    if (row.seqs.length < MOST_SEQS) row.seqs.push(seq)
+    if (row.seqs.length < MAX_SEQS) row.seqs.push(seq)
     row.lastSeq = seq
     row.lastAt = at
     this.newest = row

@@ -14,7 +14,7 @@ await loadScenarios()
 const answered = new Set<string>()
 const followed = { away: false, hasAnswered: (id: string) => answered.has(id) }
 
-const toldOf = (name: string): Session => {
+const playedSession = (name: string): Session => {
   const { session } = played(name)
   session.goTo(session.branch.head)
   return session
@@ -32,7 +32,7 @@ const labels = ({ rows }: SequenceView): readonly string[] => rows.map(({ label 
 describe('the creation of a Pod', () => {
   let session: Session
   beforeAll(() => {
-    session = toldOf('pod-creation')
+    session = playedSession('pod-creation')
   })
 
   const at = (milestone: string): SequenceView => {
@@ -74,8 +74,8 @@ describe('the creation of a Pod', () => {
 
   test('tells of the image and of the last report, too', () => {
     session.goTo(session.branch.head)
-    const told = sequenceOf(session, followed).rows.map(({ label }) => label['zh-CN'])
-    expect(told).toEqual(expect.arrayContaining(['镜像已拉取', '上报：Running，就绪']))
+    const reported = sequenceOf(session, followed).rows.map(({ label }) => label['zh-CN'])
+    expect(reported).toEqual(expect.arrayContaining(['镜像已拉取', '上报：Running，就绪']))
   })
 
   test('a request is answered when its write has a majority', () => {
@@ -91,11 +91,11 @@ describe('the creation of a Pod', () => {
     expect(asked.covered).toBe(true)
     expect(asked.rows.at(-1)).toMatchObject({ milestone: first!.after, state: 'now' })
     answered.add(first!.id)
-    const told = at(first!.after)
-    const coming = told.rows.filter(({ state }) => state === 'coming')
+    const reported = at(first!.after)
+    const coming = reported.rows.filter(({ state }) => state === 'coming')
     expect(coming.length).toBeGreaterThan(0)
     if (second !== undefined) expect(coming.at(-1)?.milestone).toBe(second.after)
-    expect(told.lanes).toEqual(asked.lanes)
+    expect(reported.lanes).toEqual(asked.lanes)
   })
 
   test('is the same picture whether one went forward or back', () => {
@@ -107,16 +107,16 @@ describe('the creation of a Pod', () => {
 })
 
 test('a node that dies: silence, doubt, patience, and another Pod elsewhere', () => {
-  const view = sequenceOf(toldOf('node-down'), followed)
-  const told = labels(view)
+  const view = sequenceOf(playedSession('node-down'), followed)
+  const reported = labels(view)
   // The seed says where the shop runs.
-  const node = told.find((label) => label.endsWith(': no power'))?.split(':')[0] ?? ''
+  const node = reported.find((label) => label.endsWith(': no power'))?.split(':')[0] ?? ''
   const story = [
     ...[`${node}: no power`, 'no heartbeat for too long', `${node}: Ready Unknown`, 'Pod: not ready'],
     ...['taint NoExecute', 'patience is over', 'delete the Pod', 'ask for a Pod', 'filter, score: node-1'],
     ...[`${node}: power on`, 'Pod is gone', `${node}: Ready True`],
   ]
-  const places = story.map((label) => told.lastIndexOf(label))
+  const places = story.map((label) => reported.lastIndexOf(label))
   expect(places).not.toContain(-1)
   expect([...places].sort((a, b) => a - b)).toEqual(places)
   const power = view.rows.filter((row) => row.power !== null)
@@ -127,7 +127,7 @@ test('a node that dies: silence, doubt, patience, and another Pod elsewhere', ()
 })
 
 test('a rolling update reads like one Pod, with counts', () => {
-  const { rows, lanes } = sequenceOf(toldOf('rolling-update'), followed)
+  const { rows, lanes } = sequenceOf(playedSession('rolling-update'), followed)
   const update = rows.filter(({ group, known }) => group === 'update' && !known)
   expect(update.length).toBeLessThan(45)
   expect(update.find(({ milestone }) => milestone === 'handover')).toMatchObject({ count: 3 })
@@ -162,7 +162,7 @@ test('without a milestone, the causes tell who acts on a watch event', async () 
   host.call('kubectl', [{ line: 'create deployment api --image=nginx' }])
   host.call('seek', [{ at: host.call('state', []).now + 1_000_000 }])
   const { rows } = host.call('sequence', [])
-  const watched = rows.filter(({ shape, group }) => shape === 'watch' && group.startsWith('act-'))
+  const watched = rows.filter(({ shape, group }) => shape === 'watch' && group.startsWith('action-'))
   expect(watched.map(({ label, actors }) => anywhere(`${label.en}: ${actors}`))).toEqual([
     'a new Deployment: controllers',
     'a new ReplicaSet: controllers',
@@ -182,10 +182,10 @@ test('a fault that stops nothing is told at both ends of its connection', async 
   expect(groups.at(-1)).toMatchObject({ title: { en: 'Cut the network: node-1~kube-apiserver-1' } })
 })
 
-test('an election is told by who asks, and who leads', () => {
-  const told = labels(sequenceOf(toldOf('etcd-member-down'), followed))
-  const election = told.indexOf('election')
-  expect(told.slice(0, election).findLast((label) => label.endsWith(' stops'))).toMatch(/^etcd-\d/)
-  expect(told[election - 1]).toBe('would you vote for me?')
-  expect(told[election + 1]).toMatch(/^etcd-\d leads$/)
+test('an election is reported by who asks, and who leads', () => {
+  const reported = labels(sequenceOf(playedSession('etcd-member-down'), followed))
+  const election = reported.indexOf('election')
+  expect(reported.slice(0, election).findLast((label) => label.endsWith(' stops'))).toMatch(/^etcd-\d/)
+  expect(reported[election - 1]).toBe('would you vote for me?')
+  expect(reported[election + 1]).toMatch(/^etcd-\d leads$/)
 })

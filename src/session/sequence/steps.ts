@@ -62,8 +62,8 @@ const BALLOTS: Readonly<Record<string, Label>> = { MsgPreVote: words.ASKS_FIRST,
 
 function callStep(event: TraceEvent & { readonly message: Message; readonly to: string }): Step | null {
   const { call, message } = event.message as Inner
-  const visit = words.visitLabel(event.type, (event.message as Partial<TrafficAnswer>).answer?.kind)
-  if (visit !== undefined) return messageOf(event, event.type, visit)
+  const requestLabel = words.trafficLabel(event.type, (event.message as Partial<TrafficAnswer>).answer?.kind)
+  if (requestLabel !== undefined) return messageOf(event, event.type, requestLabel)
   if (event.type === 'cri') return messageOf(event, `call ${call?.method}`, CALLS[call?.method ?? ''])
   return event.type === 'raft' ? workOf(event, `raft ${message?.type}`, BALLOTS[message?.type ?? '']) : null
 }

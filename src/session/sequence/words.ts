@@ -96,7 +96,7 @@ export const processLabel = (step: string, name: string): Label =>
   })[step] ?? label(same(name))
 
 /** The label for a question to CoreDNS, a request to a Service, or its answer; undefined for other messages. */
-export function visitLabel(type: string, answer: string | undefined): Label | undefined {
+export function trafficLabel(type: string, answer: string | undefined): Label | undefined {
   if (type === 'dns-query') return label(text('CoreDNS: which address?', '问 CoreDNS：地址是什么？'))
   if (type === 'traffic-request') return label(text('a request for the page', '请求网页'))
   if (type !== 'traffic-answer') return undefined

@@ -34,7 +34,7 @@ describe.each(['build15', 'build18'])('a link of %s', (build) => {
   test('opens the lab with its commands and faults', async () => {
     const { host, replay } = await open({ shared: links.lab })
     expect(replay).toEqual({ history: expect.stringMatching(/different|unknown/), skipped: [] })
-    expect(host.session.deeds.map(({ command }) => command.do)).toEqual([
+    expect(host.session.actions.map(({ command }) => command.do)).toEqual([
       'kubectl',
       'fault',
       'heal',
@@ -45,15 +45,15 @@ describe.each(['build15', 'build18'])('a link of %s', (build) => {
 
   test('opens a lesson at its step, and the lesson goes on to its end', async () => {
     const { host } = await open({ shared: links.lesson })
-    expect(host.frame()?.lesson).toMatchObject({ beat: 6, away: false })
-    const beats = host.call('state', []).lesson!.beats
-    host.call('beat', [beats])
-    expect(host.call('state', []).lesson?.beat).toBe(beats)
+    expect(host.frame()?.lesson).toMatchObject({ step: 6, away: false })
+    const steps = host.call('state', []).lesson!.beats
+    host.call('goToStep', [steps])
+    expect(host.call('state', []).lesson?.beat).toBe(steps)
   })
 
   test('opens an experiment in a lesson, with the way back', async () => {
     const { host } = await open({ shared: links.experiment })
-    expect(host.frame()?.lesson).toMatchObject({ beat: 6, away: true })
+    expect(host.frame()?.lesson).toMatchObject({ step: 6, away: true })
     expect(readyPods(host, 'mine')).toHaveLength(1)
     host.call('next', [])
     expect(readyPods(host, 'mine')).toEqual([])

@@ -8,11 +8,11 @@ import type { SharedSession } from './write-link.ts'
 import { fromBase64, PACKED, toBase64 } from './write-link.ts'
 
 /** Throws `CommandError` if no page would open the link. */
-export function packed({ deeds, cursor, began }: Session, link: string): string {
+export function packed({ actions, cursor, began }: Session, link: string): string {
   const short = PACKED + toBase64(deflateSync(fromBase64(link), { level: 9 }))
   const hours = (micros: number): number => Math.round(micros / 3_600_000_000)
   const sizes = [
-    [deeds.length, LIMITS.linkCommands, `repeat ${deeds.length} commands`],
+    [actions.length, LIMITS.linkCommands, `repeat ${actions.length} commands`],
     [cursor - began, LIMITS.linkMicros, `repeat ${hours(cursor - began)} hours`],
     [short.length, LIMITS.link, `have ${short.length} characters`],
   ] as const

@@ -6,7 +6,7 @@ import { forwardedRequest } from '../input/forwarded-request.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
 import { outsideRequest } from '../input/outside-request.ts'
 import { programAnswer } from '../input/program-answer.ts'
-import { visitSpec } from '../input/visit-spec.ts'
+import { requestStreamSpec } from '../input/visit-spec.ts'
 import type { SharedSession } from './write-link.ts'
 import { fromBase64 } from './write-link.ts'
 
@@ -25,8 +25,8 @@ export const readersCommand = z.discriminatedUnion('do', [
   }),
   z.strictObject({ do: z.literal('heal'), id: z.string() }),
   z.strictObject({ do: z.literal('add-node'), isOld: z.optional(z.boolean()) }),
-  z.strictObject({ do: z.literal('send-requests'), ...visitSpec.shape }),
-  z.strictObject({ do: z.literal('stop-requests'), service: visitSpec.shape.service }),
+  z.strictObject({ do: z.literal('send-requests'), ...requestStreamSpec.shape }),
+  z.strictObject({ do: z.literal('stop-requests'), service: requestStreamSpec.shape.service }),
 ])
 
 const stamped = z.strictObject({

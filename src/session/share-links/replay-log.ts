@@ -3,7 +3,7 @@
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { SessionCommand } from '../commands/commands.ts'
 import { CommandError } from '../commands/commands.ts'
-import { actLabel } from '../frames/act-labels.ts'
+import { actionLabel } from '../frames/act-labels.ts'
 import type { ReplayReport } from '../protocol/replay-report.ts'
 import type { Session } from '../session.ts'
 import { digestBefore } from './write-link.ts'
@@ -40,7 +40,7 @@ export class ReplayLog {
     const { session, skippedFaults } = this
     const command = this.renumbered(recorded)
     if (command === null) return
-    const label = actLabel(command, session.branch) ?? { en: command.do, 'zh-CN': command.do }
+    const label = actionLabel(command, session.branch) ?? { en: command.do, 'zh-CN': command.do }
     if (this.attempt(label, () => perform(command)) || command.do !== 'fault') return
     const injected = session.branch.commands.filter((one) => one.command.do === 'fault').length
     skippedFaults.push(injected + skippedFaults.length + 1)

@@ -15,19 +15,18 @@ export function replay(
 ): ReplayLog {
   const [first] = commands
   // The session starts at rest, but the link's first command may be older. Other things may have happened at the same moment after it.
-  if (first !== undefined && isPast(session, first))
-    session.beginAnewAt(Math.max(session.began, first.at - 1))
+  if (first !== undefined && isPast(session, first)) session.restartAt(Math.max(session.began, first.at - 1))
   for (const stamped of commands) {
     const { branch } = session
     const { at, delivered, command, scripted } = stamped
     while (isDeliveryDueBefore(session, stamped)) step(session)
     if (branch.head < at) branch.stand(at)
     if (branch.head !== at || branch.kernel.delivered !== delivered) log.hasDiverged = true
-    log.repeat(command, (one) => branch.act(one, scripted))
-    if (scripted) session.script.judge(branch)
+    log.repeat(command, (one) => branch.perform(one, scripted))
+    if (scripted) session.script.check(branch)
   }
   session.settleNow()
-  if (!session.branch.isFree) session.script.judge(session.branch)
+  if (!session.branch.isFree) session.script.check(session.branch)
   session.goTo(cursor)
   return log
 }
@@ -46,5 +45,5 @@ function step({ branch, watcher, script }: Session): void {
   const before = branch.recording.length
   branch.step()
   if (watcher !== null && branch.changedSince(before, true)) watcher(branch)
-  if (!branch.isFree && branch.changedSince(before, false)) script.judge(branch)
+  if (!branch.isFree && branch.changedSince(before, false)) script.check(branch)
 }

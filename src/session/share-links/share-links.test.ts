@@ -36,7 +36,7 @@ test('a link made in a lesson opens at that step', async () => {
   while ((host.call('state', []).lesson?.beat ?? 0) < 6) goOn(host)
   const other = await byLink(host)
   expect(other.call('state', [])).toEqual(host.call('state', []))
-  expect(lessonOf(other)).toMatchObject({ beat: 6, phase: 'words', away: false })
+  expect(lessonOf(other)).toMatchObject({ step: 6, phase: 'words', away: false })
   // The lesson continues from the restored position.
   goOn(host)
   goOn(other)
@@ -45,7 +45,7 @@ test('a link made in a lesson opens at that step', async () => {
 
 test('a link made while a step moves opens at that step', async () => {
   const host = await open({ scenario: 'pod-creation' })
-  host.call('beat', [3])
+  host.call('goToStep', [3])
   while (host.call('state', []).lesson?.waiting) host.call('next', [])
   host.tick(700)
   expect((await byLink(host)).call('state', []).lesson?.beat).toBe(4)
@@ -60,7 +60,7 @@ test('a link made by somebody who went his own way has what he did, and the way 
   host.call('step', [{ size: 'message', direction: 1 }])
   const other = await byLink(host)
   expect(other.call('state', [])).toEqual(host.call('state', []))
-  expect(lessonOf(other)).toMatchObject({ beat: 4, away: true })
+  expect(lessonOf(other)).toMatchObject({ step: 4, away: true })
   other.call('next', [])
   expect(other.call('state', [])).toEqual(inLesson)
 })
@@ -69,17 +69,17 @@ test.each(sampled([...new Set(['rolling-update', ...lessonNames()])], 9))(
   '%s goes on from an early and a late step after a link that was made after a fault',
   async (scenario) => {
     const host = await open({ scenario })
-    const beats = lessonOf(host)?.beats ?? 0
-    for (const beat of new Set([2, beats - 1])) {
-      host.call('beat', [beat])
+    const steps = lessonOf(host)?.steps ?? 0
+    for (const step of new Set([2, steps - 1])) {
+      host.call('goToStep', [step])
       host.call('fault', [{ fault: 'partition', target: 'node-1' }])
       host.call('seek', [{ at: host.session.cursor + 8_000_000 }])
       const other = await byLink(host)
       for (const one of [host, other]) {
         one.call('next', [])
-        one.call('beat', [Math.min(beats, beat + 2)])
+        one.call('goToStep', [Math.min(steps, step + 2)])
       }
-      expect(other.call('state', []), `beat ${beat}`).toEqual(host.call('state', []))
+      expect(other.call('state', []), `step ${step}`).toEqual(host.call('state', []))
     }
   },
 )

@@ -41,8 +41,8 @@ export function hasPacked(options: unknown): boolean {
 }
 
 /** True if a page opens the link as it is. */
-export const isShort = ({ deeds, cursor, began }: Session, link: string): boolean =>
-  link.length <= LIMITS.link && deeds.length <= LIMITS.linkCommands && cursor - began <= LIMITS.linkMicros
+export const isShort = ({ actions, cursor, began }: Session, link: string): boolean =>
+  link.length <= LIMITS.link && actions.length <= LIMITS.linkCommands && cursor - began <= LIMITS.linkMicros
 
 /** A link counts from the cluster's first moment, whatever its clock says then. This moves all its times. */
 export function movedBy<L extends Pick<SharedSession, 'cursor' | 'commands' | 'lesson'>>(
@@ -68,14 +68,14 @@ export const digestBefore = ({ branch }: Session, at: number): string =>
   branch.recording.digestAt(branch.lengthAt(at - 1))
 
 export function share(session: Session, lesson: LessonPlace | null = null, texts: GivenTexts = {}): string {
-  const { scenario, seed, cursor, deeds, own, began } = session
+  const { scenario, seed, cursor, actions, own, began } = session
   const { nodes, etcd, controlPlanes } = scenario.topology
   const size = {
     ...(nodes === own.nodes ? {} : { nodes }),
     ...(etcd === own.etcd ? {} : { etcd }),
     ...(controlPlanes === own.controlPlanes ? {} : { masters: controlPlanes }),
   }
-  const commands = deeds.filter((command) => command.at <= cursor)
+  const commands = actions.filter((command) => command.at <= cursor)
   const link = {
     digest: digestBefore(session, cursor),
     scenario: scenario.name,

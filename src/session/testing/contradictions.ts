@@ -4,9 +4,9 @@
 import { diagnoseAtCursor } from '../diagnosis/index.ts'
 import type { Problem } from '../diagnosis/problem-view.ts'
 import { forecast, log } from '../log/index.ts'
-import type { Picture } from '../projections/picture.ts'
+import type { StageState } from '../projections/picture.ts'
 import type { PodView } from '../projections/stage-view.ts'
-import type { Visits } from '../projections/visits.ts'
+import type { ServiceRequests } from '../projections/visits.ts'
 import type { Session } from '../session.ts'
 
 interface Contradiction {
@@ -21,20 +21,20 @@ export function contradictions(
 ): readonly Contradiction[] {
   const { branch, length } = session
   const stage = branch.stage.at(length)
-  const visits = branch.folds.visits.at(length)
+  const serviceRequests = branch.projections.serviceRequests.at(length)
   return [
     ...ofPods(stage),
-    ...ofVisitors(stage, visits),
-    ...ofLog(session, stage, visits),
+    ...ofClients(stage, serviceRequests),
+    ...ofLog(session, stage, serviceRequests),
     ...ofWaiting(session, stage),
   ].filter(({ about }) => !known.some((one) => one.about === about))
 }
 
-const isDark = ({ hosts }: Picture, { node }: PodView): boolean =>
+const isDark = ({ hosts }: StageState, { node }: PodView): boolean =>
   node !== null && hosts.get(node)?.up === false
 
 /** True if the control plane works well enough to notice and record a change. */
-function canNotice({ processes }: Picture): boolean {
+function canNotice({ processes }: StageState): boolean {
   const living = (kind: string) => processes.values().filter((one) => one.kind === kind && one.up)
   const members = processes.values().filter(({ kind }) => kind === 'etcd')
   return (
@@ -45,12 +45,12 @@ function canNotice({ processes }: Picture): boolean {
 }
 
 /** True if every machine with power has a running kube-proxy. */
-const rulesFollow = ({ processes, hosts }: Picture): boolean =>
+const rulesFollow = ({ processes, hosts }: StageState): boolean =>
   processes
     .values()
     .every(({ kind, host, up }) => kind !== 'kube-proxy' || up || hosts.get(host)?.up === false)
 
-function ofPods(stage: Picture): readonly Contradiction[] {
+function ofPods(stage: StageState): readonly Contradiction[] {
   if (!canNotice(stage)) return []
   return stage.pods
     .values()
@@ -58,7 +58,7 @@ function ofPods(stage: Picture): readonly Contradiction[] {
     .map(({ name, node }) => ({ about: name, says: `${name} counts as ready, and ${node} has no power` }))
 }
 
-function ofVisitors(stage: Picture, { services, journeys }: Visits): readonly Contradiction[] {
+function ofClients(stage: StageState, { services, journeys }: ServiceRequests): readonly Contradiction[] {
   const found: Contradiction[] = []
   for (const [name, { perSecond, share, seconds }] of Object.entries(services)) {
     if (perSecond === 0) continue
@@ -78,7 +78,11 @@ function ofVisitors(stage: Picture, { services, journeys }: Visits): readonly Co
 }
 
 /** The log's last word about a node or a Service must fit the picture. */
-function ofLog(session: Session, { nodes }: Picture, { services }: Visits): readonly Contradiction[] {
+function ofLog(
+  session: Session,
+  { nodes }: StageState,
+  { services }: ServiceRequests,
+): readonly Contradiction[] {
   if (!session.branch.world.scale.isLogged) return []
   const entries = log(session)
   const lastOf = (about: string, kinds: RegExp): string | undefined =>
@@ -102,7 +106,7 @@ const subjectsIn = (problems: readonly Problem[]): readonly string[] =>
   problems.flatMap(({ subjects, pins = [], causes }) => [...subjects, ...pins, ...subjectsIn(causes)])
 
 /** The diagnosis must name every waiting Pod, or its workload or its node, unless the forecast starts or ends the Pod. */
-function ofWaiting(session: Session, { pods }: Picture): readonly Contradiction[] {
+function ofWaiting(session: Session, { pods }: StageState): readonly Contradiction[] {
   const named = new Set(
     subjectsIn(diagnoseAtCursor(session)).map((subject) => subject.replace(/^[A-Z].*\//, '')),
   )

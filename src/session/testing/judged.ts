@@ -13,8 +13,8 @@ export function runFor(branch: Branch, micros: number): void {
   branch.stand(until)
 }
 
-export function judge(branch: Branch): readonly Violation[] {
-  for (const { id } of branch.kernel.faults) branch.act({ do: 'heal', id }, false)
+export function findViolations(branch: Branch): readonly Violation[] {
+  for (const { id } of branch.kernel.faults) branch.perform({ do: 'heal', id }, false)
   runFor(branch, SETTLE_MICROS)
   const suite = new CheckSuite()
   for (const event of branch.recording.all()) suite.see(event)

@@ -98,7 +98,8 @@ export class Lab {
     if (typeof step === 'number') return this.wait(step)
     if (typeof step === 'function') return step(this)
     if (typeof step === 'string') this.session.kubectl(step, FILES)
-    else if ('heal' in step && typeof step.heal === 'string') this.session.act({ do: 'heal', id: step.heal })
+    else if ('heal' in step && typeof step.heal === 'string')
+      this.session.perform({ do: 'heal', id: step.heal })
     else this.session.fault(step as FaultSpec)
     this.wait(1)
   }

@@ -4,7 +4,7 @@ import { addressOfMachine } from '../../cluster/api/machine-names.ts'
 import { networkOf } from '../../cluster/network/addresses.ts'
 import type { Asking } from '../../cluster/network/asking.ts'
 import { ask, askFromOutside, asking, heard, isAnswer, resolve } from '../../cluster/network/asking.ts'
-import type { Asker, Visit } from '../../cluster/network/traffic.ts'
+import type { Asker, RequestResult } from '../../cluster/network/traffic.ts'
 import type { Topology } from '../../cluster/world.ts'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../kernel/kernel.ts'
@@ -15,8 +15,8 @@ import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import type { DnsAnswer, DnsQuestion, NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { SessionCommand } from '../commands/commands.ts'
 import { perform } from '../commands/commands.ts'
-import type { Visits } from '../projections/visits.ts'
-import { visitsView } from '../projections/visits.ts'
+import type { ServiceRequests } from '../projections/visits.ts'
+import { serviceRequestsView } from '../projections/visits.ts'
 import { worldFor } from '../world.ts'
 
 const SECOND = 1_000_000
@@ -53,22 +53,25 @@ const program: ProcessDefinition<ProgramState, null, Message> = {
 }
 
 type RuntimeEvent = RecordedEvent & { readonly type: 'runtime' }
-type PacketEvent = RecordedEvent & { readonly type: 'packet'; readonly packet: Visit }
+type PacketEvent = RecordedEvent & { readonly type: 'packet'; readonly packet: RequestResult }
 
 export class Programs {
   readonly kernel: Kernel
   /** Events of containers and results of requests, in order. */
   readonly events: (RuntimeEvent | PacketEvent)[] = []
   /** The page's view of the steady visitors. */
-  visits: Visits = visitsView.initial
-  private told = 0
+  serviceRequests: ServiceRequests = serviceRequestsView.initial
+  private reported = 0
 
   constructor(nodes = 2, more: Partial<Topology> = {}) {
     const topology = { controlPlanes: 1, etcd: 1, nodes, ...more }
     const world = worldFor({ topology, chapters: [] }, 7, lazyCode)
     const definitions = { ...world.options.definitions, [program.kind]: program as ProcessDefinition }
     const onEvent = (event: TraceEvent): void => {
-      this.visits = visitsView.fold(this.visits as typeof visitsView.initial, event)
+      this.serviceRequests = serviceRequestsView.reduce(
+        this.serviceRequests as typeof serviceRequestsView.initial,
+        event,
+      )
       if (event.type === 'packet' && 'step' in event && event.step !== 'routed')
         this.events.push(event as PacketEvent)
       else if (event.type === 'runtime') this.events.push(event as RuntimeEvent)
@@ -109,8 +112,8 @@ export class Programs {
 
   /** The results of the requests since the last call: `200`, `refused`, `timed-out`. */
   outcomes(): readonly string[] {
-    const since = this.told
-    this.told = this.events.length
+    const since = this.reported
+    this.reported = this.events.length
     return this.events.slice(since).flatMap((event) => {
       if (event.type === 'runtime') return []
       const { kind, status } = event.packet

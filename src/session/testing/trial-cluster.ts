@@ -46,11 +46,11 @@ const started = new Map<string, Start>()
 export type Size = 1 | 3
 export type Masters = Pick<Topology, 'controlPlanes' | 'stacked'>
 
-export function startCluster(etcd: Size, masters: Masters = { controlPlanes: 1 }): TrialCluster {
+export function startCluster(etcd: Size, masters: Masters = { controlPlanes: 1 }): ClusterHarness {
   const key = JSON.stringify([etcd, masters])
   const start = started.get(key) ?? boot(etcd, masters)
   started.set(key, start)
-  return new TrialCluster(start)
+  return new ClusterHarness(start)
 }
 
 function boot(etcd: Size, masters: Masters): Start {
@@ -63,7 +63,7 @@ function boot(etcd: Size, masters: Masters): Start {
   return { world, checkpoint: kernel.checkpoint() }
 }
 
-export class TrialCluster {
+export class ClusterHarness {
   readonly kernel: Kernel
   private readonly world: BranchWorld
   private readonly seen: TraceEvent[] = []
@@ -116,7 +116,7 @@ export class TrialCluster {
   /** Repeats the command until it is accepted, like a user would. */
   createUntilAccepted(deployment: string, replicas: number): void {
     const line = `create deployment ${deployment} --image=registry.k8s.io/pause:3.10 --replicas=${replicas}`
-    for (let tries = 0; tries < 10 && !this.output(line).includes('created'); tries++) this.run(5)
+    for (let attempts = 0; attempts < 10 && !this.output(line).includes('created'); attempts++) this.run(5)
   }
 
   fault(spec: FaultSpec): string {
@@ -284,7 +284,7 @@ export class TrialCluster {
   }
 }
 
-export function nameOfRunningPod(cluster: TrialCluster, prefix: string): string {
+export function nameOfRunningPod(cluster: ClusterHarness, prefix: string): string {
   const pod = cluster
     .pods()
     .find(({ metadata, status }) => metadata.name.startsWith(prefix) && status.phase === 'Running')

@@ -11,7 +11,7 @@ interface Hit {
 }
 
 /** An act without its subject: "cut the power to node-2". */
-interface Deed {
+interface FaultPhrase {
   readonly did: LocalizedText
   /** Words for its end: the button, and the sentence afterwards. Absent: it is over at once. */
   readonly heal?: { readonly do: LocalizedText; readonly did: LocalizedText }
@@ -27,15 +27,15 @@ export function faultHeading({ fault, target }: Hit): LocalizedText {
 
 /** "Cut the power to node-2", for a button. */
 export function faultButton(hit: Hit): LocalizedText {
-  const own = faults.get(hit.fault)?.told.do
+  const own = faults.get(hit.fault)?.wording.do
   return own === undefined ? faultHeading(hit) : about(own, hit.target)
 }
 
-export function faultDeed({ fault, target }: Hit): Deed {
-  const told = faults.get(fault)?.told
-  if (told === undefined) return { did: same(`${fault} ${target}`) }
-  const { heal } = told
-  const did = about(told.did, target)
+export function faultPhrase({ fault, target }: Hit): FaultPhrase {
+  const wording = faults.get(fault)?.wording
+  if (wording === undefined) return { did: same(`${fault} ${target}`) }
+  const { heal } = wording
+  const did = about(wording.did, target)
   return heal === undefined
     ? { did }
     : { did, heal: { do: about(heal.do, target), did: about(heal.did, target) } }

@@ -64,11 +64,11 @@ function formatted(options: Options, value: unknown): string {
   return `${orFailure(() => goTemplate(options.get('G') ?? '', '')(plain))}\n`
 }
 
-/** Runs `act` for each name, and joins the outputs. */
-function* each(names: readonly string[], act: (name: string) => Task<string>): Task<string> {
+/** Runs `action` for each name, and joins the outputs. */
+function* each(names: readonly string[], action: (name: string) => Task<string>): Task<string> {
   if (names.length === 0) throw new Fatal('ID cannot be empty')
   let text = ''
-  for (const name of names) text += yield* act(name)
+  for (const name of names) text += yield* action(name)
   return text
 }
 
@@ -161,19 +161,19 @@ const removeImage: Command = (options) =>
     return `Deleted: ${image.name}\n`
   })
 
-const COMMANDS: Readonly<Record<string, { readonly letters: string; readonly act: Command }>> = {
-  ps: { letters: 'aqvrln:o:p:s:N:S:i:T', act: containerTable },
-  pods: { letters: 'qvln:o:s:N:S:i:T', act: podTable },
-  images: { letters: 'qvo:DT', act: imageTable },
-  logs: { letters: 'ftn:P', act: logs },
-  exec: { letters: 'sit', act: exec },
-  inspect: { letters: 'o:qG:', act: inspect },
-  inspectp: { letters: 'o:qG:', act: inspectPod },
-  rm: { letters: 'f', act: remove },
-  rmi: { letters: 'q', act: removeImage },
+const COMMANDS: Readonly<Record<string, { readonly letters: string; readonly action: Command }>> = {
+  ps: { letters: 'aqvrln:o:p:s:N:S:i:T', action: containerTable },
+  pods: { letters: 'qvln:o:s:N:S:i:T', action: podTable },
+  images: { letters: 'qvo:DT', action: imageTable },
+  logs: { letters: 'ftn:P', action: logs },
+  exec: { letters: 'sit', action: exec },
+  inspect: { letters: 'o:qG:', action: inspect },
+  inspectp: { letters: 'o:qG:', action: inspectPod },
+  rm: { letters: 'f', action: remove },
+  rmi: { letters: 'q', action: removeImage },
   stop: {
     letters: 't:',
-    act: (options) =>
+    action: (options) =>
       each(options.rest, function* (written) {
         const { id } = named(yield* containers(), written, 'stopping the container')
         yield* cri({
@@ -186,7 +186,7 @@ const COMMANDS: Readonly<Record<string, { readonly letters: string; readonly act
   },
   stopp: {
     letters: '',
-    act: (options) =>
+    action: (options) =>
       each(options.rest, function* (written) {
         const { id } = named(yield* sandboxes(), written, 'stopping the pod sandbox')
         yield* cri({ method: 'StopPodSandbox', sandboxId: id })
@@ -195,7 +195,7 @@ const COMMANDS: Readonly<Record<string, { readonly letters: string; readonly act
   },
   rmp: {
     letters: 'f',
-    act: (options) =>
+    action: (options) =>
       each(options.rest, function* (written) {
         const { id } = named(yield* sandboxes(), written, 'removing the pod sandbox')
         if (options.has('f')) yield* cri({ method: 'StopPodSandbox', sandboxId: id })
@@ -205,14 +205,14 @@ const COMMANDS: Readonly<Record<string, { readonly letters: string; readonly act
   },
   pull: {
     letters: '',
-    *act({ rest: [image = ''] }) {
+    *action({ rest: [image = ''] }) {
       const pulled = yield* cri({ method: 'PullImage', image, sandboxConfig: NO_POD }, 'pulling image')
       return `Image is up to date for ${pulled.imageRef}\n`
     },
   },
   info: {
     letters: 'o:qG:',
-    *act(options) {
+    *action(options) {
       const {
         runtimeReady,
         networkReady,
@@ -226,7 +226,7 @@ const COMMANDS: Readonly<Record<string, { readonly letters: string; readonly act
   },
   version: {
     letters: '',
-    *act() {
+    *action() {
       const { name, version } = yield* cri({ method: 'Version' })
       return `Version:  0.1.0\nRuntimeName:  ${name}\nRuntimeVersion:  v${version}\nRuntimeApiVersion:  v1\n`
     },
@@ -246,7 +246,7 @@ export const crictl: LongProgram = function* (run) {
     const first = name === 'exec' ? words.findIndex((word) => !word.startsWith('-')) + 1 : words.length
     const options = readOptions(words.slice(0, first), command.letters, LONG)
     const rest = [...options.rest, ...words.slice(first)]
-    yield* run.streams.stdout.write(yield* command.act({ ...options, rest }, run))
+    yield* run.streams.stdout.write(yield* command.action({ ...options, rest }, run))
     return 0
   } catch (error) {
     if (!(error instanceof Fatal || error instanceof CommandFailure)) throw error

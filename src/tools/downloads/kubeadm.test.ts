@@ -65,7 +65,7 @@ test('the API comes back with its manifest', () => {
   expect(names()).toContain('kube-apiserver-control-plane-1')
 })
 
-test('deleting the copy of a static Pod stops nothing, and deleting a Pod of kube-proxy starts it anew', () => {
+test('deleting the copy of a static Pod stops nothing, and deleting a Pod of kube-proxy starts it again', () => {
   type('kubectl delete pod -n kube-system kube-apiserver-control-plane-1')
   type('kubectl delete pod -n kube-system -l k8s-app=kube-proxy')
   terminal.run(10)

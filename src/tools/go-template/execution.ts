@@ -75,9 +75,9 @@ export class Templates {
   /** The templates that the text defines are only known inside. */
   private runText(text: string, dot: GoValue, room: Room, depth: number): string {
     const inner = new Templates(this.options, this.byName)
-    const explained = <T>(what: string, act: () => T): T => {
+    const explained = <T>(what: string, action: () => T): T => {
       try {
-        return act()
+        return action()
       } catch (error) {
         if (!(error instanceof TemplateError)) throw error
         throw new TemplateError(`${what} ${quoted(text)}: ${error.message}`)

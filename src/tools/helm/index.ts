@@ -98,11 +98,11 @@ function* connect({ flags }: ParsedCommand, { directory, environment }: Surround
   const named = flags.text('kubeconfig') || (environment.get('KUBECONFIG') ?? '')
   const usual = `${environment.get('HOME') ?? ''}/.kube/config`
   const paths = named === '' ? [usual] : named.split(':')
-  const told = (name: string): string =>
+  const textOf = (name: string): string =>
     flags.text(name === 'context' ? 'kube-context' : '') || (name === 'context' ? flags.text('context') : '')
   const access = yield* accessBy(
     paths.map((path) => joinPath(directory, path)),
-    told,
+    textOf,
   )
   yield* speakAs(access.headers)
   return flags.text('namespace') || (environment.get('HELM_NAMESPACE') ?? access.namespace)

@@ -7,9 +7,9 @@ import { runJq } from './runtime.ts'
 // cache: code, which is the same whenever it comes.
 let compiled: WebAssembly.Module | null = null
 
-export const hasJqArrived = (): boolean => compiled !== null
+export const isJqLoaded = (): boolean => compiled !== null
 
-export const jqArrives = (module: WebAssembly.Module): void => {
+export const setJqModule = (module: WebAssembly.Module): void => {
   compiled = module
 }
 

@@ -22,10 +22,10 @@ export interface JqResult {
 }
 
 /** Rounds of all loops together: some seconds of work. */
-const MOST_ROUNDS = 200_000_000
+const MAX_ROUNDS = 200_000_000
 /** The cost of a piece of output. It is work outside of the loops. */
 const ROUNDS_PER_WRITE = 500
-const MOST_MEMORY = 512 * 1024 * 1024
+const MAX_MEMORY = 512 * 1024 * 1024
 const PAGE = 65_536
 
 /** The numbers of errors, as WASI has them. */
@@ -81,7 +81,7 @@ class Surroundings {
   run(module: WebAssembly.Module): JqResult {
     const instance = instanceOf(new WebAssembly.Instance(module, { a: this.functions() }).exports)
     this.instance = instance
-    this.supply.value = MOST_ROUNDS
+    this.supply.value = MAX_ROUNDS
     let exitCode = 0
     let problem = ''
     try {
@@ -175,7 +175,7 @@ class Surroundings {
 
   private grow(size: number): number {
     const { memory } = this
-    if (size > MOST_MEMORY) return 0
+    if (size > MAX_MEMORY) return 0
     memory.grow(Math.ceil((size - memory.buffer.byteLength) / PAGE))
     return 1
   }

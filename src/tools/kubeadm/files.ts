@@ -15,7 +15,7 @@ export const KUBERNETES = '/etc/kubernetes'
 export const MANIFESTS = `${KUBERNETES}/manifests`
 export const ADMIN_CONF = `${KUBERNETES}/admin.conf`
 export const KUBELET_CONF = `${KUBERNETES}/kubelet.conf`
-const MOST_SECONDS = 240
+const MAX_SECONDS = 240
 
 /** Ends kubeadm with the message that follows a failed phase. */
 export const phaseFailure = (phase: string, message: string): CommandFailure =>
@@ -75,7 +75,7 @@ export function* startKubelet(): Task<void> {
 
 /** Asks once a second. Returns false after four minutes. */
 export function* until(isSo: () => Task<boolean>): Task<boolean> {
-  for (let tries = 0; tries < MOST_SECONDS; tries++) {
+  for (let attempts = 0; attempts < MAX_SECONDS; attempts++) {
     if (yield* isSo()) return true
     yield* sleep(seconds(1))
   }

@@ -61,12 +61,12 @@ const images: Command = function* ({ args, streams }, release) {
 const version: Command = function* ({ args, streams }, release) {
   const [, minor = ''] = release.split('.')
   const format = /(?:-o|--output)[= ]?(\w+)/.exec(args.join(' '))?.[1]
-  const told = { major: '1', minor, gitVersion: release, gitTreeState: 'clean', platform: 'linux/amd64' }
+  const version = { major: '1', minor, gitVersion: release, gitTreeState: 'clean', platform: 'linux/amd64' }
   yield* streams.stdout.write(
     format === 'short'
       ? `${release}\n`
       : format === 'json'
-        ? `${JSON.stringify({ clientVersion: told }, null, 2)}\n`
+        ? `${JSON.stringify({ clientVersion: version }, null, 2)}\n`
         : `kubeadm version: &version.Info{Major:"1", Minor:"${minor}", GitVersion:"${release}", GitTreeState:"clean", Platform:"linux/amd64"}\n`,
   )
   return 0

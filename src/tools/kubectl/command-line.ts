@@ -13,7 +13,7 @@ import { CommandFailure, failure, usageError } from '../shared/failure.ts'
 import type { FlagSpec, Flags } from '../shared/flags.ts'
 import { firstWord, GLOBAL_FLAGS, parseFlags } from '../shared/flags.ts'
 import { alignTabs, DESCRIBE_TABS } from '../shared/print/tab-writer.ts'
-import type { Command, LaterParts } from './command.ts'
+import type { Command, LazyParts } from './command.ts'
 import { commandsFor, NAMES } from './commands/lazy.ts'
 import { accessBy } from './kubeconfig.ts'
 import type { Files } from './manifests/files.ts'
@@ -22,7 +22,7 @@ export interface KubectlLine {
   /** The words after `kubectl`. */
   readonly words: readonly string[]
   readonly files: Files
-  readonly later: LaterParts
+  readonly lazy: LazyParts
   readonly directory: string
   readonly stdin: string | null
   /** The kubeconfig files for a line that names none. */
@@ -40,7 +40,7 @@ const NOT_HERE: Readonly<Record<string, string>> = {
 /** Returns the exit code. */
 export function* runKubectl(line: KubectlLine): Task<number> {
   try {
-    yield* tellingWarnings(runWords(line))
+    yield* printWarnings(runWords(line))
     return 0
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
@@ -50,14 +50,14 @@ export function* runKubectl(line: KubectlLine): Task<number> {
 }
 
 /** Runs a command, and prints each warning of the server once. */
-function* tellingWarnings(task: Task<void>): Task<void> {
-  const told = new Set<string>()
+function* printWarnings(task: Task<void>): Task<void> {
+  const reported = new Set<string>()
   for (let next = task.next(); next.done !== true; ) {
     const answer = yield next.value
     if (next.value.effect === 'request')
       for (const warning of (answer as ApiResult<unknown>).warnings ?? []) {
-        if (told.has(warning)) continue
-        told.add(warning)
+        if (reported.has(warning)) continue
+        reported.add(warning)
         yield* printError(`Warning: ${warning}\n`)
       }
     next = task.next(answer)
@@ -76,7 +76,7 @@ function* runWords(line: KubectlLine): Task<void> {
   if (verb === undefined) parseFlags('kubectl', words, [])
   const commands = commandsFor(yield* loadedCode(), words)
   if (verb === undefined || verb === 'help') {
-    yield* help(commands, verb === 'help' ? rest : [], line.later)
+    yield* help(commands, verb === 'help' ? rest : [], line.lazy)
     return
   }
   const command = findCommand(commands, verb)
@@ -121,14 +121,14 @@ function* runCommand(
   }
   const { args, flags, rest, written } = parseFlags(full, words, command.flags)
   if (flags.bool('help')) {
-    yield* print(commandHelp(command, full, line.later))
+    yield* print(commandHelp(command, full, line.lazy))
     return
   }
   if (command.run === undefined) {
     if (args.length > 0) throw usageError(full, `unknown command "${args.join(' ')}"`)
-    throw new CommandFailure(commandHelp(command, full, line.later))
+    throw new CommandFailure(commandHelp(command, full, line.lazy))
   }
-  const { files, later, directory, stdin, editor } = line
+  const { files, lazy, directory, stdin, editor } = line
   const named = flags.text('kubeconfig')
   const configFiles = named === '' ? line.configFiles : [joinPath(directory, named)]
   const namespace = path === 'kubectl config' ? '' : yield* connect(configFiles, command, flags)
@@ -141,7 +141,7 @@ function* runCommand(
     flags,
     rest,
     files,
-    later,
+    lazy,
     directory,
     stdin,
     editor,
@@ -154,8 +154,8 @@ function* runCommand(
 
 /** `--request-timeout` in microseconds; a number without a unit means seconds. 0: the usual time. */
 function requestTimeout(flags: Flags): number {
-  const told = flags.text('request-timeout')
-  return /^\d+$/.test(told) ? Number(told) * 1_000_000 : (parseDuration(told) ?? 0)
+  const timeout = flags.text('request-timeout')
+  return /^\d+$/.test(timeout) ? Number(timeout) * 1_000_000 : (parseDuration(timeout) ?? 0)
 }
 
 /** Each request of the task gets this time at most. */
@@ -187,7 +187,7 @@ function* connect(configFiles: readonly string[], command: Command, flags: Flags
   return flags.text('namespace') || access.namespace
 }
 
-function* help(all: readonly Command[], words: readonly string[], later: LaterParts): Task<void> {
+function* help(all: readonly Command[], words: readonly string[], lazy: LazyParts): Task<void> {
   let commands = all
   let command: Command | undefined
   let path = 'kubectl'
@@ -197,7 +197,7 @@ function* help(all: readonly Command[], words: readonly string[], later: LaterPa
     commands = command.subcommands ?? []
     path = `${path} ${command.name}`
   }
-  yield* print(command === undefined ? generalHelp(all) : commandHelp(command, path, later))
+  yield* print(command === undefined ? generalHelp(all) : commandHelp(command, path, lazy))
 }
 
 function generalHelp(commands: readonly Command[]): string {
@@ -205,7 +205,7 @@ function generalHelp(commands: readonly Command[]): string {
   return `kubectl controls the Kubernetes cluster manager.\n\nCommands:\n${alignTabs(lines.join(''), DESCRIBE_TABS)}\nUsage:\n  kubectl [flags] [options]\n\nUse "kubectl <command> --help" for more information about a given command.\n`
 }
 
-function commandHelp(command: Command, path: string, { examplesText }: LaterParts): string {
+function commandHelp(command: Command, path: string, { examplesText }: LazyParts): string {
   const subcommands = (command.subcommands ?? []).map(({ name, summary }) => `  ${name}\t${summary}\n`)
   const flags = [...command.flags, ...GLOBAL_FLAGS].map(flagText)
   return [

@@ -6,7 +6,7 @@ import type { FlagSpec, Flags } from '../shared/flags.ts'
 import type { Files } from './manifests/files.ts'
 
 /** Parts of kubectl whose code is loaded after it. They are passed in from outside. */
-export interface LaterParts {
+export interface LazyParts {
   /** Builds the kustomization of a folder. */
   readonly buildFolder: (files: Files, folder: string) => readonly JsonObject[]
   /** Runs `kubectl describe`. */
@@ -33,7 +33,7 @@ export interface Invocation {
   /** The words after `--`. Null: the line has no `--`. */
   readonly rest: readonly string[] | null
   readonly files: Files
-  readonly later: LaterParts
+  readonly lazy: LazyParts
   /** The working directory. */
   readonly directory: string
   readonly stdin: string | null

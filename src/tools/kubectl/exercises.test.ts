@@ -121,14 +121,14 @@ describe('rules for traffic', () => {
   })
 
   test('a NetworkPolicy lets only those in whom it names', () => {
-    const visit = (labels: string): string =>
+    const request = (labels: string): string =>
       terminal.type(
         `kubectl run guest -i --rm --restart=Never --image=busybox --labels=${labels} -- wget -qO- -T 2 web:8080`,
       ).stdout
-    expect(visit('friend=no')).not.toContain('Welcome to nginx')
-    expect(visit('friend=yes')).toContain('Welcome to nginx')
+    expect(request('friend=no')).not.toContain('Welcome to nginx')
+    expect(request('friend=yes')).toContain('Welcome to nginx')
     terminal.type('kubectl delete netpol only-friends')
-    expect(visit('friend=no')).toContain('Welcome to nginx')
+    expect(request('friend=no')).toContain('Welcome to nginx')
   })
 })
 

@@ -91,22 +91,22 @@ export interface Access {
 /** A token that the server doesn't know. */
 const STRANGER = { authorization: 'Bearer unknown' }
 
-/** @param told returns the value of a flag about the connection; empty if it isn't set */
-export function* accessBy(paths: readonly string[], told: (flag: string) => string): Task<Access> {
+/** @param flagValue returns the value of a flag about the connection; empty if it isn't set */
+export function* accessBy(paths: readonly string[], flagValue: (flag: string) => string): Task<Access> {
   const config = yield* mergedConfig(paths)
-  const asked = told('context')
+  const asked = flagValue('context')
   const name = asked || currentContext(config)
   const context = entryOf(config, 'contexts', name)
   if (context === undefined && asked !== '') throw failure(`context "${asked}" does not exist`)
   if (context === undefined && name !== '')
     throw failure(`context was not found for specified context: ${name}`)
-  const cluster = told('cluster') || text(context, 'cluster')
-  const server = told('server') || text(entryOf(config, 'clusters', cluster), 'server')
+  const cluster = flagValue('cluster') || text(context, 'cluster')
+  const server = flagValue('server') || text(entryOf(config, 'clusters', cluster), 'server')
   if (server === '' && cluster !== '') throw failure(`cluster "${cluster}" does not exist`)
   const inside = server === '' ? yield* accessOfPod() : null
   if (inside !== null) return inside
   yield* reach(server)
-  const user = told('user') || text(context, 'user')
+  const user = flagValue('user') || text(context, 'user')
   const credentials = entryOf(config, 'users', user)
   if (credentials === undefined && user !== '') throw failure(`auth info "${user}" does not exist`)
   return {

@@ -93,8 +93,8 @@ test('wait gives up when its time is over', () => {
 
 test('without a server it says so', () => {
   const terminal = new Terminal(0)
-  const levers = [{ lever: 'crash', process: processId('kube-apiserver-1'), reason: 'test' }] as const
-  terminal.kernel.inject('crash', 'kube-apiserver-1', levers, [], null)
+  const primitives = [{ op: 'crash', process: processId('kube-apiserver-1'), reason: 'test' }] as const
+  terminal.kernel.inject('crash', 'kube-apiserver-1', primitives, [], null)
   expect(terminal.type('kubectl get pods').stderr).toMatch(
     /^The connection to the server \S+ was refused|^Unable to connect to the server: /,
   )

@@ -169,7 +169,7 @@ describe('limits of a namespace', () => {
     expect(terminal.type(`kubectl get pod ${name} ${SPENT}`).stdout).toBe(filled)
   })
 
-  test('defaults that do not fit to what is asked for are told of', () => {
+  test('defaults that do not fit to what is asked for are notified of', () => {
     set({ type: 'Container', default: { cpu: '500m' }, defaultRequest: { cpu: '500m' } })
     expect(create('conflict', { requests: { cpu: '700m' } }).stderr).toBe(
       'The Pod "conflict" is invalid: spec.containers[0].resources.requests: Invalid value: "700m": must be less than or equal to cpu limit of 500m\n',

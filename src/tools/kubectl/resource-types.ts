@@ -4,7 +4,7 @@
 import type { KubeObject } from '../../cluster/api/objects.ts'
 import { parseGroupVersion } from '../../cluster/api/objects.ts'
 import type { ResourceRef } from '../../cluster/api/resources.ts'
-import { FORMER_KINDS, FURTHER_KINDS, KINDS, VIEWS } from '../../cluster/apiserver/kinds/index.ts'
+import { EXTRA_KINDS, FORMER_KINDS, KINDS, VIEWS } from '../../cluster/apiserver/kinds/index.ts'
 import { api } from '../../cluster/client/index.ts'
 import type { Task } from '../../kernel/task.ts'
 import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
@@ -20,7 +20,7 @@ export interface ResourceType extends ResourceRef<KubeObject> {
 }
 
 /** Plain copies, because requests contain a type, and the requests of a running command are saved. */
-const CACHED: readonly ResourceType[] = [...KINDS.all, ...FURTHER_KINDS, ...VIEWS].map(
+const CACHED: readonly ResourceType[] = [...KINDS.all, ...EXTRA_KINDS, ...VIEWS].map(
   ({ ref, singular, shortNames, categories }) => ({ ...ref, singular, shortNames, categories }),
 )
 

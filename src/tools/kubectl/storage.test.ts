@@ -55,15 +55,15 @@ function begin(nodes = 2) {
       .trimEnd()
       .split('\n')
       .map((line) => line.trim().replace(/ +/g, ' '))
-  const told = (name: string): string =>
+  const textOf = (name: string): string =>
     type(`get events --field-selector involvedObject.name=${name} -o custom-columns=R:.reason,M:.message`)
-  return { terminal, type, apply, cells, told, wait: (seconds: number) => terminal.run(seconds) }
+  return { terminal, type, apply, cells, textOf, wait: (seconds: number) => terminal.run(seconds) }
 }
 
 const PHASE = '.status.phase'
 
 test('what a volume says of itself while claims come and go', () => {
-  const { type, apply, cells, told, wait } = begin()
+  const { type, apply, cells, textOf, wait } = begin()
   apply(
     volume('kept', 'storageClassName: manual\n  hostPath: { path: /mnt/kept }'),
     claim('data', 'storageClassName: manual'),
@@ -77,7 +77,7 @@ test('what a volume says of itself while claims come and go', () => {
   apply(claim('next', 'storageClassName: manual'))
   wait(20)
   expect(cells('pvc', PHASE)).toEqual(['Pending'])
-  expect(told('next')).toMatch(/ProvisioningFailed +storageclass.storage.k8s.io "manual" not found/)
+  expect(textOf('next')).toMatch(/ProvisioningFailed +storageclass.storage.k8s.io "manual" not found/)
   type(`patch pv kept --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'`)
   wait(20)
   expect(cells('pv,pvc', PHASE)).toEqual(['Bound', 'Bound'])
@@ -86,22 +86,22 @@ test('what a volume says of itself while claims come and go', () => {
   type(`patch pv kept --type=merge -p '{"metadata":{"finalizers":null}}'`)
   wait(5)
   expect(cells('pvc', PHASE)).toEqual(['Lost'])
-  expect(told('next')).toContain('ClaimLost')
+  expect(textOf('next')).toContain('ClaimLost')
 })
 
 test('nobody deletes a directory of a node but who made it', () => {
-  const { type, apply, cells, told, wait } = begin()
+  const { type, apply, cells, textOf, wait } = begin()
   const deleted = 'storageClassName: manual\n  persistentVolumeReclaimPolicy: Delete\n  hostPath:'
   apply(volume('mine', `${deleted} { path: /mnt/mine }`), claim('data', 'storageClassName: manual'))
   wait(1)
   type('delete pvc data')
   wait(1)
   expect(cells('pv', PHASE)).toEqual(['Failed'])
-  expect(told('mine')).toContain('host_path deleter only supports /tmp/.+ but received provided /mnt/mine')
+  expect(textOf('mine')).toContain('host_path deleter only supports /tmp/.+ but received provided /mnt/mine')
 })
 
 test('a volume that is recycled is empty when the next claim gets it', () => {
-  const { terminal, type, apply, cells, told, wait } = begin(1)
+  const { terminal, type, apply, cells, textOf, wait } = begin(1)
   apply(
     volume(
       'shared',
@@ -115,7 +115,7 @@ test('a volume that is recycled is empty when the next claim gets it', () => {
   type('delete pvc data')
   wait(20)
   expect(cells('pv', PHASE)).toEqual(['Available'])
-  expect(told('shared')).toContain('Volume recycled')
+  expect(textOf('shared')).toContain('Volume recycled')
   expect(terminal.type('kubectl get pods').stdout).not.toContain('recycler-for')
   apply(
     claim('next', 'storageClassName: manual'),
@@ -129,7 +129,7 @@ test.each([
   ['a volume that is too small', 'resources: { requests: { storage: 9Gi } }', 'requested PV is too small'],
   ['a volume of another class', 'storageClassName: slow', 'storageClassName does not match'],
 ])('a claim asks for %s', (_why, spec, why) => {
-  const { apply, cells, told, wait } = begin()
+  const { apply, cells, textOf, wait } = begin()
   const lines = `volumeName: disk\n  ${spec}\n`
   const own = spec.startsWith('storage') ? lines : `storageClassName: manual\n  ${lines}`
   apply(
@@ -138,7 +138,7 @@ test.each([
   )
   wait(1)
   expect(cells('pvc', PHASE)).toEqual(['Pending'])
-  expect(told('data')).toContain(`VolumeMismatch   Cannot bind to requested volume "disk": ${why}`)
+  expect(textOf('data')).toContain(`VolumeMismatch   Cannot bind to requested volume "disk": ${why}`)
 })
 
 test('a Pod follows its volume to the node, and finds what the one before it has written', () => {

@@ -11,7 +11,7 @@ import { json, text } from '../shared/fields.ts'
 import type { Target } from './objects.ts'
 
 /** Examines the current object, or null if it was deleted. Returns true to stop waiting. */
-export type Judge = (object: JsonObject | null) => boolean | Task<boolean>
+export type Condition = (object: JsonObject | null) => boolean | Task<boolean>
 
 const RETRY_MICROS = 1_000_000
 
@@ -22,13 +22,13 @@ export function* deadlineOf(timeout: string, missing: string): Task<number | nul
 }
 
 /** Returns false if the deadline passes first. Throws if the object can't be read. */
-export function* waitFor(target: Target, judge: Judge, deadline: number | null): Task<boolean> {
+export function* waitFor(target: Target, condition: Condition, deadline: number | null): Task<boolean> {
   const { type, namespace, name } = target
   for (;;) {
     const found = yield* api.get(type, namespace, name)
     if (!found.ok && found.status.reason !== 'NotFound') throw apiFailure(found.status)
     const object = found.ok ? json(found.object) : null
-    if (yield* verdictOf(judge(object))) return true
+    if (yield* verdictOf(condition(object))) return true
     const resourceVersion = text(object ?? {}, 'metadata', 'resourceVersion')
     const query = {
       fieldSelector: `metadata.name=${name}`,
@@ -36,7 +36,7 @@ export function* waitFor(target: Target, judge: Judge, deadline: number | null):
     }
     const opened = yield* openWatch(resourcePath(type, namespace), query)
     if (!opened.ok) throw apiFailure(opened.status)
-    const verdict = yield* follow(opened.object, judge, deadline)
+    const verdict = yield* follow(opened.object, condition, deadline)
     yield* closeWatch(opened.object)
     if (verdict !== 'ended') return verdict === 'done'
     yield* sleep(RETRY_MICROS)
@@ -47,20 +47,24 @@ function* verdictOf(verdict: boolean | Task<boolean>): Task<boolean> {
   return typeof verdict === 'boolean' ? verdict : yield* verdict
 }
 
-function* follow(watch: number, judge: Judge, deadline: number | null): Task<'done' | 'deadline' | 'ended'> {
+function* follow(
+  watch: number,
+  condition: Condition,
+  deadline: number | null,
+): Task<'done' | 'deadline' | 'ended'> {
   for (;;) {
     const event = yield* nextEvent(watch, deadline)
     if (event.type === 'DEADLINE') return 'deadline'
     if (event.type === 'END' || event.type === 'ERROR') return 'ended'
     if (event.type === 'BOOKMARK') continue
     const object = event.type === 'DELETED' ? null : json(event.object)
-    if (yield* verdictOf(judge(object))) return 'done'
+    if (yield* verdictOf(condition(object))) return 'done'
   }
 }
 
 /** True if the object with this uid is gone, even if a new one has the same name. */
 export const isGone =
-  (uid: string): Judge =>
+  (uid: string): Condition =>
   (object) =>
     object === null || (uid !== '' && text(object, 'metadata', 'uid') !== uid)
 

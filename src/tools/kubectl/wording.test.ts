@@ -255,7 +255,7 @@ describe('with a Deployment', () => {
     )
   })
 
-  test('what is there is changed, and what is not is told in the end', () => {
+  test('what is there is changed, and what is not is reported in the end', () => {
     expect(terminal.type('kubectl scale deploy nope web --replicas=1')).toEqual({
       ...failed('Error from server (NotFound): deployments.apps "nope" not found\n'),
       stdout: 'deployment.apps/web scaled\n',

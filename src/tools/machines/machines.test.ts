@@ -114,11 +114,11 @@ test('a node without its kubelet is NotReady until somebody starts it again', ()
   expect(statusOf('node-1', own)).toBe('Ready')
 })
 
-test('a kubelet that a fault keeps down is mended by hand', () => {
+test('a kubelet that a fault keeps down is fixed by hand', () => {
   const own = new Terminal(1)
   const kubelet = 'node-1/kubelet' as never
-  const levers = [{ lever: 'crash', process: kubelet, reason: 'killed' }] as const
-  own.kernel.inject('process-down', kubelet, levers, [{ lever: 'start', process: kubelet }], null)
+  const primitives = [{ op: 'crash', process: kubelet, reason: 'killed' }] as const
+  own.kernel.inject('process-down', kubelet, primitives, [{ op: 'start', process: kubelet }], null)
   own.run(60)
   expect(said('ssh node-1 "systemctl is-active kubelet; systemctl restart kubelet"', own)).toBe('inactive\n')
   own.run(15)
@@ -170,8 +170,8 @@ test('a machine that is rebooted comes back, and its Pods go on', () => {
 test('a machine without power cannot be reached, and a shell there ends', () => {
   const own = new Terminal(2)
   said('ssh node-1', own)
-  const levers = [{ lever: 'power-off', host: hostName('node-1') }] as const
-  own.kernel.inject('host-down', 'node-1', levers, [{ lever: 'power-on', host: hostName('node-1') }], null)
+  const primitives = [{ op: 'power-off', host: hostName('node-1') }] as const
+  own.kernel.inject('host-down', 'node-1', primitives, [{ op: 'power-on', host: hostName('node-1') }], null)
   expect(said('pwd', own)).toBe('client_loop: send disconnect: Broken pipe\n')
   expect(said('ssh node-1', own)).toBe('ssh: connect to host node-1 port 22: No route to host\n')
 })
@@ -183,8 +183,8 @@ test('a service that is disabled does not begin when the machine boots', () => {
   const fault = own.kernel.inject(
     'host-down',
     host,
-    [{ lever: 'power-off', host }],
-    [{ lever: 'power-on', host }],
+    [{ op: 'power-off', host }],
+    [{ op: 'power-on', host }],
     null,
   )
   own.run(5)

@@ -29,7 +29,7 @@ test('a manifest on a node becomes a Pod, which comes back when it is deleted, a
   expect(pods()).toBe('No resources found in default namespace.\n')
 })
 
-test('the directory is the one that the kubelet is told of, and a wrong manifest is named in its journal', () => {
+test('the directory is the one that the kubelet is notified of, and a wrong manifest is named in its journal', () => {
   on('ssh node-1')
   on(
     'mkdir /etc/pods; sed -i s,/etc/kubernetes/manifests,/etc/pods, /var/lib/kubelet/config.yaml; systemctl restart kubelet',

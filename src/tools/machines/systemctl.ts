@@ -55,7 +55,11 @@ const systemctl: LongProgram = function* (run) {
       worst,
       unit === undefined
         ? yield* unknownUnit(run, verb, nameOf(written))
-        : yield* act(run, verb, unit, { hostname, isNow: options.has('N'), isOwn: !known.includes(unit) }),
+        : yield* runVerb(run, verb, unit, {
+            hostname,
+            isNow: options.has('N'),
+            isOwn: !known.includes(unit),
+          }),
     )
   }
   return worst
@@ -84,7 +88,12 @@ interface Circumstances {
   readonly isOwn: boolean
 }
 
-function* act(run: Run, verb: string, unit: Unit, { hostname, isNow, isOwn }: Circumstances): Task<number> {
+function* runVerb(
+  run: Run,
+  verb: string,
+  unit: Unit,
+  { hostname, isNow, isOwn }: Circumstances,
+): Task<number> {
   const { streams } = run
   const { name, state, isEnabled } = unit
   const isRunning = state === 'running'
@@ -113,7 +122,7 @@ function* act(run: Run, verb: string, unit: Unit, { hostname, isNow, isOwn }: Ci
     const { said, exitCode } = yield* manageOwn(unit, verb)
     yield* streams.stderr.write(said)
     if (!isNow || (verb !== 'enable' && verb !== 'disable')) return exitCode
-    return yield* act(run, verb === 'enable' ? 'start' : 'stop', unit, { hostname, isNow, isOwn })
+    return yield* runVerb(run, verb === 'enable' ? 'start' : 'stop', unit, { hostname, isNow, isOwn })
   }
   yield* answerOf(HERE, { method: 'Manage', unit: name, order: verb })
   if (verb !== 'enable' && verb !== 'disable') return 0

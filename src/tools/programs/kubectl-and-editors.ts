@@ -13,7 +13,7 @@ import { OpenInput } from '../../linux/shell/streams.ts'
 import type { System } from '../../linux/shell/system.ts'
 import { step } from '../../linux/shell/system.ts'
 import { quotedIfNeeded } from '../../linux/shell/words/quoting.ts'
-import type { LaterParts } from '../kubectl/command.ts'
+import type { LazyParts } from '../kubectl/command.ts'
 import { isCommand, runKubectl } from '../kubectl/command-line.ts'
 import type { Files } from '../kubectl/manifests/files.ts'
 import { editText } from '../shared/effects.ts'
@@ -66,7 +66,7 @@ const readsInput = (words: readonly string[]): boolean =>
   ownWords(words).some((word) => /^(?:-|.*=-|-f-|--stdin|-[a-z]*i[a-z]*)$/.test(word))
 
 /** kubectl's commands use these only when they need them, so a plain `get` runs before the tools are loaded. */
-const kubectlParts = (code: LazyCode): LaterParts => ({
+const kubectlParts = (code: LazyCode): LazyParts => ({
   buildFolder: (files, folder) => code.get(LAZY_TOOLS).kubectl.buildFolder(files, folder),
   configRun: (subcommand) => code.get(LAZY_TOOLS).kubectl.configRun(subcommand),
   debug: (invocation) => code.get(LAZY_TOOLS).kubectl.debug(invocation),
@@ -103,7 +103,8 @@ const isInstalled = (program: string, path = ''): Task<boolean> =>
 export const kubectl: LongProgram = function* (run) {
   const { args, streams, directory, environment } = run
   const elsewhere = atEtcd(args)
-  if (elsewhere !== null && (yield* clusterProfile()).etcdPodActsOnMachine) return yield* run.run(elsewhere)
+  if (elsewhere !== null && (yield* clusterProfile()).etcdPodActionsOnMachine)
+    return yield* run.run(elsewhere)
   const [verb = '', ...rest] = args
   const plugin = `kubectl-${verb.replaceAll('-', '_')}`
   if (/^\w/.test(verb) && !isCommand(verb) && (yield* isInstalled(plugin, environment.get('PATH'))))
@@ -125,7 +126,7 @@ export const kubectl: LongProgram = function* (run) {
     runKubectl({
       words: args,
       files,
-      later: kubectlParts(yield* loadedCode()),
+      lazy: kubectlParts(yield* loadedCode()),
       directory,
       stdin: text,
       configFiles,

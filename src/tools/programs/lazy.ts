@@ -7,7 +7,7 @@ import type { Task } from '../../kernel/task.ts'
 import { lazyPrograms } from '../../linux/shell/lazy-programs.ts'
 import type { LongProgram, Program, Programs } from '../../linux/shell/program.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
-import type { LaterParts } from '../kubectl/command.ts'
+import type { LazyParts } from '../kubectl/command.ts'
 import { commandsIn } from '../shared/first-command.ts'
 
 const QUICK = ['jq', 'openssl', 'ssh-keygen', 'yq'] as const
@@ -21,7 +21,7 @@ export interface Tools {
    * @param lost makes the result if the connection breaks, from the exit code
    */
   runOn<R>(machine: string, run: (programs: Programs) => Task<R>, lost: (exitCode: number) => R): Task<R>
-  readonly kubectl: LaterParts
+  readonly kubectl: LazyParts
   /** A web page. Null: the network can't reach it. Undefined: the page doesn't exist. */
   exampleAt(address: string): string | undefined | null
 }

@@ -35,8 +35,8 @@ const clusterTool: LongProgram = function* (run) {
     return yield* enterNode(run, at < 0 ? 'node-1' : (args[at + 1] ?? ''), words, EQUIPMENT)
   }
   if (name === 'minikube' && args.join(' ') === 'addons enable ingress') {
-    const told = `echo "* The 'ingress' addon is enabled"`
-    const script = `kubectl apply -f - > /dev/null <<'END' && ${told}\n${yield* ingressAddon()}\nEND\n`
+    const text = `echo "* The 'ingress' addon is enabled"`
+    const script = `kubectl apply -f - > /dev/null <<'END' && ${text}\n${yield* ingressAddon()}\nEND\n`
     return yield* run.run(['sh', '-c', script])
   }
   return yield* printedTo(streams, localCluster([name, ...args]))

@@ -57,10 +57,10 @@ export function allOf(failures: readonly CommandFailure[]): CommandFailure {
 export function apiFailure(status: FailureStatus, doing = ''): CommandFailure {
   const message = status.message ?? 'unknown'
   const text = doing === '' ? message : `${doing}: ${message}`
-  const told = apiErrorText(status, text)
+  const description = apiErrorText(status, text)
   // In a list of several errors, an invalid object has a single line.
-  const among = status.reason === 'Invalid' ? serverText(status, text) : told
-  return new CommandFailure(`${told}\n`, 1, `${among}\n`)
+  const among = status.reason === 'Invalid' ? serverText(status, text) : description
+  return new CommandFailure(`${description}\n`, 1, `${among}\n`)
 }
 
 export interface Selectors {

@@ -228,12 +228,12 @@ export const scpWith = (installedOn: Equipment['installedOn']): LongProgram =>
   function* (run) {
     const options = readOptions(run.args, '346ABCpqrTvc:F:i:J:l:o:P:S:')
     const to = options.rest.at(-1) ?? ''
-    const at = function* <R>(written: string, act: (path: string) => Task<R>): Task<R | number> {
+    const at = function* <R>(written: string, action: (path: string) => Task<R>): Task<R | number> {
       const [, host, path = written] = /^(?:[^@/:]*@)?([^/:]+):(.*)$/.exec(written) ?? []
-      if (host === undefined) return yield* act(joinPath(run.directory, path))
+      if (host === undefined) return yield* action(joinPath(run.directory, path))
       const machine = yield* reach(run, host)
       if (typeof machine === 'number') return machine
-      return yield* onMachine(machine, installedOn, act(joinPath('/root', path)))
+      return yield* onMachine(machine, installedOn, action(joinPath('/root', path)))
     }
     for (const from of options.rest.slice(0, -1)) {
       const read = yield* at(from, (path) => copiedFrom(path, options.has('r')))

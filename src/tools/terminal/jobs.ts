@@ -26,7 +26,7 @@ export interface WaitOverMessage {
   readonly waiting: Waiting
 }
 
-const MOST_ENDED = 100
+const MAX_ENDED = 100
 /** The answer to `program-wait` after its time limit. */
 const TOO_LATE = -1
 const UNKNOWN = 127
@@ -102,7 +102,7 @@ export function jobEnded(
   exitCode: number,
   resolve: Resolve,
 ): void {
-  jobs.ended = [...jobs.ended, [pid, exitCode] as const].slice(-MOST_ENDED)
+  jobs.ended = [...jobs.ended, [pid, exitCode] as const].slice(-MAX_ENDED)
   const heard = jobs.waiting.filter((one) => isOver(one, tasks))
   jobs.waiting = jobs.waiting.filter((one) => !heard.includes(one))
   for (const one of heard) resolve(one.token, codeOf(jobs, one.pid))

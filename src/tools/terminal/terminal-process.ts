@@ -6,7 +6,7 @@ import { ASK_PROFILE } from '../../cluster/api/profile.ts'
 import { Client } from '../../cluster/client/index.ts'
 import { askFromOutside, asking, heard, isAnswer } from '../../cluster/network/asking.ts'
 import type { TrafficRequest } from '../../cluster/network/traffic.ts'
-import { isForVisitors } from '../../cluster/network/visitors.ts'
+import { isForRequestStreams } from '../../cluster/network/visitors.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import type { Context, Delivery, Message, ProcessDefinition } from '../../kernel/process.ts'
 import { processId } from '../../kernel/process.ts'
@@ -42,7 +42,7 @@ import {
   openStream,
   sendInput,
 } from './connections/streams.ts'
-import { visitorsCall } from './connections/visitors-call.ts'
+import { externalClientCall } from './connections/visitors-call.ts'
 import { closeWatch, closeWatchesOf, handleWatch, nextEvent, openWatch } from './connections/watches.ts'
 import { hearInput, waitForLine, waitForText } from './inputs.ts'
 import type { WaitOverMessage } from './jobs.ts'
@@ -210,7 +210,7 @@ function perform(
 }
 
 /** The most commands that may run at once. */
-const MOST_BESIDE = 20
+const MAX_BESIDE = 20
 
 /** Tells waiting commands that a job has ended. */
 function noteEnd(
@@ -237,7 +237,7 @@ function beginBeside(
   context: Context,
   machine?: string,
 ): number {
-  if (Object.keys(state.commands).length >= MOST_BESIDE) return 0
+  if (Object.keys(state.commands).length >= MAX_BESIDE) return 0
   const id = state.tasks.nextId
   state.commands[id] = commandOf(state, parent)
   const line = lineOfJob(process, state.tasks, parent, context.clock)
@@ -449,7 +449,7 @@ function handle(parts: Parts, state: TerminalState, delivery: Delivery, context:
   else if (message.type === 'traffic-request')
     callProgram(state, delivery as Delivery<Message & TrafficRequest>, context)
   else if (isAnswer(delivery)) answered(parts, state, delivery, context)
-  else if (isForVisitors(delivery)) visitorsCall(state, delivery, context)
+  else if (isForRequestStreams(delivery)) externalClientCall(state, delivery, context)
   else if (!isForCommand(parts, state, delivery, context)) client.handle(state, delivery, context)
 }
 
@@ -479,7 +479,7 @@ export function terminalProcess(runLine: RunLine): ProcessDefinition<TerminalSta
     kind: 'kubectl',
     pings: ['kube-apiserver'],
     init: (_id, { apiserver, user, profile }, { now }) => ({
-      client: parts.client.init(apiserver, user, { userAgent: USER_AGENT, dialsAnew: true }),
+      client: parts.client.init(apiserver, user, { userAgent: USER_AGENT, redials: true }),
       tasks: taskTable(),
       commands: {},
       speaking: {},

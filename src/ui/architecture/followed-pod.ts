@@ -12,7 +12,7 @@ export const useChosenPod = create<{ readonly pod: string | null }>(() => ({ pod
 /** The creation to show. A lesson about something else shows no numbers that it hasn't explained. */
 export function creationOf({ lesson, scenario, architecture }: View): CreationView | null {
   const isOtherLesson =
-    lesson !== null && scenario?.teachesSteps !== true && (!lesson.away || lesson.challenge !== null)
+    lesson !== null && scenario?.teachesCreationSteps !== true && (!lesson.away || lesson.challenge !== null)
   return isOtherLesson ? null : (architecture?.creation ?? null)
 }
 

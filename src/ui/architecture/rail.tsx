@@ -18,10 +18,10 @@ const ROWS: readonly Round[] = ['owner', 'workload', 'pod', 'binding', 'node']
 /** In the lesson, a number leads to its words. Elsewhere it leads to its moment. */
 export function jumpTo(step: StepId | '0'): void {
   const view = useView.getState()
-  const beat = view.scenario?.beats.findIndex(({ milestones }) => milestones.includes(step)) ?? -1
+  const lessonStep = view.scenario?.steps.findIndex(({ milestones }) => milestones.includes(step)) ?? -1
   select(null)
   endLookBack()
-  if (followed(view) !== null) request('beat', beat + 1)
+  if (followed(view) !== null) request('goToStep', lessonStep + 1)
   else if (step !== '0') request('seek', { step })
   else {
     request('pause')
@@ -31,7 +31,7 @@ export function jumpTo(step: StepId | '0'): void {
 
 /** True while step 0 is shown, in the lesson or by a look back. */
 export function useIsAtStepZero(): boolean {
-  const isTaught = useView((view) => view.scenario?.beats[(followed(view)?.beat ?? 0) - 1]?.id === '0')
+  const isTaught = useView((view) => view.scenario?.steps[(followed(view)?.step ?? 0) - 1]?.id === '0')
   return useLookBack(({ since }) => since !== null) || isTaught
 }
 
@@ -66,7 +66,7 @@ export function Rail() {
         <button
           type="button"
           className="rail-zero"
-          data-beat-mark
+          data-step-mark
           aria-current={isZero ? 'step' : undefined}
           onClick={() => jumpTo('0')}
         >
@@ -98,7 +98,7 @@ export function Rail() {
               <button
                 type="button"
                 key={id}
-                data-beat-mark
+                data-step-mark
                 aria-label={stepName(id, texts)}
                 aria-current={id === present ? 'step' : undefined}
                 disabled={!isTaught && !isReachable(creation, id)}

@@ -52,7 +52,7 @@ function upcoming(creation: CreationView, { processes }: StageView): Placed | nu
 /** True if a question is open or comes next. The waiting number could give its answer away. */
 function isGuessing(view: View): boolean {
   const lesson = followed(view)
-  const milestones = view.scenario?.beats[(lesson?.beat ?? 0) - 1]?.milestones ?? []
+  const milestones = view.scenario?.steps[(lesson?.step ?? 0) - 1]?.milestones ?? []
   return (
     view.scenario?.chapters.some(({ questions }) =>
       questions.some(({ after }) => milestones.includes(after)),
@@ -68,7 +68,7 @@ function marksOf(view: View): readonly Placed[] {
 }
 
 /** The step whose number stands inside this component. */
-export function useActMark(process: string): StepId | null {
+export function useActionMark(process: string): StepId | null {
   const isLooking = useLookBack(({ since }) => since !== null)
   const id = useView(
     (view) =>

@@ -53,7 +53,8 @@ const machinesOf = rememberLast((hosts: StageView['hosts'], processes: StageView
 function subjectOf(view: View): Scene['subject'] {
   const lesson = followed(view)
   if (isDeciding(creationOf(view))) return 'scheduler'
-  const isTaught = lesson !== null && view.scenario?.teachesSteps !== true && lesson.look.includes('etcd')
+  const isTaught =
+    lesson !== null && view.scenario?.teachesCreationSteps !== true && lesson.look.includes('etcd')
   return isTaught ? 'etcd' : null
 }
 

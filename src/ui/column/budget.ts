@@ -3,7 +3,7 @@
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { LogLine, Problem } from '../../session/protocol/views.ts'
-import { foldLog } from './log-rows.ts'
+import { collapseLog } from './log-rows.ts'
 import type { TreeNode } from './trees.ts'
 import { isCrowded, layOutTrees } from './trees.ts'
 
@@ -35,9 +35,9 @@ const treeWords = ({
   sum(children.map(treeWords))
 
 function logWords(lines: readonly LogLine[], maxRows: number): number {
-  const { rows, earlier } = foldLog(lines, maxRows, new Set())
+  const { rows, earlier } = collapseLog(lines, maxRows, new Set())
   const link = earlier.some(({ action }) => action !== null) ? 3 : 0
-  return link + sum(rows.map(({ line, folded }) => lineWords(line) + Math.min(1, folded)))
+  return link + sum(rows.map(({ line, collapsed }) => lineWords(line) + Math.min(1, collapsed)))
 }
 
 /** The number of lines that Next may show. */

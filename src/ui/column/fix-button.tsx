@@ -32,7 +32,7 @@ function FixButton({ fix, label }: { readonly fix: Fix; readonly label: string }
     <button
       type="button"
       className="column-button"
-      data-acts
+      data-action
       data-steady
       aria-label={withoutMarks(title.includes(label) ? title : `${label}: ${title}`)}
       title={'line' in fix.does ? fix.does.line : undefined}

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { actionAt, lineAt, SECOND } from '../testing/log-lines.ts'
-import { foldLog } from './log-rows.ts'
+import { collapseLog } from './log-rows.ts'
 
 /** `A` is an action and `.` another line. The answer has `A2` for "+2", and begins with the number of earlier lines. */
-function folded(log: string, maxRows: number, ...unfolded: readonly number[]): string {
+function collapsed(log: string, maxRows: number, ...expanded: readonly number[]): string {
   const lines = [...log].map((sign, second) => (sign === 'A' ? actionAt(second) : lineAt(second)))
-  const { rows, earlier } = foldLog(lines, maxRows, new Set(unfolded.map((second) => second * SECOND)))
-  const signs = rows.map(({ line, folded: count }) => (line.action === null ? '.' : `A${count || ''}`))
+  const { rows, earlier } = collapseLog(lines, maxRows, new Set(expanded.map((second) => second * SECOND)))
+  const signs = rows.map(({ line, collapsed: count }) => (line.action === null ? '.' : `A${count || ''}`))
   return `${earlier.length} ${signs.join('')}`
 }
 
@@ -21,9 +21,9 @@ test.each([
   ['actions alone take all rows', 'AAAAAA', 4, '2 AAAA'],
   ['lines without any action are cut, too', '......', 4, '2 ....'],
 ])('%s', (_, log, maxRows, expected) => {
-  expect(folded(log, maxRows)).toBe(expected)
+  expect(collapsed(log, maxRows)).toBe(expected)
 })
 
 test('a group that the reader opens takes no rows from the others', () => {
-  expect(folded('A...A..AA..', 7, 0)).toBe('0 A...A2AA..')
+  expect(collapsed('A...A..AA..', 7, 0)).toBe('0 A...A2AA..')
 })

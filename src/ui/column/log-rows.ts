@@ -6,10 +6,10 @@ import type { LogLine } from '../../session/protocol/views.ts'
 export interface LogRow {
   readonly line: LogLine
   /** The number of hidden lines after this action. */
-  readonly folded: number
+  readonly collapsed: number
 }
 
-export interface FoldedLog {
+export interface CollapsedLog {
   readonly rows: readonly LogRow[]
   /** The lines before the first row. */
   readonly earlier: readonly LogLine[]
@@ -25,13 +25,13 @@ function groupsOf(lines: readonly LogLine[]): readonly (readonly LogLine[])[] {
 
 /**
  * Actions get up to half of the rows, or more if no other line needs them. The newest other lines get the rest.
- * @param unfolded the `seq` of each action whose lines the reader has opened
+ * @param expanded the `seq` of each action whose lines the reader has opened
  */
-export function foldLog(
+export function collapseLog(
   lines: readonly LogLine[],
   maxRows: number,
-  unfolded: ReadonlySet<number>,
-): FoldedLog {
+  expanded: ReadonlySet<number>,
+): CollapsedLog {
   const all = groupsOf(lines)
   const isBare = (group: readonly LogLine[]): boolean => group.length === 1
   const bare = all.length - 1 - all.findLastIndex((group) => !isBare(group))
@@ -46,11 +46,14 @@ export function foldLog(
     const others = group.filter((line) => line !== action)
     // Only the newest lines are worth a part of a group.
     const fitting = others.length <= room || isNewest ? Math.min(room, others.length) : 0
-    const count = action !== undefined && unfolded.has(action.seq) ? others.length : fitting
+    const count = action !== undefined && expanded.has(action.seq) ? others.length : fitting
     room = fitting < others.length ? 0 : room - fitting
     isNewest &&= others.length === 0
-    const shown = others.slice(others.length - count).map((line) => ({ line, folded: 0 }))
-    rows.unshift(...(action === undefined ? [] : [{ line: action, folded: others.length - count }]), ...shown)
+    const shown = others.slice(others.length - count).map((line) => ({ line, collapsed: 0 }))
+    rows.unshift(
+      ...(action === undefined ? [] : [{ line: action, collapsed: others.length - count }]),
+      ...shown,
+    )
   }
   const first = rows[0]?.line
   return { rows, earlier: first === undefined ? [] : lines.slice(0, lines.indexOf(first)) }

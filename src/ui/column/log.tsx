@@ -17,7 +17,7 @@ import { ActorChip } from './actor-chip.tsx'
 import { replayWithout } from './comparison.tsx'
 import { keepPlace } from './keep-place.ts'
 import type { LogRow } from './log-rows.ts'
-import { foldLog, lineKey } from './log-rows.ts'
+import { collapseLog, lineKey } from './log-rows.ts'
 import { FADING } from './motion.tsx'
 
 /** A folded row leaves at once, or the log would be too long for a moment. */
@@ -26,11 +26,11 @@ const { exit: _, ...APPEARING } = FADING
 export function Log({ lines, maxRows }: { readonly lines: readonly LogLine[]; readonly maxRows: number }) {
   const texts = useTexts().column
   const [isWhole, setWhole] = useState(false)
-  const [unfolded, setUnfolded] = useState<ReadonlySet<number>>(new Set())
-  const { rows, earlier } = foldLog(lines, maxRows, unfolded)
-  const shown = isWhole ? lines.map((line) => ({ line, folded: 0 })) : rows
+  const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set())
+  const { rows, earlier } = collapseLog(lines, maxRows, expanded)
+  const shown = isWhole ? lines.map((line) => ({ line, collapsed: 0 })) : rows
   const actions = earlier.filter(({ action }) => action !== null).length
-  const isOpened = isWhole || rows.some(({ line }) => unfolded.has(line.seq))
+  const isOpened = isWhole || rows.some(({ line }) => expanded.has(line.seq))
   // The start of the cluster, before the first action, needs no link.
   const hasMore = actions > 0 || (earlier.length > 0 && rows[0]?.line.action === null)
   // One "why?" is always in sight, so that the reader learns of the others.
@@ -46,7 +46,7 @@ export function Log({ lines, maxRows }: { readonly lines: readonly LogLine[]; re
             aria-expanded={isOpened}
             onClick={() => {
               setWhole(!isOpened)
-              setUnfolded(new Set())
+              setExpanded(new Set())
             }}
           >
             {isOpened ? texts.fewer : actions > 0 ? texts.earlierActions(actions) : texts.earlierLines}
@@ -62,7 +62,7 @@ export function Log({ lines, maxRows }: { readonly lines: readonly LogLine[]; re
                   row={row}
                   isExplained={row.line === explained}
                   isNewest={row.line === lines.at(-1)}
-                  unfold={() => setUnfolded(new Set([...unfolded, row.line.seq]))}
+                  expand={() => setExpanded(new Set([...expanded, row.line.seq]))}
                 />
               </m.li>
             ))}
@@ -77,10 +77,10 @@ interface RowProps {
   readonly row: LogRow
   readonly isExplained: boolean
   readonly isNewest: boolean
-  readonly unfold: () => void
+  readonly expand: () => void
 }
 
-function Row({ row: { line, folded }, isExplained, isNewest, unfold }: RowProps) {
+function Row({ row: { line, collapsed }, isExplained, isNewest, expand }: RowProps) {
   const texts = useTexts().column
   const sentence = useTranslated()(line.text)
   const time = useClock()(line.at)
@@ -126,9 +126,9 @@ function Row({ row: { line, folded }, isExplained, isNewest, unfold }: RowProps)
             )}
           </span>
         </span>
-        {folded === 0 ? null : (
-          <button type="button" className="log-more" aria-label={texts.moreLines(folded)} onClick={unfold}>
-            +{folded}
+        {collapsed === 0 ? null : (
+          <button type="button" className="log-more" aria-label={texts.moreLines(collapsed)} onClick={expand}>
+            +{collapsed}
           </button>
         )}
       </div>

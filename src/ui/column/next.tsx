@@ -140,7 +140,7 @@ function BlackButton({ text, does, icon }: BlackButtonProps) {
       key={text.en}
       type="button"
       className="next-go"
-      data-acts
+      data-action
       data-steady
       title={'line' in does ? does.line : undefined}
       onClick={() => perform(does)}

@@ -88,11 +88,11 @@ const RECENT_MICROS = 2_000_000
 
 /** What is only on its way is no problem, but "All is well" would contradict the picture. */
 function changeIn({ stage, views, clock }: View): 'losing' | 'resuming' | 'starting' | 'stopping' | null {
-  const isLosing = (views.visits?.journeys ?? []).some(
+  const isLosing = (views.serviceRequests?.journeys ?? []).some(
     ({ service, end }) =>
       end?.ok === false &&
       clock.now - end.at < RECENT_MICROS &&
-      (views.visits?.services[service]?.share ?? 100) < 100,
+      (views.serviceRequests?.services[service]?.share ?? 100) < 100,
   )
   if (isLosing) return 'losing'
   const isResuming = ({ up, waitsFor }: ProcessView): boolean => !up || waitsFor === 'lease'

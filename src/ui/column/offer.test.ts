@@ -5,79 +5,82 @@ import { lastsMillis, offerNow } from './offer.ts'
 const SECOND = 1_000_000
 const near = { at: 10 * SECOND + 50_000, comesAt: 10 * SECOND + 50_000 }
 const far = { at: 50 * SECOND, comesAt: 50 * SECOND }
-const open: Offer<typeof near> = { to: near, phase: 'open', act: 1, since: 0 }
+const open: Offer<typeof near> = { to: near, phase: 'open', actionSeq: 1, since: 0 }
 
 test('a moment stays on offer until it has come, whatever else comes next by then', () => {
-  expect(offerNow(open, { next: near, now: 5 * SECOND, act: 1 })).toBe(open)
+  expect(offerNow(open, { next: near, now: 5 * SECOND, actionSeq: 1 })).toBe(open)
   // Less than a second before a moment, `next` is already the one after it.
-  expect(offerNow(open, { next: far, now: 9 * SECOND, act: 1 })).toBe(open)
+  expect(offerNow(open, { next: far, now: 9 * SECOND, actionSeq: 1 })).toBe(open)
 })
 
 test('a moment has come with what names it, though more belongs to it', () => {
   const lost = { at: 11 * SECOND, comesAt: 10 * SECOND }
   const offer = { ...open, to: lost }
-  expect(offerNow(offer, { next: lost, now: 9.9 * SECOND, act: 1 })).toBe(offer)
-  expect(offerNow(offer, { next: far, now: 10 * SECOND, act: 1 }).to).toBe(far)
+  expect(offerNow(offer, { next: lost, now: 9.9 * SECOND, actionSeq: 1 })).toBe(offer)
+  expect(offerNow(offer, { next: far, now: 10 * SECOND, actionSeq: 1 }).to).toBe(far)
 })
 
 test('between two moments nothing can be pressed', () => {
-  const following = offerNow(open, { next: far, now: 10 * SECOND, act: 1 })
-  expect(following).toMatchObject({ to: far, phase: 'following', act: 1 })
-  expect(offerNow(following, { next: far, now: 12 * SECOND, act: 1 })).toBe(following)
+  const following = offerNow(open, { next: far, now: 10 * SECOND, actionSeq: 1 })
+  expect(following).toMatchObject({ to: far, phase: 'following', actionSeq: 1 })
+  expect(offerNow(following, { next: far, now: 12 * SECOND, actionSeq: 1 })).toBe(following)
   expect([following, open].map(lastsMillis)).toEqual([2_500, null])
   // The moment after it may be known only later.
-  const none = offerNow(open, { next: undefined, now: 10 * SECOND, act: 1 })
-  expect(offerNow(none, { next: far, now: 10 * SECOND, act: 1 })).toEqual(following)
+  const none = offerNow(open, { next: undefined, now: 10 * SECOND, actionSeq: 1 })
+  expect(offerNow(none, { next: far, now: 10 * SECOND, actionSeq: 1 })).toEqual(following)
 })
 
 test('who has skipped to a moment sees the next one at once, and can press it after a second', () => {
   const sought: Offer<typeof near> = { ...open, phase: 'sought' }
-  expect(offerNow(sought, { next: near, now: 5 * SECOND, act: 1 })).toBe(sought)
+  expect(offerNow(sought, { next: near, now: 5 * SECOND, actionSeq: 1 })).toBe(sought)
   // The moment after it is not known yet.
-  expect(offerNow(sought, { next: undefined, now: 10 * SECOND, act: 1 })).toBe(sought)
-  expect(offerNow(sought, { next: far, now: 10 * SECOND, act: 1 })).toMatchObject({
+  expect(offerNow(sought, { next: undefined, now: 10 * SECOND, actionSeq: 1 })).toBe(sought)
+  expect(offerNow(sought, { next: far, now: 10 * SECOND, actionSeq: 1 })).toMatchObject({
     to: far,
     phase: 'entering',
-    act: 1,
+    actionSeq: 1,
   })
 })
 
-test('another act and a way back in time change what comes next', () => {
-  expect(offerNow(open, { next: far, now: 5 * SECOND, act: 2 })).toMatchObject({
+test('another action and a way back in time change what comes next', () => {
+  expect(offerNow(open, { next: far, now: 5 * SECOND, actionSeq: 2 })).toMatchObject({
     to: far,
     phase: 'appearing',
-    act: 2,
+    actionSeq: 2,
   })
-  const later: Offer<typeof near> = { to: far, phase: 'open', act: 1, since: 0 }
-  expect(offerNow(later, { next: near, now: 5 * SECOND, act: 1 })).toMatchObject({
+  const later: Offer<typeof near> = { to: far, phase: 'open', actionSeq: 1, since: 0 }
+  expect(offerNow(later, { next: near, now: 5 * SECOND, actionSeq: 1 })).toMatchObject({
     to: near,
     phase: 'entering',
-    act: 1,
+    actionSeq: 1,
   })
-  expect(offerNow(later, { next: undefined, now: 5 * SECOND, act: 1 }).to).toBeUndefined()
+  expect(offerNow(later, { next: undefined, now: 5 * SECOND, actionSeq: 1 }).to).toBeUndefined()
 })
 
-test('the first offer after an act has replaced no other one, also where its future is known later', () => {
-  const begun = offerNow(open, { next: undefined, now: 5 * SECOND, act: 2 })
-  expect(offerNow(begun, { next: far, now: 5 * SECOND, act: 2 })).toMatchObject({
+test('the first offer after an action has replaced no other one, also where its future is known later', () => {
+  const begun = offerNow(open, { next: undefined, now: 5 * SECOND, actionSeq: 2 })
+  expect(offerNow(begun, { next: far, now: 5 * SECOND, actionSeq: 2 })).toMatchObject({
     to: far,
     phase: 'appearing',
-    act: 2,
+    actionSeq: 2,
   })
 })
 
 test('where nothing comes, nothing is offered, and nothing changes', () => {
-  const none: Offer<typeof near> = { to: undefined, phase: 'entering', act: 1, since: 0 }
-  expect(offerNow(none, { next: undefined, now: 5 * SECOND, act: 1 })).toBe(none)
+  const none: Offer<typeof near> = { to: undefined, phase: 'entering', actionSeq: 1, since: 0 }
+  expect(offerNow(none, { next: undefined, now: 5 * SECOND, actionSeq: 1 })).toBe(none)
   expect(lastsMillis(none)).toBeNull()
 })
 
 test('a step back makes a first offer, which follows the forecast when it arrives', () => {
   const late = { at: far.at, comesAt: far.at }
   const whole = { at: far.at, comesAt: far.at - SECOND }
-  const back = offerNow({ ...open, to: late, since: 20 * SECOND }, { next: late, now: 15 * SECOND, act: 1 })
+  const back = offerNow(
+    { ...open, to: late, since: 20 * SECOND },
+    { next: late, now: 15 * SECOND, actionSeq: 1 },
+  )
   expect(back.phase).toBe('appearing')
-  expect(offerNow(back, { next: whole, now: 15 * SECOND, act: 1 })).toMatchObject({
+  expect(offerNow(back, { next: whole, now: 15 * SECOND, actionSeq: 1 })).toMatchObject({
     to: whole,
     phase: 'appearing',
   })

@@ -12,7 +12,7 @@ export interface Offer<Moment> {
    */
   readonly phase: 'appearing' | 'entering' | 'following' | 'open' | 'sought'
   /** The id of the newest act. After another act, its next moment is offered at once. */
-  readonly act: number | undefined
+  readonly actionSeq: number | undefined
   /** The virtual time at which it was made. */
   readonly since: number
 }
@@ -29,18 +29,18 @@ interface Present<Moment> {
   readonly next: Moment | undefined
   /** Microseconds of virtual time, rounded to tenths of a second. */
   readonly now: number
-  readonly act: number | undefined
+  readonly actionSeq: number | undefined
 }
 
 /** Returns the same offer unless a newer one must replace it. */
 export function offerNow<Moment extends { readonly at: number; readonly comesAt: number }>(
   offer: Offer<Moment>,
-  { next, now, act }: Present<Moment>,
+  { next, now, actionSeq }: Present<Moment>,
 ): Offer<Moment> {
   const { to, phase } = offer
   const isReached = to !== undefined && now >= tenthsOf(to.comesAt)
-  const another: Offer<Moment> = { to: next, phase: 'entering', act, since: now }
-  if (offer.act !== act || now < offer.since) return { ...another, phase: 'appearing' }
+  const another: Offer<Moment> = { to: next, phase: 'entering', actionSeq, since: now }
+  if (offer.actionSeq !== actionSeq || now < offer.since) return { ...another, phase: 'appearing' }
   // The future of a new act is known a moment after the act.
   if (to === undefined)
     return next === undefined

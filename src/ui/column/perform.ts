@@ -5,7 +5,7 @@ import { runLine } from '../panels/kubectl/terminal.ts'
 import { call, request } from '../store/host.ts'
 import { notify } from '../store/notices.ts'
 import { reasonOf } from '../store/reason-of.ts'
-import { addNode, restore, sendRequests, strike } from '../store/strike.ts'
+import { addNode, injectFault, restore, sendRequests } from '../store/strike.ts'
 
 /** Runs a line as if the user had typed it. The terminal shows a refusal. */
 export function typeLine(line: string): void {
@@ -15,9 +15,9 @@ export function typeLine(line: string): void {
 export function perform(does: Fix['does'] | Experiment['does']): void {
   if ('line' in does) typeLine(does.line)
   else if ('heal' in does) for (const id of does.heal) void restore(id)
-  else if ('fault' in does) void strike(does.fault)
+  else if ('fault' in does) void injectFault(does.fault)
   else if ('adds' in does) void addNode()
-  else void sendRequests({ service: does.visits })
+  else void sendRequests({ service: does.serviceRequests })
 }
 
 export const STARTERS = ['busy', 'node', 'image'] as const

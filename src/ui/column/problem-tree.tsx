@@ -15,7 +15,7 @@ import { isRoot, keyOf } from './trees.ts'
 export function ProblemTree({ tree, toggle }: { readonly tree: Tree; readonly toggle: () => void }) {
   const translated = useTranslated()
   const texts = useTexts().column
-  const { problem, fold, notes } = tree
+  const { problem, collapse, notes } = tree
   const headline = <Sentence text={translated(problem.text)} />
   return (
     <>
@@ -24,10 +24,15 @@ export function ProblemTree({ tree, toggle }: { readonly tree: Tree; readonly to
       ) : (
         <ProblemLine about={problem} look="symptom">
           <h3>
-            {fold === null ? (
+            {collapse === null ? (
               headline
             ) : (
-              <button type="button" className="now-fold" aria-expanded={fold === 'open'} onClick={toggle}>
+              <button
+                type="button"
+                className="now-collapse"
+                aria-expanded={collapse === 'open'}
+                onClick={toggle}
+              >
                 {headline}
                 <Icon name="down" />
               </button>

@@ -112,15 +112,15 @@ export function SkipButton({ view: { lines, next: forecast } }: { readonly view:
   )
 }
 
-/** @param act the newest */
-function useOffer(next: Moment | undefined, now: number, act: number | undefined) {
+/** @param actionSeq the newest */
+function useOffer(next: Moment | undefined, now: number, actionSeq: number | undefined) {
   const [kept, keep] = useState<Offer<Moment>>({
     to: next,
     phase: 'appearing',
-    act,
+    actionSeq,
     since: now,
   })
-  const offer = offerNow(kept, { next, now, act })
+  const offer = offerNow(kept, { next, now, actionSeq })
   if (offer !== kept) keep(offer)
   useEffect(() => {
     const millis = lastsMillis(offer)

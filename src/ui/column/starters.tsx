@@ -7,7 +7,7 @@ import { STARTERS, start } from './perform.ts'
 export function Starters() {
   const texts = useTexts().column
   return (
-    <div className="starters" data-acts>
+    <div className="starters" data-action>
       {STARTERS.map((starter) => (
         <button key={starter} type="button" onClick={() => start(starter)}>
           <Thumbnail starter={starter} />

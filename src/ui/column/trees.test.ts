@@ -32,7 +32,7 @@ test('a second tree draws its new roots, and cites the others', () => {
   expect(drawn([line('loses', power), stuck])[1]).toBe('stuck(pull#1(image),waits#1)')
 })
 
-test('with three roots the later trees fold, and still show their roots', () => {
+test('with three roots the later trees collapse, and still show their roots', () => {
   const stuck = line('stuck', line('pull', image), line('waits', quorum))
   expect(drawn([loses, stuck])[1]).toBe('stuck#2(image)')
   expect(drawn([loses, stuck], stuck)[1]).toBe('stuck(pull(image),waits#2)')

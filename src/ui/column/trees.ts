@@ -13,7 +13,7 @@ export interface TreeNode {
 
 export interface Tree extends TreeNode {
   /** Null: the tree is always open. */
-  readonly fold: 'open' | 'closed' | null
+  readonly collapse: 'open' | 'closed' | null
 }
 
 /** Later symptoms fold to their headlines and roots. */
@@ -55,11 +55,11 @@ export function layOutTrees(problems: readonly Problem[], opened: ReadonlySet<st
   const maxOpen = isCrowded(problems) ? 1 : MAX_OPEN
   let open = 0
   return problems.flatMap((symptom): readonly Tree[] => {
-    if (isRoot(symptom)) return isDrawn(symptom) ? [] : [{ ...nodeOf(symptom, [], false), fold: null }]
+    if (isRoot(symptom)) return isDrawn(symptom) ? [] : [{ ...nodeOf(symptom, [], false), collapse: null }]
     // A symptom whose causes are all roots has nothing to unfold.
     if ((!isCited(symptom) && open++ < maxOpen) || symptom.causes.every(isRoot))
-      return [{ ...nodeOf(symptom, symptom.causes, false), fold: null }]
-    if (opened.has(keyOf(symptom))) return [{ ...nodeOf(symptom, symptom.causes, true), fold: 'open' }]
-    return [{ ...nodeOf(symptom, rootsOf([symptom]), false), notes: [], fold: 'closed' }]
+      return [{ ...nodeOf(symptom, symptom.causes, false), collapse: null }]
+    if (opened.has(keyOf(symptom))) return [{ ...nodeOf(symptom, symptom.causes, true), collapse: 'open' }]
+    return [{ ...nodeOf(symptom, rootsOf([symptom]), false), notes: [], collapse: 'closed' }]
   })
 }

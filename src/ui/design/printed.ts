@@ -3,7 +3,7 @@
 
 const FIRST_TO_GO = ['READINESS GATES', 'NOMINATED NODE', 'AGE', 'RESTARTS', 'READY', 'IP']
 /** The columns that a list of events loses first. */
-const LEAST_OF_EVENTS = ['LAST SEEN', 'TYPE']
+const MIN_OF_EVENTS = ['LAST SEEN', 'TYPE']
 
 const HEAD = /^[A-Z]+(?: [A-Z]+)*(?: {2,}|\s*$)/
 
@@ -27,7 +27,7 @@ export function fitPrinted(
     return widthOf(table) > most.columns ? closer(table) : table
   }
   return HEAD.test(printed)
-    ? fitTable(lines.slice(0, most.lines), LEAST_OF_EVENTS, most.columns)
+    ? fitTable(lines.slice(0, most.lines), MIN_OF_EVENTS, most.columns)
     : lines.slice(-most.lines)
 }
 

@@ -86,13 +86,13 @@ test.each([
   expect(dottedPath(pointer)).toBe(dotted)
 })
 
-test('a change marks its line, the lines below it, and a folded line above it', () => {
+test('a change marks its line, the lines below it, and a collapsed line above it', () => {
   const lines = valueLines({
     spec: { nodeName: 'a' },
     status: { phase: 'Pending', conditions: [{ type: 'X' }] },
   })
-  const marked = (path: string, folded = false): string[] =>
-    lines.filter((line) => isChanged(line, new Set([path]), folded)).map(({ pointer }) => pointer)
+  const marked = (path: string, collapsed = false): string[] =>
+    lines.filter((line) => isChanged(line, new Set([path]), collapsed)).map(({ pointer }) => pointer)
   expect(marked('spec.nodeName')).toEqual(['/spec/nodeName'])
   expect(marked('/spec/nodeName')).toEqual(['/spec/nodeName'])
   expect(marked('status.conditions')).toEqual(['/status/conditions', '/status/conditions/0/type'])

@@ -161,10 +161,10 @@ export function dottedPath(pointer: string): string {
 }
 
 /** True if a path in `changed` is this line or something around it. For a folded line, paths below it count, too. */
-export function isChanged(line: ValueLine, changed: ReadonlySet<string>, folded: boolean): boolean {
+export function isChanged(line: ValueLine, changed: ReadonlySet<string>, collapsed: boolean): boolean {
   const forms = (pointer: string): boolean => changed.has(pointer) || changed.has(dottedPath(pointer))
   if (forms(line.pointer) || line.inside.some(forms)) return true
-  if (!folded) return false
+  if (!collapsed) return false
   const [pointer, dotted] = [`${line.pointer}/`, dottedPath(line.pointer)]
   return [...changed].some(
     (path) => path.startsWith(pointer) || path.startsWith(`${dotted}.`) || path.startsWith(`${dotted}[`),

@@ -12,7 +12,7 @@ interface ValueTreeProps {
   /** Paths of changed fields, as pointers or dotted. */
   readonly changed?: ReadonlySet<string>
   /** Pointers that are folded at first. */
-  readonly folded?: readonly string[]
+  readonly collapsed?: readonly string[]
   readonly onChangedClick?: () => void
   readonly changedTitle?: string
 }
@@ -24,12 +24,12 @@ const none: ReadonlySet<string> = new Set()
 export function ValueTree(props: ValueTreeProps) {
   const { value, label, changed = none } = props
   const texts = useTexts().design
-  const [folds, setFolds] = useState<ReadonlySet<string>>(() => new Set(props.folded))
+  const [toggled, setToggled] = useState<ReadonlySet<string>>(() => new Set(props.collapsed))
   const [isWhole, setWhole] = useState(false)
-  const lines = valueLines(value).filter(({ inside }) => !inside.some((pointer) => folds.has(pointer)))
+  const lines = valueLines(value).filter(({ inside }) => !inside.some((pointer) => toggled.has(pointer)))
   const shown = isWhole ? lines : lines.slice(0, LINES_AT_FIRST)
   const toggle = (pointer: string): void =>
-    setFolds((before) => {
+    setToggled((before) => {
       const after = new Set(before)
       if (!after.delete(pointer)) after.add(pointer)
       return after
@@ -40,8 +40,8 @@ export function ValueTree(props: ValueTreeProps) {
         <TreeLine
           key={line.pointer}
           line={line}
-          isFolded={folds.has(line.pointer)}
-          isMarked={isChanged(line, changed, folds.has(line.pointer))}
+          isCollapsed={toggled.has(line.pointer)}
+          isMarked={isChanged(line, changed, toggled.has(line.pointer))}
           onToggle={toggle}
           {...props}
         />
@@ -57,12 +57,12 @@ export function ValueTree(props: ValueTreeProps) {
 
 interface TreeLineProps extends ValueTreeProps {
   readonly line: ValueLine
-  readonly isFolded: boolean
+  readonly isCollapsed: boolean
   readonly isMarked: boolean
   readonly onToggle: (pointer: string) => void
 }
 
-function TreeLine({ line, isFolded, isMarked, onToggle, onChangedClick, changedTitle }: TreeLineProps) {
+function TreeLine({ line, isCollapsed, isMarked, onToggle, onChangedClick, changedTitle }: TreeLineProps) {
   const texts = useTexts().design
   const { depth, dashes, key, entries, scalar } = line
   return (
@@ -72,8 +72,8 @@ function TreeLine({ line, isFolded, isMarked, onToggle, onChangedClick, changedT
         {entries > 0 ? (
           <button
             type="button"
-            className="value-key value-fold"
-            aria-expanded={!isFolded}
+            className="value-key value-collapse"
+            aria-expanded={!isCollapsed}
             onClick={() => onToggle(line.pointer)}
           >
             {key}
@@ -83,7 +83,7 @@ function TreeLine({ line, isFolded, isMarked, onToggle, onChangedClick, changedT
         )}
         {key !== null && ': '}
         {line.value !== null && <span data-scalar={scalar}>{line.value}</span>}
-        {isFolded && <span className="value-hidden">{texts.entries(entries)}</span>}
+        {isCollapsed && <span className="value-hidden">{texts.entries(entries)}</span>}
       </span>
       {isMarked && onChangedClick !== undefined && (
         <button type="button" className="value-changed" title={changedTitle} onClick={onChangedClick}>

@@ -10,7 +10,7 @@ import { useView } from '../store/view.ts'
 import { faultsOn } from './context-menu/fault-targets.ts'
 import { openMenu, useCatalogue } from './context-menu/menu-state.ts'
 import { Pin } from './diagnosis-pins/pin.tsx'
-import { useConcerned } from './related-items.ts'
+import { useItemEmphasis } from './related-items.ts'
 import { makeTabStop, useIsTabStop } from './tab-stop.ts'
 
 const longPressMillis = 550
@@ -94,8 +94,8 @@ export function DiagramItem({
   const key = subjectKey(subject)
   const isTabStop = useIsTabStop(key)
   const own = useEmphasis(key)
-  const concerned = useConcerned(object ?? idOf(subject))
-  const emphasis = own === 'none' ? concerned : own
+  const related = useItemEmphasis(object ?? idOf(subject))
+  const emphasis = own === 'none' ? related : own
   const { names: faults, title: faultTitle, isStopped } = useFaultNames(subject)
   const texts = useTexts().stage
   const press = useRef(0)

@@ -38,11 +38,11 @@ const concern = rememberLast(
 )
 
 /** @param id of the process, or the key of the object, that a thing of the stage stands for */
-export function useConcerned(id: string): Emphasis {
+export function useItemEmphasis(id: string): Emphasis {
   const subject = useSelection(({ hovered, selected }) => (hovered?.kind === 'event' ? hovered : selected))
-  const concerned = useView(({ recent, current, flights }) => {
+  const emphasis = useView(({ recent, current, flights }) => {
     const found = concern(subject, recent, current, flights)
     return found !== null && (found.object === id || found.processes.includes(id))
   })
-  return concerned ? 'hovered' : 'none'
+  return emphasis ? 'hovered' : 'none'
 }

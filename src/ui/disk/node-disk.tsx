@@ -5,7 +5,7 @@ import { useLateTexts } from '../i18n/use-texts.ts'
 import { useInspection } from '../store/use-inspection.ts'
 import './node-disk.css'
 
-const MOST_ROWS = 6
+const MAX_ROWS = 6
 
 const amount = (bytes: number): string =>
   bytes < 1e9 ? `${Math.max(1, Math.round(bytes / 1e6))} MB` : `${(bytes / 1e9).toFixed(1)} GB`
@@ -43,7 +43,7 @@ export function DiskUse({ node, disk }: { readonly node: string; readonly disk: 
       </div>
       <p className="disk-limit">{texts.limit}</p>
       <ul>
-        {parts.slice(0, MOST_ROWS).map((part) => (
+        {parts.slice(0, MAX_ROWS).map((part) => (
           <li key={part.name} data-kind={kindOf(part)}>
             <strong>{shortName(part)}</strong>
             <span>{texts[kindOf(part)]}</span>

@@ -11,8 +11,8 @@ const scenario: ScenarioView = {
   seed: 11,
   topology: { controlPlanes: 1, etcd: 3, nodes: 3 },
   chapters: [],
-  teachesSteps: false,
-  beats: [],
+  teachesCreationSteps: false,
+  steps: [],
   recap: [],
   challenges: [],
 }

@@ -18,7 +18,7 @@ import { useHeld } from '../store/steady.ts'
 import { waitBehind } from '../store/steady-presses.ts'
 import { useView } from '../store/view.ts'
 import { hasOwnFuture, isOwnAction, momentInDetour } from './detour.ts'
-import type { Wish } from './keys.ts'
+import type { KeyCommand } from './keys.ts'
 
 export const speeds: readonly number[] = [0.25, 0.5, 1, 2, 4, 8]
 
@@ -53,7 +53,7 @@ export function setClockMode(mode: ClockMode): void {
 }
 
 /** Moves between the moments of the reader's own acts. At their end it returns to the lesson. */
-async function alongActs(direction: Direction): Promise<void> {
+async function alongActions(direction: Direction): Promise<void> {
   const wasAway = isAway()
   // In front of a class the key returns to the lesson when the column says so, and not before.
   const busy = direction === 1 ? document.querySelector('.next-return')?.ariaBusy : undefined
@@ -76,7 +76,7 @@ async function alongActs(direction: Direction): Promise<void> {
 /** For the page keys of a clicker: goes to the next or previous milestone of the story. */
 function toMilestone(direction: Direction): void {
   if (isAway() && direction === 1 && useMode.getState().present) return pressPrinted('ArrowRight')
-  if (isAway()) return void alongActs(direction)
+  if (isAway()) return void alongActions(direction)
   const { scenario, story } = useView.getState()
   const all: readonly MilestoneText[] = scenario?.chapters.flatMap(({ milestones }) => milestones) ?? []
   const index = all.findIndex(({ id }) => id === story.milestone)
@@ -92,7 +92,7 @@ function pressPrinted(key: 'ArrowRight' | 'ArrowLeft'): void {
   const isAgain = key === 'ArrowRight' && hasJustSkipped()
   if (key === 'ArrowRight' && !isAgain) noteSkip()
   if (button !== null) button.click()
-  else if (!isAgain) void alongActs(key === 'ArrowRight' ? 1 : -1)
+  else if (!isAgain) void alongActions(key === 'ArrowRight' ? 1 : -1)
 }
 
 /** Stops the selected thing, or cuts the selected connection. */
@@ -138,7 +138,7 @@ let endedAt = Number.NEGATIVE_INFINITY
 useView.subscribe(({ lesson }, { lesson: before, clock }) => {
   if (lesson?.phase === 'question' && before?.phase !== 'question') askedAt = performance.now()
   if (lesson?.phase !== 'words' || before?.phase !== 'moving') return
-  if (clock.beatMillis > before.motion.millis - FRAME_MILLIS) endedAt = performance.now()
+  if (clock.stepMillis > before.motion.millis - FRAME_MILLIS) endedAt = performance.now()
 })
 
 function goOnByKey(): void {
@@ -151,13 +151,13 @@ function goOnByKey(): void {
 }
 
 /** Actions during a lesson: every key and every clicker either continues or goes back. */
-const taught: Partial<Record<Wish, () => void>> = {
+const taught: Partial<Record<KeyCommand, () => void>> = {
   'play-pause': goOnByKey,
   next: goOnByKey,
   'next-milestone': goOnByKey,
   previous: goBack,
   'previous-milestone': goBack,
-  'to-start': () => request('beat', 1),
+  'to-start': () => request('goToStep', 1),
 }
 
 const isAway = (): boolean => useView.getState().lesson?.away === true
@@ -172,12 +172,12 @@ export function setBlank(blank: boolean): void {
   waitBehind(blank)
 }
 
-export function fulfil(wish: Wish): void {
+export function runKeyCommand(command: KeyCommand): void {
   // The notes' window drives this one, too.
   if (useMode.getState().blank) return setBlank(false)
-  const inLesson = isTaught() ? taught[wish] : undefined
+  const inLesson = isTaught() ? taught[command] : undefined
   if (inLesson !== undefined) return inLesson()
-  switch (wish) {
+  switch (command) {
     case 'play-pause':
       return playPause()
     case 'next':

@@ -1,7 +1,7 @@
 // Decides if a key belongs to the page, the terminal or the focused element. Pure, so the test can list every case.
 
-import type { KeyPress, Wish } from './keys.ts'
-import { wishOf } from './keys.ts'
+import type { KeyCommand, KeyPress } from './keys.ts'
+import { keyCommandOf } from './keys.ts'
 
 export interface Place {
   /**
@@ -21,7 +21,7 @@ export interface Place {
 }
 
 /** Null: the browser handles the key. `type`: the terminal gets the key as text. */
-export type KeyUse = Wish | 'type' | null
+export type KeyUse = KeyCommand | 'type' | null
 
 const EDITING = new Set(['Backspace', 'Delete', 'Enter', 'ArrowLeft', 'ArrowRight', 'Home', 'End'])
 /** Keys of an input method, and accents that wait for their letter. */
@@ -30,15 +30,16 @@ const COMPOSING = new Set(['Process', 'Dead'])
 export function keyUse(press: KeyPress, place: Place): KeyUse {
   const { focus } = place
   if (focus === 'closed') return null
-  const wish = wishOf(press, place.presents)
-  if (focus === 'over') return writesText(press) && wish !== 'blank' && place.line !== 'none' ? 'type' : null
-  if (wish === 'escape') return wish
-  if (press.altKey) return isTextPlace(focus) && writesSign(press) ? null : wish
+  const command = keyCommandOf(press, place.presents)
+  if (focus === 'over')
+    return writesText(press) && command !== 'blank' && place.line !== 'none' ? 'type' : null
+  if (command === 'escape') return command
+  if (press.altKey) return isTextPlace(focus) && writesSign(press) ? null : command
   if (focus === 'field') return null
   // A clicker sends them, and a line of text has no pages.
-  if (place.presents && (press.key === 'PageUp' || press.key === 'PageDown')) return wish
-  if (focus === 'terminal') return inTerminal(press, wish, place.line)
-  return outside(press, wish, place)
+  if (place.presents && (press.key === 'PageUp' || press.key === 'PageDown')) return command
+  if (focus === 'terminal') return inTerminal(press, command, place.line)
+  return outside(press, command, place)
 }
 
 /** True for a letter, digit or punctuation mark. Space presses a button. */
@@ -54,13 +55,13 @@ const writesSign = ({ key }: KeyPress): boolean => key === 'Dead' || /^[!-/:-@[-
  * In an empty line these keys have no other use. The focus stays in the terminal after each command, so the page's keys must
  * work there.
  */
-function inTerminal({ key }: KeyPress, wish: Wish | null, line: Place['line']): KeyUse {
-  if (line === 'empty') return wish
+function inTerminal({ key }: KeyPress, command: KeyCommand | null, line: Place['line']): KeyUse {
+  if (line === 'empty') return command
   // The arrow keys move within the lesson's command, so the user can edit it.
-  return line === 'ready' && [' ', '?', 'PageUp', 'PageDown'].includes(key) ? wish : null
+  return line === 'ready' && [' ', '?', 'PageUp', 'PageDown'].includes(key) ? command : null
 }
 
-function outside(press: KeyPress, wish: Wish | null, { focus, isPointed, line }: Place): KeyUse {
+function outside(press: KeyPress, command: KeyCommand | null, { focus, isPointed, line }: Place): KeyUse {
   const { key } = press
   const isBegun = line === 'begun'
   const isPress = key === ' ' || key === 'Enter'
@@ -70,8 +71,8 @@ function outside(press: KeyPress, wish: Wish | null, { focus, isPointed, line }:
   if (key === 'Enter' && isButton && line === 'empty') return 'type'
   if (focus === 'list' && (key.startsWith('Arrow') || key === 'Enter')) return null
   if (isPaste(press)) return line === 'none' ? null : 'type'
-  if (press.ctrlKey || press.metaKey) return isBegun ? null : wish
-  if (wish !== null && !isBegun) return wish
+  if (press.ctrlKey || press.metaKey) return isBegun ? null : command
+  if (command !== null && !isBegun) return command
   const writes = [...key].length === 1 || COMPOSING.has(key) || (isBegun && EDITING.has(key))
   return writes && line !== 'none' ? 'type' : null
 }

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { pressOf } from '../testing/key-press.ts'
-import type { Wish } from './keys.ts'
-import { altKeys, shortcut, wishOf } from './keys.ts'
+import type { KeyCommand } from './keys.ts'
+import { altKeys, keyCommandOf, shortcut } from './keys.ts'
 
-test.each<[string, Wish | null]>([
+test.each<[string, KeyCommand | null]>([
   [' ', 'play-pause'],
   ['ArrowRight', 'next'],
   ['ArrowLeft', 'previous'],
@@ -23,20 +23,20 @@ test.each<[string, Wish | null]>([
   ['Meta+ArrowRight', null],
   ['Alt+ArrowLeft', null],
   ['Alt+f', null],
-])('%s means %s', (text, wish) => {
-  expect(wishOf(pressOf(text), false)).toBe(wish)
+])('%s means %s', (text, command) => {
+  expect(keyCommandOf(pressOf(text), false)).toBe(command)
 })
 
 test('no letter, digit or other sign acts without Alt', () => {
   const signs = Array.from({ length: 94 }, (_, index) => String.fromCharCode(33 + index))
-  expect(signs.filter((sign) => wishOf(pressOf(sign), false) !== null)).toEqual(['?'])
-  expect(signs.filter((sign) => wishOf(pressOf(sign), true) !== null)).toEqual(['.', '?', 'B', 'b'])
+  expect(signs.filter((sign) => keyCommandOf(pressOf(sign), false) !== null)).toEqual(['?'])
+  expect(signs.filter((sign) => keyCommandOf(pressOf(sign), true) !== null)).toEqual(['.', '?', 'B', 'b'])
 })
 
 test('with Option a Mac names the sign, and the place of the key says which it is', () => {
-  expect(wishOf({ ...pressOf('Alt+π'), code: 'KeyP' }, false)).toBe('present')
+  expect(keyCommandOf({ ...pressOf('Alt+π'), code: 'KeyP' }, false)).toBe('present')
   // On other keyboard layouts, the letter counts, not the position.
-  expect(wishOf({ ...pressOf('Alt+w'), code: 'KeyZ' }, false)).toBe('why')
+  expect(keyCommandOf({ ...pressOf('Alt+w'), code: 'KeyZ' }, false)).toBe('why')
 })
 
 test.each(['docs/for-learners.md', 'docs/for-learners.zh-CN.md'])(

@@ -1,7 +1,7 @@
 // The page's keys as data, and pure functions from a key press to an action. Help, tooltips and docs/for-learners.md list the same keys;
 // keys.test.ts compares them.
 
-export type Wish =
+export type KeyCommand =
   | 'play-pause'
   | 'next'
   | 'previous'
@@ -16,7 +16,7 @@ export type Wish =
   | 'blank'
   | 'help'
   | 'escape'
-  | AltWish
+  | AltCommand
 
 export interface KeyPress {
   readonly key: string
@@ -41,12 +41,12 @@ export const altKeys = {
   notes: 'N',
 } as const
 
-export type AltWish = keyof typeof altKeys
+export type AltCommand = keyof typeof altKeys
 
 /** The text for `aria-keyshortcuts`. Tooltips show the same. */
-export const shortcut = (wish: AltWish): string => `Alt+${altKeys[wish]}`
+export const shortcut = (command: AltCommand): string => `Alt+${altKeys[command]}`
 
-const bare: Readonly<Record<string, Wish>> = {
+const bare: Readonly<Record<string, KeyCommand>> = {
   ' ': 'play-pause',
   ArrowRight: 'next',
   ArrowLeft: 'previous',
@@ -58,26 +58,29 @@ const bare: Readonly<Record<string, Wish>> = {
   Escape: 'escape',
 }
 
-const withShift: Readonly<Record<string, Wish>> = {
+const withShift: Readonly<Record<string, KeyCommand>> = {
   ArrowRight: 'step-forward',
   ArrowLeft: 'step-back',
 }
 
-const withControl: Readonly<Record<string, Wish>> = { ArrowRight: 'until-quiet', ArrowLeft: 'quiet-back' }
+const withControl: Readonly<Record<string, KeyCommand>> = {
+  ArrowRight: 'until-quiet',
+  ArrowLeft: 'quiet-back',
+}
 
 /** @param presents true in a presentation, where a clicker sends "." or "b" to blank the screen */
-export function wishOf(press: KeyPress, presents: boolean): Wish | null {
+export function keyCommandOf(press: KeyPress, presents: boolean): KeyCommand | null {
   const { key, shiftKey, ctrlKey, altKey, metaKey } = press
   if (metaKey) return null
   // On Windows, AltGr sends both Ctrl and Alt, and types special characters.
-  if (altKey) return ctrlKey ? null : altWishOf(press)
+  if (altKey) return ctrlKey ? null : altCommandOf(press)
   if (ctrlKey) return withControl[key] ?? null
   if (presents && (key === '.' || key.toLowerCase() === 'b')) return 'blank'
   return (shiftKey ? withShift[key] : undefined) ?? bare[key] ?? null
 }
 
-function altWishOf({ key, code }: KeyPress): AltWish | null {
+function altCommandOf({ key, code }: KeyPress): AltCommand | null {
   const pressed = /^[a-z\d]$/i.test(key) ? key.toUpperCase() : code.replace(/^(?:Key|Digit)/, '')
-  for (const [wish, known] of Object.entries(altKeys)) if (known === pressed) return wish as AltWish
+  for (const [command, known] of Object.entries(altKeys)) if (known === pressed) return command as AltCommand
   return null
 }

@@ -6,7 +6,7 @@ import { openMenu } from '../diagram/context-menu/menu-state.ts'
 import { BACKSPACE, ENTER, openDialog, typeInTerminal, useMode } from '../store/mode.ts'
 import { terminalField, terminalLine } from '../store/terminal-line.ts'
 import { useView } from '../store/view.ts'
-import { fulfil, setBlank } from './actions.ts'
+import { runKeyCommand, setBlank } from './actions.ts'
 import type { Place } from './key-use.ts'
 import { keyUse } from './key-use.ts'
 
@@ -28,7 +28,7 @@ function focusOf(target: Element): Place['focus'] {
     return takesLetters(target) ? 'closed' : 'over'
   if (target === terminalField() && target instanceof HTMLInputElement) return 'terminal'
   if (takesLetters(target)) return 'field'
-  if (target.closest('[data-stage-item], [data-beat-mark]') !== null) return 'item'
+  if (target.closest('[data-stage-item], [data-step-mark]') !== null) return 'item'
   if (target.closest('[role="grid"], [role="tree"], [role="listbox"]') !== null) return 'list'
   return target.closest('button, input, select, a, summary, [role="tab"], [role="option"]') === null
     ? 'page'
@@ -91,7 +91,7 @@ function onKeyDown(event: KeyboardEvent): void {
   if (use === 'type') return typeKey(event)
   event.preventDefault()
   // If the key is held down, only steps repeat.
-  if (!event.repeat || use.startsWith('step')) fulfil(use)
+  if (!event.repeat || use.startsWith('step')) runKeyCommand(use)
 }
 
 /** Prevents the click that browsers send to a button when the space bar is released. */

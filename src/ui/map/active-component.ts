@@ -3,22 +3,22 @@
 
 import { create } from 'zustand'
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
-import type { Leg, StageView } from '../../session/protocol/views.ts'
+import type { Hop, StageView } from '../../session/protocol/views.ts'
 import { useFollowed } from '../store/lesson.ts'
 import { followed, useView } from '../store/view.ts'
 
 interface Holders {
   readonly ids: readonly string[]
   /** The number of finished legs of the motion. */
-  readonly legs: number
+  readonly hops: number
 }
 
-const useHolders = create<Holders>(() => ({ ids: [], legs: 0 }))
+const useHolders = create<Holders>(() => ({ ids: [], hops: 0 }))
 
-export function setHolders(ids: readonly string[], legs: number): void {
+export function setHolders(ids: readonly string[], hops: number): void {
   const known = useHolders.getState()
   const isSame = known.ids.length === ids.length && ids.every((id, index) => id === known.ids[index])
-  if (!isSame || known.legs !== legs) useHolders.setState({ ids: isSame ? known.ids : ids, legs })
+  if (!isSame || known.hops !== hops) useHolders.setState({ ids: isSame ? known.ids : ids, hops })
 }
 
 export function useIsNow(id: string): boolean {
@@ -36,18 +36,18 @@ export function useIsNow(id: string): boolean {
 
 /** The few words of the motion for a component that works alone in this beat. */
 export function useWorkSaid(id: string): LocalizedText | null {
-  const over = useHolders(({ legs }) => legs)
-  const isOwn = ({ kind, ways }: Leg): boolean => kind === 'work' && ways.some(({ from }) => from === id)
-  return useFollowed()?.motion.legs.slice(0, over).findLast(isOwn)?.label ?? null
+  const over = useHolders(({ hops }) => hops)
+  const isOwn = ({ kind, ways }: Hop): boolean => kind === 'work' && ways.some(({ from }) => from === id)
+  return useFollowed()?.motion.hops.slice(0, over).findLast(isOwn)?.label ?? null
 }
 
 /** True if the members' copies matter now: in a lesson that shows how etcd makes them, and in free play. */
 export const useShowsCopies = (): boolean =>
   useView((view) => {
     const lesson = followed(view)
-    const copies = ({ ways }: Leg): boolean =>
+    const copies = ({ ways }: Hop): boolean =>
       ways.some(({ from, to }) => from !== to && isPair(view.stage, from, to))
-    return lesson === null || lesson.motion.legs.some(copies)
+    return lesson === null || lesson.motion.hops.some(copies)
   })
 
 const isPair = ({ members }: StageView, from: string, to: string): boolean =>

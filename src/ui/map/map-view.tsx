@@ -25,16 +25,16 @@ import type { Plan } from './layout/topology.ts'
 import { usePlan } from './layout/topology.ts'
 import type { Focus } from './lesson-focus.ts'
 import { useFocus } from './lesson-focus.ts'
-import { LegLayer } from './messages/leg-layer.tsx'
+import { HopLayer } from './messages/leg-layer.tsx'
 import { PacketLayer } from './messages/request-and-watch-event-layer.tsx'
-import { TrialLayer } from './messages/trial-layer.tsx'
+import { SchedulingLayer } from './messages/trial-layer.tsx'
 import { edgeTypes, linkHandlers, useLinks } from './messages/watch-and-request-lines.tsx'
 import { PodLayer } from './pods/pods.tsx'
 import { ZoomButtons } from './zoom-buttons.tsx'
 
 // Only a Service, or a container with a port, has visitors.
-const VisitLayer = lazy(() =>
-  import('./visits/visit-layer.tsx').then((module) => ({ default: module.VisitLayer })),
+const ServiceRequestLayer = lazy(() =>
+  import('./visits/visit-layer.tsx').then((module) => ({ default: module.ServiceRequestLayer })),
 )
 // Only a few beats are about owners.
 const OwnerLayer = lazy(() =>
@@ -58,14 +58,14 @@ export function MapView() {
         aria-label={texts.stage}
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
-        <ReactFlowProvider>{size === null ? null : <Picture {...size} />}</ReactFlowProvider>
+        <ReactFlowProvider>{size === null ? null : <StageCanvas {...size} />}</ReactFlowProvider>
       </section>
       <ContextMenuLayer />
     </>
   )
 }
 
-function Picture({ width, height }: Size) {
+function StageCanvas({ width, height }: Size) {
   const isTaught = useFollowed() !== null
   const plan = usePlan(width, height)
   const { layout } = plan
@@ -73,14 +73,15 @@ function Picture({ width, height }: Size) {
   const nodes = useMemo(() => nodesOf(plan, focus), [plan, focus])
   const edges = useLinks(layout, focus)
   const flow = useReactFlow()
-  const beat = useView(({ lesson }) => lesson?.beat)
+  const step = useView(({ lesson }) => lesson?.step)
   const isPractising = useView(({ practice }) => practice !== null)
   const zoom = layout.lab?.zoom ?? 1
   // The picture is laid out for its space. The reader's own zoom lasts until something else is laid out.
   useEffect(() => {
     flow.setViewport({ x: 0, y: 0, zoom })
-  }, [flow, width, height, beat, zoom])
-  const hasVisits = Object.keys(layout.bands).length > 0 || Object.keys(layout.streets).length > 0
+  }, [flow, width, height, step, zoom])
+  const hasServiceRequests =
+    Object.keys(layout.bands).length > 0 || Object.keys(layout.trafficLanes).length > 0
   return (
     <ReactFlow
       className={classesOf(layout, isPractising)}
@@ -96,9 +97,9 @@ function Picture({ width, height }: Size) {
       onPaneClick={() => select(null)}
     >
       <ViewportPortal>
-        {hasVisits ? (
+        {hasServiceRequests ? (
           <Suspense fallback={null}>
-            <VisitLayer layout={layout} />
+            <ServiceRequestLayer layout={layout} />
           </Suspense>
         ) : null}
         {layout.owners === null ? null : (
@@ -110,8 +111,8 @@ function Picture({ width, height }: Size) {
         {layout.fleet === null && layout.line.width > 0 ? <Silence layout={layout} /> : null}
         {isTaught ? (
           <>
-            <TrialLayer layout={layout} />
-            <LegLayer layout={layout} />
+            <SchedulingLayer layout={layout} />
+            <HopLayer layout={layout} />
           </>
         ) : (
           <PacketLayer layout={layout} />
@@ -129,8 +130,8 @@ function Picture({ width, height }: Size) {
   )
 }
 
-const lookOf = ({ guests, masters, isMemory }: Layout, kind: string): string => {
-  if (guests !== 'open' || Object.keys(masters).length > 0) return 'tab'
+const lookOf = ({ clientBoxes, masters, isMemory }: Layout, kind: string): string => {
+  if (clientBoxes !== 'open' || Object.keys(masters).length > 0) return 'tab'
   return kind === 'etcd' && isMemory ? 'subject' : 'open'
 }
 
@@ -157,8 +158,8 @@ const still = (node: Node): Node => ({ ...node, className: '', style: { pointerE
 
 /** In the line there is one row of records. */
 const PAPER_HEIGHT = 29
-const LEAST_PAPER = 150
-const LEAST_CHIP = 190
+const MIN_PAPER = 150
+const MIN_CHIP = 190
 
 function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
   const isAside = (id: string): boolean => focus !== null && !focus.has(id)
@@ -189,8 +190,10 @@ function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
     ...(layout.balancer === null
       ? []
       : [{ ...node('balancer', 'balancer', layout.balancer, -2), className: '' }]),
-    ...(layout.shelf.width === 0 ? [] : [still(node('shelf', 'shelf', layout.shelf, 2, shelfData(layout)))]),
-    ...(layout.judgement === null ? [] : [still(node('judgement', 'judgement', layout.judgement, 1))]),
+    ...(layout.recordRow.width === 0
+      ? []
+      : [still(node('record-row', 'record-row', layout.recordRow, 2, recordRowData(layout)))]),
+    ...(layout.admission === null ? [] : [still(node('admission', 'admission', layout.admission, 1))]),
     ...(layout.timing === null
       ? []
       : [still(node('timing', timingOf(layout), layout.timing, 0, { id: layout.opened }))]),
@@ -236,7 +239,8 @@ function drawnAs(
   if (rect.width === 0 || rect.height === 0) return isLab && kind === 'kubelet' ? { type: 'anchor' } : null
   if (kind === 'kube-apiserver') return { type: 'line', look: lineLookOf(layout) }
   if (kind === 'kubectl' && layout.windows.length > 0) return { type: 'windows' }
-  const type = kind === 'etcd' ? (isLab ? 'lab-member' : 'member') : id.includes('/') ? 'program' : 'guest'
+  const type =
+    kind === 'etcd' ? (isLab ? 'lab-member' : 'member') : id.includes('/') ? 'program' : 'client-box'
   if (isLab) return { type, look: rect.height >= WITH_SUBTITLE ? 'lab' : 'low' }
   const isStacked = host in layout.stacks && rect.y > (layout.nodes[host]?.y ?? 0)
   return { type, look: isStacked ? 'stacked' : lookOf(layout, kind) }
@@ -246,7 +250,7 @@ const classesOf = (layout: Layout, isPractising: boolean): string =>
   Object.entries({
     'is-large': layout.large,
     'is-memory': layout.isMemory,
-    'is-line-open': layout.judgement !== null || Object.keys(layout.records).length > 0,
+    'is-line-open': layout.admission !== null || Object.keys(layout.records).length > 0,
     'has-masters': layout.balancer !== null,
     'is-practice': isPractising,
     'is-lab': layout.lab !== null,
@@ -256,14 +260,14 @@ const classesOf = (layout: Layout, isPractising: boolean): string =>
     .flatMap(([name, isSo]) => (isSo ? [name] : []))
     .join(' ')
 
-function shelfData({ shelf, guests, large, width, lab }: Layout): object {
-  const rows = Math.max(1, Math.floor((shelf.height + 4) / PAPER_HEIGHT))
-  const columns = Math.max(1, Math.floor(shelf.width / (lab === null ? LEAST_PAPER : LEAST_CHIP)))
+function recordRowData({ recordRow, clientBoxes, large, width, lab }: Layout): object {
+  const rows = Math.max(1, Math.floor((recordRow.height + 4) / PAPER_HEIGHT))
+  const columns = Math.max(1, Math.floor(recordRow.width / (lab === null ? MIN_PAPER : MIN_CHIP)))
   return {
     rows,
     columns,
-    width: shelf.width,
-    isOnLine: guests !== 'open',
+    width: recordRow.width,
+    isOnLine: clientBoxes !== 'open',
     isLab: lab !== null,
     letter: large && width > PHONE ? 16 : 13,
   }

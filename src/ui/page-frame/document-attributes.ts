@@ -2,7 +2,7 @@
 
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { useTexts } from '../i18n/use-texts.ts'
-import { useIsNight } from '../store/exercise.ts'
+import { useIsIncident } from '../store/exercise.ts'
 import { useMode } from '../store/mode.ts'
 import { useSettings } from '../store/settings.ts'
 
@@ -11,8 +11,8 @@ export function useDocumentAttributes(): void {
   const { language, theme, sizes } = useSettings()
   const { present, embed } = useMode()
   const isSystemDark = useSystemDark()
-  const isNight = useIsNight()
-  const dark = isSystemDark || isNight
+  const isIncident = useIsIncident()
+  const dark = isSystemDark || isIncident
   useLayoutEffect(() => {
     const root = document.documentElement
     root.lang = language

@@ -14,7 +14,7 @@ export interface PageAddress {
   /** The path of an exercise: below `exercises`, or else below the page. */
   readonly exercise: string | null
   /** A night on which something breaks, by its number from 1. */
-  readonly night: number | null
+  readonly incident: number | null
   /** The level of that night, from 1. */
   readonly level: Level | null
   /** An exam, by the certificate that it prepares for. */
@@ -100,7 +100,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     scenario: given('scenario'),
     exercise: read('exercise', 'validPath', parsePath),
     exercises: read('exercises', 'validPath', parsePath),
-    night: read('night', 'validSeed', parseSeed),
+    incident: read('night', 'validSeed', parseSeed),
     level: read('level', 'validLevel', oneOf(LEVELS)),
     exam: given('exam'),
     seed: read('seed', 'validSeed', parseSeed),
@@ -133,11 +133,11 @@ function parseSeed(text: string): number | null {
 }
 
 /** Kubernetes supports the same number. */
-const mostNodes = 5_000
+const maxNodes = 5_000
 
 function parseNodes(text: string): number | null {
   const nodes = Number(text)
-  return /^\d{1,4}$/.test(text) && nodes >= 1 && nodes <= mostNodes ? nodes : null
+  return /^\d{1,4}$/.test(text) && nodes >= 1 && nodes <= maxNodes ? nodes : null
 }
 
 export type EtcdSize = NonNullable<OpenOptions['etcd']>
@@ -174,7 +174,7 @@ export const asksForNothing = ({ embed, attached, ...given }: PageAddress): bool
     given.exercise,
     given.exercises,
     given.exam,
-    given.night,
+    given.incident,
     given.shared,
     given.seed,
     given.nodes,

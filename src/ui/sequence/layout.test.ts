@@ -85,7 +85,7 @@ test.each([
   expect(layout.rows[0]!.others.map(laneAt)).toEqual(rings)
 })
 
-test('a pause is told, and a machine without power is dark until it is back', () => {
+test('a pause is reported, and a machine without power is dark until it is back', () => {
   const rows = [
     row('off', 'kubelet', null, { power: 'off' }),
     row('later', 'controllers', null, { at: 50_000_000 }),

@@ -19,7 +19,7 @@ export function SequenceView() {
   const view = useSequence()
   return (
     <section className="sequence" id="stage" aria-label={texts.title}>
-      {view === null ? null : <Picture view={view} />}
+      {view === null ? null : <SequenceCanvas view={view} />}
     </section>
   )
 }
@@ -34,7 +34,7 @@ function shownRows({ rows }: Sequence, withKnown: boolean): readonly SequenceRow
   return shown.map((row) => (row === stand ? { ...row, state: 'now' } : row))
 }
 
-function Picture({ view }: { readonly view: Sequence }) {
+function SequenceCanvas({ view }: { readonly view: Sequence }) {
   const texts = useTexts().sequence
   const language = useLanguage()
   const scroller = useRef<HTMLDivElement>(null)

@@ -7,20 +7,23 @@ import { useView } from './view.ts'
 export const useExerciseText = create<{ readonly text: ExerciseView | null }>(() => ({ text: null }))
 
 const begun: PracticeView = {
-  ...{ page: 0, readyAt: 0, setUp: { micros: 0, says: '' }, checks: {}, answers: [], night: null },
+  ...{ page: 0, readyAt: 0, setUp: { micros: 0, says: '' }, checks: {}, answers: [], incident: null },
 }
 
 /** True if the open exercise is a night on which something breaks, also when it is over. */
-export const useHasNight = (): boolean => useExerciseText(({ text }) => text !== null && text.night !== null)
+export const useHasIncident = (): boolean =>
+  useExerciseText(({ text }) => text !== null && text.incident !== null)
 
-const ASKS_FOR_NIGHT = new URLSearchParams(globalThis.location?.search).has('night')
+const ASKS_FOR_INCIDENT = new URLSearchParams(globalThis.location?.search).has('night')
 
 /** True on a night on which something breaks, until it is over. */
-export const useIsNight = (): boolean => {
+export const useIsIncident = (): boolean => {
   // The address says so before the texts are there.
-  const isNight = useExerciseText(({ text }) => (text === null ? ASKS_FOR_NIGHT : text.night !== null))
-  const isOver = useView(({ practice }) => (practice?.night?.over ?? null) !== null)
-  return isNight && !isOver
+  const isIncident = useExerciseText(({ text }) =>
+    text === null ? ASKS_FOR_INCIDENT : text.incident !== null,
+  )
+  const isOver = useView(({ practice }) => (practice?.incident?.over ?? null) !== null)
+  return isIncident && !isOver
 }
 
 /** Null if the page shows no exercise. */

@@ -31,9 +31,9 @@ export function call<Name extends CallName>(
 }
 
 /** Plays when the host has accepted the act, unless the user or a script has stopped the clock since. Rejects if the act does. */
-export async function playAfter(act: Promise<unknown>): Promise<void> {
+export async function playAfter(action: Promise<unknown>): Promise<void> {
   const before = stops
-  await act
+  await action
   if (stops === before) request('play', {})
 }
 

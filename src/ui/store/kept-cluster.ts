@@ -26,16 +26,16 @@ async function keep(): Promise<void> {
   }
 }
 
-/** Calls `act` while time passes in such a cluster, at most once a second. */
-export function whileItGoesOn(isWanted: (view: View) => boolean, act: () => void): void {
+/** Calls `action` while time passes in such a cluster, at most once a second. */
+export function whileItGoesOn(isWanted: (view: View) => boolean, action: () => void): void {
   let isWaiting = false
   useView.subscribe((view, before) => {
     if (isWaiting || view.clock.now === before.clock.now || !isWanted(view)) return
     isWaiting = true
-    act()
+    action()
     window.setTimeout(() => {
       isWaiting = false
-      act()
+      action()
     }, PAUSE_MILLIS)
   })
 }

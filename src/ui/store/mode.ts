@@ -39,7 +39,7 @@ export interface Mode {
   readonly wantedSpeed: number | null
   readonly wantedClock: ClockMode | null
   /** A panel that should get the focus. `count` makes two requests in a row different. */
-  readonly focusWish: { readonly panel: string; readonly count: number } | null
+  readonly focusRequest: { readonly panel: string; readonly count: number } | null
 }
 
 export const useMode = create<Mode>(() => ({
@@ -58,7 +58,7 @@ export const useMode = create<Mode>(() => ({
   dialog: null,
   wantedSpeed: null,
   wantedClock: null,
-  focusWish: null,
+  focusRequest: null,
 }))
 
 export const setLab = (lab: boolean): void => useMode.setState({ lab })
@@ -68,10 +68,10 @@ export const openDialog = (dialog: string | null): void => useMode.setState({ di
 /** Opens a tab of the drawer. With `focus`, focuses the panel's `[data-autofocus]`, or else the panel itself. */
 export function openDrawerTab(panel: string, options: { readonly focus: boolean }): void {
   if (!useSettings.getState().tools) showTools(true)
-  useMode.setState(({ focusWish }) => ({
+  useMode.setState(({ focusRequest }) => ({
     lab: true,
     drawerTab: panel,
-    ...(options.focus ? { focusWish: { panel, count: (focusWish?.count ?? 0) + 1 } } : {}),
+    ...(options.focus ? { focusRequest: { panel, count: (focusRequest?.count ?? 0) + 1 } } : {}),
   }))
 }
 
@@ -79,9 +79,9 @@ export function openDrawerTab(panel: string, options: { readonly focus: boolean 
 export function openTerminal(): void {
   const isTaught = teaches(useView.getState())
   showPane('terminal')
-  useMode.setState(({ typing, present, lab, focusWish }) => ({
+  useMode.setState(({ typing, present, lab, focusRequest }) => ({
     typing: typing || present || (isTaught && !lab),
-    focusWish: { panel: 'kubectl', count: (focusWish?.count ?? 0) + 1 },
+    focusRequest: { panel: 'kubectl', count: (focusRequest?.count ?? 0) + 1 },
   }))
 }
 

@@ -1,7 +1,7 @@
 // The second of a beat's motion that the screen shows: the host's last report, and the time since then.
 
 import { useEffect, useState } from 'react'
-import type { Leg } from '../../session/protocol/views.ts'
+import type { Hop } from '../../session/protocol/views.ts'
 import type { View } from './view.ts'
 import { useView } from './view.ts'
 
@@ -10,7 +10,7 @@ export function motionMillis({ lesson, clock, receivedAt }: View, screenNow: num
   if (lesson === null) return 0
   const { millis } = lesson.motion
   if (lesson.phase !== 'moving') return millis
-  return Math.min(millis, clock.beatMillis + Math.max(0, screenNow - receivedAt))
+  return Math.min(millis, clock.stepMillis + Math.max(0, screenNow - receivedAt))
 }
 
 /**
@@ -33,5 +33,5 @@ function readNow<T>(read: (millis: number, view: View) => T): T {
 }
 
 /** The step that happens now, or happened last. */
-export const legAt = (millis: number, { lesson }: View): Leg | null =>
-  lesson?.motion.legs.findLast(({ from }) => from <= millis) ?? null
+export const hopAt = (millis: number, { lesson }: View): Hop | null =>
+  lesson?.motion.hops.findLast(({ from }) => from <= millis) ?? null

@@ -13,7 +13,7 @@ const clock = (now: number, change: Partial<ClockView> = {}): ClockView => ({
   skipping: null,
   stopped: null,
   isReplay: false,
-  beatMillis: 0,
+  stepMillis: 0,
   ...change,
 })
 

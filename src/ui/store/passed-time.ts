@@ -6,7 +6,7 @@ import type { ClockView } from '../../session/protocol/frame.ts'
 import { useView } from './view.ts'
 
 const readableMillis = 2600
-const worthTelling = 1_000_000
+const minNoticeMicros = 1_000_000
 /** A running clock doesn't move this far between two frames. */
 const longCommand = 5_000_000
 /** A step that takes longer to answer than this is not the cause of the jump any more. */
@@ -43,7 +43,7 @@ export function waitBetween(before: ClockView, after: ClockView, expected: Jumpe
   const jump = after.now - before.now
   const isJump = expected === 'command' ? jump >= longCommand : expected === 'step' && !after.playing
   const wait = skipping !== null ? skipping.to - skipping.from : isJump ? jump : 0
-  return wait >= worthTelling ? wait : null
+  return wait >= minNoticeMicros ? wait : null
 }
 
 let timer: number | undefined

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { ScenarioView } from '../../session/protocol/scenario.ts'
-import type { BeatText, LessonView } from '../../session/protocol/views.ts'
+import type { LessonStepText, LessonView } from '../../session/protocol/views.ts'
 
 const storage = new Map<string, string>()
 vi.stubGlobal('localStorage', {
@@ -29,23 +29,23 @@ test.each([
 })
 
 const tiny = { en: 'Tiny', 'zh-CN': '小' }
-const beat = (id: string): BeatText => ({
+const step = (id: string): LessonStepText => ({
   ...{ id, chapter: null, milestones: [], title: tiny, words: tiny, more: tiny, known: false, view: 'map' },
 })
 const scenario: ScenarioView = {
   ...{ name: 'tiny', title: tiny, about: tiny, seed: 1, topology: { controlPlanes: 1, etcd: 1, nodes: 1 } },
   ...{
     chapters: [],
-    beats: [beat('opening'), beat('bound')],
+    steps: [step('opening'), step('bound')],
     recap: [],
     challenges: [],
-    teachesSteps: false,
+    teachesCreationSteps: false,
   },
 }
 const stands = (lesson: Partial<LessonView>): void =>
   useView.setState({
     scenario,
-    lesson: { beat: 1, beats: 2, phase: 'words', away: false, ...lesson } as LessonView,
+    lesson: { step: 1, steps: 2, phase: 'words', away: false, ...lesson } as LessonView,
   })
 
 recordProgress()
@@ -55,16 +55,16 @@ beforeEach(() => {
   useView.setState({ lesson: null, scenario: null })
 })
 
-test('each beat that the reader comes to is stored; after the end the lesson begins anew, and stays done', () => {
-  stands({ beat: 2 })
+test('each step that the reader comes to is stored; after the end the lesson begins again, and stays done', () => {
+  stands({ step: 2 })
   expect(useProgress.getState()).toEqual({
     lessons: { tiny: { at: 'bound', done: false } },
     last: 'tiny',
     won: [],
   })
-  stands({ beat: 2, phase: 'end' })
+  stands({ step: 2, phase: 'end' })
   expect(useProgress.getState().lessons.tiny).toEqual({ at: 'opening', done: true })
-  stands({ beat: 2 })
+  stands({ step: 2 })
   expect(parseProgress(storage.get('vitrine.progress') ?? null).lessons.tiny).toEqual({
     at: 'bound',
     done: true,
@@ -72,8 +72,8 @@ test('each beat that the reader comes to is stored; after the end the lesson beg
 })
 
 test('who goes his own way keeps his place', () => {
-  stands({ beat: 2 })
-  stands({ beat: 1, away: true })
+  stands({ step: 2 })
+  stands({ step: 1, away: true })
   expect(useProgress.getState().lessons.tiny?.at).toBe('bound')
 })
 

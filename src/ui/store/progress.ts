@@ -23,8 +23,8 @@ export interface Progress {
 
 const storageKey = 'vitrine.progress'
 const nothing: Progress = { lessons: {}, last: null, won: [] }
-const MOST_LESSONS = 200
-const MOST_CHALLENGES = 1000
+const MAX_LESSONS = 200
+const MAX_CHALLENGES = 1000
 const id = /^[a-z0-9][a-z0-9.-]{0,62}$/
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
@@ -43,13 +43,13 @@ export function parseProgress(text: string | null): Progress {
     const { at, done } = value
     return typeof at === 'string' && id.test(at) ? [[name, { at, done: done === true }]] : []
   })
-  const kept = Object.fromEntries(lessons.slice(0, MOST_LESSONS))
+  const kept = Object.fromEntries(lessons.slice(0, MAX_LESSONS))
   const { last, won } = stored
   return {
     lessons: kept,
     last: typeof last === 'string' && Object.hasOwn(kept, last) ? last : null,
     won: Array.isArray(won)
-      ? won.filter((one) => typeof one === 'string' && id.test(one)).slice(0, MOST_CHALLENGES)
+      ? won.filter((one) => typeof one === 'string' && id.test(one)).slice(0, MAX_CHALLENGES)
       : [],
   }
 }
@@ -84,7 +84,7 @@ export function recordProgress(): void {
     if (lesson === null || scenario === null || lesson.away) return
     if (before.lesson === lesson && before.scenario === scenario) return
     const isEnd = lesson.phase === 'end'
-    const at = scenario.beats[isEnd ? 0 : lesson.beat - 1]?.id
+    const at = scenario.steps[isEnd ? 0 : lesson.step - 1]?.id
     const known = useProgress.getState()
     const own = known.lessons[scenario.name]
     const isKnown = known.last === scenario.name && own?.at === at && (own?.done || !isEnd)

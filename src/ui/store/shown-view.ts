@@ -12,7 +12,7 @@ function namedView({ scenario, lesson }: View): ViewName {
   // A phone has no room for the figure and a command's output together. The Map folds to any size.
   const showsOutput = lesson?.readsOutput === true && lesson.phase !== 'end' && !lesson.away
   if (showsOutput && window.innerWidth <= PHONE_WIDTH) return 'map'
-  return scenario?.beats[(lesson?.beat ?? 0) - 1]?.view ?? 'map'
+  return scenario?.steps[(lesson?.step ?? 0) - 1]?.view ?? 'map'
 }
 
 export function useShownView(): ViewName {

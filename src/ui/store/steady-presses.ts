@@ -1,6 +1,6 @@
 // Makes sure that a button does what its label said when the user decided to press it. Time waits while the pointer or the
 // focus is on a button with `data-steady`, whose label describes the future. If a label has changed anyway, an early press does
-// nothing. A button with `data-acts` changes the cluster. If it appears under a resting pointer, it must be visible for a
+// nothing. A button with `data-action` changes the cluster. If it appears under a resting pointer, it must be visible for a
 // moment first.
 
 import { request } from './host.ts'
@@ -134,7 +134,7 @@ function isTooSoon(button: Element | null, now: number): boolean {
   if (button === null || near.button !== button) return false
   const millis = now - near.changedAt
   // This also applies if the user's own press has made the button appear.
-  if (near.isNew && button.closest('[data-acts]') !== null) return millis < SEEING_MILLIS
+  if (near.isNew && button.closest('[data-action]') !== null) return millis < SEEING_MILLIS
   return millis < READING_MILLIS && near.changedAt - last.at > OWN_MILLIS
 }
 

@@ -17,7 +17,7 @@ const clock: Frame['clock'] = {
   skipping: null,
   stopped: null,
   isReplay: false,
-  beatMillis: 0,
+  stepMillis: 0,
 }
 const makeFrame = (change: Partial<Frame> = {}): Frame => ({
   reset: false,

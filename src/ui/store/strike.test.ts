@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { connect, request } from './host.ts'
 import type { HostConnection } from './host-connection.ts'
-import { strike } from './strike.ts'
+import { injectFault } from './strike.ts'
 
 /** The calls that the host gets if `meanwhile` happens between a power cut and its answer. */
 async function callsAround(meanwhile: () => void): Promise<readonly string[]> {
@@ -10,13 +10,13 @@ async function callsAround(meanwhile: () => void): Promise<readonly string[]> {
   const ignore = (): void => undefined
   const call = (async (name: string) => void calls.push(name)) as HostConnection['call']
   connect({ call, onFrame: ignore, onOpening: ignore, onLost: ignore })
-  const struck = strike({ fault: 'host-down', target: 'node-1' })
+  const struck = injectFault({ fault: 'host-down', target: 'node-1' })
   meanwhile()
   await struck
   return calls
 }
 
-test('time continues after an act', async () => {
+test('time continues after an action', async () => {
   expect(await callsAround(() => request('logView'))).toEqual(['fault', 'logView', 'play'])
 })
 

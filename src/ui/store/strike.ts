@@ -1,27 +1,27 @@
 // Causes and heals faults, and adds nodes. Time continues afterwards, so that the user sees the effects.
 
-import type { FaultSpec, VisitSpec } from '../../session/protocol/views.ts'
+import type { FaultSpec, RequestStreamSpec } from '../../session/protocol/views.ts'
 import { call, playAfter } from './host.ts'
 import { notify } from './notices.ts'
 import { reasonOf } from './reason-of.ts'
 import { select } from './selection.ts'
 
-async function watch(act: Promise<unknown>): Promise<void> {
+async function watch(action: Promise<unknown>): Promise<void> {
   // Close the inspector, so that the column shows the effects.
   select(null)
   try {
-    await playAfter(act)
+    await playAfter(action)
   } catch (error) {
     notify(reasonOf(error))
   }
 }
 
-export const strike = (spec: FaultSpec): Promise<void> => watch(call('fault', spec))
+export const injectFault = (spec: FaultSpec): Promise<void> => watch(call('fault', spec))
 
 /** @param fault its id */
 export const restore = (fault: string): Promise<void> => watch(call('heal', fault))
 
-export const sendRequests = (spec: VisitSpec): Promise<void> => watch(call('sendRequests', spec))
+export const sendRequests = (spec: RequestStreamSpec): Promise<void> => watch(call('sendRequests', spec))
 
 /** @param service `namespace/name` */
 export const stopRequests = (service: string): Promise<void> => watch(call('stopRequests', service))

@@ -10,7 +10,7 @@ import type { Rail } from './axis.ts'
 import { shareOf } from './axis.ts'
 
 /** The settings list all of them. */
-const MOST = 2
+const MAX = 2
 
 /** To the end of that history, where he left it. */
 export function backTo(branch: string): void {
@@ -24,7 +24,7 @@ export function Histories({ rail }: { readonly rail: Rail }) {
   const texts = useTexts().timeline
   const translated = useTranslated()
   const branches = useView((view) => view.timeline.branches)
-  const others = branches.filter(({ current }) => !current).slice(-MOST)
+  const others = branches.filter(({ current }) => !current).slice(-MAX)
   return others.map(({ id, parent, label, sharedUntil, ownMillis }, lane) => {
     const from = shareOf(rail, sharedUntil)
     const name = parent === null ? texts.before : translated(label)

@@ -1,6 +1,6 @@
 // A question to the cluster is an act, too, so `kubectl get` in the past begins a second history. A reader who only looks doesn't expect that.
 import type { TimelineView } from '../../session/protocol/frame.ts'
-import { tellsOnly } from '../store/run-command.ts'
+import { isOutputOnly } from '../store/run-command.ts'
 
 /** The history that the user has left, if he has only looked at things since; otherwise null. */
 export function leftToLook({ branches, marks }: Pick<TimelineView, 'branches' | 'marks'>): string | null {
@@ -8,6 +8,6 @@ export function leftToLook({ branches, marks }: Pick<TimelineView, 'branches' | 
   if (branch === undefined) return null
   const own = marks.filter(({ at, kind }) => at >= branch.forkedAt && kind !== 'milestone')
   const isLooking =
-    own.length > 0 && own.every(({ kind, label }) => kind === 'command' && tellsOnly(label.en))
+    own.length > 0 && own.every(({ kind, label }) => kind === 'command' && isOutputOnly(label.en))
   return isLooking ? branch.parent : null
 }

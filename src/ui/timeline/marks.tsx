@@ -3,7 +3,7 @@
 import { lazy, Suspense, useEffect, useMemo } from 'react'
 import type { TimelineMark } from '../../session/protocol/frame.ts'
 import { useLanguage, useTexts } from '../i18n/use-texts.ts'
-import { tellsOnly } from '../store/run-command.ts'
+import { isOutputOnly } from '../store/run-command.ts'
 import { hover } from '../store/selection.ts'
 import { useView } from '../store/view.ts'
 import type { Rail } from './axis.ts'
@@ -80,7 +80,7 @@ export function useShownMarks(): readonly TimelineMark[] {
   return useMemo(
     () =>
       all
-        .filter(({ kind, label }) => kind !== 'chapter' && !(kind === 'command' && tellsOnly(label.en)))
+        .filter(({ kind, label }) => kind !== 'chapter' && !(kind === 'command' && isOutputOnly(label.en)))
         .sort((a, b) => a.at - b.at || a.seq - b.seq),
     [all],
   )

@@ -1,6 +1,6 @@
 // The bars of the time bar's chart: the requests to all Services, summed over equal spans of time. Pure.
 
-import type { VisitedColumns } from '../../session/protocol/views.ts'
+import type { RequestColumns } from '../../session/protocol/views.ts'
 
 export interface RequestBar {
   /** In seconds of virtual time. */
@@ -16,7 +16,7 @@ export interface RequestBar {
  * @returns oldest first
  */
 export function requestBars(
-  services: readonly VisitedColumns[],
+  services: readonly RequestColumns[],
   since: number,
   leastSeconds: number,
 ): readonly RequestBar[] {

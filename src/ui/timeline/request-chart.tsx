@@ -16,7 +16,7 @@ const MIN_BAR = 7
 /** A single lost request is seen, too. */
 const MIN_LOST = 3
 
-const servicesIn = ({ views }: View) => views.visits?.services
+const servicesIn = ({ views }: View) => views.serviceRequests?.services
 
 function useBars(leastSeconds: number) {
   const services = Object.values(useView(servicesIn) ?? {}).map(({ whole }) => whole)

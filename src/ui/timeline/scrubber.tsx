@@ -45,7 +45,7 @@ export function Scrubber() {
     seeks.to(atShare(railOf(useView.getState().timeline), (event.clientX - box.left) / box.width))
   }
   const onKeyDown = (event: KeyboardEvent): void => {
-    const act = {
+    const handlers = {
       ArrowRight: () => step(1),
       ArrowUp: () => step(1),
       ArrowLeft: () => step(-1),
@@ -55,10 +55,10 @@ export function Scrubber() {
       Home: () => request('seek', { end: 'start' }),
       End: () => request('seek', { end: 'head' }),
     }[event.key]
-    if (act === undefined || event.shiftKey || event.ctrlKey) return
+    if (handlers === undefined || event.shiftKey || event.ctrlKey) return
     event.preventDefault()
     event.stopPropagation()
-    act()
+    handlers()
   }
   return (
     <div className="scrubber" data-steady>
@@ -132,9 +132,9 @@ function useLiveCursor(track: { readonly current: HTMLDivElement | null }): void
       const share = shareOf(railOf(timeline), at)
       // Nobody reads milliseconds that pass in real time.
       const isRunning = clock.mode === 'real' && clock.playing
-      const picture = `${share} ${at} ${isRunning}`
-      if (picture === shown || track.current === null) return
-      shown = picture
+      const drawKey = `${share} ${at} ${isRunning}`
+      if (drawKey === shown || track.current === null) return
+      shown = drawKey
       track.current.style.setProperty('--share', share.toFixed(5))
       const time = track.current.querySelector('output')
       const text = (isRunning ? clockAt : exactlyAt)(at, timeline.start)

@@ -7,11 +7,11 @@ import { useLateTexts } from '../i18n/use-texts.ts'
 import { shortened } from './short-names.ts'
 
 /** More columns have no room. */
-const MOST_NODES = 4
+const MAX_NODES = 4
 
 export function BackendsTable({ backends: { listed, rules } }: { readonly backends: ServiceBackends }) {
-  const texts = useLateTexts().visits
-  const nodes = rules.slice(0, MOST_NODES)
+  const texts = useLateTexts().serviceRequests
+  const nodes = rules.slice(0, MAX_NODES)
   const pods = [...new Set([...listed, ...nodes.flatMap((node) => node.pods)])].sort()
   const isLost = nodes.some((node) => node.pods.some((pod) => !listed.includes(pod)))
   return (
@@ -59,7 +59,7 @@ interface MarkProps {
 }
 
 function Mark({ yes, wrong }: MarkProps) {
-  const texts = useLateTexts().visits
+  const texts = useLateTexts().serviceRequests
   return (
     <td data-look={yes ? (wrong ? 'wrong' : 'yes') : 'no'}>
       <span aria-hidden="true">{yes ? '●' : '–'}</span>

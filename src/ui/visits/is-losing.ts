@@ -1,12 +1,12 @@
 // True if a Service with failed requests is in trouble. Requests before its first ready Pod don't count.
 
-import type { StageView, VisitedService } from '../../session/protocol/views.ts'
+import type { ServiceTraffic, StageView } from '../../session/protocol/views.ts'
 import { isOnItsWay } from '../cluster-state/pod-state.ts'
 import { useView } from '../store/view.ts'
-import { presentVisits } from './present-visits.ts'
+import { recentRequests } from './present-visits.ts'
 
 export function isLosing(
-  { share, seconds }: Pick<VisitedService, 'share' | 'seconds'>,
+  { share, seconds }: Pick<ServiceTraffic, 'share' | 'seconds'>,
   namespace: string,
   pods: StageView['pods'],
 ): boolean {
@@ -26,9 +26,9 @@ export function isLosing(
 /** @param name `namespace/name` */
 export const useIsLosing = (name: string): boolean =>
   useView((view) => {
-    const service = view.views.visits?.services[name]
+    const service = view.views.serviceRequests?.services[name]
     if (service === undefined || !isLosing(service, name.slice(0, name.indexOf('/')), view.stage.pods))
       return false
-    const present = presentVisits(view, name)
+    const present = recentRequests(view, name)
     return present.length === 0 || present.some(({ end }) => end?.ok === false)
   })

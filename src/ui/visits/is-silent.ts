@@ -1,10 +1,10 @@
 // True if a Service has no visitors now because their machines have no power.
 
-import type { StageView, VisitedService } from '../../session/protocol/views.ts'
+import type { ServiceTraffic, StageView } from '../../session/protocol/views.ts'
 import { useView } from '../store/view.ts'
 
 export function isSilent(
-  { perSecond, machines }: Pick<VisitedService, 'perSecond' | 'machines'>,
+  { perSecond, machines }: Pick<ServiceTraffic, 'perSecond' | 'machines'>,
   { hosts, processes }: Pick<StageView, 'hosts' | 'processes'>,
 ): boolean {
   if (perSecond === 0 || machines === null) return false
@@ -18,6 +18,6 @@ export function isSilent(
 /** @param name `namespace/name` */
 export const useIsSilent = (name: string): boolean =>
   useView(({ views, stage }) => {
-    const service = views.visits?.services[name]
+    const service = views.serviceRequests?.services[name]
     return service !== undefined && isSilent(service, stage)
   })

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import type { JourneyView } from '../../session/protocol/views.ts'
-import { presentVisits, visitOf } from './present-visits.ts'
+import { recentRequests, requestAt } from './present-visits.ts'
 
 const SERVICE = 'default/web'
-const visit = (node: string, how: string): JourneyView => ({
+const request = (node: string, how: string): JourneyView => ({
   ...{ seq: 1, at: 1, from: 'kubectl', pod: '', entrance: node, service: SERVICE },
   to: { pod: `default/on-${node}`, node, address: '' },
   end: { at: 2, ok: how === '200', how },
 })
 
-const SERVED = visit('node-2', '200')
-const BEFORE_THE_CUT = visit('node-1', '200')
-const LOST = visit('node-1', 'timeout')
+const SERVED = request('node-2', '200')
+const BEFORE_THE_CUT = request('node-1', '200')
+const LOST = request('node-1', 'timeout')
 
 test.each<[string, readonly JourneyView[], readonly JourneyView[]]>([
   ['all is well', [SERVED], [SERVED]],
@@ -24,17 +24,17 @@ test.each<[string, readonly JourneyView[], readonly JourneyView[]]>([
     [LOST, SERVED],
   ],
   ['Pods take no turns', [LOST, SERVED, SERVED, SERVED], [LOST, SERVED, SERVED, SERVED]],
-])('the street shows only who would end so now: %s', (_case, journeys, shown) => {
+])('the traffic lane shows only who would end so now: %s', (_case, journeys, shown) => {
   const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
-  expect(presentVisits({ views: { visits: { journeys } }, stage }, SERVICE)).toEqual(shown)
+  expect(recentRequests({ views: { serviceRequests: { journeys } }, stage }, SERVICE)).toEqual(shown)
 })
 
 test.each([
   ['the newest requests were lucky', [SERVED, SERVED, SERVED, LOST]],
   ['new rules have outdated all answers', [{ ...SERVED, isOutdated: true } as const, LOST]],
-])('the street loses the share that the percentage says: %s', (_case, journeys) => {
+])('the traffic lane loses the share that the percentage says: %s', (_case, journeys) => {
   const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
-  const seen = { views: { visits: { journeys, services: { [SERVICE]: { share: 50 } } } }, stage }
-  const street = [-2, -1, 0, 1, 2, 3].map((index) => visitOf(seen, SERVICE, index)?.end?.ok)
-  expect(street).toEqual([false, true, false, true, false, true])
+  const seen = { views: { serviceRequests: { journeys, services: { [SERVICE]: { share: 50 } } } }, stage }
+  const trafficLane = [-2, -1, 0, 1, 2, 3].map((index) => requestAt(seen, SERVICE, index)?.end?.ok)
+  expect(trafficLane).toEqual([false, true, false, true, false, true])
 })

@@ -5,7 +5,7 @@ import type { JourneyView } from '../../session/protocol/views.ts'
 /** The parts of the page's view that it reads. */
 interface Seen {
   readonly views: {
-    readonly visits?:
+    readonly serviceRequests?:
       | {
           readonly journeys: readonly JourneyView[]
           readonly services?: Readonly<Record<string, { readonly share: number | null }>>
@@ -24,8 +24,10 @@ const PRESENT_MICROS = 3_000_000
  * look as if the cut had done no harm.
  * @param name of the Service, `namespace/name`
  */
-export function presentVisits({ views, stage }: Seen, name: string): readonly JourneyView[] {
-  const ended = (views.visits?.journeys ?? []).filter((one) => one.service === name && one.end !== null)
+export function recentRequests({ views, stage }: Seen, name: string): readonly JourneyView[] {
+  const ended = (views.serviceRequests?.journeys ?? []).filter(
+    (one) => one.service === name && one.end !== null,
+  )
   const newest = Math.max(0, ...ended.map(({ at }) => at))
   const present = ended.filter(({ at, isOutdated }) => at > newest - PRESENT_MICROS && !isOutdated)
   const isDark = (machine: string): boolean => stage.hosts[machine]?.up === false
@@ -40,13 +42,13 @@ export function presentVisits({ views, stage }: Seen, name: string): readonly Jo
  * The street repeats these requests. If Pods take turns, it needs one round only: a part of a round would break the rhythm, and so
  * would the newest rounds, whose lost requests haven't timed out yet.
  */
-function oneRound(visits: readonly JourneyView[]): readonly JourneyView[] {
-  const fates = visits.map(({ to, end }) => `${to?.pod} ${end?.how}`)
+function oneRound(serviceRequests: readonly JourneyView[]): readonly JourneyView[] {
+  const fates = serviceRequests.map(({ to, end }) => `${to?.pod} ${end?.how}`)
   const size = new Set(fates).size
   const round = fates.slice(0, size)
   const takeTurns =
     size > 1 && new Set(round).size === size && round.every((fate, index) => fate === fates[size + index])
-  return takeTurns ? visits.slice(size, 2 * size) : visits
+  return takeTurns ? serviceRequests.slice(size, 2 * size) : serviceRequests
 }
 
 /**
@@ -54,12 +56,12 @@ function oneRound(visits: readonly JourneyView[]): readonly JourneyView[] {
  * that decides which visitors are lost, and spreads them evenly.
  * @param index negative for those who were there before the page
  */
-export function visitOf(seen: Seen, name: string, index: number): JourneyView | undefined {
-  const present = presentVisits(seen, name)
+export function requestAt(seen: Seen, name: string, index: number): JourneyView | undefined {
+  const present = recentRequests(seen, name)
   const lost = present.filter(({ end }) => end?.ok !== true)
   const fresh = present.filter(({ end }) => end?.ok === true)
   const answered = fresh.length > 0 ? fresh : earlierAnswers(seen, name)
-  const share = (seen.views.visits?.services?.[name]?.share ?? 0) / 100
+  const share = (seen.views.serviceRequests?.services?.[name]?.share ?? 0) / 100
   if (lost.length === 0 || answered.length === 0 || share === 0) return present.at(index % present.length)
   const before = Math.floor(index * share)
   return Math.floor((index + 1) * share) > before
@@ -69,6 +71,6 @@ export function visitOf(seen: Seen, name: string, index: number): JourneyView | 
 
 /** Right after new rules, the only answers are those by the old ones. */
 const earlierAnswers = ({ views, stage }: Seen, name: string): readonly JourneyView[] =>
-  (views.visits?.journeys ?? [])
+  (views.serviceRequests?.journeys ?? [])
     .filter(({ service, end, to }) => service === name && end?.ok && stage.hosts[to?.node ?? '']?.up)
     .slice(-1)

@@ -1,7 +1,7 @@
 // The results of the requests to a Service: a column for each second of the last minute, and the Pods that answered.
 
 import './visits-card.css'
-import type { VisitedService } from '../../session/protocol/views.ts'
+import type { ServiceTraffic } from '../../session/protocol/views.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 import { isLosing } from './is-losing.ts'
@@ -13,16 +13,16 @@ import { podsOf } from './who-answered.ts'
 const SECONDS = 60
 const HEIGHT = 44
 
-interface VisitsCardProps {
+interface RequestsCardProps {
   /** `namespace/name`. */
   readonly name: string
   /** It stands beside another one: what runs it tells them apart, and who answered does not matter. */
   readonly isCompared?: boolean
 }
 
-export function VisitsCard({ name, isCompared = false }: VisitsCardProps) {
-  const texts = useLateTexts().visits
-  const service = useView(({ views }) => views.visits?.services[name])
+export function RequestsCard({ name, isCompared = false }: RequestsCardProps) {
+  const texts = useLateTexts().serviceRequests
+  const service = useView(({ views }) => views.serviceRequests?.services[name])
   const second = useView(({ clock }) => Math.floor(clock.now / 1_000_000))
   const short = name.slice(name.indexOf('/') + 1)
   const isDocker = useView(({ stage }) => stage.hosts[name.split('/')[0] ?? '']?.role === 'docker')
@@ -34,7 +34,7 @@ export function VisitsCard({ name, isCompared = false }: VisitsCardProps) {
   )
   const chart = service === undefined ? null : <Chart service={service} second={second} />
   return (
-    <section className="visits" aria-label={title}>
+    <section className="requests-card" aria-label={title}>
       <header>
         <h3>{title}</h3>
         {share === null ? null : (
@@ -44,26 +44,26 @@ export function VisitsCard({ name, isCompared = false }: VisitsCardProps) {
         )}
       </header>
       {chart}
-      {isSilent ? <p className="visits-who">{texts.silent}</p> : null}
+      {isSilent ? <p className="requests-card-who">{texts.silent}</p> : null}
       {service === undefined || isCompared ? null : <Pods service={service} now={second * 1_000_000} />}
     </section>
   )
 }
 
 interface ChartProps {
-  readonly service: VisitedService
+  readonly service: ServiceTraffic
   readonly second: number
 }
 
 function Chart({ service, second }: ChartProps) {
-  const texts = useLateTexts().visits
+  const texts = useLateTexts().serviceRequests
   const first = Math.max(useTaskStart(), second - SECONDS + 1)
   const shown = service.seconds.filter((one) => one.second >= first && one.second <= second)
   const most = Math.max(1, ...shown.map(({ ok, lost }) => ok + lost))
   const sum = (of: 'ok' | 'lost'): number => shown.reduce((total, one) => total + one[of], 0)
   return (
     <svg
-      className="visits-chart"
+      className="requests-card-chart"
       viewBox={`0 0 ${SECONDS * 5} ${HEIGHT}`}
       preserveAspectRatio="none"
       role="img"
@@ -85,18 +85,18 @@ function Chart({ service, second }: ChartProps) {
 }
 
 /** More are no longer read one by one. */
-const MOST_PODS = 6
+const MAX_PODS = 6
 
-function Pods({ service, now }: { readonly service: VisitedService; readonly now: number }) {
-  const texts = useLateTexts().visits
+function Pods({ service, now }: { readonly service: ServiceTraffic; readonly now: number }) {
+  const texts = useLateTexts().serviceRequests
   const pods = podsOf(service, now)
   if (pods.length === 0) return null
   const most = Math.max(...pods.map(([, count]) => count))
   return (
     <>
-      <p className="visits-who">{texts.answeredBy}</p>
-      <ul className="visits-pods" aria-label={texts.answeredBy}>
-        {pods.slice(0, MOST_PODS).map(([pod, count]) => (
+      <p className="requests-card-who">{texts.answeredBy}</p>
+      <ul className="requests-card-pods" aria-label={texts.answeredBy}>
+        {pods.slice(0, MAX_PODS).map(([pod, count]) => (
           <li key={pod}>
             <span className="mono" title={pod}>
               {shortened(pod.slice(pod.indexOf('/') + 1))}
@@ -105,7 +105,7 @@ function Pods({ service, now }: { readonly service: VisitedService; readonly now
             <b>{count}</b>
           </li>
         ))}
-        {pods.length > MOST_PODS ? <li>{texts.morePods(pods.length - MOST_PODS)}</li> : null}
+        {pods.length > MAX_PODS ? <li>{texts.morePods(pods.length - MAX_PODS)}</li> : null}
       </ul>
     </>
   )

@@ -1,12 +1,12 @@
 // Finds the Pods that answered a Service's visitors in the last seconds.
 
-import type { VisitedService } from '../../session/protocol/views.ts'
+import type { ServiceTraffic } from '../../session/protocol/views.ts'
 
 /** Long enough to see who takes turns. */
 const SECONDS = 10
 
 /** The number of requests that each Pod answered in the last seconds, keyed by its name. */
-export function podsOf({ seconds }: VisitedService, now: number): readonly (readonly [string, number])[] {
+export function podsOf({ seconds }: ServiceTraffic, now: number): readonly (readonly [string, number])[] {
   const counts = new Map<string, number>()
   for (const { second, pods } of seconds)
     if (second > now / 1_000_000 - SECONDS)

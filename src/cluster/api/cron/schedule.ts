@@ -127,7 +127,7 @@ function numberOf(text: string, min: number, names: readonly string[] = []): num
 }
 
 const [MINUTE, HOUR, DAY] = [60, 3_600, 86_400]
-const MOST_YEARS = 5
+const MAX_YEARS = 5
 
 /**
  * The first moment after `micros` (virtual time) at which it is due; null where there is none in five years, as on the
@@ -139,7 +139,7 @@ export function nextDue(schedule: Schedule, zone: TimeZone, micros: number): num
   if ('everySeconds' in schedule) return virtual(after + schedule.everySeconds)
   const { minute, hour, day, month, weekday } = schedule
   let at = (Math.floor(after / MINUTE) + 1) * MINUTE
-  const limit = after + MOST_YEARS * 366 * DAY
+  const limit = after + MAX_YEARS * 366 * DAY
   while (at <= limit) {
     const local = at + offsetAt(zone, at)
     const today = Math.floor(local / DAY)

@@ -1,6 +1,6 @@
 // Time zones by name, since the simulation has no Date: the offset from UTC at a moment. Knows today's rules only, which
 // hold for every moment that can be simulated.
-import { remembering } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/remembering.ts'
 import {
   civilFromDays,
   daysFromCivil,
@@ -33,7 +33,7 @@ const TIME = '([+-]?[0-9]+(?::[0-9]+)?)'
 const RULE = new RegExp(`^${NAME}${TIME}(?:${NAME}${TIME}?,([^,]+),([^,]+))?$`)
 
 // cache: zones by their names, at most 16, since a schedule asks for its own again and again.
-const zoneOf = remembering(16, (name: string): TimeZone | null => {
+const zoneOf = memoize(16, (name: string): TimeZone | null => {
   for (const line of ZONES.split('\n')) {
     const [rule = '', ...words] = line.split(' ')
     let folder = ''

@@ -1,13 +1,13 @@
 // Regular expressions, in the syntax and with the promise of RE2: the time for a text is in proportion to its length.
 import { RE2JS, RE2JSSyntaxException } from 're2js'
-import { remembering } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/remembering.ts'
 
 /** The engine would take longer to read a pattern of any length than the rule may take. */
-const MOST_CHARACTERS = 10_000
+const MAX_CHARACTERS = 10_000
 
 // cache: patterns by their texts, at most 256, since a schema's patterns judge each object.
-const compiled = remembering(256, (text: string): RE2JS | string => {
-  if (text.length > MOST_CHARACTERS) return 'error parsing regexp: expression too large'
+const compiled = memoize(256, (text: string): RE2JS | string => {
+  if (text.length > MAX_CHARACTERS) return 'error parsing regexp: expression too large'
   try {
     return RE2JS.compile(text)
   } catch (error) {

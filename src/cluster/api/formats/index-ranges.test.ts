@@ -3,9 +3,9 @@ import {
   countCommon,
   countIndexes,
   formatRanges,
-  judgeRanges,
   missingIndexes,
   parseRanges,
+  validateRanges,
   withIndexes,
 } from './index-ranges.ts'
 
@@ -41,7 +41,7 @@ test.each([
   ['3-3', /non-increasing order, previous: 3, current: 3/],
   ['4,1-2', /non-increasing order, previous: 4, current: 1/],
 ])('%j written by somebody', (text, expected) => {
-  const found = judgeRanges(text, 9)
+  const found = validateRanges(text, 9)
   if (typeof expected === 'number') expect(found).toBe(expected)
   else expect(found).toEqual({ error: expect.stringMatching(expected) })
 })

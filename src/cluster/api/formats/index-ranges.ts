@@ -75,7 +75,7 @@ export function countCommon(a: IndexRanges, b: IndexRanges): number {
 }
 
 /** Checks a text that a user wrote: returns the number of indexes in it, or an error with upstream's message. */
-export function judgeRanges(text: string, completions: number): number | { readonly error: string } {
+export function validateRanges(text: string, completions: number): number | { readonly error: string } {
   if (text === '') return 0
   let total = 0
   let before = -1

@@ -1,6 +1,6 @@
 // Sets of fields in the form of metav1.FieldsV1. `f:name` is a member, `k:{…}` an item of a list by its keys, `v:…` an item by
 // its value, and `.` the member or item itself beside some of its parts. Models structured-merge-diff/fieldpath.
-import { remembering } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/remembering.ts'
 import { deepFreeze, has, own, setMember } from '../../../linux/encodings/json.ts'
 
 export interface FieldSet {
@@ -16,7 +16,7 @@ export function isEmpty(set: FieldSet): boolean {
 }
 
 // cache: equal parts of sets are one, since thousands of objects have them.
-const known = remembering(4096, (text: string): FieldSet => deepFreeze(JSON.parse(text) as FieldSet))
+const known = memoize(4096, (text: string): FieldSet => deepFreeze(JSON.parse(text) as FieldSet))
 
 /** The levels of a set that each object has for itself: an address of a Pod in one part leaves the others alike. */
 const OWN_LEVELS = 2

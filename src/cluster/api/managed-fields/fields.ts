@@ -1,6 +1,6 @@
 // Which fields a value has, and which of them differ between two values. Models structured-merge-diff/typed (tofieldset.go,
 // compare.go).
-import { remembering } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/remembering.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { deepEqual, has, isJsonArray, isJsonObject, own, setMember } from '../../../linux/encodings/json.ts'
 import type { FieldSet } from './field-set.ts'
@@ -10,8 +10,8 @@ import type { ListKey, Shape } from './shape.ts'
 type OpenSet = Record<string, FieldSet>
 
 // cache: keys of sets. A name that was just put together is slow to set anything by.
-const memberKey = remembering(4096, (name: string): string => `f:${name}`)
-const namedItemKey = remembering(4096, (name: string): string => `k:${JSON.stringify({ name })}`)
+const memberKey = memoize(4096, (name: string): string => `f:${name}`)
+const namedItemKey = memoize(4096, (name: string): string => `k:${JSON.stringify({ name })}`)
 
 /** The key of an item of a list in a set of fields. */
 export function itemKey(item: Json, keys: readonly ListKey[]): string {

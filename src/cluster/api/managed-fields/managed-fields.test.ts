@@ -57,7 +57,7 @@ test('lists have owners by their keys, as the schema names them, and selectors a
   expect(pathsOf(set)).toEqual(['.ports[containerPort=80,protocol="TCP"]'])
 })
 
-test('changes are told by field, and an item that comes or goes with all that it has', () => {
+test('changes are reported by field, and an item that comes or goes with all that it has', () => {
   const before = {
     containers: [container('nginx', { image: 'a' }), container('old')],
     nodeSelector: { a: '1' },

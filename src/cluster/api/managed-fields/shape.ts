@@ -1,6 +1,6 @@
 // Describes how the values of a type merge: which maps and lists have parts of their own, and which are one value. Models the schema of
 // structured-merge-diff, which upstream generates from the markers `listType`, `listMapKey`, `mapType` and `structType`.
-import { remembering } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/remembering.ts'
 import type { FieldType } from '../schema/schema.ts'
 import { structFields } from '../schema/schema.ts'
 
@@ -135,7 +135,7 @@ const OF_OBJECTS = ['metadata', 'spec', 'status']
 const TYPES = 1024
 
 // cache: the shapes of types by their Go names, such as `PodSpec`.
-export const shapeOfType = remembering(
+export const shapeOfType = memoize(
   TYPES,
   (name: string): Shape => (ATOMIC_STRUCTS.has(name) ? ATOMIC : structShape(name)),
 )

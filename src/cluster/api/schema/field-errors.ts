@@ -96,12 +96,12 @@ export function typeInvalid(path: FieldPath, value: unknown, detail: string): Fi
 }
 
 /** The most errors that are reported for one object. Upstream reports all. */
-const MOST_ERRORS = 1_000
+const MAX_ERRORS = 1_000
 
 /** Adds lists of errors, however long they are: as arguments of `push` they would have to fit the engine's stack. */
 export function addErrors(errors: FieldError[], ...lists: readonly (readonly FieldError[])[]): void {
   for (const list of lists)
-    for (let at = 0; at < list.length && errors.length < MOST_ERRORS; at++) {
+    for (let at = 0; at < list.length && errors.length < MAX_ERRORS; at++) {
       const error = list[at]
       if (error !== undefined) errors.push(error)
     }

@@ -56,11 +56,11 @@ const operation = fc.record({
 })
 
 /** Runs a function on frozen data, and checks that it hasn't changed JavaScript's shared prototypes. */
-function harmless(act: () => unknown): void {
+function harmless(action: () => unknown): void {
   const before = [Object.prototype, Array.prototype, Function.prototype].map(
     (shared) => Reflect.ownKeys(shared).length,
   )
-  act()
+  action()
   const after = [Object.prototype, Array.prototype, Function.prototype].map(
     (shared) => Reflect.ownKeys(shared).length,
   )

@@ -1,7 +1,7 @@
 // Field tables of the API types: the wire schema that decoding and patching walk.
 
 import { DEFINITION_TYPES } from './definition-types.ts'
-import { FURTHER_SCHEMA_TEXT } from './further-schema.generated.ts'
+import { EXTRA_SCHEMA_TEXT } from './further-schema.generated.ts'
 import { SCHEMA_TEXT } from './schema.generated.ts'
 
 export type ScalarType =
@@ -62,7 +62,7 @@ function parseType(code: string): FieldType {
 }
 
 const STRUCTS: ReadonlyMap<string, StructFields> = parseSchema(
-  SCHEMA_TEXT + FURTHER_SCHEMA_TEXT + DEFINITION_TYPES,
+  SCHEMA_TEXT + EXTRA_SCHEMA_TEXT + DEFINITION_TYPES,
 )
 
 /** The fields of a type by its Go name, such as `PodSpec`. */

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest'
 import type { Node, Pod } from '../../api/objects.ts'
-import { makePod, objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
 import { priority } from './priority.ts'
 import { admissionChain } from './shared/chain.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 
 test('a Pod needs its service account', () => {
-  const trial = new Trial()
-  const refused = trial.call('POST', '/api/v1/namespaces/kube-system/pods', { body: makePod('web') })
+  const harness = new ApiserverHarness()
+  const refused = harness.call('POST', '/api/v1/namespaces/kube-system/pods', { body: makePod('web') })
   expect(refused.body).toMatchObject({
     code: 403,
     reason: 'Forbidden',
     message:
       'pods "web" is forbidden: error looking up service account kube-system/default: serviceaccount "default" not found',
   })
-  const named = trial.call('POST', PODS, { body: makePod('web', { serviceAccountName: 'robot' }) })
+  const named = harness.call('POST', PODS, { body: makePod('web', { serviceAccountName: 'robot' }) })
   expect((named.body as { message: string }).message).toContain('serviceaccount "robot" not found')
 })
 
 test("the account's token is mounted in every container", () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const containers = [
     { name: 'a', image: 'x' },
     {
@@ -34,7 +34,7 @@ test("the account's token is mounted in every container", () => {
     initContainers: [{ name: 'i', image: 'x' }],
     volumes: [{ name: 'own', emptyDir: {} }],
   })
-  const { spec } = objectIn<Pod>(trial.call('POST', PODS, { body }))
+  const { spec } = objectIn<Pod>(harness.call('POST', PODS, { body }))
   const volume = spec.volumes?.[1]
   expect(volume?.name).toMatch(/^kube-api-access-[bcdfghjklmnpqrstvwxz2456789]{5}$/)
   expect(volume?.projected?.sources?.map((source) => Object.keys(source)[0])).toEqual([
@@ -47,9 +47,9 @@ test("the account's token is mounted in every container", () => {
 })
 
 test('no token is mounted where nobody wants one', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const body = makePod('web', { automountServiceAccountToken: false })
-  expect(objectIn<Pod>(trial.call('POST', PODS, { body })).spec.volumes ?? []).toEqual([])
+  expect(objectIn<Pod>(harness.call('POST', PODS, { body })).spec.volumes ?? []).toEqual([])
 })
 
 const exists = (key: string): object => ({
@@ -73,32 +73,34 @@ test.each([
     [{ key: 'x', operator: 'Exists' }, exists(NOT_READY), exists(UNREACHABLE)],
   ],
 ])('tolerations %j become %j', (tolerations, expected) => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const body = makePod('web', tolerations === undefined ? {} : { tolerations })
-  expect(objectIn<Pod>(trial.call('POST', PODS, { body })).spec.tolerations).toEqual(expected)
+  expect(objectIn<Pod>(harness.call('POST', PODS, { body })).spec.tolerations).toEqual(expected)
 })
 
 test.each([
   [undefined, 0],
   ['system-node-critical', 2_000_001_000],
 ])('the priority class %j means %i', (priorityClassName, value) => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const body = makePod('web', priorityClassName === undefined ? {} : { priorityClassName })
-  expect(objectIn<Pod>(trial.call('POST', PODS, { body })).spec.priority).toBe(value)
+  expect(objectIn<Pod>(harness.call('POST', PODS, { body })).spec.priority).toBe(value)
 })
 
 test('an unknown priority class is refused', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   expect(
-    trial.call('POST', PODS, { body: makePod('web', { priorityClassName: 'gold' }) }).body,
+    harness.call('POST', PODS, { body: makePod('web', { priorityClassName: 'gold' }) }).body,
   ).toMatchObject({
     message: 'pods "web" is forbidden: no PriorityClass with name gold was found',
   })
 })
 
 test('a new Node is tainted until it is ready', () => {
-  const trial = new Trial()
-  const node = objectIn<Node>(trial.call('POST', '/api/v1/nodes', { body: { metadata: { name: 'node-1' } } }))
+  const harness = new ApiserverHarness()
+  const node = objectIn<Node>(
+    harness.call('POST', '/api/v1/nodes', { body: { metadata: { name: 'node-1' } } }),
+  )
   expect(node.spec.taints).toEqual([{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }])
 })
 
@@ -107,9 +109,9 @@ test('a plugin that is registered twice is a mistake', () => {
 })
 
 test('a namespace keeps out Pods that break its security standard', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const namespace = (name: string, level: string) =>
-    trial.call('POST', '/api/v1/namespaces', {
+    harness.call('POST', '/api/v1/namespaces', {
       body: { metadata: { name, labels: { 'pod-security.kubernetes.io/enforce': level } } },
     })
   namespace('basic', 'baseline')
@@ -120,10 +122,10 @@ test('a namespace keeps out Pods that break its security standard', () => {
       automountServiceAccountToken: false,
       ...spec,
     })
-    trial.call('POST', `/api/v1/namespaces/${place}/serviceaccounts`, {
+    harness.call('POST', `/api/v1/namespaces/${place}/serviceaccounts`, {
       body: { metadata: { name: 'default' } },
     })
-    const { message = '' } = trial.call('POST', `/api/v1/namespaces/${place}/pods`, { body }).body as {
+    const { message = '' } = harness.call('POST', `/api/v1/namespaces/${place}/pods`, { body }).body as {
       readonly message?: string
     }
     return message.replace('pods "web" is forbidden: violates PodSecurity ', '')

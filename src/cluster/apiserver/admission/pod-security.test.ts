@@ -1,6 +1,6 @@
 // The warnings of Pod Security. A real apiserver has answered the same.
 import { expect, test } from 'vitest'
-import { makePod, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod } from '../testing/trial-apiserver.ts'
 
 const NAMESPACE = '/api/v1/namespaces/default'
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
@@ -8,50 +8,50 @@ const MERGE = { 'content-type': 'application/merge-patch+json' }
 const containers = [{ name: 'd', image: 'x', securityContext: { privileged: true } }]
 const PRIVILEGED = 'privileged (container "d" must not set securityContext.privileged=true)'
 
-const label = (trial: Trial, mode: string, value: string) =>
-  trial.call('PATCH', NAMESPACE, {
+const label = (harness: ApiserverHarness, mode: string, value: string) =>
+  harness.call('PATCH', NAMESPACE, {
     headers: MERGE,
     body: { metadata: { labels: { [`pod-security.kubernetes.io/${mode}`]: value } } },
   })
 
-const warningsIn = ({ headers }: ReturnType<Trial['call']>): readonly string[] =>
+const warningsIn = ({ headers }: ReturnType<ApiserverHarness['call']>): readonly string[] =>
   (headers.warning?.split(/(?:^|, )299 - /).slice(1) ?? []).map((text) => JSON.parse(text))
 
 test('who tightens the standard hears of the Pods that break it', () => {
-  const trial = new Trial()
-  for (const name of ['a', 'b', 'c']) trial.call('POST', `${NAMESPACE}/pods`, { body: makePod(name) })
-  trial.call('POST', `${NAMESPACE}/pods`, { body: makePod('d', { containers }) })
+  const harness = new ApiserverHarness()
+  for (const name of ['a', 'b', 'c']) harness.call('POST', `${NAMESPACE}/pods`, { body: makePod(name) })
+  harness.call('POST', `${NAMESPACE}/pods`, { body: makePod('d', { containers }) })
   const usual =
     'allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile'
-  expect(warningsIn(label(trial, 'enforce', 'restricted'))).toEqual([
+  expect(warningsIn(label(harness, 'enforce', 'restricted'))).toEqual([
     'existing pods in namespace "default" violate the new PodSecurity enforce level "restricted:latest"',
     `a (and 2 other pods): ${usual}`,
     `d: privileged, ${usual}`,
   ])
-  expect(warningsIn(label(trial, 'audit', 'baseline'))).toEqual([])
-  expect(warningsIn(label(trial, 'enforce', 'baseline'))).toEqual([])
+  expect(warningsIn(label(harness, 'audit', 'baseline'))).toEqual([])
+  expect(warningsIn(label(harness, 'enforce', 'baseline'))).toEqual([])
 })
 
 test('a workload whose Pods will be refused is stored with a warning', () => {
-  const trial = new Trial()
-  label(trial, 'enforce', 'baseline')
+  const harness = new ApiserverHarness()
+  label(harness, 'enforce', 'baseline')
   const metadata = { labels: { app: 'a' } }
   const spec = { selector: { matchLabels: metadata.labels }, template: { metadata, spec: { containers } } }
   const warning = [`would violate PodSecurity "baseline:latest": ${PRIVILEGED}`]
-  const created = trial.call('POST', DEPLOYMENTS, { body: { metadata: { name: 'a' }, spec } })
+  const created = harness.call('POST', DEPLOYMENTS, { body: { metadata: { name: 'a' }, spec } })
   expect([created.status, warningsIn(created)]).toEqual([201, warning])
   const scaled = { headers: MERGE, body: { spec: { replicas: 2 } } }
-  expect(warningsIn(trial.call('PATCH', `${DEPLOYMENTS}/a/scale`, scaled))).toEqual([])
-  expect(warningsIn(trial.call('PATCH', `${DEPLOYMENTS}/a`, { headers: MERGE, body: { metadata } }))).toEqual(
-    warning,
-  )
+  expect(warningsIn(harness.call('PATCH', `${DEPLOYMENTS}/a/scale`, scaled))).toEqual([])
+  expect(
+    warningsIn(harness.call('PATCH', `${DEPLOYMENTS}/a`, { headers: MERGE, body: { metadata } })),
+  ).toEqual(warning)
 })
 
 test('the mode warn lets a Pod in', () => {
-  const trial = new Trial()
-  label(trial, 'warn', 'baseline')
-  label(trial, 'warn-version', 'v1.30')
-  const created = trial.call('POST', `${NAMESPACE}/pods`, { body: makePod('d', { containers }) })
+  const harness = new ApiserverHarness()
+  label(harness, 'warn', 'baseline')
+  label(harness, 'warn-version', 'v1.30')
+  const created = harness.call('POST', `${NAMESPACE}/pods`, { body: makePod('d', { containers }) })
   expect([created.status, warningsIn(created)]).toEqual([
     201,
     [`would violate PodSecurity "baseline:v1.30": ${PRIVILEGED}`],
@@ -62,7 +62,7 @@ test.each([
   ['warn', 'foo', 'must be one of privileged, baseline, restricted'],
   ['warn-version', '1.30', 'must be "latest" or "v1.x"'],
 ])('the label %s=%s is refused', (mode, value, detail) => {
-  expect(label(new Trial(), mode, value).body).toMatchObject({
+  expect(label(new ApiserverHarness(), mode, value).body).toMatchObject({
     message: `Namespace "default" is invalid: metadata.labels[pod-security.kubernetes.io/${mode}]: Invalid value: "${value}": ${detail}`,
   })
 })

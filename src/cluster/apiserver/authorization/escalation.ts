@@ -40,7 +40,7 @@ export function escalation(
     namespace: route.namespace,
     name,
   }
-  const gathers = isRole && gathersAnew(object, old)
+  const gathers = isRole && aggregatesAgain(object, old)
   if ((granted.length === 0 && !gathers) || objectionTo(state, user, may) === null) return null
   const { rules } = grantsOf(state, user, route.namespace)
   const missingOf = (wanted: readonly PolicyRule[]): readonly PolicyRule[] =>
@@ -62,7 +62,7 @@ const EVERYTHING: readonly PolicyRule[] = [
 ]
 const NOT_ALL = 'must have cluster-admin privileges to use an aggregationRule'
 
-function gathersAnew(role: KubeObject, old: KubeObject | null): boolean {
+function aggregatesAgain(role: KubeObject, old: KubeObject | null): boolean {
   const { aggregationRule } = role as ClusterRole
   return (
     aggregationRule !== undefined &&
@@ -111,8 +111,8 @@ function ruleText({ verbs, apiGroups, resources, resourceNames, nonResourceURLs 
     ResourceNames: resourceNames,
     NonResourceURLs: nonResourceURLs,
   }
-  const told = Object.entries(parts).flatMap(([name, list]) =>
+  const lines = Object.entries(parts).flatMap(([name, list]) =>
     list === undefined ? [] : [`${name}:${listText(list)}`],
   )
-  return `{${[...told, `Verbs:${listText(verbs)}`].join(', ')}}`
+  return `{${[...lines, `Verbs:${listText(verbs)}`].join(', ')}}`
 }

@@ -35,7 +35,7 @@ const ANSWERS: Readonly<Record<string, Answer>> = {
     mayDo(state, ofSubject(spec), { ...actionIn(spec), namespace }),
   SelfSubjectRulesReview: ({ state, user, spec }) => rulesOf(state, user, spec),
   SelfSubjectReview: ({ user }) => ({ userInfo: infoOf(user) }),
-  TokenReview: ({ state, spec, now }) => judge(state, spec, now),
+  TokenReview: ({ state, spec, now }) => review(state, spec, now),
 }
 
 const PATH = /^\/apis\/([^/]+)\/v1(?:\/namespaces\/([^/]+))?\/([^/]+)$/
@@ -81,7 +81,7 @@ const infoOf = ({ name, uid, groups, extra }: User): object => ({
 })
 
 /** Names the owner of a token, or says why it is not valid. */
-function judge(state: ServerState, spec: JsonObject, now: number): object {
+function review(state: ServerState, spec: JsonObject, now: number): object {
   const owner = ownerIn(textIn(spec, 'token'))
   const unknown = (error: string): object => ({ user: {}, error: `[invalid bearer token, ${error}]` })
   if (owner === undefined) return { user: {}, error: 'invalid bearer token' }

@@ -134,12 +134,12 @@ export class Checker {
       this.check(one, names),
     )
     this.mayMix = mayMix
-    this.judgeConstants(call)
+    this.checkConstants(call)
     return this.resolve(at, name, target !== null, given)
   }
 
   /** Patterns and times that are written out are judged at once. */
-  private judgeConstants({ name, given }: Expression & { readonly is: 'call' }): void {
+  private checkConstants({ name, given }: Expression & { readonly is: 'call' }): void {
     const last = given.at(-1)
     const isWrong = Object.hasOwn(CONSTANTS, name) ? CONSTANTS[name] : undefined
     if (last?.is === 'constant' && typeof last.value === 'string' && isWrong?.(last.value) === true)

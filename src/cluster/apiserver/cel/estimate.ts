@@ -68,7 +68,7 @@ const sum = (a: Size, b: Size): Size => ({ least: a.least + b.least, most: a.mos
 const both = (a: Inner | null, b: Inner | null): Inner | null =>
   a === null || b === null ? null : { key: wider(a.key, b.key), item: wider(a.item, b.item) }
 
-export function mostCost(expression: Expression, types: ReadonlyMap<Expression, Type>, root: Extent): number {
+export function maxCost(expression: Expression, types: ReadonlyMap<Expression, Type>, root: Extent): number {
   return new Estimate(types, root).of(expression, new Map()).cost
 }
 

@@ -6,8 +6,8 @@ import { expandMacro } from './macros.ts'
 import type { Token } from './tokens.ts'
 import { tokensOf } from './tokens.ts'
 
-const MOST_CHARACTERS = 100_000
-const MOST_DEPTH = 250
+const MAX_CHARACTERS = 100_000
+const MAX_DEPTH = 250
 const BEGINNING =
   "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}"
 
@@ -33,9 +33,9 @@ const operatorName = (symbol: string): string => (symbol === 'in' ? '@in' : `_${
 /** @throws CompilationError with all mistakes, as upstream tells them */
 export function parseExpression(text: string): Expression {
   const size = [...text].length
-  if (size > MOST_CHARACTERS)
+  if (size > MAX_CHARACTERS)
     throw new CompilationError(
-      `ERROR: <input>:-1:0: expression code point size exceeds limit: size: ${size}, limit ${MOST_CHARACTERS}`,
+      `ERROR: <input>:-1:0: expression code point size exceeds limit: size: ${size}, limit ${MAX_CHARACTERS}`,
     )
   const mistakes: Mistake[] = []
   const parser = new Parser(tokensOf(text, mistakes), mistakes)
@@ -114,17 +114,17 @@ class Parser {
 
   private make(at: number, node: Node, ...inner: readonly (Expression | null)[]): Expression {
     const height = 1 + inner.reduce((most, one) => Math.max(most, one?.height ?? 0), 0)
-    if (height > MOST_DEPTH) this.tooDeep(at)
+    if (height > MAX_DEPTH) this.tooDeep(at)
     return { ...node, at, height }
   }
 
   private tooDeep(at: number): never {
-    this.mistakes.push({ at, message: `expression recursion limit exceeded: ${MOST_DEPTH}` })
+    this.mistakes.push({ at, message: `expression recursion limit exceeded: ${MAX_DEPTH}` })
     throw new Stop()
   }
 
   private expression(): Expression {
-    if (this.depth++ >= MOST_DEPTH) this.tooDeep(this.token.at)
+    if (this.depth++ >= MAX_DEPTH) this.tooDeep(this.token.at)
     const condition = this.logic('||')
     const question = this.take('?')
     let result = condition

@@ -4,12 +4,12 @@ import type { Names } from './checker.ts'
 import { Checker } from './checker.ts'
 import { CompilationError, mistakesText } from './errors.ts'
 import type { Extent } from './estimate.ts'
-import { mostCost } from './estimate.ts'
+import { maxCost } from './estimate.ts'
 import type { Lookup } from './evaluator.ts'
 import { evaluate } from './evaluator.ts'
 import type { Expression } from './expression.ts'
 import { parseExpression } from './parser.ts'
-import { MOST_PER_CALL, Spending } from './spending.ts'
+import { MAX_PER_CALL, Spending } from './spending.ts'
 import type { Type } from './types.ts'
 import type { Value } from './values.ts'
 
@@ -18,7 +18,7 @@ export interface Program {
   /** True if the expression names the variable. */
   uses(name: string): boolean
   /** The greatest cost of a run, with the largest possible `self`. */
-  mostCost(self: Extent): number
+  maxCost(self: Extent): number
   /** @throws EvaluationError */
   run(lookup: Lookup, spending?: Spending): Value
 }
@@ -33,11 +33,11 @@ export function compile(text: string, names: Names): Program {
   return {
     type,
     uses: (name) => used.has(name),
-    mostCost(self) {
+    maxCost(self) {
       const { types } = checked(expression, names)
-      return mostCost(expression, types, self)
+      return maxCost(expression, types, self)
     },
-    run: (lookup, spending = new Spending(MOST_PER_CALL)) => evaluate(expression, lookup, spending),
+    run: (lookup, spending = new Spending(MAX_PER_CALL)) => evaluate(expression, lookup, spending),
   }
 }
 

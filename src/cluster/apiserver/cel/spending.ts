@@ -3,9 +3,9 @@
 import { CostError } from './errors.ts'
 
 /** For one expression. */
-export const MOST_PER_CALL = 1_000_000
+export const MAX_PER_CALL = 1_000_000
 /** For all expressions that judge one object. */
-export const MOST_PER_OBJECT = 10_000_000
+export const MAX_PER_OBJECT = 10_000_000
 
 export class Spending {
   spent = 0

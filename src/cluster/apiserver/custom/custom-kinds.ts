@@ -1,7 +1,7 @@
 // CustomResourceDefinitions add kinds. The id of such a kind holds its whole description, so that a waiting request can
 // be restored without anything else. Models the handler of apiextensions-apiserver.
 
-import { remembering } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/remembering.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { asJson, extended, own, semanticEqual, withoutMember } from '../../../linux/encodings/json.ts'
 import { HAS_NO_EFFECT } from '../../api/add-ons.ts'
@@ -81,7 +81,7 @@ const pathsOf = ({
 })
 
 // cache: kinds by their ids, at most 64: each request to one looks it up.
-export const customDefinition = remembering(64, (id: string): KindDefinition => {
+export const customDefinition = memoize(64, (id: string): KindDefinition => {
   const { ref, hasStatus, scale, printed, schema, ...names } = JSON.parse(id.slice(MARK.length)) as Written
   return defineKind(ref, {
     ...names,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Status } from '../../api/status.ts'
 import type { RecordedRequest } from '../testing/recorded-requests.ts'
 import { readRecorded, sendAgain, sortedCauses } from '../testing/recorded-requests.ts'
-import { Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness } from '../testing/trial-apiserver.ts'
 
 interface Step extends RecordedRequest {
   readonly answer: {
@@ -17,11 +17,11 @@ interface Step extends RecordedRequest {
 
 const steps = readRecorded<Step>(new URL('./testdata/recorded.json', import.meta.url))
 
-describe('custom resources are judged as a real API server judges them', () => {
-  const trial = new Trial()
+describe('custom resources are checked as a real API server checks them', () => {
+  const harness = new ApiserverHarness()
   it.each(steps.map((step, index) => ({ ...step, index })))('$index: $method $path', (step) => {
     const { answer } = step
-    const response = sendAgain(trial, step)
+    const response = sendAgain(harness, step)
     const said = response.body as Status & { readonly spec?: unknown }
     expect({
       status: response.status,

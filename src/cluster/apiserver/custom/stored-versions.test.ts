@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness } from '../testing/trial-apiserver.ts'
 
 const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
-const doors = (version: string): string => `/apis/example.com/${version}/namespaces/default/doors`
+const entryNodes = (version: string): string => `/apis/example.com/${version}/namespaces/default/doors`
 
 /** Version `v1` is the one for storage. */
-function withDoors(conversion: object): Trial {
-  const trial = new Trial()
+function withDefinition(conversion: object): ApiserverHarness {
+  const harness = new ApiserverHarness()
   const versions = ['v1alpha2', 'odd', 'v1', 'v2beta1', 'v2', 'v1beta1'].map((name) => ({
     ...{ name, served: true, storage: name === 'v1', schema },
   }))
@@ -18,28 +18,28 @@ function withDoors(conversion: object): Trial {
     conversion,
   }
   const body = { metadata: { name: 'doors.example.com' }, spec }
-  expect(trial.call('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { body }).status).toBe(
-    201,
-  )
-  trial.advance(1)
-  return trial
+  expect(
+    harness.call('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { body }).status,
+  ).toBe(201)
+  harness.advance(1)
+  return harness
 }
 
 test('discovery lists stable versions before betas and alphas', () => {
   const order = ['v2', 'v1', 'v2beta1', 'v1beta1', 'v1alpha2', 'odd']
-  expect(withDoors({ strategy: 'None' }).call('GET', '/apis/example.com').body).toMatchObject({
+  expect(withDefinition({ strategy: 'None' }).call('GET', '/apis/example.com').body).toMatchObject({
     versions: order.map((version) => ({ version })),
   })
 })
 
 test('a watch gets present objects and changes in its own version', () => {
-  const trial = withDoors({ strategy: 'None' })
-  trial.call('POST', doors('v1'), { body: { metadata: { name: 'front' }, open: false } })
-  const watch = trial.watch(doors('v2'))
+  const harness = withDefinition({ strategy: 'None' })
+  harness.call('POST', entryNodes('v1'), { body: { metadata: { name: 'front' }, open: false } })
+  const watch = harness.watch(entryNodes('v2'))
   const headers = { 'content-type': 'application/merge-patch+json' }
-  trial.call('PATCH', `${doors('v1beta1')}/front`, { headers, body: { open: true } })
-  trial.call('DELETE', `${doors('v1')}/front`)
-  trial.advance(1)
+  harness.call('PATCH', `${entryNodes('v1beta1')}/front`, { headers, body: { open: true } })
+  harness.call('DELETE', `${entryNodes('v1')}/front`)
+  harness.advance(1)
   const seen = (type: string, generation: number) => ({
     type,
     object: { apiVersion: 'example.com/v2', metadata: { generation } },
@@ -49,13 +49,13 @@ test('a watch gets present objects and changes in its own version', () => {
 
 test('a watch ends with an error when its webhook is out of reach', () => {
   const clientConfig = { service: { namespace: 'default', name: 'absent' } }
-  const trial = withDoors({
+  const harness = withDefinition({
     strategy: 'Webhook',
     webhook: { conversionReviewVersions: ['v1'], clientConfig },
   })
-  const [stored, converted] = [trial.watch(doors('v1')), trial.watch(doors('v2'))]
-  trial.call('POST', doors('v1'), { body: { metadata: { name: 'front' } } })
-  trial.advance(1)
+  const [stored, converted] = [harness.watch(entryNodes('v1')), harness.watch(entryNodes('v2'))]
+  harness.call('POST', entryNodes('v1'), { body: { metadata: { name: 'front' } } })
+  harness.advance(1)
   expect(stored.events()).toMatchObject([{ type: 'ADDED' }])
   const message = expect.stringContaining('conversion webhook for example.com/v1, Kind=Door failed')
   expect(converted.events()).toMatchObject([{ type: 'ERROR', object: { code: 500, message } }])

@@ -18,7 +18,7 @@ import type { ResourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
 import type { KindNames } from '../kinds/further-kinds.ts'
-import { FURTHER_KINDS } from '../kinds/further-kinds.ts'
+import { EXTRA_KINDS } from '../kinds/further-kinds.ts'
 import {
   AGE_COLUMN,
   ageOf,
@@ -85,7 +85,7 @@ interface ServiceCIDR extends Stored<'networking.k8s.io/v1', 'ServiceCIDR', Obje
 }
 
 const namesOf = (kind: string): KindNames => {
-  const names = FURTHER_KINDS.find((one) => one.kind === kind)
+  const names = EXTRA_KINDS.find((one) => one.kind === kind)
   if (names === undefined) throw new Error(`no names for the kind ${kind}`)
   return names
 }
@@ -352,7 +352,7 @@ function levelErrors({ spec }: PriorityLevelConfiguration): FieldError[] {
     : []
 }
 
-/** In the order of `FURTHER_KINDS`. */
-export const EXTRA_DEFINITIONS: readonly KindDefinition[] = FURTHER_KINDS.flatMap(({ kind }) =>
+/** In the order of `EXTRA_KINDS`. */
+export const EXTRA_DEFINITIONS: readonly KindDefinition[] = EXTRA_KINDS.flatMap(({ kind }) =>
   DEFINITIONS.filter((definition) => definition.kind === kind),
 )

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
 import type { Endpoints, KubeList, KubeObject, Pod } from '../../api/objects.ts'
 import { resourcePath } from '../../api/resources.ts'
-import { FURTHER_KINDS } from '../kinds/further-kinds.ts'
-import { makePod, objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { EXTRA_KINDS } from '../kinds/further-kinds.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
 
-const trial = new Trial()
+const harness = new ApiserverHarness()
 const PODS = '/api/v1/namespaces/default/pods'
 const CLASSES = '/apis/node.k8s.io/v1/runtimeclasses'
 
 const namesIn = (path: string): readonly string[] =>
-  objectIn<KubeObject & KubeList>(trial.call('GET', path)).items.map(({ metadata }) => metadata.name)
+  objectIn<KubeObject & KubeList>(harness.call('GET', path)).items.map(({ metadata }) => metadata.name)
 
-test.each(FURTHER_KINDS.map((names) => [names.kind, names] as const))(
+test.each(EXTRA_KINDS.map((names) => [names.kind, names] as const))(
   '%s is listed and watched',
   (_kind, { ref }) => {
     const path = resourcePath(ref, 'default')
-    const watching = trial.watch(path)
-    expect(trial.call('GET', path)).toMatchObject({ status: 200, body: { kind: `${ref.kind}List` } })
+    const watching = harness.watch(path)
+    expect(harness.call('GET', path)).toMatchObject({ status: 200, body: { kind: `${ref.kind}List` } })
     expect(watching.ended()).toBe(false)
   },
 )
@@ -24,31 +24,31 @@ test.each(FURTHER_KINDS.map((names) => [names.kind, names] as const))(
 test('the cluster keeps its own objects of flow control, and an address for each Service', () => {
   const schemas = '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas'
   expect(namesIn(schemas)).toHaveLength(13)
-  trial.call('DELETE', `${schemas}/probes`)
+  harness.call('DELETE', `${schemas}/probes`)
   expect(namesIn(schemas)).toContain('probes')
   const addresses = '/apis/networking.k8s.io/v1/ipaddresses'
   const before = namesIn(addresses)
   const body = { metadata: { name: 'web' }, spec: { ports: [{ port: 80 }] } }
-  trial.call('POST', '/api/v1/namespaces/default/services', { body })
+  harness.call('POST', '/api/v1/namespaces/default/services', { body })
   expect(namesIn(addresses)).toHaveLength(before.length + 1)
-  trial.call('DELETE', '/api/v1/namespaces/default/services/web')
+  harness.call('DELETE', '/api/v1/namespaces/default/services/web')
   expect(namesIn(addresses)).toEqual(before)
 })
 
 test('a Pod needs its RuntimeClass, and gets its overhead and its nodes', () => {
   const body = makePod('boxed', { runtimeClassName: 'gvisor' })
-  expect(trial.call('POST', PODS, { body }).body).toMatchObject({
+  expect(harness.call('POST', PODS, { body }).body).toMatchObject({
     message: 'pods "boxed" is forbidden: pod rejected: RuntimeClass "gvisor" not found',
   })
   const given = {
     ...{ metadata: { name: 'gvisor' }, handler: 'runsc', overhead: { podFixed: { memory: '64Mi' } } },
     scheduling: { nodeSelector: { sandbox: 'yes' } },
   }
-  trial.call('POST', CLASSES, { body: given })
-  const { spec } = objectIn<Pod>(trial.call('POST', PODS, { body }))
+  harness.call('POST', CLASSES, { body: given })
+  const { spec } = objectIn<Pod>(harness.call('POST', PODS, { body }))
   expect(spec).toMatchObject({ overhead: { memory: '64Mi' }, nodeSelector: { sandbox: 'yes' } })
   const heavy = makePod('heavy', { overhead: { memory: '1Gi' } })
-  expect(trial.call('POST', PODS, { body: heavy }).body).toMatchObject({
+  expect(harness.call('POST', PODS, { body: heavy }).body).toMatchObject({
     message:
       'pods "heavy" is forbidden: pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
   })
@@ -56,20 +56,20 @@ test('a Pod needs its RuntimeClass, and gets its overhead and its nodes', () => 
 
 test('a wrong value is refused in upstream words', () => {
   const body = { metadata: { name: 'x' }, handler: 'a.b' }
-  expect(trial.call('POST', CLASSES, { body }).body).toMatchObject({
+  expect(harness.call('POST', CLASSES, { body }).body).toMatchObject({
     message: 'RuntimeClass.node.k8s.io "x" is invalid: handler: Invalid value: "a.b": must not contain dots',
   })
 })
 
 test('the metrics count what was asked', () => {
   const counted = (): number => {
-    const text = String(trial.call('GET', '/metrics').body)
+    const text = String(harness.call('GET', '/metrics').body)
     return Number(
       /apiserver_request_total\{code="404",.*resource="pods",.*verb="GET"\} (\d+)/.exec(text)?.[1] ?? 0,
     )
   }
   const before = counted()
-  trial.call('GET', `${PODS}/nobody`)
+  harness.call('GET', `${PODS}/nobody`)
   expect(counted()).toBe(before + 1)
 })
 
@@ -77,10 +77,10 @@ test('who watches Endpoints is told when the slices of a Service change', () => 
   const namespace = '/api/v1/namespaces/default'
   const slices = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices'
   const ports = [{ port: 80, name: '', protocol: 'TCP' }]
-  trial.call('POST', `${namespace}/services`, {
+  harness.call('POST', `${namespace}/services`, {
     body: { metadata: { name: 'shop', labels: { a: 'b' } }, spec: { selector: { app: 'shop' }, ports } },
   })
-  const watching = trial.watch(`${namespace}/endpoints`, { fieldSelector: 'metadata.name=shop' })
+  const watching = harness.watch(`${namespace}/endpoints`, { fieldSelector: 'metadata.name=shop' })
   const labels = {
     ...{ a: 'b', 'kubernetes.io/service-name': 'shop' },
     'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
@@ -89,13 +89,13 @@ test('who watches Endpoints is told when the slices of a Service change', () => 
     ...{ metadata: { name, labels }, addressType: 'IPv4', ports },
     endpoints: [{ addresses: [ip], conditions: { ready } }],
   })
-  trial.call('POST', slices, { body: slice('shop-1', '10.0.0.2', true) })
-  trial.call('POST', slices, { body: slice('shop-2', '10.0.0.1', true) })
-  trial.call('PUT', `${slices}/shop-1`, { body: slice('shop-1', '10.0.0.2', false) })
-  trial.advance(0.1)
-  const told = watching.events().map(({ type, object }) => [type, (object as Endpoints).subsets])
+  harness.call('POST', slices, { body: slice('shop-1', '10.0.0.2', true) })
+  harness.call('POST', slices, { body: slice('shop-2', '10.0.0.1', true) })
+  harness.call('PUT', `${slices}/shop-1`, { body: slice('shop-1', '10.0.0.2', false) })
+  harness.advance(0.1)
+  const reported = watching.events().map(({ type, object }) => [type, (object as Endpoints).subsets])
   const written = [{ port: 80, protocol: 'TCP' }]
-  expect(told).toEqual([
+  expect(reported).toEqual([
     ['ADDED', [{ addresses: [{ ip: '10.0.0.2' }], ports: written }]],
     ['MODIFIED', [{ addresses: [{ ip: '10.0.0.1' }, { ip: '10.0.0.2' }], ports: written }]],
     [
@@ -103,6 +103,6 @@ test('who watches Endpoints is told when the slices of a Service change', () => 
       [{ addresses: [{ ip: '10.0.0.1' }], notReadyAddresses: [{ ip: '10.0.0.2' }], ports: written }],
     ],
   ])
-  trial.call('DELETE', `${namespace}/services/shop`)
-  expect(trial.call('GET', `${namespace}/endpoints/shop`).status).toBe(404)
+  harness.call('DELETE', `${namespace}/services/shop`)
+  expect(harness.call('GET', `${namespace}/endpoints/shop`).status).toBe(404)
 })

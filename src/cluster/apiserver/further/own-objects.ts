@@ -244,13 +244,13 @@ function all(state: ServerState, kind: string): readonly KubeObject[] {
   return found
 }
 
-const TRIES = 5
+const ATTEMPTS = 5
 
 /** Brings the cluster's own objects of a kind up to date, before a request sees them. */
 export function* keepOwnObjects(kind: string): Task<void> {
   const wantedOf = own(OWN, kind)
   if (wantedOf === undefined) return
-  for (let attempt = 0; attempt < TRIES; attempt++) if (yield* bringUpToDate(kind, wantedOf)) return
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) if (yield* bringUpToDate(kind, wantedOf)) return
 }
 
 /** False: somebody else wrote in between. */

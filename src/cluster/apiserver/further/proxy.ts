@@ -7,7 +7,7 @@ import type { HttpResponse } from '../../api/http.ts'
 import type { Pod, Service } from '../../api/objects.ts'
 import type { Status } from '../../api/status.ts'
 import { badRequest, notFound } from '../../api/status.ts'
-import { lookup, step, visitEndpoint } from '../effects.ts'
+import { lookup, requestEndpoint, step } from '../effects.ts'
 import { plainFailure } from '../requests/failures.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject } from '../requests/request.ts'
@@ -45,7 +45,7 @@ export function* passOnByProxy(call: ResourceCall): Task<HttpResponse> {
     ...(request.body === undefined ? {} : { body: textOf(request.body) }),
     timeoutSeconds: WAIT_SECONDS,
   }
-  const answer = yield* visitEndpoint(endpoint, asked)
+  const answer = yield* requestEndpoint(endpoint, asked)
   if (answer.kind === 'answered') return { status: answer.status, headers: answer.headers, body: answer.body }
   const cause = answer.kind === 'refused' ? 'connect: connection refused' : 'i/o timeout'
   const where = `${endpoint.address}:${endpoint.port}`

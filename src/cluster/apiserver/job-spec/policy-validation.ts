@@ -1,7 +1,7 @@
 // Validates a Job's rules on failure and on success. Models validatePodFailurePolicy and validateSuccessPolicy of
 // kubernetes/pkg/apis/batch/validation.
 
-import { judgeRanges } from '../../api/formats/index-ranges.ts'
+import { validateRanges } from '../../api/formats/index-ranges.ts'
 import { isQualifiedName } from '../../api/formats/name-formats.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import {
@@ -24,7 +24,7 @@ type SuccessPolicy = NonNullable<JobSpec['successPolicy']>
 const ACTIONS = ['Count', 'FailIndex', 'FailJob', 'Ignore']
 const OPERATORS = ['In', 'NotIn']
 const STATUSES = ['False', 'True', 'Unknown']
-const [MOST_RULES, MOST_EXIT_CODES] = [20, 255]
+const [MAX_RULES, MAX_EXIT_CODES] = [20, 255]
 
 /** Unlike elsewhere, the error for a missing value lists the valid ones. */
 function choice(value: string | undefined, choices: readonly string[], path: FieldPath): FieldError[] {
@@ -38,7 +38,7 @@ export function validateFailurePolicy(spec: JobSpec, path: FieldPath): FieldErro
   if (rules === undefined) return []
   const errors: FieldError[] = []
   const at = path.child('rules')
-  if (rules.length > MOST_RULES) errors.push(tooMany(at, rules.length, MOST_RULES))
+  if (rules.length > MAX_RULES) errors.push(tooMany(at, rules.length, MAX_RULES))
   const { containers = [], initContainers = [] } = spec.template.spec ?? {}
   const names = [...containers, ...initContainers].map(({ name }) => name)
   for (const [index, rule] of rules.entries())
@@ -70,7 +70,7 @@ function validateRule(
 }
 
 function validateConditions(patterns: PodConditions, path: FieldPath): FieldError[] {
-  const errors = patterns.length > MOST_RULES ? [tooMany(path, patterns.length, MOST_RULES)] : []
+  const errors = patterns.length > MAX_RULES ? [tooMany(path, patterns.length, MAX_RULES)] : []
   for (const [index, { type, status }] of patterns.entries()) {
     const at = path.index(index)
     addInvalid(errors, at.child('type'), type, isQualifiedName(type ?? ''))
@@ -91,7 +91,7 @@ function validateExitCodes(
   }
   const at = path.child('values')
   if (values.length === 0) errors.push(invalid(at, values, 'at least one value is required'))
-  if (values.length > MOST_EXIT_CODES) errors.push(tooMany(at, values.length, MOST_EXIT_CODES))
+  if (values.length > MAX_EXIT_CODES) errors.push(tooMany(at, values.length, MAX_EXIT_CODES))
   for (const [index, value] of values.entries()) {
     if (operator === 'In' && value === 0)
       errors.push(invalid(at.index(index), value, 'must not be 0 for the In operator'))
@@ -111,7 +111,7 @@ export function validateSuccessPolicy(
   const at = path.child('rules')
   if (rules.length === 0)
     errors.push(required(at, 'at least one rules must be specified when the successPolicy is specified'))
-  if (rules.length > MOST_RULES) errors.push(tooMany(at, rules.length, MOST_RULES))
+  if (rules.length > MAX_RULES) errors.push(tooMany(at, rules.length, MAX_RULES))
   for (const [index, rule] of rules.entries())
     addErrors(errors, validateSuccessRule(rule, completions, at.index(index)))
   return errors
@@ -124,7 +124,7 @@ function validateSuccessRule(
 ): FieldError[] {
   if (count === undefined && indexes === undefined)
     return [required(path, 'at least one of succeededCount or succeededIndexes must be specified')]
-  const named = judgeRanges(indexes ?? '', completions)
+  const named = validateRanges(indexes ?? '', completions)
   const errors: FieldError[] = []
   if (typeof named !== 'number')
     errors.push(

@@ -27,7 +27,7 @@ const AMOUNTS = [
   'maxFailedIndexes',
 ] as const
 const INDEXED = 'requires indexed completion mode'
-const MOST_MANAGED_BY = 63
+const MAX_MANAGED_BY = 63
 const [MANY_INDEXES, FEW_INDEXES] = [100_000, 10_000]
 
 export function validateJobSpec(spec: JobSpec): FieldError[] {
@@ -77,7 +77,7 @@ function validateManagedBy(managedBy: string | undefined, path: FieldPath): Fiel
     return [invalid(path, managedBy, 'must be a domain-prefixed path (such as "acme.io/foo")')]
   const domain = managedBy.slice(0, slash)
   const errors = isDNS1123Subdomain(domain).map((message) => invalid(path, domain, message))
-  if (managedBy.length > MOST_MANAGED_BY) errors.push(tooLong(path, MOST_MANAGED_BY))
+  if (managedBy.length > MAX_MANAGED_BY) errors.push(tooLong(path, MAX_MANAGED_BY))
   return errors
 }
 

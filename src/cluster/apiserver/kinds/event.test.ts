@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness } from '../testing/trial-apiserver.ts'
 
 const CORE = '/api/v1/namespaces/default/events'
 const NEW = '/apis/events.k8s.io/v1/namespaces/default/events'
 
 test('an Event that a newer controller writes is one with those of the core group', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const regarding = { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: 'web' }
   const event = {
     apiVersion: 'events.k8s.io/v1',
@@ -15,8 +15,8 @@ test('an Event that a newer controller writes is one with those of the core grou
     ...{ action: 'Binding', reason: 'Scheduled', type: 'Normal', note: 'It fits', regarding },
     ...{ reportingController: 'my-scheduler', reportingInstance: 'my-scheduler-1' },
   }
-  expect(trial.call('POST', NEW, { body: event })).toMatchObject({ status: 201, body: event })
-  expect(trial.call('GET', `${CORE}/web.1`).body).toMatchObject({
+  expect(harness.call('POST', NEW, { body: event })).toMatchObject({ status: 201, body: event })
+  expect(harness.call('GET', `${CORE}/web.1`).body).toMatchObject({
     ...{
       apiVersion: 'v1',
       message: 'It fits',
@@ -26,13 +26,15 @@ test('an Event that a newer controller writes is one with those of the core grou
   })
   const series = { count: 2, lastObservedTime: '2026-01-01T00:00:02.000000Z' }
   const headers = { 'content-type': 'application/merge-patch+json' }
-  expect(trial.call('PATCH', `${NEW}/web.1`, { body: { series }, headers }).body).toMatchObject({
+  expect(harness.call('PATCH', `${NEW}/web.1`, { body: { series }, headers }).body).toMatchObject({
     series,
     note: 'It fits',
   })
-  expect(trial.call('GET', NEW).body).toMatchObject({
+  expect(harness.call('GET', NEW).body).toMatchObject({
     apiVersion: 'events.k8s.io/v1',
     items: [{ regarding }],
   })
-  expect(trial.call('GET', '/apis/events.k8s.io/v1').body).toMatchObject({ resources: [{ name: 'events' }] })
+  expect(harness.call('GET', '/apis/events.k8s.io/v1').body).toMatchObject({
+    resources: [{ name: 'events' }],
+  })
 })

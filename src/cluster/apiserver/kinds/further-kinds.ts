@@ -30,7 +30,7 @@ const STATUS: Traits = { subresources: ['status'] }
 const FLOW = 'flowcontrol.apiserver.k8s.io'
 const STORAGE = 'storage.k8s.io'
 
-export const FURTHER_KINDS: readonly KindNames[] = [
+export const EXTRA_KINDS: readonly KindNames[] = [
   named('', 'Endpoints', 'endpoints', { namespaced: true, shortNames: ['ep'] }),
   named('', 'PodTemplate', 'podtemplates', { namespaced: true }),
   named(FLOW, 'FlowSchema', 'flowschemas', STATUS),

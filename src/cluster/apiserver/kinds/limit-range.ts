@@ -96,9 +96,10 @@ function validateItem(item: LimitRangeItem, path: FieldPath): FieldError[] {
         errors.push(forbidden(path.child(list), "may not be specified when `type` is 'Pod'"))
       continue
     }
-    const judge = isOfPods || item.type === 'Container' ? validateContainerResourceName : validateResourceName
+    const validate =
+      isOfPods || item.type === 'Container' ? validateContainerResourceName : validateResourceName
     for (const name of Object.keys(item[list] ?? {})) {
-      addErrors(errors, judge(name, path.child(list).key(name)))
+      addErrors(errors, validate(name, path.child(list).key(name)))
       names.add(name)
     }
   }

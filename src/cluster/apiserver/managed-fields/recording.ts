@@ -1,7 +1,7 @@
 // Records who manages the fields that a write changes. Models apimachinery/pkg/util/managedfields for all writes but server-side
 // apply. Objects that are alike share their sets of fields.
 
-import { remembering } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/remembering.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { asJson, isJsonObject } from '../../../linux/encodings/json.ts'
 import type { FieldSet } from '../../api/managed-fields/field-set.ts'
@@ -23,7 +23,7 @@ import { timestamp } from '../requests/request.ts'
 export const shapeOf = ({ schema, typeName, kind }: KindDefinition): Shape =>
   schema === undefined ? shapeOfType(typeName ?? kind) : shapeOfSchema(schema as Schema)
 
-const MOST_MANAGER_CHARACTERS = 128
+const MAX_MANAGER_CHARACTERS = 128
 
 /** The name under which a client manages fields: the one that it gives itself, or its program's. */
 function managerName({ request }: ResourceCall): string {
@@ -33,9 +33,9 @@ function managerName({ request }: ResourceCall): string {
 }
 
 // cache: the names of programs.
-const programOf = remembering(64, (userAgent: string): string => {
+const programOf = memoize(64, (userAgent: string): string => {
   const [program = ''] = userAgent.split('/', 1)
-  return program.replaceAll(/\p{C}/gu, '').slice(0, MOST_MANAGER_CHARACTERS) || 'unknown'
+  return program.replaceAll(/\p{C}/gu, '').slice(0, MAX_MANAGER_CHARACTERS) || 'unknown'
 })
 
 export function newEntry(call: ResourceCall, operation: Operation, fieldsV1: FieldSet): ManagedFieldsEntry {
@@ -114,13 +114,13 @@ export const withoutFieldsOf = (managers: Managers, taken: FieldSet): Managers =
     }),
   )
 
-const MOST_UPDATERS = 10
+const MAX_UPDATERS = 10
 const ANCIENT = 'ancient-changes'
 
 /** Joins the oldest entries when more than ten clients have updated an object. */
 function capped(managers: Managers): Managers {
   const updaters = managers.filter(({ operation }) => operation === 'Update')
-  if (updaters.length <= MOST_UPDATERS) return Object.freeze(managers)
+  if (updaters.length <= MAX_UPDATERS) return Object.freeze(managers)
   const [first, second] = [...updaters].sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0))
   if (first === undefined || second === undefined) return managers
   const { apiVersion, time } = second
@@ -156,9 +156,9 @@ function givenManagers(sent: Sent): Managers | undefined {
   return understood.length === entries.length ? Object.freeze(understood) : undefined
 }
 
-const MOST_LEVELS = 100
+const MAX_LEVELS = 100
 
-function isFieldSet(value: unknown, levels = MOST_LEVELS): value is FieldSet {
+function isFieldSet(value: unknown, levels = MAX_LEVELS): value is FieldSet {
   if (!isJsonObject(value) || levels === 0) return false
   return Object.entries(value).every(
     ([key, inner]) => /^(?:\.$|[fkvi]:)/.test(key) && isFieldSet(inner, levels - 1),

@@ -61,7 +61,7 @@ const HOST_PATH_TYPES: readonly string[] = [
   'FileOrCreate',
   'Socket',
 ]
-const MOST_MODE = 0o777
+const MAX_MODE = 0o777
 
 /** Validates volumes, and adds the names of valid ones to `names`. Only those can be mounted. */
 export function validateVolumes(
@@ -132,7 +132,7 @@ function validateItem({ key, path: file = '', mode }: Item, path: FieldPath): Fi
 }
 
 function validateMode(mode: number | undefined, path: FieldPath): FieldError[] {
-  if (mode === undefined || (mode >= 0 && mode <= MOST_MODE)) return []
+  if (mode === undefined || (mode >= 0 && mode <= MAX_MODE)) return []
   return [invalid(path, mode, 'must be a number between 0 and 0777 (octal), both inclusive')]
 }
 

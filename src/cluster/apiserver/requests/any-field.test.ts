@@ -5,7 +5,7 @@ import type { FieldType } from '../../api/schema/schema.ts'
 import { structFields } from '../../api/schema/schema.ts'
 import type { Status } from '../../api/status.ts'
 import { SERVED_KINDS } from '../served-kinds.ts'
-import { Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness } from '../testing/trial-apiserver.ts'
 
 type Path = readonly (string | number)[]
 interface Sent {
@@ -54,17 +54,17 @@ const SPECS: Readonly<Record<string, Json>> = {
 }
 
 test.each(sampled(SERVED_KINDS, 6).map(({ definition }) => definition))(
-  'whatever a $kind says, it is judged',
+  'whatever a $kind says, it is checked',
   (definition) => {
     const { group, version, kind, resource, namespaced } = definition
-    const trial = new Trial({ silent: true })
+    const harness = new ApiserverHarness({ silent: true })
     const root = group === '' ? `/api/${version}` : `/apis/${group}/${version}`
     const path = `${root}/${namespaced ? 'namespaces/default/' : ''}${resource}`
     const spec = SPECS[kind]
     let number = 0
     for (const odd of oddities({ form: 'struct', name: kind }, [], new Set())) {
       const usual = { metadata: { name: `odd-${number++}` }, ...(spec === undefined ? {} : { spec }) }
-      const { status } = trial.call('POST', path, { body: withValue(usual, odd.path, odd.value) })
+      const { status } = harness.call('POST', path, { body: withValue(usual, odd.path, odd.value) })
       expect(status, JSON.stringify(odd)).toBeLessThan(500)
     }
   },
@@ -88,23 +88,23 @@ test.each<[string, Json, number]>([
     201,
   ],
 ])('long lists of %s get an answer', (resource, spec, status) => {
-  const trial = new Trial({ silent: true })
+  const harness = new ApiserverHarness({ silent: true })
   const path = `/api/v1/namespaces/default/${resource}`
-  expect(trial.call('POST', path, { body: { metadata: { name: 'long' }, spec } }).status).toBe(status)
+  expect(harness.call('POST', path, { body: { metadata: { name: 'long' }, spec } }).status).toBe(status)
 })
 
-test('of the errors of an object a thousand are told, however many there are', () => {
+test('of the errors of an object a thousand are reported, however many there are', () => {
   const volumeMounts = new Array(100_000).fill({})
   const body = { metadata: { name: 'wrong' }, spec: { containers: [{ ...CONTAINERS[0], volumeMounts }] } }
-  const { status, body: answer } = new Trial({ silent: true }).call('POST', PODS, { body })
+  const { status, body: answer } = new ApiserverHarness({ silent: true }).call('POST', PODS, { body })
   expect(status).toBe(422)
   expect((answer as Status).details?.causes).toHaveLength(1_000)
 })
 
 test('a definition whose version has null or a number for a name is refused', () => {
-  const trial = new Trial({ silent: true })
+  const harness = new ApiserverHarness({ silent: true })
   const statusFor = (name: Json): number =>
-    trial.call('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+    harness.call('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
       body: { metadata: { name: 'shops.example.com' }, spec: { versions: [{ name, schema: null }] } },
     }).status
   expect([statusFor(null), statusFor(1)]).toEqual([422, 400])

@@ -8,7 +8,7 @@ import { pathNotFound } from '../../api/status.ts'
 import { REVIEW_KINDS } from '../authorization/review-kinds.ts'
 import { EXTRA_DEFINITIONS } from '../further/definitions.ts'
 import type { KindNames } from '../kinds/further-kinds.ts'
-import { FURTHER_KINDS } from '../kinds/further-kinds.ts'
+import { EXTRA_KINDS } from '../kinds/further-kinds.ts'
 import { FORMER_KINDS, KINDS, VIEWS } from '../kinds/index.ts'
 import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
 import { LAZY_RULES } from '../lazy-rules.ts'
@@ -142,7 +142,7 @@ function groups(added: readonly KindDefinition[]): readonly string[] {
 
 /** The preferred versions first. */
 const STORED_AND_FORMER = [...KINDS.all, ...FORMER_KINDS.map(({ definition }) => definition)]
-const SERVED: readonly KindNames[] = [...STORED_AND_FORMER, ...FURTHER_KINDS, ...VIEWS]
+const SERVED: readonly KindNames[] = [...STORED_AND_FORMER, ...EXTRA_KINDS, ...VIEWS]
 
 const MATURITY = ['alpha', 'beta', '']
 

@@ -19,8 +19,8 @@ export function overloaded({ request }: RequestMessage): Status {
   const { id = '', name = '' } =
     routed.type === 'resource' ? { id: routed.route.kind, name: routed.route.name } : {}
   const what = [request.method.toLowerCase(), id, name].filter((part) => part !== '').join(' ')
-  const told = 'the server has received too many requests and has asked us to try again later'
-  return tooManyRequests(id === '' ? told : `${told} (${what})`, SAID)
+  const text = 'the server has received too many requests and has asked us to try again later'
+  return tooManyRequests(id === '' ? text : `${text} (${what})`, SAID)
 }
 
 /** The reason why a request is rejected; null: it is let in. */

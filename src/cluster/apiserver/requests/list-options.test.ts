@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { KubeList } from '../../api/objects.ts'
-import { makePod, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod } from '../testing/trial-apiserver.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const namesIn = (body: unknown): string[] => (body as KubeList).items.map((item) => item.metadata.name)
@@ -29,7 +29,7 @@ test.each<[Readonly<Record<string, string>>, string]>([
     `${MATCH} resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided`,
   ],
 ])('the options %j do not go together', (query, message) => {
-  expect(new Trial().call('GET', PODS, { query }).body).toMatchObject({
+  expect(new ApiserverHarness().call('GET', PODS, { query }).body).toMatchObject({
     code: 422,
     message: `ListOptions.meta.k8s.io "" is invalid: ${message}`,
   })
@@ -44,11 +44,11 @@ test.each([
     'DeleteOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: ["Some"]: supported values: "All"',
   ],
 ] as const)('%s with the options %j is refused', (method, query, message) => {
-  expect(new Trial().call(method, PODS, { query }).body).toMatchObject({ message })
+  expect(new ApiserverHarness().call(method, PODS, { query }).body).toMatchObject({ message })
 })
 
 test('a read knows no dry run', () => {
-  expect(new Trial().call('GET', PODS, { query: { dryRun: 'Some' } }).status).toBe(200)
+  expect(new ApiserverHarness().call('GET', PODS, { query: { dryRun: 'Some' } }).status).toBe(200)
 })
 
 test.each([
@@ -59,25 +59,25 @@ test.each([
   [{ limit: '5' }, ['a', 'b']],
   [{ limit: '-1' }, ['a', 'b', 'c']],
 ])('a list of a past version with %j has %j', (query, names) => {
-  const trial = new Trial()
-  for (const name of ['a', 'b']) trial.call('POST', PODS, { body: makePod(name) })
-  const { resourceVersion } = (trial.call('GET', PODS).body as KubeList).metadata
-  trial.call('POST', PODS, { body: makePod('c') })
-  trial.advance(0.1)
-  expect(namesIn(trial.call('GET', PODS, { query: { ...query, resourceVersion } }).body)).toEqual(names)
+  const harness = new ApiserverHarness()
+  for (const name of ['a', 'b']) harness.call('POST', PODS, { body: makePod(name) })
+  const { resourceVersion } = (harness.call('GET', PODS).body as KubeList).metadata
+  harness.call('POST', PODS, { body: makePod('c') })
+  harness.advance(0.1)
+  expect(namesIn(harness.call('GET', PODS, { query: { ...query, resourceVersion } }).body)).toEqual(names)
 })
 
 test('what is left of a list that was compacted can be had as it is now', () => {
-  const trial = new Trial()
-  for (const name of ['a', 'b']) trial.call('POST', PODS, { body: makePod(name) })
-  const first = trial.call('GET', PODS, { query: { limit: '1' } }).body as KubeList
-  trial.call('POST', PODS, { body: makePod('c') })
-  trial.order('etcd-1', { type: 'compact-now', revision: 1_000 })
+  const harness = new ApiserverHarness()
+  for (const name of ['a', 'b']) harness.call('POST', PODS, { body: makePod(name) })
+  const first = harness.call('GET', PODS, { query: { limit: '1' } }).body as KubeList
+  harness.call('POST', PODS, { body: makePod('c') })
+  harness.order('etcd-1', { type: 'compact-now', revision: 1_000 })
   const query = { continue: first.metadata.continue ?? '' }
-  const late = trial.call('GET', PODS, { query })
+  const late = harness.call('GET', PODS, { query })
   expect(late.status).toBe(410)
   const rest = (late.body as KubeList).metadata.continue ?? ''
-  expect(namesIn(trial.call('GET', PODS, { query: { continue: rest } }).body)).toEqual(['b', 'c'])
+  expect(namesIn(harness.call('GET', PODS, { query: { continue: rest } }).body)).toEqual(['b', 'c'])
 })
 
 test.each([
@@ -86,10 +86,10 @@ test.each([
   [{ sendInitialEvents: 'false', resourceVersionMatch: 'NotOlderThan' }, []],
   [{ allowWatchBookmarks: 'true' }, ['ADDED', 'BOOKMARK']],
 ])('a watch with %j begins with %j', (query, types) => {
-  const trial = new Trial()
-  trial.call('POST', PODS, { body: makePod('a') })
-  trial.advance(0.1)
-  const watch = trial.watch(PODS, query)
-  trial.advance(0.1)
+  const harness = new ApiserverHarness()
+  harness.call('POST', PODS, { body: makePod('a') })
+  harness.advance(0.1)
+  const watch = harness.watch(PODS, query)
+  harness.advance(0.1)
   expect(watch.events().map(({ type }) => type)).toEqual(types)
 })

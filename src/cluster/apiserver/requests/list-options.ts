@@ -3,7 +3,7 @@
 import type { HttpRequest } from '../../api/http.ts'
 import { parseInt64 } from '../../api/selectors/label-syntax.ts'
 import { badRequest } from '../../api/status.ts'
-import { judgeListOptions } from './refusals.ts'
+import { validateListOptions } from './refusals.ts'
 import { reject } from './rejection.ts'
 import { isTrue } from './router.ts'
 
@@ -12,7 +12,7 @@ type Query = HttpRequest['query']
 /** Refuses options that do not go together. Most requests have none of them. */
 export function checkListOptions(query: Query, isWatch: boolean): void {
   const { resourceVersionMatch: match = '', sendInitialEvents } = query
-  if (match !== '' || sendInitialEvents !== undefined) judgeListOptions(query, isWatch)
+  if (match !== '' || sendInitialEvents !== undefined) validateListOptions(query, isWatch)
 }
 
 /** True if a watch begins with the present objects. Since 1.34, a watch without a version asks for them, too. */

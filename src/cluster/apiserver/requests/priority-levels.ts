@@ -24,13 +24,13 @@ interface LevelSeats {
 }
 
 /** `--max-requests-inflight` and `--max-mutating-requests-inflight` together. */
-const MOST_REQUESTS = 600
+const MAX_REQUESTS = 600
 /** The shares of all levels, `catch-all` (5) included. */
 const ALL_SHARES = 245
 const QUEUE_LENGTH = 50
 
 function seatsFor(shares: number, lendablePercent: number, queues: number): LevelSeats {
-  const seats = Math.ceil((MOST_REQUESTS * shares) / ALL_SHARES)
+  const seats = Math.ceil((MAX_REQUESTS * shares) / ALL_SHARES)
   const lendable = Math.round((seats * lendablePercent) / 100)
   return { own: seats - lendable, lendable, longestLine: queues * QUEUE_LENGTH }
 }

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import type { KubeList, Pod } from '../../api/objects.ts'
-import { makePod, objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 
 const namesIn = (body: unknown): string[] => (body as KubeList).items.map((item) => item.metadata.name)
 const continueOf = (body: unknown): string => (body as KubeList).metadata.continue ?? ''
 
-function withPods(...names: readonly string[]): Trial {
-  const trial = new Trial()
+function withPods(...names: readonly string[]): ApiserverHarness {
+  const harness = new ApiserverHarness()
   for (const name of names)
-    trial.call('POST', PODS, { body: makePod(name, {}, { even: String(name.charCodeAt(0) % 2 === 0) }) })
-  return trial
+    harness.call('POST', PODS, { body: makePod(name, {}, { even: String(name.charCodeAt(0) % 2 === 0) }) })
+  return harness
 }
 
 test.each([
@@ -24,21 +24,21 @@ test.each([
   [{ fieldSelector: 'spec.nodeName=' }, ['a', 'b', 'c', 'd']],
   [{ resourceVersion: '0', limit: '1' }, ['a', 'b', 'c', 'd']],
 ])('a list with %j has %j', (query, names) => {
-  const trial = withPods('a', 'b', 'c', 'd')
-  trial.advance(0.1)
-  expect(namesIn(trial.call('GET', PODS, { query }).body)).toEqual(names)
+  const harness = withPods('a', 'b', 'c', 'd')
+  harness.advance(0.1)
+  expect(namesIn(harness.call('GET', PODS, { query }).body)).toEqual(names)
 })
 
 test('pages show one revision, whatever is written between them', () => {
-  const trial = withPods('a', 'b', 'c', 'd', 'e')
-  const first = trial.call('GET', PODS, { query: { limit: '2' } }).body
+  const harness = withPods('a', 'b', 'c', 'd', 'e')
+  const first = harness.call('GET', PODS, { query: { limit: '2' } }).body
   expect(namesIn(first)).toEqual(['a', 'b'])
   expect((first as KubeList).metadata.remainingItemCount).toBe(3)
-  trial.call('DELETE', `${PODS}/d`)
-  trial.call('POST', PODS, { body: makePod('bb') })
-  const second = trial.call('GET', PODS, { query: { limit: '2', continue: continueOf(first) } }).body
+  harness.call('DELETE', `${PODS}/d`)
+  harness.call('POST', PODS, { body: makePod('bb') })
+  const second = harness.call('GET', PODS, { query: { limit: '2', continue: continueOf(first) } }).body
   expect(namesIn(second)).toEqual(['c', 'd'])
-  const third = trial.call('GET', PODS, { query: { limit: '2', continue: continueOf(second) } }).body
+  const third = harness.call('GET', PODS, { query: { limit: '2', continue: continueOf(second) } }).body
   expect(namesIn(third)).toEqual(['e'])
   expect(continueOf(third)).toBe('')
   const versions = [first, second, third].map((body) => (body as KubeList).metadata.resourceVersion)
@@ -46,51 +46,51 @@ test('pages show one revision, whatever is written between them', () => {
 })
 
 test('pages of a selection are full', () => {
-  const trial = withPods('a', 'b', 'c', 'd', 'e', 'f')
+  const harness = withPods('a', 'b', 'c', 'd', 'e', 'f')
   const query = { labelSelector: 'even=true', limit: '2' }
-  const first = trial.call('GET', PODS, { query }).body
+  const first = harness.call('GET', PODS, { query }).body
   expect(namesIn(first)).toEqual(['b', 'd'])
   expect((first as KubeList).metadata.remainingItemCount).toBeUndefined()
-  const second = trial.call('GET', PODS, { query: { ...query, continue: continueOf(first) } }).body
+  const second = harness.call('GET', PODS, { query: { ...query, continue: continueOf(first) } }).body
   expect([namesIn(second), continueOf(second)]).toEqual([['f'], ''])
 })
 
 test('a token whose revision was compacted is expired, and a damaged one is refused', () => {
-  const trial = withPods('a', 'b', 'c')
-  const first = trial.call('GET', PODS, { query: { limit: '1' } }).body
-  trial.order('etcd-1', { type: 'compact-now', revision: 1_000 })
-  const late = trial.call('GET', PODS, { query: { limit: '1', continue: continueOf(first) } })
+  const harness = withPods('a', 'b', 'c')
+  const first = harness.call('GET', PODS, { query: { limit: '1' } }).body
+  harness.order('etcd-1', { type: 'compact-now', revision: 1_000 })
+  const late = harness.call('GET', PODS, { query: { limit: '1', continue: continueOf(first) } })
   expect(late.body).toMatchObject({
     code: 410,
     reason: 'Expired',
     message: expect.stringMatching(/^The provided continue parameter is too old/),
   })
-  expect(trial.call('GET', PODS, { query: { continue: '%%' } }).body).toMatchObject({
+  expect(harness.call('GET', PODS, { query: { continue: '%%' } }).body).toMatchObject({
     code: 400,
     message: expect.stringMatching(/^invalid continue token: continue key is not valid/),
   })
 })
 
 test('a list without a revision sees every write that was answered before it', () => {
-  const trial = withPods()
+  const harness = withPods()
   // The write is answered before its event reaches the cache; another kind's write moves the revision on.
-  trial.call('POST', PODS, { body: makePod('a') })
-  trial.call('POST', '/api/v1/namespaces/default/configmaps', { body: { metadata: { name: 'c' } } })
-  const list = trial.call('GET', PODS).body as KubeList
+  harness.call('POST', PODS, { body: makePod('a') })
+  harness.call('POST', '/api/v1/namespaces/default/configmaps', { body: { metadata: { name: 'c' } } })
+  const list = harness.call('GET', PODS).body as KubeList
   expect(namesIn(list)).toEqual(['a'])
-  const map = trial.call('GET', '/api/v1/namespaces/default/configmaps/c')
+  const map = harness.call('GET', '/api/v1/namespaces/default/configmaps/c')
   expect(Number(list.metadata.resourceVersion)).toBeGreaterThanOrEqual(
     Number(objectIn<Pod>(map).metadata.resourceVersion),
   )
 })
 
 test.each(['', '/a'])('a revision from the future is waited for, for 3 s (%j)', (name) => {
-  const trial = withPods('a')
-  const id = trial.send('GET', PODS + name, { query: { resourceVersion: '100000' } })
-  trial.advance(2.9)
-  expect(trial.response(id)).toBeUndefined()
-  trial.advance(0.3)
-  expect(trial.response(id)).toMatchObject({
+  const harness = withPods('a')
+  const id = harness.send('GET', PODS + name, { query: { resourceVersion: '100000' } })
+  harness.advance(2.9)
+  expect(harness.response(id)).toBeUndefined()
+  harness.advance(0.3)
+  expect(harness.response(id)).toMatchObject({
     status: 504,
     headers: { 'retry-after': '1' },
     body: {
@@ -101,11 +101,11 @@ test.each(['', '/a'])('a revision from the future is waited for, for 3 s (%j)', 
 })
 
 test('one object is read from etcd, or with a revision from the cache', () => {
-  const trial = withPods('a')
-  trial.advance(0.1)
-  const fresh = trial.call('GET', `${PODS}/a`)
-  expect(trial.call('GET', `${PODS}/a`, { query: { resourceVersion: '0' } }).body).toEqual(fresh.body)
-  expect(trial.call('GET', `${PODS}/ghost`).body).toMatchObject({
+  const harness = withPods('a')
+  harness.advance(0.1)
+  const fresh = harness.call('GET', `${PODS}/a`)
+  expect(harness.call('GET', `${PODS}/a`, { query: { resourceVersion: '0' } }).body).toEqual(fresh.body)
+  expect(harness.call('GET', `${PODS}/ghost`).body).toMatchObject({
     code: 404,
     reason: 'NotFound',
     message: 'pods "ghost" not found',
@@ -116,9 +116,9 @@ test('one object is read from etcd, or with a revision from the cache', () => {
 const TABLE = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json' }
 
 test('kubectl gets tables', () => {
-  const trial = withPods('a')
-  trial.advance(65)
-  const table = trial.call('GET', PODS, { headers: TABLE }).body as {
+  const harness = withPods('a')
+  harness.advance(65)
+  const table = harness.call('GET', PODS, { headers: TABLE }).body as {
     columnDefinitions: { name: string }[]
     rows: { cells: unknown[] }[]
   }
@@ -132,15 +132,15 @@ test('kubectl gets tables', () => {
   ])
   expect(table.rows[0]!.cells.slice(0, 5)).toEqual(['a', '0/1', 'Pending', '0', '65s'])
   expect(table.rows).toMatchObject([{ object: { kind: 'PartialObjectMetadata' } }])
-  expect(trial.call('GET', `${PODS}/a`, { headers: TABLE }).body).toMatchObject({
+  expect(harness.call('GET', `${PODS}/a`, { headers: TABLE }).body).toMatchObject({
     rows: [{ object: { metadata: { name: 'a' } } }],
   })
 })
 
 test('metadata alone can be asked for', () => {
-  const trial = withPods('a')
+  const harness = withPods('a')
   const headers = { accept: 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1' }
-  const body = trial.call('GET', PODS, { headers }).body as KubeList
+  const body = harness.call('GET', PODS, { headers }).body as KubeList
   expect(body).toMatchObject({
     kind: 'PartialObjectMetadataList',
     items: [{ kind: 'PartialObjectMetadata', metadata: { name: 'a' } }],
@@ -149,9 +149,9 @@ test('metadata alone can be asked for', () => {
 })
 
 test('discovery names every kind with its subresources', () => {
-  const trial = new Trial()
-  expect(trial.call('GET', '/api').body).toMatchObject({ versions: ['v1'] })
-  const groups = (trial.call('GET', '/apis').body as { groups: { name: string }[] }).groups.map(
+  const harness = new ApiserverHarness()
+  expect(harness.call('GET', '/api').body).toMatchObject({ versions: ['v1'] })
+  const groups = (harness.call('GET', '/apis').body as { groups: { name: string }[] }).groups.map(
     ({ name }) => name,
   )
   expect(groups).toEqual([
@@ -176,23 +176,28 @@ test('discovery names every kind with its subresources', () => {
     'authentication.k8s.io',
     'authorization.k8s.io',
   ])
-  expect(trial.call('GET', '/apis/apps').body).toMatchObject({
+  expect(harness.call('GET', '/apis/apps').body).toMatchObject({
     kind: 'APIGroup',
     preferredVersion: { version: 'v1' },
   })
-  const core = (trial.call('GET', '/api/v1').body as { resources: { name: string; shortNames?: string[] }[] })
-    .resources
+  const core = (
+    harness.call('GET', '/api/v1').body as { resources: { name: string; shortNames?: string[] }[] }
+  ).resources
   expect(core.find(({ name }) => name === 'pods')?.shortNames).toEqual(['po'])
   expect(core.map(({ name }) => name)).toEqual(
     expect.arrayContaining(['pods/status', 'pods/binding', 'namespaces/finalize']),
   )
-  expect(trial.call('GET', '/version').body).toMatchObject({ major: '1', minor: '35', gitVersion: 'v1.35.0' })
-  expect(trial.call('GET', '/apis/nothing.example/v1').status).toBe(404)
-  for (const path of ['/healthz', '/livez', '/readyz/']) expect(trial.call('GET', path).body).toBe('ok')
-  expect(trial.call('GET', '/readyz', { query: { verbose: '' } }).body).toContain(
+  expect(harness.call('GET', '/version').body).toMatchObject({
+    major: '1',
+    minor: '35',
+    gitVersion: 'v1.35.0',
+  })
+  expect(harness.call('GET', '/apis/nothing.example/v1').status).toBe(404)
+  for (const path of ['/healthz', '/livez', '/readyz/']) expect(harness.call('GET', path).body).toBe('ok')
+  expect(harness.call('GET', '/readyz', { query: { verbose: '' } }).body).toContain(
     '[+]informer-sync ok\nreadyz check passed\n',
   )
-  const { paths } = trial.call('GET', '/').body as { paths: string[] }
+  const { paths } = harness.call('GET', '/').body as { paths: string[] }
   expect(paths).toEqual(expect.arrayContaining(['/api/v1', '/apis/apps', '/apis/apps/v1', '/livez']))
-  expect(paths.filter((path) => trial.call('GET', path).status !== 200)).toEqual([])
+  expect(paths.filter((path) => harness.call('GET', path).status !== 200)).toEqual([])
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { HttpMethod } from '../../api/http.ts'
 import type { Status } from '../../api/status.ts'
-import { makePod, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod } from '../testing/trial-apiserver.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const JSON_PATCH = { 'content-type': 'application/json-patch+json' }
@@ -228,14 +228,14 @@ const refusals: readonly Refusal[] = [
 ]
 
 test.each(refusals)('$title is refused', ({ method = 'POST', path, code, reason, message, ...options }) => {
-  const trial = new Trial()
-  trial.call('POST', PODS, { body: makePod('web') })
-  const before = trial.call('GET', PODS).body
-  const response = trial.call(method, path, options)
+  const harness = new ApiserverHarness()
+  harness.call('POST', PODS, { body: makePod('web') })
+  const before = harness.call('GET', PODS).body
+  const response = harness.call(method, path, options)
   const status = response.body as Status
   expect(response.status).toBe(code)
   expect(status).toMatchObject({ kind: 'Status', status: 'Failure', code })
   expect(status.reason).toBe(reason)
   expect(status.message).toEqual(typeof message === 'string' ? message : expect.stringMatching(message))
-  expect(trial.call('GET', PODS).body).toEqual(before)
+  expect(harness.call('GET', PODS).body).toEqual(before)
 })

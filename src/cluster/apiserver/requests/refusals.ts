@@ -17,7 +17,7 @@ const MATCH = FieldPath.root('resourceVersionMatch')
 const INITIAL_EVENTS = FieldPath.root('sendInitialEvents')
 const NOT_OLDER = 'NotOlderThan'
 
-export function judgeListOptions(query: Query, isWatch: boolean): void {
+export function validateListOptions(query: Query, isWatch: boolean): void {
   const { resourceVersionMatch: match = '' } = query
   const errors = isWatch ? watchErrors(query, match) : listErrors(query, match)
   if (errors.length > 0) reject(invalidObject(KIND, '', errors))

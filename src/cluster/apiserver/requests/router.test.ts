@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import type { Route } from './router.ts'
 import { routeRequest } from './router.ts'
 
-const told = (path: string): string => {
+const textOf = (path: string): string => {
   const routed: Route = routeRequest({ method: 'GET', path, query: {}, headers: {}, body: undefined })
   if (routed.type !== 'resource') return routed.type
   const { kind, namespace, name, subresource } = routed.route
   return [kind, namespace, name, subresource].join(' ')
 }
 
-const PATHS: readonly (readonly [path: string, told: string])[] = [
+const PATHS: readonly (readonly [path: string, expected: string])[] = [
   ['/api/v1/nodes', 'nodes   '],
   ['/api/v1/nodes/a', 'nodes  a '],
   ['/api/v1/nodes/a/status', 'nodes  a status'],
@@ -30,5 +30,5 @@ const PATHS: readonly (readonly [path: string, told: string])[] = [
 
 // The second time, much is known from the first.
 test.each([...PATHS, ...[...PATHS].reverse()])('%s is %s', (path, what) => {
-  expect(told(path)).toBe(what)
+  expect(textOf(path)).toBe(what)
 })

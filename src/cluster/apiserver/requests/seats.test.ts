@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { RequestMessage } from '../../api/messages.ts'
-import { makePod, objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
 import { LEVEL_SEATS, levelOf } from './priority-levels.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
@@ -33,58 +33,62 @@ test('the levels share 600 seats, and a watch takes none', () => {
 })
 
 /** All seats that an administrator can get are taken by requests which etcd does not answer. */
-function busy(): { readonly trial: Trial; readonly seats: number; readonly create: () => number } {
-  const trial = new Trial()
-  trial.order('etcd-1', { type: 'mute', mute: true })
+function busy(): {
+  readonly harness: ApiserverHarness
+  readonly seats: number
+  readonly create: () => number
+} {
+  const harness = new ApiserverHarness()
+  harness.order('etcd-1', { type: 'mute', mute: true })
   const seats =
     LEVEL_SEATS['global-default'].own +
     Object.values(LEVEL_SEATS).reduce((sum, { lendable }) => sum + lendable, 0)
   let count = 0
-  const create = (): number => trial.send('POST', PODS, { body: makePod(`pod-${count++}`) })
+  const create = (): number => harness.send('POST', PODS, { body: makePod(`pod-${count++}`) })
   for (let i = 0; i < seats; i++) create()
-  trial.advance(0.1)
-  expect(trial.server.seats.waiting).toBe(0)
-  return { trial, seats, create }
+  harness.advance(0.1)
+  expect(harness.server.seats.waiting).toBe(0)
+  return { harness, seats, create }
 }
 
 test('requests beyond the limit wait, and are worked on in their order as others finish', () => {
-  const { trial, seats, create } = busy()
+  const { harness, seats, create } = busy()
   const waiting = [create(), create(), create()]
-  trial.advance(0.1)
-  expect(trial.server.seats.waiting).toBe(3)
-  expect(trial.server.tasks.running.size).toBe(seats)
+  harness.advance(0.1)
+  expect(harness.server.seats.waiting).toBe(3)
+  expect(harness.server.tasks.running.size).toBe(seats)
   // After its restart, etcd answers again, and the apiserver repeats its calls.
-  trial.crash('etcd-1', 1)
-  trial.advance(5)
+  harness.crash('etcd-1', 1)
+  harness.advance(5)
   const versions = waiting.map((id) => {
-    const response = trial.response(id)
+    const response = harness.response(id)
     if (response?.status !== 201) throw new Error('a request that waited was not carried out')
     return Number(objectIn(response).metadata.resourceVersion)
   })
   expect(versions).toEqual([...versions].sort((a, b) => a - b))
-  expect(trial.server.seats).toMatchObject({ waiting: 0, borrowed: 0 })
+  expect(harness.server.seats).toMatchObject({ waiting: 0, borrowed: 0 })
 })
 
 test('a request that has waited for 15 s is turned away', () => {
-  const { trial, create } = busy()
+  const { harness, create } = busy()
   const first = create()
-  trial.advance(5)
+  harness.advance(5)
   const second = create()
-  trial.advance(10.1)
-  expect(trial.response(first)).toMatchObject({ status: 429, headers: { 'retry-after': '1' } })
-  expect(trial.response(second)).toBeUndefined()
-  trial.advance(5)
-  expect(trial.response(second)?.status).toBe(429)
-  expect(trial.server.seats.waiting).toBe(0)
+  harness.advance(10.1)
+  expect(harness.response(first)).toMatchObject({ status: 429, headers: { 'retry-after': '1' } })
+  expect(harness.response(second)).toBeUndefined()
+  harness.advance(5)
+  expect(harness.response(second)?.status).toBe(429)
+  expect(harness.server.seats.waiting).toBe(0)
 })
 
 test('a request is turned away at once when the line is full', () => {
-  const { trial, create } = busy()
+  const { harness, create } = busy()
   for (let i = 0; i < LEVEL_SEATS['global-default'].longestLine; i++) create()
-  trial.advance(0.1)
+  harness.advance(0.1)
   const late = create()
-  trial.advance(0.1)
-  expect(trial.response(late)).toMatchObject({
+  harness.advance(0.1)
+  expect(harness.response(late)).toMatchObject({
     status: 429,
     headers: { 'retry-after': '1' },
     body: {
@@ -101,25 +105,25 @@ test('a request is turned away at once when the line is full', () => {
 })
 
 test('a client that goes away leaves the line', () => {
-  const { trial, create } = busy()
+  const { harness, create } = busy()
   const id = create()
-  trial.send('GET', PODS, { from: 'kubelet' })
-  trial.advance(0.1)
-  expect(trial.server.seats.waiting).toBe(2)
-  trial.cancel({ id, events: () => [], ended: () => false })
-  expect(trial.server.seats.waiting).toBe(1)
-  trial.crash('kubelet')
-  trial.advance(0.1)
-  expect(trial.server.seats.waiting).toBe(0)
+  harness.send('GET', PODS, { from: 'kubelet' })
+  harness.advance(0.1)
+  expect(harness.server.seats.waiting).toBe(2)
+  harness.cancel({ id, events: () => [], ended: () => false })
+  expect(harness.server.seats.waiting).toBe(1)
+  harness.crash('kubelet')
+  harness.advance(0.1)
+  expect(harness.server.seats.waiting).toBe(0)
 })
 
 test('nobody waits any more after a restart', () => {
-  const { trial, create } = busy()
+  const { harness, create } = busy()
   create()
-  trial.advance(0.1)
-  trial.crash('kube-apiserver-1', 1)
-  trial.order('etcd-1', { type: 'mute', mute: false })
-  trial.advance(20)
-  expect(trial.server.seats).toMatchObject({ waiting: 0, borrowed: 0 })
-  expect(trial.call('GET', PODS).status).toBe(200)
+  harness.advance(0.1)
+  harness.crash('kube-apiserver-1', 1)
+  harness.order('etcd-1', { type: 'mute', mute: false })
+  harness.advance(20)
+  expect(harness.server.seats).toMatchObject({ waiting: 0, borrowed: 0 })
+  expect(harness.call('GET', PODS).status).toBe(200)
 })

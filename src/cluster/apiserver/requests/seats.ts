@@ -11,7 +11,7 @@ import type { PriorityLevel } from './priority-levels.ts'
 import { LEVEL_SEATS, PRIORITY_LEVELS } from './priority-levels.ts'
 
 const LONGEST_WAIT_MICROS = seconds(15)
-const LENT_AT_MOST = Object.values(LEVEL_SEATS).reduce((sum, { lendable }) => sum + lendable, 0)
+const MAX_LENT = Object.values(LEVEL_SEATS).reduce((sum, { lendable }) => sum + lendable, 0)
 
 /** A request as it came. */
 export interface Arrival {
@@ -68,7 +68,7 @@ export function seats(): Seats {
 export function takeSeat(state: Seats, level: PriorityLevel): boolean {
   const own = state.levels[level]
   if (own.taken >= LEVEL_SEATS[level].own) {
-    if (state.borrowed >= LENT_AT_MOST) return false
+    if (state.borrowed >= MAX_LENT) return false
     state.borrowed++
   }
   own.taken++

@@ -13,7 +13,7 @@ import { untilReady } from '../effects.ts'
 import { apiServiceKind } from '../kinds/api-service.ts'
 import { componentStatusKind } from '../kinds/component-status.ts'
 import { extraHandlers } from '../lazy-handlers.ts'
-import { isFurther, isView, servedKind } from '../served-kinds.ts'
+import { isExtra, isView, servedKind } from '../served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
 import { readComponentStatuses } from '../services/component-statuses.ts'
 import { readMetrics } from '../services/metrics-view.ts'
@@ -53,7 +53,7 @@ function* answerTo(call: Call, route: ResourceRoute, ready: boolean): Task<HttpR
     // The controllers list every APIService at their start, where nobody needs the cluster's own.
     const isWanted =
       resource.definition === apiServiceKind && (route.verb === 'get' || !call.user.startsWith('system:'))
-    if (isFurther(resource.served) || isWanted) yield* (yield* extraHandlers()).keepOwnObjects(route.kind)
+    if (isExtra(resource.served) || isWanted) yield* (yield* extraHandlers()).keepOwnObjects(route.kind)
     const serving = serveResource(resource)
     const response = yield* isCustom(route.kind)
       ? (yield* extraHandlers()).inAskedVersion(resource.served, serving)

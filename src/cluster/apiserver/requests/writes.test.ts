@@ -4,7 +4,7 @@ import { isMessage } from '../../../kernel/trace.ts'
 import type { Json } from '../../../linux/encodings/json.ts'
 import type { Pod, ReplicaSet } from '../../api/objects.ts'
 import type { FakeEtcdState } from '../testing/fake-etcd.ts'
-import { makePod, objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const MERGE = { 'content-type': 'application/merge-patch+json' }
@@ -26,10 +26,10 @@ const makeReplicaSet = (replicas: unknown): object => ({
 })
 
 test('a failed phase ends the request, and every phase is recorded in order', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const phasesOf = (name: string, body: object): string[] => {
-    trial.call('POST', PODS, { body })
-    const events = trial.trace.filter((event) => !isMessage(event) && event.type === 'phase')
+    harness.call('POST', PODS, { body })
+    const events = harness.trace.filter((event) => !isMessage(event) && event.type === 'phase')
     const last = events.at(-1)
     return events
       .flatMap((event) =>
@@ -61,58 +61,58 @@ test('a failed phase ends the request, and every phase is recorded in order', ()
 })
 
 test('the phase in which admission completes an object shows it, whoever made that copy', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const annotations = { 'kubernetes.io/config.mirror': 'x' }
   for (const metadata of [{ name: 'a' }, { name: 'b', annotations }]) {
-    trial.call('POST', PODS, { body: { ...makePod(''), metadata } })
-    const shown = trial.trace.findLast((event) => 'phase' in event && event.phase === 'mutating-admission')
+    harness.call('POST', PODS, { body: { ...makePod(''), metadata } })
+    const shown = harness.trace.findLast((event) => 'phase' in event && event.phase === 'mutating-admission')
     expect(shown).toMatchObject({ object: { metadata, spec: { priority: 0 } } })
   }
 })
 
 test('a generated name that is taken is drawn again', () => {
   const body = { ...makePod(''), metadata: { generateName: 'web-' } }
-  const first = objectIn<Pod>(new Trial().call('POST', PODS, { body }))
+  const first = objectIn<Pod>(new ApiserverHarness().call('POST', PODS, { body }))
   // Nobody reads the phases here, so objects are completed in place wherever possible.
-  const trial = new Trial({ unread: new Set(['phase']) })
-  const { disk } = trial.kernel.stateOf(processId('etcd-1')) as FakeEtcdState
+  const harness = new ApiserverHarness({ unread: new Set(['phase']) })
+  const { disk } = harness.kernel.stateOf(processId('etcd-1')) as FakeEtcdState
   const key = `/registry/pods/default/${first.metadata.name}`
   const kv = { key, value: first, createRevision: 2, modRevision: 2, version: 1, lease: 0 }
   disk.keys.set(key, Object.freeze(kv))
-  const second = trial.call('POST', PODS, { body })
+  const second = harness.call('POST', PODS, { body })
   expect(second.status).toBe(201)
   expect(objectIn<Pod>(second).metadata.name).not.toBe(first.metadata.name)
 })
 
 test('generateName gives each object its own name', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const body = { ...makePod(''), metadata: { generateName: 'web-' } }
-  const names = [1, 2, 3].map(() => objectIn<Pod>(trial.call('POST', PODS, { body })).metadata.name)
+  const names = [1, 2, 3].map(() => objectIn<Pod>(harness.call('POST', PODS, { body })).metadata.name)
   for (const name of names) expect(name).toMatch(/^web-[bcdfghjklmnpqrstvwxz2456789]{5}$/)
   expect(new Set(names).size).toBe(3)
 })
 
 test('a dry run answers like the real thing and stores nothing', () => {
-  const trial = new Trial()
-  const created = trial.call('POST', PODS, { query: { dryRun: 'All' }, body: makePod('web') })
+  const harness = new ApiserverHarness()
+  const created = harness.call('POST', PODS, { query: { dryRun: 'All' }, body: makePod('web') })
   expect(created.status).toBe(201)
   expect(objectIn<Pod>(created).spec.restartPolicy).toBe('Always')
-  expect(trial.call('GET', `${PODS}/web`).status).toBe(404)
-  trial.call('POST', PODS, { body: makePod('web') })
-  const patched = trial.call('PATCH', `${PODS}/web`, {
+  expect(harness.call('GET', `${PODS}/web`).status).toBe(404)
+  harness.call('POST', PODS, { body: makePod('web') })
+  const patched = harness.call('PATCH', `${PODS}/web`, {
     query: { dryRun: 'All' },
     headers: MERGE,
     body: { metadata: { labels: { a: 'b' } } },
   })
   expect(objectIn<Pod>(patched).metadata.labels).toEqual({ a: 'b' })
-  expect(objectIn<Pod>(trial.call('GET', `${PODS}/web`)).metadata.labels ?? {}).toEqual({})
-  expect(trial.call('DELETE', `${PODS}/web`, { query: { dryRun: 'All' } }).status).toBe(200)
-  expect(trial.call('GET', `${PODS}/web`).status).toBe(200)
+  expect(objectIn<Pod>(harness.call('GET', `${PODS}/web`)).metadata.labels ?? {}).toEqual({})
+  expect(harness.call('DELETE', `${PODS}/web`, { query: { dryRun: 'All' } }).status).toBe(200)
+  expect(harness.call('GET', `${PODS}/web`).status).toBe(200)
 })
 
 test('an unknown field is dropped with a warning', () => {
-  const trial = new Trial()
-  const response = trial.call('POST', PODS, { body: makePod('web', { foo: 1 }) })
+  const harness = new ApiserverHarness()
+  const response = harness.call('POST', PODS, { body: makePod('web', { foo: 1 }) })
   expect(response.status).toBe(201)
   expect(response.headers.warning).toBe('299 - "unknown field \\"spec.foo\\""')
 })
@@ -124,9 +124,9 @@ const patches: readonly (readonly [string, Record<string, string>, unknown])[] =
 ]
 
 test.each(patches)('a %s patch changes only what it names', (_title, headers, body) => {
-  const trial = new Trial()
-  const before = objectIn<Pod>(trial.call('POST', PODS, { body: makePod('web', {}, { app: 'web' }) }))
-  const after = objectIn<Pod>(trial.call('PATCH', `${PODS}/web`, { headers, body }))
+  const harness = new ApiserverHarness()
+  const before = objectIn<Pod>(harness.call('POST', PODS, { body: makePod('web', {}, { app: 'web' }) }))
+  const after = objectIn<Pod>(harness.call('PATCH', `${PODS}/web`, { headers, body }))
   expect(after.metadata.labels).toEqual({ app: 'web', tier: 'front' })
   expect(after.metadata.uid).toBe(before.metadata.uid)
   expect(after.spec).toEqual(before.spec)
@@ -134,18 +134,18 @@ test.each(patches)('a %s patch changes only what it names', (_title, headers, bo
 })
 
 test('a strategic merge patch merges containers by name, and conditions by type', () => {
-  const trial = new Trial()
-  trial.call('POST', PODS, { body: makePod('web') })
+  const harness = new ApiserverHarness()
+  harness.call('POST', PODS, { body: makePod('web') })
   const image = { spec: { containers: [{ name: 'web', image: 'nginx:1.28' }] } }
-  const pod = objectIn<Pod>(trial.call('PATCH', `${PODS}/web`, { headers: STRATEGIC, body: image }))
+  const pod = objectIn<Pod>(harness.call('PATCH', `${PODS}/web`, { headers: STRATEGIC, body: image }))
   expect(pod.spec.containers[0]).toMatchObject({
     image: 'nginx:1.28',
     terminationMessagePath: '/dev/termination-log',
   })
   expect(pod.metadata.generation).toBe(2)
   const conditions = (type: string): object => ({ status: { conditions: [{ type, status: 'True' }] } })
-  trial.call('PATCH', `${PODS}/web/status`, { headers: STRATEGIC, body: conditions('Ready') })
-  const both = trial.call('PATCH', `${PODS}/web/status`, {
+  harness.call('PATCH', `${PODS}/web/status`, { headers: STRATEGIC, body: conditions('Ready') })
+  const both = harness.call('PATCH', `${PODS}/web/status`, {
     headers: STRATEGIC,
     body: conditions('Initialized'),
   })
@@ -157,45 +157,45 @@ test('a strategic merge patch merges containers by name, and conditions by type'
 })
 
 test('a write that changes nothing makes no new version', () => {
-  const trial = new Trial()
-  const before = objectIn<Pod>(trial.call('POST', PODS, { body: makePod('web', {}, { app: 'web' }) }))
-  const watch = trial.watch(PODS, { resourceVersion: before.metadata.resourceVersion })
+  const harness = new ApiserverHarness()
+  const before = objectIn<Pod>(harness.call('POST', PODS, { body: makePod('web', {}, { app: 'web' }) }))
+  const watch = harness.watch(PODS, { resourceVersion: before.metadata.resourceVersion })
   const body = { metadata: { labels: { app: 'web' } } }
-  expect(trial.call('PATCH', `${PODS}/web`, { headers: MERGE, body }).body).toEqual(before)
-  expect(trial.call('PUT', `${PODS}/web`, { body: before }).body).toEqual(before)
+  expect(harness.call('PATCH', `${PODS}/web`, { headers: MERGE, body }).body).toEqual(before)
+  expect(harness.call('PUT', `${PODS}/web`, { body: before }).body).toEqual(before)
   expect(watch.events()).toEqual([])
 })
 
 test('two patches at one moment both succeed; two updates from one version do not', () => {
-  const trial = new Trial()
-  const pod = objectIn<Pod>(trial.call('POST', PODS, { body: makePod('web') }))
+  const harness = new ApiserverHarness()
+  const pod = objectIn<Pod>(harness.call('POST', PODS, { body: makePod('web') }))
   const label = (name: string): object => ({ metadata: { labels: { [name]: 'x' } } })
   const ids = ['a', 'b', 'c'].map((name) =>
-    trial.send('PATCH', `${PODS}/web`, { headers: MERGE, body: label(name) }),
+    harness.send('PATCH', `${PODS}/web`, { headers: MERGE, body: label(name) }),
   )
-  trial.advance(1)
-  expect(ids.map((id) => trial.response(id)?.status)).toEqual([200, 200, 200])
-  const merged = objectIn<Pod>(trial.call('GET', `${PODS}/web`))
+  harness.advance(1)
+  expect(ids.map((id) => harness.response(id)?.status)).toEqual([200, 200, 200])
+  const merged = objectIn<Pod>(harness.call('GET', `${PODS}/web`))
   expect(merged.metadata.labels).toEqual({ a: 'x', b: 'x', c: 'x' })
   const updates = ['d', 'e'].map((name) =>
-    trial.send('PUT', `${PODS}/web`, {
+    harness.send('PUT', `${PODS}/web`, {
       body: { ...merged, metadata: { ...merged.metadata, labels: { [name]: 'x' } } },
     }),
   )
-  trial.advance(1)
-  expect(updates.map((id) => trial.response(id)?.status)).toEqual([200, 409])
+  harness.advance(1)
+  expect(updates.map((id) => harness.response(id)?.status)).toEqual([200, 409])
   expect(pod.metadata.uid).toBe(merged.metadata.uid)
 })
 
 test('an update cannot change identity or status, and status cannot change the specification', () => {
-  const trial = new Trial()
-  const pod = objectIn<Pod>(trial.call('POST', PODS, { body: makePod('web') }))
+  const harness = new ApiserverHarness()
+  const pod = objectIn<Pod>(harness.call('POST', PODS, { body: makePod('web') }))
   const forged = {
     ...pod,
     metadata: { ...pod.metadata, creationTimestamp: '2000-01-01T00:00:00Z', generation: 9 },
   }
   const updated = objectIn<Pod>(
-    trial.call('PUT', `${PODS}/web`, { body: { ...forged, status: { phase: 'Running' } } }),
+    harness.call('PUT', `${PODS}/web`, { body: { ...forged, status: { phase: 'Running' } } }),
   )
   expect(updated.metadata.creationTimestamp).toBe(pod.metadata.creationTimestamp)
   expect(updated.metadata.generation).toBe(1)
@@ -205,7 +205,7 @@ test('an update cannot change identity or status, and status cannot change the s
     spec: { ...updated.spec, nodeName: 'x' },
     status: { ...updated.status, phase: 'Running' },
   }
-  const reported = objectIn<Pod>(trial.call('PUT', `${PODS}/web/status`, { body: status }))
+  const reported = objectIn<Pod>(harness.call('PUT', `${PODS}/web/status`, { body: status }))
   expect(reported.spec.nodeName).toBeUndefined()
   expect(reported.status.phase).toBe('Running')
 })
@@ -241,20 +241,20 @@ test.each<readonly [what: string, type: string, body: Json, code: number, messag
     /^Scale\.autoscaling "web" is invalid: spec\.replicas: Invalid value: -1: must be greater/,
   ],
 ])('a patch of a scale with %s is refused, and the replicas stay', (_what, type, body, code, message) => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const sets = '/apis/apps/v1/namespaces/default/replicasets'
-  trial.call('POST', sets, { body: makeReplicaSet(2) })
+  harness.call('POST', sets, { body: makeReplicaSet(2) })
   const headers = { 'content-type': `application/${type}+json` }
-  const answer = trial.call('PATCH', `${sets}/web/scale`, { headers, body })
+  const answer = harness.call('PATCH', `${sets}/web/scale`, { headers, body })
   expect(answer.body).toMatchObject({ code, message: expect.stringMatching(message) })
-  expect(objectIn<ReplicaSet>(trial.call('GET', `${sets}/web`)).spec.replicas).toBe(2)
+  expect(objectIn<ReplicaSet>(harness.call('GET', `${sets}/web`)).spec.replicas).toBe(2)
 })
 
 test('scale reads and writes the replicas alone', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const sets = '/apis/apps/v1/namespaces/default/replicasets'
-  trial.call('POST', sets, { body: makeReplicaSet(1) })
-  const scale = trial.call('GET', `${sets}/web/scale`).body as { spec: { replicas: number } }
+  harness.call('POST', sets, { body: makeReplicaSet(1) })
+  const scale = harness.call('GET', `${sets}/web/scale`).body as { spec: { replicas: number } }
   expect(scale).toMatchObject({
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
@@ -262,31 +262,31 @@ test('scale reads and writes the replicas alone', () => {
     status: { selector: 'app=web' },
   })
   expect(
-    trial.call('PUT', `${sets}/web/scale`, { body: { ...scale, spec: { replicas: 3 } } }).body,
+    harness.call('PUT', `${sets}/web/scale`, { body: { ...scale, spec: { replicas: 3 } } }).body,
   ).toMatchObject({
     spec: { replicas: 3 },
   })
   expect(
-    trial.call('PATCH', `${sets}/web/scale`, { headers: MERGE, body: { spec: { replicas: 5 } } }).status,
+    harness.call('PATCH', `${sets}/web/scale`, { headers: MERGE, body: { spec: { replicas: 5 } } }).status,
   ).toBe(200)
-  const set = objectIn<ReplicaSet>(trial.call('GET', `${sets}/web`))
+  const set = objectIn<ReplicaSet>(harness.call('GET', `${sets}/web`))
   expect(set.spec.replicas).toBe(5)
   expect(set.metadata.generation).toBe(3)
-  expect(trial.call('PUT', `${sets}/web/scale`, { body: { ...scale, spec: { replicas: 1 } } }).status).toBe(
+  expect(harness.call('PUT', `${sets}/web/scale`, { body: { ...scale, spec: { replicas: 1 } } }).status).toBe(
     409,
   )
   expect(
-    trial.call('PATCH', `${sets}/web/scale`, { headers: MERGE, body: { spec: { replicas: -1 } } }).status,
+    harness.call('PATCH', `${sets}/web/scale`, { headers: MERGE, body: { spec: { replicas: -1 } } }).status,
   ).toBe(422)
-  expect(trial.call('GET', `${PODS}/web/scale`).status).toBe(404)
+  expect(harness.call('GET', `${PODS}/web/scale`).status).toBe(404)
 })
 
 test('a PUT creates what may be created so', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases'
   const body = { metadata: { name: 'node-1' }, spec: { holderIdentity: 'node-1', leaseDurationSeconds: 40 } }
-  expect(trial.call('PUT', `${leases}/node-1`, { body }).status).toBe(201)
-  const lease = trial.call('GET', `${leases}/node-1`)
+  expect(harness.call('PUT', `${leases}/node-1`, { body }).status).toBe(201)
+  const lease = harness.call('GET', `${leases}/node-1`)
   expect(lease.status).toBe(200)
-  expect(trial.call('PUT', `${leases}/node-1`, { body }).status).toBe(422)
+  expect(harness.call('PUT', `${leases}/node-1`, { body }).status).toBe(422)
 })

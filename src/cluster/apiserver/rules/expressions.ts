@@ -7,7 +7,7 @@ import { addErrors, duplicate, invalid, required } from '../../api/schema/field-
 import { CompilationError, EvaluationError } from '../cel/errors.ts'
 import type { Program } from '../cel/program.ts'
 import { compile } from '../cel/program.ts'
-import { MOST_PER_CALL, Spending } from '../cel/spending.ts'
+import { MAX_PER_CALL, Spending } from '../cel/spending.ts'
 import type { Type } from '../cel/types.ts'
 import { typeText } from '../cel/types.ts'
 import type { Value } from '../cel/values.ts'
@@ -73,7 +73,7 @@ export function outcomeOf(
 ): { readonly value: Value } | { readonly error: string } {
   if (typeof program === 'string') return { error: program }
   try {
-    return { value: program.run(variables, new Spending(MOST_PER_CALL)) }
+    return { value: program.run(variables, new Spending(MAX_PER_CALL)) }
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error
     return { error: `expression '${text}' resulted in error: ${error.message}` }

@@ -4,7 +4,7 @@ import { textOfField } from '../../api/schema/field-texts.ts'
 import { definitionErrors } from '../custom/validation/definitions.ts'
 import { objectErrors } from '../custom/validation/objects.ts'
 import type { RuleParts } from '../lazy-rules.ts'
-import { judgeByPolicies } from './policies.ts'
+import { validateByPolicies } from './policies.ts'
 import { hookCalls, reviewText, verdictOf } from './webhooks.ts'
 import { bindingErrors, policyErrors, webhookErrors } from './written-policies.ts'
 
@@ -14,7 +14,7 @@ export const RULE_PARTS: RuleParts = {
   policyErrors,
   bindingErrors,
   webhookErrors,
-  judgeByPolicies,
+  validateByPolicies,
   hookCalls,
   reviewText,
   verdictOf,

@@ -19,7 +19,7 @@ import type {
 import { areMet, compiled, outcomeOf } from './expressions.ts'
 import { fitsRule, fitsSelectors, isExempt } from './matching.ts'
 import { namesOf } from './policy-names.ts'
-import type { Judgement, ParamKind, RuledRequest, RuleWorld } from './ruled-request.ts'
+import type { ParamKind, PolicyResult, RuledRequest, RuleWorld } from './ruled-request.ts'
 import type { Variables } from './variables.ts'
 import { lazily, variablesOf } from './variables.ts'
 
@@ -77,7 +77,7 @@ const fits = (match: MatchResources | undefined, request: RuledRequest): boolean
   )
 }
 
-export function judgeByPolicies(request: RuledRequest, world: RuleWorld): Judgement {
+export function validateByPolicies(request: RuledRequest, world: RuleWorld): PolicyResult {
   const warnings: string[] = []
   const denials: string[] = []
   let first: Denial | null = null
@@ -106,7 +106,7 @@ export function judgeByPolicies(request: RuledRequest, world: RuleWorld): Judgem
           deny(policy, binding, { message: `failed to configure binding: ${params.error}`, reason: '' })
         continue
       }
-      const found = params.objects.flatMap((one) => judge(policy.spec, one, request, world))
+      const found = params.objects.flatMap((one) => validate(policy.spec, one, request, world))
       const actions = binding.spec.validationActions ?? []
       for (const denial of found) {
         if (actions.includes('Deny')) deny(policy, binding, denial)
@@ -178,7 +178,7 @@ function paramsFor(
   return { objects: objects.map(asJson) }
 }
 
-function judge(
+function validate(
   spec: Spec,
   params: JsonObject | null,
   request: RuledRequest,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Status } from '../../api/status.ts'
 import type { RecordedRequest } from '../testing/recorded-requests.ts'
 import { readRecorded, sendAgain, sortedCauses } from '../testing/recorded-requests.ts'
-import { Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness } from '../testing/trial-apiserver.ts'
 
 interface Cause {
   readonly field?: string
@@ -21,12 +21,12 @@ interface Step extends RecordedRequest {
 
 const steps = readRecorded<Step>(new URL('./testdata/recorded.json', import.meta.url))
 
-describe('policies are judged, and judge, as those of a real API server', () => {
-  const trial = new Trial()
+describe('policies are checked, and check, as those of a real API server', () => {
+  const harness = new ApiserverHarness()
   it.each(steps.map((step, index) => ({ ...step, index })))('$index: $method $path', (step) => {
     const { answer } = step
-    const response = sendAgain(trial, step)
-    trial.advance(0.1)
+    const response = sendAgain(harness, step)
+    harness.advance(0.1)
     const said = response.body as Status
     const causes = answer.details?.causes ?? []
     expect({

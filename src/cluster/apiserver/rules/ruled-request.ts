@@ -30,7 +30,7 @@ export interface RuledRequest {
   readonly options: JsonObject
 }
 
-export interface Judgement {
+export interface PolicyResult {
   /** Null: the request may go on. */
   readonly refusal: Status | null
   readonly warnings: readonly string[]

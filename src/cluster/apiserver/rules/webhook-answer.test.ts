@@ -35,6 +35,6 @@ test.each([
     'there',
     'the server responded with the status code 302 but did not return more information',
   ],
-])('%i %s %j', (status, contentType, body, told) => {
-  expect(objectIn({ status, contentType, body })).toEqual(told)
+])('%i %s %j', (status, contentType, body, expected) => {
+  expect(objectIn({ status, contentType, body })).toEqual(expected)
 })

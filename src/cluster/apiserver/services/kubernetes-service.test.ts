@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { addressOfMachine } from '../../api/machine-names.ts'
 import type { EndpointSlice } from '../../api/objects.ts'
-import { objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, objectIn } from '../testing/trial-apiserver.ts'
 import { kubernetesSlice, withApiserver } from './kubernetes-service.ts'
 
 const SLICE = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes'
 
 test('an apiserver that starts writes its own address where Pods find the API', () => {
-  const slice = objectIn<EndpointSlice>(new Trial().call('GET', SLICE))
+  const slice = objectIn<EndpointSlice>(new ApiserverHarness().call('GET', SLICE))
   expect(slice.metadata.labels).toEqual({ 'kubernetes.io/service-name': 'kubernetes' })
   expect(slice.ports).toEqual([{ name: 'https', port: 6443, protocol: 'TCP' }])
   expect(slice.endpoints).toEqual([{ addresses: ['172.18.0.2'], conditions: { ready: true } }])

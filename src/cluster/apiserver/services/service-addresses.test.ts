@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Service } from '../../api/objects.ts'
-import { objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, objectIn } from '../testing/trial-apiserver.ts'
 
 const SERVICES = '/api/v1/namespaces/default/services'
 const MERGE = { 'content-type': 'application/merge-patch+json' }
@@ -10,33 +10,33 @@ const makeService = (name: string, spec: object = {}): object => ({
   spec: { ports: [{ port: 80 }], selector: { app: 'web' }, ...spec },
 })
 
-const create = (trial: Trial, name: string, spec: object = {}): Service =>
-  objectIn<Service>(trial.call('POST', SERVICES, { body: makeService(name, spec) }))
+const create = (harness: ApiserverHarness, name: string, spec: object = {}): Service =>
+  objectIn<Service>(harness.call('POST', SERVICES, { body: makeService(name, spec) }))
 
 test('the cluster has the kubernetes Service at the first address', () => {
-  const trial = new Trial()
-  const service = objectIn<Service>(trial.call('GET', `${SERVICES}/kubernetes`))
+  const harness = new ApiserverHarness()
+  const service = objectIn<Service>(harness.call('GET', `${SERVICES}/kubernetes`))
   expect(service.spec).toMatchObject({ clusterIP: '10.96.0.1', ports: [{ port: 443, targetPort: 6443 }] })
 })
 
 test('every Service gets an address of its own, and gives it back', () => {
-  const trial = new Trial()
-  const services = ['a', 'b', 'c'].map((name) => create(trial, name))
+  const harness = new ApiserverHarness()
+  const services = ['a', 'b', 'c'].map((name) => create(harness, name))
   const addresses = services.map(({ spec }) => spec.clusterIP ?? '')
   for (const address of addresses) expect(address).toMatch(/^10\.(9[6-9]|10\d|11[01])\.\d+\.\d+$/)
   expect(new Set(addresses).size).toBe(3)
   expect(services[0]?.spec.clusterIPs).toEqual([addresses[0]])
-  trial.call('DELETE', `${SERVICES}/a`)
-  trial.advance(0.1)
-  expect(create(trial, 'again', { clusterIP: addresses[0] }).spec.clusterIP).toBe(addresses[0])
+  harness.call('DELETE', `${SERVICES}/a`)
+  harness.advance(0.1)
+  expect(create(harness, 'again', { clusterIP: addresses[0] }).spec.clusterIP).toBe(addresses[0])
 })
 
 test.each([
   ['10.96.0.1', 'failed to allocate IP 10.96.0.1: provided IP is already allocated'],
   ['192.168.0.1', 'failed to allocate IP 192.168.0.1: the provided network does not match the current range'],
 ])('the address %s cannot be had', (clusterIP, message) => {
-  const trial = new Trial()
-  const answer = trial.call('POST', SERVICES, { body: makeService('a', { clusterIP }) })
+  const harness = new ApiserverHarness()
+  const answer = harness.call('POST', SERVICES, { body: makeService('a', { clusterIP }) })
   expect(answer.body).toMatchObject({
     code: 422,
     reason: 'Invalid',
@@ -45,72 +45,74 @@ test.each([
 })
 
 test('a headless Service and an ExternalName have none', () => {
-  const trial = new Trial()
-  expect(create(trial, 'a', { clusterIP: 'None' }).spec.clusterIP).toBe('None')
+  const harness = new ApiserverHarness()
+  expect(create(harness, 'a', { clusterIP: 'None' }).spec.clusterIP).toBe('None')
   expect(
-    create(trial, 'b', { type: 'ExternalName', externalName: 'example.com' }).spec.clusterIP,
+    create(harness, 'b', { type: 'ExternalName', externalName: 'example.com' }).spec.clusterIP,
   ).toBeUndefined()
 })
 
 test('node ports are given out, kept over updates, and exclusive', () => {
-  const trial = new Trial()
-  const service = create(trial, 'a', { type: 'NodePort' })
+  const harness = new ApiserverHarness()
+  const service = create(harness, 'a', { type: 'NodePort' })
   const port = service.spec.ports?.[0]?.nodePort ?? 0
   expect(port).toBeGreaterThanOrEqual(30_000)
   expect(port).toBeLessThanOrEqual(32_767)
   const body = { metadata: { labels: { a: 'b' } } }
-  const patched = objectIn<Service>(trial.call('PATCH', `${SERVICES}/a`, { headers: MERGE, body }))
+  const patched = objectIn<Service>(harness.call('PATCH', `${SERVICES}/a`, { headers: MERGE, body }))
   expect(patched.spec.ports?.[0]?.nodePort).toBe(port)
   expect(patched.spec.clusterIP).toBe(service.spec.clusterIP)
   const taken = makeService('b', { type: 'NodePort', ports: [{ port: 80, nodePort: port }] })
-  expect(trial.call('POST', SERVICES, { body: taken }).body).toMatchObject({
+  expect(harness.call('POST', SERVICES, { body: taken }).body).toMatchObject({
     code: 422,
     message: expect.stringContaining('provided port is already allocated'),
   })
   const outside = makeService('b', { type: 'NodePort', ports: [{ port: 80, nodePort: 80 }] })
-  expect(trial.call('POST', SERVICES, { body: outside }).body).toMatchObject({
+  expect(harness.call('POST', SERVICES, { body: outside }).body).toMatchObject({
     message: expect.stringContaining('The range of valid ports is 30000-32767'),
   })
 })
 
 test('what a refused Service had been given is free again', () => {
-  const trial = new Trial()
-  create(trial, 'a')
-  trial.advance(0.1)
-  const before = trial.server.addresses.addresses.size
-  const { clusterIP } = objectIn<Service>(trial.call('GET', `${SERVICES}/a`)).spec
-  expect(trial.call('POST', SERVICES, { body: makeService('a', { clusterIP }) }).status).toBe(409)
-  expect(trial.server.addresses.addresses.has(clusterIP ?? '')).toBe(true)
-  expect(trial.call('POST', SERVICES, { body: makeService('a') }).status).toBe(409)
-  expect(trial.call('POST', SERVICES, { query: { dryRun: 'All' }, body: makeService('b') }).status).toBe(201)
+  const harness = new ApiserverHarness()
+  create(harness, 'a')
+  harness.advance(0.1)
+  const before = harness.server.addresses.addresses.size
+  const { clusterIP } = objectIn<Service>(harness.call('GET', `${SERVICES}/a`)).spec
+  expect(harness.call('POST', SERVICES, { body: makeService('a', { clusterIP }) }).status).toBe(409)
+  expect(harness.server.addresses.addresses.has(clusterIP ?? '')).toBe(true)
+  expect(harness.call('POST', SERVICES, { body: makeService('a') }).status).toBe(409)
+  expect(harness.call('POST', SERVICES, { query: { dryRun: 'All' }, body: makeService('b') }).status).toBe(
+    201,
+  )
   const refused = makeService('c', { type: 'NodePort', ports: [{ port: 80, nodePort: 80 }] })
-  expect(trial.call('POST', SERVICES, { body: refused }).status).toBe(422)
-  expect(trial.server.addresses.addresses.size).toBe(before)
+  expect(harness.call('POST', SERVICES, { body: refused }).status).toBe(422)
+  expect(harness.server.addresses.addresses.size).toBe(before)
 })
 
 test('protocols share the numbers of node ports', () => {
-  const trial = new Trial()
+  const harness = new ApiserverHarness()
   const ports = [
     { name: 'tcp', port: 53 },
     { name: 'udp', port: 53, protocol: 'UDP' },
   ]
-  const numbers = create(trial, 'dns', { type: 'NodePort', ports }).spec.ports?.map(
+  const numbers = create(harness, 'dns', { type: 'NodePort', ports }).spec.ports?.map(
     ({ nodePort }) => nodePort,
   )
   expect(numbers?.[1]).toBe(numbers?.[0])
   const taken = { type: 'NodePort', ports: [{ port: 1, protocol: 'SCTP', nodePort: numbers?.[0] }] }
-  expect(trial.call('POST', SERVICES, { body: makeService('b', taken) }).status).toBe(422)
+  expect(harness.call('POST', SERVICES, { body: makeService('b', taken) }).status).toBe(422)
 })
 
 test('a load balancer that may not pass traffic on to other nodes has a port for its health', () => {
-  const trial = new Trial()
-  const { spec } = create(trial, 'a', { type: 'LoadBalancer', externalTrafficPolicy: 'Local' })
+  const harness = new ApiserverHarness()
+  const { spec } = create(harness, 'a', { type: 'LoadBalancer', externalTrafficPolicy: 'Local' })
   expect(spec.healthCheckNodePort).toBeGreaterThanOrEqual(30_000)
-  const patched = trial.call('PATCH', `${SERVICES}/a`, {
+  const patched = harness.call('PATCH', `${SERVICES}/a`, {
     headers: MERGE,
     body: { spec: { type: 'ClusterIP' } },
   })
   expect(objectIn<Service>(patched).spec).not.toHaveProperty('healthCheckNodePort')
-  trial.advance(0.1)
-  expect(trial.server.addresses.ports.size).toBe(0)
+  harness.advance(0.1)
+  expect(harness.server.addresses.ports.size).toBe(0)
 })

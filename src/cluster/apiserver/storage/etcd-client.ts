@@ -16,7 +16,7 @@ const SILENCE_MICROS = milliseconds(8_000)
 const HEALTH_MICROS = milliseconds(2_000)
 const FIRST_BACKOFF_MICROS = milliseconds(1_000)
 const LONGEST_BACKOFF_MICROS = milliseconds(16_000)
-const MOST_ATTEMPTS = 6
+const MAX_ATTEMPTS = 6
 /** The time for which a read is asked again, `--request-timeout`. Nobody waits for its answer any longer. */
 const READ_MICROS = milliseconds(60_000)
 
@@ -118,7 +118,7 @@ function send(
   within?: number,
 ): EtcdAnswer | null {
   const member = availableMember(etcd, context.now)
-  if (member === undefined || attempt >= MOST_ATTEMPTS) {
+  if (member === undefined || attempt >= MAX_ATTEMPTS) {
     return {
       ok: false,
       error: member === undefined ? NO_MEMBER : BROKEN,

@@ -30,7 +30,7 @@ import { newUid } from './object-identity.ts'
 import type { Version } from './versioned.ts'
 import { objectOf, withMetadata, withResourceVersion } from './versioned.ts'
 
-const MOST_TRANSACTION_ATTEMPTS = 8
+const MAX_TRANSACTION_ATTEMPTS = 8
 const RETRY_MICROS = milliseconds(250)
 /** The longest time that a write may take: `requestTimeoutUpperBound` in endpoints/handlers/rest.go. */
 const WRITE_MICROS = milliseconds(34_000)
@@ -58,7 +58,7 @@ export function* commit(key: string, expected: number, value: KubeObject | null,
   let failure: Status | null = null
   const known = value !== null && isCore(value, 'Service') ? yield* step(knownAllocations) : null
   const deadline = (yield* currentTime()) + WRITE_MICROS
-  for (let attempt = 0; attempt < MOST_TRANSACTION_ATTEMPTS; attempt++) {
+  for (let attempt = 0; attempt < MAX_TRANSACTION_ATTEMPTS; attempt++) {
     if (attempt > 1) yield* sleep(RETRY_MICROS)
     if (attempt > 0 && expected === 0 && value !== null)
       written = withUid(value, yield* step((_state, context) => newUid(() => context.random())))
@@ -211,7 +211,7 @@ export type Attempt =
 /** Applies users' rules to an update. */
 export interface UpdateRules {
   /** Returns the error if the update is refused. */
-  judge(object: KubeObject, current: KubeObject | null): Task<Status | null>
+  validate(object: KubeObject, current: KubeObject | null): Task<Status | null>
   change(object: KubeObject, current: KubeObject | null): Task<Stored<KubeObject>>
 }
 
@@ -286,7 +286,7 @@ export function* guaranteedUpdate(
     const refusal =
       rules === undefined || !('ruled' in result) || result.ruled === undefined
         ? null
-        : yield* rules.judge(result.ruled, current)
+        : yield* rules.validate(result.ruled, current)
     if (refusal !== null) return failed(refusal)
     if (result.next === 'rehearse') return done({ change: 'none', object: result.object })
     const idle =

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import type { Pod } from '../../api/objects.ts'
-import { makePod, objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 
 test('a binding assigns a Pod to a node once', () => {
-  const trial = new Trial()
-  const pod = objectIn<Pod>(trial.call('POST', PODS, { body: makePod('web') }))
+  const harness = new ApiserverHarness()
+  const pod = objectIn<Pod>(harness.call('POST', PODS, { body: makePod('web') }))
   const bind = (node: string, uid = pod.metadata.uid as string): { status: number; body: unknown } =>
-    trial.call('POST', `${PODS}/web/binding`, {
+    harness.call('POST', `${PODS}/web/binding`, {
       body: { metadata: { name: 'web', uid }, target: { kind: 'Node', name: node } },
     })
   expect(bind('node-1', 'stranger').status).toBe(409)
@@ -16,7 +16,7 @@ test('a binding assigns a Pod to a node once', () => {
     status: 201,
     body: { kind: 'Status', status: 'Success', code: 201 },
   })
-  const bound = objectIn<Pod>(trial.call('GET', `${PODS}/web`))
+  const bound = objectIn<Pod>(harness.call('GET', `${PODS}/web`))
   expect(bound.spec.nodeName).toBe('node-1')
   expect(bound.status.conditions).toMatchObject([{ type: 'PodScheduled', status: 'True' }])
   expect(bind('node-2').body).toMatchObject({
@@ -25,10 +25,10 @@ test('a binding assigns a Pod to a node once', () => {
     message:
       'Operation cannot be fulfilled on pods/binding "web": pod web is already assigned to node "node-1"',
   })
-  expect(trial.call('POST', `${PODS}/ghost/binding`, { body: { target: { name: 'n' } } }).status).toBe(404)
-  expect(trial.call('POST', `${PODS}/web/binding`, { body: { target: {} } }).status).toBe(422)
+  expect(harness.call('POST', `${PODS}/ghost/binding`, { body: { target: { name: 'n' } } }).status).toBe(404)
+  expect(harness.call('POST', `${PODS}/web/binding`, { body: { target: {} } }).status).toBe(422)
   const misnamed = { metadata: { name: 'other' }, target: { name: 'n' } }
-  expect(trial.call('POST', `${PODS}/web/binding`, { body: misnamed }).status).toBe(400)
+  expect(harness.call('POST', `${PODS}/web/binding`, { body: misnamed }).status).toBe(400)
   const numbered = { metadata: { annotations: { x: 1 } }, target: { name: 'n' } }
-  expect(trial.call('POST', `${PODS}/web/binding`, { body: numbered }).status).toBe(400)
+  expect(harness.call('POST', `${PODS}/web/binding`, { body: numbered }).status).toBe(400)
 })

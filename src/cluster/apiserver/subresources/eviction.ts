@@ -19,7 +19,7 @@ import { askBudget } from './disruption-budgets.ts'
 export function* evict(call: ResourceCall): Task<HttpResponse> {
   const { request, route } = call
   const body = isJsonObject(request.body) ? request.body : {}
-  const { metadata = null, deleteOptions: wish = null } = body
+  const { metadata = null, deleteOptions: given = null } = body
   if (!isJsonObject(metadata) || metadata.name !== route.name)
     return reject(badRequest('name in URL does not match name in Eviction object'))
   const deletion = (options: unknown): ResourceCall => ({
@@ -27,9 +27,9 @@ export function* evict(call: ResourceCall): Task<HttpResponse> {
     request: { ...request, body: options ?? {} },
     route: { ...route, verb: 'delete', subresource: '' },
   })
-  const { options, dryRun } = deleteOptions(deletion(wish))
+  const { options, dryRun } = deleteOptions(deletion(given))
   yield* askBudget(call, dryRun)
-  if (dryRun) yield* deleteOne(deletion(wish))
+  if (dryRun) yield* deleteOne(deletion(given))
   else {
     const { resourceVersion } = (yield* announce(call, options)).metadata
     const { preconditions } = options

@@ -17,8 +17,8 @@ import { keyInEtcd, servedKind } from '../served-kinds.ts'
 const SPEC = FieldPath.root('spec')
 const REQUEST = { group: 'authentication.k8s.io', kind: 'TokenRequest' }
 const DEFAULT_SECONDS = 3600
-const LEAST_SECONDS = 600
-const MOST_SECONDS = 2 ** 32
+const MIN_SECONDS = 600
+const MAX_SECONDS = 2 ** 32
 
 interface Bound {
   readonly kind?: string
@@ -35,9 +35,9 @@ export function* createToken(call: ResourceCall): Task<HttpResponse> {
   const wanted = spec.expirationSeconds
   const seconds = typeof wanted === 'number' ? wanted : DEFAULT_SECONDS
   const objection =
-    seconds < LEAST_SECONDS
+    seconds < MIN_SECONDS
       ? 'may not specify a duration less than 10 minutes'
-      : seconds > MOST_SECONDS
+      : seconds > MAX_SECONDS
         ? 'may not specify a duration larger than 2^32 seconds'
         : null
   if (objection !== null)

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import type { HttpMethod, HttpResponse } from '../../api/http.ts'
-import type { Trial } from './trial-apiserver.ts'
+import type { ApiserverHarness } from './trial-apiserver.ts'
 
 export interface RecordedRequest {
   readonly method: HttpMethod
@@ -21,10 +21,13 @@ interface Cause {
 export const readRecorded = <Step extends RecordedRequest>(file: URL): readonly Step[] =>
   JSON.parse(readFileSync(file, 'utf8')) as readonly Step[]
 
-export function sendAgain(trial: Trial, { method, path, body, type }: RecordedRequest): HttpResponse {
+export function sendAgain(
+  harness: ApiserverHarness,
+  { method, path, body, type }: RecordedRequest,
+): HttpResponse {
   const [place = '', query = ''] = path.split('?')
   const headers = { 'content-type': type ?? 'application/json' }
-  return trial.call(method, place, { query: Object.fromEntries(new URLSearchParams(query)), headers, body })
+  return harness.call(method, place, { query: Object.fromEntries(new URLSearchParams(query)), headers, body })
 }
 
 /** Upstream tells errors of maps in any order. */

@@ -26,7 +26,7 @@ const LINKS: Network = {
   latency: () => ({ base: 500, spread: 0 }),
   route: (_state, _from, _to, _type, now) => ({ arrives: true, deliveredAt: (now + 500) as Micros }),
   blocked: () => false,
-  pull: () => {},
+  apply: () => {},
 }
 
 interface ClientState {
@@ -67,7 +67,7 @@ export interface Watching {
   readonly ended: () => boolean
 }
 
-export class Trial {
+export class ApiserverHarness {
   readonly kernel: Kernel
   readonly options: KernelOptions
   readonly trace: TraceEvent[] = []
@@ -181,7 +181,7 @@ export class Trial {
     this.kernel.inject(
       'crash',
       process,
-      [{ lever: 'crash', process: processId(process), reason: 'killed', ...restart }],
+      [{ op: 'crash', process: processId(process), reason: 'killed', ...restart }],
       [],
       null,
     )

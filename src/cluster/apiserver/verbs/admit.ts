@@ -9,7 +9,7 @@ import { ADMISSION } from '../admission/index.ts'
 import type { Claim } from '../admission/shared/chain.ts'
 import {
   isMutated,
-  judgedRequest,
+  requestToValidate,
   runClaim,
   runMutating,
   runValidating,
@@ -133,7 +133,7 @@ const surroundings = (state: ServerState, context: Context): Surroundings => ({
  * @param object the request's object after the mutating phase
  * @returns the objects that must change before it is stored: `settle` changes them and ends the phase
  */
-export function judgeNow(
+export function validateNow(
   state: ServerState,
   context: Context,
   call: ResourceCall,
@@ -142,14 +142,14 @@ export function judgeNow(
 ): readonly Claim[] {
   const refusal = escalation(state, call, object, request.old)
   if (refusal !== null) return refuse(context, call, 'validating-admission', refusal)
-  const judgement = runValidating(ADMISSION, request, object, surroundings(state, context))
-  if (!judgement.allowed) return refuse(context, call, 'validating-admission', judgement.status)
-  if (judgement.claims.length === 0 && !isRuled(state)) recordPhase(context, call, 'validating-admission')
-  return judgement.claims
+  const result = runValidating(ADMISSION, request, object, surroundings(state, context))
+  if (!result.allowed) return refuse(context, call, 'validating-admission', result.status)
+  if (result.claims.length === 0 && !isRuled(state)) recordPhase(context, call, 'validating-admission')
+  return result.claims
 }
 
-export const judge = (call: ResourceCall, request: AdmissionRequest): Task<readonly Claim[]> =>
-  step((state, context) => judgeNow(state, context, call, request, request.object))
+export const validateAdmission = (call: ResourceCall, request: AdmissionRequest): Task<readonly Claim[]> =>
+  step((state, context) => validateNow(state, context, call, request, request.object))
 
 /** Collects the plugins' warnings about an object that they have accepted. A write to `scale` gets none. */
 export function* warn(call: ResourceCall, object: KubeObject, old: KubeObject | null): Task<void> {
@@ -171,7 +171,7 @@ export function* settle(
   object: KubeObject,
   claims: readonly Claim[],
 ): Task<Status | null> {
-  const request = judgedRequest(admissionRequest(call, 'CREATE', object, null), object)
+  const request = requestToValidate(admissionRequest(call, 'CREATE', object, null), object)
   const notes: string[] = []
   for (const claim of claims) {
     const { kind } = claim.name

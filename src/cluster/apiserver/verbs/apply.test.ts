@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { pathsOf } from '../../api/managed-fields/field-set.ts'
 import { managersOf, withManagedFields } from '../../api/managed-fields/managers.ts'
 import type { Deployment } from '../../api/objects.ts'
-import { objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, objectIn } from '../testing/trial-apiserver.ts'
 
 const PLACE = '/apis/apps/v1/namespaces/default/deployments/web'
 const headers = { 'content-type': 'application/apply-patch+yaml' }
@@ -21,7 +21,7 @@ const running = (...containers: readonly object[]): object => ({
 const nginx = { name: 'nginx', image: 'nginx:1.29' }
 const whole = config({ replicas: 2, selector, template: running(nginx) }, { a: 'b', c: 'd' })
 
-class Applying extends Trial {
+class Applying extends ApiserverHarness {
   apply(body: object, fieldManager = 'me', more: Readonly<Record<string, string>> = {}) {
     return this.call('PATCH', PLACE, { body, headers, query: { fieldManager, ...more } })
   }
@@ -53,9 +53,9 @@ class Applying extends Trial {
 }
 
 test('what is not there is created, and says whose its fields are', () => {
-  const trial = new Applying()
-  expect(trial.apply(whole).status).toBe(201)
-  const [managed, ...others] = managersOf(trial.deployment)
+  const harness = new Applying()
+  expect(harness.apply(whole).status).toBe(201)
+  const [managed, ...others] = managersOf(harness.deployment)
   expect(others).toEqual([])
   expect(managed).toMatchObject({ manager: 'me', operation: 'Apply', apiVersion: 'apps/v1' })
   expect(managed?.fieldsV1).toMatchObject({
@@ -64,20 +64,20 @@ test('what is not there is created, and says whose its fields are', () => {
       'f:template': { 'f:spec': { 'f:containers': { 'k:{"name":"nginx"}': { '.': {}, 'f:image': {} } } } },
     },
   })
-  expect(trial.apply(whole).status).toBe(200)
+  expect(harness.apply(whole).status).toBe(200)
 })
 
 test('what is not applied any more goes, and what others did stays', () => {
-  const trial = new Applying()
-  trial.apply(whole)
+  const harness = new Applying()
+  harness.apply(whole)
   const patch = { 'content-type': 'application/merge-patch+json' }
-  trial.call('PATCH', PLACE, {
+  harness.call('PATCH', PLACE, {
     body: { metadata: { labels: { own: 'x' } }, spec: { paused: true } },
     headers: patch,
   })
-  trial.apply(config({ selector, template: running({ name: 'sidecar', image: 'busybox' }) }), 'other')
-  trial.apply(config({ selector, template: running(nginx) }, { a: 'b' }))
-  const { metadata, spec } = trial.deployment
+  harness.apply(config({ selector, template: running({ name: 'sidecar', image: 'busybox' }) }), 'other')
+  harness.apply(config({ selector, template: running(nginx) }, { a: 'b' }))
+  const { metadata, spec } = harness.deployment
   expect(metadata.labels).toEqual({ a: 'b', own: 'x' })
   // The default comes back where nobody says anything.
   expect(spec).toMatchObject({ replicas: 1, paused: true })
@@ -85,10 +85,10 @@ test('what is not applied any more goes, and what others did stays', () => {
 })
 
 test('two who want different values are in conflict, until one forces it', () => {
-  const trial = new Applying()
-  trial.apply(whole)
+  const harness = new Applying()
+  harness.apply(whole)
   const scaled = config({ replicas: 5, selector, template: running(nginx) })
-  const refused = trial.apply(scaled, 'other')
+  const refused = harness.apply(scaled, 'other')
   expect(refused).toMatchObject({
     status: 409,
     body: {
@@ -97,15 +97,15 @@ test('two who want different values are in conflict, until one forces it', () =>
       details: { causes: [{ reason: 'FieldManagerConflict', field: '.spec.replicas' }] },
     },
   })
-  expect(trial.apply(scaled, 'other', { force: 'true' }).status).toBe(200)
-  expect(trial.deployment.spec.replicas).toBe(5)
+  expect(harness.apply(scaled, 'other', { force: 'true' }).status).toBe(200)
+  expect(harness.deployment.spec.replicas).toBe(5)
   // The field is the other's now, and all else is still both's.
   const image = config({ selector, template: running({ ...nginx, image: 'nginx:1.28' }) })
-  expect(trial.apply(image).body).toMatchObject({
+  expect(harness.apply(image).body).toMatchObject({
     message: expect.stringContaining('.spec.template.spec.containers[name="nginx"].image'),
   })
-  expect(trial.apply(config({ selector, template: running(nginx) })).status).toBe(200)
-  expect(trial.deployment.spec.replicas).toBe(5)
+  expect(harness.apply(config({ selector, template: running(nginx) })).status).toBe(200)
+  expect(harness.deployment.spec.replicas).toBe(5)
 })
 
 test.each([
@@ -119,75 +119,75 @@ test.each([
 const LIST = '/apis/apps/v1/namespaces/default/deployments'
 
 test('a field that was handed to an autoscaler stays its own', () => {
-  const trial = new Applying()
-  trial.apply(config({ replicas: 1, selector, template: running(nginx) }), 'kubectl')
+  const harness = new Applying()
+  harness.apply(config({ replicas: 1, selector, template: running(nginx) }), 'kubectl')
   const scale = {
     apiVersion: 'autoscaling/v1',
     kind: 'Scale',
     metadata: { name: 'web' },
     spec: { replicas: 3 },
   }
-  expect(trial.write('PUT', `${PLACE}/scale`, scale).status).toBe(200)
-  expect(trial.managers['tool Update scale']).toEqual(['.spec.replicas'])
-  expect(trial.apply(config({ selector, template: running(nginx) }), 'kubectl').status).toBe(200)
-  expect(trial.deployment.spec.replicas).toBe(3)
+  expect(harness.write('PUT', `${PLACE}/scale`, scale).status).toBe(200)
+  expect(harness.managers['tool Update scale']).toEqual(['.spec.replicas'])
+  expect(harness.apply(config({ selector, template: running(nginx) }), 'kubectl').status).toBe(200)
+  expect(harness.deployment.spec.replicas).toBe(3)
 })
 
 test('every writer manages what it wrote, and whoever changes a field takes it', () => {
-  const trial = new Applying()
-  trial.write('POST', LIST, config({ selector, template: running(nginx) }, { a: 'b' }), 'kubectl-create')
-  const created = trial.managers['kubectl-create Update']
+  const harness = new Applying()
+  harness.write('POST', LIST, config({ selector, template: running(nginx) }, { a: 'b' }), 'kubectl-create')
+  const created = harness.managers['kubectl-create Update']
   expect(created).toEqual(expect.arrayContaining(['.metadata.labels.a', '.spec.replicas', '.spec.selector']))
   expect(created).not.toContain('.metadata.name')
-  trial.write('PATCH', PLACE, { spec: { replicas: 2 }, metadata: { labels: { c: 'd' } } })
-  trial.write('PATCH', `${PLACE}/status`, { status: { replicas: 1 }, spec: { replicas: 9 } })
-  const { 'kubectl-create Update': left, ...others } = trial.managers
+  harness.write('PATCH', PLACE, { spec: { replicas: 2 }, metadata: { labels: { c: 'd' } } })
+  harness.write('PATCH', `${PLACE}/status`, { status: { replicas: 1 }, spec: { replicas: 9 } })
+  const { 'kubectl-create Update': left, ...others } = harness.managers
   expect(left).not.toContain('.spec.replicas')
   expect(others).toEqual({
     'tool Update': ['.metadata.labels.c', '.spec.replicas'],
     'tool Update status': ['.status.replicas'],
   })
-  expect(trial.apply(config({ replicas: 7 }), 'me').body).toMatchObject({
+  expect(harness.apply(config({ replicas: 7 }), 'me').body).toMatchObject({
     message: 'Apply failed with 1 conflict: conflict with "tool" using apps/v1: .spec.replicas',
   })
 })
 
 test('kubectl takes over what it applied itself before, without a conflict', () => {
-  const trial = new Applying()
+  const harness = new Applying()
   const first = config({ replicas: 2, selector, template: running(nginx) })
   const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(first) }
   const body = { ...first, metadata: { name: 'web', annotations } }
-  trial.write('POST', LIST, body, 'kubectl-client-side-apply')
+  harness.write('POST', LIST, body, 'kubectl-client-side-apply')
   const second = config({ replicas: 4, selector, template: running(nginx) })
-  expect(trial.apply(second, 'other').status).toBe(409)
-  expect(trial.apply(second, 'kubectl').status).toBe(200)
+  expect(harness.apply(second, 'other').status).toBe(409)
+  expect(harness.apply(second, 'kubectl').status).toBe(200)
   const { 'kubectl.kubernetes.io/last-applied-configuration': last = '' } =
-    trial.deployment.metadata.annotations ?? {}
+    harness.deployment.metadata.annotations ?? {}
   expect(JSON.parse(last)).toEqual(second)
 })
 
 test('a client may change the managers themselves', () => {
-  const trial = new Applying()
-  trial.apply(whole)
-  const { metadata } = withManagedFields(trial.deployment) as Deployment
+  const harness = new Applying()
+  harness.apply(whole)
+  const { metadata } = withManagedFields(harness.deployment) as Deployment
   const managedFields = metadata.managedFields?.map((entry) => ({ ...entry, manager: 'you' }))
   const replace = [{ op: 'replace', path: '/metadata/managedFields', value: managedFields }]
-  expect(trial.write('PATCH', PLACE, replace, '', 'json-patch').status).toBe(200)
-  expect(Object.keys(trial.managers)).toEqual(['you Apply'])
-  trial.write('PATCH', PLACE, { metadata: { managedFields: [{}] } })
-  expect(trial.managers).toEqual({})
+  expect(harness.write('PATCH', PLACE, replace, '', 'json-patch').status).toBe(200)
+  expect(Object.keys(harness.managers)).toEqual(['you Apply'])
+  harness.write('PATCH', PLACE, { metadata: { managedFields: [{}] } })
+  expect(harness.managers).toEqual({})
   // Nobody is asked who was there before the first apply.
-  expect(trial.apply(config({ replicas: 5 }), 'me').body).toMatchObject({
+  expect(harness.apply(config({ replicas: 5 }), 'me').body).toMatchObject({
     message: 'Apply failed with 1 conflict: conflict with "before-first-apply" using apps/v1: .spec.replicas',
   })
 })
 
 test('of many who update an object the last ones are known by name', () => {
-  const trial = new Applying()
-  trial.write('POST', LIST, config({ selector, template: running(nginx) }), 'creator')
+  const harness = new Applying()
+  harness.write('POST', LIST, config({ selector, template: running(nginx) }), 'creator')
   for (let i = 0; i < 15; i++)
-    trial.write('PATCH', PLACE, { metadata: { labels: { [`l${i}`]: 'x' } } }, `m${i}`)
-  const managers = Object.keys(trial.managers)
+    harness.write('PATCH', PLACE, { metadata: { labels: { [`l${i}`]: 'x' } } }, `m${i}`)
+  const managers = Object.keys(harness.managers)
   expect(managers).toHaveLength(10)
   expect(managers).toEqual(expect.arrayContaining(['ancient-changes Update', 'm14 Update']))
 })

@@ -34,8 +34,8 @@ import { freshMeta, nameFor, newUid } from '../storage/object-identity.ts'
 import type { Answers, Stored } from '../storage/storage.ts'
 import { createObject, NO_ANSWERS, readObject, toStore, withAnswer } from '../storage/storage.ts'
 import type { Asking } from './admit.ts'
-import { admissionRequest, judgeNow, mutateNow, settle, warn } from './admit.ts'
-import { changeByWebhooks, isChanged, isRuled, judgeByRules } from './ruled.ts'
+import { admissionRequest, mutateNow, settle, validateNow, warn } from './admit.ts'
+import { changeByWebhooks, isChanged, isRuled, validateByRules } from './ruled.ts'
 
 /** The number of attempts to find a free generated name. */
 const NAME_ATTEMPTS = 8
@@ -57,7 +57,7 @@ export function* createNew(call: ResourceCall, sent: KubeObject): Task<KubeObjec
   const managers = isApply(call) ? managersOf(sent) : managersOfNew(call, sent)
   let admitted: KubeObject | null = null
   let answers = NO_ANSWERS
-  let isJudged = false
+  let isValidated = false
   let isSettled = false
   for (let attempt = 1; ; ) {
     const from: KubeObject | null = admitted
@@ -81,13 +81,13 @@ export function* createNew(call: ResourceCall, sent: KubeObject): Task<KubeObjec
     }
     const { object, stored, key } = draft
     admitted = draft.admitted
-    if (draft.isRuled && !isJudged) {
-      const refusal = yield* judgeByRules(call, { operation: 'CREATE', object, old: null })
+    if (draft.isRuled && !isValidated) {
+      const refusal = yield* validateByRules(call, { operation: 'CREATE', object, old: null })
       if (refusal !== null) {
         yield* giveBack(call, object)
         return yield* rejectIn(call, 'validating-admission', refusal)
       }
-      isJudged = true
+      isValidated = true
     }
     if (call.dryRun) {
       yield* warn(call, object, null)
@@ -184,7 +184,7 @@ function draftOf(
   const prepared = withRequester(state, call, own)
   validateNew(context, call, prepared, sent)
   // Before a Service has addresses, which a refusal would have to give back.
-  const claims = judgeNow(state, context, call, request, prepared)
+  const claims = validateNow(state, context, call, request, prepared)
   const object = managedBy(withAddresses(state, context, call, prepared, null), managers)
   const lease = isCoreKind(definition, 'Event') && !call.dryRun ? sharedEventLease(state, context) : 0
   const key = keyOfObject(call.served, namespace, name)

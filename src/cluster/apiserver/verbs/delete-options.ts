@@ -13,7 +13,7 @@ import { reject } from '../requests/request.ts'
 import { isTrue } from '../requests/router.ts'
 import type { DeleteOptions } from '../storage/deletion.ts'
 
-interface Wish {
+interface DeleteIntent {
   readonly options: DeleteOptions
   readonly dryRun: boolean
 }
@@ -23,7 +23,7 @@ const POLICIES = ['Foreground', 'Background', 'Orphan'] as const
 const POLICY = FieldPath.root('propagationPolicy')
 
 /** From the body, or where there is none from the query. */
-export function deleteOptions({ definition, request, dryRun }: ResourceCall): Wish {
+export function deleteOptions({ definition, request, dryRun }: ResourceCall): DeleteIntent {
   const { body, query } = request
   const decoded = decode('DeleteOptions', isJsonObject(body) ? body : optionsInQuery(query))
   if ('error' in decoded) return reject(badRequest(decoded.error))

@@ -24,10 +24,10 @@ import type { DeleteOptions } from '../storage/deletion.ts'
 import { deletionOf, marked, withGarbageFinalizers } from '../storage/deletion.ts'
 import type { Attempt } from '../storage/storage.ts'
 import { guaranteedUpdate } from '../storage/storage.ts'
-import { admissionRequest, judge, mutate } from './admit.ts'
+import { admissionRequest, mutate, validateAdmission } from './admit.ts'
 import { deleteOptions } from './delete-options.ts'
 import { listNewest, listResponse } from './list.ts'
-import { judgeDeletion } from './ruled.ts'
+import { validateDeletion } from './ruled.ts'
 
 /** Kinds whose deletion answers with the object that was deleted; the others answer with a Status. */
 const RETURNS_OBJECT: readonly string[] = ['Pod', 'Service', 'ServiceAccount']
@@ -37,8 +37,8 @@ export function* deleteOne(asked: ResourceCall): Task<HttpResponse> {
   const call = { ...asked, dryRun }
   const request = admissionRequest(call, 'DELETE', null, null)
   yield* mutate(call, request)
-  yield* judge(call, request)
-  yield* judgeDeletion(call)
+  yield* validateAdmission(call, request)
+  yield* validateDeletion(call)
   if (call.definition.kind === 'CustomResourceDefinition' && !dryRun) yield* deleteInstances(call)
   const outcome = yield* remove(call, options)
   const { definition } = call
@@ -181,8 +181,8 @@ export function* deleteCollection(asked: ResourceCall): Task<HttpResponse> {
     const one: ResourceCall = { ...call, route }
     const request = admissionRequest(one, 'DELETE', null, null)
     yield* mutate(one, request)
-    yield* judge(one, request)
-    yield* judgeDeletion(one)
+    yield* validateAdmission(one, request)
+    yield* validateDeletion(one)
     try {
       removed.push((yield* remove(one, options)).object)
     } catch (error) {

@@ -53,27 +53,27 @@ interface Subject {
 type Read = ReadonlyMap<string, readonly KubeObject[]>
 
 /** The most objects of one kind that can be parameters. */
-const MOST_PARAMETERS = 500
+const MAX_PARAMETERS = 500
 
 /** Lets policies and webhooks judge a request, whose phase of admission ends here. Returns the error if it is refused. */
-export function* judgeByRules(call: ResourceCall, subject: Subject): Task<Status | null> {
-  const refusal = (yield* judgeByPolicies(call, subject)) ?? (yield* judgeByWebhooks(call, subject))
+export function* validateByRules(call: ResourceCall, subject: Subject): Task<Status | null> {
+  const refusal = (yield* validateByPolicies(call, subject)) ?? (yield* validateByWebhooks(call, subject))
   if (refusal === null) yield* step((_state, context) => recordPhase(context, call, 'validating-admission'))
   return refusal
 }
 
-function* judgeByPolicies(call: ResourceCall, subject: Subject): Task<Status | null> {
+function* validateByPolicies(call: ResourceCall, subject: Subject): Task<Status | null> {
   let read: Read = new Map()
   for (;;) {
     const known = read
     const { refusal, warnings, wants } = yield* step((state, { lazyCode }) =>
-      lazyCode.get(LAZY_RULES).judgeByPolicies(ruledRequest(state, call, subject), worldOf(state, known)),
+      lazyCode.get(LAZY_RULES).validateByPolicies(ruledRequest(state, call, subject), worldOf(state, known)),
     )
     if (wants === undefined) {
       call.warnings.push(...warnings)
       return refusal
     }
-    const page = yield* readPage(servedKind(wants).prefix, '', '', MOST_PARAMETERS, 0)
+    const page = yield* readPage(servedKind(wants).prefix, '', '', MAX_PARAMETERS, 0)
     if (!page.ok) return page.status
     read = new Map([...read, [wants, page.value.kvs.map(objectOf)]])
   }
@@ -103,7 +103,7 @@ const questions = (
   })
 
 /** All are asked at once, and the first refusal counts. */
-function* judgeByWebhooks(call: ResourceCall, subject: Subject): Task<Status | null> {
+function* validateByWebhooks(call: ResourceCall, subject: Subject): Task<Status | null> {
   const asked = yield* questions(call, 'validating', subject)
   if ('refusal' in asked) return asked.refusal
   const answers = yield* askWebhooks(asked)
@@ -150,7 +150,7 @@ export function* changeByWebhooks<T extends KubeObject | null>(
 }
 
 /** Asks all of them about a deletion, which ends with a refusal. */
-export function* judgeDeletion(call: ResourceCall): Task<void> {
+export function* validateDeletion(call: ResourceCall): Task<void> {
   const asked = yield* step((state) => ({ isChanged: isChanged(state), isRuled: isRuled(state) }))
   if (!asked.isChanged && !asked.isRuled) return
   const read = yield* readObject(call.route.etcdKey)
@@ -159,7 +159,7 @@ export function* judgeDeletion(call: ResourceCall): Task<void> {
   const subject = { operation: 'DELETE', object: null, old } as const
   const changed = asked.isChanged ? yield* changeByWebhooks(call, subject) : null
   if (changed?.ok === false) yield* rejectIn(call, 'mutating-admission', changed.status)
-  const refusal = asked.isRuled ? yield* judgeByRules(call, subject) : null
+  const refusal = asked.isRuled ? yield* validateByRules(call, subject) : null
   if (refusal !== null) yield* rejectIn(call, 'validating-admission', refusal)
 }
 

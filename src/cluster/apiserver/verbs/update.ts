@@ -26,9 +26,9 @@ import type { ServerState } from '../server-state.ts'
 import { carriedMeta } from '../storage/object-identity.ts'
 import type { Answers, Attempt } from '../storage/storage.ts'
 import { guaranteedUpdate, otherUid, readObject } from '../storage/storage.ts'
-import { admissionRequest, judgeNow, mutateNow, warn } from './admit.ts'
+import { admissionRequest, mutateNow, validateNow, warn } from './admit.ts'
 import { createNew, otherNamespace, withAddresses } from './create.ts'
-import { changeByWebhooks, isChanged, isRuled, judgeByRules } from './ruled.ts'
+import { changeByWebhooks, isChanged, isRuled, validateByRules } from './ruled.ts'
 
 /** Computes the object that the client wants from the current one. */
 export type Change = (current: KubeObject) => KubeObject
@@ -88,7 +88,7 @@ export function* changeObject(call: ResourceCall, change: Change): Task<KubeObje
       old = current
     },
     {
-      judge: (object, old) => judgeByRules(call, { operation: 'UPDATE', object, old }),
+      validate: (object, old) => validateByRules(call, { operation: 'UPDATE', object, old }),
       change: (object, old) => changeByWebhooks(call, { operation: 'UPDATE', object, old }),
     },
   )
@@ -159,7 +159,7 @@ function attemptUpdate(
   validateChange(context, call, prepared, current)
   const addressed = withAddresses(state, context, call, prepared, current)
   const object = managedBy(addressed, managers ?? managersAfter(call, current, prepared))
-  judgeNow(state, context, call, request, object)
+  validateNow(state, context, call, request, object)
   const ruled = isRuled(state) ? { ruled: object } : {}
   if (call.dryRun) return { next: 'rehearse', object, ...ruled }
   if (isFinished(object, current)) return { next: 'delete', ...ruled }

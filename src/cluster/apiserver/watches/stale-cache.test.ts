@@ -1,36 +1,36 @@
 // Writes are decided by the stored state, even if the watch cache is stale.
 import { expect, test } from 'vitest'
 import type { Pod } from '../../api/objects.ts'
-import { makePod, objectIn, Trial } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const MERGE = { 'content-type': 'application/merge-patch+json' }
 
 test('what a stale cache would refuse is decided by what is stored', () => {
-  const trial = new Trial()
-  trial.call('POST', PODS, { body: makePod('web') })
-  trial.advance(0.1)
-  trial.order('etcd-1', { type: 'withhold', withheld: true })
+  const harness = new ApiserverHarness()
+  harness.call('POST', PODS, { body: makePod('web') })
+  harness.advance(0.1)
+  harness.order('etcd-1', { type: 'withhold', withheld: true })
   const body = { metadata: { labels: { a: 'b' } } }
-  const patched = objectIn<Pod>(trial.call('PATCH', `${PODS}/web`, { headers: MERGE, body }))
+  const patched = objectIn<Pod>(harness.call('PATCH', `${PODS}/web`, { headers: MERGE, body }))
   const relabelled = { ...patched, metadata: { ...patched.metadata, labels: { a: 'c' } } }
-  expect(trial.call('PUT', `${PODS}/web`, { body: relabelled }).status).toBe(200)
+  expect(harness.call('PUT', `${PODS}/web`, { body: relabelled }).status).toBe(200)
   expect(
-    trial.call('PATCH', `${PODS}/web`, { headers: MERGE, body: { metadata: { labels: { a: null } } } })
+    harness.call('PATCH', `${PODS}/web`, { headers: MERGE, body: { metadata: { labels: { a: null } } } })
       .status,
   ).toBe(200)
-  expect(objectIn<Pod>(trial.call('GET', `${PODS}/web`)).metadata.labels).toEqual({})
+  expect(objectIn<Pod>(harness.call('GET', `${PODS}/web`)).metadata.labels).toEqual({})
 })
 
 test('a Pod that was changed behind the cache is bound as it is stored', () => {
-  const trial = new Trial()
-  trial.call('POST', PODS, { body: makePod('web') })
-  trial.advance(0.1)
-  trial.order('etcd-1', { type: 'withhold', withheld: true })
-  trial.call('PATCH', `${PODS}/web`, { headers: MERGE, body: { metadata: { labels: { a: 'b' } } } })
+  const harness = new ApiserverHarness()
+  harness.call('POST', PODS, { body: makePod('web') })
+  harness.advance(0.1)
+  harness.order('etcd-1', { type: 'withhold', withheld: true })
+  harness.call('PATCH', `${PODS}/web`, { headers: MERGE, body: { metadata: { labels: { a: 'b' } } } })
   const target = { kind: 'Node', name: 'node-1' }
-  expect(trial.call('POST', `${PODS}/web/binding`, { body: { target } }).status).toBe(201)
-  expect(trial.call('GET', `${PODS}/web`).body).toMatchObject({
+  expect(harness.call('POST', `${PODS}/web/binding`, { body: { target } }).status).toBe(201)
+  expect(harness.call('GET', `${PODS}/web`).body).toMatchObject({
     metadata: { labels: { a: 'b' } },
     spec: { nodeName: 'node-1' },
   })

@@ -15,7 +15,7 @@ function kvOf(name: string, node: string, modRevision: number): KeyValue {
   return { key: `${PREFIX}default/${name}`, value, createRevision: 1, modRevision, version: 1, lease: 0 }
 }
 
-const act = fc.record({
+const action = fc.record({
   name: fc.constantFrom('a', 'b', 'c'),
   node: fc.option(fc.constantFrom('', 'one', 'one-1')),
   /**
@@ -28,7 +28,7 @@ const act = fc.record({
 
 test('an index by the trigger that lags behind says what one would that was kept up to date', () => {
   fc.assert(
-    fc.property(fc.array(act, { maxLength: 20 }), (acts) => {
+    fc.property(fc.array(action, { maxLength: 20 }), (actions) => {
       let cache = watchCache('pods', PREFIX)
       const there = new Map<string, KeyValue>()
       let revision = 1
@@ -37,7 +37,7 @@ test('an index by the trigger that lags behind says what one would that was kept
         there.set(kv.key, kv)
         applyEvent(cache, { type: 'put', kv, previous }, micros(revision * 1_000_000))
       }
-      for (const { name, node, others, after } of acts) {
+      for (const { name, node, others, after } of actions) {
         for (let i = 0; i < others; i++) put(kvOf('other', i % 2 === 0 ? 'one' : 'two', ++revision))
         const kv = kvOf(name, node ?? '', ++revision)
         if (node !== null) put(kv)

@@ -46,7 +46,7 @@ export function callWebhook(
   }
   const endpoint = endpointOf(state, service, context)
   if (typeof endpoint === 'string') return { value: { error: endpoint } satisfies Called }
-  visit(state, endpoint, request, { token, host, port: endpoint.port }, context)
+  sendRequest(state, endpoint, request, { token, host, port: endpoint.port }, context)
   return 'pending'
 }
 
@@ -57,7 +57,7 @@ function callsOf({ webhooks }: ServerState, context: Context): ServerState['webh
 }
 
 /** Sends a request to a Pod over the cluster's network. */
-export function visit(
+export function sendRequest(
   state: ServerState,
   endpoint: Endpoint,
   request: NetworkRequest,

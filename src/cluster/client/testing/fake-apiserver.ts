@@ -158,7 +158,7 @@ function answer(
   if (request.query.watch === 'true') openWatch(state, target, message, delivery, context)
   else if (request.method === 'GET' && target.name === '') reply(200, list(state, target))
   else {
-    const result = act(state, target, request, context)
+    const result = perform(state, target, request, context)
     if ('status' in result && result.kind === 'Status') reply((result as Status).code ?? 200, result)
     else reply(request.method === 'POST' ? 201 : 200, result)
   }
@@ -214,7 +214,7 @@ function openWatch(
   state.watches.push({ client: delivery.from, id, prefix })
 }
 
-function act(
+function perform(
   state: FakeApiserverState,
   target: Target,
   request: HttpRequest,

@@ -160,7 +160,7 @@ export class ProbeWorld {
     this.kernel.inject(
       'crash',
       name,
-      [{ lever: 'crash', process, reason: 'test', restartAfterMicros }],
+      [{ op: 'crash', process, reason: 'test', restartAfterMicros }],
       [],
       null,
     )

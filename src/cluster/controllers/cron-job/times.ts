@@ -7,7 +7,7 @@ import { nextDue } from '../../api/cron/schedule.ts'
 import type { TimeZone } from '../../api/cron/time-zone.ts'
 import type { CronJob } from '../../apiserver/kinds/cron-job.ts'
 
-const MOST_MISSED = 100
+const MAX_MISSED = 100
 
 export interface Due {
   /** The last moment that has no Job yet, in virtual microseconds; null: there is none. */
@@ -31,7 +31,7 @@ export function dueNow(
   if (second === null || second > now) return { last: first, missedTooMany: false }
   const interval = second - first
   const missed = Math.floor((now - first) / interval) + 1
-  const missedTooMany = missed > MOST_MISSED
+  const missedTooMany = missed > MAX_MISSED
   // After very many missed times, the search starts near the end; the last two are accurate enough.
   let last = missedTooMany ? first + (missed - 2) * interval : first
   let next = nextDue(schedule, zone, last)

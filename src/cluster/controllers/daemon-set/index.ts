@@ -32,9 +32,9 @@ function nodeChanged({ type, object, previous }: Change, tools: ChangeTools): vo
   if (type === 'delete') return
   if (before?.metadata.labels === node.metadata.labels && before?.spec.taints === node.spec.taints) return
   for (const daemonSet of tools.list(DAEMON_SETS)) {
-    const judge = placementOf(daemonSet)
-    const now = judge(node)
-    const then = before === undefined ? { shouldRun: false, mayStay: now.mayStay } : judge(before)
+    const placement = placementOf(daemonSet)
+    const now = placement(node)
+    const then = before === undefined ? { shouldRun: false, mayStay: now.mayStay } : placement(before)
     if (now.shouldRun !== then.shouldRun || now.mayStay !== then.mayStay) tools.enqueue(objectKey(daemonSet))
   }
 }

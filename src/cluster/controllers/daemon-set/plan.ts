@@ -54,13 +54,13 @@ export const isAvailable = (pod: Pod, { daemonSet, now }: Pick<Fleet, 'daemonSet
 /** Plans one Pod on each node that should have one, and none elsewhere. */
 export function planPlaces(fleet: Fleet): Plan {
   const { daemonSet, nodes, pods } = fleet
-  const judge = placementOf(daemonSet)
+  const placement = placementOf(daemonSet)
   const create: string[] = []
   const remove: Pod[] = []
   for (const node of nodes) {
     const { name } = node.metadata
     const there = pods.get(name) ?? []
-    const { shouldRun, mayStay } = judge(node)
+    const { shouldRun, mayStay } = placement(node)
     if (shouldRun && there.length === 0) create.push(name)
     else if (mayStay) {
       const left = there.filter(stays)
@@ -92,8 +92,8 @@ function surplusOf(running: readonly Pod[], fleet: Fleet): readonly Pod[] {
 
 function limitsOf({ daemonSet, nodes }: Fleet): { readonly unavailable: number; readonly surge: number } {
   const { maxUnavailable = 1, maxSurge = 0 } = daemonSet.spec.updateStrategy?.rollingUpdate ?? {}
-  const judge = placementOf(daemonSet)
-  const wanted = nodes.filter((node) => judge(node).shouldRun).length
+  const placement = placementOf(daemonSet)
+  const wanted = nodes.filter((node) => placement(node).shouldRun).length
   const surge = scaledValue(maxSurge, wanted, true) ?? 0
   const unavailable = scaledValue(maxUnavailable, wanted, true) ?? 0
   return surge === 0 && unavailable === 0 ? { surge, unavailable: 1 } : { surge, unavailable }
@@ -103,14 +103,14 @@ function limitsOf({ daemonSet, nodes }: Fleet): { readonly unavailable: number; 
 export function planUpdate(fleet: Fleet): Plan {
   const { nodes, pods, hash } = fleet
   const limits = limitsOf(fleet)
-  const judge = placementOf(fleet.daemonSet)
+  const placement = placementOf(fleet.daemonSet)
   const broken: Pod[] = []
   const healthy: Pod[] = []
   const replaced: Pod[] = []
   let busy = 0
   for (const node of nodes) {
     const there = (pods.get(node.metadata.name) ?? []).filter(stays)
-    if (there.length === 0 && !judge(node).shouldRun) continue
+    if (there.length === 0 && !placement(node).shouldRun) continue
     const fresh = there.filter((pod) => isNew(pod, hash))
     const [old, ...others] = there.filter((pod) => !isNew(pod, hash))
     const isCrowded = fresh.length > 1 || others.length > 0

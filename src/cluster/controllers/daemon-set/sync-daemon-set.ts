@@ -88,12 +88,12 @@ function* reportEnd(daemonSet: DaemonSet, { metadata, spec, status }: Pod): Task
 
 function countStatus(fleet: Fleet, satisfied: boolean, collisionCount: number | undefined): DaemonSetStatus {
   const { daemonSet, nodes, pods, hash } = fleet
-  const judge = placementOf(daemonSet)
-  const wanted = nodes.filter((node) => judge(node).shouldRun)
+  const placement = placementOf(daemonSet)
+  const wanted = nodes.filter((node) => placement(node).shouldRun)
   const oldest = wanted.flatMap(({ metadata }) => pods.get(metadata.name)?.[0] ?? [])
   const available = oldest.filter((pod) => isAvailable(pod, fleet)).length
   const updated = oldest.filter((pod) => isNew(pod, hash)).length
-  const elsewhere = nodes.filter((node) => !judge(node).shouldRun && pods.has(node.metadata.name))
+  const elsewhere = nodes.filter((node) => !placement(node).shouldRun && pods.has(node.metadata.name))
   const status: Open<DaemonSetStatus> = {
     currentNumberScheduled: oldest.length,
     numberMisscheduled: elsewhere.length,

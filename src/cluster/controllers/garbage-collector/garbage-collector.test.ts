@@ -292,7 +292,7 @@ test.each<[string, readonly string[]]>([
   expect(left()).toEqual(expected)
 })
 
-test('what custom resources own goes with their definition, and a new one begins anew', () => {
+test('what custom resources own goes with their definition, and a new one begins again', () => {
   const { cluster, left } = bootWithCustomResources()
   cluster.ask('DELETE', `${DEFINITIONS}/widgets.example.com`)
   cluster.runFor(5)

@@ -29,18 +29,18 @@ const RESYNC_MICROS = 30_000_000
 const ABSENT = 'absent/'
 /** Key of the memory: kinds were defined, and nobody has looked for objects that lost an owner of such a kind. */
 const NEW_KINDS = 'new-kinds'
-const FINALIZER_TRIES = 5
+const FINALIZER_ATTEMPTS = 5
 
 /**
  * @param served every kind that the apiserver serves from the start
- * @param further kinds that few clusters look at: they are followed from the first custom object on, which may own some, and each from
+ * @param extra kinds that few clusters look at: they are followed from the first custom object on, which may own some, and each from
  * the first object on that belongs to one
  */
 export function garbageCollectorOf(
   served: readonly ResourceRef<KubeObject>[],
-  further: readonly ResourceRef<KubeObject>[],
+  extra: readonly ResourceRef<KubeObject>[],
 ): Controller {
-  const later = [...further.filter(({ resource }) => resource !== ENDPOINTS.resource), ENDPOINTS]
+  const later = [...extra.filter(({ resource }) => resource !== ENDPOINTS.resource), ENDPOINTS]
   const graph = new Graph(served, later)
   return {
     name: 'garbage-collector-controller',
@@ -100,8 +100,8 @@ function changed(graph: Graph, change: Change, tools: ChangeTools): void {
   // Owners that the object had before report their own changes.
   if (sameOwners || owners === undefined) return
   for (const owner of owners) {
-    const further = graph.furtherRefOf(owner)
-    if (further !== undefined) tools.follow(further)
+    const extra = graph.extraRefOf(owner)
+    if (extra !== undefined) tools.follow(extra)
     if (!isLost(graph, owner, object, tools)) continue
     tools.enqueue(itemKey(ref, object))
     return
@@ -384,7 +384,7 @@ function* removeFinalizer(
     }
     const patched = yield* api.patch(ref, namespace, name, 'merge', body)
     if (patched.ok || failedWith(patched, 'NotFound')) return undefined
-    if (!failedWith(patched, 'Conflict') || attempt >= FINALIZER_TRIES) return resultOf(patched)
+    if (!failedWith(patched, 'Conflict') || attempt >= FINALIZER_ATTEMPTS) return resultOf(patched)
     const fresh = yield* api.get(ref, namespace, name)
     if (!fresh.ok) return resultOf(fresh)
     object = fresh.object

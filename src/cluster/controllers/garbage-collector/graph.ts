@@ -52,19 +52,19 @@ export class Graph {
   private readonly byKind: ReadonlyMap<string, ResourceRef<KubeObject>>
   private readonly byResource: ReadonlyMap<string, ResourceRef<KubeObject>>
   private readonly watched: readonly ResourceRef<KubeObject>[]
-  private readonly further: ReadonlyMap<string, ResourceRef<KubeObject>>
+  private readonly extra: ReadonlyMap<string, ResourceRef<KubeObject>>
 
   /**
    * @param served every kind that the apiserver serves; those that this file does not know are watched too
-   * @param further kinds that are only watched where a change calls for it
+   * @param extra kinds that are only watched where a change calls for it
    */
-  constructor(served: readonly ResourceRef<KubeObject>[], further: readonly ResourceRef<KubeObject>[] = []) {
-    this.further = new Map(further.map((ref) => [kindOf(ref), ref]))
+  constructor(served: readonly ResourceRef<KubeObject>[], extra: readonly ResourceRef<KubeObject>[] = []) {
+    this.extra = new Map(extra.map((ref) => [kindOf(ref), ref]))
     const left = new Set([EVENTS, ...knownRefs].map(kindOf))
     const others = served.filter((ref) => !left.has(kindOf(ref))).map((ref): InformerSpec => ({ ref }))
     this.informers = [...known, ...others].map(withOwners)
     this.watched = this.informers.map(({ ref }) => ref)
-    this.refs = [...this.watched, ...further]
+    this.refs = [...this.watched, ...extra]
     this.byKind = new Map(this.refs.map((ref) => [kindOf(ref), ref]))
     this.byResource = new Map(this.refs.map((ref) => [resourceOf(ref), ref]))
   }
@@ -75,7 +75,7 @@ export class Graph {
     const isLast =
       this.last?.custom.length === custom.length && custom.every((ref, i) => ref === this.last?.custom[i])
     if (this.last === undefined || !isLast)
-      this.last = { custom, graph: new Graph([...this.watched, ...custom], [...this.further.values()]) }
+      this.last = { custom, graph: new Graph([...this.watched, ...custom], [...this.extra.values()]) }
     return this.last.graph
   }
 
@@ -88,8 +88,8 @@ export class Graph {
   }
 
   /** The owner's kind, if it is one of those that are only watched where a change calls for it. */
-  furtherRefOf(owner: OwnerReference): ResourceRef<KubeObject> | undefined {
-    return this.further.get(kindNamed(owner))
+  extraRefOf(owner: OwnerReference): ResourceRef<KubeObject> | undefined {
+    return this.extra.get(kindNamed(owner))
   }
 
   /** The place in the queue that `itemKey` wrote down. */

@@ -78,7 +78,7 @@ function bounded(
   behavior: AutoscalerSpec['behavior'],
 ): Reason & { readonly replicas: number } {
   if (wanted > present) {
-    const most = Math.max(present, mostAllowed(behavior?.scaleUp, present, added, now))
+    const most = Math.max(present, maxAllowed(behavior?.scaleUp, present, added, now))
     if (wanted <= Math.min(max, most)) return { replicas: wanted, ...WITHIN }
     return max > most
       ? { replicas: most, reason: 'ScaleUpLimit', message: `${COUNT} increasing ${TOO_FAST}` }
@@ -98,7 +98,7 @@ const TOO_FAST = 'faster than the maximum scale rate'
 const changedWithin = (moments: readonly Moment[], periodSeconds: number, now: number): number =>
   moments.reduce((sum, { count, at }) => (at > now - periodSeconds * SECOND ? sum + count : sum), 0)
 
-function mostAllowed(
+function maxAllowed(
   rules: ScalingRules | undefined,
   present: number,
   added: readonly Moment[],

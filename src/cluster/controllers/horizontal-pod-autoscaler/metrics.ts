@@ -115,24 +115,27 @@ const unregistered = (group: 'custom' | 'external'): string =>
 
 /** The error for metrics that need an adapter, such as the one for Prometheus. */
 function unserved({ type, pods, object, external }: MetricSpec, namespace: string): Unreadable {
-  const told = (error: string, what: string): Unreadable => ({
+  const unreadable = (error: string, what: string): Unreadable => ({
     reason: `FailedGet${type}Metric`,
     error,
     among: `failed to get ${what} metric value: ${error}`,
   })
   if (pods !== undefined)
-    return told(`unable to get metric ${pods.metric.name}: ${unregistered('custom')}`, 'pods')
+    return unreadable(`unable to get metric ${pods.metric.name}: ${unregistered('custom')}`, 'pods')
   if (object !== undefined) {
     const { kind, name } = object.describedObject
     const where = `${kind} on ${namespace} ${name}`
-    return told(`unable to get metric ${object.metric.name}: ${where}/${unregistered('custom')}`, 'object')
+    return unreadable(
+      `unable to get metric ${object.metric.name}: ${where}/${unregistered('custom')}`,
+      'object',
+    )
   }
   const { name = '', selector } = external?.metric ?? {}
   const labels = selectorFromObject(selector ?? {}).requirements.map(
     ({ key, values }) => `${key}: ${values.join()},`,
   )
   const chosen = `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{},}`
-  return told(
+  return unreadable(
     `unable to get external metric ${namespace}/${name}/${selector === undefined ? 'nil' : chosen}: ${unregistered('external')}`,
     'external',
   )

@@ -33,7 +33,7 @@ export function* syncAutoscaler(key: string): Task<SyncResult> {
     return undefined
   }
   yield* look({ did: 'measure-load', target: targetOf(autoscaler) })
-  const status = yield* judge(autoscaler, key)
+  const status = yield* evaluate(autoscaler, key)
   if (!semanticEqual(status, autoscaler.status))
     yield* api.updateStatus(AUTOSCALERS, { ...autoscaler, status })
   yield* remind(key, PERIOD_MICROS)
@@ -54,7 +54,7 @@ interface Target {
   readonly scale: Scale
 }
 
-function* judge(autoscaler: HorizontalPodAutoscaler, key: string): Task<AutoscalerStatus> {
+function* evaluate(autoscaler: HorizontalPodAutoscaler, key: string): Task<AutoscalerStatus> {
   const now = yield* wallClock()
   const draft = new StatusDraft(autoscaler.status, now)
   const target = yield* findTarget(autoscaler)

@@ -5,16 +5,16 @@ import type { Job } from '../../apiserver/kinds/job.ts'
 type Policy = NonNullable<Job['spec']['podFailurePolicy']>
 type ExitCodes = NonNullable<Policy['rules'][number]['onExitCodes']>
 
-interface Judgement {
+interface PolicyMatch {
   readonly action: 'Count' | 'FailIndex' | 'Ignore' | 'FailJob'
   /** For `FailJob`: the reason. */
   readonly message: string
 }
 
-const COUNT: Judgement = Object.freeze({ action: 'Count', message: '' })
+const COUNT: PolicyMatch = Object.freeze({ action: 'Count', message: '' })
 
 /** The first rule that fits counts; without one a failure is one of those that the back-off limit allows. */
-export function judgeFailure({ spec: { podFailurePolicy } }: Job, pod: Pod): Judgement {
+export function matchFailurePolicy({ spec: { podFailurePolicy } }: Job, pod: Pod): PolicyMatch {
   for (const [index, { action, onExitCodes, onPodConditions = [] }] of (
     podFailurePolicy?.rules ?? []
   ).entries()) {
@@ -25,14 +25,14 @@ export function judgeFailure({ spec: { podFailurePolicy } }: Job, pod: Pod): Jud
       if (container === undefined) continue
       const code = container.state?.terminated?.exitCode
       const message = `Container ${container.name} for pod ${namespace}/${name} failed with exit code ${code} ${matched}`
-      return { action: action as Judgement['action'], message }
+      return { action: action as PolicyMatch['action'], message }
     }
     const condition = pod.status.conditions?.find(({ type, status }) =>
       onPodConditions.some((pattern) => pattern.type === type && pattern.status === status),
     )
     if (condition === undefined) continue
     const message = `Pod ${namespace}/${name} has condition ${condition.type} ${matched}`
-    return { action: action as Judgement['action'], message }
+    return { action: action as PolicyMatch['action'], message }
   }
   return COUNT
 }

@@ -92,7 +92,7 @@ test('past its deadline nothing of it runs on', () => {
   expect(conditionsOf(cluster.job())).toEqual(FAILED('DeadlineExceeded'))
 })
 
-test('suspended it has no Pods, and its deadline begins anew when it goes on', () => {
+test('suspended it has no Pods, and its deadline begins again when it goes on', () => {
   const cluster = new JobCluster()
   cluster.createJob({ suspend: true, activeDeadlineSeconds: 30 })
   expect(cluster.pods()).toEqual([])

@@ -6,7 +6,7 @@ import type { Pod } from '../../api/objects.ts'
 import type { Job } from '../../apiserver/kinds/job.ts'
 import { isActive, isTerminating } from '../shared/pod-state.ts'
 import { endedAt } from './back-off.ts'
-import { judgeFailure } from './failure-policy.ts'
+import { matchFailurePolicy } from './failure-policy.ts'
 import { hasFailed, indexOf, isIndexed, isTracked } from './job-state.ts'
 
 export interface Progress {
@@ -44,7 +44,7 @@ export function progressOf(job: Job, pods: readonly Pod[], released: ReadonlySet
     (pod) => pod.status.phase === 'Succeeded' && !endedWell.includes(pod.metadata.uid),
   )
   const newlyFailed = valid.filter((pod) => hasFailed(pod, job) && !endedBadly.includes(pod.metadata.uid))
-  const counted = newlyFailed.filter((pod) => judgeFailure(job, pod).action !== 'Ignore')
+  const counted = newlyFailed.filter((pod) => matchFailurePolicy(job, pod).action !== 'Ignore')
   const active = pods.filter(isActive)
   const indexes = isIndexed(job) ? indexesOf(job, valid, active) : null
   return {
@@ -111,7 +111,7 @@ export const failuresBefore = (pod: Pod): number => annotated(pod, FAILURES) + a
 
 function hasIndexFailed(pod: Pod, job: Job): boolean {
   if (!hasFailed(pod, job)) return false
-  const { action } = judgeFailure(job, pod)
+  const { action } = matchFailurePolicy(job, pod)
   if (action === 'FailIndex') return true
   return action !== 'Ignore' && annotated(pod, FAILURES) >= (job.spec.backoffLimitPerIndex ?? 0)
 }
@@ -120,7 +120,7 @@ function hasIndexFailed(pod: Pod, job: Job): boolean {
 export function failureAnnotations(job: Job, replaced: Pod | undefined): Readonly<Record<string, string>> {
   if (job.spec.backoffLimitPerIndex === undefined) return {}
   if (replaced === undefined) return { [FAILURES]: '0' }
-  const isIgnored = judgeFailure(job, replaced).action === 'Ignore'
+  const isIgnored = matchFailurePolicy(job, replaced).action === 'Ignore'
   const ignored = annotated(replaced, IGNORED) + (isIgnored ? 1 : 0)
   return {
     [FAILURES]: String(annotated(replaced, FAILURES) + (isIgnored ? 0 : 1)),

@@ -14,7 +14,7 @@ import {
 } from '../../api/formats/index-ranges.ts'
 import type { Pod } from '../../api/objects.ts'
 import type { Job, JobCondition, JobStatus } from '../../apiserver/kinds/job.ts'
-import { judgeFailure } from './failure-policy.ts'
+import { matchFailurePolicy } from './failure-policy.ts'
 import { hasFailed, indexOf, isIndexed } from './job-state.ts'
 import type { Headcount } from './pods.ts'
 import type { Progress } from './progress.ts'
@@ -24,7 +24,7 @@ import type { Verdict } from './verdict.ts'
 export type DraftStatus = Open<JobStatus>
 
 /** At most so many Pods are noted at once, since they make the status long. */
-const MOST_UNCOUNTED = 500
+const MAX_UNCOUNTED = 500
 
 function setCondition(
   status: DraftStatus,
@@ -88,9 +88,9 @@ export function noteEnds(status: DraftStatus, progress: Progress, verdict: Verdi
       } else if (!hasIndex(done, indexOf(pod))) newIndexes.push(indexOf(pod))
     } else if (endedBadly || verdict?.succeeded === false) {
       // Pods that still run when the Job fails count as failed, too.
-      if (judgeFailure(job, pod).action !== 'Ignore') noted.failed.push(uid)
+      if (matchFailurePolicy(job, pod).action !== 'Ignore') noted.failed.push(uid)
     }
-    if (newIndexes.length + noted.succeeded.length + noted.failed.length >= MOST_UNCOUNTED) break
+    if (newIndexes.length + noted.succeeded.length + noted.failed.length >= MAX_UNCOUNTED) break
   }
   setUncounted(status, noted)
   if (indexes !== null) {

@@ -5,7 +5,7 @@ import { findCondition, isConditionTrue } from '../../api/conditions.ts'
 import { countCommon, countIndexes, parseRanges } from '../../api/formats/index-ranges.ts'
 import type { Pod } from '../../api/objects.ts'
 import type { Job } from '../../apiserver/kinds/job.ts'
-import { judgeFailure } from './failure-policy.ts'
+import { matchFailurePolicy } from './failure-policy.ts'
 import { hasFailed } from './job-state.ts'
 import type { Indexes, Progress } from './progress.ts'
 
@@ -41,7 +41,7 @@ export function verdictOf(progress: Progress, now: number): Verdict | null {
 function failureOf({ job, pods, failed: failures }: Progress, now: number): Verdict | null {
   for (const pod of pods) {
     if (!hasFailed(pod, job)) continue
-    const { action, message } = judgeFailure(job, pod)
+    const { action, message } = matchFailurePolicy(job, pod)
     if (action === 'FailJob') return failed('PodFailurePolicy', message)
   }
   const { backoffLimit = 6 } = job.spec

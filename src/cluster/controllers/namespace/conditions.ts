@@ -22,7 +22,7 @@ interface Saying {
   readonly bad: readonly [reason: string, message: string] | null
 }
 
-function sayings({ discoveryError, contentErrors, remaining, finalizers }: Findings): readonly Saying[] {
+function journalLines({ discoveryError, contentErrors, remaining, finalizers }: Findings): readonly Saying[] {
   const resources = counted(remaining, (name, count) => `${name} has ${count} resource instances`)
   const held = counted(finalizers, (name, count) => `${name} in ${count} resource instances`)
   return [
@@ -81,7 +81,7 @@ function counted(
 export function withFindings(namespace: Namespace, findings: Findings, now: number): Namespace {
   const before = namespace.status.conditions ?? []
   const after: Conditions[number][] = [...before]
-  for (const { type, good, bad } of sayings(findings)) {
+  for (const { type, good, bad } of journalLines(findings)) {
     const [reason, message] = bad ?? good
     const status = bad === null ? 'False' : 'True'
     const index = after.findIndex((condition) => condition.type === type)

@@ -14,7 +14,7 @@ import { deleteContent } from './content.ts'
 
 /** Time for the apiservers to learn that the namespace takes nothing new any more. */
 const DELETION_GRACE_MICROS = 5_000_000
-const STATUS_TRIES = 5
+const STATUS_ATTEMPTS = 5
 
 export const namespaceController: Controller = {
   name: 'namespace-controller',
@@ -64,7 +64,7 @@ function* noteFindings(first: Namespace, pass: Pass): Task<Namespace | string> {
     if (next === namespace) return namespace
     const written = yield* api.updateStatus(NAMESPACES, next)
     if (written.ok) return written.object
-    if (!failedWith(written, 'Conflict') || attempt >= STATUS_TRIES)
+    if (!failedWith(written, 'Conflict') || attempt >= STATUS_ATTEMPTS)
       return written.status.message ?? 'update failed'
     const fresh = yield* api.get(NAMESPACES, null, namespace.metadata.name)
     if (!fresh.ok) return fresh.status.message ?? 'get failed'

@@ -22,7 +22,7 @@ import type { Zone, ZoneCounts } from './zones.ts'
 import { afterEviction, countNode, firstZone, isDark, updateZones, zoneKey } from './zones.ts'
 
 const MONITOR_PERIOD_MICROS = 5_000_000
-const STATUS_TRIES = 5
+const STATUS_ATTEMPTS = 5
 const STATUS_RETRY_MICROS = 20_000
 
 /**
@@ -164,7 +164,7 @@ function* syncHealth(name: string): Task<SyncResult> {
 /** Sets the node's conditions to Unknown; false if that failed. */
 function* markUnknown(first: Node): Task<boolean> {
   let node = first
-  for (let attempt = 1; attempt <= STATUS_TRIES; attempt++) {
+  for (let attempt = 1; attempt <= STATUS_ATTEMPTS; attempt++) {
     const unknown = withUnknownConditions(node, yield* wallClock())
     if (unknown === node) return true
     yield* explain({ did: 'mark-node-unknown', node: node.metadata.name })

@@ -28,7 +28,7 @@ test('every node is with its own Lease, whoever has none and whoever else holds 
   ])
 })
 
-test('nodes that come and go are told once', () => {
+test('nodes that come and go are reported once', () => {
   const [a, b, c] = nodes('a', 'b', 'c')
   const first = observeAll([], [a!, c!], [], 0)
   const second = observeAll(first.healths, [b!, c!], [], 5)

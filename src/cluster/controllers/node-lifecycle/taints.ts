@@ -28,7 +28,7 @@ const MANAGED: ReadonlySet<string> = new Set([
   ...Object.values(CONDITION_TAINTS).flatMap((byStatus) => Object.values(byStatus)),
 ])
 
-const TRIES = 5
+const ATTEMPTS = 5
 const RETRY_MICROS = 100_000
 
 export const noExecute = (key: string): Taint => ({ key, effect: 'NoExecute' })
@@ -66,7 +66,7 @@ export function scheduleTaintChange(node: Node): TaintChange {
 
 /** Returns true if the node now has the taints to add and none of those to remove. */
 export function* swapTaints(name: string, change: TaintChange): Task<boolean> {
-  for (let attempt = 1; attempt <= TRIES; attempt++) {
+  for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     const found = yield* api.get(NODES, null, name)
     if (!found.ok) return false
     const node = found.object

@@ -263,7 +263,7 @@ test('a Pod that took the place of one to be deleted while nobody watched counts
   expect(active).toHaveLength(1)
 })
 
-test('a Pod whose place a stranger took while nobody watched is made anew', () => {
+test('a Pod whose place a stranger took while nobody watched is made again', () => {
   const world = bootControllers(['replicaset-controller'])
   world.runFor(1)
   world.put('replicasets', makeReplicaSet('web').replicas(1).build())

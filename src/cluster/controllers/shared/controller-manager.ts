@@ -5,7 +5,7 @@
 import type { Address } from '../../../kernel/address.ts'
 import { assert } from '../../../kernel/assert.ts'
 import { IdMap } from '../../../kernel/collections/id-map.ts'
-import { remembering } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/remembering.ts'
 import { micros } from '../../../kernel/micros.ts'
 import type { Context, Delivery, KernelMessage, ProcessDefinition } from '../../../kernel/process.ts'
 import type { Effect, Outcome, TaskState, TaskTable } from '../../../kernel/task.ts'
@@ -54,7 +54,7 @@ import { settle, traceEnd } from './settle.ts'
 import type { ControllerState, SyncHost } from './sync-host.ts'
 import { controllerState, performSyncEffect } from './sync-host.ts'
 
-const MOST_LATER_INFORMERS = 1_000
+const MAX_LAZY_INFORMERS = 1_000
 
 export interface ControllerManagerConfig {
   readonly apiserver: Address
@@ -323,7 +323,7 @@ class ControllerRuntime implements SyncHost<S> {
       new Set(refs.map(cacheName))
     const [known, defined] = [names(before), names(state.customKinds)]
     for (const ref of state.customKinds)
-      if (!known.has(cacheName(ref))) this.client.follow(state, this.laterInformer(ref), context)
+      if (!known.has(cacheName(ref))) this.client.follow(state, this.lazyInformer(ref), context)
     for (const ref of before) {
       if (defined.has(cacheName(ref))) continue
       // A definition takes its objects with it.
@@ -339,12 +339,12 @@ class ControllerRuntime implements SyncHost<S> {
   follow(state: S, ref: ResourceRef<KubeObject>, context: Context): void {
     if (state.followed.some(({ resource }) => resource === ref.resource)) return
     state.followed = [...state.followed, ref]
-    this.client.follow(state, this.laterInformer(ref), context)
+    this.client.follow(state, this.lazyInformer(ref), context)
   }
 
   /** The informer of a kind that was added while the controllers ran. Each watch event asks for all of them. */
-  private readonly laterInformer = remembering(
-    MOST_LATER_INFORMERS,
+  private readonly lazyInformer = memoize(
+    MAX_LAZY_INFORMERS,
     (ref: ResourceRef<KubeObject>): InformerSpec =>
       this.controllers[this.followers[0] ?? -1]?.customInformer?.(ref) ?? { ref },
   )
@@ -357,7 +357,7 @@ class ControllerRuntime implements SyncHost<S> {
   private informersOf(state: S): readonly InformerSpec[] {
     const own = this.ownInformers(state)
     if (state.customKinds.length + state.followed.length === 0) return own
-    return [...own, ...[...state.followed, ...state.customKinds].map((ref) => this.laterInformer(ref))]
+    return [...own, ...[...state.followed, ...state.customKinds].map((ref) => this.lazyInformer(ref))]
   }
 
   private ownInformers(state: S): readonly InformerSpec[] {

@@ -37,7 +37,7 @@ export function untilAvailable(pod: Pod, minReadySeconds: number, now: number): 
 }
 
 /** The highest number of restarts of any container, and of any sidecar. */
-export function mostRestarts({ spec, status }: Pod): readonly [number, number] {
+export function maxRestarts({ spec, status }: Pod): readonly [number, number] {
   const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always')
   const ofSidecars = (status.initContainerStatuses ?? []).filter(({ name }) =>
     sidecars.some((sidecar) => sidecar.name === name),

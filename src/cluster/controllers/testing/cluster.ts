@@ -80,8 +80,13 @@ export class Cluster {
 
   /** Crashes the controllers' process. Its supervisor starts it again after a second. */
   killManager(): void {
-    const lever = { lever: 'crash', process: MANAGER, reason: 'test', restartAfterMicros: 1_000_000 } as const
-    this.kernel.inject('crash', MANAGER, [lever], [], null)
+    const primitive = {
+      op: 'crash',
+      process: MANAGER,
+      reason: 'test',
+      restartAfterMicros: 1_000_000,
+    } as const
+    this.kernel.inject('crash', MANAGER, [primitive], [], null)
   }
 
   get now(): number {
@@ -159,11 +164,11 @@ export class Cluster {
   /** Runs on while kubelets beat, Pods are bound to the first node with a kubelet, become ready, and end when told to. */
   live(howLong: number): void {
     const until = this.now + seconds(howLong)
-    let beat = this.now
+    let heartbeatAt = this.now
     while (this.now < until) {
-      if (this.now >= beat) {
+      if (this.now >= heartbeatAt) {
         for (const name of this.kubelets) this.heartbeat(name)
-        beat = this.now + seconds(10)
+        heartbeatAt = this.now + seconds(10)
       }
       for (const pod of this.pods()) this.serve(pod)
       this.runFor(0.5)

@@ -4,7 +4,7 @@
 import { own } from '../../../linux/encodings/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
 import type { Pod } from '../../api/objects.ts'
-import { isReady, mostRestarts, readySince } from '../shared/pod-state.ts'
+import { isReady, maxRestarts, readySince } from '../shared/pod-state.ts'
 
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost'
 const PHASE_ORDER: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 }
@@ -43,7 +43,7 @@ function compare(a: Pod, b: Pod, rank: (pod: Pod) => number, now: number): numbe
     if (readyA === undefined || readyB === undefined) return readyA === undefined ? -1 : 1
     return compareAges(readyA, readyB, a, b, now)
   }
-  const [restartsA, restartsB] = [mostRestarts(a), mostRestarts(b)]
+  const [restartsA, restartsB] = [maxRestarts(a), maxRestarts(b)]
   const byRestarts = restartsB[0] - restartsA[0] || restartsB[1] - restartsA[1]
   if (byRestarts !== 0) return byRestarts
   const [madeA, madeB] = [createdAt(a), createdAt(b)]

@@ -19,18 +19,18 @@ function hashValue(value: unknown, hash: number): number {
   if (typeof value !== 'object' || value === null) return hashText(`${typeof value}:${String(value)};`, hash)
   // Key order must not count: an object that went through a patch has another one.
   const keys = Object.keys(value).sort()
-  let folded = hashText(Array.isArray(value) ? '[' : '{', hash)
+  let combined = hashText(Array.isArray(value) ? '[' : '{', hash)
   for (const key of keys) {
     const member = (value as Readonly<Record<string, unknown>>)[key]
-    if (member !== undefined) folded = hashValue(member, hashText(`${key}=`, folded))
+    if (member !== undefined) combined = hashValue(member, hashText(`${key}=`, combined))
   }
-  return hashText('}', folded)
+  return hashText('}', combined)
 }
 
 function hashText(text: string, hash: number): number {
-  let folded = hash
-  for (let i = 0; i < text.length; i++) folded = Math.imul(folded ^ text.charCodeAt(i), FNV_PRIME)
-  return folded >>> 0
+  let combined = hash
+  for (let i = 0; i < text.length; i++) combined = Math.imul(combined ^ text.charCodeAt(i), FNV_PRIME)
+  return combined >>> 0
 }
 
 export function equalIgnoringHash(a: PodTemplateSpec, b: PodTemplateSpec): boolean {

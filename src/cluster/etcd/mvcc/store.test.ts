@@ -305,21 +305,21 @@ test('an optimistic put succeeds on the revision that it rests on, or tells what
   const store = newStore()
   const putIf = (expectedRevision: number, value: string, lease = 0): unknown =>
     applyOptimisticPut(store, { op: 'optimistic-put', key: 'k', value, expectedRevision, lease })
-  const told = (succeeded: boolean, kv: unknown): unknown => ({
+  const textOf = (succeeded: boolean, kv: unknown): unknown => ({
     ok: true,
     value: { op: 'optimistic-put', succeeded, kv },
   })
-  expect(putIf(1, 'a')).toEqual(told(false, null))
+  expect(putIf(1, 'a')).toEqual(textOf(false, null))
   expect(store.revision).toBe(1)
-  expect(putIf(0, 'a')).toEqual(told(true, null))
-  expect(putIf(0, 'b')).toEqual(told(false, store.live.get('k')))
-  expect(putIf(2, 'b')).toEqual(told(true, null))
+  expect(putIf(0, 'a')).toEqual(textOf(true, null))
+  expect(putIf(0, 'b')).toEqual(textOf(false, store.live.get('k')))
+  expect(putIf(2, 'b')).toEqual(textOf(true, null))
   expect(store.live.get('k')).toEqual({
     ...{ key: 'k', value: 'b', createRevision: 2, modRevision: 3, version: 2, lease: 0 },
   })
   expect(putIf(3, 'c', 99)).toEqual({ ok: false, error: storeErrors.leaseNotFound })
   // As in a transaction, only a successful put needs its lease.
-  expect(putIf(2, 'c', 99)).toEqual(told(false, store.live.get('k')))
+  expect(putIf(2, 'c', 99)).toEqual(textOf(false, store.live.get('k')))
   expect(store.revision).toBe(3)
 })
 

@@ -52,7 +52,7 @@ export const syncWatchersMicros = 100_000
 const watchersPerSync = 512
 const revisionsPerBatch = 1000
 /** Each namespace has one directory for each resource. */
-const MOST_DIRECTORIES = 4096
+const MAX_DIRECTORIES = 4096
 const AT_HAND = 4
 
 const NOBODY: readonly string[] = Object.freeze([])
@@ -196,7 +196,7 @@ function watchersOfDirectory(hub: WatchHub, directory: string): readonly string[
   const found: string[] = []
   for (let slash = directory.indexOf('/'); slash >= 0; slash = directory.indexOf('/', slash + 1))
     found.push(...(hub.byStart.get(directory.slice(0, slash + 1)) ?? NOBODY))
-  if (hub.byDirectory.size >= MOST_DIRECTORIES) hub.byDirectory.clear()
+  if (hub.byDirectory.size >= MAX_DIRECTORIES) hub.byDirectory.clear()
   hub.byDirectory.set(directory, found)
   return found
 }

@@ -29,7 +29,7 @@ test('what comes while the host works is no part of what it works on', () => {
   })
 })
 
-test('acknowledgements that wait for the same write are one, and refusals are told one by one', () => {
+test('acknowledgements that wait for the same write are one, and refusals are reported one by one', () => {
   const raft = createRaft({ id: a, members: [a, b, c], disk: emptyDisk() })
   const append = (index: number, logTerm: number): void => {
     const entries = [{ index: logIndex(index + 1), term: term(1), data: null }]

@@ -3,13 +3,13 @@
 // `RAFT_SEEDS` sets the number of campaigns for each variant.
 import { describe, expect, test } from 'vitest'
 import { advanceStream, hashString, streamValue } from '../../../kernel/random.ts'
-import type { TrialCluster, TrialMember } from '../testing/raft-cluster.ts'
+import type { HarnessMember, RaftHarness } from '../testing/raft-cluster.ts'
 import {
-  act,
   arrive,
   crash,
-  createTrialCluster,
+  createRaftHarness,
   deliver,
+  drive,
   finishAllWork,
   finishWork,
   restart,
@@ -19,7 +19,7 @@ import { propose, readIndex, reportSnapshot, reportUnreachable, tick, transferLe
 import type { RaftOptions } from './raft-state.ts'
 
 interface Campaign {
-  readonly cluster: TrialCluster
+  readonly cluster: RaftHarness
   readonly random: () => number
   readonly violations: string[]
   /** For each read, the commit index at the time of the request. */
@@ -36,7 +36,7 @@ function newCampaign(members: number, options: Partial<RaftOptions>, seed: numbe
   const violations: string[] = []
   const floors = new Map<string, number>()
   const campaign: Campaign = {
-    cluster: createTrialCluster(members, options, {
+    cluster: createRaftHarness(members, options, {
       begun(_member, work) {
         if (work.softState?.role === 'leader') campaign.elections++
         if (work.snapshot !== null) campaign.snapshots++
@@ -66,24 +66,24 @@ function newCampaign(members: number, options: Partial<RaftOptions>, seed: numbe
 }
 
 const below = ({ random }: Campaign, n: number): number => Math.floor(random() * n)
-const anyMember = (c: Campaign): TrialMember => c.cluster.members[below(c, c.cluster.members.length)]!
+const anyMember = (c: Campaign): HarnessMember => c.cluster.members[below(c, c.cluster.members.length)]!
 const anyTransit = (c: Campaign): number => below(c, c.cluster.inTransit.length)
 
-const actions: readonly (readonly [weight: number, act: (c: Campaign) => void])[] = [
+const actions: readonly (readonly [weight: number, action: (c: Campaign) => void])[] = [
   // Most messages arrive in order; without that nothing ever settles.
   [60, (c) => deliver(c.cluster, 0)],
   [40, (c) => deliver(c.cluster, anyTransit(c))],
   [60, (c) => finishWork(c.cluster, anyMember(c))],
-  [14, (c) => act(c.cluster, anyMember(c), (raft) => tick(raft, c.random))],
-  [10, (c) => act(c.cluster, anyMember(c), (raft) => propose(raft, payloads(c)))],
+  [14, (c) => drive(c.cluster, anyMember(c), (raft) => tick(raft, c.random))],
+  [10, (c) => drive(c.cluster, anyMember(c), (raft) => propose(raft, payloads(c)))],
   [5, askRead],
   [4, double],
   [3, lose],
   [1.5, revive],
   [1, (c) => takeMemberSnapshot(anyMember(c), below(c, 4))],
   [0.5, (c) => crash(anyMember(c))],
-  [0.5, (c) => act(c.cluster, anyMember(c), (raft) => transferLeader(raft, anyMember(c).id))],
-  [0.5, (c) => act(c.cluster, anyMember(c), (raft) => reportUnreachable(raft, anyMember(c).id))],
+  [0.5, (c) => drive(c.cluster, anyMember(c), (raft) => transferLeader(raft, anyMember(c).id))],
+  [0.5, (c) => drive(c.cluster, anyMember(c), (raft) => reportUnreachable(raft, anyMember(c).id))],
   [0.5, cutWays],
   [0.5, (c) => c.cluster.cut.clear()],
 ]
@@ -94,7 +94,7 @@ const payloads = (c: Campaign): string[] => Array.from({ length: 1 + below(c, 3)
 function askRead(c: Campaign): void {
   const context = `r${c.floors.size}`
   c.floors.set(context, c.committed)
-  act(c.cluster, anyMember(c), (raft) => readIndex(raft, context))
+  drive(c.cluster, anyMember(c), (raft) => readIndex(raft, context))
 }
 
 function double(c: Campaign): void {
@@ -106,7 +106,7 @@ function lose(c: Campaign): void {
   const [lost] = c.cluster.inTransit.splice(anyTransit(c), 1)
   if (lost?.type !== 'MsgSnap') return
   const sender = c.cluster.members.find(({ id }) => id === lost.from)
-  act(c.cluster, sender!, (raft) => reportSnapshot(raft, lost.to, true))
+  drive(c.cluster, sender!, (raft) => reportSnapshot(raft, lost.to, true))
 }
 
 function revive(c: Campaign): void {
@@ -137,7 +137,7 @@ function heal({ cluster }: Campaign): void {
   // A host tells its leader of snapshots that did not arrive; here all under way are given up.
   cluster.inTransit = []
   for (const member of cluster.members) {
-    act(cluster, member, (raft) => {
+    drive(cluster, member, (raft) => {
       for (const peer of raft.members) reportSnapshot(raft, peer, true)
     })
   }
@@ -145,7 +145,7 @@ function heal({ cluster }: Campaign): void {
 
 function settle({ cluster, random }: Campaign, rounds: number): void {
   for (let i = 0; i < rounds; i++) {
-    for (const member of cluster.members) act(cluster, member, (raft) => tick(raft, random))
+    for (const member of cluster.members) drive(cluster, member, (raft) => tick(raft, random))
     finishAllWork(cluster)
     for (let messages = 0; cluster.inTransit.length > 0; messages++) {
       expect(messages, 'a round of talk comes to an end').toBeLessThan(20_000)
@@ -171,7 +171,7 @@ describe.each([1, 3, 5, 7])('%i members', (members) => {
       rage(c, 3000 * members)
       heal(c)
       settle(c, 200)
-      act(c.cluster, c.cluster.members[0]!, (raft) => propose(raft, ['final']))
+      drive(c.cluster, c.cluster.members[0]!, (raft) => propose(raft, ['final']))
       settle(c, 20)
 
       expect(c.violations, `seed ${seed}`).toEqual([])

@@ -15,12 +15,12 @@ import {
 } from '../raft/raft.ts'
 import type { RaftOptions } from '../raft/raft-state.ts'
 import type { Ready } from '../raft/ready.ts'
-import type { TrialCluster, TrialMember } from './raft-cluster.ts'
+import type { HarnessMember, RaftHarness } from './raft-cluster.ts'
 import {
-  act,
   crash,
-  createTrialCluster,
+  createRaftHarness,
   deliver,
+  drive,
   finishAllWork,
   memberOf,
   restart,
@@ -47,11 +47,11 @@ export function playConversation(text: string): string {
 }
 
 interface Stage {
-  cluster: TrialCluster | null
+  cluster: RaftHarness | null
   lines: string[]
 }
 
-type Command = (cluster: TrialCluster, words: readonly string[], say: (line: string) => void) => void
+type Command = (cluster: RaftHarness, words: readonly string[], say: (line: string) => void) => void
 
 function perform(stage: Stage, line: string): void {
   const words = line.split(' ')
@@ -74,13 +74,13 @@ function perform(stage: Stage, line: string): void {
   if (stage.cluster !== null) finishAllWork(stage.cluster)
 }
 
-function startCluster(stage: Stage, [count = '3', ...flags]: readonly string[]): TrialCluster {
+function startCluster(stage: Stage, [count = '3', ...flags]: readonly string[]): RaftHarness {
   const options: Partial<RaftOptions> = {
     ...(flags.includes('no-pre-vote') && { preVote: false }),
     ...(flags.includes('no-check-quorum') && { checkQuorum: false }),
     ...(flags.includes('single-entries') && { maxEntriesPerMessage: 1 }),
   }
-  return createTrialCluster(Number(count), options, {
+  return createRaftHarness(Number(count), options, {
     begun: (member, work) => stage.lines.push(...describeBegun(member, work)),
     finished: (member, work) => stage.lines.push(...describeFinished(member, work)),
     violation: (text) => assert(false, text),
@@ -88,7 +88,7 @@ function startCluster(stage: Stage, [count = '3', ...flags]: readonly string[]):
 }
 
 function describeBegun(
-  { id }: TrialMember,
+  { id }: HarnessMember,
   { softState, hardState, snapshot, entries, messages, mustSync }: Ready,
 ): string[] {
   const lines: string[] = []
@@ -107,7 +107,7 @@ function describeBegun(
   return lines
 }
 
-function describeFinished({ id }: TrialMember, work: Ready): string[] {
+function describeFinished({ id }: HarnessMember, work: Ready): string[] {
   const { snapshot, messagesAfterPersist, committedEntries, readStates } = work
   const lines = messagesAfterPersist.map((m) => `  ${describeMessage(m)}`)
   if (snapshot !== null) lines.push(`${id} restores ${snapshot.term}/${snapshot.index}`)
@@ -118,7 +118,7 @@ function describeFinished({ id }: TrialMember, work: Ready): string[] {
 }
 
 const commands: Readonly<Record<string, Command>> = {
-  campaign: (cluster, [id = '']) => act(cluster, memberOf(cluster, id), campaign),
+  campaign: (cluster, [id = '']) => drive(cluster, memberOf(cluster, id), campaign),
   tick: (cluster, [who = '', times = '1']) => {
     const members = who === 'all' ? cluster.members : [memberOf(cluster, who)]
     for (let i = 0; i < Number(times); i++) tickMembers(cluster, members)
@@ -130,21 +130,21 @@ const commands: Readonly<Record<string, Command>> = {
     }
   },
   propose: (cluster, [id = '', ...data], say) =>
-    act(cluster, memberOf(cluster, id), (raft) => {
+    drive(cluster, memberOf(cluster, id), (raft) => {
       if (propose(raft, data) === 'dropped') say('dropped')
     }),
   read: (cluster, [id = '', context = ''], say) =>
-    act(cluster, memberOf(cluster, id), (raft) => {
+    drive(cluster, memberOf(cluster, id), (raft) => {
       if (readIndex(raft, context) === 'dropped') say('dropped')
     }),
   transfer: (cluster, [id = '', to = ''], say) =>
-    act(cluster, memberOf(cluster, id), (raft) => {
+    drive(cluster, memberOf(cluster, id), (raft) => {
       if (transferLeader(raft, memberId(to)) === 'dropped') say('dropped')
     }),
   unreachable: (cluster, [id = '', peer = '']) =>
-    act(cluster, memberOf(cluster, id), (raft) => reportUnreachable(raft, memberId(peer))),
+    drive(cluster, memberOf(cluster, id), (raft) => reportUnreachable(raft, memberId(peer))),
   'snapshot-status': (cluster, [id = '', peer = '', how = '']) =>
-    act(cluster, memberOf(cluster, id), (raft) => reportSnapshot(raft, memberId(peer), how === 'failed')),
+    drive(cluster, memberOf(cluster, id), (raft) => reportSnapshot(raft, memberId(peer), how === 'failed')),
   deliver: (cluster, words) => {
     for (let left = matching(cluster, words).length; left > 0; left--) {
       deliver(cluster, matching(cluster, words)[0] ?? -1)
@@ -189,7 +189,7 @@ const commands: Readonly<Record<string, Command>> = {
       const member = memberOf(cluster, id)
       restart(cluster, member)
       if (member.raft !== null) say(describeMember(member))
-      act(cluster, member, () => undefined)
+      drive(cluster, member, () => undefined)
     }
   },
   'stall-disk': (cluster, [id = '']) => {
@@ -221,16 +221,16 @@ const commands: Readonly<Record<string, Command>> = {
   },
 }
 
-function tickMembers(cluster: TrialCluster, members: readonly TrialMember[]): void {
+function tickMembers(cluster: RaftHarness, members: readonly HarnessMember[]): void {
   for (const member of members) {
     // Member n of m draws (n-1)/m, so that time-outs are spread and known.
     const drawn = cluster.members.indexOf(member) / cluster.members.length
-    act(cluster, member, (raft) => tick(raft, () => drawn))
+    drive(cluster, member, (raft) => tick(raft, () => drawn))
     finishAllWork(cluster)
   }
 }
 
-function stabilize(cluster: TrialCluster): void {
+function stabilize(cluster: RaftHarness): void {
   for (let rounds = 0; cluster.inTransit.length > 0; rounds++) {
     assert(rounds < 10_000, 'the members never stop talking')
     deliver(cluster, 0)
@@ -238,7 +238,7 @@ function stabilize(cluster: TrialCluster): void {
   }
 }
 
-function matching(cluster: TrialCluster, [way, type]: readonly string[]): number[] {
+function matching(cluster: RaftHarness, [way, type]: readonly string[]): number[] {
   const positions: number[] = []
   cluster.inTransit.forEach((m, i) => {
     if ((way === undefined || way === `${m.from}->${m.to}`) && (type === undefined || type === m.type))
@@ -247,7 +247,7 @@ function matching(cluster: TrialCluster, [way, type]: readonly string[]): number
   return positions
 }
 
-function describeMember({ id, raft, machine }: TrialMember): string {
+function describeMember({ id, raft, machine }: HarnessMember): string {
   if (raft === null) return `${id}: down`
   const { role, term, vote, leader, log } = raft
   const voted = `vote=${vote ?? 'none'} leader=${leader ?? 'none'}`

@@ -14,7 +14,7 @@ import { compactionIndex, compactLog, takeSnapshot } from '../raft/snapshot.ts'
 import { step } from '../raft/step.ts'
 import { RaftChecker } from './raft-checker.ts'
 
-export interface TrialMember {
+export interface HarnessMember {
   readonly id: MemberId
   readonly disk: RaftDisk
   /** Null while it is down. */
@@ -26,29 +26,29 @@ export interface TrialMember {
   machine: readonly unknown[]
 }
 
-export interface TrialCluster {
-  readonly members: readonly TrialMember[]
+export interface RaftHarness {
+  readonly members: readonly HarnessMember[]
   readonly options: Partial<RaftOptions>
   readonly checker: RaftChecker
   inTransit: RaftMessage[]
   /** Pairs `from->to` whose messages are lost. */
   readonly cut: Set<string>
   /** Called for each event, violations of safety included. */
-  readonly on: TrialEvents
+  readonly on: HarnessEvents
 }
 
-export interface TrialEvents {
-  begun(member: TrialMember, work: Ready): void
-  finished(member: TrialMember, work: Ready): void
+export interface HarnessEvents {
+  begun(member: HarnessMember, work: Ready): void
+  finished(member: HarnessMember, work: Ready): void
   violation(text: string): void
 }
 
-export function createTrialCluster(
+export function createRaftHarness(
   count: number,
   options: Partial<RaftOptions>,
-  on: TrialEvents,
-): TrialCluster {
-  const members = Array.from({ length: count }, (_, i): TrialMember => {
+  on: HarnessEvents,
+): RaftHarness {
+  const members = Array.from({ length: count }, (_, i): HarnessMember => {
     const id = memberId(String(i + 1))
     return { id, disk: emptyDisk(), raft: null, working: null, stalled: false, machine: [] }
   })
@@ -57,18 +57,18 @@ export function createTrialCluster(
   return cluster
 }
 
-export function memberOf(cluster: TrialCluster, id: string): TrialMember {
+export function memberOf(cluster: RaftHarness, id: string): HarnessMember {
   const member = cluster.members.find((m) => m.id === id)
   assert(member !== undefined, `no member ${id}`)
   return member
 }
 
-export function crash(member: TrialMember): void {
+export function crash(member: HarnessMember): void {
   member.raft = null
   member.working = null
 }
 
-export function restart(cluster: TrialCluster, member: TrialMember): void {
+export function restart(cluster: RaftHarness, member: HarnessMember): void {
   cluster.checker.restarted(member.id)
   const members = cluster.members.map(({ id }) => id)
   member.raft = createRaft({ id: member.id, members, disk: member.disk, options: cluster.options })
@@ -78,12 +78,12 @@ export function restart(cluster: TrialCluster, member: TrialMember): void {
 
 const machineOf = (data: unknown): readonly unknown[] => (Array.isArray(data) ? data : [])
 
-function watch(cluster: TrialCluster, { raft }: TrialMember): void {
+function watch(cluster: RaftHarness, { raft }: HarnessMember): void {
   if (raft !== null) cluster.checker.observe(raft).forEach(cluster.on.violation)
 }
 
 /** Runs an action on a running member, and starts the host's work that results from it. */
-export function act(cluster: TrialCluster, member: TrialMember, action: (raft: Raft) => void): void {
+export function drive(cluster: RaftHarness, member: HarnessMember, action: (raft: Raft) => void): void {
   if (member.raft === null) return
   action(member.raft)
   watch(cluster, member)
@@ -91,7 +91,7 @@ export function act(cluster: TrialCluster, member: TrialMember, action: (raft: R
 }
 
 /** First half of a host's work: sends the messages that needn't wait for the disk. */
-function beginWork(cluster: TrialCluster, member: TrialMember): void {
+function beginWork(cluster: RaftHarness, member: HarnessMember): void {
   if (member.raft === null || member.working !== null) return
   const work = ready(member.raft)
   if (work === null) return
@@ -102,7 +102,7 @@ function beginWork(cluster: TrialCluster, member: TrialMember): void {
 }
 
 /** Second half: the disk has answered. Begins the next piece of work where there is one. */
-export function finishWork(cluster: TrialCluster, member: TrialMember): void {
+export function finishWork(cluster: RaftHarness, member: HarnessMember): void {
   const { raft, working } = member
   if (raft === null || working === null) return
   // The worst that may happen to a write that nobody waits for: it never reaches the disk.
@@ -115,29 +115,29 @@ export function finishWork(cluster: TrialCluster, member: TrialMember): void {
   }
   member.working = null
   cluster.on.finished(member, working)
-  act(cluster, member, advance)
+  drive(cluster, member, advance)
 }
 
 /** All members whose disks are not stalled work until they have nothing left to do. */
-export function finishAllWork(cluster: TrialCluster): void {
+export function finishAllWork(cluster: RaftHarness): void {
   for (const member of cluster.members) {
     while (member.working !== null && !member.stalled) finishWork(cluster, member)
   }
 }
 
 /** Takes a message out of transit. It arrives unless its way is cut or its receiver is down. */
-export function deliver(cluster: TrialCluster, position: number): void {
+export function deliver(cluster: RaftHarness, position: number): void {
   const [message] = cluster.inTransit.splice(position, 1)
   if (message !== undefined) arrive(cluster, message)
 }
 
-export function arrive(cluster: TrialCluster, message: RaftMessage): void {
+export function arrive(cluster: RaftHarness, message: RaftMessage): void {
   if (cluster.cut.has(`${message.from}->${message.to}`)) return
-  act(cluster, memberOf(cluster, message.to), (raft) => step(raft, message))
+  drive(cluster, memberOf(cluster, message.to), (raft) => step(raft, message))
 }
 
 /** Takes a snapshot of all that the member applied, and compacts its log but for the last `keep` entries. */
-export function takeMemberSnapshot(member: TrialMember, keep: number): LogIndex | null {
+export function takeMemberSnapshot(member: HarnessMember, keep: number): LogIndex | null {
   const { raft } = member
   // In the middle of a piece of work, the disk is still to be written in the order in which things happened.
   if (raft === null || member.working !== null || raft.log.applied <= (raft.log.snapshot?.index ?? 0))

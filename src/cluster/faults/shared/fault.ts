@@ -1,5 +1,5 @@
 // The parts of a fault: a name, the targets and parameters it takes, the levers it pulls, and its text in both languages.
-import type { Lever } from '../../../kernel/machine-room.ts'
+import type { FaultPrimitive } from '../../../kernel/machine-room.ts'
 import type { HostName, ProcessId } from '../../../kernel/process.ts'
 import { hostName, processId } from '../../../kernel/process.ts'
 import type { LocalizedText } from '../../api/localized-text.ts'
@@ -67,13 +67,17 @@ export interface Refusal {
 }
 
 export type FaultPlan =
-  | { readonly ok: true; readonly levers: readonly Lever[]; readonly heal: readonly Lever[] }
+  | {
+      readonly ok: true
+      readonly primitives: readonly FaultPrimitive[]
+      readonly heal: readonly FaultPrimitive[]
+    }
   | Refusal
 
 /** Words for the act, with `…` for the target. */
 export interface FaultWords {
   /** The text in the target's menu: "Cut the power". Absent: the title. */
-  readonly act?: LocalizedText
+  readonly action?: LocalizedText
   /** The text on a button: "Cut the power to …". Absent: the title and the target. */
   readonly do?: LocalizedText
   /** Without the actor: "cut the power to …". */
@@ -90,7 +94,7 @@ export interface Fault {
   readonly parameters: Readonly<Record<string, ParameterSchema>>
   readonly title: LocalizedText
   readonly explains: LocalizedText
-  readonly told: FaultWords
+  readonly wording: FaultWords
   plan(target: string, parameters: Parameters, machines: Machines): FaultPlan
 }
 
@@ -110,13 +114,13 @@ export const refuse = (en: string, chinese: string): Refusal => ({
   error: { en, 'zh-CN': chinese },
 })
 
-const MOST_LISTED = 12
+const MAX_LISTED = 12
 
 /** Lists names for an error message, only the first few of a large cluster. */
 export function listed(names: readonly (string | number)[], none = 'none'): string {
   if (names.length === 0) return none
-  const more = names.length - MOST_LISTED
-  return names.slice(0, MOST_LISTED).join(', ') + (more > 0 ? ` and ${more} more` : '')
+  const more = names.length - MAX_LISTED
+  return names.slice(0, MAX_LISTED).join(', ') + (more > 0 ? ` and ${more} more` : '')
 }
 
 export function findHost(machines: Machines, target: string): HostName | undefined {
@@ -173,13 +177,13 @@ export function checkParameters(fault: Fault, given: Parameters): string | undef
   return undefined
 }
 
-const MOST_CHARACTERS = 256
+const MAX_CHARACTERS = 256
 
 function checkValue(schema: ParameterSchema, value: unknown): string | undefined {
   if (schema.type !== 'integer') {
     if (typeof value !== schema.type) return `has to be a ${schema.type}`
-    if (typeof value === 'string' && value.length > MOST_CHARACTERS)
-      return `has to have at most ${MOST_CHARACTERS} characters`
+    if (typeof value === 'string' && value.length > MAX_CHARACTERS)
+      return `has to have at most ${MAX_CHARACTERS} characters`
     if (schema.enum === undefined || schema.enum.some((allowed) => allowed === value)) return undefined
     return `has to be one of ${schema.enum.map((allowed) => `"${allowed}"`).join(', ')}`
   }

@@ -13,8 +13,8 @@ export function impairing(
   const each = processes.map((process) => ({ id: `${name} of ${process}`, process }))
   return {
     ok: true,
-    levers: each.map(({ id, process }) => ({ lever: 'impair', id, process, name, value })),
-    heal: each.map(({ id, process }) => ({ lever: 'mend', id, process })),
+    primitives: each.map(({ id, process }) => ({ op: 'impair', id, process, name, value })),
+    heal: each.map(({ id, process }) => ({ op: 'recover', id, process })),
   }
 }
 

@@ -35,10 +35,10 @@ export function endContainers(
   reason: string,
 ): FaultPlan {
   if (containers.length === 0) return refuse('none of its containers runs now', '它的容器现在都没有运行')
-  const levers = containers.map((container) => ({
-    lever: 'signal' as const,
+  const primitives = containers.map((container) => ({
+    op: 'signal' as const,
     process: pod.runtime,
     message: { type: 'process-ended', podUid: pod.uid, container, exitCode, reason },
   }))
-  return { ok: true, levers, heal: [] }
+  return { ok: true, primitives, heal: [] }
 }

@@ -1,5 +1,5 @@
 // The two sides of a fault on the network: groups of hosts, named by hosts or by processes that run on them.
-import type { Lever, Selection } from '../../../kernel/machine-room.ts'
+import type { FaultPrimitive, Selection } from '../../../kernel/machine-room.ts'
 import type { Fault, FaultPlan, Machines, ParameterSchema, Refusal } from './fault.ts'
 import { noHost, refuse } from './fault.ts'
 
@@ -46,7 +46,7 @@ export function onPeerLink(
   machines: Machines,
   target: string,
   oneWay: boolean,
-  lever: (link: Link) => Lever,
+  primitive: (link: Link) => FaultPrimitive,
 ): FaultPlan {
   const found = sidesOf(machines, target)
   if (!found.ok) return found
@@ -58,7 +58,7 @@ export function onPeerLink(
       `no Raft messages are exchanged there: choose from ${members.join(', ')}`,
       `那里没有 Raft 消息往来：请从 ${members.join('、')} 中选择`,
     )
-  return between(found.sides, oneWay, lever)
+  return between(found.sides, oneWay, primitive)
 }
 
 type Link = Selection & { readonly id: string }
@@ -68,18 +68,22 @@ export function onLink(
   machines: Machines,
   target: string,
   oneWay: boolean,
-  lever: (link: Link) => Lever,
+  primitive: (link: Link) => FaultPrimitive,
 ): FaultPlan {
   const found = sidesOf(machines, target)
-  return found.ok ? between(found.sides, oneWay, lever) : found
+  return found.ok ? between(found.sides, oneWay, primitive) : found
 }
 
-function between({ from, to }: Selection, oneWay: boolean, lever: (link: Link) => Lever): FaultPlan {
+function between(
+  { from, to }: Selection,
+  oneWay: boolean,
+  primitive: (link: Link) => FaultPrimitive,
+): FaultPlan {
   const forth = { id: 'forth', from, to }
   const links: readonly Link[] = oneWay ? [forth] : [forth, { id: 'back', from: to, to: from }]
   return {
     ok: true,
-    levers: links.map(lever),
-    heal: links.map(({ id }) => ({ lever: 'unlink', id })),
+    primitives: links.map(primitive),
+    heal: links.map(({ id }) => ({ op: 'unlink', id })),
   }
 }

@@ -37,9 +37,9 @@ describe('redis-cli', () => {
   })
 
   test('reaches the server from another Pod', () => {
-    const guest = 'kubectl run guest -i --rm --restart=Never --image=redis:8 -- redis-cli -h'
-    expect(said(`${guest} redis get greeting`)).toContain('hello\n')
-    expect(said(`${guest} db get greeting`)).toContain('Could not connect to Redis at db:6379')
+    const ghost = 'kubectl run guest -i --rm --restart=Never --image=redis:8 -- redis-cli -h'
+    expect(said(`${ghost} redis get greeting`)).toContain('hello\n')
+    expect(said(`${ghost} db get greeting`)).toContain('Could not connect to Redis at db:6379')
   })
 })
 

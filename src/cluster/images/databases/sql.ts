@@ -144,7 +144,7 @@ const drop: Statement = (session, kind = '', written = '') => {
 const NOT_KNOWN: Result = { error: 'this simulated server knows only simple statements, and not this one' }
 
 /** The patterns below take a time that grows with the square of the length. */
-const MOST_LETTERS = 10_000
+const MAX_LETTERS = 10_000
 
 const NAME = '[`"]?([\\w.]+)[`"]?'
 const STATEMENTS: readonly (readonly [pattern: string, statement: Statement])[] = [
@@ -164,7 +164,7 @@ const STATEMENTS: readonly (readonly [pattern: string, statement: Statement])[] 
 
 /** Changes the session's databases where the statement does. */
 export function askSql(session: Session, written: string): Result {
-  if (written.length > MOST_LETTERS)
+  if (written.length > MAX_LETTERS)
     return { error: 'this simulated server reads no statement that is so long' }
   const text = written
     .trim()

@@ -5,7 +5,7 @@ import { hostsMeet, mayReach, takenBy } from './attaching.ts'
 import type { Gateway, GatewayRules, HttpRoute, Listener, Match, ServedRule } from './objects.ts'
 
 /** More than all examples have together. Each host, match and listener makes a rule of its own. */
-const MOST_RULES = 2_000
+const MAX_RULES = 2_000
 
 /** Of two patterns that meet, the one with fewer hosts. */
 const narrower = (a: string, b: string): string =>
@@ -57,7 +57,7 @@ export function gatewayRules(
   known: Pick<Known, 'namespaces' | 'grants'>,
 ): GatewayRules {
   const rules: ServedRule[] = []
-  for (const rule of allRules(gateways, routes, known)) if (rules.push(rule) === MOST_RULES) break
+  for (const rule of allRules(gateways, routes, known)) if (rules.push(rule) === MAX_RULES) break
   rules.sort((a, b) => weightOfHost(b.host) - weightOfHost(a.host) || weightOf(b.match) - weightOf(a.match))
   return { ports: gateways.flatMap(({ spec }) => (spec.listeners ?? []).map(({ port }) => port)), rules }
 }

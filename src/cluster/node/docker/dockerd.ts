@@ -269,7 +269,7 @@ function ended(state: DockerdState, id: string, exitCode: number, context: Conte
     const restart: RestartMessage = { type: 'restart', id }
     context.timer(wait, restart, { continues: true })
   }
-  const told = state.waiting.filter((waiter) => waiter.id === id)
+  const waiters = state.waiting.filter((waiter) => waiter.id === id)
   state.waiting = state.waiting.filter((waiter) => waiter.id !== id)
-  for (const { token } of told) runner.resolve(state, token, exitCode, context)
+  for (const { token } of waiters) runner.resolve(state, token, exitCode, context)
 }

@@ -17,7 +17,7 @@ import type { Resize } from './pods/container-resources.ts'
 import type { ResourceAmounts } from './pods/pod-requests.ts'
 import type { PodRuntime } from './pods/pod-runtime.ts'
 import type { Problem } from './pods/pod-status.ts'
-import type { Saying } from './sayings.ts'
+import type { JournalLine } from './sayings.ts'
 
 export interface KubeletConfig {
   /** The node's name. */
@@ -216,5 +216,5 @@ export interface KubeletState {
   nodeReportedAt: number
   wasReady: boolean | null
   readonly booted: boolean
-  readonly disk: { bootID: string; said: readonly Saying[] }
+  readonly disk: { bootID: string; said: readonly JournalLine[] }
 }

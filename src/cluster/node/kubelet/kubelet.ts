@@ -75,8 +75,8 @@ import type { SyncOutcome } from './pods/sync-pod.ts'
 import { stopSooner, syncPod, syncTerminatingPod } from './pods/sync-pod.ts'
 import type { KubeletParts } from './runtime-link.ts'
 import { criAnswered, networkStatus, runtimeConnected, runtimeLost, tellPodCIDR } from './runtime-link.ts'
-import type { Saying } from './sayings.ts'
-import { NOTHING_SAID, say } from './sayings.ts'
+import type { JournalLine } from './sayings.ts'
+import { NO_JOURNAL_LINES, writeJournal } from './sayings.ts'
 import { refreshVolumes, watchVolumes } from './volumes/refresh.ts'
 
 type Incoming =
@@ -174,7 +174,7 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
   pings: ['kube-apiserver'],
   init(_id, config, start) {
     const { node } = config
-    const disk = (start.disk as KubeletState['disk'] | undefined) ?? { bootID: '', said: NOTHING_SAID }
+    const disk = (start.disk as KubeletState['disk'] | undefined) ?? { bootID: '', said: NO_JOURNAL_LINES }
     return {
       // Fields that an idle node reads come first and together: in a large cluster, most of them aren't in the processor's
       // cache.
@@ -299,7 +299,7 @@ function begin(state: KubeletState, context: Context): void {
   const rebooted = state.disk.bootID !== '' && state.booted
   if (state.disk.bootID === '' || state.booted) state.disk.bootID = randomUuid(context)
   if ((state.config.profile ?? DEFAULT_PROFILE).hasKubeconfigsOnDisk)
-    state.client.address = machineParts(context).addressToldTo(state, context)
+    state.client.address = machineParts(context).configuredAddress(state, context)
   state.release = installedRelease(state, context)
   client.start(state, context)
   runner.start(state, 'connectRuntime', [], context)
@@ -308,7 +308,7 @@ function begin(state: KubeletState, context: Context): void {
   context.timer(REGISTER_AFTER, { type: 'register' }, { continues: true })
 }
 
-const registeredAs = (node: string): Omit<Saying, 'at'> => ({
+const registeredAs = (node: string): Omit<JournalLine, 'at'> => ({
   severity: 'I',
   place: 'kubelet_node_status.go:78',
   text: `"Successfully registered node" node="${node}"`,
@@ -387,7 +387,7 @@ function nodeTaskFinished(state: KubeletState, name: string, result: unknown, co
   switch (name) {
     case 'registerNode':
       state.registered = true
-      say(state, registeredAs(state.nodeName), context)
+      writeJournal(state, registeredAs(state.nodeName), context)
       state.apiNode ??= result as Node
       syncManifests(state, client.list(state, PODS), context, runner)
       state.nodeReportedAt = context.now

@@ -14,7 +14,7 @@ import { reportNode } from './node/node-reports.ts'
 import type { RuntimeInventory } from './node/node-tasks.ts'
 import { adoptInventory, beginWork } from './pods/pod-sources.ts'
 import { syncManifests } from './pods/static-pods.ts'
-import { say } from './sayings.ts'
+import { writeJournal } from './sayings.ts'
 
 /** The parts that all modules of a kubelet share: its tasks, and the Pods in its informer. */
 export interface KubeletParts {
@@ -59,7 +59,7 @@ export function runtimeLost(
     state.runtimeLostAt = context.now
     const text =
       '"Container runtime sanity check failed" err="rpc error: code = Unavailable desc = connection error"'
-    say(state, { severity: 'E', place: 'kubelet.go:3004', text }, context)
+    writeJournal(state, { severity: 'E', place: 'kubelet.go:3004', text }, context)
   }
   for (const pending of lost) criAnswered(state, pending, UNAVAILABLE, context, parts)
   if (connected) parts.runner.start(state, 'connectRuntime', [], context)

@@ -2,7 +2,7 @@
 import type { Micros } from '../../../kernel/micros.ts'
 import type { Context } from '../../../kernel/process.ts'
 
-export interface Saying {
+export interface JournalLine {
   readonly at: Micros
   /** `I`, or `E` for an error. */
   readonly severity: 'I' | 'E'
@@ -11,14 +11,18 @@ export interface Saying {
   readonly text: string
 }
 
-export const NOTHING_SAID: readonly Saying[] = Object.freeze([])
-const MOST = 100
+export const NO_JOURNAL_LINES: readonly JournalLine[] = Object.freeze([])
+const MAX = 100
 
 /** A process with a log on disk. The kubelet's log outlives the process. */
-export interface Speaker {
-  readonly disk: { said: readonly Saying[] }
+export interface JournalWriter {
+  readonly disk: { said: readonly JournalLine[] }
 }
 
-export function say({ disk }: Speaker, saying: Omit<Saying, 'at'>, { clock: at }: Context): void {
-  disk.said = Object.freeze([...disk.said.slice(1 - MOST), Object.freeze({ at, ...saying })])
+export function writeJournal(
+  { disk }: JournalWriter,
+  line: Omit<JournalLine, 'at'>,
+  { clock: at }: Context,
+): void {
+  disk.said = Object.freeze([...disk.said.slice(1 - MAX), Object.freeze({ at, ...line })])
 }

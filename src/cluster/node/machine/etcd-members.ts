@@ -5,11 +5,11 @@ import { processId } from '../../../kernel/process.ts'
 import type { RaftDisk } from '../../etcd/raft/index.ts'
 import type { EtcdMember } from './machine-calls.ts'
 
-const MOST_MEMBERS = 9
+const MAX_MEMBERS = 9
 
 export function etcdMembers(context: Context): readonly EtcdMember[] {
   const here = new Set<string>(context.neighbours().map(({ id }) => id))
-  const found = Array.from({ length: MOST_MEMBERS }, (_, i) => `etcd-${i + 1}`).flatMap((id) => {
+  const found = Array.from({ length: MAX_MEMBERS }, (_, i) => `etcd-${i + 1}`).flatMap((id) => {
     const disk = context.diskOf(processId(id)) as RaftDisk | undefined
     return disk === undefined ? [] : [{ id, disk }]
   })

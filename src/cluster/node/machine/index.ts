@@ -1,7 +1,7 @@
 // The code of `lazy-machine.ts`.
 import { withProblem } from '../../images/component-problem.ts'
 import { askComponent } from '../kubelet/containers/component-probe.ts'
-import { addressToldTo } from '../kubelet/node/kubeconfig.ts'
+import { configuredAddress } from '../kubelet/node/kubeconfig.ts'
 import { answerOfNode } from '../kubelet/node/node-api.ts'
 import * as resizing from '../kubelet/pods/pod-resize.ts'
 import type { MachineParts } from '../lazy-machine.ts'
@@ -18,7 +18,7 @@ export const MACHINE_PARTS: MachineParts = {
   withProblem,
   startComponent,
   askComponent,
-  addressToldTo,
+  configuredAddress,
   answerOfNode,
   resizing,
 }

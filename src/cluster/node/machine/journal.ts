@@ -17,7 +17,7 @@ import { runtimeOf } from './machine-files.ts'
 import { seccompLog } from './seccomp-log.ts'
 import { pidAt } from './units.ts'
 
-const MOST = 1_000
+const MAX = 1_000
 
 /** Oldest first. @param name empty: of all services */
 export function journalOf(units: readonly Unit[], name: string, context: Context): readonly JournalEntry[] {
@@ -29,7 +29,7 @@ export function journalOf(units: readonly Unit[], name: string, context: Context
     .concat(ofKernel)
     .filter(({ at }) => at <= context.now)
     .sort((a, b) => a.at - b.at)
-    .slice(-MOST)
+    .slice(-MAX)
 }
 
 const fromSystemd = (at: Micros, text: string): JournalEntry => ({ at, source: 'systemd', pid: 1, text })
@@ -40,7 +40,7 @@ export const RESTART_MICROS = 10_000_000
 function systemdOn(unit: Unit, now: Micros): readonly JournalEntry[] {
   const { name, description, bornAt, changes, problem, since } = unit
   const title = `${name}.service - ${description}`
-  const told = changes.flatMap(({ at, step, reason }) => {
+  const lines = changes.flatMap(({ at, step, reason }) => {
     if (step === 'up') return [fromSystemd(at, `Started ${title}.`)]
     const texts =
       reason === 'stopped'
@@ -67,7 +67,7 @@ function systemdOn(unit: Unit, now: Micros): readonly JournalEntry[] {
     ])
       failures.push(fromSystemd(place.at, `${name}.service: ${text}`))
   }
-  return [fromSystemd(bornAt, `Started ${title}.`), ...told, ...failures]
+  return [fromSystemd(bornAt, `Started ${title}.`), ...lines, ...failures]
 }
 
 /** A line as the components of Kubernetes write it. */

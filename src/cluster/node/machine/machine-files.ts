@@ -38,7 +38,7 @@ export function filesOfMachine({ files }: SystemdDisk, runtime: ContainerdDisk |
 const LINES_OF_FILE = 200
 
 /** Machines that `/etc/hosts` names. */
-const MOST_NAMED = 15
+const MAX_NAMED = 15
 
 export function noteWritten({ files }: SystemdDisk, changes: FileChanges): void {
   for (const [path, entry] of changes) files.set(path, entry)
@@ -90,7 +90,7 @@ const syslog = (journal: readonly JournalEntry[], hostname: string): string =>
 
 /** The lines of the other machines. An administrator of a large cluster has DNS for them. */
 const otherMachines = (hostname: string, context: Context): string =>
-  [...mastersThere(context), ...nodesThere(context, MOST_NAMED)]
+  [...mastersThere(context), ...nodesThere(context, MAX_NAMED)]
     .filter((name) => name !== hostname)
     .map((name) => `${addressOfMachine(name)}\t${name}\n`)
     .join('')

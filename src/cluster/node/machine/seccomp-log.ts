@@ -16,7 +16,7 @@ import { pidAt } from './units.ts'
 const NUMBERS = { execve: 59, write: 1 }
 type SystemCall = keyof typeof NUMBERS
 
-const MOST_WRITES = 100
+const MAX_WRITES = 100
 
 export function seccompLog(runtime: ContainerdDisk, context: Context): readonly JournalEntry[] {
   return [...runtime.containers.values()].flatMap((container) => {
@@ -25,7 +25,7 @@ export function seccompLog(runtime: ContainerdDisk, context: Context): readonly 
     const file = filesOfNode(runtime).get(config.seccompProfile)
     const profile = file?.kind === 'file' ? file.text : ''
     const writes = isLogged(profile, 'write')
-      ? logEntries({ disk: runtime }, container, context, MOST_WRITES).slice(-MOST_WRITES)
+      ? logEntries({ disk: runtime }, container, context, MAX_WRITES).slice(-MAX_WRITES)
       : []
     return [
       ...(isLogged(profile, 'execve') ? [lineFor(container, 'execve', status.startedAt)] : []),

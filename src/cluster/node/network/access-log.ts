@@ -19,7 +19,7 @@ export interface WrittenMessage extends Message {
 }
 
 /** Containers come and go. */
-const MOST_CONTAINERS = 100
+const MAX_CONTAINERS = 100
 
 export function noteAccess(disk: AccessLogs, container: string, text: string, context: Context): void {
   if (text === '') return
@@ -33,7 +33,7 @@ export function noteAccess(disk: AccessLogs, container: string, text: string, co
   disk.accessLogs ??= new Map()
   const { accessLogs } = disk
   const [oldest] = accessLogs.keys()
-  if (accessLogs.size >= MOST_CONTAINERS && oldest !== undefined && !accessLogs.has(container))
+  if (accessLogs.size >= MAX_CONTAINERS && oldest !== undefined && !accessLogs.has(container))
     accessLogs.delete(oldest)
   accessLogs.set(container, withText(accessLogs.get(container) ?? [], text, context.clock))
 }

@@ -51,8 +51,8 @@ const client: Client<NetworkState> = new Client<NetworkState>({
     { ref: NODES },
     { ref: INGRESSES },
   ],
-  ownInformers: ({ judging, readsSecrets }) => {
-    const policies = judging === 'nothing' ? NO_INFORMERS : POLICY_INFORMERS
+  ownInformers: ({ policyState, readsSecrets }) => {
+    const policies = policyState === 'nothing' ? NO_INFORMERS : POLICY_INFORMERS
     return readsSecrets ? [...policies, SECRET_INFORMER] : policies
   },
   onChange() {},
@@ -67,7 +67,7 @@ export function openDirectory(state: NetworkState, context: Context): void {
   if (!state.client.started) client.start(state, context)
 }
 
-/** To be called once `judging` or `readsSecrets` asks for more kinds. */
+/** To be called once `policyState` or `readsSecrets` asks for more kinds. */
 export function watchMore(state: NetworkState, context: Context): void {
   if (state.client.started) client.extend(state, context)
   else client.start(state, context)

@@ -17,7 +17,7 @@ const DOMAIN = 'cluster.local'
 /** A name with fewer dots is looked for in the search paths first (`ndots:5` in a Pod's `/etc/resolv.conf`). */
 const NDOTS = 5
 /** An alias may lead to another one; a ring of them ends somewhere. */
-const MOST_ALIASES = 8
+const MAX_ALIASES = 8
 
 /** The full names that a resolver tries in turn. `namespace` is the one of the Pod that asks. */
 export function namesToTry(
@@ -61,7 +61,7 @@ function publicRecords(name: string, type: DnsQuestion['type']): readonly DnsRec
 function recordsOf(name: string, type: DnsQuestion['type'], directory: Directory): readonly DnsRecord[] {
   const records: DnsRecord[] = []
   let next = name
-  for (let aliases = 0; aliases < MOST_ALIASES; aliases++) {
+  for (let aliases = 0; aliases < MAX_ALIASES; aliases++) {
     const alias = aliasOf(next, directory)
     if (alias === null)
       return [...records, ...ownRecords(next, type, directory), ...publicRecords(next, type)]

@@ -51,7 +51,7 @@ export interface NetworkState extends Pick<NetworkConfig, 'node' | 'dns'> {
   held: readonly Held[]
   readonly memory: RoutingMemory
   /** The state of NetworkPolicies on this node. Judging begins with the first connection that a Pod tries. */
-  judging: 'nothing' | 'soon' | 'all'
+  policyState: 'nothing' | 'soon' | 'all'
   /** The number of lookups of names with several addresses. Each lookup begins with the next address. */
   turn: number
   /** True once a client has checked the certificate of an ingress controller on this node. */

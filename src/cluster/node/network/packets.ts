@@ -67,7 +67,7 @@ export const networkState = ({ node, apiserver, dns }: NetworkConfig): NetworkSt
   lookups: {},
   held: [],
   memory: routingMemory(),
-  judging: 'nothing',
+  policyState: 'nothing',
   turn: 0,
   readsSecrets: false,
 })
@@ -138,8 +138,8 @@ export function carry(state: NetworkState, delivery: Delivery, context: Context,
       return lookup === null ? undefined : named(state, lookup.held, message.answer, context)
     }
     case 'policies-late': {
-      if (state.judging !== 'soon') return
-      state.judging = 'all'
+      if (state.policyState !== 'soon') return
+      state.policyState = 'all'
       const { held } = state
       state.held = []
       for (const one of held) takeUp(state, one, context)
@@ -419,10 +419,10 @@ function sendOn(
     const summary = `${target.service}: ${request.host}:${request.port} → ${target.address}:${target.port} (${target.pod})`
     context.cause = context.trace({ type: 'packet', step: 'routed', summary, packet: target })
   }
-  const visit = message.visit === 0 ? seq : message.visit
+  const firstSeq = message.visit === 0 ? seq : message.visit
   const onwards: TrafficRequest = isForMachine
-    ? { ...message, id, visit, request: { ...message.request, host: target.address } }
-    : { ...message, id, visit, target }
+    ? { ...message, id, visit: firstSeq, request: { ...message.request, host: target.address } }
+    : { ...message, id, visit: firstSeq, target }
   context.send(networkOf(target.node), onwards)
 }
 

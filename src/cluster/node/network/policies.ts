@@ -24,16 +24,16 @@ export function knowsPolicies(
 ): boolean {
   // Requests from outside the cluster, and the steady ones of visitors, do not make a node watch.
   const isOutside = asker.pod === '' && !state.dns
-  if (state.judging === 'nothing' && (stream !== 0 || isOutside)) return true
-  if (state.judging === 'nothing') {
-    state.judging = 'soon'
+  if (state.policyState === 'nothing' && (stream !== 0 || isOutside)) return true
+  if (state.policyState === 'nothing') {
+    state.policyState = 'soon'
     watchMore(state, context)
     const late: PoliciesLateMessage = { type: 'policies-late' }
     context.timer(PATIENCE, late)
   }
-  if (state.judging === 'all') return true
+  if (state.policyState === 'all') return true
   const isKnown = knowsNames(state, held, context)
-  if (isKnown) state.judging = 'all'
+  if (isKnown) state.policyState = 'all'
   return isKnown
 }
 

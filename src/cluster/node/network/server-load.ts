@@ -20,7 +20,7 @@ export interface ServerLoads {
 
 /** Usage is an average over this time, as metrics-server measures it. */
 const WINDOW = seconds(15)
-const MOST_CONTAINERS = 100
+const MAX_CONTAINERS = 100
 /** The server refuses a request that would have to wait longer. */
 const LONGEST_WAIT = seconds(30)
 
@@ -47,7 +47,7 @@ export function work(
   loads.delete(container)
   loads.set(container, { busyUntil, spent: spread(recent, begin, busyUntil, cores) })
   const [oldest] = loads.keys()
-  if (loads.size > MOST_CONTAINERS && oldest !== undefined) loads.delete(oldest)
+  if (loads.size > MAX_CONTAINERS && oldest !== undefined) loads.delete(oldest)
   return micros(busyUntil)
 }
 

@@ -108,7 +108,7 @@ export const kubeProxy: ProcessDefinition<KubeProxyState, KubeProxyConfig, Messa
 /**
  * True if this node accepts visitors for a Service: its rules are up to date, and lead to a Pod if there is one anywhere.
  */
-export function takesVisitors({ lastSyncAt, disk }: KubeProxyState, service: string): boolean {
+export function acceptsRequests({ lastSyncAt, disk }: KubeProxyState, service: string): boolean {
   const leads = (isOutside: boolean): boolean =>
     (disk.rules.get(service) ?? []).some(
       ({ kind, realServers }) => (kind !== 'ClusterIP') === isOutside && realServers.length > 0,
@@ -121,7 +121,7 @@ function answerCheck(state: KubeProxyState, { from, message }: Delivery, context
   const { stream, number, service } = message as HealthCheck
   const answer: HealthAnswer = {
     ...{ type: 'health-answer', stream, number, machine: state.node },
-    ok: takesVisitors(state, service),
+    ok: acceptsRequests(state, service),
   }
   context.send(from, answer)
 }

@@ -7,11 +7,11 @@ import { SERVER_BLOCKS } from '../../api/add-ons.ts'
 import type { Behaviour } from '../../images/index.ts'
 import {
   asConfigured,
-  asTold,
   fullImageName,
   isAnnotated,
   isUnprivileged,
-  toldFor,
+  overrideFor,
+  withOverride,
   withPortTaken,
   withUnwritableRoot,
 } from '../../images/index.ts'
@@ -84,11 +84,13 @@ export function containerMade(
   }
   const { repoDigest } = state.disk.images[fullImageName(image)] ?? imageRecord(image)
   const made = newContainer(id, call, context.now, repoDigest)
-  const told = isAnnotated(call.sandboxConfig.annotations) ? undefined : toldFor(state.told, call.config)
+  const override = isAnnotated(call.sandboxConfig.annotations)
+    ? undefined
+    : overrideFor(state.imageOverrides, call.config)
   const container =
-    told === undefined
+    override === undefined
       ? made
-      : Object.freeze({ ...made, behaviour: asTold(made.behaviour, told, call.config.memoryLimit) })
+      : Object.freeze({ ...made, behaviour: withOverride(made.behaviour, override, call.config.memoryLimit) })
   makeMounts(state, call.config)
   putContainer(state, container, context)
   tell(context, () => tellContainerCreated(container, call))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
-import type { Lever } from '../../../kernel/machine-room.ts'
+import type { FaultPrimitive } from '../../../kernel/machine-room.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
 import type { Message, ProcessDefinition } from '../../../kernel/process.ts'
 import { hostName, processId } from '../../../kernel/process.ts'
@@ -193,7 +193,12 @@ function abandonedStart() {
   const { containerId } = runtime.must({ method: 'CreateContainer', sandboxId, config: made, sandboxConfig })
   runtime.send({ method: 'StartContainer', containerId })
   runtime.kernel.runUntil(micros(runtime.kernel.now + 10_000))
-  const crash: Lever = { lever: 'crash', process: CALLER, reason: 'test', restartAfterMicros: micros(0) }
+  const crash: FaultPrimitive = {
+    op: 'crash',
+    process: CALLER,
+    reason: 'test',
+    restartAfterMicros: micros(0),
+  }
   runtime.kernel.inject('crash', CALLER, [crash], [], null)
   runtime.kernel.runUntil(micros(runtime.kernel.now + 1_000))
   return { runtime, sandboxId, containerId }

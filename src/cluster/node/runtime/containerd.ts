@@ -137,7 +137,7 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
     if (start.boot) afterPowerCut(disk, start.now)
     return {
       cni: config.cni,
-      told: config.told,
+      imageOverrides: config.imageOverrides,
       booted: start.boot,
       tasks: taskTable(),
       callers: new IdMap(),

@@ -11,7 +11,7 @@ import { networkOf } from '../../network/addresses.ts'
 import { ask, asking, heard, isAnswer, resolve } from '../../network/asking.ts'
 import type { Asker } from '../../network/traffic.ts'
 import type { TurnMessage } from '../../network/visitors.ts'
-import { directVisitors, isForVisitors, takeTurn } from '../../network/visitors.ts'
+import { directRequestStreams, isForRequestStreams, takeTurn } from '../../network/visitors.ts'
 import { hostsFileOf } from './programs/container-system.ts'
 import type { ContainerdState, ProgramRequests } from './runtime-state.ts'
 import type { SandboxRecord } from './store.ts'
@@ -89,8 +89,8 @@ export function handleProgramRequests(
     )
     return true
   }
-  if (!isForVisitors(delivery)) return false
-  directVisitors(programs.streams, delivery, context, ({ request, pod }, stream) => {
+  if (!isForRequestStreams(delivery)) return false
+  directRequestStreams(programs.streams, delivery, context, ({ request, pod }, stream) => {
     const asker = askerOf(state, pod, host)
     if (asker === null) return false
     ask(programs.asking, asker, networkOf(host), request, null, context, stream)

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../../kernel/process.ts'
 import type { TaskTable, Token } from '../../../kernel/task.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
 import type { ClusterProfile } from '../../api/profile.ts'
-import type { ToldImages } from '../../images/index.ts'
+import type { ImageOverrides } from '../../images/index.ts'
 import type { Asking } from '../../network/asking.ts'
 import type { Streams } from '../../network/visitors.ts'
 import type { Caller } from './caller.ts'
@@ -18,7 +18,7 @@ export interface ContainerdConfig {
   /** Images that are on the node from the start. */
   readonly images?: readonly string[]
   /** The behaviour of unknown images, from `images.yaml`. */
-  readonly told?: ToldImages
+  readonly imageOverrides?: ImageOverrides
   /** Default: `DEFAULT_PROFILE`. */
   readonly profile?: ClusterProfile
   /** Files that kubeadm has written here, by their paths. Absent: this is no machine of its control plane. */
@@ -42,7 +42,7 @@ export interface ProgramRequests {
 
 export interface ContainerdState {
   readonly cni: ProcessId
-  readonly told: ToldImages | undefined
+  readonly imageOverrides: ImageOverrides | undefined
   /** True after a power cycle: no container has outlived it. */
   readonly booted: boolean
   readonly tasks: TaskTable

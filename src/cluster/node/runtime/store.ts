@@ -1,7 +1,7 @@
 // Containerd's records of sandboxes, containers and images. All of them are on disk: containers run under their shims and
 // outlive the daemon; a power cut ends them, and leaves the images and the records.
 
-import { remembering } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/remembering.ts'
 import type { Micros } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { ClusterProfile } from '../../api/profile.ts'
@@ -65,7 +65,7 @@ export const emptyDisk = (profile: ClusterProfile): ContainerdDisk => ({
 })
 
 // cache: the records of images, at most 256: they are the same on every node.
-export const imageRecord = remembering(256, (image: string): RuntimeImage => {
+export const imageRecord = memoize(256, (image: string): RuntimeImage => {
   const name = fullImageName(image)
   const sizeBytes = imageBytes(image)
   const repoDigest = `${imageRepository(image)}@${digestOf(`manifest/${name}`)}`

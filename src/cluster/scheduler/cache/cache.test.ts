@@ -105,13 +105,13 @@ test('a lower priority on the node is found', () => {
   expect(snapshot.hasLowerPriorityPods('a', 1)).toBe(false)
 })
 
-test('who has wishes about other Pods is known while it is on a node', () => {
+test('who has affinity terms about other Pods is known while it is on a node', () => {
   const cache = createCache()
   setNode(cache, makeNode('a').node)
   const wishful = pod.affinity({ podAntiAffinity: {} })
   const known = (): readonly string[] =>
     snapshotOf(cache)
-      .podsWithWishes()
+      .podsWithAffinity()
       .map(({ node }) => node)
   assumePod(cache, wishful.info, 'a')
   expect(known()).toEqual(['a'])

@@ -12,7 +12,7 @@ import { emptyNodeInfo, hasLowerPriorityPods, hasNode, withNode, withPod } from 
 import type { ObjectView, PlacedPod, Snapshot } from '../framework/plugin.ts'
 import type { PodInfo } from '../framework/pod-info.ts'
 import { isAssigned, looksTheSame, podInfo } from '../framework/pod-info.ts'
-import { hasWishes } from '../framework/pod-wishes.ts'
+import { hasAffinity } from '../framework/pod-wishes.ts'
 import { heldSpec } from '../framework/resources.ts'
 
 /** A Pod counts on the node that the scheduler chose until its binding fails or the watch confirms it. */
@@ -32,7 +32,7 @@ export interface Cache {
   /** Keyed by uid. For a Pod that the watch has on its node, the cache keeps only the sums. Its spec tells the rest. */
   readonly assumed: CowMap<AssumedPod>
   /** The Pods on nodes that have rules of affinity to other Pods, keyed by uid. */
-  readonly withWishes: CowMap<PlacedPod>
+  readonly withAffinity: CowMap<PlacedPod>
   /** Numbers of nodes that have an image, by its name. */
   readonly images: CowMap<number>
 }
@@ -44,7 +44,7 @@ export function createCache(): Cache {
     positions: cowMap(),
     strangers: cowMap(),
     assumed: cowMap(),
-    withWishes: cowMap(),
+    withAffinity: cowMap(),
     images: cowMap(),
   }
 }
@@ -101,8 +101,8 @@ class CacheSnapshot implements Snapshot {
     })
   }
 
-  podsWithWishes(): readonly PlacedPod[] {
-    return this.cache.withWishes.size === 0 ? NOBODY : this.cache.withWishes.valuesArray()
+  podsWithAffinity(): readonly PlacedPod[] {
+    return this.cache.withAffinity.size === 0 ? NOBODY : this.cache.withAffinity.valuesArray()
   }
 }
 
@@ -219,9 +219,9 @@ const count = (cache: Cache, pod: Pod, sign: 1 | -1): void =>
 
 function change(cache: Cache, node: string, info: PodInfo, sign: 1 | -1): void {
   const { pod } = info
-  if (hasWishes(pod)) {
-    if (sign === 1) cache.withWishes.set(pod.metadata.uid, Object.freeze({ pod, node }))
-    else cache.withWishes.delete(pod.metadata.uid)
+  if (hasAffinity(pod)) {
+    if (sign === 1) cache.withAffinity.set(pod.metadata.uid, Object.freeze({ pod, node }))
+    else cache.withAffinity.delete(pod.metadata.uid)
   }
   const position = cache.positions.get(node)
   if (position === undefined) {

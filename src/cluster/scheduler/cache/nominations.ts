@@ -27,7 +27,7 @@ export function withNominated(snapshot: Snapshot, nominations: CowMap<NominatedP
     imageNodes: (image) => snapshot.imageNodes(image),
     hasLowerPriorityPods: (node, priority) => snapshot.hasLowerPriorityPods(node, priority),
     allPods: () => snapshot.allPods(),
-    podsWithWishes: () => snapshot.podsWithWishes(),
+    podsWithAffinity: () => snapshot.podsWithAffinity(),
     objects: snapshot.objects,
   }
 }

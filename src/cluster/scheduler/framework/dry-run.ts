@@ -27,7 +27,7 @@ export function dryRuns(
 }
 
 const dryRun = (pod: PodInfo, node: SchedulableNode, prepared: readonly Prepared[]): DryRun => ({
-  judge() {
+  check() {
     for (const { plugin, state } of prepared) {
       const status = plugin.filter(pod, node, state)
       if (status !== null) return status

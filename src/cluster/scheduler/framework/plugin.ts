@@ -17,7 +17,7 @@ export interface Snapshot {
   /** All Pods that are on nodes, or about to be: to go through them is for rare cases. */
   allPods(): readonly PlacedPod[]
   /** The Pods on nodes that want to be beside other Pods or away from them. */
-  podsWithWishes(): readonly PlacedPod[]
+  podsWithAffinity(): readonly PlacedPod[]
   readonly objects: ObjectView
 }
 
@@ -61,7 +61,7 @@ export interface PostFilterInput {
 
 export interface DryRun {
   /** The verdict of the Filters. */
-  judge(): Status | null
+  check(): Status | null
   /** The same with a Pod more or less on the node. */
   with(other: Pod, sign: 1 | -1): DryRun
 }

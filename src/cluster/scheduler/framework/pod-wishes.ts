@@ -8,7 +8,7 @@ import { selectorFromObject, selectorMatches } from '../../api/selectors/label-s
 type PodAffinity = NonNullable<Affinity['podAffinity']>
 type PodAffinityTerm = NonNullable<PodAffinity['requiredDuringSchedulingIgnoredDuringExecution']>[number]
 
-export interface Wish {
+export interface AffinityTerm {
   /** A label of nodes: those with the same value are one place. */
   readonly topologyKey: string
   readonly selector: Selector
@@ -18,28 +18,28 @@ export interface Wish {
   readonly weight: number
 }
 
-interface Wishes {
+interface AffinityTerms {
   /** Wishes that have to be fulfilled, and others that would be nice. */
-  readonly must: readonly Wish[]
-  readonly should: readonly Wish[]
+  readonly must: readonly AffinityTerm[]
+  readonly should: readonly AffinityTerm[]
 }
 
-export interface PodWishes {
-  readonly beside: Wishes
-  readonly apart: Wishes
+export interface PodAffinityTerms {
+  readonly beside: AffinityTerms
+  readonly apart: AffinityTerms
 }
 
-const NO_WISHES: Wishes = Object.freeze({ must: Object.freeze([]), should: Object.freeze([]) })
-const NONE: PodWishes = Object.freeze({ beside: NO_WISHES, apart: NO_WISHES })
+const NO_TERMS: AffinityTerms = Object.freeze({ must: Object.freeze([]), should: Object.freeze([]) })
+const NONE: PodAffinityTerms = Object.freeze({ beside: NO_TERMS, apart: NO_TERMS })
 
-export const hasWishes = ({ spec: { affinity } }: Pod): boolean =>
+export const hasAffinity = ({ spec: { affinity } }: Pod): boolean =>
   affinity !== undefined && (affinity.podAffinity !== undefined || affinity.podAntiAffinity !== undefined)
 
 // cache: what the affinity of a Pod, which is immutable, was compiled to.
-const compiled = new WeakMap<Pod, PodWishes>()
+const compiled = new WeakMap<Pod, PodAffinityTerms>()
 
-export function wishesOf(pod: Pod): PodWishes {
-  if (!hasWishes(pod)) return NONE
+export function affinityTermsOf(pod: Pod): PodAffinityTerms {
+  if (!hasAffinity(pod)) return NONE
   const known = compiled.get(pod)
   if (known !== undefined) return known
   const { podAffinity, podAntiAffinity } = pod.spec.affinity ?? {}
@@ -48,9 +48,9 @@ export function wishesOf(pod: Pod): PodWishes {
   return fresh
 }
 
-function compile(affinity: PodAffinity | undefined, pod: Pod): Wishes {
-  if (affinity === undefined) return NO_WISHES
-  const wish = (term: PodAffinityTerm, weight: number): Wish => {
+function compile(affinity: PodAffinity | undefined, pod: Pod): AffinityTerms {
+  if (affinity === undefined) return NO_TERMS
+  const affinityTerm = (term: PodAffinityTerm, weight: number): AffinityTerm => {
     const { topologyKey, labelSelector, namespaces = [], namespaceSelector } = term
     const isAtHome = namespaces.length === 0 && namespaceSelector === undefined
     return {
@@ -62,16 +62,18 @@ function compile(affinity: PodAffinity | undefined, pod: Pod): Wishes {
     }
   }
   return {
-    must: (affinity.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) => wish(term, 1)),
+    must: (affinity.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) =>
+      affinityTerm(term, 1),
+    ),
     should: (affinity.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
-      ({ weight, podAffinityTerm }) => wish(podAffinityTerm, weight),
+      ({ weight, podAffinityTerm }) => affinityTerm(podAffinityTerm, weight),
     ),
   }
 }
 
 /** True where the wish is about this Pod. */
 export const isAbout = (
-  { namespaces, namespaceSelector, selector }: Wish,
+  { namespaces, namespaceSelector, selector }: AffinityTerm,
   { metadata: { namespace, labels } }: Pod,
 ): boolean =>
   (namespaces.includes(namespace) ||

@@ -69,12 +69,12 @@ function victimsOn(
   { dryRun }: PostFilterInput,
 ): readonly Pod[] | Status {
   let left = pods.reduce((rest, pod) => rest.with(pod, -1), dryRun(node))
-  const refusal = left.judge()
+  const refusal = left.check()
   if (refusal !== null) return refusal
   const victims: Pod[] = []
   for (const pod of [...pods].sort(byImportance)) {
     const spared = left.with(pod, 1)
-    if (spared.judge() === null) left = spared
+    if (spared.check() === null) left = spared
     else victims.push(pod)
   }
   return victims

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Affinity } from '../../api/objects.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import type { Snapshot } from '../framework/plugin.ts'
-import { hasWishes } from '../framework/pod-wishes.ts'
+import { hasAffinity } from '../framework/pod-wishes.ts'
 import { makeNode, makePod, makeSnapshot, PodBuilder } from '../testing/builders.ts'
 import { interPodAffinity } from './inter-pod-affinity.ts'
 
@@ -44,7 +44,7 @@ function snapshotWith(placed: Placed): Snapshot {
   return {
     ...makeSnapshot(nodes),
     allPods: () => all,
-    podsWithWishes: () => all.filter(({ pod }) => hasWishes(pod)),
+    podsWithAffinity: () => all.filter(({ pod }) => hasAffinity(pod)),
   }
 }
 
@@ -144,7 +144,7 @@ test.each<[string, PodBuilder, Placed, number[]]>([
   expect(interPodAffinity.normalizeScores?.(raw)).toEqual(expected)
 })
 
-test('a Pod that nobody has a wish about is passed over', () => {
+test('a Pod that nobody has an affinity term about is passed over', () => {
   const snapshot = snapshotWith([['a', podOf('db', { podAntiAffinity: must(others('db', HOSTNAME)) })]])
   expect(interPodAffinity.preFilter?.(web.info, snapshot).status?.code).toBe('Skip')
   expect(interPodAffinity.preScore?.(web.info, snapshot, nodes).status?.code).toBe('Skip')

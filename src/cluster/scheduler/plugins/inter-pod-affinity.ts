@@ -5,8 +5,8 @@ import type { Node, Pod } from '../../api/objects.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import type { PlacedPod, Plugin, Snapshot } from '../framework/plugin.ts'
 import { MAX_NODE_SCORE } from '../framework/plugin.ts'
-import type { Wish } from '../framework/pod-wishes.ts'
-import { isAbout, wishesOf } from '../framework/pod-wishes.ts'
+import type { AffinityTerm } from '../framework/pod-wishes.ts'
+import { affinityTermsOf, isAbout } from '../framework/pod-wishes.ts'
 import type { Status } from '../framework/status.ts'
 import { SKIP, unresolvable, unschedulable } from '../framework/status.ts'
 import type { Tally } from './shared/tally.ts'
@@ -33,7 +33,7 @@ interface Places {
 const placesOf = ({ metadata: { labels = {} } }: Node): readonly Place[] =>
   Object.entries(labels).map(([key, value]) => `${key}=${value}`)
 
-function placeOf(node: Node | undefined, { topologyKey }: Wish): Place | undefined {
+function placeOf(node: Node | undefined, { topologyKey }: AffinityTerm): Place | undefined {
   const labels = node?.metadata.labels
   return labels !== undefined && Object.hasOwn(labels, topologyKey)
     ? `${topologyKey}=${labels[topologyKey]}`
@@ -44,19 +44,19 @@ const nodesByName = ({ nodes }: Snapshot): ReadonlyMap<string, Node> =>
   new Map(nodes.map(({ name, node }) => [name, node]))
 
 /** The Pods on nodes that want to be beside this Pod or away from it. Mostly there are none, and every Pod comes by here. */
-function concerned(pod: Pod, snapshot: Snapshot): readonly PlacedPod[] {
-  const others = snapshot.podsWithWishes()
+function findAffectedPods(pod: Pod, snapshot: Snapshot): readonly PlacedPod[] {
+  const others = snapshot.podsWithAffinity()
   if (others.length === 0) return others
   return others.filter(({ pod: other }) => {
-    const { beside, apart } = wishesOf(other)
-    return [beside.must, beside.should, apart.must, apart.should].some((wishes) =>
-      wishes.some((wish) => isAbout(wish, pod)),
+    const { beside, apart } = affinityTermsOf(other)
+    return [beside.must, beside.should, apart.must, apart.should].some((terms) =>
+      terms.some((term) => isAbout(term, pod)),
     )
   })
 }
 
-const isAboutAll = (wishes: readonly Wish[], pod: Pod): boolean =>
-  wishes.length > 0 && wishes.every((wish) => isAbout(wish, pod))
+const isAboutAll = (terms: readonly AffinityTerm[], pod: Pod): boolean =>
+  terms.length > 0 && terms.every((term) => isAbout(term, pod))
 
 /** Notes the places that matter to a Pod because another is on this node. */
 function meaningOf(
@@ -65,27 +65,27 @@ function meaningOf(
   node: Node | undefined,
   note: (places: keyof Places, place: Place) => void,
 ): void {
-  const { beside, apart } = wishesOf(pod)
-  const noteAll = (places: keyof Places, wishes: readonly Wish[]): void => {
-    for (const wish of wishes) {
-      const place = placeOf(node, wish)
+  const { beside, apart } = affinityTermsOf(pod)
+  const noteAll = (places: keyof Places, terms: readonly AffinityTerm[]): void => {
+    for (const term of terms) {
+      const place = placeOf(node, term)
       if (place !== undefined) note(places, place)
     }
   }
   noteAll(
     'refused',
-    wishesOf(other).apart.must.filter((wish) => isAbout(wish, pod)),
+    affinityTermsOf(other).apart.must.filter((term) => isAbout(term, pod)),
   )
   if (isAboutAll(beside.must, other)) noteAll('wanted', beside.must)
   noteAll(
     'avoided',
-    apart.must.filter((wish) => isAbout(wish, other)),
+    apart.must.filter((term) => isAbout(term, other)),
   )
 }
 
 function findPlaces(pod: Pod, snapshot: Snapshot): Places | null {
-  const { beside, apart } = wishesOf(pod)
-  const others = concerned(pod, snapshot)
+  const { beside, apart } = affinityTermsOf(pod)
+  const others = findAffectedPods(pod, snapshot)
   const asks = beside.must.length > 0 || apart.must.length > 0
   if (!asks && others.length === 0) return null
   const nodes = nodesByName(snapshot)
@@ -102,15 +102,15 @@ function findPlaces(pod: Pod, snapshot: Snapshot): Places | null {
   }
 }
 
-function judge(pod: Pod, node: Node, { wanted, avoided, refused }: Places): Status | null {
-  const { beside, apart } = wishesOf(pod)
+function check(pod: Pod, node: Node, { wanted, avoided, refused }: Places): Status | null {
+  const { beside, apart } = affinityTermsOf(pod)
   const has = (tally: Tally, place: Place | undefined): boolean =>
     place !== undefined && countAt(tally, place) > 0
-  const places = beside.must.map((wish) => placeOf(node, wish))
+  const places = beside.must.map((term) => placeOf(node, term))
   // The first of a group whose members want to be together may go anywhere.
   const isFirst = wanted.total === 0 && isAboutAll(beside.must, pod)
   if (!places.every((place) => place !== undefined && (isFirst || has(wanted, place)))) return NOT_BESIDE
-  if (apart.must.some((wish) => has(avoided, placeOf(node, wish)))) return NOT_APART
+  if (apart.must.some((term) => has(avoided, placeOf(node, term)))) return NOT_APART
   return refused.total > 0 && placesOf(node).some((place) => has(refused, place)) ? REFUSED : null
 }
 
@@ -118,22 +118,22 @@ type Points = ReadonlyMap<Place, number>
 
 /** Points for and against each place, by its own preferences and by those of Pods on nodes. Null: there are none. */
 function countPoints(pod: Pod, snapshot: Snapshot): Points | null {
-  const { beside, apart } = wishesOf(pod)
+  const { beside, apart } = affinityTermsOf(pod)
   const asks = beside.should.length > 0 || apart.should.length > 0
-  const others = asks ? snapshot.allPods() : concerned(pod, snapshot)
+  const others = asks ? snapshot.allPods() : findAffectedPods(pod, snapshot)
   if (others.length === 0) return null
   const points = new Map<Place, number>()
   const nodes = nodesByName(snapshot)
-  const count = (wishes: readonly Wish[], about: Pod, node: string, sign: 1 | -1): void => {
-    for (const wish of wishes) {
-      const place = isAbout(wish, about) ? placeOf(nodes.get(node), wish) : undefined
-      if (place !== undefined) points.set(place, (points.get(place) ?? 0) + sign * wish.weight)
+  const count = (terms: readonly AffinityTerm[], about: Pod, node: string, sign: 1 | -1): void => {
+    for (const term of terms) {
+      const place = isAbout(term, about) ? placeOf(nodes.get(node), term) : undefined
+      if (place !== undefined) points.set(place, (points.get(place) ?? 0) + sign * term.weight)
     }
   }
   for (const { pod: other, node } of others) {
     count(beside.should, other, node, 1)
     count(apart.should, other, node, -1)
-    const theirs = wishesOf(other)
+    const theirs = affinityTermsOf(other)
     count(theirs.beside.must, pod, node, 1)
     count(theirs.beside.should, pod, node, 1)
     count(theirs.apart.should, pod, node, -1)
@@ -143,12 +143,12 @@ function countPoints(pod: Pod, snapshot: Snapshot): Points | null {
 
 /** True where two Pods cannot be in one place, because one of them does not want to. */
 const areApart = (one: Pod, other: Pod): boolean =>
-  wishesOf(one).apart.must.some((wish) => isAbout(wish, other)) ||
-  wishesOf(other).apart.must.some((wish) => isAbout(wish, one))
+  affinityTermsOf(one).apart.must.some((term) => isAbout(term, other)) ||
+  affinityTermsOf(other).apart.must.some((term) => isAbout(term, one))
 
 /** True where a Pod that waits may fit now: company came, or a Pod that was in its way went. */
 function mayHelp(waiting: Pod, event: ClusterEvent): boolean {
-  const isCompany = (other: Pod): boolean => isAboutAll(wishesOf(waiting).beside.must, other)
+  const isCompany = (other: Pod): boolean => isAboutAll(affinityTermsOf(waiting).beside.must, other)
   switch (event.resource) {
     case 'pod':
       return !deepEqual(event.pod.metadata.labels, event.previous.metadata.labels)
@@ -180,7 +180,7 @@ export const interPodAffinity: Plugin<Places, Points> = {
     })
     return places
   },
-  filter: ({ pod }, { node }, places) => judge(pod, node, places),
+  filter: ({ pod }, { node }, places) => check(pod, node, places),
   preScore({ pod }, snapshot) {
     const state = countPoints(pod, snapshot)
     return state === null ? SKIPPED : { state }

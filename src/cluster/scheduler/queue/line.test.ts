@@ -30,16 +30,16 @@ test('the first is always the one with the least key', () => {
     fc.property(fc.array(step, { maxLength: 400, size: 'max' }), (steps) => {
       const line = emptyLine()
       const expected = new Set<string>()
-      for (const { do: act, key } of steps) {
+      for (const { do: action, key } of steps) {
         const name = String(key).padStart(3, '0')
         const first = firstIn(line)
-        if (act === 'come' && !expected.has(name)) {
+        if (action === 'come' && !expected.has(name)) {
           expected.add(name)
           lineUp(line, queued(name))
-        } else if (act === 'take the first' && first !== null) {
+        } else if (action === 'take the first' && first !== null) {
           expected.delete(first.orderKey)
           leaveLine(line, first)
-        } else if (act === 'leave') {
+        } else if (action === 'leave') {
           expected.delete(name)
           leaveLine(line, queued(name))
         }

@@ -9,7 +9,7 @@ export interface Line {
 }
 
 /** The queue closes its gaps when there are more than these, and more than there are Pods. */
-const EMPTY_AT_MOST = 64
+const MAX_EMPTY = 64
 
 export const emptyLine = (): Line => ({ pods: [], first: 0 })
 
@@ -31,7 +31,7 @@ export function leaveLine(line: Line, { orderKey }: QueuedPod): void {
   }
   pods[first] = null
   line.first++
-  if (line.first < EMPTY_AT_MOST || line.first * 2 < pods.length) return
+  if (line.first < MAX_EMPTY || line.first * 2 < pods.length) return
   pods.splice(0, line.first)
   line.first = 0
 }

@@ -125,7 +125,7 @@ export function makeSnapshot(
     imageNodes: (image) => imageNodes[image] ?? 0,
     hasLowerPriorityPods: () => false,
     allPods: () => [],
-    podsWithWishes: () => [],
+    podsWithAffinity: () => [],
     objects: NO_OBJECTS,
   }
 }

@@ -19,7 +19,7 @@ export const forMore = (label: LocalizedText, target: string, others: readonly s
 export const ADD_NODE: LocalizedText = { en: 'Add a machine', 'zh-CN': '添加一台机器' }
 export const ADD_OLD_NODE: LocalizedText = { en: 'Add a machine of 2021', 'zh-CN': '添加一台 2021 年的机器' }
 
-export function visitWords(service: string): LocalizedText {
+export function requestWords(service: string): LocalizedText {
   const name = service.slice(service.indexOf('/') + 1)
   return { en: `Let visitors in: requests to ${name}`, 'zh-CN': `放访客进来：向 ${name} 发送请求` }
 }

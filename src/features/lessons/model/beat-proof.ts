@@ -1,15 +1,15 @@
 // The proof of a beat: what its script names, or else the scheduler's choice if the beat shows one.
-import type { Leg, Proof } from '../../../session/protocol/lesson-view.ts'
+import type { Hop, Proof } from '../../../session/protocol/lesson-view.ts'
 
 /** @param resolve fills in names that only the running cluster knows */
 export function proofOf(
   given: Proof | undefined,
-  legs: readonly Leg[],
+  hops: readonly Hop[],
   resolve: (text: string) => string,
 ): Proof {
   if (given === undefined)
     return {
-      kind: legs.some(({ decision, milestone }) => decision !== null && milestone !== null)
+      kind: hops.some(({ decision, milestone }) => decision !== null && milestone !== null)
         ? 'decision'
         : 'none',
     }

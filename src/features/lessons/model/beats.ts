@@ -1,46 +1,52 @@
 // A lesson's beats, from its scenario: an opening, then one for each milestone, or for several that are shown together.
-import type { BeatText } from '../../../session/protocol/lesson-view.ts'
+import type { LessonStepText } from '../../../session/protocol/lesson-view.ts'
 import { OPENING } from '../../../session/scenarios/opening.ts'
 import type { Chapter, Milestone, Scenario } from '../../../session/scenarios/scenario.ts'
 
-export interface Beat {
+export interface LessonStep {
   /** Null for the opening. */
   readonly chapter: Chapter | null
   readonly milestones: readonly Milestone[]
   /** The view that the beat names, or else the view of the beat before it. */
-  readonly view: BeatText['view']
+  readonly view: LessonStepText['view']
 }
 
-export function beatsOf({ chapters, view = 'map' }: Pick<Scenario, 'chapters' | 'view'>): readonly Beat[] {
-  const beats: { chapter: Chapter | null; milestones: Milestone[]; view: Beat['view'] }[] = [
+export function lessonStepsOf({
+  chapters,
+  view = 'map',
+}: Pick<Scenario, 'chapters' | 'view'>): readonly LessonStep[] {
+  const steps: { chapter: Chapter | null; milestones: Milestone[]; view: LessonStep['view'] }[] = [
     { chapter: null, milestones: [], view },
   ]
   for (const chapter of chapters) {
     for (const milestone of chapter.milestones) {
-      const last = beats.at(-1)
+      const last = steps.at(-1)
       const named = milestone.view ?? last?.view ?? view
       if (milestone.joins && last?.chapter === chapter) {
         last.milestones.push(milestone)
         last.view = named
-      } else beats.push({ chapter, milestones: [milestone], view: named })
+      } else steps.push({ chapter, milestones: [milestone], view: named })
     }
   }
-  return beats
+  return steps
 }
 
 /** The texts of a beat are those of its last milestone. The first beat describes the lesson. */
-export function beatText({ title, about }: Pick<Scenario, 'title' | 'about'>, beat: Beat): BeatText {
-  const last = beat.milestones.at(-1)
+export function lessonStepText(
+  { title, about }: Pick<Scenario, 'title' | 'about'>,
+  step: LessonStep,
+): LessonStepText {
+  const last = step.milestones.at(-1)
   const both = (take: (language: 'en' | 'zh-CN') => string) => ({ en: take('en'), 'zh-CN': take('zh-CN') })
   return {
-    id: beat.milestones[0]?.id ?? OPENING,
-    chapter: beat.chapter?.id ?? null,
-    milestones: beat.milestones.map(({ id }) => id),
+    id: step.milestones[0]?.id ?? OPENING,
+    chapter: step.chapter?.id ?? null,
+    milestones: step.milestones.map(({ id }) => id),
     title: last?.title ?? title,
     words: both((language) => partsOf((last?.text ?? about)[language])[0]),
     more: both((language) => partsOf((last?.text ?? about)[language])[1]),
     known: last?.known ?? false,
-    view: beat.view,
+    view: step.view,
   }
 }
 
@@ -53,9 +59,9 @@ function partsOf(text: string): readonly [words: string, more: string] {
 /** By beat, the things that the reader should look at. Empty: the script names none. */
 export const looksOf = (
   { look }: Pick<Scenario, 'look'>,
-  beats: readonly Beat[],
+  steps: readonly LessonStep[],
 ): readonly (readonly string[])[] =>
-  beats.map(
+  steps.map(
     ({ milestones }, index) =>
       (index === 0 ? look : milestones.findLast((milestone) => milestone.look !== undefined)?.look) ?? [],
   )
@@ -63,17 +69,17 @@ export const looksOf = (
 /** The questions between a beat and the next one. */
 export function questionsAfter(
   { chapters }: Pick<Scenario, 'chapters'>,
-  beats: readonly Beat[],
+  steps: readonly LessonStep[],
   index: number,
 ): readonly Chapter['questions'][number][] {
-  const ids = index === 0 ? [OPENING] : beats[index]?.milestones.map(({ id }) => id)
+  const ids = index === 0 ? [OPENING] : steps[index]?.milestones.map(({ id }) => id)
   return chapters.flatMap(({ questions }) => questions).filter(({ after }) => ids?.includes(after))
 }
 
 /** True if a chapter with operations begins with this beat. The previous chapter is over by then. */
-export const beginsChapter = ({ chapter, milestones }: Beat): boolean =>
+export const beginsChapter = ({ chapter, milestones }: LessonStep): boolean =>
   chapter !== null && chapter.do.length > 0 && chapter.milestones[0] === milestones[0]
 
 /** True if the beat begins with a command or a fault, and not only with a wait. */
-export const acts = (beat: Beat): boolean =>
-  beginsChapter(beat) && beat.chapter?.do.some((one) => !('wait' in one || 'until' in one)) === true
+export const beginsWithAction = (step: LessonStep): boolean =>
+  beginsChapter(step) && step.chapter?.do.some((one) => !('wait' in one || 'until' in one)) === true

@@ -8,7 +8,7 @@ import { Lesson } from './lesson.ts'
 
 await loadScenarios(['pod-creation'])
 
-test('each act replaces what was simulated ahead, and the verdicts on it', () => {
+test('each action replaces what was simulated ahead, and the verdicts on it', () => {
   const scenario = findScenario('pod-creation')
   const session = new Session({
     scenario,

@@ -48,7 +48,7 @@ export class Challenge {
   }
 
   /** Checks the goal. Call it after each event that may have changed the picture. */
-  judge(branch: Branch): void {
+  grade(branch: Branch): void {
     // This verdict is from a future that an act of the user has replaced.
     if ((this.verdicts.get(branch.id)?.at ?? 0) > branch.head) this.verdicts.delete(branch.id)
     const verdict = this.verdictOn(branch)

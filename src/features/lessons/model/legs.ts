@@ -8,11 +8,11 @@ import type { Recording } from '../../../session/history/recording.ts'
 import { endOf } from '../../../session/playback/event-end.ts'
 import type { Facts } from '../../../session/projections/facts.ts'
 import { factsOf, processKind } from '../../../session/projections/facts.ts'
-import { legWords } from '../../../session/projections/leg-words.ts'
+import { hopWords } from '../../../session/projections/leg-words.ts'
 import { causesOf } from '../../../session/projections/lookup.ts'
 import type { Pattern } from '../../../session/projections/milestones.ts'
 import { matches } from '../../../session/projections/milestones.ts'
-import type { Leg } from '../../../session/protocol/lesson-view.ts'
+import type { Hop } from '../../../session/protocol/lesson-view.ts'
 import { weightOf } from './leg-weights.ts'
 
 /** Virtual time after `from`, up to and including `until`, in microseconds. */
@@ -22,9 +22,9 @@ export interface Span {
 }
 
 /** Events that are shown together. Their time on the screen is decided later. */
-export interface Step {
+export interface EventGroup {
   readonly events: readonly TraceEvent[]
-  readonly label: Leg['label']
+  readonly label: Hop['label']
   /** Start of the step, in microseconds of virtual time. */
   readonly from: number
   readonly until: number
@@ -45,36 +45,44 @@ const WORK: ReadonlySet<string> = new Set([
 ])
 
 /** @param targets the `seq`s of the milestones' events */
-export function stepsTo(recording: Recording, span: Span, targets: readonly number[]): readonly Step[] {
+export function groupsTo(
+  recording: Recording,
+  span: Span,
+  targets: readonly number[],
+): readonly EventGroup[] {
   const picked = pathTo(recording, span, targets)
   const begun = Math.min(...[...picked.values()].map(({ at }) => at))
   for (const event of eventsIn(recording, span))
     if (endOf(event) >= begun && endOf(event) <= span.until && belongs(event, picked))
       picked.set(event.seq, event)
-  const steps = together(recording, [...picked.values()].filter(isShown))
-  const telling = steps.filter(({ weight }) => weight > 0)
-  return telling.length > 0 ? telling : steps
+  const groups = together(recording, [...picked.values()].filter(isShown))
+  const important = groups.filter(({ weight }) => weight > 0)
+  return important.length > 0 ? important : groups
 }
 
 /**
  * Finds the steps that a scenario names by patterns. Each pattern prefers events after the previous step. A pattern that occurs
  * several times stands for several rounds, and each round but the last takes one event.
  */
-export function stepsBy(recording: Recording, span: Span, patterns: readonly Pattern[]): readonly Step[] {
+export function groupsBy(
+  recording: Recording,
+  span: Span,
+  patterns: readonly Pattern[],
+): readonly EventGroup[] {
   const events = [...eventsIn(recording, span)].map(
     (event) => [event, factsOf(event, recording.requestOf)] as const,
   )
-  const steps: Step[] = []
+  const groups: EventGroup[] = []
   const names = patterns.map((pattern) => JSON.stringify(pattern))
   for (const [index, pattern] of patterns.entries()) {
     const comesAgain = names.includes(names[index] ?? '', index + 1)
     const all = events.filter(([, facts]) => matches(pattern, facts))
-    const since = steps.at(-1)?.from ?? span.from
+    const since = groups.at(-1)?.from ?? span.from
     const later = all.filter(([{ at }]) => at >= since)
     const found = later.length > 0 ? later : all
-    if (found.length > 0) steps.push(stepOf(comesAgain ? found.slice(0, 1) : found))
+    if (found.length > 0) groups.push(groupOf(comesAgain ? found.slice(0, 1) : found))
   }
-  return steps
+  return groups
 }
 
 function pathTo(recording: Recording, span: Span, targets: readonly number[]): Map<number, TraceEvent> {
@@ -128,7 +136,7 @@ const isShown = (event: TraceEvent): boolean =>
  * Groups neighbours of one kind into steps. An event joins a group if it starts before the group's last message has arrived.
  * Steps are sorted by arrival.
  */
-function together(recording: Recording, events: readonly TraceEvent[]): readonly Step[] {
+function together(recording: Recording, events: readonly TraceEvent[]): readonly EventGroup[] {
   const groups: { key: string; until: number; found: (readonly [TraceEvent, Facts])[] }[] = []
   for (const event of [...events].sort((a, b) => a.at - b.at || a.seq - b.seq)) {
     const facts = factsOf(event, recording.requestOf)
@@ -142,23 +150,26 @@ function together(recording: Recording, events: readonly TraceEvent[]): readonly
       known.until = Math.max(known.until, endOf(event))
     } else groups.push({ key, until: endOf(event), found: [[event, facts]] })
   }
-  return groups.map(({ found }) => stepOf(found)).sort((a, b) => firstArrival(a) - firstArrival(b))
+  return groups.map(({ found }) => groupOf(found)).sort((a, b) => firstArrival(a) - firstArrival(b))
 }
 
 const isSameWay = (one: TraceEvent, other: TraceEvent): boolean =>
   isMessage(one) && isMessage(other) && one.from === other.from && one.to === other.to
 
-const firstArrival = ({ events }: Step): number => Math.min(...events.map(endOf))
+const firstArrival = ({ events }: EventGroup): number => Math.min(...events.map(endOf))
 
 /** Also groups events of one kind that are far apart, and counts them. */
-export function folded(recording: Recording, steps: readonly Step[]): readonly Step[] {
+export function mergeSimilar(
+  recording: Recording,
+  eventGroups: readonly EventGroup[],
+): readonly EventGroup[] {
   const groups = new Map<string, (readonly [TraceEvent, Facts])[]>()
-  for (const event of steps.flatMap((step) => step.events)) {
+  for (const event of eventGroups.flatMap((group) => group.events)) {
     const facts = factsOf(event, recording.requestOf)
     const key = kindOf(event, facts)
     groups.set(key, [...(groups.get(key) ?? []), [event, facts]])
   }
-  return [...groups.values()].map(stepOf)
+  return [...groups.values()].map(groupOf)
 }
 
 /** A key that is equal for events that look alike to a reader. */
@@ -166,7 +177,7 @@ function kindOf(event: TraceEvent, facts: Facts): string {
   // All watchers get the same event, so they look the same.
   const to = isMessage(event) && event.type !== 'watch' ? processKind(event.to) : ''
   const ends = `${processKind(event.process)} ${to}`
-  return `${event.type} ${ends} ${legWords(event, facts).en.replaceAll(/\d+/g, '')}`
+  return `${event.type} ${ends} ${hopWords(event, facts).en.replaceAll(/\d+/g, '')}`
 }
 
 /** True for things that are created or deleted. Only these are counted. */
@@ -177,14 +188,14 @@ const isCounted = ({ type, method, event }: Facts): boolean =>
       ? event === 'ADDED'
       : type === 'schedule'
 
-function stepOf(found: readonly (readonly [TraceEvent, Facts])[]): Step {
+function groupOf(found: readonly (readonly [TraceEvent, Facts])[]): EventGroup {
   const events = found.map(([event]) => event)
   const [first] = found
   assert(first !== undefined, 'a step shows at least one event')
   const [event, facts] = first
   return {
     events,
-    label: legWords(event, facts),
+    label: hopWords(event, facts),
     from: Math.min(...events.map(({ at }) => at)),
     until: Math.max(...events.map(endOf)),
     count: isCounted(facts) ? events.length : 1,

@@ -3,35 +3,35 @@
 
 import { CommandError } from '../../../session/commands/command-error.ts'
 import { endOf } from '../../../session/playback/event-end.ts'
-import type { Act, LessonPlace, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
+import type { LessonAction, LessonPlace, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
 import { resolveNames } from '../../../session/scenarios/expectations.ts'
 import { OPENING } from '../../../session/scenarios/opening.ts'
 import type { Chapter, Scenario } from '../../../session/scenarios/scenario.ts'
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import { proofOf } from './beat-proof.ts'
-import type { Beat } from './beats.ts'
-import { acts, beatsOf, beginsChapter, looksOf, questionsAfter } from './beats.ts'
+import type { LessonStep } from './beats.ts'
+import { beginsChapter, beginsWithAction, lessonStepsOf, looksOf, questionsAfter } from './beats.ts'
 import { Challenge } from './challenge.ts'
 import type { Span } from './legs.ts'
-import { stepsBy, stepsTo } from './legs.ts'
+import { groupsBy, groupsTo } from './legs.ts'
 import type { Score } from './motion.ts'
 import { momentAt, scoreOf } from './motion.ts'
-import { nextAct } from './next-act.ts'
+import { nextAction } from './next-act.ts'
 import { roomNeeded } from './seats.ts'
 
 /** A milestone that isn't reached within this time is never reached. */
-const MOST_AHEAD_MICROS = 900_000_000
+const MAX_AHEAD_MICROS = 900_000_000
 
 /** While the reader reads, the cluster gets at most this long to come to rest and to show the effect on its visitors. */
 const SETTLE_MICROS = 13_000_000
 
 type Phase = LessonView['phase']
 
-const STILL: Score = { motion: { millis: 0, legs: [] }, points: [] }
+const STILL: Score = { motion: { millis: 0, hops: [] }, points: [] }
 
 export class Lesson {
-  readonly beats: readonly Beat[]
+  readonly steps: readonly LessonStep[]
   private readonly looks: LessonView['looks']
   private readonly session: Session
   /** The branch on which the script runs. */
@@ -55,11 +55,11 @@ export class Lesson {
 
   constructor(session: Session) {
     this.session = session
-    this.beats = beatsOf(session.scenario)
-    this.looks = looksOf(session.scenario, this.beats)
+    this.steps = lessonStepsOf(session.scenario)
+    this.looks = looksOf(session.scenario, this.steps)
     this.home = session.branch.id
     this.end = session.cursor
-    session.kept = this.beats.length > 1 ? this.home : null
+    session.kept = this.steps.length > 1 ? this.home : null
   }
 
   get moving(): boolean {
@@ -103,7 +103,7 @@ export class Lesson {
     if (this.phase === 'answer') this.phase = 'question'
     else if (this.phase === 'question' || this.phase === 'end') this.phase = 'words'
     else this.standAt(Math.max(0, this.index - 1))
-    for (const { id } of questionsAfter(this.session.scenario, this.beats, this.index))
+    for (const { id } of questionsAfter(this.session.scenario, this.steps, this.index))
       this.answers.delete(id)
     this.shown = null
   }
@@ -121,24 +121,24 @@ export class Lesson {
   }
 
   /** Goes to a beat and shows its words, without motion. */
-  goTo(beat: number): void {
-    if (!Number.isInteger(beat) || beat < 1 || beat > this.beats.length)
-      throw new CommandError('NoSuchBeat', `there are beats 1 to ${this.beats.length}`)
+  goTo(step: number): void {
+    if (!Number.isInteger(step) || step < 1 || step > this.steps.length)
+      throw new CommandError('NoSuchStep', `there are steps 1 to ${this.steps.length}`)
     if (this.away) this.comeBack()
-    this.standAt(beat - 1)
+    this.standAt(step - 1)
   }
 
   /** Starts at the beat that ends with this step, for a reader who reached it without the lesson. Returns false if there is none. */
-  enter(step: string): boolean {
-    const index = this.beats.findIndex(({ milestones }) => (milestones.at(-1)?.id ?? OPENING) === step)
+  enter(milestone: string): boolean {
+    const index = this.steps.findIndex(({ milestones }) => (milestones.at(-1)?.id ?? OPENING) === milestone)
     if (index < 0) return false
     this.standAt(index)
     return true
   }
 
   /** Follows the cursor to the beat that shows this milestone or chapter. Returns false if there is none. */
-  follow(step: string): boolean {
-    const index = this.beatWith(step)
+  follow(milestone: string): boolean {
+    const index = this.stepWith(milestone)
     if (index < 0 || this.session.branch.id !== this.home) return false
     this.left = false
     this.settle(index, this.session.cursor)
@@ -146,15 +146,15 @@ export class Lesson {
   }
 
   /** The index of the beat that shows a milestone, or begins a chapter; -1: there is none. */
-  private beatWith(step: string): number {
-    return this.beats.findIndex(
-      ({ chapter, milestones }) => chapter?.id === step || milestones.some(({ id }) => id === step),
+  private stepWith(milestone: string): number {
+    return this.steps.findIndex(
+      ({ chapter, milestones }) => chapter?.id === milestone || milestones.some(({ id }) => id === milestone),
     )
   }
 
   /** The reader leaves the script. */
   leave(): void {
-    if (this.beats.length < 2 || this.left) return
+    if (this.steps.length < 2 || this.left) return
     if (this.phase === 'moving') this.finish()
     this.left = true
     this.shown = null
@@ -166,7 +166,7 @@ export class Lesson {
     const text = session.scenario.challenges.find((one) => one.id === id)
     if (text === undefined) throw new CommandError('NoSuchChallenge', `this lesson has no challenge "${id}"`)
     const wasOver = this.phase === 'end' || this.wasOver
-    this.goTo(1 + this.beats.findIndex(({ milestones }) => milestones.some((one) => one.id === text.from)))
+    this.goTo(1 + this.steps.findIndex(({ milestones }) => milestones.some((one) => one.id === text.from)))
     this.wasOver = wasOver
     session.goFree(id)
     this.begin(text)
@@ -177,7 +177,7 @@ export class Lesson {
     const { session } = this
     const challenge = new Challenge(session, text)
     this.challenge = challenge
-    session.watcher = (branch) => challenge.judge(branch)
+    session.watcher = (branch) => challenge.grade(branch)
     // If a command starts the clock, the user can think before it as long as he likes.
     const { within, since } = text
     session.allowed = within === undefined || since !== undefined ? null : durationMicros(within)
@@ -188,7 +188,7 @@ export class Lesson {
   /** Null if the scenario has no lesson. */
   place(): LessonPlace | null {
     const { away, challenge } = this
-    if (this.beats.length < 2) return null
+    if (this.steps.length < 2) return null
     return {
       beat: this.index + 1,
       over: this.phase === 'end' || this.wasOver,
@@ -199,9 +199,9 @@ export class Lesson {
   }
 
   /** Goes to a position from a link. The reader's own commands must be replayed afterwards. */
-  takePlace({ beat, over, away, left, challenge }: LessonPlace): void {
+  takePlace({ beat: step, over, away, left, challenge }: LessonPlace): void {
     const text = this.session.scenario.challenges.find(({ id }) => id === challenge)
-    this.goTo(beat)
+    this.goTo(step)
     if (left !== null) this.session.goFreeAt(left, challenge ?? 'kubectl')
     if (text !== undefined) this.begin(text)
     this.left = away
@@ -221,7 +221,7 @@ export class Lesson {
     this.left = false
     if (this.wasOver) {
       this.wasOver = false
-      this.standAt(this.beats.length - 1)
+      this.standAt(this.steps.length - 1)
       this.phase = 'end'
     } else session.goTo(this.end)
     this.shown = null
@@ -242,9 +242,9 @@ export class Lesson {
    */
   rehearse(isTired: () => boolean): boolean {
     const { session, index } = this
-    const next = this.beats[index + 1]
-    if (this.phase === 'moving' || this.away || next === undefined || acts(next)) return true
-    if (session.branch.head >= session.cursor + MOST_AHEAD_MICROS) return true
+    const next = this.steps[index + 1]
+    if (this.phase === 'moving' || this.away || next === undefined || beginsWithAction(next)) return true
+    if (session.branch.head >= session.cursor + MAX_AHEAD_MICROS) return true
     let isStopped = false
     const stops = (): boolean => (isStopped = isTired())
     next.milestones.every(({ id }) => session.reach(id, stops) !== undefined)
@@ -259,7 +259,7 @@ export class Lesson {
   }
 
   private goOn(): void {
-    if (this.index + 1 >= this.beats.length) {
+    if (this.index + 1 >= this.steps.length) {
       this.phase = 'end'
       return
     }
@@ -292,8 +292,8 @@ export class Lesson {
   /** The end of the previous beat. Simulates all earlier beats in order, because a chapter begins at the end of the beat before it. */
   private startOf(index: number): number {
     let { start } = this.session
-    for (const [before, beat] of this.beats.slice(0, index).entries()) {
-      const { until } = this.reach(beat)
+    for (const [before, step] of this.steps.slice(0, index).entries()) {
+      const { until } = this.reach(step)
       this.settledAt(before, until)
       start = Math.max(this.session.start, until)
     }
@@ -302,18 +302,18 @@ export class Lesson {
 
   /** Simulates a beat and computes its motion. */
   private perform(index: number, from: number): void {
-    const beat = this.beats[index]
+    const step = this.steps[index]
     const { session } = this
-    if (beat === undefined || beat.chapter === null) {
+    if (step === undefined || step.chapter === null) {
       this.index = index
       this.score = STILL
       this.end = session.start
       return
     }
-    const { until, targets } = this.reach(beat)
+    const { until, targets } = this.reach(step)
     const { recording } = session.branch
-    const begun = this.begunAt(beat.chapter)
-    const isFirst = beat.chapter.milestones[0] === beat.milestones[0]
+    const begun = this.begunAt(step.chapter)
+    const isFirst = step.chapter.milestones[0] === step.milestones[0]
     // Events from before the story are shown from the cluster's start on.
     const span: Span = {
       from:
@@ -324,12 +324,14 @@ export class Lesson {
             : Math.min(from, until),
       until,
     }
-    const patterns = beat.milestones.flatMap(({ legs }) => legs ?? [])
-    const steps =
-      patterns.length > 0 ? stepsBy(recording, span, patterns) : stepsTo(recording, span, [...targets.keys()])
+    const patterns = step.milestones.flatMap(({ hops }) => hops ?? [])
+    const groups =
+      patterns.length > 0
+        ? groupsBy(recording, span, patterns)
+        : groupsTo(recording, span, [...targets.keys()])
     this.index = index
-    this.score = scoreOf(recording, span, steps, {
-      known: beat.milestones.some(({ known }) => known),
+    this.score = scoreOf(recording, span, groups, {
+      known: step.milestones.some(({ known }) => known),
       milestones: targets,
     })
     this.end = Math.max(session.start, this.settledAt(index, until))
@@ -337,14 +339,14 @@ export class Lesson {
 
   /** The last words of a chapter describe a cluster at rest, if the cluster gets there soon enough. */
   private settledAt(index: number, until: number): number {
-    const { session, beats } = this
+    const { session, steps } = this
     const { branch } = session
-    const next = beats[index + 1]
+    const next = steps[index + 1]
     if (next !== undefined && !beginsChapter(next)) return until
     // The reader may have come back from a later chapter, whose commands are in the recording, too.
-    const told = new Set(beats.slice(0, index + 1).map(({ chapter }) => chapter?.id))
+    const begun = new Set(steps.slice(0, index + 1).map(({ chapter }) => chapter?.id))
     const running = branch.commands.findLast(
-      ({ command }) => command.do === 'chapter' && told.has(command.chapter),
+      ({ command }) => command.do === 'chapter' && begun.has(command.chapter),
     )?.command
     if (running?.do !== 'chapter') return until
     const resultAt = (): number | undefined => session.script.resultOf(branch, running.chapter)?.at
@@ -356,7 +358,7 @@ export class Lesson {
   }
 
   /** Simulates until all milestones of a beat have had their effect. Returns that moment, and the events that reached them by `seq`. */
-  private reach({ milestones }: Beat): {
+  private reach({ milestones }: LessonStep): {
     readonly until: number
     readonly targets: ReadonlyMap<number, string>
   } {
@@ -383,21 +385,21 @@ export class Lesson {
 
   /** The question that stands between this beat and the next. */
   private question(): Chapter['questions'][number] | undefined {
-    return questionsAfter(this.session.scenario, this.beats, this.index).find(
+    return questionsAfter(this.session.scenario, this.steps, this.index).find(
       ({ id }) => this.phase !== 'words' || !this.answers.has(id),
     )
   }
 
   /** The next beat begins with an act, so the experiment answers the question, and not the page. */
   private isTried(): boolean {
-    return this.beats.slice(this.index + 1, this.index + 2).some(acts)
+    return this.steps.slice(this.index + 1, this.index + 2).some(beginsWithAction)
   }
 
   /** The question that the present beat has answered, with the reader's guess. */
   private guess(): LessonView['guess'] {
-    const beat = this.beats[this.index]
-    if (beat === undefined || !acts(beat)) return null
-    const asked = questionsAfter(this.session.scenario, this.beats, this.index - 1)
+    const step = this.steps[this.index]
+    if (step === undefined || !beginsWithAction(step)) return null
+    const asked = questionsAfter(this.session.scenario, this.steps, this.index - 1)
     const question = asked.find(({ id }) => this.answers.has(id)) ?? asked.at(-1)
     if (question === undefined) return null
     return { question: question.id, option: this.answers.get(question.id) ?? null }
@@ -407,7 +409,7 @@ export class Lesson {
 
   /** Returns the same object until something changes. Null if the scenario has no lesson. */
   view(): LessonView | null {
-    if (this.beats.length < 2) return null
+    if (this.steps.length < 2) return null
     if (this.shown?.away !== this.away) this.shown = null
     this.shown ??= this.makeView()
     const challenge = this.challenge?.view() ?? null
@@ -429,8 +431,8 @@ export class Lesson {
     // A lesson that begins inside a Pod opens with that picture.
     const pictured = index === 0 ? this.proof(1) : proof
     return {
-      beat: index + 1,
-      beats: this.beats.length,
+      step: index + 1,
+      steps: this.steps.length,
       phase,
       motion: score.motion,
       looks: this.looks,
@@ -440,14 +442,14 @@ export class Lesson {
       readsOutput: proof.kind === 'output' || (this.endsWithOutput() && proof.kind !== 'conversations'),
       question: asked === undefined ? null : { id: asked.id, option: this.answers.get(asked.id) ?? null },
       guess: phase === 'words' ? this.guess() : null,
-      act: this.isNextAct() ? this.nextAct() : null,
+      action: this.isNextAction() ? this.nextAction() : null,
       away: this.away,
       challenge: this.challenge?.view() ?? null,
     }
   }
 
   /** True if the next press starts the act. Otherwise it asks a question or shows the answer. */
-  private isNextAct(): boolean {
+  private isNextAction(): boolean {
     return (
       this.phase === 'answer' ||
       (this.phase === 'question' && this.isTried()) ||
@@ -456,26 +458,26 @@ export class Lesson {
   }
 
   /** The command or fault with which the next beat begins. */
-  private nextAct(): Act | null {
-    return nextAct(this.session, this.beats[this.index + 1], (text, gone) => this.resolve(text, gone))
+  private nextAction(): LessonAction | null {
+    return nextAction(this.session, this.steps[this.index + 1], (text, gone) => this.resolve(text, gone))
   }
 
   private look(): readonly string[] {
     const given = this.looks[this.index] ?? []
     if (given.length > 0) return given.map((name) => this.resolve(name))
     return [
-      ...new Set(this.score.motion.legs.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to]))),
+      ...new Set(this.score.motion.hops.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to]))),
     ]
   }
 
   private endsWithOutput(): boolean {
-    const last = this.beats[this.index]?.milestones.at(-1)
+    const last = this.steps[this.index]?.milestones.at(-1)
     return last !== undefined && [last.on].flat().some(({ type }) => type === 'output')
   }
 
   private proof(index: number): Proof {
-    const given = this.beats[index]?.milestones.findLast(({ proof }) => proof !== undefined)?.proof
-    return proofOf(given, this.score.motion.legs, (text) => this.resolve(text))
+    const given = this.steps[index]?.milestones.findLast(({ proof }) => proof !== undefined)?.proof
+    return proofOf(given, this.score.motion.hops, (text) => this.resolve(text))
   }
 
   private resolve(text: string, gone: readonly string[] = []): string {

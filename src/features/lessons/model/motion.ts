@@ -11,16 +11,16 @@ import type { Recording } from '../../../session/history/recording.ts'
 import { decisionView } from '../../../session/inspector/decisions.ts'
 import { watchLabel } from '../../../session/pod-creation/messages.ts'
 import { waitWords } from '../../../session/projections/leg-words.ts'
-import type { Leg, Motion } from '../../../session/protocol/lesson-view.ts'
-import type { Span, Step } from './legs.ts'
-import { folded } from './legs.ts'
+import type { Hop, Motion } from '../../../session/protocol/lesson-view.ts'
+import type { EventGroup, Span } from './legs.ts'
+import { mergeSimilar } from './legs.ts'
 
-const LEAST_MILLIS = 2_000
-const MOST_MILLIS = 8_000
-const MOST_KNOWN_MILLIS = 3_000
+const MIN_MILLIS = 2_000
+const MAX_MILLIS = 8_000
+const MAX_KNOWN_MILLIS = 3_000
 /** Nobody can follow more steps in a row. */
-const MOST_STEPS = 9
-const MOST_KNOWN_STEPS = 4
+const MAX_STEPS = 9
+const MAX_KNOWN_STEPS = 4
 /** A pause before the first step, so the eye finds the place, and one after the last, so it sees the result. */
 const LEAD_MILLIS = 900
 const REST_MILLIS = 450
@@ -54,11 +54,11 @@ export interface Tempo {
 export function scoreOf(
   recording: Recording,
   span: Span,
-  steps: readonly Step[],
+  groups: readonly EventGroup[],
   { known, milestones }: Tempo,
 ): Score {
-  const shown = fewer(recording, steps, known ? MOST_KNOWN_STEPS : MOST_STEPS)
-  const legs: Leg[] = []
+  const shown = fewer(recording, groups, known ? MAX_KNOWN_STEPS : MAX_STEPS)
+  const hops: Hop[] = []
   // Events from before the story are shown from the first step on.
   let at = span.from === 0 ? (shown[0]?.from ?? 0) : span.from
   const points: Point[] = [[0, at]]
@@ -67,36 +67,36 @@ export function scoreOf(
     at = Math.min(span.until, Math.max(at, to))
     points.push([millis, at])
   }
-  for (const step of shown) {
-    if (step.from - at >= WAIT_MICROS) {
-      const length = waitMillis(step.from - at)
-      legs.push({
+  for (const group of shown) {
+    if (group.from - at >= WAIT_MICROS) {
+      const length = waitMillis(group.from - at)
+      hops.push({
         ...noWays,
         from: millis,
         to: millis + length,
-        label: waitWords(step.from - at),
+        label: waitWords(group.from - at),
         kind: 'wait',
       })
       pass(at)
       millis += length
     }
-    pass(step.from)
-    const length = millisOf(step)
-    const leg = legOf(recording, step, milestones)
-    const isLookBack = span.from === 0 && legs.length === 0
-    legs.push({
-      ...leg,
-      ...(isLookBack ? { label: earlier(leg.label) } : {}),
+    pass(group.from)
+    const length = millisOf(group)
+    const hop = hopOf(recording, group, milestones)
+    const isLookBack = span.from === 0 && hops.length === 0
+    hops.push({
+      ...hop,
+      ...(isLookBack ? { label: earlier(hop.label) } : {}),
       from: millis,
       to: millis + length,
     })
     millis += length
-    pass(step.until)
+    pass(group.until)
     millis += BREATH_MILLIS
   }
   millis += REST_MILLIS
   pass(span.until)
-  return stretched({ motion: { millis, legs }, points }, known ? MOST_KNOWN_MILLIS : MOST_MILLIS)
+  return stretched({ motion: { millis, hops }, points }, known ? MAX_KNOWN_MILLIS : MAX_MILLIS)
 }
 
 const waitMillis = (micros: number): number =>
@@ -111,8 +111,8 @@ const earlier = (label: LocalizedText): LocalizedText => ({
 const noWays = { ways: [], count: 0, milestone: null, lost: false, decision: null } as const
 
 /** Reduces the steps to `most`: groups recurring steps, then leaves out the least important. The last step always stays. */
-function fewer(recording: Recording, steps: readonly Step[], most: number): readonly Step[] {
-  const left = [...(steps.length > most ? folded(recording, steps) : steps)]
+function fewer(recording: Recording, groups: readonly EventGroup[], most: number): readonly EventGroup[] {
+  const left = [...(groups.length > most ? mergeSimilar(recording, groups) : groups)]
   while (left.length > most) {
     const least = Math.min(...left.slice(0, -1).map(({ weight }) => weight))
     left.splice(
@@ -123,7 +123,7 @@ function fewer(recording: Recording, steps: readonly Step[], most: number): read
   return left
 }
 
-function millisOf({ events: [event], weight }: Step): number {
+function millisOf({ events: [event], weight }: EventGroup): number {
   if (event === undefined) return 0
   if (isMessage(event)) return weight <= 2 ? RECEIPT_MILLIS : MESSAGE_MILLIS
   return WORK_MILLIS[event.type] ?? MESSAGE_MILLIS
@@ -131,13 +131,13 @@ function millisOf({ events: [event], weight }: Step): number {
 
 type ScheduleEvent = RecordedEvent & { readonly type: 'schedule' }
 
-function legOf(
+function hopOf(
   recording: Recording,
-  { events, label, count }: Step,
+  { events, label, count }: EventGroup,
   milestones: Tempo['milestones'],
-): Omit<Leg, 'from' | 'to'> {
+): Omit<Hop, 'from' | 'to'> {
   const reached = events.find(({ seq }) => milestones.has(seq))
-  const ways = new Map<string, Leg['ways'][number]>()
+  const ways = new Map<string, Hop['ways'][number]>()
   // The first arrow carries the milestone's number.
   for (const event of reached === undefined ? events : [reached, ...events]) {
     const [from, to] = isMessage(event) ? endsOf(recording, event) : [doerOf(event), doerOf(event)]
@@ -157,7 +157,7 @@ function legOf(
   }
 }
 
-function watchOf(event: TraceEvent): Pick<Leg['ways'][number], 'watchEvent' | 'opensWatch'> {
+function watchOf(event: TraceEvent): Pick<Hop['ways'][number], 'watchEvent' | 'opensWatch'> {
   if (isRequest(event)) return event.message.request.query.watch === 'true' ? { opensWatch: true } : {}
   const watchEvent = isMessage(event) ? watchLabel(event) : undefined
   return watchEvent === undefined ? {} : { watchEvent }
@@ -172,7 +172,7 @@ function commandOf(recording: Recording, message: TraceEvent): { readonly comman
 }
 
 /** The visitors' name. They have no process of their own: the user's computer sends their requests. */
-const VISITORS = 'visitors'
+const CLIENTS = 'clients'
 
 const isTraffic = ({ type }: TraceEvent): boolean => type === 'traffic-request' || type === 'traffic-answer'
 
@@ -185,8 +185,8 @@ function endsOf(recording: Recording, event: Delivery): readonly [string, string
   // It never leaves the Pod.
   if (pod !== '' && LOCAL.includes(request?.host ?? '')) return [`pods/${pod}`, `pods/${pod}`]
   const nameOf = (id: string): string =>
-    id === 'kubectl' && isVisit(recording, first)
-      ? VISITORS
+    id === 'kubectl' && isClientRequest(recording, first)
+      ? CLIENTS
       : pod !== '' && id.endsWith('/containerd')
         ? `pods/${pod}`
         : id
@@ -214,7 +214,7 @@ const isFirstRequest = (event: TraceEvent): event is FirstRequest =>
   (event.message as Message & TrafficRequest).visit === 0
 
 /** True if visitors sent the request. A command on the same computer can send one, too. */
-function isVisit(recording: Recording, first: FirstRequest | undefined): boolean {
+function isClientRequest(recording: Recording, first: FirstRequest | undefined): boolean {
   if (first === undefined) return false
   const asked = recording.find(first.cause)
   return (
@@ -229,14 +229,14 @@ const doerOf = (event: RecordedEvent): string =>
 
 /** Speeds the whole motion up or slows it down, so it takes between 2 seconds and `most` milliseconds. */
 function stretched({ motion, points }: Score, most: number): Score {
-  const millis = Math.min(most, Math.max(LEAST_MILLIS, motion.millis))
+  const millis = Math.min(most, Math.max(MIN_MILLIS, motion.millis))
   const share = millis / motion.millis
   if (share === 1) return { motion, points }
   const scale = (value: number): number => Math.round(value * share)
   return {
     motion: {
       millis,
-      legs: motion.legs.map((leg) => ({ ...leg, from: scale(leg.from), to: scale(leg.to) })),
+      hops: motion.hops.map((hop) => ({ ...hop, from: scale(hop.from), to: scale(hop.to) })),
     },
     points: points.map(([screen, at]) => [screen * share, at]),
   }

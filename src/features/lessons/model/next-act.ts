@@ -2,12 +2,12 @@
 
 import { asTyped } from '../../../session/commands/typed-line.ts'
 import { same } from '../../../session/projections/phrases/phrase.ts'
-import type { Act } from '../../../session/protocol/lesson-view.ts'
+import type { LessonAction } from '../../../session/protocol/lesson-view.ts'
 import type { Operation } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
-import { faultButton, faultDeed, faultTitle } from '../../../session/texts/fault-words.ts'
-import { ADD_NODE, ADD_OLD_NODE, forMore, visitWords } from './act-words.ts'
-import type { Beat } from './beats.ts'
+import { faultButton, faultPhrase, faultTitle } from '../../../session/texts/fault-words.ts'
+import { ADD_NODE, ADD_OLD_NODE, forMore, requestWords } from './act-words.ts'
+import type { LessonStep } from './beats.ts'
 
 /** Replaces `$…` by names of this cluster. Machines in `gone` are skipped. */
 type Resolve = (text: string, gone?: readonly string[]) => string
@@ -19,20 +19,24 @@ interface Hit {
 }
 
 /** The first command or fault of the chapter that begins with the beat. */
-const firstAct = ({ chapter, milestones }: Beat): Operation | undefined =>
+const firstAction = ({ chapter, milestones }: LessonStep): Operation | undefined =>
   chapter !== null && chapter.milestones[0] === milestones[0]
     ? chapter.do.find((operation) => !('wait' in operation) && !('until' in operation))
     : undefined
 
 /** Null if the next beat begins without an act, or if there is none. */
-export function nextAct(session: Session, next: Beat | undefined, resolve: Resolve): Act | null {
-  const first = next === undefined ? undefined : firstAct(next)
+export function nextAction(
+  session: Session,
+  next: LessonStep | undefined,
+  resolve: Resolve,
+): LessonAction | null {
+  const first = next === undefined ? undefined : firstAction(next)
   if (next === undefined || first === undefined) return null
   const button = next.chapter?.button
   if (button !== undefined) return { kind: 'own', label: button }
   const own = hitBy(session, first, resolve)
-  const act = actOf(first, own, resolve)
-  if (act === null || own === null) return act
+  const action = actionOf(first, own, resolve)
+  if (action === null || own === null) return action
   const hit = [own.target]
   for (const one of next.chapter?.do ?? []) {
     // The machines hit before have no power by then, so the same name means the next machine.
@@ -41,7 +45,7 @@ export function nextAct(session: Session, next: Beat | undefined, resolve: Resol
     if (other?.fault === own.fault && !hit.includes(other.target)) hit.push(other.target)
   }
   const others = hit.slice(1)
-  return others.length === 0 ? act : { ...act, label: forMore(act.label, own.target, others) }
+  return others.length === 0 ? action : { ...action, label: forMore(action.label, own.target, others) }
 }
 
 function hitBy(
@@ -65,12 +69,12 @@ function hitBy(
   return { fault: healed.fault.fault, target }
 }
 
-function actOf(operation: Operation, hit: Hit | null, resolve: Resolve): Act | null {
+function actionOf(operation: Operation, hit: Hit | null, resolve: Resolve): LessonAction | null {
   if ('kubectl' in operation) return { kind: 'kubectl', label: same(asTyped(resolve(operation.kubectl))) }
-  if ('requests' in operation) return { kind: 'requests', label: visitWords(operation.requests.service) }
+  if ('requests' in operation) return { kind: 'requests', label: requestWords(operation.requests.service) }
   if ('add' in operation) return { kind: 'add', label: operation.add === 'node' ? ADD_NODE : ADD_OLD_NODE }
   if (hit === null) return null
   return 'heal' in operation
-    ? { kind: 'heal', label: faultDeed(hit).heal?.do ?? faultTitle(hit.fault) }
+    ? { kind: 'heal', label: faultPhrase(hit).heal?.do ?? faultTitle(hit.fault) }
     : { kind: 'fault', label: faultButton(hit) }
 }

@@ -21,7 +21,7 @@ test('pause lives on while a container has two lives, and both containers have t
   ])
 })
 
-test('a Pod that goes during a beat is opened on the machine that it had', () => {
+test('a Pod that goes during a step is opened on the machine that it had', () => {
   const { session } = played('pod-inside')
   const [before, after] = ['too-much', 'pause-ends'].map((step) => {
     session.seek({ step })

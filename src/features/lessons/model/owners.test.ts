@@ -5,9 +5,9 @@ import { ownersIn } from './owners.ts'
 
 beforeAll(() => loadScenarios(['who-keeps-it']))
 
-test('a beat knows its owners, the Pods that go, those that come, and the disk that stays', () => {
+test('a step knows its owners, the Pods that go, those that come, and the disk that stays', () => {
   const { session } = played('who-keeps-it')
-  const { reached } = session.branch.folds.milestones.at(session.length)
+  const { reached } = session.branch.projections.milestones.at(session.length)
   const momentOf = (id: string): number => reached.find((one) => one.id === id)?.at ?? 0
   const owners = ownersIn(session, [momentOf('another'), momentOf('same-name')])
   expect(owners.map(({ kind, name }) => `${kind} ${name}`)).toEqual([
@@ -23,7 +23,7 @@ test('a beat knows its owners, the Pods that go, those that come, and the disk t
 
 test('a Pod that somebody created by hand has no owner, and a Job belongs to its CronJob', () => {
   const { session } = played('who-keeps-it')
-  const { reached } = session.branch.folds.milestones.at(session.length)
+  const { reached } = session.branch.projections.milestones.at(session.length)
   const start = ownersIn(session, [(reached[0]?.at ?? 0) - 2_000_000])
   expect(start[0]).toMatchObject({ kind: '', pods: [{ name: 'note' }] })
   const end = ownersIn(session, [reached.find(({ id }) => id === 'rings')?.at ?? 0])

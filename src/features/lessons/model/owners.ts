@@ -35,7 +35,7 @@ export function ownersIn({ branch }: Session, moments: readonly number[]): reado
     isNew = index > 0
     const length = branch.lengthAt(at)
     const { workloads, pods } = branch.stage.at(length)
-    const objects = branch.folds.objects.at(length)
+    const objects = branch.projections.objects.at(length)
     for (const workload of workloads.values()) {
       const { namespace, kind, name, owner } = workload
       if (owner !== null) above.set(`${namespace}/${kind}/${name}`, owner)

@@ -70,19 +70,19 @@ function replayOnCurrentLesson(
 ): ReplayLog {
   const log = new ReplayLog(session)
   log.hasDiverged = true
-  const beat = Math.min(place.beat, lesson.beats.length)
+  const step = Math.min(place.beat, lesson.steps.length)
   const own = link.commands.filter(({ scripted }) => !scripted)
   const leftAt = place.left ?? own[0]?.at
   if (leftAt === undefined) {
-    lesson.takePlace({ ...place, beat })
+    lesson.takePlace({ ...place, beat: step })
     if (place.away) session.goTo(link.cursor)
     return log
   }
-  lesson.goTo(beat)
+  lesson.goTo(step)
   // If the step ends later than it did, the reader's commands follow as much later.
   const left = Math.max(leftAt, session.cursor)
   const { commands, cursor } = movedBy({ commands: own, cursor: link.cursor }, left - leftAt)
   session.goTo(left)
-  lesson.takePlace({ ...place, beat, left })
+  lesson.takePlace({ ...place, beat: step, left })
   return replay(session, commands, cursor, log)
 }

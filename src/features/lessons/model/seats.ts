@@ -1,5 +1,5 @@
 // Places for Pods on each machine, read ahead for a whole beat, so that the stage makes room once and before anything moves.
-import { MOST_CARDS } from '../../../session/history/scale.ts'
+import { MAX_CARDS } from '../../../session/history/scale.ts'
 import type { LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
 import type { Session } from '../../../session/session.ts'
 import { ownersIn } from './owners.ts'
@@ -29,7 +29,7 @@ function openedIn({ branch }: Session, pod: string, moments: readonly number[]):
 }
 
 function seatsNeeded({ branch, scenario }: Session, moments: readonly number[]): number {
-  if (scenario.topology.nodes > MOST_CARDS) return 0
+  if (scenario.topology.nodes > MAX_CARDS) return 0
   let most = 0
   for (const at of new Set(moments))
     for (const { seat, namespace } of branch.stage.at(branch.lengthAt(at)).pods.values())

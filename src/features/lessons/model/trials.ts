@@ -7,7 +7,7 @@ import { isMessage } from '../../../kernel/trace.ts'
 import { perform } from '../../../session/commands/commands.ts'
 import { factsOf } from '../../../session/projections/facts.ts'
 import { matches } from '../../../session/projections/milestones.ts'
-import type { FaultSpec, TrialView } from '../../../session/protocol/views.ts'
+import type { BenchmarkView, FaultSpec } from '../../../session/protocol/views.ts'
 import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
@@ -16,23 +16,27 @@ import { worldFor } from '../../../session/world.ts'
 /** Deliveries per call: about 30 ms of work. */
 const PIECE = 4_000
 /** The time limit of a trial, in microseconds of virtual time. */
-const MOST_MICROS = 600_000_000
+const MAX_MICROS = 600_000_000
 
-type Trials = NonNullable<Scenario['trials']>
+type Benchmarks = NonNullable<Scenario['benchmarks']>
 
 /** One cluster: it comes to rest, its faults begin, and the command runs until the event happens. */
-class Trial {
-  view: TrialView
+class Benchmark {
+  view: BenchmarkView
   private kernel: Kernel | null
   private begun: number | null = null
   private revision = 0
   private readonly scenario: Scenario
-  private readonly trials: Trials
-  private readonly cluster: Trials['clusters'][number]
+  private readonly benchmarks: Benchmarks
+  private readonly cluster: Benchmarks['clusters'][number]
 
-  constructor({ scenario, seed, branch }: Session, trials: Trials, cluster: Trials['clusters'][number]) {
+  constructor(
+    { scenario, seed, branch }: Session,
+    benchmarks: Benchmarks,
+    cluster: Benchmarks['clusters'][number],
+  ) {
     this.scenario = scenario
-    this.trials = trials
+    this.benchmarks = benchmarks
     this.cluster = cluster
     this.view = { label: cluster.label, micros: 0, writes: 0, isOver: false }
     const topology = { ...scenario.topology, etcd: cluster.etcd }
@@ -47,7 +51,7 @@ class Trial {
     const settled = durationMicros(this.scenario.settle)
     for (let count = 0; count < PIECE && !this.view.isOver; count++) {
       if (this.begun === null && kernel.now >= settled) this.begin(kernel)
-      if (!kernel.step() || kernel.now > settled + MOST_MICROS) this.view = { ...this.view, isOver: true }
+      if (!kernel.step() || kernel.now > settled + MAX_MICROS) this.view = { ...this.view, isOver: true }
     }
     if (this.view.isOver) this.kernel = null
   }
@@ -56,7 +60,7 @@ class Trial {
     for (const spec of this.cluster.faults)
       perform(kernel, { do: 'fault', spec: spec as FaultSpec, as: null })
     this.begun = kernel.now
-    perform(kernel, { do: 'kubectl', line: this.trials.kubectl, files: {} })
+    perform(kernel, { do: 'kubectl', line: this.benchmarks.kubectl, files: {} })
   }
 
   private note(event: TraceEvent): void {
@@ -69,7 +73,7 @@ class Trial {
       micros: event.at - this.begun,
       writes: this.view.writes + 1,
       isOver: matches(
-        this.trials.until,
+        this.benchmarks.until,
         factsOf(event, () => undefined),
       ),
     }
@@ -77,13 +81,13 @@ class Trial {
 }
 
 // cache: the trials of a session. Each call continues them.
-const known = new WeakMap<Session, readonly Trial[]>()
+const known = new WeakMap<Session, readonly Benchmark[]>()
 
 /** The current results of the scenario's trials. Each call does a part of the work. Empty if the scenario has none. */
-export function trialsOf(session: Session): readonly TrialView[] {
-  const { trials } = session.scenario
-  if (trials === undefined) return []
-  const all = known.get(session) ?? trials.clusters.map((one) => new Trial(session, trials, one))
+export function benchmarksOf(session: Session): readonly BenchmarkView[] {
+  const { benchmarks } = session.scenario
+  if (benchmarks === undefined) return []
+  const all = known.get(session) ?? benchmarks.clusters.map((one) => new Benchmark(session, benchmarks, one))
   known.set(session, all)
   all.find(({ view }) => !view.isOver)?.advance()
   return all.map(({ view }) => view)

@@ -187,7 +187,7 @@ chapters:
           zh-CN: |-
             你改的是 Deployment，它换了一个新 Pod，镜像也对了。修好一个。接下来是数据库 `orders`。
         look: [nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started }
         on: { type: storage, op: put, resource: deployments, object: default/menu, readyReplicas: '1' }
@@ -261,7 +261,7 @@ chapters:
           zh-CN: |-
             修好两个。实际工作中，密码要放在 Secret 里。接下来是 `oven`，它一直 `Pending`，哪台机器上都没有。
         look: [nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started }
         on: { type: storage, op: put, resource: deployments, object: default/orders, readyReplicas: '1' }
@@ -306,7 +306,7 @@ chapters:
           zh-CN: |-
             修好三个。可是看看访客：`web` 在运行，也就绪，页面却还是打不开。
         look: [nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started }
         on: { type: storage, op: put, resource: deployments, object: default/oven, readyReplicas: '1' }
@@ -361,7 +361,7 @@ chapters:
             另一个常见的错误，是 Service 要找的标签和 Pod 对不上。那样的话，端点列表是空的。
         look: [kubectl, nodes]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: traffic-request, from: kubectl }
           - { type: traffic-answer, to: kubectl, answer: refused }
         on: { type: output, stdout: '/TargetPort/' }
@@ -384,7 +384,7 @@ chapters:
           zh-CN: |-
             四个故障，三个地方找原因，看 Pod 走到了哪一步就知道。还剩 `bell` 和 `till`，交给你了。
         look: [nodes]
-        legs:
+        hops:
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }
           - { type: traffic-answer, to: kubectl, answer: answered }
         on: { type: packet, step: answered }

@@ -2,13 +2,13 @@
 import { describe, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { sampled } from '../../../session/testing/sample.ts'
-import type { Deed } from '../model/testing/attempt.ts'
+import type { AttemptAction } from '../model/testing/attempt.ts'
 import { attempt } from '../model/testing/attempt.ts'
 import { lessonNames } from '../model/testing/lesson-names.ts'
 
 await loadScenarios()
 
-const WAYS: Readonly<Record<string, Readonly<Record<string, readonly Deed[]>>>> = {
+const WAYS: Readonly<Record<string, Readonly<Record<string, readonly AttemptAction[]>>>> = {
   'why-kubernetes': {
     'five-copies': ['scale deployment shop --replicas=5'],
     'without-a-loss': ['drain node-2', { wait: '20s' }, { fault: 'host-down', target: 'node-2' }],
@@ -75,7 +75,7 @@ const WAYS: Readonly<Record<string, Readonly<Record<string, readonly Deed[]>>>> 
   },
   'who-keeps-it': {
     ring: ['create job now --from=cronjob/bell'],
-    night: ['scale statefulset db --replicas=0'],
+    incident: ['scale statefulset db --replicas=0'],
   },
   'inside-a-node': {
     elsewhere: ['cordon node-1', 'delete pod -l app=shop --wait=false'],
@@ -182,36 +182,36 @@ test.each([
   ['it asks for less', ['set resources deployment shop --requests=cpu=100m']],
   ['somebody makes room', ['scale deployment report --replicas=1']],
   ['the closed node is opened', ['taint node node-3 only-']],
-])('a Pod that waits for a node runs when %s', (_, deeds) => {
-  expect(attempt(findScenario('why-this-node'), 'let-it-run', deeds)).toMatchObject({ outcome: 'reached' })
+])('a Pod that waits for a node runs when %s', (_, actions) => {
+  expect(attempt(findScenario('why-this-node'), 'let-it-run', actions)).toMatchObject({ outcome: 'reached' })
 })
 
-test('the drain that the hint names loses no visitor, at whichever moment', () => {
+test('the drain that the hint names loses no client, at whichever moment', () => {
   const moments = Array.from({ length: 40 }, (_, index) => index)
   const outcomes = sampled(moments, 13).map((index) => {
-    const deeds = [
+    const actions = [
       ...(index % 2 === 0 ? [] : ['get pods']),
       { wait: `${100 + index * 337}ms` },
       'drain node-2',
       { wait: '5s' },
     ]
-    return attempt(findScenario('why-kubernetes'), 'without-a-loss', deeds, 0).outcome
+    return attempt(findScenario('why-kubernetes'), 'without-a-loss', actions, 0).outcome
   })
   expect(new Set(outcomes)).toEqual(new Set(['open']))
 })
 
 test('a step that only needs time says when it is due', () => {
-  const deeds = ['drain node-2', { wait: '20s' }, { fault: 'host-down', target: 'node-2' }]
-  const { dueAt, begunAt } = attempt(findScenario('why-kubernetes'), 'without-a-loss', deeds, 0)
+  const actions = ['drain node-2', { wait: '20s' }, { fault: 'host-down', target: 'node-2' }]
+  const { dueAt, begunAt } = attempt(findScenario('why-kubernetes'), 'without-a-loss', actions, 0)
   expect(Math.round(((dueAt ?? 0) - (begunAt ?? 0)) / 1_000_000)).toBe(81)
 })
 
 test('fifty Pods are late while the disks of etcd are slow', () => {
-  const deeds = ['create deployment shop --image=nginx:1.29 --replicas=50', { wait: '10s' }]
-  expect(attempt(findScenario('etcd-speed'), 'fifty-sooner', deeds)).toMatchObject({ outcome: 'late' })
+  const actions = ['create deployment shop --image=nginx:1.29 --replicas=50', { wait: '10s' }]
+  expect(attempt(findScenario('etcd-speed'), 'fifty-sooner', actions)).toMatchObject({ outcome: 'late' })
 })
 
-test('visitors who are led elsewhere count at once', () => {
+test('clients who are led elsewhere count at once', () => {
   const scenario = findScenario('service-requests')
   const { begunAt, at, outcome } = attempt(scenario, 'bakery', WAYS['service-requests']?.bakery ?? [])
   expect(outcome).toBe('reached')
@@ -219,7 +219,7 @@ test('visitors who are led elsewhere count at once', () => {
   expect((at ?? 0) - (begunAt ?? 0)).toBeLessThan(24_000_000)
 })
 
-const WITH_VISITORS = [
+const WITH_CLIENTS = [
   ['service-requests', 'aside'],
   ['service-requests', 'bakery'],
   ['rolling-update', 'first-version'],
@@ -227,20 +227,20 @@ const WITH_VISITORS = [
   ['why-kubernetes', 'without-a-loss'],
 ] as const
 
-test.each(sampled(WITH_VISITORS, 3))(
-  '%s, %s: whoever cuts the power loses a visitor, and the task',
+test.each(sampled(WITH_CLIENTS, 3))(
+  '%s, %s: whoever cuts the power loses a client, and the task',
   (name, id) => {
-    const deeds = [{ fault: 'host-down', target: 'node-2' }, { wait: '4s' }] as const
-    expect(attempt(findScenario(name), id, deeds, 0)).toMatchObject({ outcome: 'broken' })
+    const actions = [{ fault: 'host-down', target: 'node-2' }, { wait: '4s' }] as const
+    expect(attempt(findScenario(name), id, actions, 0)).toMatchObject({ outcome: 'broken' })
   },
 )
 
-const stopped = (target: string): Deed => ({ fault: 'process-down', target })
+const stopped = (target: string): AttemptAction => ({ fault: 'process-down', target })
 const inTurn = ['kube-scheduler-1', 'kube-controller-manager-1', 'kube-apiserver-1'].flatMap(
   (target, index) => [stopped(target), { heal: `fault-${5 + index}` }],
 )
 
-const NEAR_MISSES: readonly [string, string, string, readonly Deed[]][] = [
+const NEAR_MISSES: readonly [string, string, string, readonly AttemptAction[]][] = [
   ['fair-shares', 'cleaner', 'another user deletes it', ['delete pod -l app=test --namespace=lab']],
   [
     'everybody-knows',
@@ -279,6 +279,6 @@ const NEAR_MISSES: readonly [string, string, string, readonly Deed[]][] = [
   ['who-keeps-it', 'night', 'the Pods are only deleted', ['delete pod -l app=db']],
 ]
 
-test.each(sampled(NEAR_MISSES, 4))('%s, %s is not reached if %s', (name, id, _case, deeds) => {
-  expect(attempt(findScenario(name), id, deeds, LONG_ENOUGH_MICROS).outcome).toMatch(/^(open|late)$/)
+test.each(sampled(NEAR_MISSES, 4))('%s, %s is not reached if %s', (name, id, _case, actions) => {
+  expect(attempt(findScenario(name), id, actions, LONG_ENOUGH_MICROS).outcome).toMatch(/^(open|late)$/)
 })

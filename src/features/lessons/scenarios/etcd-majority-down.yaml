@@ -100,10 +100,10 @@ chapters:
 
             一段时间（选举超时）内联系不上过半数成员，Leader 就会退位，这叫 **check quorum**。
         look: [etcd]
-        legs:
+        hops:
           - { type: process, step: down, target: '/^etcd-/' }
           - { type: raft, inner: MsgHeartbeat }
-        proof: { kind: visits, service: default/web }
+        proof: { kind: requests, service: default/web }
         on: { type: raft-state, role: [follower, pre-candidate], process: '/^etcd-/', leader: '' }
         after: second-down
   - id: stuck
@@ -135,7 +135,7 @@ chapters:
             你的命令还在等。控制器和调度器也各有一份**租约**（Lease），要不断续期。10 秒没能续上，就主动停下，免得和接手的实例同时工作，重启后再重新排队。
 
             kubelet 不用争租约，照常运行，容器也是。
-        legs:
+        hops:
           - { type: request, fromKind: [kube-scheduler, kube-controller-manager], method: PUT, resource: leases }
           - { type: leadership, leader: 'false' }
           - { type: process, step: down, target: '/^kube-/' }
@@ -279,7 +279,7 @@ chapters:
             Their Leases have run out, so they can take them again. They start their list-watch again and reconcile from there. All that time, your shop was open.
           zh-CN: |-
             租约已经过期，两者重新拿到手，重新 list-watch，接着调谐和调度。这期间，小店一直在营业。
-        legs:
+        hops:
           - { type: request, fromKind: [kube-scheduler, kube-controller-manager], method: PUT, resource: leases }
           - { type: leadership, leader: 'true' }
           - { type: request, fromKind: kube-controller-manager, method: GET, watch: 'false', resource: deployments }
@@ -316,7 +316,7 @@ chapters:
           zh-CN: |-
             3 个成员能承受坏 1 个，5 个能承受坏 2 个。4 个也只能坏 1 个，所以最好用奇数。
         look: [etcd, nodes]
-        legs:
+        hops:
           - { type: process, step: up, target: '/^etcd-/' }
           - { type: raft, inner: MsgApp }
         on: { type: raft-entry, step: persisted, process: $second-down.target }

@@ -198,7 +198,7 @@ chapters:
           zh-CN: |-
             3 个成员还剩 2 个，仍然过半数。但要先选出新的 Leader，才能写入。
         look: [kubectl, etcd]
-        legs:
+        hops:
           - { type: process, step: down, target: '/^etcd-/' }
           - { type: request, from: kubectl, method: POST, resource: configmaps }
         on: { type: request, from: kubectl, method: POST, resource: configmaps }

@@ -30,7 +30,7 @@ chapters:
           zh-CN: |-
             每个节点每 10 秒发一次心跳，这也要存进 etcd。3 个节点不算什么，5000 个节点的话，一个 Pod 都没启动，每秒就有 500 次写入。
         look: [etcd]
-        legs:
+        hops:
           - { type: request, fromKind: kubelet, method: PUT, resource: leases }
           - { type: raft, inner: MsgApp }
         proof: { kind: none }
@@ -65,7 +65,7 @@ chapters:
           zh-CN: |-
             **Leader** 把写入发给两个 Follower，三个成员各存到自己的磁盘上。坏掉任何一块，数据都还在。
         look: [kubectl, etcd]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
           - { type: etcd-request, op: txn }
           - { type: raft, inner: MsgApp }
@@ -85,7 +85,7 @@ chapters:
 
             在你自己的电脑上，kubectl 光启动还要 0.1 秒左右。这里它瞬间启动，量到的只是写入。
         look: [kubectl, etcd]
-        legs:
+        hops:
           - { type: raft, inner: MsgAppResp }
           - { type: response, to: kubectl, resource: configmaps }
         proof: { kind: output }
@@ -139,7 +139,7 @@ chapters:
 
             这里的 kube-apiserver 固定找一个成员。真实的 kube-apiserver 如果配了三个地址，会轮流找，于是每三次写入就有一次慢。用 kubeadm 安装时，它只找本机的成员。
         look: [kubectl, etcd]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
           - { type: raft, inner: MsgApp }
           - { type: raft, inner: MsgAppResp }
@@ -190,7 +190,7 @@ chapters:
 
             两个 Follower 都慢，结果也一样，因为 3 个里只剩 1 个快的，不过半数。好磁盘写一次约 1 毫秒，和别人共用的磁盘、机械硬盘要慢得多。etcd 变慢，多半是这个原因。
         look: [kubectl, etcd]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
           - { type: raft, inner: MsgApp }
           - { type: raft, inner: MsgAppResp }
@@ -217,7 +217,7 @@ chapters:
           zh-CN: |-
             每个 Pod 创建时要存，分到节点时要存，状态一变又要存，每次都有新的 `resourceVersion`。存好了，监听的组件才收到通知。最后全都运行起来了，只是都在慢磁盘前排过队。
         look: [etcd, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
@@ -266,12 +266,12 @@ chapters:
 
             50 个 Pod 每秒只要写 50 次左右，磁盘好的话，etcd 每秒能写几千次。但总有上限，Kubernetes 按最多 5000 个节点来设计，这是原因之一。
         look: [etcd]
-        legs:
+        hops:
           - { type: raft, inner: MsgHeartbeat }
-        proof: { kind: trials }
+        proof: { kind: benchmarks }
         on: { type: raft, inner: MsgHeartbeat }
         after: all-run
-trials:
+benchmarks:
   kubectl: kubectl create deployment shop --image=nginx:1.29 --replicas=50
   until: { op: put, resource: deployments, object: default/shop, readyReplicas: '50' }
   clusters:

@@ -48,7 +48,7 @@ chapters:
             这里的 `watch` 程序只是反复执行命令，和下面要讲的监听（watch）没有关系。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
           - { type: response, to: kubectl, method: GET, resource: pods }
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
@@ -73,7 +73,7 @@ chapters:
           zh-CN: 它收到同样的列表，上面带着版本号 `resourceVersion`。再发最后一个请求，只要这个版本之后的变化，这叫**监听**（watch）。两步合称 **list-watch**，所有组件都这样做。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
           - { type: response, to: kubectl, method: GET, resource: pods }
           - { type: request, from: kubectl, resource: pods, watch: 'true' }
@@ -124,7 +124,7 @@ chapters:
           zh-CN: 只有三个 Pod 时，这不算什么。可大集群有几千个 Pod，还有几百个组件都想知道它们的变化。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
           - { type: response, to: kubectl, method: GET, resource: pods }
         on: { type: output, stdout: /UTC/ }
@@ -146,7 +146,7 @@ chapters:
           zh-CN: 新 Pod 一存进 etcd，监听 Pod 的组件几毫秒内就收到通知，而且只有一行。调度器也同时收到，马上就能挑节点。
         look: [kubectl, kube-scheduler-1]
         proof: { kind: conversations }
-        legs:
+        hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: watch, event: ADDED, kind: Pod, toKind: kube-scheduler }
           - { type: watch, event: ADDED, to: kubectl }
@@ -161,7 +161,7 @@ chapters:
           zh-CN: 它要等到下一次才问，为了一个新 Pod，又收到完整的列表。问得更勤也行，可 kube-apiserver 就忙不过来了。监听既更快，**又**更省。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
           - { type: response, to: kubectl, method: GET, resource: pods }
         on: { type: output, stdout: /NAME/ }
@@ -202,7 +202,7 @@ chapters:
 
             调度器这时还不知道 node-1 断了网，本来也可能把替补又派到那里，一直等着。这里事先给 node-1 加了一个轻微的污点，才避开了它。
         look: [kube-apiserver-1, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: watch, event: MODIFIED, resource: pods, to: node-1/kubelet }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -285,7 +285,7 @@ chapters:
 
             监听如果是正常结束的，就不用重新 list：组件报出最后见到的 `resourceVersion`，就能收到之后的所有变化。版本太旧时，会返回 `410 Gone`，这才要重新 list。
         look: [kube-apiserver-1, node-1]
-        legs:
+        hops:
           - { type: response, to: node-1/kubelet, method: GET, resource: pods }
           - { type: runtime, step: [container-killed, container-exited] }
           - { type: watch, event: DELETED, to: kubectl }

@@ -78,7 +78,7 @@ chapters:
           zh-CN: |-
             两个团队各有一个**命名空间**（namespace），同名也不冲突。但命名空间只管名字，不划分机器。实验室先来，就把机器占满了。
         look: [kube-scheduler-1, owners, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: schedule, message: '/^0.3 nodes/' }
@@ -128,7 +128,7 @@ chapters:
             **ResourceQuota** 管一个命名空间，可以限制 Pod、CPU、内存、磁盘等。从现在起，新建 Pod 都要先查配额，超了就不创建。
         look: [kubectl, owners, nodes]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: resourcequotas }
           - { type: request, from: kubectl, method: GET, resource: resourcequotas }
         on: { type: output, stdout: '/pods: 11/' }
@@ -150,7 +150,7 @@ chapters:
           zh-CN: |-
             小店不用再提一次要求。它的 Pod 一直在调度器那里排队，一有地方就再试一次。
         look: [owners, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
           - { type: schedule, pod: '/^shop\/web-/' }
@@ -204,7 +204,7 @@ chapters:
             kubectl 显示 `scaled`（已扩缩），却只有 4 个 Pod。第 5 个被拒绝了，原因写在 ReplicaSet 的**事件**里。Pod 少了，又没有 Pending 的，就看创建它的那一层。
         look: [kubectl, kube-controller-manager-1, owners, nodes]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: response, toKind: kube-controller-manager, status: '403' }
@@ -229,7 +229,7 @@ chapters:
             kube-apiserver 知道是谁在请求，能做什么则看角色，而 ann 还没有角色。角色只有许可，没许可的一律 `Forbidden`（禁止）。
         look: [kubectl, kube-apiserver-1, permissions]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: GET, resource: pods }
           - { type: response, to: kubectl, status: '403' }
         on: { type: output, stderr: '/Forbidden/' }
@@ -253,7 +253,7 @@ chapters:
             **Role**（角色）只写明能做什么，这里是查看和列出 Pod，没写谁能做。所以 ann 还是被拒绝。
         look: [kubectl, kube-apiserver-1, permissions]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: roles }
           - { type: request, from: kubectl, method: GET, resource: pods }
           - { type: response, to: kubectl, resource: pods, status: '403' }
@@ -282,7 +282,7 @@ chapters:
             Pod 里的程序也需要权限，用的是 ServiceAccount 的名义。
         look: [kubectl, kube-apiserver-1, permissions]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: rolebindings }
           - { type: request, from: kubectl, method: GET, resource: pods }
           - { type: response, to: kubectl, resource: pods, status: '200' }
@@ -325,7 +325,7 @@ chapters:
             `kubectl auth can-i` 只问能不能做，并不真的去做。两个团队就这样共用一个集群，名字、配额、权限各管各的。
         look: [kubectl, kube-apiserver-1, permissions]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST }
           - { type: response, to: kubectl }
         on: { type: output, stdout: '/^no/' }

@@ -49,7 +49,7 @@ chapters:
 
             这叫**慢启动**。之后还有每秒 20 次请求的限制，免得 kube-apiserver 应付不过来。
         look: [kube-controller-manager-1, nodes]
-        legs:
+        hops:
           - { type: watch, event: ADDED, resource: replicasets, toKind: kube-controller-manager }
           - { type: reconcile, step: start, controller: replicaset-controller }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -68,7 +68,7 @@ chapters:
 
             超过 100 个节点时，由 `percentageOfNodesToScore` 决定看多少，大约一半，节点越多比例越小。
         look: [kube-scheduler-1, nodes]
-        legs:
+        hops:
           - { type: watch, event: ADDED, resource: pods, toKind: kube-scheduler }
           - { type: schedule, pod: '/web-/' }
         on: { type: schedule, pod: '/^default\/web-/' }
@@ -82,7 +82,7 @@ chapters:
           zh-CN: |-
             事先没有计划。节点上已经有一个副本，下一个在这里得分就低，于是去了别处。这样选上 200 次，自然就均匀了。
         look: [nodes]
-        legs:
+        hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
           - { type: runtime, step: container-started }
@@ -177,7 +177,7 @@ chapters:
 
             要是超过 55% 的节点同时失联，多半是网络坏了，而不是这么多机器一起断电。这时控制器会放慢驱逐，甚至停止。
         look: [node-41, nodes]
-        legs:
+        hops:
           - { type: request, fromKind: kube-controller-manager, resource: nodes, subresource: status }
           - { type: request, fromKind: kube-controller-manager, resource: pods, subresource: status }
         on: { type: storage, op: put, resource: nodes, object: $dark.target, ready: Unknown }
@@ -210,7 +210,7 @@ chapters:
           zh-CN: |-
             不到 5 分钟就来电了，两个 Pod 没有被驱逐，kubelet 重新启动了它们的容器。3 台机器怎么管，100 台也怎么管。
         look: [node-41, nodes]
-        legs:
+        hops:
           - { type: host, step: up }
           - { type: runtime, step: container-started }
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }

@@ -103,7 +103,7 @@ chapters:
           zh-CN: |-
             每个节点上都有一个 **kubelet**，负责启动本节点的容器，照看它们，并向 kube-apiserver 上报状态。重启容器，它自己就能决定。
         look: [programs, node-1]
-        legs:
+        hops:
           - { type: runtime, step: container-exited }
           - { type: cri, from: node-1/kubelet, call: StartContainer }
           - { type: runtime, step: container-started }
@@ -215,7 +215,7 @@ chapters:
             重启和上报，都是 kubelet 的活儿。平时感觉不到它，一出事才知道缺了它。
         look: [programs, node-1, node-1/kubelet]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: runtime, step: container-exited }
           - { type: traffic-answer, to: kubectl, answer: refused }
           - { type: request, from: kubectl, method: GET, resource: pods }
@@ -241,7 +241,7 @@ chapters:
           zh-CN: |-
             kubelet 对照两份列表：该运行什么，看 kube-apiserver；实际在运行什么，看 containerd。少一个，就启动一个。它整天忙的就是这件事。
         look: [programs, node-1]
-        legs:
+        hops:
           - { type: process, step: up, target: node-1/kubelet }
           - { type: response, to: node-1/kubelet }
           - { type: cri, from: node-1/kubelet }
@@ -296,7 +296,7 @@ chapters:
             现在的控制平面已不支持这么旧的节点，放在这里只为让你看看。
         look: [programs, node-1, node-3]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: cri, from: node-3/kubelet, call: StartContainer }
           - { type: cri, from: node-3/dockershim, call: StartContainer }
           - { type: cri, from: node-3/dockerd, call: StartContainer }
@@ -348,7 +348,7 @@ chapters:
             磁盘用到 85%，就开始腾空间，以前留下的两个镜像删掉了。节点会报告 **DiskPressure**（磁盘压力），一段时间内不接收新的 Pod。
         look: [node-1]
         proof: { kind: disk, node: node-1 }
-        legs:
+        hops:
           - { type: cri, from: node-1/kubelet }
           - { type: runtime, step: image-removed }
         on: { type: runtime, step: image-removed, image: '/tomcat/' }
@@ -379,7 +379,7 @@ chapters:
             `kubectl get pods` 显示 `Error`，因为程序是强制结束的。原因要看 `kubectl describe pod archive`：`Evicted`。
         look: [kubectl, node-1]
         proof: { kind: disk, node: node-1 }
-        legs:
+        hops:
           - { type: runtime, step: container-exited }
           - { type: request, from: node-1/kubelet, resource: pods, subresource: status }
         on: { type: output, stdout: '/archive .* Error /' }

@@ -3,13 +3,13 @@
 import { describe, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
-import type { BeatText, LessonView } from '../../../session/protocol/lesson-view.ts'
+import type { LessonStepText, LessonView } from '../../../session/protocol/lesson-view.ts'
 import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import { Session } from '../../../session/session.ts'
 import { worldFor } from '../../../session/world.ts'
 import { isOnItsWay } from '../../../ui/cluster-state/pod-state.ts'
 import { fitPrinted } from '../../../ui/design/printed.ts'
-import { beatText } from '../model/beats.ts'
+import { lessonStepText } from '../model/beats.ts'
 import { Lesson } from '../model/lesson.ts'
 import { lessonNames } from '../model/testing/lesson-names.ts'
 import { readingMillis, wordsIn } from '../ui/lesson/reading-time.ts'
@@ -17,15 +17,15 @@ import { readingMillis, wordsIn } from '../ui/lesson/reading-time.ts'
 await loadScenarios()
 
 const LANGUAGES = ['en', 'zh-CN'] as const
-const LIMITS = { beats: 17, words: { en: 45, 'zh-CN': 90 } } as const
+const LIMITS = { steps: 17, words: { en: 45, 'zh-CN': 90 } } as const
 /** pod-creation has a beat for each numbered step, and shares its column with the rail. */
-const RAIL_LIMITS = { beats: 20, words: { en: 38, 'zh-CN': 75 } } as const
+const RAIL_LIMITS = { steps: 20, words: { en: 38, 'zh-CN': 75 } } as const
 const KEEPS_RUNNING = /^watch |--watch/
 /** One frame of the screen. */
 const FRAME_MILLIS = 16
 
 interface Seen {
-  readonly text: BeatText
+  readonly text: LessonStepText
   /** The lesson's data while the words of the beat are shown. */
   readonly view: LessonView
   /** Names in `look` without a thing on the stage. */
@@ -44,7 +44,7 @@ interface Seen {
 }
 
 function play(scenario: Scenario): {
-  readonly beats: readonly Seen[]
+  readonly steps: readonly Seen[]
   readonly questions: readonly string[]
   /** The texts of buttons that cause or heal a fault. */
   readonly labels: readonly string[]
@@ -55,33 +55,33 @@ function play(scenario: Scenario): {
     world: worldFor(scenario, scenario.seed, lazyCode),
   })
   const lesson = new Lesson(session)
-  const beats: Omit<Seen, 'again'>[] = []
+  const steps: Omit<Seen, 'again'>[] = []
   const questions: string[] = []
   const labels = new Set<string>()
   for (let view = lesson.view(); view !== null && view.phase !== 'end'; view = lesson.view()) {
-    const beat = lesson.beats[view.beat - 1]
-    if (beat !== undefined && view.phase === 'words' && beats.length < view.beat)
-      beats.push({
-        text: beatText(scenario, beat),
+    const step = lesson.steps[view.step - 1]
+    if (step !== undefined && view.phase === 'words' && steps.length < view.step)
+      steps.push({
+        text: lessonStepText(scenario, step),
         view,
         strangers: view.look.filter((name) => !isOnStage(session, name)),
-        unseen: beat.milestones.map(({ id }) => id).filter((id) => !isSeen(session, view, id)),
+        unseen: step.milestones.map(({ id }) => id).filter((id) => !isSeen(session, view, id)),
         halfDone: halfDone(session),
         answer: answerOf(session),
         at: session.cursor,
         isLast: endsHere(lesson, view),
       })
-    if (view.act?.kind === 'fault' || view.act?.kind === 'heal') labels.add(view.act.label.en)
+    if (view.action?.kind === 'fault' || view.action?.kind === 'heal') labels.add(view.action.label.en)
     if (view.phase === 'question') questions.push(view.question?.id ?? '')
     lesson.next()
     while (lesson.moving) lesson.tick(FRAME_MILLIS)
   }
-  const back = (beat: number): number => {
-    lesson.goTo(beat)
+  const back = (step: number): number => {
+    lesson.goTo(step)
     return session.cursor
   }
   return {
-    beats: beats.map((seen) => ({ ...seen, again: back(seen.view.beat) })),
+    steps: steps.map((seen) => ({ ...seen, again: back(seen.view.step) })),
     questions,
     labels: [...labels],
   }
@@ -107,8 +107,8 @@ function answerOf({ branch, cursor, start }: Session): Seen['answer'] {
   return { line: command?.line ?? '', printed: (command?.printed ?? []).map(({ text }) => text).join('') }
 }
 
-function endsHere({ beats }: Lesson, { beat }: LessonView): boolean {
-  const [here, next] = [beats[beat - 1]?.chapter, beats[beat]?.chapter]
+function endsHere({ steps }: Lesson, { step }: LessonView): boolean {
+  const [here, next] = [steps[step - 1]?.chapter, steps[step]?.chapter]
   return next !== here && (next?.do.some((one) => !('wait' in one) && !('until' in one)) ?? true)
 }
 
@@ -147,45 +147,45 @@ function isSeen(session: Session, { motion }: LessonView, id: string): boolean {
   const event = session.branch.recording.find(seq)
   if (event === undefined || !['request', 'watch', 'schedule', 'reconcile', 'cri'].includes(event.type))
     return true
-  return motion.legs.some((leg) => leg.ways.some((way) => way.seq === seq) || leg.milestone === id)
+  return motion.hops.some((hop) => hop.ways.some((way) => way.seq === seq) || hop.milestone === id)
 }
 
 const readings = new Map(lessonNames().map((name) => [name, play(findScenario(name))]))
 
 describe.each(lessonNames())('%s', (name) => {
   const scenario = findScenario(name)
-  const { beats, questions, labels } = readings.get(name)!
-  const moving = beats.slice(1)
+  const { steps, questions, labels } = readings.get(name)!
+  const moving = steps.slice(1)
   const limits = name === 'pod-creation' ? RAIL_LIMITS : LIMITS
 
-  test('comes to its end, with a beat for each idea', () => {
-    expect(beats.map(({ view }) => view.beat)).toEqual(beats.map((_, index) => index + 1))
-    expect(beats).toHaveLength(beats[0]?.view.beats ?? 0)
-    expect(beats.length).toBeGreaterThanOrEqual(8)
-    expect(beats.length).toBeLessThanOrEqual(limits.beats)
+  test('comes to its end, with a step for each idea', () => {
+    expect(steps.map(({ view }) => view.step)).toEqual(steps.map((_, index) => index + 1))
+    expect(steps).toHaveLength(steps[0]?.view.steps ?? 0)
+    expect(steps.length).toBeGreaterThanOrEqual(8)
+    expect(steps.length).toBeLessThanOrEqual(limits.steps)
   })
 
-  test('each beat moves for 2 to 8 seconds, and for 3 at most where it is known', () => {
+  test('each step moves for 2 to 8 seconds, and for 3 at most where it is known', () => {
     for (const { text, view } of moving) {
       expect(view.motion.millis, text.id).toBeGreaterThanOrEqual(2_000)
       expect(view.motion.millis, text.id).toBeLessThanOrEqual(text.known ? 3_000 : 8_000)
     }
   })
 
-  test('one thing moves at a time, and what a beat speaks of is seen', () => {
+  test('one thing moves at a time, and what a step speaks of is seen', () => {
     for (const { text, view, unseen } of moving) {
-      const { legs, millis } = view.motion
-      expect(legs, text.id).not.toEqual([])
-      for (const [index, leg] of legs.entries()) {
-        expect(leg.to, text.id).toBeGreaterThan(leg.from)
-        expect(leg.to, text.id).toBeLessThanOrEqual(legs[index + 1]?.from ?? millis)
+      const { hops, millis } = view.motion
+      expect(hops, text.id).not.toEqual([])
+      for (const [index, hop] of hops.entries()) {
+        expect(hop.to, text.id).toBeGreaterThan(hop.from)
+        expect(hop.to, text.id).toBeLessThanOrEqual(hops[index + 1]?.from ?? millis)
       }
       if (!text.known) expect(unseen, text.id).toEqual([])
     }
   })
 
-  test('a reader who comes back sees each beat at the same moment', () => {
-    expect(beats.map(({ again }) => again)).toEqual(beats.map(({ at }) => at))
+  test('a reader who comes back sees each step at the same moment', () => {
+    expect(steps.map(({ again }) => again)).toEqual(steps.map(({ at }) => at))
   })
 
   test('a button names each machine once', () => {
@@ -195,20 +195,20 @@ describe.each(lessonNames())('%s', (name) => {
     }
   })
 
-  test('each beat looks at something that is there', () => {
+  test('each step looks at something that is there', () => {
     for (const { text, view, strangers } of moving) {
       expect(view.look, text.id).not.toEqual([])
       expect(strangers, text.id).toEqual([])
     }
   })
 
-  test('what a beat speaks of has come to its end before the reader does something else', () => {
-    const tooEarly = beats.filter(({ isLast }) => isLast).map(({ text, halfDone }) => [text.id, halfDone])
+  test('what a step speaks of has come to its end before the reader does something else', () => {
+    const tooEarly = steps.filter(({ isLast }) => isLast).map(({ text, halfDone }) => [text.id, halfDone])
     expect(tooEarly.filter(([, halfDone]) => halfDone?.length !== 0)).toEqual([])
   })
 
   test.each(LANGUAGES)('what the words quote from an answer is in sight below the stage (%s)', (language) => {
-    const hidden = beats.flatMap(({ text, view, answer: { line, printed } }) => {
+    const hidden = steps.flatMap(({ text, view, answer: { line, printed } }) => {
       const shown = [line, ...fitPrinted(printed, { lines: 8, columns: 80 })].join('\n')
       const quoted = [...text.words[language].matchAll(/`([^`]+)`/g)].map(([, code = '']) => code)
       return view.readsOutput ? quoted.filter((code) => printed.includes(code) && !shown.includes(code)) : []
@@ -216,8 +216,8 @@ describe.each(lessonNames())('%s', (name) => {
     expect(hidden).toEqual([])
   })
 
-  test.each(LANGUAGES)('each beat is said in few words (%s)', (language) => {
-    const tooLong = beats
+  test.each(LANGUAGES)('each step is said in few words (%s)', (language) => {
+    const tooLong = steps
       .map(({ text }) => [text.id, wordsIn(text.words[language], language)] as const)
       .filter(([, words]) => words > limits.words[language])
     expect(tooLong).toEqual([])
@@ -245,9 +245,9 @@ describe.each(lessonNames())('%s', (name) => {
 test.each(LANGUAGES)('pod-creation takes a reader 8 to 12 minutes (%s)', (language) => {
   const scenario = findScenario('pod-creation')
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
-  const beats = readings
+  const steps = readings
     .get(scenario.name)!
-    .beats.map(
+    .steps.map(
       ({ text, view }) =>
         view.motion.millis + readingMillis(text.words[language], language, view.proof.kind !== 'none'),
     )
@@ -258,30 +258,30 @@ test.each(LANGUAGES)('pod-creation takes a reader 8 to 12 minutes (%s)', (langua
       readingMillis(choices, language, false) + readingMillis(right?.because[language] ?? '', language, false)
     )
   })
-  const minutes = [...beats, ...guesses].reduce((sum, millis) => sum + millis, 0) / 60_000
+  const minutes = [...steps, ...guesses].reduce((sum, millis) => sum + millis, 0) / 60_000
   expect(minutes).toBeGreaterThanOrEqual(8)
   expect(minutes).toBeLessThanOrEqual(12)
 })
 
-test('pod-creation: each numbered step is a beat of its own', () => {
+test('pod-creation: each numbered step is a step of its own', () => {
   const steps = Array.from({ length: 14 }, (_, step) => [String(step)])
-  expect(readings.get('pod-creation')!.beats.map(({ text }) => text.milestones)).toEqual([
+  expect(readings.get('pod-creation')!.steps.map(({ text }) => text.milestones)).toEqual([
     ...[[], ...steps, ['13.1'], ['13.2'], ['13.3']],
     ...[['reported', 'satisfied'], ['seen']],
   ])
 })
 
-test('pod-creation: kubectl says "created" in the beat after the question about it', () => {
-  const { beats } = readings.get('pod-creation')!
+test('pod-creation: kubectl says "created" in the step after the question about it', () => {
+  const { steps } = readings.get('pod-creation')!
   const question = findScenario('pod-creation')
     .chapters.flatMap(({ questions }) => questions)
     .find(({ id }) => id === 'what-does-created-mean')
-  const said = beats.findIndex(({ answer }) => answer.printed.includes('created'))
-  expect(beats[said - 1]?.text.id).toBe(question?.after)
+  const said = steps.findIndex(({ answer }) => answer.printed.includes('created'))
+  expect(steps[said - 1]?.text.id).toBe(question?.after)
 })
 
 describe('the lessons about the control plane', () => {
-  const viewsOf = (name: string): readonly string[] => readings.get(name)!.beats.map(({ text }) => text.view)
+  const viewsOf = (name: string): readonly string[] => readings.get(name)!.steps.map(({ text }) => text.view)
   const mostlyArchitecture = [
     'who-is-who',
     'pod-creation',
@@ -311,13 +311,13 @@ describe('the lessons about the control plane', () => {
     ['etcd-speed', 'slow'],
     ['masters-down', 'none-left'],
   ])('%s shows %s on the Map, which alone draws clients, windows and disks', (name, id) => {
-    expect(readings.get(name)!.beats.find(({ text }) => text.id === id)?.text.view).toBe('map')
+    expect(readings.get(name)!.steps.find(({ text }) => text.id === id)?.text.view).toBe('map')
   })
 })
 
 /** The seconds on the clock between the words of two beats. */
 function secondsBetween(name: string, from: string, to: string): number {
-  const at = (id: string): number => readings.get(name)?.beats.find(({ text }) => text.id === id)?.at ?? NaN
+  const at = (id: string): number => readings.get(name)?.steps.find(({ text }) => text.id === id)?.at ?? NaN
   return Math.round((at(to) - at(from)) / 1_000_000)
 }
 

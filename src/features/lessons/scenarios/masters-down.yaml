@@ -134,7 +134,7 @@ chapters:
           zh-CN: |-
             新 Leader 先 list-watch，再调谐：要 3 个，只有 2 个，就补了一个。你的要求一直存着，不用再执行一遍命令。
         look: [control-plane]
-        legs:
+        hops:
           - { type: request, fromKind: kube-controller-manager, method: GET, watch: 'false', resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
         on: { type: storage, op: put, resource: pods, object: '/^default\/shop-/', phase: Pending, node: '' }
@@ -148,7 +148,7 @@ chapters:
           zh-CN: |-
             Leader 断电，你只是多等了十几秒，原来的两个副本一刻也没停。
         look: [control-plane, nodes]
-        legs:
+        hops:
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
           - { type: runtime, step: container-started }
@@ -217,7 +217,7 @@ chapters:
             kubectl 连不上集群，看不了，也改不了。3 个副本都还在运行，但如果这时有节点断电，就不会再补了。
         look: [kubectl, control-plane, nodes]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: GET, resource: pods }
         on: { type: output, exitCode: '1' }
         after: none-left

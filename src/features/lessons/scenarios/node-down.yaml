@@ -144,7 +144,7 @@ chapters:
 
             心跳就是给节点的**租约**（Lease）续期。检查租约的是节点生命周期控制器。Kubernetes 1.31 及之前等 40 秒，之后等 50 秒。它每 5 秒才检查一次，所以实际会多出几秒。
         look: [records, kube-controller-manager-1, nodes]
-        legs:
+        hops:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
           - { type: request, fromKind: kube-controller-manager, resource: nodes, subresource: status }
           - { type: request, fromKind: kube-controller-manager, resource: pods, subresource: status }
@@ -160,7 +160,7 @@ chapters:
         text:
           en: kube-proxy learns that no Pod is ready.
           zh-CN: kube-proxy 得知没有就绪的 Pod。
-        legs:
+        hops:
           - { type: watch, resource: endpointslices, toKind: kube-proxy }
           - { type: traffic-answer, to: kubectl, answer: refused }
         on: { type: watch, resource: endpointslices, toKind: kube-proxy, event: MODIFIED }
@@ -217,7 +217,7 @@ chapters:
             机器多半很快就恢复，Pod 也就不用搬。所以节点先只加一个**污点**（taint）：新的 Pod 不来，原有的最多再留 5 分钟。
 
             污点有两个：先是 `unreachable:NoSchedule`，5 秒后再加 `unreachable:NoExecute`。Pod 有**容忍度**，就能不理会污点。对后一个，每个 Pod 默认能容忍 300 秒。
-        legs:
+        hops:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
           - { type: request, fromKind: kube-controller-manager, resource: nodes, method: [PATCH, PUT], subresource: '' }
           - { type: watch, resource: nodes, toKind: [kube-scheduler, kube-controller-manager] }
@@ -286,7 +286,7 @@ chapters:
 
             这样可能持续几个小时。没有确认的事，集群不会当作已经发生。
         look: [records, kube-controller-manager-1, nodes]
-        legs:
+        hops:
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
           - { type: etcd-request, op: txn, key: '/pods.default.web-/' }
         proof: { kind: object, key: pods/default/$pod(web-), fields: [metadata.deletionTimestamp] }
@@ -318,7 +318,7 @@ chapters:
             正在删除的 Pod 不计入副本数：要 1 个，现在是 0 个。控制器马上新建一个，由调度器选节点。断电的机器有污点，不在考虑之内。
 
             运行数据库之类的 StatefulSet 不会这么做。两个同名的 Pod 可能写坏同一份数据，所以要等旧的确实停了，才建新的。
-        legs:
+        hops:
           - { type: reconcile, step: start, controller: replicaset-controller }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: schedule, pod: '/web-/' }
@@ -337,7 +337,7 @@ chapters:
           zh-CN: |-
             小店关了 6 分钟，1 分钟用来确认失联，5 分钟等机器恢复。等不起的话，就在两台机器上各运行一个副本。
         look: [records, nodes]
-        legs:
+        hops:
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
           - { type: runtime, step: container-started }
           - { type: traffic-answer, to: kubectl, answer: answered }
@@ -402,7 +402,7 @@ chapters:
           zh-CN: |-
             kubelet 启动后，恢复心跳，再查自己该运行哪些 Pod。有一个标着删除，容器也早就停了。kubelet 确认以后，记录才真正删除。
         look: [records, nodes]
-        legs:
+        hops:
           - { type: host, step: up }
           - { type: request, fromKind: kubelet, method: GET, watch: 'false', resource: pods }
           - { type: request, fromKind: kubelet, method: DELETE, resource: pods }
@@ -416,7 +416,7 @@ chapters:
             The controllers see that the node is back and take its taints away. So the scheduler may use the node again. But the shop doesn't move back. A Pod is placed once, and there it stays.
           zh-CN: |-
             控制器看到节点恢复了，就去掉污点，调度器又能用这个节点了。不过小店不会搬回来，因为 Pod 只安排一次，之后就留在那里。
-        legs:
+        hops:
           - { type: request, fromKind: kube-controller-manager, method: [PATCH, PUT], resource: nodes }
           - { type: watch, resource: nodes, toKind: kube-scheduler }
         look: [records, kube-controller-manager-1, kube-scheduler-1, nodes]

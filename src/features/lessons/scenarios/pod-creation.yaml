@@ -65,7 +65,7 @@ chapters:
 
             只有 kube-apiserver 会访问 etcd。
         look: [control-plane, node-1, node-2, node-3]
-        legs:
+        hops:
           - { type: request, fromKind: [kube-scheduler, kubelet], method: GET, watch: 'false', resource: pods, object: '' }
           - { type: response, toKind: [kube-scheduler, kubelet], method: GET, watch: 'false', resource: pods, object: '' }
           - { type: request, fromKind: [kube-scheduler, kubelet], watch: 'true', resource: pods }
@@ -466,7 +466,7 @@ chapters:
 
             控制器收到通知，再次调谐：要 1 份，有 1 份。它把这个数存好，之后就没事可做，直到情况再有变化。
         look: [node-1, kube-apiserver-1, etcd, kube-controller-manager-1]
-        legs:
+        hops:
           - { type: request, fromKind: kubelet, resource: pods, subresource: status, object: '/web-/' }
           - { type: etcd-request, op: txn, key: '/pods.default.web-/' }
           - { type: watch, resource: pods, object: '/web-/', toKind: kube-controller-manager }

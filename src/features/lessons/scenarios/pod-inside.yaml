@@ -64,7 +64,7 @@ chapters:
             有这个睡着的进程在，Linux 内核的三个**命名空间**就一直开着：网络、主机名（UTS）和共享内存（IPC）。containerd 会先接好网络，再启动 pause。
         look: [pods/default/bakery]
         proof: { kind: pod, pod: default/bakery }
-        legs:
+        hops:
           - { type: runtime, step: pod-accepted }
           - { type: cri, call: RunPodSandbox }
           - { type: runtime, step: sandbox-created }
@@ -84,7 +84,7 @@ chapters:
             多数 Pod 除了 pause 只有一个容器。两个容器谁也离不开谁时，才放进同一个 Pod。
         look: [pods/default/bakery]
         proof: { kind: pod, pod: default/bakery }
-        legs:
+        hops:
           - { type: runtime, step: container-started, container: web }
           - { type: runtime, step: container-started, container: writer }
         on: { type: runtime, step: container-started, pod: default/bakery, container: writer }
@@ -108,7 +108,7 @@ chapters:
           zh-CN: 对这两个容器来说，`localhost` 都是整个 Pod。它们互相访问，不需要 Service，也不用知道地址。
         look: [pods/default/bakery]
         proof: { kind: pod, pod: default/bakery }
-        legs:
+        hops:
           - { type: request, from: kubectl, subresource: exec }
           - { type: request, toKind: kubelet }
           - { type: traffic-request }
@@ -138,7 +138,7 @@ chapters:
             进程也是分开的：`kubectl exec bakery -c writer -- ps` 里没有 nginx。设置 `shareProcessNamespace: true` 才看得到。
         look: [pods/default/bakery]
         proof: { kind: pod, pod: default/bakery }
-        legs:
+        hops:
           - { type: request, from: kubectl, subresource: exec }
           - { type: request, toKind: kubelet }
           - { type: stream, to: kubectl }
@@ -201,7 +201,7 @@ chapters:
           zh-CN: 它的日志显示 `Address already in use`（地址已被占用），然后退出。kubelet 会一次次重启它，它会一次次失败。要么换端口，要么另放一个 Pod。
         look: [pods/default/twins]
         proof: { kind: pod, pod: default/twins }
-        legs:
+        hops:
           - { type: runtime, step: container-started, container: first }
           - { type: runtime, step: container-started, container: second }
           - { type: runtime, step: container-exited, container: second }
@@ -250,7 +250,7 @@ chapters:
           zh-CN: kubelet 启动了新的 `web`。地址没变，因为 pause 一直占着。卷也还在，网页就在里面。
         look: [pods/default/bakery]
         proof: { kind: pod, pod: default/bakery }
-        legs:
+        hops:
           - { type: request, from: kubectl, subresource: exec }
           - { type: runtime, step: container-exited, container: web }
           - { type: runtime, step: container-started, container: web }
@@ -300,7 +300,7 @@ chapters:
             内核用 **cgroup** 给每个容器单独记账。内存超限，容器会被停掉；CPU 超限，只会变慢。
         look: [pods/default/party]
         proof: { kind: pod, pod: default/party }
-        legs:
+        hops:
           - { type: runtime, step: container-started, container: host }
           - { type: runtime, step: container-started, container: glutton }
           - { type: runtime, step: container-exited, container: glutton }
@@ -329,7 +329,7 @@ chapters:
             卷也随 Pod 删除了，因为它是 `emptyDir`。换成持久卷，就会留着。
         look: [node-1]
         proof: { kind: pod, pod: default/bakery }
-        legs:
+        hops:
           - { type: runtime, step: container-killed }
           - { type: runtime, step: sandbox-stopped }
           - { type: runtime, step: network-removed }

@@ -72,7 +72,7 @@ chapters:
 
             ReplicaSet 的名字末尾是 Pod 模板的哈希，它的 Pod 也带着同样的哈希，所以两个版本不会弄混。
         look: [kube-controller-manager-1, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: replicasets }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -105,7 +105,7 @@ chapters:
           zh-CN: |-
             记录里的镜像已经是 1.29，你要做的就这么多。三个 Pod 还在运行 1.28 版。谁来换掉它们？
         look: [kubectl, kube-apiserver-1, etcd, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: etcd-request, op: txn, key: /deployments.default.web/ }
         proof: { kind: object, key: deployments/default/web, fields: ['spec.template.spec.containers[nginx].image', spec.replicas] }
@@ -124,7 +124,7 @@ chapters:
 
             最多可以多几个？`maxSurge` 是 3 的 25%，**向上**取整为 1。最多可以少几个？`maxUnavailable` 也是 25%，**向下**取整为 0。
         look: [kube-apiserver-1, kube-controller-manager-1]
-        legs:
+        hops:
           - { type: watch, resource: deployments, toKind: kube-controller-manager }
           - { type: reconcile, step: start, controller: deployment-controller }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: replicasets }
@@ -162,7 +162,7 @@ chapters:
 
             副本有 4 个以上时，可以马上停掉一个旧的：默认允许少四分之一。
         look: [nodes]
-        legs:
+        hops:
           - { type: runtime, step: container-started }
           - { type: watch, resource: endpointslices, toKind: kube-proxy }
         on: { type: watch, resource: endpointslices, toKind: kube-proxy, event: MODIFIED }
@@ -180,7 +180,7 @@ chapters:
 
             `preStop` 是这个 Deployment 里专门写的，默认没有。不写，就可能丢掉几个访客。要停的 Pod 一共有 30 秒把手上的事做完。
         look: [kube-controller-manager-1, nodes]
-        legs:
+        hops:
           - { type: reconcile, step: start, controller: replicaset-controller, did: delete-pods, have: '3', want: '2' }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
         on: { type: storage, op: put, resource: pods, object: '/^default\/web-/', deleting: 'true' }
@@ -203,7 +203,7 @@ chapters:
           zh-CN: |-
             从头到尾，就绪的 Pod 一直不少于 3 个，小店也就没关过门。这叫**滚动更新**。
         look: [nodes]
-        legs:
+        hops:
           - { type: runtime, step: container-started }
           - { type: runtime, step: container-started }
         proof: { kind: none }
@@ -326,7 +326,7 @@ chapters:
 
             这里让它检查的是网页 `/`（`readinessProbe`），只要不报错就算通过。
         look: [nodes]
-        legs:
+        hops:
           - { type: runtime, step: pull-started }
           - { type: runtime, step: pull-failed }
         proof: { kind: none }
@@ -358,7 +358,7 @@ chapters:
           zh-CN: |-
             kubectl 从 1.29 版的 ReplicaSet 里读出镜像，写回 Deployment。这叫**回滚**，对 Kubernetes 来说和普通更新没有两样。
         look: [kubectl, kube-apiserver-1, etcd, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: GET, resource: replicasets }
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
         proof: { kind: object, key: deployments/default/web, fields: ['spec.template.spec.containers[nginx].image', spec.replicas] }
@@ -382,7 +382,7 @@ chapters:
           zh-CN: |-
             1.29 版的 3 个 Pod 本来就在，不用再启动新的。整个过程，访客一点也不受影响。
         look: [kube-controller-manager-1, nodes]
-        legs:
+        hops:
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
         proof: { kind: none }
         on:

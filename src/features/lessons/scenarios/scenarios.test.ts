@@ -9,7 +9,7 @@ import type { HeadlessRun } from '../../../session/scenarios/headless.ts'
 import { playScenario } from '../../../session/scenarios/headless.ts'
 import type { Scenario } from '../../../session/scenarios/scenario.ts'
 import { Session } from '../../../session/session.ts'
-import { judge } from '../../../session/testing/judged.ts'
+import { findViolations } from '../../../session/testing/judged.ts'
 import { played } from '../../../session/testing/played.ts'
 import { sampled } from '../../../session/testing/sample.ts'
 import { worldFor } from '../../../session/world.ts'
@@ -100,18 +100,18 @@ const waysOf = (lesson: string): readonly string[] =>
 
 describe.each(lessonNames())('%s', (name) => {
   const scenario = findScenario(name)
-  const told = scenario.chapters.flatMap(({ milestones }) => milestones.map(({ id }) => id))
+  const reported = scenario.chapters.flatMap(({ milestones }) => milestones.map(({ id }) => id))
   const first = played(name)
   // Several controllers react to the same news in any order. The steps of the first lesson have a fixed order.
   const concurrentMicros = name === 'pod-creation' ? 0 : 100_000
 
-  test('comes out as it expects, with its milestones in the order in which they are told', () => {
+  test('comes out as it expects, with its milestones in the order in which they are reported', () => {
     expect(first.result.failures).toEqual([])
     expect(first.result.ok).toBe(true)
     const at = new Map(first.result.milestones.map((one) => [one.id, one.at]))
-    expect([...at.keys()].sort()).toEqual([...told].sort())
-    for (const [index, id] of told.entries())
-      for (const later of told.slice(index + 1))
+    expect([...at.keys()].sort()).toEqual([...reported].sort())
+    for (const [index, id] of reported.entries())
+      for (const later of reported.slice(index + 1))
         expect(at.get(id)!, `${id} before ${later}`).toBeLessThanOrEqual(at.get(later)! + concurrentMicros)
   })
 
@@ -126,7 +126,7 @@ describe.each(lessonNames())('%s', (name) => {
   if (sampled(lessonNames(), 6).includes(name))
     test('nothing is violated', () => {
       const { branch } = first.session
-      expect(judge(branch.fork('judged', branch.head, ''))).toEqual([])
+      expect(findViolations(branch.fork('judged', branch.head, ''))).toEqual([])
     })
 
   test('every milestone is an event of the simulation, and has its cause in what the user or a fault did', () => {
@@ -145,7 +145,7 @@ describe.each(lessonNames())('%s', (name) => {
     expect(result.failures).toEqual([])
   })
 
-  test('each chapter is told in both languages, and each question has one right answer', () => {
+  test('each chapter is reported in both languages, and each question has one right answer', () => {
     const texts = scenario.chapters.flatMap(({ title, intro, milestones, questions }) => [
       title,
       intro,
@@ -170,7 +170,7 @@ describe.each(lessonNames())('%s', (name) => {
 })
 
 test('nothing is violated in the lab', () => {
-  expect(judge(playScenario(findScenario('lab'), lazyCode).session.branch)).toEqual([])
+  expect(findViolations(playScenario(findScenario('lab'), lazyCode).session.branch)).toEqual([])
 })
 
 test('why-this-node: the Pods go to the nodes that its texts name', () => {

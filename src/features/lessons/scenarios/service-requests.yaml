@@ -38,7 +38,7 @@ chapters:
 
             这个地址只能在集群内部用。外面的访客，走的是每个节点都开着的一个端口（`NodePort`）。
         look: [nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: services }
         proof: { kind: object, key: services/default/shop, fields: [spec.clusterIP, spec.selector] }
         on: { type: storage, op: put, resource: services, object: default/shop }
@@ -69,7 +69,7 @@ chapters:
             这里用的是 IPVS，几个 Pod 轮流接待。IPVS 已经弃用，多数集群用 iptables 或 nftables，随机选一个 Pod。
         look: [rules, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }
         on:
           - { type: network, step: rules-synced, process: node-1/kube-proxy, summary: '/default\/shop 10\.[\d.]+:80 → 10/' }
@@ -95,7 +95,7 @@ chapters:
             转发请求的是内核，页面沿原路返回，整个过程不经过控制平面。下一个访客，轮到下一个 Pod。
         look: [rules, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: traffic-request, from: kubectl }
           - { type: traffic-request, fromKind: cni }
           - { type: traffic-answer, to: kubectl }
@@ -131,7 +131,7 @@ chapters:
           zh-CN: |-
             控制器改了端点列表，每个节点跟着改了规则，前后大约一秒。这一秒里进来的访客，还可能转到旧 Pod，打不开页面。
         look: [kube-controller-manager-1, rules, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: request, fromKind: kube-controller-manager, method: [PUT, PATCH], resource: endpointslices }
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }
@@ -229,7 +229,7 @@ chapters:
           zh-CN: node-3 还在用旧的端点列表，把访客往已经删除的 Pod 那里送。另外两个节点的列表是新的，可访客不从那里进来。
         look: [rules, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: runtime, step: sandbox-stopped }
           - { type: traffic-request, from: kubectl }
         on: { type: packet, step: timed-out }
@@ -257,7 +257,7 @@ chapters:
             这一秒可以靠 Pod 来补：设置 `preStop`，停止前先等几秒，期间照常响应。
         look: [rules, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: process, step: up, target: node-3/kube-proxy }
           - { type: response, to: node-3/kube-proxy }
         on: { type: network, step: rules-synced, process: node-3/kube-proxy }
@@ -316,7 +316,7 @@ chapters:
           zh-CN: 三个 Pod 都正常，访客却一个也进不来。碰到这种情况，先查标签。`kubectl get endpointslices` 能看出端点列表是不是空的。
         look: [rules, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: traffic-request, from: kubectl }
           - { type: traffic-answer, to: kubectl, answer: refused }
         on: { type: packet, step: refused }
@@ -339,7 +339,7 @@ chapters:
           zh-CN: 标签、端点、规则、请求，一环接一环。访客找不到 Pod 时，就沿着这条链查，看断在哪一环。
         look: [rules, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }
           - { type: traffic-answer, to: kubectl, answer: answered }
         on: { type: packet, step: answered }

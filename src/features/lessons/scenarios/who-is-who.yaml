@@ -49,7 +49,7 @@ chapters:
 
             “要几个一样的副本”，这种要求叫 **Deployment**。它有个帮手 **ReplicaSet**，负责让数量始终正确。后面的课会讲它们怎样配合。
         look: [kube-apiserver-1, etcd]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: etcd-request, op: txn, key: /deployments.default.shop/ }
         on: { type: storage, op: put, resource: deployments, object: default/shop, fresh: 'true' }
@@ -67,7 +67,7 @@ chapters:
 
             各种控制器都在同一个程序里运行，叫 controller-manager（控制器管理器）。运行控制平面的机器，常叫 Master 节点。
         look: [kube-apiserver-1, kube-controller-manager-1, kube-scheduler-1]
-        legs:
+        hops:
           - { type: watch, event: ADDED, resource: deployments, toKind: kube-controller-manager }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: watch, event: ADDED, resource: pods, toKind: kube-scheduler }
@@ -96,7 +96,7 @@ chapters:
 
             **Pod** 就是一个运行中的副本，里面有一个或几个容器。
         look: [kube-apiserver-1, nodes]
-        legs:
+        hops:
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
           - { type: cri, fromKind: kubelet, call: StartContainer }
           - { type: runtime, step: container-started }
@@ -176,7 +176,7 @@ chapters:
             No scheduler, no node. No node, no container. kubectl calls that `Pending`. There's no error to find, only a step that never happens.
           zh-CN: 控制器创建了第四个 Pod。可没有调度器，就没有节点；没有节点，就没有容器。kubectl 显示 `Pending`（等待中）。没有报错，只是少了一步。
         look: [kube-controller-manager-1, kube-scheduler-1, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: [PUT, PATCH], resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: response, to: kubectl, method: GET, resource: pods }
@@ -204,7 +204,7 @@ chapters:
 
             之所以等了一会儿，是因为调度器可以有好几个，同一时刻只许一个干活，也就是持有**租约**（Lease）的那一个。旧的是强行停掉的，来不及交还租约，新的只好等 15 秒，到它过期。正常停止会先交还，就不用等。
         look: [kube-scheduler-1, nodes]
-        legs:
+        hops:
           - { type: process, step: up, target: kube-scheduler-1 }
           - { type: request, fromKind: kube-scheduler, method: GET, watch: 'false', resource: pods }
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
@@ -251,7 +251,7 @@ chapters:
             kubectl isn't lying: your blog is saved. But kube-apiserver only keeps the records, it gives no orders. The controller that should add the Pod is off, so the blog stays at `0/1`.
           zh-CN: kubectl 没有骗你，博客的要求已经存好。但 kube-apiserver 只管存取记录，不下命令；该添上 Pod 的控制器又停着，所以一直是 `0/1`。
         look: [kubectl, kube-apiserver-1, kube-controller-manager-1]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: etcd-request, op: txn, key: /deployments.default.blog/ }
           - { type: response, to: kubectl, method: POST, resource: deployments }
@@ -275,7 +275,7 @@ chapters:
             A controller reconciles: it finds a blog without a Pod and adds one. The scheduler picks a node. The kubelet there starts it. Everyone does one job, and there's no boss.
           zh-CN: 控制器调谐时发现博客没有 Pod，就添上一个；调度器挑节点，那里的 kubelet 启动容器。每个组件只做一件事，谁也不指挥谁。
         look: [kube-controller-manager-1, kube-scheduler-1, nodes]
-        legs:
+        hops:
           - { type: process, step: up, target: kube-controller-manager-1 }
           - { type: request, fromKind: kube-controller-manager, method: GET, watch: 'false', resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -357,7 +357,7 @@ chapters:
           en: Running Pods keep running, control plane or not. You just can't change them.
           zh-CN: 没有控制平面，运行中的 Pod 照样运行，只是改不了。访客直接到节点，不经过 kube-apiserver。
         look: [nodes]
-        legs:
+        hops:
           - { type: traffic-request, from: kubectl }
         proof: { kind: none }
         on: { type: packet, step: answered }
@@ -402,7 +402,7 @@ chapters:
             It saves nothing itself, and reads the records from etcd again. The others reconnect their watches and carry on. Look at `RESTARTS`: that's the crash you couldn't see.
           zh-CN: kube-apiserver 自己不存数据，数据都在 etcd 里。别的组件重新连上监听，就接着干。`RESTARTS` 那一列，记着刚才那次崩溃。
         look: [kubectl, control-plane, nodes]
-        legs:
+        hops:
           - { type: process, step: up, target: kube-apiserver-1 }
           - { type: request, fromKind: [kube-controller-manager, kube-scheduler, kubelet], watch: 'true', resource: pods }
           - { type: request, fromKind: kubelet, method: PATCH, resource: pods, subresource: status }

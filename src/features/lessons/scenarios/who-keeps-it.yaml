@@ -82,7 +82,7 @@ chapters:
             You made `note` by hand, so no controller looks after it. That's why people hardly ever create Pods themselves. They let a controller do it.
           zh-CN: '`note` 是你手工创建的，没有控制器管它，删了就没有了。所以大家几乎不直接创建 Pod，而是交给控制器去创建。'
         look: [owners, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: runtime, step: container-killed }
           - { type: request, toKind: kube-apiserver, fromKind: kubelet, method: DELETE }
@@ -128,7 +128,7 @@ chapters:
             It has another name, another address, and perhaps another machine. For a shop that's fine: one copy is as good as the other.
           zh-CN: 名字和地址都变了，节点可能也换了。对小店来说没关系，哪个副本都一样。
         look: [kube-controller-manager-1, owners, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: watch, event: MODIFIED, kind: Pod, toKind: kube-controller-manager }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -188,7 +188,7 @@ chapters:
 
             磁盘是由 **PersistentVolumeClaim** `data-db-0` 申请的，Pod 删除后它还在。不管数据库在哪台机器上，别的程序都用这个名字找它。
         look: [owners, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: runtime, step: container-killed }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -217,7 +217,7 @@ chapters:
 
             每台机器都需要的程序就这样运行，比如收集日志、监控、配置网络。kube-proxy 通常也是。
         look: [owners, nodes]
-        legs:
+        hops:
           - { type: request, fromKind: kubelet, method: POST, resource: nodes }
           - { type: watch, kind: Node, toKind: kube-controller-manager, event: ADDED }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -240,7 +240,7 @@ chapters:
             Shops should run for ever, a bill is written once. That's what a **Job** is for. It creates another Pod only if one fails. This one is `Completed`, and that's not an error.
           zh-CN: 小店要一直运行，账单只写一次，这种活交给 **Job**。Pod 失败了，它才会再建一个。这次做好了，状态是 `Completed`（已完成），不是错误。
         look: [owners, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: jobs }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: runtime, step: container-started }
@@ -263,7 +263,7 @@ chapters:
             A **CronJob** creates a Job when it's time. Its five stars stand for minute, hour, day, month and weekday, and a star means “every”. `0 7 * * 1` rings on Mondays at seven.
           zh-CN: '**CronJob** 到点就创建一个 Job。五个星号依次是分钟、小时、日期、月份和星期，`*` 表示“每”。`0 7 * * 1` 就是每周一早上七点。'
         look: [kube-controller-manager-1, owners, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: cronjobs }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: jobs }
           - { type: runtime, step: container-started }
@@ -326,7 +326,7 @@ chapters:
 
             控制器里有一个叫**垃圾回收器**，专门找属主已经删除的对象。
         look: [kube-controller-manager-1, owners, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: DELETE, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: replicasets }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }

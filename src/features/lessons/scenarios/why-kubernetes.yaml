@@ -55,7 +55,7 @@ chapters:
 
             Docker 会重启崩溃的容器，是因为启动时加了 `--restart=always`。不加，容器就一直停着。
         look: [docker-host]
-        legs:
+        hops:
           - { type: runtime, step: container-exited, pod: docker-host/shop }
           - { type: runtime, step: container-started, pod: docker-host/shop }
         proof: { kind: none }
@@ -85,7 +85,7 @@ chapters:
 
             负责安排的是画在机器上方的**控制平面**（Master），下一课会介绍。
         look: [docker-host, nodes]
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/shop-/' }
         proof: { kind: none }
@@ -108,7 +108,7 @@ chapters:
             The green line is that address. Kubernetes calls it a **Service**, and it was set up before. The three copies take turns behind it. Visitors can't tell which one they got.
           zh-CN: 绿色的横条就是这个地址，叫 **Service**，事先已经建好。三份小店在它后面轮流接待，访客不知道自己进了哪一份。
         look: [docker-host, nodes]
-        legs:
+        hops:
           - { type: traffic-request, from: kubectl }
         proof: { kind: none }
         on: { type: packet, step: answered, pod: '/^default\/shop-/' }
@@ -159,7 +159,7 @@ chapters:
           zh-CN: |-
             集群还不知道 node-1 断了电，照样把三分之一的访客转过去，让他们白等。你不去处理，它自己能发现吗？
         look: [docker-host, nodes]
-        legs:
+        hops:
           - { type: host, step: down, target: docker-host }
           - { type: host, step: down, target: node-1 }
         proof: { kind: none }
@@ -193,7 +193,7 @@ chapters:
           zh-CN: |-
             每台机器每 10 秒发一次心跳，node-1 却一连 50 秒没有消息。现在每个访客又都能打开页面，你的手机一声都没响。
         look: [docker-host, kube-controller-manager-1, nodes]
-        legs:
+        hops:
           - { type: request, fromKind: kube-controller-manager, method: [PUT, PATCH], resource: nodes }
           - { type: request, fromKind: kube-controller-manager, method: PUT, resource: endpointslices }
         proof: { kind: none }
@@ -224,7 +224,7 @@ chapters:
           zh-CN: |-
             5 分钟后，集群不再等 node-1，在别的机器上补了一份。你什么都没做：当初说好三份，Kubernetes 就一直保持三份。Docker 那家店还关着。
         look: [docker-host, kube-controller-manager-1, nodes]
-        legs:
+        hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
           - { type: runtime, step: container-started }
@@ -261,7 +261,7 @@ chapters:
           zh-CN: |-
             小店偶尔关几个小时也不要紧的话，一台机器加 Docker 就够了。Kubernetes 要用好几台机器，也要多学不少东西，适合不能关门的店。
         look: [docker-host, nodes]
-        legs:
+        hops:
           - { type: host, step: up, target: docker-host }
           - { type: runtime, step: container-started, pod: docker-host/shop }
           - { type: request, fromKind: kubelet, method: PUT, resource: leases }

@@ -50,7 +50,7 @@ chapters:
           zh-CN: CPU 只用了 2%。node-1 和 node-2 上各有一个 `report`，夜里才干活。node-3 是空的。
         look: [kubectl, nodes]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: request, from: kubectl, path: '/summary$/' }
           - { type: request, toKind: kubelet, path: '/summary$/' }
           - { type: response, to: kubectl, path: '/summary$/' }
@@ -128,7 +128,7 @@ chapters:
             `preemption` 后面回答的是另一个问题：停掉不那么重要的 Pod，有用吗？这里没用。
         look: [kube-scheduler-1, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: schedule, pod: '/^default\/shop-/' }
           - { type: request, from: kubectl, method: GET, resource: pods }
@@ -151,7 +151,7 @@ chapters:
           zh-CN: '`report` **请求**了 1800m，也就是 2 个 CPU 中的 1.8 个。现在它闲着，夜里却要用，所以一直留着。调度器只算请求了多少，从不看用了多少。'
         look: [node-1]
         proof: { kind: output }
-        legs:
+        hops:
           - { type: request, from: kubectl, path: '/summary$/' }
           - { type: request, from: kubectl, method: GET, resource: pods }
           - { type: response, to: kubectl, resource: pods }
@@ -183,7 +183,7 @@ chapters:
           zh-CN: 不用你再提一次。放不下的 Pod，调度器都记着，情况一变就再试。
         look: [kube-scheduler-1, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: watch, event: DELETED, resource: pods, toKind: kube-scheduler }
           - { type: schedule, pod: '/^default\/shop-/', node: '/^node/' }
@@ -234,7 +234,7 @@ chapters:
             能进，不是非进不可。如果别处也放得下，它也可能去别处。
         look: [kube-scheduler-1, nodes]
         proof: { kind: file, name: db.yaml, fields: ['tolerations:', '- key:', 'value:'] }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: pods }
           - { type: schedule, pod: default/db }
           - { type: runtime, step: container-started, pod: default/db }
@@ -274,7 +274,7 @@ chapters:
           zh-CN: '`photos` 只去带**标签** `disk=ssd` 的节点。现在一个也没有，只好等着。'
         look: [kube-scheduler-1, nodes]
         proof: { kind: file, name: photos.yaml, fields: ['nodeSelector:'] }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: schedule, pod: '/^default\/photos-/', message: '/^0.3 nodes/' }
         on: { type: schedule, pod: '/^default\/photos-/', message: '/^0.3 nodes/' }
@@ -305,7 +305,7 @@ chapters:
           zh-CN: 哪台的磁盘快，Kubernetes 并不知道，标签要由你来贴。调度器只是对一对标签。
         look: [kube-scheduler-1, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: nodes }
           - { type: schedule, pod: '/^default\/photos-/', node: node-1 }
           - { type: runtime, step: container-started, pod: '/^default\/photos-/' }
@@ -346,7 +346,7 @@ chapters:
             空不空只是其中一项。镜像是不是已经在节点上，也算分。
         look: [kube-scheduler-1, nodes]
         proof: { kind: decision }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: schedule, pod: '/^default\/search-/' }
           - { type: runtime, step: container-started, pod: '/^default\/search-/' }
@@ -423,7 +423,7 @@ chapters:
             这只是偏好，权重是空闲程度的两倍。如果又只有一个节点放得下，两个还是会挤在一起。宁可等着也不要挤，就在文件里写明（`podAntiAffinity`）。`podAffinity` 正相反，比如让缓存挨着它的服务器。
         look: [kube-scheduler-1, nodes]
         proof: { kind: none }
-        legs:
+        hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: schedule, pod: '/^default\/shop-/' }
           - { type: runtime, step: container-started, pod: '/^default\/shop-/' }

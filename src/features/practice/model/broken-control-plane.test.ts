@@ -174,8 +174,8 @@ test.each<Break>([
       'step1/verify.sh': check,
     },
   )
-  const mend = edit(to, from.replace('$', ''))
-  const { steps, transcript } = runExercise(readExercise(exercise), lazyCode, [`${look}\n${mend}\n#wait 60`])
+  const fix = edit(to, from.replace('$', ''))
+  const { steps, transcript } = runExercise(readExercise(exercise), lazyCode, [`${look}\n${fix}\n#wait 60`])
   const said = transcript.map(({ output }) => output).join('')
   expect(said).toContain(sees)
   expect(steps).toEqual([{ before: expect.any(Number), after: 0 }])

@@ -13,7 +13,7 @@ interface Fault {
   readonly harm: string
   readonly look: string
   readonly sees: string
-  readonly mend: string
+  readonly fix: string
 }
 
 test.each<Fault>([
@@ -22,58 +22,58 @@ test.each<Fault>([
     harm: 'systemctl stop kubelet',
     look: 'systemctl status kubelet',
     sees: 'Active: inactive (dead)',
-    mend: 'systemctl start kubelet',
+    fix: 'systemctl start kubelet',
   },
   {
     name: 'a kubelet that does not start with its machine',
     harm: 'systemctl disable kubelet; reboot',
     look: 'systemctl is-enabled kubelet',
     sees: 'disabled',
-    mend: 'systemctl enable --now kubelet',
+    fix: 'systemctl enable --now kubelet',
   },
   {
     name: 'a wrong port in the kubeconfig',
     harm: swap('6443', '6553', '/etc/kubernetes/kubelet.conf'),
     look: JOURNAL,
     sees: 'dial tcp 172.30.1.2:6553: connect: connection refused',
-    mend: swap('6553', '6443', '/etc/kubernetes/kubelet.conf'),
+    fix: swap('6553', '6443', '/etc/kubernetes/kubelet.conf'),
   },
   {
     name: 'a wrong path in the configuration',
     harm: swap('pki/ca.crt', 'pki/CA.crt', CONFIG),
     look: JOURNAL,
     sees: 'unable to load client CA file /etc/kubernetes/pki/CA.crt',
-    mend: swap('pki/CA.crt', 'pki/ca.crt', CONFIG),
+    fix: swap('pki/CA.crt', 'pki/ca.crt', CONFIG),
   },
   {
     name: 'a wrong socket of the runtime',
     harm: swap('containerd.sock', 'docker.sock', FLAGS),
     look: JOURNAL,
     sees: 'dial unix /run/containerd/docker.sock: connect: no such file or directory',
-    mend: swap('docker.sock', 'containerd.sock', FLAGS),
+    fix: swap('docker.sock', 'containerd.sock', FLAGS),
   },
   {
     name: 'a flag that the kubelet does not know',
     harm: swap('--container', '--network-plugin=cni\\ --container', FLAGS),
     look: JOURNAL,
     sees: 'unknown flag: --network-plugin',
-    mend: swap('--network-plugin=cni', '', FLAGS),
+    fix: swap('--network-plugin=cni', '', FLAGS),
   },
   {
     name: 'a stopped runtime',
     harm: 'systemctl stop containerd',
     look: 'crictl ps',
     sees: 'dial unix /run/containerd/containerd.sock: connect: connection refused',
-    mend: 'systemctl start containerd',
+    fix: 'systemctl start containerd',
   },
   {
     name: 'no network plugin',
     harm: 'mv /etc/cni/net.d/10-bridge.conflist /root',
     look: 'ls /etc/cni/net.d; ssh controlplane kubectl describe node node01',
     sees: 'Network plugin returns error: cni plugin not initialized',
-    mend: 'mv /root/10-bridge.conflist /etc/cni/net.d',
+    fix: 'mv /root/10-bridge.conflist /etc/cni/net.d',
   },
-])('$name', ({ harm, look, sees, mend }) => {
+])('$name', ({ harm, look, sees, fix }) => {
   const terminal = new Terminal(1, { practice: true, kubeadm: true, stacked: true })
   const on = (line: string, wait = 0): string => {
     const { stdout, stderr } = terminal.type(`ssh node01 '${line}'`)
@@ -84,7 +84,7 @@ test.each<Fault>([
   on(harm, 80)
   expect(isReady()).toBe(false)
   expect(on(look)).toContain(sees)
-  on(mend, 20)
+  on(fix, 20)
   expect(isReady()).toBe(true)
 })
 

@@ -4,8 +4,11 @@ import type { ScenarioTopology } from '../../../session/cluster-profiles.ts'
 import type { Exercise } from './format/exercise.ts'
 
 /** As practice platforms set it up: one control plane with etcd on it, where the reader is root. */
-export function topologyFor({ machines: { cluster, nodes }, night }: Pick<Exercise, 'machines' | 'night'>) {
-  const images = Object.entries(night?.memory ?? {}).map(([image, memory]) => [image, { memory }] as const)
+export function topologyFor({
+  machines: { cluster, nodes },
+  incident,
+}: Pick<Exercise, 'machines' | 'incident'>) {
+  const images = Object.entries(incident?.memory ?? {}).map(([image, memory]) => [image, { memory }] as const)
   return {
     controlPlanes: 1,
     etcd: 1,

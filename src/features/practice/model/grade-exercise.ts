@@ -36,11 +36,11 @@ export function microsUntilCheckPasses({ branch }: Session, verify: Script): num
 }
 
 /** Runs a check on a copy of the cluster, so that it leaves nothing behind. */
-export function dryRunCheck({ branch, cursor }: Session, { night }: Exercise, verify: Script): Heard {
-  const { world, kernel } = branch.fork('trial', cursor, '')
+export function dryRunCheck({ branch, cursor }: Session, { incident }: Exercise, verify: Script): Heard {
+  const { world, kernel } = branch.fork('dry-run', cursor, '')
   const bench = new Bench({ world, checkpoint: kernel.checkpoint() })
   // The check of an incident sends its own requests, and a busy Service can't answer both.
-  if (night !== null) bench.start({ do: 'stop-requests', service: night.service })
+  if (incident !== null) bench.start({ do: 'stop-requests', service: incident.service })
   return bench.wait(bench.start(scriptCommand(verify)))
 }
 

@@ -26,14 +26,14 @@ openssl req -newkey rsa:2048 -nodes -subj '/CN=${host}' -keyout web.key -out web
 openssl x509 -req -in web.csr -CA ca.crt -CAkey ca.key ${dates} -out web.crt
 kubectl create secret tls web --cert=web.crt --key=web.key; sleep 1`
 
-const visit = (options: string): string =>
+const request = (options: string): string =>
   `true && curl -sS -o /dev/null -w '%{http_code}' ${options} --resolve web.test:30443:127.0.0.1 https://web.test:30443`
 
-test('curl judges the certificate of an Ingress, unless it is told not to', () => {
-  const trusting = visit('--cacert ca.crt')
+test('curl checks the certificate of an Ingress, unless it is told not to', () => {
+  const trusting = request('--cacert ca.crt')
   const lines = [
-    ...[INGRESS, trusting, visit('-k')],
-    ...[issue('*.test'), trusting, visit('')],
+    ...[INGRESS, trusting, request('-k')],
+    ...[issue('*.test'), trusting, request('')],
     ...[issue('other.test'), trusting],
     ...[issue('web.test', '-not_before 20250101000000Z -not_after 20250401000000Z'), trusting],
     ...[issue('web.test', '-not_before 20990101000000Z -not_after 20990401000000Z'), trusting],

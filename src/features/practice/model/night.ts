@@ -2,8 +2,8 @@
 // everybody has been served for a minute. The losses are counted by the visits themselves.
 
 import type { Branch } from '../../../session/history/branch.ts'
-import type { VisitedService } from '../../../session/projections/visits.ts'
-import type { Night, NightView } from '../../../session/protocol/exercise-view.ts'
+import type { ServiceTraffic } from '../../../session/projections/visits.ts'
+import type { Incident, IncidentView } from '../../../session/protocol/exercise-view.ts'
 import type { Session } from '../../../session/session.ts'
 import { gradeIncident, RECOVERY_SECONDS, secondsWithoutLoss } from './grade-incident.ts'
 import type { MadeObjects } from './harm.ts'
@@ -26,9 +26,9 @@ const REPLAY_GRACE_SECONDS = 10
 
 type Phase = 'closed' | 'quiet' | 'broken' | 'unnoticed' | 'open'
 
-export class NightWatch {
+export class IncidentGrader {
   private readonly session: Session
-  private readonly night: Night
+  private readonly incident: Incident
   private readonly breakIt: () => void
   /** The time from the first thing that breaks until everything has. */
   private readonly breaking: number
@@ -38,15 +38,15 @@ export class NightWatch {
   private alarmAt = 0
   private lostBefore = 0
   private before: MadeObjects = new Map()
-  private over: NightView['over'] = null
+  private over: IncidentView['over'] = null
   private endsOn: Branch | null = null
 
   /** @param breakIt starts the scripts that break something */
-  constructor(session: Session, night: Night, breakIt: () => void) {
+  constructor(session: Session, incident: Incident, breakIt: () => void) {
     this.session = session
-    this.night = night
+    this.incident = incident
     this.breakIt = breakIt
-    const last = Math.max(...night.causes.map(({ after }) => after))
+    const last = Math.max(...incident.causes.map(({ after }) => after))
     this.breaking = last === 0 ? 0 : last * SECOND + SETTLING
   }
 
@@ -63,7 +63,7 @@ export class NightWatch {
     const { branch } = session
     switch (this.phase) {
       case 'closed':
-        this.sendVisitors(this.night.visitors.perSecond ?? PER_SECOND)
+        this.sendRequests(this.incident.clients.perSecond ?? PER_SECOND)
         this.brokenAt = branch.head + QUIET
         this.phase = 'quiet'
         return
@@ -71,15 +71,15 @@ export class NightWatch {
         session.simulate(this.brokenAt, isTired)
         session.goTo(branch.head)
         if (branch.head < this.brokenAt) return
-        this.lostBefore = this.visited.lost
+        this.lostBefore = this.traffic.lost
         this.phase = 'broken'
         return this.breakIt()
       case 'broken': {
-        const { service, visitors } = this.night
+        const { service, clients } = this.incident
         this.phase = 'unnoticed'
-        if (visitors.crowd === undefined) return
-        session.act({ do: 'stop-requests', service })
-        return this.sendVisitors(visitors.crowd)
+        if (clients.crowd === undefined) return
+        session.perform({ do: 'stop-requests', service })
+        return this.sendRequests(clients.crowd)
       }
       case 'unnoticed': {
         this.firstLoss ??= this.newestLoss
@@ -95,17 +95,20 @@ export class NightWatch {
     }
   }
 
-  private sendVisitors(perSecond: number): void {
-    const { service, visitors } = this.night
-    const { doors, https } = visitors
-    const way = { ...(doors === undefined ? {} : { doors }), ...(https === undefined ? {} : { https }) }
-    this.session.act({ do: 'send-requests', service, perSecond, ...way })
+  private sendRequests(perSecond: number): void {
+    const { service, clients } = this.incident
+    const { doors: entryNodes, https } = clients
+    const way = {
+      ...(entryNodes === undefined ? {} : { doors: entryNodes }),
+      ...(https === undefined ? {} : { https }),
+    }
+    this.session.perform({ do: 'send-requests', service, perSecond, ...way })
   }
 
-  get view(): NightView | null {
+  get view(): IncidentView | null {
     if (this.phase !== 'open') return null
     const { brokenAt, alarmAt } = this
-    const lost = this.visited.lost - this.lostBefore
+    const lost = this.traffic.lost - this.lostBefore
     const served = this.servedFor()
     const { branch, cursor } = this.session
     // Somebody has gone back to before the end, or acted there.
@@ -115,7 +118,7 @@ export class NightWatch {
         alarmAt,
         allBrokenAt: brokenAt + this.breaking,
         objectsAtAlarm: this.before,
-        ignoredNamespace: this.night.litter,
+        ignoredNamespace: this.incident.litter,
       })
       this.endsOn = branch
     }
@@ -127,10 +130,10 @@ export class NightWatch {
     const { session } = this
     const { branch, cursor } = session
     const served = this.servedFor()
-    const { lost } = this.visited
+    const { lost } = this.traffic
     session.simulate(
       cursor + (served === 0 ? LOSING : (RECOVERY_SECONDS - served + 1) * SECOND),
-      () => served > 0 && this.visitedAtHead.lost > lost,
+      () => served > 0 && this.trafficAtHead.lost > lost,
     )
     session.goTo(branch.head)
   }
@@ -141,30 +144,30 @@ export class NightWatch {
     if (lacking > 0 && lacking <= REPLAY_GRACE_SECONDS) this.skipWait()
   }
 
-  private get visited(): VisitedService {
-    return this.visitedAfter(this.session.length)
+  private get traffic(): ServiceTraffic {
+    return this.trafficAfter(this.session.length)
   }
 
-  private get visitedAtHead(): VisitedService {
-    return this.visitedAfter(this.session.branch.recording.length)
+  private get trafficAtHead(): ServiceTraffic {
+    return this.trafficAfter(this.session.branch.recording.length)
   }
 
-  private visitedAfter(length: number): VisitedService {
-    const found = this.session.branch.folds.visits.at(length).services[this.night.service]
+  private trafficAfter(length: number): ServiceTraffic {
+    const found = this.session.branch.projections.serviceRequests.at(length).services[this.incident.service]
     if (found === undefined) throw new Error('the visitors come before this line')
     return found
   }
 
   private get objects() {
-    return this.session.branch.folds.objects.at(this.session.length)
+    return this.session.branch.projections.objects.at(this.session.length)
   }
 
   /** Null: nobody was lost since it broke. */
   private get newestLoss(): number | null {
-    return this.visitedAtHead.lost > this.lostBefore ? this.session.branch.head : null
+    return this.trafficAtHead.lost > this.lostBefore ? this.session.branch.head : null
   }
 
   private servedFor(): number {
-    return secondsWithoutLoss(this.visited, this.brokenAt + this.breaking, this.session.cursor)
+    return secondsWithoutLoss(this.traffic, this.brokenAt + this.breaking, this.session.cursor)
   }
 }

@@ -84,13 +84,13 @@ test('the set-up runs at full speed while the reader reads', async () => {
 test('a check on a copy of the cluster leaves nothing behind', async () => {
   const host = await openExercise({}, { 'step1/verify.sh': 'mkdir made' })
   host.call('turnTo', [1])
-  const codes = [{ trial: true }, { trial: true }, {}, {}].map(
+  const codes = [{ dryRun: true }, { dryRun: true }, {}, {}].map(
     (options) => host.call('check', [options]).exitCode,
   )
   expect(codes).toEqual([0, 0, 0, 1])
 })
 
-test('one goes back to before a check, and the check can be done anew', async () => {
+test('one goes back to before a check, and the check can be done again', async () => {
   const host = await openExercise({}, { 'step1/verify.sh': 'mkdir made' })
   host.call('turnTo', [1])
   const before = host.session.cursor

@@ -16,16 +16,16 @@ import { PATIENCE } from './bench.ts'
 import { topologyFor } from './exercise-topology.ts'
 import type { Exercise } from './format/exercise.ts'
 import { dryRunCheck, findObjection, gradeStep, microsUntilCheckPasses } from './grade-exercise.ts'
-import { NightWatch } from './night.ts'
+import { IncidentGrader } from './night.ts'
 import { commandsFor, openingOf, scriptCommand } from './openings.ts'
-import type { PracticeAct, PracticeRecord } from './record.ts'
+import type { PracticeAction, PracticeRecord } from './record.ts'
 
 /** The most deliveries between two pictures while a page is set up: about 20 ms of work. */
 const PIECE = 1_000
 
 /** The session's scenario for an exercise: a cluster in which everything is allowed. */
-export const scenarioFor = ({ title, description, machines, night }: Exercise): Scenario => ({
-  ...{ name: 'exercise', title, about: description, seed: 1, topology: topologyFor({ machines, night }) },
+export const scenarioFor = ({ title, description, machines, incident }: Exercise): Scenario => ({
+  ...{ name: 'exercise', title, about: description, seed: 1, topology: topologyFor({ machines, incident }) },
   ...{ settle: '60s', prepare: [], chapters: [], recap: [], challenges: [] },
 })
 
@@ -34,7 +34,7 @@ export class Practice {
   /** The open page: 0 is the introduction, and the steps count from 1. */
   page = 0
   private readonly session: Session
-  private readonly night: NightWatch | null
+  private readonly incident: IncidentGrader | null
   private setUp: readonly CommandOutput[] = []
   private begun = 0
   private end = 0
@@ -45,19 +45,19 @@ export class Practice {
     { readonly page: number; readonly result: CheckView }
   >()
   /** The reader's acts that run scripts, by their first command. Null: the command belongs to another one's act. */
-  private readonly acts = new WeakMap<SessionCommand, { open: number } | { check: number } | null>()
+  private readonly actions = new WeakMap<SessionCommand, { open: number } | { check: number } | null>()
 
   constructor(session: Session, exercise: Exercise) {
     this.session = session
     this.exercise = exercise
-    this.night =
-      exercise.night === null ? null : new NightWatch(session, exercise.night, () => this.turnTo(1))
+    this.incident =
+      exercise.incident === null ? null : new IncidentGrader(session, exercise.incident, () => this.turnTo(1))
     this.run(openingOf(exercise), null)
   }
 
   /** True while the scripts of a page run, and on a night before its alarm. Lines that the reader types have to wait until then. */
   get isSettingUp(): boolean {
-    return this.isRunning || this.night?.isOpening === true
+    return this.isRunning || this.incident?.isOpening === true
   }
 
   private get isRunning(): boolean {
@@ -71,8 +71,8 @@ export class Practice {
 
   /** The English texts that the reader has seen. The page of an incident names only the Service that loses requests. */
   get shownTexts(): readonly string[] {
-    const { night, intro, steps } = this.exercise
-    if (night !== null) return [night.service]
+    const { incident, intro, steps } = this.exercise
+    if (incident !== null) return [incident.service]
     return [intro, ...steps.slice(0, Math.max(1, this.page))].map(({ text }) => text.en)
   }
 
@@ -83,14 +83,15 @@ export class Practice {
       return known === undefined || known.result.at > cursor ? [] : [[known.page, known.result] as const]
     })
     // On a night, the output of the scripts would give the cause away.
-    const says = this.night !== null ? '' : (this.setUp.map(lastLine).findLast((line) => line !== '') ?? '')
+    const says =
+      this.incident !== null ? '' : (this.setUp.map(lastLine).findLast((line) => line !== '') ?? '')
     return {
       page: this.page,
       readyAt: this.readyAt ?? this.session.start,
       setUp: this.isSettingUp ? { micros: cursor - this.begun, says } : null,
       checks: Object.fromEntries(checks),
       answers: checks.map(([, result]) => result),
-      night: this.night?.view ?? null,
+      incident: this.incident?.view ?? null,
     }
   }
 
@@ -102,7 +103,7 @@ export class Practice {
     if (this.isRunning) {
       session.simulate(this.end, () => isTired() || this.setUp.every((one) => one.update()))
       session.goTo(session.branch.head)
-    } else this.night?.advance(isTired)
+    } else this.incident?.advance(isTired)
     if (!this.isSettingUp) this.readyAt ??= session.cursor
   }
 
@@ -126,12 +127,12 @@ export class Practice {
     )
   }
 
-  private run(commands: readonly SessionCommand[], act: { readonly open: number } | null): void {
+  private run(commands: readonly SessionCommand[], action: { readonly open: number } | null): void {
     const { session } = this
     commands.forEach((command, index) => {
-      this.acts.set(command, index === 0 ? act : null)
+      this.actions.set(command, index === 0 ? action : null)
     })
-    const numbers = commands.map((command) => Number(session.act(command)))
+    const numbers = commands.map((command) => Number(session.perform(command)))
     this.setUp = numbers.map((number) => new CommandOutput(session.branch.recording, number))
     this.begun = session.cursor
     this.end = session.cursor + PATIENCE
@@ -143,24 +144,24 @@ export class Practice {
 
   /**
    * Runs the check of the open page to its end. 0: the step is done.
-   * @param isTrial true to run it on a copy of the cluster, so that it leaves nothing behind
+   * @param isDryRun true to run it on a copy of the cluster, so that it leaves nothing behind
    */
-  check(isTrial = false): Heard {
+  check(isDryRun = false): Heard {
     const step = this.exercise.steps[this.page - 1]
     const verify = step?.verify ?? null
     if (step === undefined || verify === null) throw new CommandError('NoCheck', 'nobody checks this page')
     this.finishSetUp()
     const { session } = this
     const command = scriptCommand(verify)
-    if (isTrial) return dryRunCheck(session, this.exercise, verify)
-    this.acts.set(command, { check: this.page })
-    let heard = this.waitFor(Number(session.act(command)))
+    if (isDryRun) return dryRunCheck(session, this.exercise, verify)
+    this.actions.set(command, { check: this.page })
+    let heard = this.waitFor(Number(session.perform(command)))
     const wait = (heard.exitCode ?? 0) === 0 ? undefined : microsUntilCheckPasses(session, verify)
     if (wait !== undefined) {
       session.goTo(session.cursor + wait)
       const again = { ...command }
-      this.acts.set(again, null)
-      heard = this.waitFor(Number(session.act(again)))
+      this.actions.set(again, null)
+      heard = this.waitFor(Number(session.perform(again)))
     }
     const result = gradeStep(session, { ...step, verify }, heard)
     this.checked.set(command, { page: this.page, result })
@@ -179,37 +180,40 @@ export class Practice {
       ([, { exitCode }]) => exitCode === null,
     )
     if (running !== undefined) this.waitFor(running[1].seq)
-    else this.night?.skipWait()
+    else this.incident?.skipWait()
   }
 
   /** The reader's own acts up to the cursor, or to the end of the night. */
   get record(): PracticeRecord {
     const { branch, seed } = this.session
-    const night = this.night?.view ?? null
-    const cursor = night?.over?.at ?? this.session.cursor
-    const begun = night?.alarmAt ?? 0
-    const acts = branch.commands.flatMap(({ at, command }): PracticeAct[] => {
-      const act = this.acts.get(command)
-      return at > cursor || at < begun || act === null ? [] : [{ at, ...(act ?? { command }) }]
+    const incident = this.incident?.view ?? null
+    const cursor = incident?.over?.at ?? this.session.cursor
+    const begun = incident?.alarmAt ?? 0
+    const actions = branch.commands.flatMap(({ at, command }): PracticeAction[] => {
+      const action = this.actions.get(command)
+      return at > cursor || at < begun || action === null ? [] : [{ at, ...(action ?? { command }) }]
     })
-    return { digest: digestBefore(this.session, cursor), seed, cursor, page: this.page, acts }
+    return { digest: digestBefore(this.session, cursor), seed, cursor, page: this.page, acts: actions }
   }
 
   /**
    * Replays a record. An action that this version of the exercise refuses is skipped.
    * @param until the moment to stop at, in microseconds of virtual time. Default: the end of the record.
    */
-  repeat({ acts, cursor, page, digest }: PracticeRecord, until = Number.POSITIVE_INFINITY): ReplayReport {
+  repeat(
+    { acts: actions, cursor, page, digest }: PracticeRecord,
+    until = Number.POSITIVE_INFINITY,
+  ): ReplayReport {
     const { session } = this
     const log = new ReplayLog(session)
     this.finishSetUp()
     // A set-up or a check may take longer than it did. All later actions then move together, so the reader's pauses stay.
     let delay = 0
-    for (const act of acts) {
-      if (act.at + delay > until) break
-      delay = Math.max(delay, session.cursor + 1 - act.at)
-      session.goTo(act.at + delay - 1)
-      this.repeatAction(act, log)
+    for (const action of actions) {
+      if (action.at + delay > until) break
+      delay = Math.max(delay, session.cursor + 1 - action.at)
+      session.goTo(action.at + delay - 1)
+      this.repeatAction(action, log)
     }
     if (delay > 0) log.hasDiverged = true
     const end = cursor + delay
@@ -217,20 +221,20 @@ export class Practice {
     if (until < end) return log.report(digest, null)
     this.page = Math.min(page ?? this.page, this.exercise.steps.length + 1)
     const report = log.report(digest, cursor)
-    if (report.history !== 'same') this.night?.finishRecovery()
+    if (report.history !== 'same') this.incident?.finishRecovery()
     return report
   }
 
-  private repeatAction(act: PracticeAct, log: ReplayLog): void {
-    if ('command' in act) return log.repeat(act.command, (command) => this.session.act(command))
-    if ('open' in act) {
-      const label = { en: `opened step ${act.open}`, 'zh-CN': `打开第 ${act.open} 步` }
-      log.attempt(label, () => this.turnTo(act.open))
+  private repeatAction(action: PracticeAction, log: ReplayLog): void {
+    if ('command' in action) return log.repeat(action.command, (command) => this.session.perform(command))
+    if ('open' in action) {
+      const label = { en: `opened step ${action.open}`, 'zh-CN': `打开第 ${action.open} 步` }
+      log.attempt(label, () => this.turnTo(action.open))
       return
     }
     const { page } = this
-    this.page = act.check
-    const label = { en: `checked step ${act.check}`, 'zh-CN': `检查第 ${act.check} 步` }
+    this.page = action.check
+    const label = { en: `checked step ${action.check}`, 'zh-CN': `检查第 ${action.check} 步` }
     if (!log.attempt(label, () => this.check())) this.page = page
   }
 

@@ -39,9 +39,9 @@ async function student(): Promise<SessionHost> {
   return host
 }
 
-const refusal = (act: () => unknown): string => {
+const refusal = (action: () => unknown): string => {
   try {
-    act()
+    action()
   } catch (error) {
     return errorOf(error).code
   }
@@ -113,7 +113,7 @@ test('a digest only marks a result, and the outcome comes from the replay', asyn
   const record = readRecord(shared)
   const tampered = writeRecord({ ...record, digest: '00000000' })
   expect(await replayed(tampered)).toMatchObject({ replay: { history: 'different' }, practice: solved })
-  const onlyChecks = writeRecord({ ...record, acts: record.acts.filter((act) => 'check' in act) })
+  const onlyChecks = writeRecord({ ...record, acts: record.acts.filter((action) => 'check' in action) })
   expect(await replayed(onlyChecks)).toMatchObject({
     replay: { history: 'different' },
     practice: { checks: { 1: { exitCode: 1 } } },
@@ -151,7 +151,7 @@ test('a result is graded by the exercise as it is now', async () => {
 })
 
 test('an incident stays solved if its replay is a few seconds behind', async () => {
-  const night = {
+  const incident = {
     service: 'default/web',
     was: 'No Pods',
     because: 'Scaled to 0',
@@ -162,7 +162,7 @@ test('an incident stays solved if its replay is a few seconds behind', async () 
   const steps = [{ title: 'Down', text: 'step1/text.md', background: 'break.sh', verify: 'step1/verify.sh' }]
   const files = Object.fromEntries(
     exerciseFolder(
-      { night, details: { intro: { background: 'set-up.sh' }, steps } },
+      { incident, details: { intro: { background: 'set-up.sh' }, steps } },
       {
         'set-up.sh':
           'kubectl create deploy web --image=nginx; kubectl expose deploy web --port=80 --type=NodePort; kubectl rollout status deploy web',
@@ -173,14 +173,14 @@ test('an incident stays solved if its replay is a few seconds behind', async () 
   const host = await open({ exercise: files })
   while (practiceOf(host)?.setUp !== null && host.session.cursor < 9e8) host.tick(16)
   type(host, 'k scale deploy web --replicas=1')
-  for (let waits = 0; waits < 5 && !practiceOf(host)?.night?.over; waits++) host.call('skipWait', [])
+  for (let waits = 0; waits < 5 && !practiceOf(host)?.incident?.over; waits++) host.call('skipWait', [])
   const shared = host.call('share', [])
-  const solved = { night: { over: { harm: [] } } }
+  const solved = { incident: { over: { harm: [] } } }
   expect(await replayed(shared, files)).toMatchObject({ replay: { history: 'same' }, practice: solved })
 
   const record = readRecord(shared)
   const cutShort = (seconds: number) =>
     replayed(writeRecord({ ...record, cursor: record.cursor - seconds * 1e6 }), files)
   expect((await cutShort(5)).practice).toMatchObject(solved)
-  expect((await cutShort(30)).practice?.night?.over).toBeNull()
+  expect((await cutShort(30)).practice?.incident?.over).toBeNull()
 })

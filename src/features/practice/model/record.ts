@@ -11,7 +11,7 @@ import { originFields, readersCommand } from '../../../session/share-links/read-
 import { fromBase64, toBase64 } from '../../../session/share-links/write-link.ts'
 
 /** An act at a moment of virtual time, in microseconds. `open` and `check` have the number of a page. */
-export type PracticeAct = { readonly at: number } & (
+export type PracticeAction = { readonly at: number } & (
   | { readonly command: SessionCommand }
   | { readonly open: number }
   | { readonly check: number }
@@ -25,7 +25,7 @@ export interface PracticeRecord {
   readonly cursor: number
   /** The page that was open then. Older records don't say it. */
   readonly page?: number | undefined
-  readonly acts: readonly PracticeAct[]
+  readonly acts: readonly PracticeAction[]
 }
 
 const at = within(0, LIMITS.linkMicros)
@@ -57,8 +57,10 @@ export const readRecord = (text: string): PracticeRecord => parse(text) as Pract
 
 /** The lines that were typed. One can read them also where they can't be played again. */
 export const linesIn = (text: string): readonly { readonly at: number; readonly line: string }[] =>
-  parse(text).acts.flatMap((act) =>
-    'command' in act && act.command.do === 'kubectl' ? [{ at: act.at, line: act.command.line }] : [],
+  parse(text).acts.flatMap((action) =>
+    'command' in action && action.command.do === 'kubectl'
+      ? [{ at: action.at, line: action.command.line }]
+      : [],
   )
 
 function parse(text: string): z.infer<typeof schema> {

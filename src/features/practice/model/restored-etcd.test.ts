@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import { Session } from '../../../session/session.ts'
-import { judge } from '../../../session/testing/judged.ts'
+import { findViolations } from '../../../session/testing/judged.ts'
 import { worldFor } from '../../../session/world.ts'
 import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
 import { readExercise } from './format/read-exercise.ts'
@@ -109,7 +109,7 @@ test('all promises hold in the history that begins with the backup, and one can 
   const scenario = scenarioFor(readExercise(exerciseFolder()))
   const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1, lazyCode) })
   const type = (line: string, wait: number): void => {
-    session.act({ do: 'kubectl', line, files: {}, typed: true })
+    session.perform({ do: 'kubectl', line, files: {}, typed: true })
     session.goTo(session.cursor + seconds(wait))
   }
   const pods = (): readonly string[] =>
@@ -124,7 +124,7 @@ test('all promises hold in the history that begins with the backup, and one can 
   expect(pods()).toEqual([])
   type('kubectl run last --image=nginx', 10)
   expect(pods()).toEqual(['last'])
-  expect(judge(session.branch)).toEqual([])
+  expect(findViolations(session.branch)).toEqual([])
   session.goTo(before)
   expect(pods()).toEqual(['later'])
 })

@@ -6,7 +6,7 @@ import type { ClusterView } from '../../../session/diagnosis/cluster-view.ts'
 import { clusterAt } from '../../../session/diagnosis/cluster-view.ts'
 import { diagnose } from '../../../session/diagnosis/diagnose.ts'
 import { rootsOf } from '../../../session/diagnosis/testing/roots.ts'
-import type { Picture } from '../../../session/projections/picture.ts'
+import type { StageState } from '../../../session/projections/picture.ts'
 import { Table } from '../../../session/projections/tables.ts'
 import type { Fix, Problem } from '../../../session/protocol/views.ts'
 import { Session } from '../../../session/session.ts'
@@ -16,7 +16,7 @@ import { chooseFault, faultNames, machinesOf, weightsOf } from '../fault-choice.
 import { generateStory } from '../generate.ts'
 import { profiles } from '../profiles.ts'
 import { Random } from '../random.ts'
-import type { Deed, Story } from '../story.ts'
+import type { Story, StoryAction } from '../story.ts'
 import { scenarioOf } from '../story.ts'
 
 const SECOND = 1_000_000
@@ -51,7 +51,7 @@ const copyOf = (view: ClusterView): ClusterView =>
   )
 
 /** The workloads that lack working Pods, each with what it asks for. */
-function shortOfPods({ workloads, pods }: Picture): readonly string[] {
+function shortOfPods({ workloads, pods }: StageState): readonly string[] {
   const running = pods
     .values()
     .filter(({ ready, containers }) => ready && containers.some(({ state }) => state === 'running'))
@@ -94,10 +94,10 @@ class History {
       )
   }
 
-  act(deed: Deed): void {
+  perform(action: StoryAction): void {
     try {
-      if ('fault' in deed) this.session.fault(deed.fault)
-      else this.session.kubectl(deed.kubectl, deed.files ?? {})
+      if ('fault' in action) this.session.fault(action.fault)
+      else this.session.kubectl(action.kubectl, action.files ?? {})
     } catch (error) {
       // A fault on a Pod that isn't there has no effect.
       if (!(error instanceof CommandError)) throw error
@@ -111,7 +111,7 @@ class History {
   /** A symptom that has lasted for two minutes needs a root. */
   look(): void {
     const { view } = this
-    const lost = Object.values(view.visits.services).reduce((sum, service) => sum + service.lost, 0)
+    const lost = Object.values(view.serviceRequests.services).reduce((sum, service) => sum + service.lost, 0)
     const present = [...shortOfPods(view.stage), ...(lost > this.lost ? ['requests'] : [])]
     this.lost = lost
     this.symptoms = new Map(present.map((symptom) => [symptom, this.symptoms.get(symptom) ?? view.now]))
@@ -143,7 +143,7 @@ class History {
   /** Applies the fix of a root, and looks for that root again. */
   checkFix({ kind, subject, text }: Problem, { does }: Fix): void {
     if ('line' in does) this.session.kubectl(does.line, {})
-    else for (const id of does.heal) this.session.act({ do: 'heal', id })
+    else for (const id of does.heal) this.session.perform({ do: 'heal', id })
     this.pass('line' in does ? FIX_SECONDS : 2)
     const stays = rootsOf(diagnose(this.view)).some(
       (one) => one.kind === kind && one.subject === subject && one.text.en === text.en,
@@ -187,13 +187,13 @@ function playStory(story: Story, outcome: Outcome): void {
   const { session } = history
   const looks = Array.from({ length: story.end / 1000 / LOOK_SECONDS }, (_, index) => ({
     at: (index + 1) * LOOK_SECONDS * 1000,
-    deed: null,
+    action: null,
   }))
-  for (const { at, deed } of [...story.steps, ...looks].toSorted((a, b) => a.at - b.at)) {
+  for (const { at, action } of [...story.steps, ...looks].toSorted((a, b) => a.at - b.at)) {
     session.goTo(Math.max(session.cursor, session.start + at * 1000))
-    if (deed !== null) history.act(deed)
+    if (action !== null) history.perform(action)
     else history.look()
-    if (deed === null && at % 60_000 === 0) history.checkEqual()
+    if (action === null && at % 60_000 === 0) history.checkEqual()
   }
   history.checkHealthy()
   const root = rootsOf(diagnose(history.view)).find(({ fix }) => fix !== undefined)
@@ -204,11 +204,11 @@ function playStory(story: Story, outcome: Outcome): void {
 function playOneFault(story: Story, outcome: Outcome): void {
   const history = new History(story, outcome)
   const random = new Random(story.seed, 'one fault')
-  history.act({ kubectl: 'create deployment web --image=nginx:1.29 --replicas=3' })
+  history.perform({ kubectl: 'create deployment web --image=nginx:1.29 --replicas=3' })
   history.pass(1)
-  history.act({ kubectl: 'expose deployment web --port=80' })
+  history.perform({ kubectl: 'expose deployment web --port=80' })
   history.pass(20)
-  history.session.act({ do: 'send-requests', service: 'default/web', perSecond: 2 })
+  history.session.perform({ do: 'send-requests', service: 'default/web', perSecond: 2 })
   history.pass(5)
   history.checkHealthy()
   const name = random.weighted(weightsOf(faultNames())) ?? ''
@@ -218,8 +218,8 @@ function playOneFault(story: Story, outcome: Outcome): void {
     'node',
   ]) ?? { fault: name, target: '' }
   if (lasting === undefined) return
-  history.act({ fault })
-  history.act({ kubectl: 'set image deployment/web nginx=nginx:1.28' })
+  history.perform({ fault })
+  history.perform({ kubectl: 'set image deployment/web nginx=nginx:1.28' })
   for (let seconds = 0; seconds <= LASTING_SECONDS + LOOK_SECONDS; seconds += LOOK_SECONDS) {
     history.pass(LOOK_SECONDS)
     history.look()

@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react'
 import { lab } from '../../../features/lessons/ui/course/lessons.ts'
 import { addressOf, OWN } from '../../../features/practice/ui/exercise/folders/index.ts'
-import { nextNight, useFixed } from '../../../features/practice/ui/incident/levels.ts'
-import { addressOfNight } from '../../../features/practice/ui/incident/night.ts'
+import { nextIncident, useFixed } from '../../../features/practice/ui/incident/levels.ts'
+import { addressOfIncident } from '../../../features/practice/ui/incident/night.ts'
 import { Shop } from '../../../features/practice/ui/incident/shop.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { useTexts } from '../../../ui/i18n/use-texts.ts'
@@ -17,53 +17,53 @@ export function PracticeLinks() {
   const kept = keptCluster()
   return (
     <>
-      <a className="night-door" href={addressOfNight(nextNight(useFixed()))}>
+      <a className="incident-link" href={addressOfIncident(nextIncident(useFixed()))}>
         <svg viewBox="164 52 620 236" preserveAspectRatio="xMaxYMax slice" aria-hidden="true">
           <Shop name="" />
-          <use href="#night-lost" transform="translate(366 266) scale(1.1)" />
-          <use href="#night-lost" transform="translate(470 254) scale(.86)" />
-          <use href="#night-served" transform="translate(720 248) scale(.72)" />
-          <use href="#night-served" transform="translate(760 248) scale(.72)" />
+          <use href="#incident-lost" transform="translate(366 266) scale(1.1)" />
+          <use href="#incident-lost" transform="translate(470 254) scale(.86)" />
+          <use href="#incident-served" transform="translate(720 248) scale(.72)" />
+          <use href="#incident-served" transform="translate(760 248) scale(.72)" />
         </svg>
-        <strong>{texts.night}</strong>
+        <strong>{texts.incident}</strong>
         <span>
-          <WholeWords>{texts.nightAbout}</WholeWords>
+          <WholeWords>{texts.incidentAbout}</WholeWords>
         </span>
       </a>
       <ul>
-        <Door to={addressOf(OWN, null)} note={texts.yearNote}>
+        <EntryLink to={addressOf(OWN, null)} note={texts.yearNote}>
           {texts.year}
-        </Door>
-        <Door to="./?exam=developer" note={texts.examNote}>
+        </EntryLink>
+        <EntryLink to="./?exam=developer" note={texts.examNote}>
           {texts.exam}
-        </Door>
+        </EntryLink>
         {lab === null || kept === null ? null : (
-          <Door to={`${address(lab.name)}#${kept}`} note="">
+          <EntryLink to={`${address(lab.name)}#${kept}`} note="">
             {texts.backToCluster}
-          </Door>
+          </EntryLink>
         )}
         {lab === null ? null : (
-          <Door to={address(lab.name)} note={texts.labNote}>
-            {kept === null ? texts.lab : texts.startAnew}
-          </Door>
+          <EntryLink to={address(lab.name)} note={texts.labNote}>
+            {kept === null ? texts.lab : texts.startOver}
+          </EntryLink>
         )}
       </ul>
     </>
   )
 }
 
-interface DoorProps {
+interface EntryLinkProps {
   readonly to: string
   readonly note: string
   readonly children: ReactNode
 }
 
-function Door({ to, note, children }: DoorProps) {
+function EntryLink({ to, note, children }: EntryLinkProps) {
   return (
-    <li className="shelf-lesson">
+    <li className="lesson-list-lesson">
       <a href={to}>
         <strong>{children}</strong>
-        <span className="shelf-state">{note}</span>
+        <span className="lesson-list-state">{note}</span>
       </a>
     </li>
   )

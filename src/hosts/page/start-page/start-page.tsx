@@ -10,7 +10,7 @@ import { ForTeachers } from '../../../features/lessons/ui/course/for-teachers.ts
 import { lessons, partsOf } from '../../../features/lessons/ui/course/lessons.ts'
 import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
 import { invitationOf } from '../../../features/lessons/ui/course/next-lesson.ts'
-import { Shelf } from '../../../features/lessons/ui/course/shelf.tsx'
+import { LessonList } from '../../../features/lessons/ui/course/shelf.tsx'
 import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
 import { Notices } from '../../../ui/page-frame/notices.tsx'
@@ -49,9 +49,9 @@ export function StartPage() {
       <main>
         <LiveCluster invitation={invitation} />
         <div className="course-way">
-          <Shelf title={texts.works} lessons={parts.works} first={1} />
-          <Shelf title={texts.breaks} lessons={parts.breaks} first={parts.works.length + 1} />
-          <section className="shelf-part">
+          <LessonList title={texts.works} lessons={parts.works} first={1} />
+          <LessonList title={texts.breaks} lessons={parts.breaks} first={parts.works.length + 1} />
+          <section className="lesson-list-part">
             <h2>{texts.practice.title}</h2>
             <Suspense fallback={null}>{hasStarted ? <PracticeLinks /> : null}</Suspense>
           </section>

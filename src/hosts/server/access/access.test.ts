@@ -24,7 +24,7 @@ const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces/default'
 const WHO = '/apis/authentication.k8s.io/v1/selfsubjectreviews'
 
 /** Asks as the administrator. */
-async function told<T>(path: string, method = 'GET', body?: object): Promise<T> {
+async function fetchJson<T>(path: string, method = 'GET', body?: object): Promise<T> {
   const answer = await ask(server.url + path, method, { tls: administrator, ...(body && { body }) })
   expect(answer.status, answer.text).toBeLessThan(300)
   return JSON.parse(answer.text) as T
@@ -51,7 +51,7 @@ test('the certificate holds for the names that were asked for, and for no others
 })
 
 test('the token of a ServiceAccount has its claims, and its Role decides', async () => {
-  const { status } = await told<{ status: { token: string } }>(
+  const { status } = await fetchJson<{ status: { token: string } }>(
     `${core}/serviceaccounts/default/token`,
     'POST',
     { spec: { expirationSeconds: 600 } },
@@ -65,8 +65,8 @@ test('the token of a ServiceAccount has its claims, and its Role decides', async
   })
   expect((await withToken(`${core}/pods`, token)).status).toBe(403)
   const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['list'] }]
-  await told(`${rbac}/roles`, 'POST', { metadata: { name: 'reader' }, rules })
-  await told(`${rbac}/rolebindings`, 'POST', {
+  await fetchJson(`${rbac}/roles`, 'POST', { metadata: { name: 'reader' }, rules })
+  await fetchJson(`${rbac}/rolebindings`, 'POST', {
     metadata: { name: 'reader' },
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'reader' },
     subjects: [{ kind: 'ServiceAccount', name: 'default' }],
@@ -78,7 +78,7 @@ test('the token of a ServiceAccount has its claims, and its Role decides', async
   const forged = `${head}.${other.toString('base64url')}.${signature}`
   expect((await withToken(`${core}/pods`, forged)).status).toBe(401)
   const review = (asked: string): Promise<{ status: object }> =>
-    told('/apis/authentication.k8s.io/v1/tokenreviews', 'POST', { spec: { token: asked } })
+    fetchJson('/apis/authentication.k8s.io/v1/tokenreviews', 'POST', { spec: { token: asked } })
   expect((await review(token)).status).toMatchObject({ authenticated: true, user: { username: claims.sub } })
   expect((await review(forged)).status).toEqual({ user: {}, error: 'invalid bearer token' })
   await ask(`${server.control}/clock`, 'POST', { body: { advance: '10m' } })
@@ -86,7 +86,7 @@ test('the token of a ServiceAccount has its claims, and its Role decides', async
 })
 
 test('objects hold the real authority, and one can sign in with a certificate that it has signed', async () => {
-  const { data } = await told<{ data: object }>(`${core}/configmaps/kube-root-ca.crt`)
+  const { data } = await fetchJson<{ data: object }>(`${core}/configmaps/kube-root-ca.crt`)
   expect(data).toEqual({ 'ca.crt': ca })
   const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
   const subject = [
@@ -98,7 +98,7 @@ test('objects hold the real authority, and one can sign in with a certificate th
     '',
   )
   const requests = '/apis/certificates.k8s.io/v1/certificatesigningrequests'
-  const request = await told<object>(requests, 'POST', {
+  const request = await fetchJson<object>(requests, 'POST', {
     metadata: { name: 'jane' },
     spec: {
       request: Buffer.from(asked).toString('base64'),
@@ -107,9 +107,9 @@ test('objects hold the real authority, and one can sign in with a certificate th
     },
   })
   const conditions = [{ type: 'Approved', status: 'True', reason: 'Known' }]
-  await told(`${requests}/jane/approval`, 'PUT', { ...request, status: { conditions } })
+  await fetchJson(`${requests}/jane/approval`, 'PUT', { ...request, status: { conditions } })
   await ask(`${server.control}/clock`, 'POST', { body: { advance: '2s' } })
-  const { status } = await told<{ status: { certificate: string } }>(`${requests}/jane`)
+  const { status } = await fetchJson<{ status: { certificate: string } }>(`${requests}/jane`)
   const cert = Buffer.from(status.certificate, 'base64').toString()
   const key = String(privateKey.export({ type: 'pkcs8', format: 'pem' }))
   const who = await ask(server.url + WHO, 'POST', { tls: { ca, cert, key }, body: {} })

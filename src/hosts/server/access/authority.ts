@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { CLUSTER_CERTIFICATE, CLUSTER_SIGNATURE } from '../../../cluster/api/cluster-authority.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
 import type { Bytes, Name } from '../../../linux/encodings/x509.ts'
-import { certificateText, signedAnew } from '../../../linux/encodings/x509.ts'
+import { certificateText, signedAgain } from '../../../linux/encodings/x509.ts'
 import { OF_AUTHORITY, withKeyNames } from './certificate-uses.ts'
 
 const NAME: Name = [['CN', 'kubernetes']]
@@ -85,7 +85,7 @@ export class Authority {
 
   /** A client's certificate as the simulated apiserver knows it. It stays as it is if another authority has signed it. */
   markedForCluster(pem: string): string {
-    const marked = signedAnew(pem, (info, signature) =>
+    const marked = signedAgain(pem, (info, signature) =>
       verify('sha256', Buffer.from(info), this.publicKey, Buffer.from(signature))
         ? [...Buffer.from(CLUSTER_SIGNATURE)]
         : null,
@@ -94,7 +94,7 @@ export class Authority {
   }
 
   private signedForClients(pem: string): string {
-    const signed = signedAnew(pem, (info, signature) =>
+    const signed = signedAgain(pem, (info, signature) =>
       Buffer.from(signature).toString() === CLUSTER_SIGNATURE
         ? [...sign('sha256', Buffer.from(info), this.privateKey)]
         : null,

@@ -74,8 +74,8 @@ const forPrograms = ({ body = '', authorities, ...rest }: NetworkRequest, author
 function dial({ port, authorities }: NetworkRequest, host: string, own: string): TLSSocket {
   const ca = authorities === undefined ? [...rootCertificates] : Buffer.from(authorities, 'base64').toString()
   // The certificate is judged afterwards, in the order in which Go judges it.
-  const judging = { rejectUnauthorized: false, allowPartialTrustChain: true }
-  const options = { host: own, port, ca, ...judging, ALPNProtocols: ['http/1.1'] }
+  const tlsOptions = { rejectUnauthorized: false, allowPartialTrustChain: true }
+  const options = { host: own, port, ca, ...tlsOptions, ALPNProtocols: ['http/1.1'] }
   return connect(isIP(host) === 0 ? { ...options, servername: host } : options)
 }
 

@@ -8,7 +8,7 @@ export const CONTENT_PROTOBUF = 'application/vnd.kubernetes.protobuf'
 
 /** The first bytes of a Kubernetes protobuf body. */
 const MAGIC = 'k8s\0'
-const MOST_LEVELS = 64
+const MAX_LEVELS = 64
 
 /** The bytes don't match their type. The message gives the reason. */
 export class ProtobufFailure extends Error {}
@@ -123,7 +123,7 @@ function bytesOf(value: Entry['value'] | undefined): Buffer {
 }
 
 function readInto(object: Record<string, Json>, fields: Fields, bytes: Buffer, level: number): void {
-  if (level > MOST_LEVELS) throw new ProtobufFailure('exceeded max depth')
+  if (level > MAX_LEVELS) throw new ProtobufFailure('exceeded max depth')
   for (const { number, value } of entriesOf(bytes)) {
     const field = fields.get(number)
     // Skip unknown fields, because newer clients send some.

@@ -79,7 +79,7 @@ export class PortForward {
     })
     if (body === null || !asked.success) return send(response, 413, 'The request is too large.\n')
     const answer = await new Promise<NetworkAnswer>((resolve) =>
-      this.clock.act(() => this.cluster.visit(asked.data, resolve)),
+      this.clock.perform(() => this.cluster.forward(asked.data, resolve)),
     )
     if (answer.kind === 'answered') return reply(response, answer)
     const why = answer.kind === 'refused' ? 'connection refused' : 'i/o timeout'

@@ -12,7 +12,7 @@ import type { Channels, Client } from './channels.ts'
 import { Terminal } from './terminal.ts'
 
 /** Accepts or refuses the client's connection. */
-export interface Door {
+export interface StreamEndpoint {
   open(client: Client): Promise<Channels>
   refuse(status: Status): void
 }
@@ -20,7 +20,7 @@ export interface Door {
 export class RemoteCommand implements Listener, Client {
   private readonly cluster: Cluster
   private readonly clock: ServerClock
-  private readonly door: Door
+  private readonly endpoint: StreamEndpoint
   private readonly terminal: Terminal | null
   /** The `seq` of the command in the session. */
   private id = 0
@@ -29,10 +29,10 @@ export class RemoteCommand implements Listener, Client {
   /** Bytes of a character that is not complete yet. */
   private unread = Buffer.alloc(0)
 
-  constructor(cluster: Cluster, clock: ServerClock, door: Door, hasTerminal: boolean) {
+  constructor(cluster: Cluster, clock: ServerClock, endpoint: StreamEndpoint, hasTerminal: boolean) {
     this.cluster = cluster
     this.clock = clock
-    this.door = door
+    this.endpoint = endpoint
     this.terminal = hasTerminal
       ? new Terminal({
           show: (text) => this.write('stdout', text),
@@ -42,7 +42,7 @@ export class RemoteCommand implements Listener, Client {
   }
 
   begin(ask: () => number): void {
-    this.clock.act(() => {
+    this.clock.perform(() => {
       this.id = ask()
     })
   }
@@ -64,10 +64,10 @@ export class RemoteCommand implements Listener, Client {
   answered({ status, body }: HttpResponse): void {
     const refusal = isStatus(body) ? body : internalServerError(`the server answered ${status}`)
     if (refusal.code === 500) this.end(refusal)
-    else this.door.refuse(refusal)
+    else this.endpoint.refuse(refusal)
   }
 
-  told(): void {}
+  onWatchEvent(): void {}
 
   ended(): void {
     this.end(internalServerError('the server is shutting down'))
@@ -78,7 +78,7 @@ export class RemoteCommand implements Listener, Client {
   }
 
   private opened(): Promise<Channels> {
-    this.channels ??= this.door.open(this)
+    this.channels ??= this.endpoint.open(this)
     return this.channels
   }
 
@@ -111,12 +111,12 @@ export class RemoteCommand implements Listener, Client {
   }
 
   left(): void {
-    if (this.cluster.isOpen(this.id)) this.clock.act(() => this.cluster.hangUp(this.id))
+    if (this.cluster.isOpen(this.id)) this.clock.perform(() => this.cluster.hangUp(this.id))
   }
 
   private pass(text: string | null): void {
     if (text === '' || !this.cluster.isOpen(this.id)) return
-    this.clock.act(() => this.cluster.passInput(this.id, text))
+    this.clock.perform(() => this.cluster.passInput(this.id, text))
   }
 }
 

@@ -10,7 +10,7 @@ const FIN = 1
 const CANCEL = 5
 const HEAD = 8
 /** The longest frame, in bytes. Clients write 32 KiB at a time. */
-const MOST_FRAME = 4 * 1024 * 1024
+const MAX_FRAME = 4 * 1024 * 1024
 
 /** A stream. Reading returns the client's data, writing sends data to the client. */
 export class SpdyStream extends Duplex {
@@ -127,6 +127,6 @@ export class SpdyConnection {
 function endOfFrame(bytes: Buffer): number {
   if (bytes.length < HEAD) return Number.POSITIVE_INFINITY
   const length = bytes.readUIntBE(5, 3)
-  if (length > MOST_FRAME) throw new Error(`a frame of ${length} bytes`)
+  if (length > MAX_FRAME) throw new Error(`a frame of ${length} bytes`)
   return HEAD + length
 }

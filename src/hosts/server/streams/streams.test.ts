@@ -119,7 +119,7 @@ test('older clients speak SPDY', async () => {
 const GET = 'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'
 
 /** Sends a request to a port of a Pod, like kubectl does. */
-async function visit(client: SpdyClient, port: string): Promise<readonly [data: string, error: string]> {
+async function fetchPage(client: SpdyClient, port: string): Promise<readonly [data: string, error: string]> {
   const error = await client.open({ streamtype: 'error', port, requestid: port })
   const data = await client.open({ streamtype: 'data', port, requestid: port })
   client.send(data, GET)
@@ -132,11 +132,11 @@ test('port-forward brings HTTP to a Pod', async () => {
   const key = { 'sec-websocket-key': 'a'.repeat(22).concat('=='), 'sec-websocket-version': '13' }
   const socket = await upgraded(url, { upgrade: 'websocket', 'sec-websocket-protocol': TUNNEL, ...key })
   const tunnelled = new SpdyClient(throughWebSocket(socket))
-  expect((await visit(tunnelled, '80'))[0]).toContain('Welcome to nginx!')
-  expect((await visit(tunnelled, '81'))[1]).toContain('connection refused')
+  expect((await fetchPage(tunnelled, '80'))[0]).toContain('Welcome to nginx!')
+  expect((await fetchPage(tunnelled, '81'))[1]).toContain('connection refused')
   socket.destroy()
   const older = await speakSpdy(url, 'portforward.k8s.io')
-  expect((await visit(older, '80'))[0]).toMatch(/^HTTP\/1.1 200 OK/)
+  expect((await fetchPage(older, '80'))[0]).toMatch(/^HTTP\/1.1 200 OK/)
 })
 
 test('port-forward of libraries without SPDY has a channel for each port', async () => {

@@ -19,7 +19,7 @@ import { readRequest } from '../read-request.ts'
 import { overChannels } from './channel-ports.ts'
 import { overSpdy, overWebSocket, SPDY_PROTOCOL, WEBSOCKET_PROTOCOLS } from './channels.ts'
 import { PortForward } from './port-forward.ts'
-import type { Door } from './remote-command.ts'
+import type { StreamEndpoint } from './remote-command.ts'
 import { RemoteCommand } from './remote-command.ts'
 import type { SpdyStream } from './spdy.ts'
 import { SpdyConnection } from './spdy.ts'
@@ -76,13 +76,13 @@ export class Upgrades {
     const remote = new RemoteCommand(
       this.cluster,
       this.clock,
-      this.doorFor(connection, read.query),
+      this.endpointFor(connection, read.query),
       isOn(read.query.tty),
     )
     remote.begin(() => this.cluster.ask(asked, remote))
   }
 
-  private doorFor(connection: Connection, query: OutsideRequest['query']): Door {
+  private endpointFor(connection: Connection, query: OutsideRequest['query']): StreamEndpoint {
     const { socket } = connection
     return {
       refuse: (status) => refuse(socket, status),
@@ -108,9 +108,9 @@ export class Upgrades {
     const { socket } = connection
     const nothing = (): void => {}
     const broken = (reason: string): void => refuse(socket, serviceUnavailable(reason))
-    this.clock.act(() =>
+    this.clock.perform(() =>
       this.cluster.ask(asked, {
-        ...{ told: nothing, streamed: nothing, ended: nothing, broken },
+        ...{ onWatchEvent: nothing, streamed: nothing, ended: nothing, broken },
         answered: ({ body }) => {
           if (isStatus(body)) return refuse(socket, body)
           this.openPorts(connection, new PortForward(this.cluster, this.clock, body as Pod))

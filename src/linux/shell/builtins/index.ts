@@ -7,7 +7,7 @@ import { runAtOnce } from '../at-once.ts'
 import { ofShell } from '../conditions/test-expression.ts'
 import { isTrue } from '../conditions/test-words.ts'
 import { DEFAULT_PATH, findProgram, scriptAt } from '../finding.ts'
-import { ExpansionError, Leaving, ShellError } from '../leaving.ts'
+import { ControlFlow, ExpansionError, ShellError } from '../leaving.ts'
 import { printfProgram } from '../programs/printf.ts'
 import type { ShellContext } from '../shell-context.ts'
 import { Captured } from '../streams.ts'
@@ -28,18 +28,18 @@ const leave = (way: 'exit' | 'return'): Builtin =>
   function* (shell, [value]) {
     if (way === 'return' && shell.calls.length === 0 && shell.dialect === 'bash')
       return yield* complained(shell, "return: can only `return' from a function or sourced script", 2)
-    if (value === undefined) throw new Leaving(way, shell.status)
+    if (value === undefined) throw new ControlFlow(way, shell.status)
     if (!/^[-+]?\d+$/.test(value)) {
       if (shell.dialect !== 'bash') throw new ShellError(`${way}: Illegal number: ${value}`)
       yield* shell.complain(`${way}: ${value}: numeric argument required`)
-      throw new Leaving(way, 2)
+      throw new ControlFlow(way, 2)
     }
-    throw new Leaving(way, Number(value) & 255)
+    throw new ControlFlow(way, Number(value) & 255)
   }
 
 const leaveLoop = (way: 'break' | 'continue'): Builtin =>
   function* (shell, [count = '1']) {
-    if (shell.loops > 0) throw new Leaving(way, Number(count))
+    if (shell.loops > 0) throw new ControlFlow(way, Number(count))
     if (shell.dialect !== 'bash') return 0
     return yield* complained(shell, `${way}: only meaningful in a \`for', \`while', or \`until' loop`, 0)
   }
@@ -115,7 +115,7 @@ function* source(shell: ShellContext, [path = '', ...args]: readonly string[]): 
   try {
     yield* shell.script(text, path)
   } catch (error) {
-    if (!(error instanceof Leaving) || error.way !== 'return') throw error
+    if (!(error instanceof ControlFlow) || error.way !== 'return') throw error
     return error.value
   } finally {
     if (args.length > 0) shell.parameters = parameters
@@ -173,10 +173,10 @@ export const BUILTINS: Builtins = {
     )
     if (isMissing && shell.dialect === 'bash' && !program.includes('/')) {
       yield* shell.complain(`exec: ${program}: not found`)
-      throw new Leaving('exit', 127)
+      throw new ControlFlow('exit', 127)
     }
     yield* shell.run(args.slice(args[0] === '-a' ? 2 : Math.max(0, at)))
-    throw new Leaving('exit', shell.status)
+    throw new ControlFlow('exit', shell.status)
   },
   *printf(shell, args) {
     const isKept = args[0] === '-v' && shell.dialect === 'bash'

@@ -1,7 +1,7 @@
 // `trap`, `kill`, `wait`, `jobs` and `fg`: signals, and what runs in the background.
 import type { Task } from '../../../kernel/task.ts'
 import { runAtOnce } from '../at-once.ts'
-import { Leaving } from '../leaving.ts'
+import { ControlFlow } from '../leaving.ts'
 import { kill as killProgram, processNamed } from '../programs/system.ts'
 import type { ShellContext } from '../shell-context.ts'
 import { SIGNAL_NAMES, signalName, signalNamed, signalNumber } from '../signals.ts'
@@ -77,7 +77,7 @@ function* kill(shell: ShellContext, args: readonly string[]): Task<number> {
   const command = name === 'KILL' ? undefined : shell.traps.get(name)
   if (command === undefined) {
     shell.traps.delete('EXIT')
-    throw new Leaving('exit', 128 + signalNumber(name))
+    throw new ControlFlow('exit', 128 + signalNumber(name))
   }
   if (command !== '') shell.effort.noteSignal(Number(own), name)
   return 0

@@ -44,7 +44,7 @@ const PLACES: Readonly<Record<string, Extract<Node, { is: string }>['is']>> = {
   '`': 'start',
   "'": 'end',
 }
-const MOST_REPEATS = 32_767
+const MAX_REPEATS = 32_767
 
 export class ExpressionReader {
   private at = 0
@@ -224,7 +224,7 @@ export class ExpressionReader {
     this.at += written[0].length
     const least = Number(written[1])
     const most = written[2] === '' ? least : written[3] === '' ? Infinity : Number(written[3])
-    if (most < least || least > MOST_REPEATS) throw new PatternError('Invalid content of \\{\\}')
+    if (most < least || least > MAX_REPEATS) throw new PatternError('Invalid content of \\{\\}')
     return [least, most]
   }
 }

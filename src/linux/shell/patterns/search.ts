@@ -12,10 +12,10 @@ export interface Match {
 }
 
 /** The limit for all searches with one pattern, in steps. It allows some searches through a text of the greatest length. */
-const MOST_STEPS = 10_000_000
-const MOST_DEPTH = 1_000
+const MAX_STEPS = 10_000_000
+const MAX_DEPTH = 1_000
 /** For the longest of several matches at one place. Beyond it the first match counts. */
-const MOST_STEPS_FOR_LONGEST = 20_000
+const MAX_STEPS_FOR_LONGEST = 20_000
 
 class Budget {
   private steps = 0
@@ -61,7 +61,7 @@ class Search {
 
   private node(node: Node, at: number, next: Next): number | null {
     this.budget.spend(1)
-    if (this.depth > MOST_DEPTH) throw new PatternError('Regular expression too big')
+    if (this.depth > MAX_DEPTH) throw new PatternError('Regular expression too big')
     this.depth++
     const end = this.fitting(node, at, next)
     this.depth--
@@ -211,7 +211,7 @@ export interface Pattern {
 
 /** @param wantsLongest of several matches at one place the longest counts, and not the first that is found */
 export function patternOf(ways: Ways, wantsLongest: boolean): Pattern {
-  const budget = new Budget(MOST_STEPS)
+  const budget = new Budget(MAX_STEPS)
   const whole: Node = { is: 'group', number: 0, ways }
   const seeksLongest = wantsLongest && hasChoice([whole])
   const [only] = ways
@@ -247,7 +247,7 @@ function longest(
   start: number,
   first: number,
 ): { readonly end: number; readonly groups: readonly (Span | undefined)[] } | null {
-  const search = new Search(text, new Budget(MOST_STEPS_FOR_LONGEST))
+  const search = new Search(text, new Budget(MAX_STEPS_FOR_LONGEST))
   let best: ReturnType<typeof longest> = null
   try {
     search.sequence([whole], 0, start, (at) => {

@@ -51,7 +51,7 @@ const mayPass = (answer: NetworkAnswer, isRefusalIncluded: boolean): boolean =>
     ? [408, 429, 500, 502, 503, 504].includes(answer.status)
     : answer.kind === 'timed-out' || (answer.kind === 'refused' && isRefusalIncluded)
 
-const MOST_REDIRECTS = 50
+const MAX_REDIRECTS = 50
 
 export const curl: LongProgram = function* (run) {
   const options = readOptions(run.args, SHORT, LONG)
@@ -142,11 +142,15 @@ function* fetchWithCurl(run: Run, options: Options, url: string): Task<number> {
   const isPatient = options.has('retry-connrefused') || options.has('retry-all-errors')
   let place = address
   let answer = yield* ask(place)
-  for (let tries = Number(options.get('retry') ?? 0); tries > 0 && mayPass(answer, isPatient); tries--) {
+  for (
+    let attempts = Number(options.get('retry') ?? 0);
+    attempts > 0 && mayPass(answer, isPatient);
+    attempts--
+  ) {
     yield* sleep(seconds(Number(options.get('retry-delay') ?? 1)))
     answer = yield* ask(place)
   }
-  for (let hops = 0; options.has('L') && hops < MOST_REDIRECTS; hops++) {
+  for (let hops = 0; options.has('L') && hops < MAX_REDIRECTS; hops++) {
     const next = redirectIn(answer, place)
     if (next === null) break
     place = next

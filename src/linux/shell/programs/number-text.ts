@@ -8,8 +8,8 @@ export interface Directive {
   readonly kind: string
 }
 
-const MOST_WIDTH = 10_000
-const MOST_DIGITS = 100
+const MAX_WIDTH = 10_000
+const MAX_DIGITS = 100
 
 export function numberText(value: number | bigint, directive: Directive): string {
   const { kind, precision } = directive
@@ -19,7 +19,7 @@ export function numberText(value: number | bigint, directive: Directive): string
     const text = Number.isNaN(number) ? 'nan' : number > 0 ? 'inf' : '-inf'
     return padded(kind === kind.toUpperCase() ? text.toUpperCase() : text, directive, false)
   }
-  const digits = Math.min(precision ?? 6, MOST_DIGITS)
+  const digits = Math.min(precision ?? 6, MAX_DIGITS)
   const lower = kind.toLowerCase()
   const text =
     lower === 'f'
@@ -47,7 +47,7 @@ function wholeText(value: number | bigint, { kind, flags, precision }: Directive
 function fixed(value: number, digits: number): string {
   const usual = value.toFixed(digits)
   if (digits > 60 || Math.abs(value) >= 1e15) return usual
-  const exact = value.toFixed(Math.min(MOST_DIGITS, digits + 40))
+  const exact = value.toFixed(Math.min(MAX_DIGITS, digits + 40))
   const rest = exact.slice(exact.indexOf('.') + 1 + digits)
   if (!/^50*$/.test(rest)) return usual
   const cut = exact.slice(0, exact.indexOf('.') + (digits === 0 ? 0 : 1 + digits))
@@ -70,7 +70,7 @@ function shortest(value: number, precision: number, { flags }: Directive): strin
 function padded(text: string, { flags, width }: Directive, mayHaveZeros: boolean): string {
   const sign = flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : ''
   const signed = text.startsWith('-') ? text : sign + text
-  const wide = Math.min(width, MOST_WIDTH)
+  const wide = Math.min(width, MAX_WIDTH)
   if (flags.includes('-')) return signed.padEnd(wide)
   if (!flags.includes('0') || !mayHaveZeros) return signed.padStart(wide)
   const [start = ''] = /^[-+ ]?(?:0[xX])?/.exec(signed) ?? []
@@ -79,7 +79,7 @@ function padded(text: string, { flags, width }: Directive, mayHaveZeros: boolean
 
 export function textInWidth(text: string, { flags, width, precision }: Directive): string {
   const cut = precision === undefined ? text : [...text].slice(0, precision).join('')
-  const missing = ' '.repeat(Math.max(0, Math.min(width, MOST_WIDTH) - [...cut].length))
+  const missing = ' '.repeat(Math.max(0, Math.min(width, MAX_WIDTH) - [...cut].length))
   return flags.includes('-') ? cut + missing : missing + cut
 }
 

@@ -10,7 +10,7 @@ import { stopsOutput, unescaped } from './escapes.ts'
 import type { Directive } from './number-text.ts'
 import { filled, numberText, textInWidth } from './number-text.ts'
 
-const MOST_WHOLE = 9_223_372_036_854_775_807n
+const MAX_WHOLE = 9_223_372_036_854_775_807n
 
 class Printing {
   text = ''
@@ -79,8 +79,8 @@ class Printing {
     if (whole !== text) this.problems.push(this.isNoNumber(written))
     if (digits === '') return 0n
     const value = BigInt(/^0[0-7]+$/.test(digits) ? `0o${digits.slice(1)}` : digits)
-    if (value > MOST_WHOLE) this.problems.push(`warning: ${written}: Numerical result out of range`)
-    const bounded = value > MOST_WHOLE ? MOST_WHOLE : value
+    if (value > MAX_WHOLE) this.problems.push(`warning: ${written}: Numerical result out of range`)
+    const bounded = value > MAX_WHOLE ? MAX_WHOLE : value
     return sign === '-' ? -bounded : bounded
   }
 

@@ -40,7 +40,7 @@ export const tar: Program = (call) => {
   const isOut = (name: string): boolean =>
     excluded.some((pattern) => pattern.fitsWhole(name) || pattern.fitsWhole(baseName(name)))
   const place = {
-    ...{ directory, names: options.rest, isTelling: options.has('v'), toOutput: options.has('O'), isOut },
+    ...{ directory, names: options.rest, isVerbose: options.has('v'), toOutput: options.has('O'), isOut },
     isCompressed: options.has('z') || (options.has('a') && /gz$/.test(options.get('f') ?? '')),
   }
   const file = options.get('f') ?? '-'
@@ -63,8 +63,8 @@ export const tar: Program = (call) => {
     for (const member of membersOf(archive)) {
       const isWanted = place.names.length === 0 || place.names.some((name) => isIn(member.name, name))
       if (!isWanted || isOut(member.name.replace(/\/$/, ''))) continue
-      if (options.has('t') && place.isTelling) call.out += longLine(member)
-      else if (options.has('t') || (place.isTelling && !place.toOutput)) call.out += `${member.name}\n`
+      if (options.has('t') && place.isVerbose) call.out += longLine(member)
+      else if (options.has('t') || (place.isVerbose && !place.toOutput)) call.out += `${member.name}\n`
       if (place.toOutput) call.out += textOfBytes(member.content)
       else if (options.has('x')) {
         const name = member.name.split('/').slice(stripped).join('/')
@@ -85,7 +85,7 @@ function longLine({ name, type, mode, content, target, at }: Member): string {
 interface Where {
   readonly directory: string
   readonly names: readonly string[]
-  readonly isTelling: boolean
+  readonly isVerbose: boolean
   readonly toOutput: boolean
   readonly isCompressed: boolean
   /** True for what `--exclude` leaves out. */
@@ -95,14 +95,14 @@ interface Where {
 function create(
   call: Call,
   file: string,
-  { directory, names, isTelling, isCompressed, isOut }: Where,
+  { directory, names, isVerbose, isCompressed, isOut }: Where,
   before = '',
 ): number {
   const { files } = call.system
   if (names.length === 0) return call.fail('empty archive')
   const parts: string[] = [before]
   let exitCode = 0
-  const told = (text: string): void => {
+  const report = (text: string): void => {
     if (file === '-') call.err += text
     else call.out += text
   }
@@ -118,7 +118,7 @@ function create(
     const part = stored === '' ? '' : packed(stored, entry)
     if (part === null) exitCode = call.fail(`${name}: file name is too long (cannot be split); not dumped`)
     else parts.push(part)
-    if (isTelling) told(`${stored}${isDirectory ? '/' : ''}\n`)
+    if (isVerbose) report(`${stored}${isDirectory ? '/' : ''}\n`)
     if (isDirectory)
       for (const child of files.list(path)) add(joinPath(path, child), `${name.replace(/\/$/, '')}/${child}`)
   }

@@ -137,7 +137,7 @@ const aptMark: LongProgram = function* ({ args, streams }) {
     const entry = files.find(HELD)
     const held = new Set(entry?.kind === 'file' ? entry.text.split('\n').slice(0, -1) : [])
     if (verb === 'showhold') return [...held]
-    const told = names.map((name) => {
+    const lines = names.map((name) => {
       const wasHeld = held.delete(name)
       if (verb !== 'hold') return `Canceled hold on ${name}.`
       held.add(name)
@@ -145,7 +145,7 @@ const aptMark: LongProgram = function* ({ args, streams }) {
     })
     makePath(files, parentOf(HELD))
     files.write(HELD, [...held].map((name) => `${name}\n`).join(''))
-    return told
+    return lines
   })
   yield* streams.stdout.write(said.map((line) => `${line}\n`).join(''))
   return 0

@@ -15,7 +15,7 @@ export interface Numbers {
   readonly isBash: boolean
 }
 
-const MOST_DEPTH = 50
+const MAX_DEPTH = 50
 const REFERENCE = /^[A-Za-z_]\w*(?:\[.*\])?$/s
 /** A number or a name, and another one without an operator between them. */
 const TWO_OPERANDS = /^\w+\s+(\w.*)$/s
@@ -27,7 +27,7 @@ const truth = (value: boolean): bigint => (value ? 1n : 0n)
 /** An expression as a text: the index of an array, the end of `${x:1:n}`, the value of an integer variable. */
 export function* calculateText(text: string, numbers: Numbers, depth = 0): Task<bigint> {
   if (text.trim() === '') return 0n
-  if (depth > MOST_DEPTH) throw new ExpansionError(`${text}: expression recursion level exceeded`)
+  if (depth > MAX_DEPTH) throw new ExpansionError(`${text}: expression recursion level exceeded`)
   const command = parse(`((${text}\n))`).commands[0]?.command
   if (command?.type !== 'ArithmeticCommand' || command.expression === undefined)
     throw new ExpansionError(`${text}: syntax error: operand expected`)

@@ -1,6 +1,6 @@
 // `{a,b}` and `{1..5}`, which bash turns into several words before it looks at anything else.
 
-const MOST_WORDS = 10_000
+const MAX_WORDS = 10_000
 
 /** The texts that a word's text stands for, each still to be read as a word. */
 export function withBraces(text: string): readonly string[] {
@@ -12,8 +12,8 @@ export function withBraces(text: string): readonly string[] {
     if (choices === null) continue
     const before = text.slice(0, at)
     const rest = withBraces(text.slice(end + 1))
-    const some = choices.slice(0, Math.ceil(MOST_WORDS / rest.length))
-    return some.flatMap((choice) => rest.map((after) => before + choice + after)).slice(0, MOST_WORDS)
+    const some = choices.slice(0, Math.ceil(MAX_WORDS / rest.length))
+    return some.flatMap((choice) => rest.map((after) => before + choice + after)).slice(0, MAX_WORDS)
   }
   return [text]
 }
@@ -86,6 +86,6 @@ function numbersOf(from: string, to: string, by: number): readonly string[] {
 
 function spread(from: number, to: number, by: number): readonly number[] {
   const size = Math.abs(by) || 1
-  const count = Math.min(MOST_WORDS, Math.floor(Math.abs(to - from) / size) + 1)
+  const count = Math.min(MAX_WORDS, Math.floor(Math.abs(to - from) / size) + 1)
   return Array.from({ length: count }, (_none, i) => (to < from ? from - i * size : from + i * size))
 }

@@ -26,13 +26,15 @@ function byKey<T extends KubeObject>(cluster: Cluster, kind: string, key: string
   return cluster.get<T>(kind, namespace, name)
 }
 
-/** @param visited the Service of the request's stream, as `namespace/name` */
-export function whyLost(cluster: Cluster, path: RequestPath, visited: string): Findings {
+/** @param requested the Service of the request's stream, as `namespace/name` */
+export function whyLost(cluster: Cluster, path: RequestPath, requested: string): Findings {
   const hop = path.hops.at(-1)
-  const key = hop?.target.service || visited
+  const key = hop?.target.service || requested
   const service = byKey<Service>(cluster, 'Service', key)
   if (service === undefined) return whyNoService(cluster, key)
-  const sender = cluster.view.stage.processes.get(cluster.view.visits.services[visited]?.from ?? '')
+  const sender = cluster.view.stage.processes.get(
+    cluster.view.serviceRequests.services[requested]?.from ?? '',
+  )
   const isOutside = path.client.address === ''
   const entry = (find: typeof cutsBetween): Findings =>
     isOutside && sender !== undefined ? find(cluster, sender.host, path.entrance) : []

@@ -38,9 +38,9 @@ export const forwarding: LogRule<Recorded<'network'>> = ({ step, machine, proces
 
 /** A Service's share stays below 100 until a whole round of visitors has been answered, so these two don't alternate with each request. */
 export const losses: LogRule = (_event, before, after) => {
-  if (after.visits.services === before.visits.services) return []
-  return Object.entries(after.visits.services).flatMap(([service, { share }]) => {
-    const earlier = before.visits.services[service]
+  if (after.serviceRequests.services === before.serviceRequests.services) return []
+  return Object.entries(after.serviceRequests.services).flatMap(([service, { share }]) => {
+    const earlier = before.serviceRequests.services[service]
     const wasLosing = (earlier?.share ?? 100) < 100
     if (share === null || share < 100 === wasLosing) return []
     const subject = `Service/${service}`

@@ -23,12 +23,15 @@ const OTHERWISE: readonly ControllerFact[] = [
   { did: 'set-claim-owner', claim: 'default/data' },
 ]
 
-test.each([...Object.keys(PHRASES).map(complete), ...OTHERWISE])('$did is told in both languages', (fact) => {
-  const { one, common } = labelOf(fact) ?? {}
-  for (const text of [sentenceOf(fact), glanceOf(fact), one, common]) {
-    if (text === undefined) continue
-    expect(text.en).toMatch(/^[^一-鿿]*[a-z]{2}[^一-鿿]*$/)
-    expect(text['zh-CN']).toMatch(/[一-鿿]|^ReplicaSet：/)
-    expect(text.en + text['zh-CN']).not.toMatch(/undefined|object/)
-  }
-})
+test.each([...Object.keys(PHRASES).map(complete), ...OTHERWISE])(
+  '$did is reported in both languages',
+  (fact) => {
+    const { one, common } = labelOf(fact) ?? {}
+    for (const text of [sentenceOf(fact), glanceOf(fact), one, common]) {
+      if (text === undefined) continue
+      expect(text.en).toMatch(/^[^一-鿿]*[a-z]{2}[^一-鿿]*$/)
+      expect(text['zh-CN']).toMatch(/[一-鿿]|^ReplicaSet：/)
+      expect(text.en + text['zh-CN']).not.toMatch(/undefined|object/)
+    }
+  },
+)

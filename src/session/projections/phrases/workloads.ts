@@ -10,10 +10,10 @@ import type { Phrases } from './phrase.ts'
 import { text } from './phrase.ts'
 
 /** Longer lists show only the number. */
-const MOST_NAMED = 3
+const MAX_NAMED = 3
 
 const namesOf = (pods: readonly string[]): LocalizedText =>
-  pods.length > MOST_NAMED
+  pods.length > MAX_NAMED
     ? text(`${pods.length} Pods`, `${pods.length} 个 Pod`)
     : text(pods.join(', '), pods.join('、'))
 

@@ -6,7 +6,7 @@ import { kubectlName, parseSubject } from '../../diagnosis/subject.ts'
 import { text } from '../../projections/phrases/phrase.ts'
 import { listOf } from '../../protocol/names.ts'
 import type { FaultView } from '../../protocol/views.ts'
-import { faultDeed } from '../fault-words.ts'
+import { faultPhrase } from '../fault-words.ts'
 
 /** @param label beside the problem. The label that stands alone adds the name of `subject` */
 function command(label: LocalizedText, subject: string, line: string): Fix {
@@ -35,7 +35,7 @@ export const fixes = {
     const targets = [...new Set(faults.map(({ target }) => target))]
     const names =
       targets.length > 3 ? text(`all ${targets.length}`, `这 ${targets.length} 个`) : listOf(targets)
-    const own = first === undefined || targets.length > 1 ? undefined : faultDeed(first).heal?.do
+    const own = first === undefined || targets.length > 1 ? undefined : faultPhrase(first).heal?.do
     const title =
       label === HEAL_LABELS['host-down']
         ? text(`Power on ${names.en}`, `给 ${names['zh-CN']} 通电`)

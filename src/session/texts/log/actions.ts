@@ -8,7 +8,7 @@ import type { ActionEntry } from '../../log/action.ts'
 import { verbOf } from '../../log/command-verbs.ts'
 import type { LogLine } from '../../log/log-view.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
-import { faultDeed, faultTitle } from '../fault-words.ts'
+import { faultPhrase, faultTitle } from '../fault-words.ts'
 import { failureText, refusedLine } from './refusals.ts'
 import { thingsOf } from './things.ts'
 
@@ -57,9 +57,9 @@ function didOf(action: ActionEntry, writes: readonly WriteEntry[]): LocalizedTex
   const { name } = parseSubject(action.subject)
   switch (action.kind) {
     case 'fault':
-      return faultDeed(action).did
+      return faultPhrase(action).did
     case 'heal':
-      return faultDeed(action).heal?.did ?? text('ended a fault', '结束了故障')
+      return faultPhrase(action).heal?.did ?? text('ended a fault', '结束了故障')
     case 'add-node':
       return text(`added ${name}`, `添加了 ${name}`)
     case 'send-requests':

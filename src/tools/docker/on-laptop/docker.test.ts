@@ -53,9 +53,9 @@ test.each([
   ['docker build .', '', '"build" is not available here', 1],
   ['docker container ls -q | wc -l', '0\n', '', 0],
 ])('%s', (line, stdout, stderr, exitCode) => {
-  const told = terminalWithDocker().type(line)
-  expect(told).toMatchObject({ stdout, exitCode })
-  expect(told.stderr).toContain(stderr)
+  const result = terminalWithDocker().type(line)
+  expect(result).toMatchObject({ stdout, exitCode })
+  expect(result.stderr).toContain(stderr)
 })
 
 test('names and ports belong to one container', () => {
@@ -94,7 +94,7 @@ test('after a power cut the machine starts what should run, and nobody serves be
   ).toContain('It works!')
   terminal.type('docker run -d --name once nginx')
   const host = hostName('docker-host')
-  const [off, on] = [{ lever: 'power-off', host } as const, { lever: 'power-on', host } as const]
+  const [off, on] = [{ op: 'power-off', host } as const, { op: 'power-on', host } as const]
   const fault = terminal.kernel.inject('host-down', host, [off], [on], null)
   expect(terminal.type('curl -m 2 docker-host:8080').exitCode).toBe(28)
   expect(terminal.type('docker ps').stderr).toContain('Cannot connect')

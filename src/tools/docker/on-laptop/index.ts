@@ -17,12 +17,12 @@ interface Command {
   readonly least: number
   /** True if the words after the first argument belong to a program in a container. */
   readonly isRunner?: true
-  readonly act: (words: readonly string[], flags: Flags) => Task<void>
+  readonly action: (words: readonly string[], flags: Flags) => Task<void>
 }
 
 /** Sends the same request for each container, and prints its name afterwards. */
-const forEach = (one: (container: string, flags: Flags) => DockerCall): Command['act'] =>
-  function* act(words, flags) {
+const forEach = (one: (container: string, flags: Flags) => DockerCall): Command['action'] =>
+  function* action(words, flags) {
     for (const word of words) {
       yield* call(one(word, flags))
       yield* print(`${word}\n`)
@@ -36,20 +36,24 @@ const STOP = [flag('time', 'number', 't')]
 
 const COMMANDS: ReadonlyMap<string, Command> = new Map(
   Object.entries<Command>({
-    run: { flags: RUN_FLAGS, least: 1, isRunner: true, act: run },
-    ps: { flags: [flag('all', 'bool', 'a'), ...LISTING], least: 0, act: listContainers },
-    images: { flags: LISTING, least: 0, act: listImages },
-    start: { flags: [], least: 1, act: forEach((container) => ({ method: 'Start', container })) },
+    run: { flags: RUN_FLAGS, least: 1, isRunner: true, action: run },
+    ps: { flags: [flag('all', 'bool', 'a'), ...LISTING], least: 0, action: listContainers },
+    images: { flags: LISTING, least: 0, action: listImages },
+    start: { flags: [], least: 1, action: forEach((container) => ({ method: 'Start', container })) },
     stop: {
       flags: STOP,
       least: 1,
-      act: forEach((container, flags) => ({ method: 'Stop', container, seconds: stopSeconds(flags) })),
+      action: forEach((container, flags) => ({ method: 'Stop', container, seconds: stopSeconds(flags) })),
     },
-    kill: { flags: [], least: 1, act: forEach((container) => ({ method: 'Stop', container, seconds: 0 })) },
+    kill: {
+      flags: [],
+      least: 1,
+      action: forEach((container) => ({ method: 'Stop', container, seconds: 0 })),
+    },
     restart: {
       flags: STOP,
       least: 1,
-      *act(words, flags) {
+      *action(words, flags) {
         for (const container of words) {
           yield* call({ method: 'Stop', container, seconds: stopSeconds(flags) })
           yield* call({ method: 'Start', container })
@@ -60,12 +64,12 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map(
     rm: {
       flags: [flag('force', 'bool', 'f'), flag('volumes', 'bool', 'v')],
       least: 1,
-      act: forEach((container, flags) => ({ method: 'Remove', container, force: flags.bool('force') })),
+      action: forEach((container, flags) => ({ method: 'Remove', container, force: flags.bool('force') })),
     },
     logs: {
       flags: [flag('follow', 'bool', 'f'), flag('tail', 'text', 'n'), flag('timestamps', 'bool', 't')],
       least: 1,
-      *act([container = ''], flags) {
+      *action([container = ''], flags) {
         const tail = flags.number('tail')
         const options = { tailLines: tail ?? null, timestamps: flags.bool('timestamps') }
         if (flags.bool('follow')) yield* follow(container, options)
@@ -76,7 +80,7 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map(
       flags: [flag('interactive', 'bool', 'i'), flag('tty', 'bool', 't')],
       least: 2,
       isRunner: true,
-      *act([container = '', ...command], flags) {
+      *action([container = '', ...command], flags) {
         if (flags.bool('tty') && flags.bool('interactive')) return endWith(yield* typeAt(container, command))
         const { stdout, stderr, exitCode } = yield* call({ method: 'Exec', container, command })
         yield* print(stdout)
@@ -87,7 +91,7 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map(
     pull: {
       flags: [],
       least: 1,
-      *act([image = '']) {
+      *action([image = '']) {
         const { name } = yield* call({ method: 'Pull', image })
         yield* print(`Status: Downloaded newer image for ${name}\n${name}\n`)
       },
@@ -95,7 +99,7 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map(
     version: {
       flags: [],
       least: 0,
-      *act() {
+      *action() {
         yield* call({ method: 'List' })
         yield* print(
           'Client: Docker Engine - Community\n Version: 29.1\n\nServer: Docker Engine - Community\n Engine:\n  Version: 29.1\n',
@@ -122,7 +126,7 @@ export function* docker(words: readonly string[]): Task<number> {
       throw refusal(
         `"docker ${name}" requires at least ${command.least} argument${command.least === 1 ? '' : 's'}.`,
       )
-    yield* command.act(all, flags)
+    yield* command.action(all, flags)
     return 0
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error

@@ -26,7 +26,7 @@ interface Command {
   /** True if the words after the first argument belong to a program in a container. */
   readonly isRunner?: true
   /** Returns the exit code, or anything else for 0. */
-  readonly act: (run: Run, words: readonly string[], flags: Flags) => Task<unknown>
+  readonly action: (run: Run, words: readonly string[], flags: Flags) => Task<unknown>
 }
 
 const TIME = [flag('time', 'number', 't')]
@@ -35,10 +35,10 @@ const FORCE = [flag('force', 'bool', 'f'), flag('all', 'bool', 'a'), flag('volum
 const say = ({ streams }: Run, text: string): Task<void> => streams.stdout.write(`${text}\n`)
 
 /** Does the same with each container, and says its name. */
-const each = (act: (name: string, flags: Flags) => Task<void>): Command['act'] =>
+const each = (action: (name: string, flags: Flags) => Task<void>): Command['action'] =>
   function* (run, names, flags) {
     for (const name of names) {
-      yield* act(name, flags)
+      yield* action(name, flags)
       yield* say(run, name)
     }
   }
@@ -64,7 +64,7 @@ function* exported(run: Run, image: LocalImage, written: readonly string[]): Tas
 const COMMANDS: Readonly<Record<string, Command>> = {
   build: {
     flags: BUILD_FLAGS,
-    *act(run, words, flags) {
+    *action(run, words, flags) {
       const image = yield* build(run, words, flags)
       const { id, names } = image
       yield* exported(run, image, flags.list('output'))
@@ -73,11 +73,11 @@ const COMMANDS: Readonly<Record<string, Command>> = {
       yield* say(run, id)
     },
   },
-  images: { flags: LIST_FLAGS, act: imageTable },
-  inspect: { flags: [flag('format', 'text', 'f'), flag('type')], act: inspect },
+  images: { flags: LIST_FLAGS, action: imageTable },
+  inspect: { flags: [flag('format', 'text', 'f'), flag('type')], action: inspect },
   history: {
     flags: [flag('no-trunc', 'bool'), flag('quiet', 'bool', 'q')],
-    *act(run, [name = '']) {
+    *action(run, [name = '']) {
       const { id, history } = yield* imageNamed(name)
       yield* say(run, 'ID            CREATED BY')
       for (const line of history.toReversed()) yield* say(run, `${id.slice(0, 12)}  ${line}`)
@@ -85,33 +85,33 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
   tag: {
     flags: [],
-    *act(_run, [from = '', ...names]) {
+    *action(_run, [from = '', ...names]) {
       const image = yield* imageNamed(from)
       yield* addImage({ ...image, names: [...new Set([...image.names, ...names.map(shortName)])] })
     },
   },
-  save: { flags: SAVE_FLAGS, act: save },
+  save: { flags: SAVE_FLAGS, action: save },
   load: {
     flags: LOAD_FLAGS,
-    *act(run, _words, flags) {
+    *action(run, _words, flags) {
       yield* say(run, `Loaded image: ${shownName(run.name, yield* load(run, flags), true)}`)
     },
   },
   pull: {
     flags: [flag('quiet', 'bool', 'q'), flag('platform'), flag('all-tags', 'bool', 'a')],
-    *act(run, names) {
+    *action(run, names) {
       for (const name of names) yield* say(run, (yield* pullImage(run, name)).id)
     },
   },
   push: {
     flags: [flag('tls-verify', 'text', '', 'true'), flag('quiet', 'bool', 'q')],
-    *act(run, [name = '']) {
+    *action(run, [name = '']) {
       yield* say(run, `Writing manifest to image destination\n${(yield* imageNamed(name)).id}`)
     },
   },
   rmi: {
     flags: FORCE,
-    *act(run, names) {
+    *action(run, names) {
       for (const written of names) {
         const { id, names: all } = yield* imageNamed(written)
         yield* removeImage(id)
@@ -119,28 +119,32 @@ const COMMANDS: Readonly<Record<string, Command>> = {
       }
     },
   },
-  run: { flags: RUN_FLAGS, isRunner: true, act: start },
-  create: { flags: RUN_FLAGS, isRunner: true, act: (run, words, flags) => start(run, words, flags, false) },
-  ps: { flags: LIST_FLAGS, act: (run, _words, flags) => containerTable(run, flags) },
-  stop: { flags: TIME, act: each((name, flags) => stop(name, flags.number('time') ?? 10)) },
-  kill: { flags: [flag('signal', 'text', 's')], act: each((name) => stop(name, 0)) },
+  run: { flags: RUN_FLAGS, isRunner: true, action: start },
+  create: {
+    flags: RUN_FLAGS,
+    isRunner: true,
+    action: (run, words, flags) => start(run, words, flags, false),
+  },
+  ps: { flags: LIST_FLAGS, action: (run, _words, flags) => containerTable(run, flags) },
+  stop: { flags: TIME, action: each((name, flags) => stop(name, flags.number('time') ?? 10)) },
+  kill: { flags: [flag('signal', 'text', 's')], action: each((name) => stop(name, 0)) },
   start: {
     flags: [flag('attach', 'bool', 'a')],
-    act: each(function* (name) {
+    action: each(function* (name) {
       yield* cri({ method: 'StartContainer', containerId: (yield* findContainer(name)).id })
     }),
   },
   restart: {
     flags: TIME,
-    act: each(function* (name, flags) {
+    action: each(function* (name, flags) {
       yield* stop(name, flags.number('time') ?? 10)
       yield* cri({ method: 'StartContainer', containerId: (yield* findContainer(name)).id })
     }),
   },
-  rm: { flags: [...FORCE, ...TIME], act: each((name, flags) => remove(name, flags.bool('force'))) },
+  rm: { flags: [...FORCE, ...TIME], action: each((name, flags) => remove(name, flags.bool('force'))) },
   logs: {
     flags: [flag('follow', 'bool', 'f'), flag('tail', 'number', 'n'), flag('timestamps', 'bool', 't')],
-    *act(run, [name = ''], flags) {
+    *action(run, [name = ''], flags) {
       const container = yield* findContainer(name)
       if (flags.bool('follow')) return yield* follow(run, container)
       const tailLines = flags.number('tail')
@@ -159,7 +163,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
       flag('user', 'text', 'u'),
     ],
     isRunner: true,
-    *act({ streams }, [name = '', ...command]) {
+    *action({ streams }, [name = '', ...command]) {
       const { id } = yield* findContainer(name)
       const done = yield* cri({ method: 'ExecSync', containerId: id, command, timeoutSeconds: 0 })
       yield* streams.stdout.write(done.stdout)
@@ -169,18 +173,18 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
   port: {
     flags: [],
-    *act(run, [name = '']) {
+    *action(run, [name = '']) {
       const text = portText(yield* findContainer(name))
       for (const one of text.split(', ')) yield* say(run, one.replace(/^(.*)->(.*)$/, '$2 -> $1'))
     },
   },
   login: {
     flags: [flag('username', 'text', 'u'), flag('password', 'text', 'p'), flag('password-stdin', 'bool')],
-    act: (run) => say(run, run.name === 'podman' ? 'Login Succeeded!' : 'Login Succeeded'),
+    action: (run) => say(run, run.name === 'podman' ? 'Login Succeeded!' : 'Login Succeeded'),
   },
   version: {
     flags: [flag('format', 'text', 'f')],
-    act: (run) =>
+    action: (run) =>
       say(
         run,
         run.name === 'podman'
@@ -188,7 +192,10 @@ const COMMANDS: Readonly<Record<string, Command>> = {
           : 'Client: Docker Engine - Community\n Version: 29.1',
       ),
   },
-  info: { flags: [flag('format', 'text', 'f')], act: (run) => say(run, 'host:\n  arch: amd64\n  os: linux') },
+  info: {
+    flags: [flag('format', 'text', 'f')],
+    action: (run) => say(run, 'host:\n  arch: amd64\n  os: linux'),
+  },
 }
 
 /** `docker image ls` is `docker images`, and `docker buildx build` is `docker build`. */
@@ -234,7 +241,7 @@ function* runCommand(run: Run, startUnit: StartUnit): Task<number> {
       at < 0 ? words : words.slice(0, at),
       command.flags,
     )
-    const ended = yield* command.act(run, at < 0 ? own : words.slice(at), flags)
+    const ended = yield* command.action(run, at < 0 ? own : words.slice(at), flags)
     return typeof ended === 'number' ? ended : 0
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error

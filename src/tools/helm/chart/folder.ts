@@ -4,7 +4,7 @@ import { baseName } from '../../../linux/files/files.ts'
 import { globPattern } from '../../../linux/shell/pattern.ts'
 import type { ChartFile } from './chart.ts'
 
-const MOST_FILES = 1_000
+const MAX_FILES = 1_000
 
 export function filesIn(files: Files, folder: string): readonly ChartFile[] {
   const found: ChartFile[] = []
@@ -12,7 +12,7 @@ export function filesIn(files: Files, folder: string): readonly ChartFile[] {
   const visit = (name: string): void => {
     const path = name === '' ? folder : `${folder}/${name}`
     const entry = files.find(path)
-    if (entry === undefined || found.length >= MOST_FILES) return
+    if (entry === undefined || found.length >= MAX_FILES) return
     if (name !== '' && isIgnored(name, entry.kind === 'directory')) return
     if (entry.kind === 'file') found.push({ name, text: entry.text })
     else if (entry.kind === 'directory')

@@ -104,9 +104,9 @@ function run(all: ReadonlyMap<string, Renderable>, world: World): ReadonlyMap<st
   return files
 }
 
-function explained<T>(wording: (message: string) => string, act: () => T): T {
+function explained<T>(wording: (message: string) => string, action: () => T): T {
   try {
-    return act()
+    return action()
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error
     throw new RenderError(wording(error.message))

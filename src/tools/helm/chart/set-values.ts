@@ -6,7 +6,7 @@ import { isGoList, isGoMap } from '../../go-template/value.ts'
 import { HelmError } from '../errors.ts'
 
 /** The largest index of a list. */
-const MOST_ITEMS = 65_536
+const MAX_ITEMS = 65_536
 const DEEPEST = 30
 
 type Step = string | number
@@ -50,9 +50,9 @@ function stepsOf(key: string, whole: string): readonly Step[] {
         throw new HelmError(
           `failed parsing --set data: error parsing index: strconv.Atoi: parsing ${JSON.stringify(index)}: invalid syntax`,
         )
-      if (Number(index) > MOST_ITEMS)
+      if (Number(index) > MAX_ITEMS)
         throw new HelmError(
-          `failed parsing --set data: index of ${index} is greater than maximum supported index of ${MOST_ITEMS}`,
+          `failed parsing --set data: index of ${index} is greater than maximum supported index of ${MAX_ITEMS}`,
         )
       return Number(index)
     })

@@ -68,9 +68,9 @@ const installOptions = (invocation: Invocation): InstallOptions => ({
 })
 
 /** An error of an action, after the words for the action. */
-function* orFailure(what: string, act: Task<void>): Task<void> {
+function* orFailure(what: string, action: Task<void>): Task<void> {
   try {
-    yield* act
+    yield* action
   } catch (error) {
     if (!(error instanceof HelmError)) throw error
     throw new HelmError(`${what}: ${error.message}`)
@@ -155,7 +155,7 @@ export const upgrade: Command = {
     const upgraded = function* (): Task<void> {
       const release = yield* actions.upgrade(name, chart, values, {
         ...optionsOf(invocation),
-        mostRevisions: flags.number('history-max') ?? 10,
+        maxRevisions: flags.number('history-max') ?? 10,
         reuses: flags.bool('reset-values')
           ? 'none'
           : flags.bool('reuse-values')

@@ -56,9 +56,9 @@ export const template: Command = {
   },
 }
 
-function* withHint<T>(act: Task<T>): Task<T> {
+function* withHint<T>(action: Task<T>): Task<T> {
   try {
-    return yield* act
+    return yield* action
   } catch (error) {
     if (!(error instanceof RenderError)) throw error
     throw new HelmError(`${error.message}\n\nUse --debug flag to render out invalid YAML`)

@@ -149,9 +149,9 @@ const MAPS: Readonly<Record<string, GoFunction>> = {
 
 /** Those that report an error also in the form that others use to ignore it. */
 const MUST = Object.fromEntries(
-  Object.entries({ ...LISTS, ...MAPS }).map(([name, act]) => [
+  Object.entries({ ...LISTS, ...MAPS }).map(([name, action]) => [
     `must${name.charAt(0).toUpperCase()}${name.slice(1)}`,
-    act,
+    action,
   ]),
 )
 

@@ -128,8 +128,8 @@ const pathFunctions = {
 }
 
 const PATHS = Object.fromEntries(
-  Object.entries(pathFunctions).flatMap(([name, act]) => {
-    const called = takes(['string'], ([path]) => act(path))
+  Object.entries(pathFunctions).flatMap(([name, action]) => {
+    const called = takes(['string'], ([path]) => action(path))
     return [
       [`${name.charAt(0).toLowerCase()}${name.slice(1)}`, called],
       [`os${name}`, called],
@@ -145,9 +145,9 @@ const JSON_TEXTS = {
 export const ENCODINGS: Readonly<Record<string, GoFunction>> = {
   ...PATHS,
   ...Object.fromEntries(
-    Object.entries(JSON_TEXTS).flatMap(([name, act]) => [
-      [`to${name}`, act],
-      [`mustTo${name}`, act],
+    Object.entries(JSON_TEXTS).flatMap(([name, action]) => [
+      [`to${name}`, action],
+      [`mustTo${name}`, action],
     ]),
   ),
   toYaml: takes(['any'], ([value], { room }) => yamlOf(value, room)),

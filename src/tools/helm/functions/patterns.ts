@@ -172,7 +172,9 @@ function joinedUrl(parts: GoMap): string {
 
 export const PATTERNS: Readonly<Record<string, GoFunction>> = {
   ...regexFunctions,
-  ...Object.fromEntries(Object.entries(regexFunctions).map(([name, act]) => [`mustR${name.slice(1)}`, act])),
+  ...Object.fromEntries(
+    Object.entries(regexFunctions).map(([name, action]) => [`mustR${name.slice(1)}`, action]),
+  ),
   regexQuoteMeta: takes(['string'], ([text]) => literally(text)),
   semver: takes(['string'], ([text]) => new VersionObject(semver(text))),
   semverCompare: takes(['string', 'string'], ([condition, text]) => {

@@ -66,9 +66,9 @@ const newRelease = function* (
   }
 }
 
-const explained = function* <T>(what: string, act: Task<T>): Task<T> {
+const explained = function* <T>(what: string, action: Task<T>): Task<T> {
   try {
-    return yield* act
+    return yield* action
   } catch (error) {
     if (!(error instanceof HelmError)) throw error
     throw new HelmError(`${what}: ${error.message}`)
@@ -126,7 +126,7 @@ function* performed(
   release: Release,
   action: 'install' | 'rollback' | 'upgrade',
   options: Options,
-  act: () => Task<void>,
+  callback: () => Task<void>,
   resources: readonly Resource[],
 ): Task<{ readonly release: Release; readonly problem: string | null }> {
   const wording = (event: string): string =>
@@ -142,7 +142,7 @@ function* performed(
   let problem = yield* hooks(`pre-${action}`)
   if (problem !== null) return { release: current, problem }
   try {
-    yield* act()
+    yield* callback()
     if (options.waits || options.isAtomic) yield* untilReady(resources, options)
   } catch (error) {
     if (!(error instanceof HelmError)) throw error
@@ -175,7 +175,7 @@ function* installDefinitions(chart: Chart, owner: Pick<Release, 'name' | 'namesp
 export interface UpgradeOptions extends Options {
   /** The old values that stay: none, all, or those that the user has set on top of the new chart's. */
   readonly reuses: 'all' | 'none' | 'own' | 'if-none-given'
-  readonly mostRevisions: number
+  readonly maxRevisions: number
 }
 
 /** @throws {HelmError} */
@@ -211,7 +211,7 @@ export function* upgrade(name: string, chart: Chart, given: GoMap, options: Upgr
     ),
   )
   if (options.dryRun !== null) return withStatus(release, 'pending-upgrade', 'Dry run complete')
-  yield* forgetOldest(all, options.mostRevisions)
+  yield* forgetOldest(all, options.maxRevisions)
   yield* createRelease(withStatus(release, 'pending-upgrade', 'Preparing upgrade'))
   const { release: done, problem } = yield* performed(
     release,

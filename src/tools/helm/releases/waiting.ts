@@ -53,9 +53,9 @@ export interface Patience {
 export function* untilReady(resources: readonly Resource[], { timeout, waitsForJobs }: Patience): Task<void> {
   const deadline = yield* deadlineOf(timeout, '5m0s')
   for (const resource of resources) {
-    const judge = (object: JsonObject | null): boolean =>
+    const condition = (object: JsonObject | null): boolean =>
       object !== null && isReady(resource, object, waitsForJobs)
-    if (!(yield* waitFor(resource, judge, deadline))) throw new HelmError('context deadline exceeded')
+    if (!(yield* waitFor(resource, condition, deadline))) throw new HelmError('context deadline exceeded')
   }
 }
 

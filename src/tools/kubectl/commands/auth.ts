@@ -106,10 +106,10 @@ function* typeNamed(name: string): Task<ResourceType | undefined> {
   }
 }
 
-function* list({ args, flags, namespace, later }: Invocation): Task<void> {
+function* list({ args, flags, namespace, lazy }: Invocation): Task<void> {
   if (args.length > 0) throw failure('list option must be specified with no arguments')
   const status = yield* ask(AUTHORIZATION, 'SelfSubjectRulesReview', { namespace })
-  const rows = later.ruleRows([...items(status, 'resourceRules'), ...items(status, 'nonResourceRules')])
+  const rows = lazy.ruleRows([...items(status, 'resourceRules'), ...items(status, 'nonResourceRules')])
   const head = flags.bool('no-headers') ? [] : ['Resources\tNon-Resource URLs\tResource Names\tVerbs']
   yield* print(alignTabs([...head, ...rows].map((row) => `${row}\n`).join(''), TABLE_TABS))
 }

@@ -14,7 +14,7 @@ const subcommand = (
   summary,
   usage: `kubectl config ${name} ${words}`,
   flags,
-  run: (invocation) => invocation.later.configRun(name)(invocation),
+  run: (invocation) => invocation.lazy.configRun(name)(invocation),
 })
 
 export const config: Command = {

@@ -29,5 +29,5 @@ export const debug: Command = {
     flag('arguments-only', 'bool'),
     ...KEEPING.map((what) => flag(`keep-${what}`, 'bool')),
   ],
-  run: (invocation) => invocation.later.debug(invocation),
+  run: (invocation) => invocation.lazy.debug(invocation),
 }

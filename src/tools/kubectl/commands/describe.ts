@@ -14,5 +14,5 @@ export const describe: Command = {
     flag('show-events', 'bool'),
     flag('chunk-size', 'number'),
   ],
-  run: (invocation) => invocation.later.describe(invocation),
+  run: (invocation) => invocation.lazy.describe(invocation),
 }

@@ -134,9 +134,9 @@ export const version: Command = {
     if (result?.ok === true && output === '')
       yield* print(`Server Version: ${text(json(result.object), 'gitVersion')}\n`)
     if (output !== '') {
-      const told = { ...client, ...(result?.ok === true ? { serverVersion: json(result.object) } : {}) }
+      const version = { ...client, ...(result?.ok === true ? { serverVersion: json(result.object) } : {}) }
       yield* print(
-        `${output === 'yaml' ? toYamlText(told) : `${JSON.stringify(told, null, 2)}\n`}${output === 'yaml' ? '\n' : ''}`,
+        `${output === 'yaml' ? toYamlText(version) : `${JSON.stringify(version, null, 2)}\n`}${output === 'yaml' ? '\n' : ''}`,
       )
     }
     if (result?.ok === false) throw apiFailure(result.status)

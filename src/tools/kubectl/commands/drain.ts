@@ -136,19 +136,19 @@ function sortPods(pods: readonly JsonObject[], { flags }: Invocation): Sorted {
   })
   const errors: string[] = []
   const warnings: string[] = []
-  const told = (group: Group, allowed: boolean, warning: string, error: string): void => {
+  const report = (group: Group, allowed: boolean, warning: string, error: string): void => {
     const names = groups[group].join(', ')
     if (names !== '') (allowed ? warnings : errors).push(`${allowed ? warning : error}: ${names}`)
   }
-  told(
+  report(
     'daemon',
     flags.bool('ignore-daemonsets'),
     'ignoring DaemonSet-managed Pods',
     'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)',
   )
-  told('local', false, '', 'cannot delete Pods with local storage (use --delete-emptydir-data to override)')
+  report('local', false, '', 'cannot delete Pods with local storage (use --delete-emptydir-data to override)')
   // The real kubectl also says "cannot delete" twice.
-  told(
+  report(
     'unmanaged',
     flags.bool('force'),
     'deleting Pods that declare no controller',

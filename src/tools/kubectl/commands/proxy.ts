@@ -68,11 +68,11 @@ function* answerOf(request: NetworkRequest): Task<NetworkAnswer> {
   const headers = { accept: 'application/json' }
   const sent = method === 'GET' ? {} : { body: parsed(body) }
   const result = yield* api.raw({ method: method as 'GET', path: where, query, headers, ...sent })
-  const told = result.ok ? result.object : result.status
+  const content = result.ok ? result.object : result.status
   const status = result.ok ? 200 : (result.status.code ?? 500)
-  return typeof told === 'string'
-    ? answered(status, told, 'text/plain')
-    : answered(status, `${JSON.stringify(told, null, 2)}\n`, 'application/json')
+  return typeof content === 'string'
+    ? answered(status, content, 'text/plain')
+    : answered(status, `${JSON.stringify(content, null, 2)}\n`, 'application/json')
 }
 
 function parsed(body = ''): unknown {

@@ -36,7 +36,7 @@ export function* history(invocation: Invocation): Task<void> {
     const [only] = shown
     yield* print(
       wanted > 0 && only !== undefined
-        ? `${kindName(found.object)} with revision #${wanted}\n${invocation.later.templateLines(withCause(only.keeper))}\n`
+        ? `${kindName(found.object)} with revision #${wanted}\n${invocation.lazy.templateLines(withCause(only.keeper))}\n`
         : `${kindName(found.object)} \n${tableOf(revisions)}\n`,
     )
   })
@@ -76,7 +76,7 @@ export function* undo(invocation: Invocation): Task<void> {
           : `unable to find specified revision ${wanted} in history`,
       )
     if (isClientDryRun(invocation)) {
-      yield* show(object, invocation.later.templateLines(revision.keeper))
+      yield* show(object, invocation.lazy.templateLines(revision.keeper))
       return
     }
     if (at(object, 'spec', 'paused') === true)

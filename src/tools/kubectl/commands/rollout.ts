@@ -100,7 +100,7 @@ function* status(invocation: Invocation): Task<void> {
   yield* eachRollout(invocation, refusal, function* (found, rollout) {
     const deadline = yield* deadlineOf(flags.text('timeout'), '0')
     // Each change of the object has its line, whether it says anything new or not.
-    function* judge(object: JsonObject | null): Task<boolean> {
+    function* condition(object: JsonObject | null): Task<boolean> {
       if (object === null) throw failure('object has been deleted')
       const running = Number(text(object, 'metadata', 'annotations', REVISION))
       // Only Deployments say which revision they run.
@@ -111,7 +111,7 @@ function* status(invocation: Invocation): Task<void> {
       yield* print(line)
       return done || !flags.bool('watch', true)
     }
-    if (!(yield* waitFor(targetOfFound(found), judge, deadline)))
+    if (!(yield* waitFor(targetOfFound(found), condition, deadline)))
       throw failure('timed out waiting for the condition')
   })
 }

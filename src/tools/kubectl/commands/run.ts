@@ -54,9 +54,9 @@ export const run: Command = {
     const service = flags.bool('expose') ? [serviceOf(pod, flags.number('port'))] : []
     // Create the Pod first but report it last, even if its Service fails.
     yield* visitAll([...service, pod], function* (made) {
-      const isTold = made !== pod || !isAttached(flags) || dryRunOf(invocation) !== 'none'
+      const isReported = made !== pod || !isAttached(flags) || dryRunOf(invocation) !== 'none'
       const sent = made === pod ? created : yield* sendOne(invocation, made, { manager })
-      if (isTold) yield* show(sent, 'created')
+      if (isReported) yield* show(sent, 'created')
     })
     if (isAttached(flags) && dryRunOf(invocation) === 'none') yield* attachTo(invocation, created)
   },

@@ -103,12 +103,12 @@ function* runWait(invocation: Invocation): Task<void> {
     throw failure('no matching resources found')
   yield* visitAll(targets, function* (target) {
     let last: JsonObject | null = null
-    const judge = (object: JsonObject | null): boolean => {
+    const condition = (object: JsonObject | null): boolean => {
       if (object === null && !mayBeAbsent) throw notFound(target)
       last = object ?? last
       return test(object)
     }
-    if (!(yield* waitFor(target, judge, deadline))) throw gaveUp(target, once)
+    if (!(yield* waitFor(target, condition, deadline))) throw gaveUp(target, once)
     // `--for=delete` prints nothing for an object that never existed.
     if (last !== null) yield* show(typed(target.type, last), 'condition met')
   })

@@ -92,7 +92,7 @@ const SUBJECT = [
   ['Locality', 'L'],
   ['Province', 'ST'],
 ] as const
-const ALWAYS_TOLD = 2
+const ALWAYS_SHOWN = 2
 
 export const describeSigningRequest: Describer = (request) => {
   const subject = parseRequest(decodeBase64(text(request, 'spec', 'request')) ?? '')?.subject ?? []
@@ -107,7 +107,7 @@ export const describeSigningRequest: Describer = (request) => {
     line(0, 'Subject:'),
     ...SUBJECT.map(([title, attribute], index) => {
       const values = attributesOf(subject, attribute)
-      if (values.length === 0 && index >= ALWAYS_TOLD) return ''
+      if (values.length === 0 && index >= ALWAYS_SHOWN) return ''
       return line(0, `\t${title}:\t${values.join('\n\t\t')}`)
     }),
   ].join('')

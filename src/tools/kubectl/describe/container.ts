@@ -36,8 +36,8 @@ function oneContainer(container: Json, indent: string, statuses: readonly Json[]
         return `${text(port, field) || '0'}/${text(port, 'protocol')}${named === '' ? '' : ` (${named})`}`
       })
       .join(', ')
-  const portLine = (title: string, told: string): string =>
-    line(2, `${title}${told.includes(',') ? 's' : ''}:\t${orNone(told)}`)
+  const portLine = (title: string, text: string): string =>
+    line(2, `${title}${text.includes(',') ? 's' : ''}:\t${orNone(text)}`)
   const words = (field: string, title: string): string => {
     const list = items(container, field)
     const lines = list.flatMap((word) => String(word).split('\n'))

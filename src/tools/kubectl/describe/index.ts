@@ -118,8 +118,8 @@ function* sheetOf({ flags }: Invocation, { type, object }: Found): Task<string> 
   const nowMicros = yield* now()
   const described = describerOf(type)(object, nowMicros)
   const sheet = typeof described === 'string' ? described : yield* described
-  const told = flags.bool('show-events', true) && !WITHOUT_EVENTS.includes(type.kind)
-  const events = told ? yield* eventLines(object, nowMicros) : ''
+  const showsEvents = flags.bool('show-events', true) && !WITHOUT_EVENTS.includes(type.kind)
+  const events = showsEvents ? yield* eventLines(object, nowMicros) : ''
   // Without events their line belongs to the sheet; a table of events is aligned by itself.
   return events.startsWith('Events:\t') ? align(sheet + events) : align(sheet) + align(events)
 }

@@ -70,7 +70,7 @@ export const describeVolume: Describer = (volume) => {
 function affinityLines(volume: JsonObject): string {
   const terms = items(volume, 'spec', 'nodeAffinity', 'required', 'nodeSelectorTerms')
   if (terms.length === 0) return line(0, 'Node Affinity:\t<none>')
-  const told = terms.map((term, index) => {
+  const lines = terms.map((term, index) => {
     const expressions = items(term, 'matchExpressions').map((expression) => {
       const values = items(expression, 'values').map(String)
       const listed = values.length === 0 ? '' : ` [${values.join(', ')}]`
@@ -78,7 +78,7 @@ function affinityLines(volume: JsonObject): string {
     })
     return multiline(2, `Term ${index}`, expressions)
   })
-  return line(0, 'Node Affinity:\t') + line(1, 'Required Terms:\t') + told.join('')
+  return line(0, 'Node Affinity:\t') + line(1, 'Required Terms:\t') + lines.join('')
 }
 
 const DEFAULT = 'storageclass.kubernetes.io/is-default-class'

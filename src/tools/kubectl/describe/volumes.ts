@@ -22,7 +22,7 @@ const optional = (source: Json | undefined): string =>
 
 export function sourceLines(volume: Json): string {
   const of = (type: string): Json | undefined => at(volume, type)
-  const typeLine = (told: string): string => line(2, `Type:\t${told}`)
+  const typeLine = (text: string): string => line(2, `Type:\t${text}`)
   if (of('hostPath') !== undefined)
     return (
       typeLine('HostPath (bare host directory volume)') +

@@ -18,7 +18,7 @@ import { kindOf } from './resource.ts'
 const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 const DEEPEST = 20
 /** The most folders in a build. A folder counts each time that another one lists it. */
-const MOST_LAYERS = 500
+const MAX_LAYERS = 500
 
 const ADDRESS = /^(?:https?:\/\/|github\.com\/)/
 
@@ -46,7 +46,7 @@ function layerOf(
     throw failure(
       `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${folder}'`,
     )
-  if (++built.layers > MOST_LAYERS) throw failure(`more than ${MOST_LAYERS} folders are listed in all`)
+  if (++built.layers > MAX_LAYERS) throw failure(`more than ${MAX_LAYERS} folders are listed in all`)
   if (depth > DEEPEST) throw failure(`cycle detected: candidate root '${folder}' contains visited root`)
   const read = (name: string): string => {
     const found = joinPath(folder, name)

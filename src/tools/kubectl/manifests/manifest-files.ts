@@ -23,7 +23,7 @@ export function readManifests(invocation: Invocation): readonly Manifest[] {
   if (flags.has('kustomize')) {
     if (names.length > 0) throw failure('only one of -f or -k can be specified')
     const folder = flags.text('kustomize')
-    return invocation.later
+    return invocation.lazy
       .buildFolder(invocation.files, folder)
       .map((object) => withCause(invocation)({ source: folder, object }))
   }

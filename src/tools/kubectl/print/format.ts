@@ -12,7 +12,7 @@ import { newRoom, spendOn } from '../../shared/print/room.ts'
 import { toCompactJson, toJsonText } from '../../shared/print/serialize.ts'
 import { orFailure } from '../../shared/print/template-error.ts'
 import { toYamlText } from '../../shared/print/yaml-text.ts'
-import type { Invocation, LaterParts } from '../command.ts'
+import type { Invocation, LazyParts } from '../command.ts'
 import { fileAt } from '../manifests/files.ts'
 import { withGroup } from '../resource-types.ts'
 import { jsonPath } from './json-path.ts'
@@ -69,7 +69,7 @@ export function printerOf(invocation: Invocation, others: readonly string[] = []
   const template = templateOf(invocation, name, equals < 0 ? '' : output.slice(equals + 1))
   return name.startsWith('jsonpath')
     ? jsonPathPrinter(template, name)
-    : goTemplatePrinter(template, invocation.later)
+    : goTemplatePrinter(template, invocation.lazy)
 }
 
 const objectsIn = (value: JsonObject): readonly Json[] =>
@@ -108,7 +108,7 @@ function jsonPathPrinter(template: string, name: string): Printer {
     )
 }
 
-function goTemplatePrinter(template: string, { goTemplate }: LaterParts): Printer {
+function goTemplatePrinter(template: string, { goTemplate }: LazyParts): Printer {
   const print = orFailure(
     () => goTemplate(template),
     (why) => `error parsing template ${template}, ${why}`,

@@ -3,9 +3,9 @@ import { TemplateError } from '../../../cluster/api/json-path/template-error.ts'
 import { failure } from '../failure.ts'
 
 /** Converts a `TemplateError` to a failure of the command. */
-export function orFailure<T>(act: () => T, wording = (message: string): string => message): T {
+export function orFailure<T>(action: () => T, wording = (message: string): string => message): T {
   try {
-    return act()
+    return action()
   } catch (error) {
     throw error instanceof TemplateError ? failure(wording(error.message)) : error
   }

@@ -76,18 +76,18 @@ export interface ForwardMessage {
 /** Records the answer as `passed-on` under the `seq` of the command that brought the request. */
 export function forward(state: TerminalState, message: ForwardMessage, context: Context): void {
   const command = context.cause
-  if (!visit(state, message, command, context))
+  if (!sendRequest(state, message, command, context))
     context.trace({ type: 'passed-on', command, part: 'network', content: REFUSED })
 }
 
 export function askPod(state: TerminalState, effect: AskPodEffect, token: Token, context: Context): Outcome {
-  return visit(state, effect, token, context) ? 'pending' : { value: REFUSED }
+  return sendRequest(state, effect, token, context) ? 'pending' : { value: REFUSED }
 }
 
 const REFUSED: NetworkAnswer = Object.freeze({ kind: 'refused', address: '127.0.0.1' })
 
 /** Returns false if the machine doesn't exist. A user can write any node name into a Pod. */
-function visit(
+function sendRequest(
   state: TerminalState,
   { node, address, pod, request }: Omit<ForwardMessage, 'type'>,
   waiter: Token | number,

@@ -2,12 +2,12 @@
 
 import { askFromOutside, askThrough } from '../../../cluster/network/asking.ts'
 import { nextMachine } from '../../../cluster/network/balancer.ts'
-import { directVisitors } from '../../../cluster/network/visitors.ts'
+import { directRequestStreams } from '../../../cluster/network/visitors.ts'
 import type { Context, Delivery } from '../../../kernel/process.ts'
 import type { TerminalState } from '../terminal-state.ts'
 
-export const visitorsCall = (state: TerminalState, delivery: Delivery, context: Context): void =>
-  directVisitors(state.streams, delivery, context, ({ request, balancer }, stream) => {
+export const externalClientCall = (state: TerminalState, delivery: Delivery, context: Context): void =>
+  directRequestStreams(state.streams, delivery, context, ({ request, balancer }, stream) => {
     if (balancer === null) askFromOutside(state.asking, request, null, context, stream)
     else askThrough(state.asking, nextMachine(balancer), request, context, stream)
     return true

@@ -39,7 +39,7 @@ export function Pods({ box: { host = '', rect } }: BoxProps) {
   const { boxes } = useFigure()
   const opened = useCreation()?.uid
   const isOpened = boxes.some((box) => box.type === 'pod' && box.host === host)
-  const uids = useView(({ stage }) => stage.berths[host])
+  const uids = useView(({ stage }) => stage.podSlots[host])
   const all = useView(({ stage }) => stage.pods)
   const pods = (uids ?? [])
     .flatMap((uid) => all[uid] ?? [])

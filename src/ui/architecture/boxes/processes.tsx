@@ -7,14 +7,14 @@ import { refusalOf, roomOf } from '../../cluster-state/node-decision.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'
-import { legAt, useMotion } from '../../store/motion-clock.ts'
+import { hopAt, useMotion } from '../../store/motion-clock.ts'
 import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
 import { firstFitting, nameForms, widthOf } from '../fit-text.ts'
 import { creationOf, isDeciding, useCreation } from '../followed-pod.ts'
 import { KUBECTL, MIN_NUMBERED_HEIGHT } from '../layout/figure.ts'
 import type { Rect } from '../layout/geometry.ts'
-import { useActMark } from '../step-numbers.tsx'
+import { useActionMark } from '../step-numbers.tsx'
 import { watchedBy, watchStateOf } from '../watch-state.ts'
 import type { BoxProps } from './machines.tsx'
 import { useHasPower } from './machines.tsx'
@@ -41,9 +41,9 @@ function useIsActive(id: string): boolean {
     const step = creation?.steps.at(-1)
     return creation?.stop === null && step?.to === id && /^\d/.test(step.id) && step.seq !== null
   })
-  const leg = useMotion(legAt)
-  const isOfLeg = useView((view) => creationOf(view) === null && followed(view)?.phase === 'moving')
-  return isOfStep || (isOfLeg && leg?.ways.some(({ to }) => to === id) === true)
+  const hop = useMotion(hopAt)
+  const isOfHop = useView((view) => creationOf(view) === null && followed(view)?.phase === 'moving')
+  return isOfStep || (isOfHop && hop?.ways.some(({ to }) => to === id) === true)
 }
 
 function stateOf(
@@ -98,7 +98,7 @@ interface Line {
   readonly texts: readonly string[]
   readonly tone: 'watch' | 'plain' | 'bad' | 'now' | 'quiet'
   /** True for the notice that the component acts on an event. */
-  readonly isAct?: boolean
+  readonly isActing?: boolean
 }
 
 type Texts = Catalogue['architecture']
@@ -163,7 +163,7 @@ function noticeLine(
   if (role != null && stop === null)
     return {
       tone: 'now',
-      isAct: role === 'acts',
+      isActing: role === 'acts',
       texts: role === 'acts' ? [texts.actsOnIt] : [texts.onlyNotesIt, texts.notesIt],
     }
   const isNotice =
@@ -174,7 +174,7 @@ function noticeLine(
 }
 
 /** The words beside the number of a component's own step. */
-function actTexts(
+function actionTexts(
   id: StepId,
   { steps, node }: CreationView,
   texts: Texts,
@@ -193,7 +193,7 @@ export function Client({ box }: BoxProps) {
   const { id, rect } = box
   const { process, state, kind, item, isOneOfMany } = useProcess(box)
   const creation = useCreation()
-  const mark = useActMark(id)
+  const mark = useActionMark(id)
   const watch = unpack(
     useView((view) => (process === undefined ? '' : pack(watchLine(view, process, texts)))),
   )
@@ -223,7 +223,7 @@ export function Client({ box }: BoxProps) {
   const marked: Line | null =
     mark === null || creation === null
       ? null
-      : { tone: 'plain', texts: actTexts(mark, creation, texts, language) }
+      : { tone: 'plain', texts: actionTexts(mark, creation, texts, language) }
   const role: Line =
     isOneOfMany && process?.leader === true
       ? { tone: 'plain', texts: [words.roles.leader] }
@@ -293,7 +293,7 @@ function linesFor({ width, height }: Rect, { watch, role, notice, trouble, work 
   if (height >= 72) return [notice ?? watch, trouble ?? work ?? role]
   const isWatchNews = watch.tone === 'bad' || watch.tone === 'now'
   // Beside the number of an earlier step, a notice would read as that step's words.
-  const isEarlier = work !== null && notice?.isAct !== true
+  const isEarlier = work !== null && notice?.isActing !== true
   return [
     trouble ??
       (isEarlier ? null : notice) ??
@@ -303,9 +303,9 @@ function linesFor({ width, height }: Rect, { watch, role, notice, trouble, work 
 
 /** The few words of a lesson's motion for what this component did by itself. */
 function useLessonWork(id: string) {
-  const now = useMotion(legAt)
-  const legs = useView((view) => (creationOf(view) === null ? followed(view)?.motion.legs : undefined))
-  const done = legs?.slice(0, now === null ? 0 : legs.indexOf(now) + 1)
+  const now = useMotion(hopAt)
+  const hops = useView((view) => (creationOf(view) === null ? followed(view)?.motion.hops : undefined))
+  const done = hops?.slice(0, now === null ? 0 : hops.indexOf(now) + 1)
   return (
     done?.findLast(({ kind, ways }) => kind === 'work' && ways.some(({ from }) => from === id))?.label ?? null
   )

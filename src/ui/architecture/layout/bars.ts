@@ -16,7 +16,7 @@ import {
 import type { Rect } from './geometry.ts'
 import { bottom, centre, clamp, columns, mix, point, rect, right } from './geometry.ts'
 import type { NodePorts } from './workers.ts'
-import { foldedHeight, LABEL, MIN_NODE_HEIGHT, workersPart } from './workers.ts'
+import { collapsedHeight, LABEL, MIN_NODE_HEIGHT, workersPart } from './workers.ts'
 
 export const MIN_BARS_WIDTH = 356
 /** From this width on, kubectl and the frame's name stand beside etcd. Below it they stand above. */
@@ -37,7 +37,7 @@ export function barsFigure(scene: Scene): Figure {
   const hasBalancer = masters.length > 1
   const isStacked = (inner.width - 6 * (masters.length - 1)) / masters.length < SIDE_BY_SIDE_WIDTH
   const minCard = isStacked ? 177 : hasBalancer ? 130 : 154
-  const folded = foldedHeight(scene, width - 4 * pad)
+  const collapsed = collapsedHeight(scene, width - 4 * pad)
   const head = isBeside ? 4 : 36
   const minHeight =
     head +
@@ -45,7 +45,7 @@ export function barsFigure(scene: Scene): Figure {
     minCard +
     (hasBalancer ? 37 : 0) +
     MIN_NODE_HEIGHT +
-    folded +
+    collapsed +
     LABEL +
     42 +
     (isStacked ? 8 : 0)
@@ -69,7 +69,7 @@ export function barsFigure(scene: Scene): Figure {
   )
   const workers = workersPart(
     scene,
-    rect(pad, row.y - 4, width - 2 * pad, row.height + 4 + folded + grow(LABEL, 24)),
+    rect(pad, row.y - 4, width - 2 * pad, row.height + 4 + collapsed + grow(LABEL, 24)),
     row,
   )
   const parts = columns(cards, masters.length, 6).flatMap((card, index) => {

@@ -11,7 +11,7 @@ export const STACK_WIDTH = 66
 export const GAP = 8
 const FOOT = 26
 /** The height of the row in which the other nodes wait while the opened one needs the whole width. */
-const FOLDED = 30
+const COLLAPSED = 30
 export const LABEL = 20
 
 /** Where the wires of a node end: the top edges of its kubelet and its kube-proxy. */
@@ -29,25 +29,25 @@ interface NodePart extends Part {
 
 const stackWidth = ({ moreNodes }: Scene): number => (moreNodes > 0 ? STACK_WIDTH + GAP : 0)
 
-const isFolding = (scene: Scene, width: number): boolean =>
+const isCollapsing = (scene: Scene, width: number): boolean =>
   scene.opened !== null &&
   width - stackWidth(scene) - (scene.nodes.length - 1) * (MIN_NODE_WIDTH + GAP) < MIN_OPENED_WIDTH
 
 /** The height that the folded nodes add to the frame. */
-export const foldedHeight = (scene: Scene, width: number): number =>
-  isFolding(scene, width) ? FOLDED + 4 : 0
+export const collapsedHeight = (scene: Scene, width: number): number =>
+  isCollapsing(scene, width) ? COLLAPSED + 4 : 0
 
 /** @param frame the whole frame; `row` is the place of the nodes in it */
 export function workersPart(scene: Scene, frame: Rect, row: Rect): NodePart {
   const { nodes, opened } = scene
-  const folds = isFolding(scene, row.width)
-  const others = folds ? rect(row.x, bottom(row) + 4, row.width, FOLDED) : row
+  const collapses = isCollapsing(scene, row.width)
+  const others = collapses ? rect(row.x, bottom(row) + 4, row.width, COLLAPSED) : row
   const area = { ...others, width: others.width - stackWidth(scene) }
-  const cards = folds ? foldedCards(scene, row, area) : cardsInRow(scene, area)
+  const cards = collapses ? collapsedCards(scene, row, area) : cardsInRow(scene, area)
   const parts = nodes.map((host, index) => {
     const card = cards[index] ?? row
     if (host === opened) return openedNode(host, card)
-    return folds
+    return collapses
       ? { ...machine(host, card, { ...card, x: card.x + 4, width: card.width - 10 }), ports: [] }
       : closedNode(host, card)
   })
@@ -89,10 +89,10 @@ function cardsInRow({ nodes, opened }: Scene, area: Rect): readonly Rect[] {
   })
 }
 
-function foldedCards({ nodes, opened }: Scene, row: Rect, area: Rect): readonly Rect[] {
-  const folded = nodes.filter((host) => host !== opened)
-  const places = columns(area, Math.max(1, folded.length), GAP)
-  return nodes.map((host) => places[folded.indexOf(host)] ?? row)
+function collapsedCards({ nodes, opened }: Scene, row: Rect, area: Rect): readonly Rect[] {
+  const collapsed = nodes.filter((host) => host !== opened)
+  const places = columns(area, Math.max(1, collapsed.length), GAP)
+  return nodes.map((host) => places[collapsed.indexOf(host)] ?? row)
 }
 
 function machine(host: string, card: Rect, name: Rect): Part {

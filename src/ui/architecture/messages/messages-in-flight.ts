@@ -4,7 +4,7 @@
 import { useCallback } from 'react'
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { StepId } from '../../../session/protocol/creation-steps.ts'
-import type { CreationView, Leg, MessageLabel, Ticket } from '../../../session/protocol/views.ts'
+import type { CreationView, Hop, MessageLabel, Ticket } from '../../../session/protocol/views.ts'
 import { lacksMajority } from '../../cluster-state/etcd-state.ts'
 import { motionMillis, useMotion } from '../../store/motion-clock.ts'
 import type { View } from '../../store/view.ts'
@@ -52,21 +52,21 @@ export function travellersAt(
     ]
   }
   const millis = motionMillis(view, screenNow)
-  const legs = lesson.motion.legs.filter(({ kind }) => kind === 'message')
-  const legOf = (seq: number): Leg | undefined => legs.find(({ ways }) => ways.some((way) => way.seq === seq))
+  const hops = lesson.motion.hops.filter(({ kind }) => kind === 'message')
+  const hopOf = (seq: number): Hop | undefined => hops.find(({ ways }) => ways.some((way) => way.seq === seq))
   const timed = tickets.map((ticket) => {
-    const leg = legOf(ticket.seq)
-    if (leg !== undefined) return { ...ticket, progress: shareOf(leg.from, leg.to, millis) }
+    const hop = hopOf(ticket.seq)
+    if (hop !== undefined) return { ...ticket, progress: shareOf(hop.from, hop.to, millis) }
     return lesson.phase === 'moving' ? ticket : { ...ticket, progress: 1 }
   })
   // Without numbers to mark the way, the last messages stay while the reader reads.
-  const leg = legs.findLast(
+  const hop = hops.findLast(
     ({ from, to }) => from <= millis && (millis < to || (creation === null && lesson.phase === 'words')),
   )
   const others =
-    leg === undefined
+    hop === undefined
       ? []
-      : fromLeg(leg, millis).filter(({ seq }) => !tickets.some((ticket) => ticket.seq === seq))
+      : fromHop(hop, millis).filter(({ seq }) => !tickets.some((ticket) => ticket.seq === seq))
   return [...others, ...timed.filter(({ progress }) => progress > 0)]
 }
 
@@ -87,7 +87,7 @@ function fromTicket(ticket: Ticket, creation: CreationView | null, now: number):
   }
 }
 
-function fromLeg({ ways, from, to, label, lost }: Leg, millis: number): readonly Traveller[] {
+function fromHop({ ways, from, to, label, lost }: Hop, millis: number): readonly Traveller[] {
   const progress = shareOf(from, to, millis)
   return ways.map(({ seq, from, to, watchEvent }, index) => ({
     ...{ seq, from, to, progress, step: null, isEvent: watchEvent !== undefined },
@@ -156,7 +156,7 @@ export function useIsWatchAhead(client: string): boolean {
   const isLooking = useLookBack(({ isWatchAhead }) => isWatchAhead)
   const isAhead = useCallback(
     (millis: number, view: View): boolean =>
-      followed(view)?.motion.legs.some(
+      followed(view)?.motion.hops.some(
         ({ to, ways }) => millis < to && ways.some(({ from, opensWatch }) => from === client && opensWatch),
       ) === true,
     [client],

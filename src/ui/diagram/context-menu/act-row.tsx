@@ -3,32 +3,37 @@
 import { useSelection } from '../../store/selection.ts'
 import { restore } from '../../store/strike.ts'
 import { useView } from '../../store/view.ts'
-import { ActWords } from './act-words.tsx'
+import { ActionWords } from './act-words.tsx'
 import { activeFaults } from './fault-targets.ts'
 import { HealWords } from './heal-words.tsx'
 import { faultsFor, useCatalogue } from './menu-state.ts'
-import { naturalActs } from './natural-acts.ts'
+import { suggestedActions } from './natural-acts.ts'
 import { perform } from './perform.ts'
 
-export function ActRow() {
+export function ActionRow() {
   const subject = useSelection(({ selected }) => selected)
   const stage = useView((view) => view.stage)
   const catalogue = useCatalogue((state) => state.faults)
-  const visits = useView(({ views }) => views.visits)
+  const serviceRequests = useView(({ views }) => views.serviceRequests)
   if (subject === null || subject.kind === 'event') return null
-  const acts = naturalActs(subject, stage, faultsFor(subject, stage, catalogue), visits)
+  const actions = suggestedActions(subject, stage, faultsFor(subject, stage, catalogue), serviceRequests)
   const faults = activeFaults(subject, stage)
-  if (acts.length + faults.length === 0) return null
+  if (actions.length + faults.length === 0) return null
   return (
-    <p className="act-row" data-steady data-acts>
+    <p className="action-row" data-steady data-action>
       {faults.map(({ id, fault, target }) => (
         <button type="button" className="framed" key={id} onClick={() => void restore(id)}>
           <HealWords fault={fault} target={target} />
         </button>
       ))}
-      {acts.map((act) => (
-        <button type="button" className="framed" key={JSON.stringify(act.does)} onClick={() => perform(act)}>
-          <ActWords act={act} />
+      {actions.map((action) => (
+        <button
+          type="button"
+          className="framed"
+          key={JSON.stringify(action.does)}
+          onClick={() => perform(action)}
+        >
+          <ActionWords action={action} />
         </button>
       ))}
     </p>

@@ -1,10 +1,10 @@
 // "Cut the power", "Delete the Pod": what a natural act is called.
 
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
-import type { NaturalAct } from './natural-acts.ts'
+import type { SuggestedAction } from './natural-acts.ts'
 
-export function ActWords({ act: { name } }: { readonly act: NaturalAct }) {
-  const { acts } = useLateTexts().menu
+export function ActionWords({ action: { name } }: { readonly action: SuggestedAction }) {
+  const { actions } = useLateTexts().menu
   const translated = useTranslated()
-  return typeof name === 'string' ? acts[name] : translated(name)
+  return typeof name === 'string' ? actions[name] : translated(name)
 }

@@ -18,9 +18,9 @@ export function useFaultWords(fault: string): FaultWords | undefined {
   const translated = useTranslated()
   const entry = useCatalogue(({ faults }) => faults.find(({ name }) => name === fault))
   if (entry === undefined) return undefined
-  const { act, does, heals } = entry
+  const { act: action, does, heals } = entry
   return {
-    act: translated(act),
+    act: translated(action),
     does: (target) => translated(about(does, target)),
     heals: (target) => (heals === null ? null : translated(about(heals, target))),
   }

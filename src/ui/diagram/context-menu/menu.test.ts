@@ -6,7 +6,7 @@ import { emptyStage } from '../../store/view.ts'
 import { nodeView, podView } from '../../testing/views.ts'
 import { firstSentence, groupFaults } from './fault-groups.ts'
 import { faultsFor } from './menu-state.ts'
-import { naturalActs } from './natural-acts.ts'
+import { suggestedActions } from './natural-acts.ts'
 
 const catalogue = faultCatalogue()
 
@@ -34,8 +34,8 @@ const stage: StageView = {
   pods: { u: podView('web', { uid: 'u', namespace: 'shop' }) },
 }
 
-const actsOf = (subject: Subject, now = stage): readonly string[] =>
-  naturalActs(subject, now, faultsFor(subject, now, catalogue), undefined).map(({ name }) =>
+const actionsOf = (subject: Subject, now = stage): readonly string[] =>
+  suggestedActions(subject, now, faultsFor(subject, now, catalogue), undefined).map(({ name }) =>
     typeof name === 'string' ? name : name.en,
   )
 
@@ -48,8 +48,8 @@ test.each<[Subject, readonly string[]]>([
   [{ kind: 'link', from: 'node-1/kubelet', to: 'node-1/containerd' }, []],
   [{ kind: 'event', seq: 7 }, ['Drop this message']],
   [{ kind: 'object', key: 'services/shop/web' }, ['sendRequests']],
-])('to %j one naturally does %j', (subject, acts) => {
-  expect(actsOf(subject)).toEqual(acts)
+])('to %j one naturally does %j', (subject, actions) => {
+  expect(actionsOf(subject)).toEqual(actions)
 })
 
 test('faults of Raft’s messages are not offered where none are sent', () => {
@@ -60,12 +60,12 @@ test('faults of Raft’s messages are not offered where none are sent', () => {
 })
 
 test('a Pod is deleted with the command that one would type', () => {
-  const [first] = naturalActs({ kind: 'pod', uid: 'u' }, stage, [], undefined)
+  const [first] = suggestedActions({ kind: 'pod', uid: 'u' }, stage, [], undefined)
   expect(first?.does).toEqual({ line: 'kubectl delete pod web -n shop --wait=false' })
 })
 
-test('visitors of a Service are sent away again', () => {
-  const visits = {
+test('clients of a Service are sent away again', () => {
+  const serviceRequests = {
     streams: {},
     services: {
       'shop/web': {
@@ -80,8 +80,8 @@ test('visitors of a Service are sent away again', () => {
     },
     journeys: [],
   }
-  const acts = naturalActs({ kind: 'object', key: 'services/shop/web' }, stage, [], visits)
-  expect(acts).toEqual([{ name: 'stopRequests', does: { visits: 'shop/web', stop: true } }])
+  const actions = suggestedActions({ kind: 'object', key: 'services/shop/web' }, stage, [], serviceRequests)
+  expect(actions).toEqual([{ name: 'stopRequests', does: { serviceRequests: 'shop/web', stop: true } }])
 })
 
 test('a node without power is not asked to stop anything', () => {
@@ -91,7 +91,7 @@ test('a node without power is not asked to stop anything', () => {
     hosts: { 'node-1': { name: 'node-1', role: 'node', up: false } },
     faults: { 'fault-1': fault },
   }
-  expect(actsOf({ kind: 'host', name: 'node-1' }, dark)).toEqual([])
+  expect(actionsOf({ kind: 'host', name: 'node-1' }, dark)).toEqual([])
 })
 
 test('every fault of the catalogue has its group, and is explained in one sentence in both languages', () => {
@@ -104,7 +104,7 @@ test('every fault of the catalogue has its group, and is explained in one senten
   }
 })
 
-test('what mends a fault is said with what was hit', () => {
+test('what fixes a fault is said with what was hit', () => {
   const words = catalogue.flatMap(({ name, heals }) => (heals === null ? [] : [[name, heals] as const]))
   expect(Object.fromEntries(words)['host-down']).toEqual({ en: 'Turn … back on', 'zh-CN': '恢复 … 的供电' })
   for (const [name, { en, 'zh-CN': chinese }] of words)

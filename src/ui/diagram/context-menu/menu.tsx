@@ -9,15 +9,15 @@ import { useLateTexts, useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { draftFault } from '../../store/fault-draft.ts'
 import { request } from '../../store/host.ts'
 import { askWhy, select, subjectKey } from '../../store/selection.ts'
-import { restore, strike } from '../../store/strike.ts'
+import { injectFault, restore } from '../../store/strike.ts'
 import { useView } from '../../store/view.ts'
-import { ActWords } from './act-words.tsx'
+import { ActionWords } from './act-words.tsx'
 import { firstSentence, groupFaults } from './fault-groups.ts'
 import { activeFaults } from './fault-targets.ts'
 import { HealWords } from './heal-words.tsx'
 import type { StageMenu as OpenMenu, PossibleFault } from './menu-state.ts'
 import { faultsFor, linksAt, openMenu, useCatalogue } from './menu-state.ts'
-import { naturalActs } from './natural-acts.ts'
+import { suggestedActions } from './natural-acts.ts'
 import { perform } from './perform.ts'
 
 const NEAR = { side: 'bottom', align: 'start', collisionPadding: 8, positionMethod: 'fixed' } as const
@@ -57,10 +57,10 @@ function Entries({ menu: { subject, x, y } }: { readonly menu: OpenMenu }) {
   const stage = useView((view) => view.stage)
   const catalogue = useCatalogue((state) => state.faults)
   const possible = faultsFor(subject, stage, catalogue)
-  const visits = useView(({ views }) => views.visits)
-  const acts = naturalActs(subject, stage, possible, visits)
+  const serviceRequests = useView(({ views }) => views.serviceRequests)
+  const actions = suggestedActions(subject, stage, possible, serviceRequests)
   const isNamed = ({ entry: { name } }: PossibleFault): boolean =>
-    acts.some(({ does }) => 'fault' in does && does.fault.fault === name && name !== 'process-down')
+    actions.some(({ does }) => 'fault' in does && does.fault.fault === name && name !== 'process-down')
   const others = possible.filter((fault) => !isNamed(fault))
   const links = linksAt(subject, stage)
   return (
@@ -87,9 +87,9 @@ function Entries({ menu: { subject, x, y } }: { readonly menu: OpenMenu }) {
           <HealWords fault={fault} target={target} />
         </Menu.Item>
       ))}
-      {acts.map((act) => (
-        <Menu.Item key={JSON.stringify(act.does)} onClick={() => perform(act)}>
-          <ActWords act={act} />
+      {actions.map((action) => (
+        <Menu.Item key={JSON.stringify(action.does)} onClick={() => perform(action)}>
+          <ActionWords action={action} />
         </Menu.Item>
       ))}
       {others.length === 0 && links.length === 0 ? null : <Menu.Separator className="menu-line" />}
@@ -158,7 +158,10 @@ function OtherFaults({ faults }: { readonly faults: readonly PossibleFault[] }) 
         <Menu.Group key={group}>
           <Menu.GroupLabel className="menu-group">{texts.groups[group]}</Menu.GroupLabel>
           {own.map(({ entry, target }) => (
-            <Menu.Item key={entry.name} onClick={() => void strike({ fault: entry.name, target: target })}>
+            <Menu.Item
+              key={entry.name}
+              onClick={() => void injectFault({ fault: entry.name, target: target })}
+            >
               {translated(entry.title)}
               <small>{firstSentence(translated(entry.explains))}</small>
             </Menu.Item>

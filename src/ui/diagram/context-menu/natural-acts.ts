@@ -1,10 +1,10 @@
 // The two or three acts that are natural for a thing: what somebody would try who has never read the list of faults.
 
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
-import type { StageView, Subject, Visits } from '../../../session/protocol/views.ts'
+import type { ServiceRequests, StageView, Subject } from '../../../session/protocol/views.ts'
 import type { PossibleFault } from './menu-state.ts'
 
-export type ActName =
+export type ActionName =
   | 'stopKubelet'
   | 'takeNoPods'
   | 'takePods'
@@ -12,14 +12,14 @@ export type ActName =
   | 'sendRequests'
   | 'stopRequests'
 
-export interface NaturalAct {
+export interface SuggestedAction {
   /** One of the texts of the menu, or a fault's own words. */
-  readonly name: ActName | LocalizedText
+  readonly name: ActionName | LocalizedText
   readonly does:
     | { readonly fault: { readonly fault: string; readonly target: string } }
     | { readonly line: string }
     /** To a Service, as `namespace/name`. */
-    | { readonly visits: string; readonly stop: boolean }
+    | { readonly serviceRequests: string; readonly stop: boolean }
 }
 
 /** The faults that come to mind first, by the kind of thing. */
@@ -33,36 +33,36 @@ const FAULTS: Readonly<Partial<Record<Subject['kind'], readonly string[]>>> = {
 }
 
 /** @param possible what the catalogue allows to be done to it now */
-export function naturalActs(
+export function suggestedActions(
   subject: Subject,
   stage: StageView,
   possible: readonly PossibleFault[],
-  visits: Visits | undefined,
-): readonly NaturalAct[] {
-  const faults = (FAULTS[subject.kind] ?? []).flatMap((fault): NaturalAct[] => {
+  serviceRequests: ServiceRequests | undefined,
+): readonly SuggestedAction[] {
+  const faults = (FAULTS[subject.kind] ?? []).flatMap((fault): SuggestedAction[] => {
     const found = possible.find(({ entry }) => entry.name === fault)
     if (found === undefined || (subject.kind === 'host' && stage.hosts[subject.name]?.up !== true)) return []
     const { entry, target } = found
     return [{ name: entry.act, does: { fault: { fault, target } } }]
   })
   if (subject.kind === 'object' && subject.key.startsWith('services/'))
-    return [visitsTo(subject.key.slice('services/'.length), visits)]
+    return [requestActionsFor(subject.key.slice('services/'.length), serviceRequests)]
   if (subject.kind === 'pod') return [...deletePod(stage.pods[subject.uid]), ...faults]
-  return subject.kind === 'host' ? [...faults, ...actsOfNode(subject.name, stage)] : faults
+  return subject.kind === 'host' ? [...faults, ...actionsOfNode(subject.name, stage)] : faults
 }
 
-function visitsTo(service: string, visits: Visits | undefined): NaturalAct {
-  const stop = (visits?.services[service]?.perSecond ?? 0) > 0
-  return { name: stop ? 'stopRequests' : 'sendRequests', does: { visits: service, stop } }
+function requestActionsFor(service: string, serviceRequests: ServiceRequests | undefined): SuggestedAction {
+  const stop = (serviceRequests?.services[service]?.perSecond ?? 0) > 0
+  return { name: stop ? 'stopRequests' : 'sendRequests', does: { serviceRequests: service, stop } }
 }
 
-function deletePod(pod: StageView['pods'][string] | undefined): readonly NaturalAct[] {
+function deletePod(pod: StageView['pods'][string] | undefined): readonly SuggestedAction[] {
   if (pod === undefined || !pod.recorded || pod.deleting) return []
   const line = `kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`
   return [{ name: 'deletePod', does: { line } }]
 }
 
-function actsOfNode(name: string, { hosts, nodes, processes }: StageView): readonly NaturalAct[] {
+function actionsOfNode(name: string, { hosts, nodes, processes }: StageView): readonly SuggestedAction[] {
   const node = nodes[name]
   const kubelet = Object.values(processes).find(({ host, kind }) => host === name && kind === 'kubelet')
   if (node === undefined || hosts[name]?.up !== true) return []

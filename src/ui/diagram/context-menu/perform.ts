@@ -4,13 +4,13 @@ import { notify } from '../../store/notices.ts'
 import { reasonOf } from '../../store/reason-of.ts'
 import { runCommand } from '../../store/run-command.ts'
 import { select } from '../../store/selection.ts'
-import { sendRequests, stopRequests, strike } from '../../store/strike.ts'
-import type { NaturalAct } from './natural-acts.ts'
+import { injectFault, sendRequests, stopRequests } from '../../store/strike.ts'
+import type { SuggestedAction } from './natural-acts.ts'
 
-export function perform({ does }: NaturalAct): void {
-  if ('fault' in does) return void strike(does.fault)
-  if ('visits' in does) {
-    const { visits: service, stop } = does
+export function perform({ does }: SuggestedAction): void {
+  if ('fault' in does) return void injectFault(does.fault)
+  if ('serviceRequests' in does) {
+    const { serviceRequests: service, stop } = does
     return void (stop ? stopRequests(service) : sendRequests({ service }))
   }
   select(null)

@@ -30,8 +30,8 @@ export const help = {
     'Ctrl + Enter checks your work.',
     'The ↶ beside a command leads back to the moment before it.',
   ],
-  night: 'On a night like this',
-  nightAbout: [
+  incident: 'On a night like this',
+  incidentAbout: [
     'Something broke while visitors were coming. The street and the signs beside it show symptoms, never the cause.',
     'You find and fix it in the terminal: you’re root at `controlplane`, and `ssh node01` works.',
     'It’s over when all visitors have been served for a minute. Any way there counts, but the result names what others lost by it.',

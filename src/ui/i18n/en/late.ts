@@ -8,6 +8,6 @@ import { past } from './past.ts'
 import { podInside } from './pod-inside.ts'
 import { replay } from './replay.ts'
 import { scale } from './scale.ts'
-import { visits } from './visits.ts'
+import { serviceRequests } from './visits.ts'
 
-export const lateEn = { disk, help, inspector, menu, past, podInside, replay, scale, visits }
+export const lateEn = { disk, help, inspector, menu, past, podInside, replay, scale, serviceRequests }

@@ -4,7 +4,7 @@ export const menu = {
   lookInside: 'Look inside',
   why: 'Why did this happen?',
   goToMoment: 'Go to this moment',
-  acts: {
+  actions: {
     stopKubelet: 'Stop the kubelet',
     takeNoPods: 'Block new Pods (cordon)',
     takePods: 'Allow new Pods (uncordon)',

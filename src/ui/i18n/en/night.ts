@@ -1,5 +1,5 @@
 // Nights on which something breaks, in English.
-export const night = {
+export const incident = {
   title: 'Something is broken',
   place: ({ level, number }: { readonly level: number; readonly number: number }) =>
     `Level ${level}, night ${number}`,
@@ -37,21 +37,21 @@ export const night = {
   anotherHint: 'Another hint',
   lookAt: 'Look at this:',
   giveUp: 'Show me what it was',
-  told: {
+  browserError: {
     refused: 'refused to connect',
     late: 'took too long to respond',
     notPrivate: (code: string) => `Your connection isn’t private: ${code}`,
     error: (code: string) => `HTTP ERROR ${code}`,
   },
-  hideStreet: 'Hide the street',
-  showStreet: 'Show the street',
+  hideScene: 'Hide the street',
+  showScene: 'Show the street',
   was: 'What it was',
   whatWhen: 'What happened when',
   breaks: 'something breaks',
   alsoBreaks: 'something else breaks',
   alarm: 'the alarm',
   seen: 'you saw the clue',
-  mended: 'no more losses',
+  fixed: 'no more losses',
   clueHere: 'The clue was here.',
   clueThere: 'This would have shown it:',
   fixedIn: (time: string) => `Fixed in ${time}`,

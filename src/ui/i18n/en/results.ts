@@ -10,7 +10,7 @@ export const results = {
     `${by === '' ? '' : `${by}: `}${says} Begun ${begun}.\n${address}\n`,
   solved: (title: string, time: string) => `${title}. Solved in ${time}.`,
   notSolved: (title: string, time: string) => `${title}. Not solved after ${time}.`,
-  night: (title: string, outcome: string, lost: number) => `${title}. ${outcome}, ${lost} visitors lost.`,
+  incident: (title: string, outcome: string, lost: number) => `${title}. ${outcome}, ${lost} visitors lost.`,
   exam: (title: string, points: number, minutes: number) =>
     `${title}. ${points} of 100 points in ${minutes} min.`,
   read: 'Read a student’s result:',

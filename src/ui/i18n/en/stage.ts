@@ -49,7 +49,7 @@ export const stage = {
     wrong: 'The record is wrong',
     unsure: 'The record doesn’t know',
   },
-  judgement: {
+  admission: {
     asks: (verb: string, resource: string) => `wants to ${verb} ${resource}`,
     place: (namespace: string) => `in namespace ${namespace}`,
     what: 'What may be done?',

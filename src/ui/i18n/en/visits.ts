@@ -1,6 +1,6 @@
 // Requests to Services: on the stage, and as a chart.
 
-export const visits = {
+export const serviceRequests = {
   docker: 'Docker',
   kubernetes: 'Kubernetes',
   title: (service: string) => `Requests to ${service}`,
@@ -23,7 +23,7 @@ export const visits = {
   leadsThere: 'yes',
   doesNot: 'no',
   leadsNowhere: 'Red: these rules lead to a Pod that’s no longer on the list.',
-  trials: {
+  benchmarks: {
     caption: 'The same command, simulated just now in clusters of its own.',
     cluster: 'etcd',
     took: 'until all run',

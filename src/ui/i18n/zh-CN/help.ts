@@ -32,8 +32,8 @@ export const help: Texts<typeof english> = {
     '按 Ctrl + Enter 检查。',
     '命令旁边的 ↶ 可以回到执行它之前。',
   ],
-  night: '出事的夜晚',
-  nightAbout: [
+  incident: '出事的夜晚',
+  incidentAbout: [
     '客人来来往往，有东西坏了。街景和旁边的标志只显示症状，不显示原因。',
     '原因要在终端里找，也在终端里修：你是 `controlplane` 上的 root，`ssh node01` 也能用。',
     '连续一分钟人人都买到，就算修好。什么办法都算数，但结果里会写明别人因此失去了什么。',

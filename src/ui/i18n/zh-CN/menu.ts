@@ -7,7 +7,7 @@ export const menu: Texts<typeof english> = {
   lookInside: '查看内部',
   why: '为什么会这样？',
   goToMoment: '回到这一刻',
-  acts: {
+  actions: {
     stopKubelet: '停止 kubelet',
     takeNoPods: '禁止新 Pod（cordon）',
     takePods: '允许新 Pod（uncordon）',

@@ -1,8 +1,8 @@
 // Nights on which something breaks, in Chinese.
-import type { night as english } from '../en/night.ts'
+import type { incident as english } from '../en/night.ts'
 import type { Texts } from '../texts.ts'
 
-export const night: Texts<typeof english> = {
+export const incident: Texts<typeof english> = {
   title: '出事了',
   place: ({ level, number }) => `第 ${level} 级第 ${number} 夜`,
   find: '出事了，找出原因',
@@ -33,21 +33,21 @@ export const night: Texts<typeof english> = {
   anotherHint: '再给一个提示',
   lookAt: '看看这个：',
   giveUp: '告诉我是什么原因',
-  told: {
+  browserError: {
     refused: '连接被拒绝',
     late: '响应时间过长',
     notPrivate: (code) => `你的连接不是私密连接：${code}`,
     error: (code) => `HTTP ERROR ${code}`,
   },
-  hideStreet: '收起街景',
-  showStreet: '展开街景',
+  hideScene: '收起街景',
+  showScene: '展开街景',
   was: '原因',
   whatWhen: '经过',
   breaks: '出事',
   alsoBreaks: '又出一件事',
   alarm: '告警',
   seen: '你看到了线索',
-  mended: '不再流失客人',
+  fixed: '不再流失客人',
   clueHere: '线索就在这里。',
   clueThere: '这条命令能看出来：',
   fixedIn: (time) => `告警后 ${time}修好`,

@@ -13,7 +13,7 @@ export const results: Texts<typeof english> = {
     `${by === '' ? '' : `${by}：`}${says}开始于 ${begun}。\n${address}\n`,
   solved: (title, time) => `${title}。用时 ${time}完成。`,
   notSolved: (title, time) => `${title}。做了 ${time}，没有完成。`,
-  night: (title, outcome, lost) => `${title}。${outcome}，流失 ${lost} 位客人。`,
+  incident: (title, outcome, lost) => `${title}。${outcome}，流失 ${lost} 位客人。`,
   exam: (title, points, minutes) => `${title}。用时 ${minutes} 分钟，满分 100，得 ${points} 分。`,
   read: '查看学生的成绩：',
   readAbout: '粘贴进来，逐条看他做了什么',

@@ -46,7 +46,7 @@ export const stage: Texts<typeof english> = {
     news: '通知',
   },
   records: { title: '记录里怎么写', notReady: '未就绪', wrong: '记录与实际不符', unsure: '记录也不知道' },
-  judgement: {
+  admission: {
     asks: (verb, resource) => `想 ${verb} ${resource}`,
     place: (namespace) => `命名空间 ${namespace}`,
     what: '能做什么？',

@@ -1,9 +1,9 @@
 // Requests to Services: on the stage, and as a chart.
 
-import type { visits as english } from '../en/visits.ts'
+import type { serviceRequests as english } from '../en/visits.ts'
 import type { Texts } from '../texts.ts'
 
-export const visits: Texts<typeof english> = {
+export const serviceRequests: Texts<typeof english> = {
   docker: 'Docker',
   kubernetes: 'Kubernetes',
   title: (service) => `发往 ${service} 的请求`,
@@ -25,7 +25,7 @@ export const visits: Texts<typeof english> = {
   leadsThere: '是',
   doesNot: '否',
   leadsNowhere: '红色：规则转给的 Pod 已经不在端点列表里。',
-  trials: {
+  benchmarks: {
     caption: '同一条命令，刚刚在各自的集群里模拟出来。',
     cluster: 'etcd',
     took: '全部运行要',

@@ -9,7 +9,7 @@ import { useView } from '../../store/view.ts'
 import { copyState, diskTime, isSlow, useNewestWrite } from './newest-write.ts'
 
 /** Shorter times would look like none. */
-const LEAST_MICROS = 1_000
+const MIN_MICROS = 1_000
 
 /** Around the name of a record. */
 const PADDING = 60
@@ -39,7 +39,7 @@ export function MemberFace({ member, state, width }: FaceProps) {
       </span>
       {time === null ? null : (
         <span className={`member-took${isSlow(time.micros) ? ' is-slow' : ''}`}>
-          <b>{duration(Math.max(LEAST_MICROS, time.micros))}</b>
+          <b>{duration(Math.max(MIN_MICROS, time.micros))}</b>
           <small>{time.isOpen ? texts.soFar : texts.itsWrite}</small>
         </span>
       )}

@@ -17,7 +17,7 @@ import { Ends } from './edge-handles.tsx'
 import { EtcdFrame, Member } from './etcd.tsx'
 import { Machine, Master, Program } from './machine.tsx'
 import { useDownWord } from './node-words.ts'
-import { RecordShelf } from './record-shelf.tsx'
+import { RecordRow } from './record-shelf.tsx'
 import { ServiceBand } from './service-band.tsx'
 
 const COLOURS: Readonly<Record<string, string>> = {
@@ -68,7 +68,7 @@ function useComponentWords(id: string) {
 const FULL_NAME = 196
 
 /** You, the controllers or the scheduler. */
-function Guest({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
+function ClientBox({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const words = useComponentWords(id)
   const now = useIsNow(id)
@@ -83,7 +83,7 @@ function Guest({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
       <DiagramItem
         subject={{ kind: 'process', id }}
         name={[id, state, role ?? '', says ?? gloss].filter((part) => part !== '').join(', ')}
-        className={`guest guest-${COLOURS[kind] ?? 'other'} is-${look}${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}${isAlone || leader !== false ? '' : ' waits'}${process.waitsFor === null ? '' : ' is-idle'}`}
+        className={`client-box client-box-${COLOURS[kind] ?? 'other'} is-${look}${up ? '' : ' is-down'}${frozen ? ' is-frozen' : ''}${isAlone || leader !== false ? '' : ' waits'}${process.waitsFor === null ? '' : ' is-idle'}`}
         now={now}
         title={kind}
       >
@@ -91,7 +91,7 @@ function Guest({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
         {role === null ? null : <em className={leader ? 'leads' : ''}>{role}</em>}
         {look === 'tab' || look === 'low' ? null : (
           <span
-            className={`guest-says${up && says === null ? ' is-gloss' : ''}${up && words.isFinding ? ' is-finding' : ''}`}
+            className={`client-box-says${up && says === null ? ' is-gloss' : ''}${up && words.isFinding ? ' is-finding' : ''}`}
           >
             <WholeWords>{up ? (says ?? gloss) : down}</WholeWords>
           </span>
@@ -137,16 +137,18 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
 }
 
 // Only a few beats are about them.
-const Judgement = lazy(() => import('./judgement.tsx').then((module) => ({ default: module.Judgement })))
-const WritesFloor = lazy(() =>
-  import('./writes-floor.tsx').then((module) => ({ default: module.WritesFloor })),
+const AdmissionBox = lazy(() =>
+  import('./judgement.tsx').then((module) => ({ default: module.AdmissionBox })),
+)
+const WritesChart = lazy(() =>
+  import('./writes-floor.tsx').then((module) => ({ default: module.WritesChart })),
 )
 const Windows = lazy(() => import('./terminal-windows.tsx').then((module) => ({ default: module.Windows })))
-const RequestsFloor = lazy(() =>
-  import('./terminal-windows.tsx').then((module) => ({ default: module.RequestsFloor })),
+const WindowRequestsChart = lazy(() =>
+  import('./terminal-windows.tsx').then((module) => ({ default: module.WindowRequestsChart })),
 )
-const LivesFloor = lazy(() =>
-  import('../pods/open-pod.tsx').then((module) => ({ default: module.LivesFloor })),
+const LifetimesChart = lazy(() =>
+  import('../pods/open-pod.tsx').then((module) => ({ default: module.LifetimesChart })),
 )
 const NodeRecord = lazy(() => import('./node-record.tsx').then((module) => ({ default: module.NodeRecord })))
 
@@ -164,7 +166,7 @@ const Anchor = () => <Ends />
 const Balancer = () => <i className="balancer" />
 
 export const nodeTypes: NodeTypes = {
-  guest: Guest,
+  'client-box': ClientBox,
   line: ApiLine,
   balancer: Balancer,
   etcd: EtcdFrame,
@@ -173,12 +175,12 @@ export const nodeTypes: NodeTypes = {
   'lab-member': LabMember,
   hull: Hull,
   anchor: Anchor,
-  shelf: RecordShelf,
-  writes: seldom(WritesFloor),
-  judgement: seldom(Judgement),
+  'record-row': RecordRow,
+  writes: seldom(WritesChart),
+  admission: seldom(AdmissionBox),
   windows: seldom(Windows),
-  requests: seldom(RequestsFloor),
-  lives: seldom(LivesFloor),
+  requests: seldom(WindowRequestsChart),
+  lives: seldom(LifetimesChart),
   record: seldom(NodeRecord),
   calls: Calls,
   machine: Machine,

@@ -21,7 +21,7 @@ const Step = ({ asks, kind, found, missing }: StepProps) => (
     <small>{asks}</small>
     {found === null ? (
       <span>
-        <strong className="judgement-kind">{kind}</strong>
+        <strong className="admission-box-kind">{kind}</strong>
         <em>{missing}</em>
       </span>
     ) : (
@@ -38,14 +38,14 @@ const Step = ({ asks, kind, found, missing }: StepProps) => (
 /** The status that kubectl prints. */
 const FORBIDDEN = 'Forbidden'
 
-export function Judgement(_: NodeProps) {
-  const texts = useTexts().stage.judgement
+export function AdmissionBox(_: NodeProps) {
+  const texts = useTexts().stage.admission
   const asked = useView(({ views }) => views.permissions)
   if (asked == null) return null
   const { user, verb, resource, namespace, role, binding, isAllowed } = asked
   return (
-    <ol className="judgement">
-      <li className="judgement-asks">
+    <ol className="admission-box">
+      <li className="admission-box-asks">
         <strong>{user}</strong>
         <span>{texts.asks(verb, resource)}</span>
         <small>{texts.place(namespace)}</small>
@@ -62,7 +62,7 @@ export function Judgement(_: NodeProps) {
         found={binding === null ? null : [binding, user]}
         missing={texts.noBinding(namespace, user)}
       />
-      <li className={`judgement-answer${isAllowed === null ? '' : isAllowed ? ' is-yes' : ' is-no'}`}>
+      <li className={`admission-box-answer${isAllowed === null ? '' : isAllowed ? ' is-yes' : ' is-no'}`}>
         <strong>{isAllowed === null ? '…' : isAllowed ? texts.allowed : FORBIDDEN}</strong>
       </li>
     </ol>

@@ -11,7 +11,7 @@ import type { ProcessNode } from './edge-handles.tsx'
 import { useNodeWords } from './node-words.ts'
 
 /** A paper has room for so many. */
-const MOST_PODS = 2
+const MAX_PODS = 2
 
 export function NodeRecord({ data: { id } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
@@ -29,14 +29,14 @@ export function NodeRecord({ data: { id } }: NodeProps<ProcessNode>) {
         <span>{node.ready === 'True' ? ready : notes.join(' · ')}</span>
       </p>
       {pods.length === 0 ? <small>{texts.emptyList}</small> : null}
-      {pods.slice(0, MOST_PODS).map((pod) => (
+      {pods.slice(0, MAX_PODS).map((pod) => (
         <p key={pod.uid} className={`node-record-pod${pod.ready && !pod.deleting ? ' is-ready' : ''}`}>
           <b>{namesOf(pod)[0]}</b>
           <strong>{pod.status}</strong>
           {pod.status === 'Running' && !pod.ready ? <small>{texts.records.notReady}</small> : null}
         </p>
       ))}
-      {pods.length > MOST_PODS ? <small>{texts.morePods(pods.length - MOST_PODS)}</small> : null}
+      {pods.length > MAX_PODS ? <small>{texts.morePods(pods.length - MAX_PODS)}</small> : null}
       {isWrong || isUnsure ? (
         <i role="img" aria-label={isWrong ? texts.records.wrong : texts.records.unsure}>
           {isWrong ? '≠' : '?'}

@@ -49,12 +49,12 @@ export function useNodeWords(id: string): NodeWords | null {
     node === undefined || node.ready === 'True'
       ? [...cordoned, ...new Set(words), ...(isTaught ? [] : mild), ...full]
       : [texts.ready[node.ready], ...(endsPods ? [texts.tainted] : [])]
-  const told = [...cordoned, ...taints, ...mild]
+  const lines = [...cordoned, ...taints, ...mild]
   const said = [
     id,
     ready ?? '',
     host.up ? '' : texts.powerless,
-    told.length > 0 ? texts.taints(told.join(' ')) : '',
+    lines.length > 0 ? texts.taints(lines.join(' ')) : '',
   ]
     .filter((part) => part !== '')
     .join(', ')

@@ -34,7 +34,7 @@ function rankOf({ key, owner, progress, note }: WorkloadView): number {
   return owner === null ? 0 : 1
 }
 
-interface ShelfProps {
+interface RecordRowProps {
   readonly data: {
     readonly rows: number
     readonly columns: number
@@ -49,7 +49,7 @@ interface ShelfProps {
 }
 
 /** In a narrower line there is room for its own name only. */
-const LEAST_ON_LINE = 90
+const MIN_ON_LINE = 90
 
 /** A Pod's record's least width with its kind and its state. */
 const WITH_KIND = 190
@@ -62,9 +62,9 @@ const WITH_NODE = 150
 /** From this width on, records on the line say where they come from. Readers took kube-apiserver for their home. */
 const WITH_SOURCE = 400
 
-export function RecordShelf({
+export function RecordRow({
   data: { rows, columns: most, width: whole, isOnLine, isLab, letter },
-}: ShelfProps) {
+}: RecordRowProps) {
   const texts = useTexts().stage
   const hasSource = isOnLine && !isLab && rows === 1 && whole >= WITH_SOURCE
   const width = hasSource ? whole - textWidth(texts.fromEtcd, letter) : whole
@@ -78,7 +78,7 @@ export function RecordShelf({
       !(isLab && lacksMajority(stage)),
   )
   // A line that is down says so, and nothing else.
-  if (isOnLine && (!isServed || width < LEAST_ON_LINE)) return null
+  if (isOnLine && (!isServed || width < MIN_ON_LINE)) return null
   // A Pod's record stays in etcd when its machine has it: record and reality are two things.
   const placed = isOnLine
     ? []
@@ -114,7 +114,7 @@ export function RecordShelf({
   const shown = count > room ? Math.max(1, room - 1) : room
   /** A cut name would say nothing. So the long state goes first, and then the kind. */
   const hasRoomFor = ({ kind, name, progress }: WorkloadView, state: string): boolean => {
-    const wanted = isOnLine ? Math.min(progress?.wanted ?? 0, MOST_SQUARES) : 0
+    const wanted = isOnLine ? Math.min(progress?.wanted ?? 0, MAX_SQUARES) : 0
     return textWidth(`${kind} ${name}${state}`, letter) + wanted * SQUARE + PAPER_FRAME <= width / columns
   }
   const shownState = (workload: WorkloadView): string => {
@@ -193,14 +193,14 @@ function PodRecord({ pod, width }: { readonly pod: PodView; readonly width: numb
 }
 
 /** More are told by their number alone. */
-const MOST_SQUARES = 8
+const MAX_SQUARES = 8
 
 /** The Pods on record that get a square beside their workload. Null: the workload has no squares. */
 function squaresOf(
   { progress, kind, name, namespace }: WorkloadView,
   { pods, workloads }: Pick<StageView, 'pods' | 'workloads'>,
 ): readonly PodView[] | null {
-  if (progress === null || progress.ends === true || progress.wanted > MOST_SQUARES) return null
+  if (progress === null || progress.ends === true || progress.wanted > MAX_SQUARES) return null
   const owners = Object.values(workloads)
     .filter((one) => one.namespace === namespace && one.owner === `${kind}/${name}`)
     .map((one) => `${one.kind}/${one.name}`)

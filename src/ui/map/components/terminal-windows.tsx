@@ -13,7 +13,7 @@ import { printedRows } from './printed-rows.ts'
 const AT_ONCE = 300_000
 const MINUTE = 60_000_000
 /** The floor spans the quiet minute and what follows it. */
-const LEAST_SPAN = 66_000_000
+const MIN_SPAN = 66_000_000
 
 interface Window extends Conversation {
   readonly typed: CommandView | undefined
@@ -78,13 +78,12 @@ export function Windows() {
   )
 }
 
-export function RequestsFloor() {
+export function WindowRequestsChart() {
   const texts = useTexts().stage.windows
   const windows = useWindows()
   const now = useView(({ clock }) => clock.now)
   const from = windows[0]?.askedAt[0] ?? now
-  const share = (micros: number): string =>
-    `${((micros / Math.max(LEAST_SPAN, now - from)) * 100).toFixed(2)}%`
+  const share = (micros: number): string => `${((micros / Math.max(MIN_SPAN, now - from)) * 100).toFixed(2)}%`
   return (
     <div className="asked" aria-hidden="true">
       {windows.map((one) => {
@@ -102,7 +101,7 @@ export function RequestsFloor() {
                   style={{ left: share(at - from) }}
                 />
               ))}
-              {[...new Set(one.toldAt)].map((at) => (
+              {[...new Set(one.eventsAt)].map((at) => (
                 <em key={at} style={{ left: share(at - from) }} />
               ))}
             </i>

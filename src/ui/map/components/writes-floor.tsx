@@ -11,7 +11,7 @@ import { isSlow, useNewestWrite } from './newest-write.ts'
 /** Lengths of the axis, in microseconds. */
 const SCALES = [10_000, 50_000, 250_000, 1_000_000, 5_000_000]
 
-export function WritesFloor(_: NodeProps) {
+export function WritesChart(_: NodeProps) {
   const texts = useTexts().stage
   const duration = useDuration()
   const members = Object.keys(useView(({ stage }) => stage.members))

@@ -9,7 +9,7 @@ import type { Fleet } from './fleet-places.ts'
 import { tileOf } from './fleet-places.ts'
 
 /** The most marks that a reader would count. */
-const MOST_MARKS = 500
+const MAX_MARKS = 500
 
 /** The names in a fault's target as hosts: a process is named after its node. */
 export const hostsIn = ({ target }: FaultView): readonly string[] =>
@@ -21,7 +21,7 @@ export function FleetFaults({ fleet }: { readonly fleet: Fleet }) {
     useShallow(({ stage }) =>
       [...new Set(Object.values(stage.faults).flatMap(hostsIn))]
         .filter((host) => places.has(host))
-        .slice(0, MOST_MARKS),
+        .slice(0, MAX_MARKS),
     ),
   )
   return hit.map((host) => {

@@ -13,7 +13,7 @@ import type { Fleet } from './fleet-places.ts'
 import { podGrid, tileOf } from './fleet-places.ts'
 
 /** More nodes than these cannot be read at once. */
-const mostInSight = 100
+const maxInSight = 100
 
 export function useFleetFocus(fleet: Fleet, pointed: number | null, walked: number): void {
   const sight = useStore(({ transform, width, height }) =>
@@ -49,7 +49,7 @@ function inSight(
   const names: string[] = []
   forEachTile({ fleet }, tilesOnScreen({ fleet, lens, size }), (index) => {
     const name = fleet.hosts[index]
-    if (name !== undefined && names.length < mostInSight) names.push(name)
+    if (name !== undefined && names.length < maxInSight) names.push(name)
   })
   return names.join(' ')
 }

@@ -100,7 +100,7 @@ function Spot({ fleet, index, square }: Pointed & { readonly fleet: Fleet }) {
   const host = fleet.hosts[index] ?? ''
   // The Pod of a square is known a moment after its node is looked at.
   const pod = useView(({ stage }) => {
-    const uid = square === null ? undefined : stage.berths[host]?.[square]
+    const uid = square === null ? undefined : stage.podSlots[host]?.[square]
     return uid === undefined ? undefined : stage.pods[uid]
   })
   const capacity = useView((view) => (view.fleet === null ? 0 : capacityOf(view.fleet.looks)))

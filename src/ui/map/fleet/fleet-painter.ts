@@ -44,7 +44,7 @@ export function paintFleet(
   before: FleetScene | null,
 ): void {
   const range = tilesOnScreen(scene)
-  if (before === null || !isSamePicture(scene, before)) {
+  if (before === null || !isSameScene(scene, before)) {
     context.clearRect(0, 0, scene.size.width, scene.size.height)
     forEachTile(scene, range, (index) => paintTile(context, scene, index))
     return
@@ -58,7 +58,7 @@ export function paintFleet(
   })
 }
 
-const isSamePicture = (scene: FleetScene, before: FleetScene): boolean =>
+const isSameScene = (scene: FleetScene, before: FleetScene): boolean =>
   scene.fleet === before.fleet &&
   scene.palette === before.palette &&
   scene.capacity === before.capacity &&
@@ -76,9 +76,9 @@ function isSameTile(scene: FleetScene, before: FleetScene, index: number): boole
     scene.now.has(host) === before.now.has(host) &&
     (scene.chosen.host === host) === (before.chosen.host === host) &&
     scene.chosen.pod === before.chosen.pod &&
-    scene.stage.berths[host] === before.stage.berths[host] &&
+    scene.stage.podSlots[host] === before.stage.podSlots[host] &&
     // Names and containers are painted from the Pods themselves.
-    (scene.stage.pods === before.stage.pods || scene.stage.berths[host] === undefined)
+    (scene.stage.pods === before.stage.pods || scene.stage.podSlots[host] === undefined)
   )
 }
 
@@ -148,10 +148,10 @@ function paintTile(context: CanvasRenderingContext2D, scene: FleetScene, index: 
   if (ready === 'False' || ready === 'Unknown') crossOut(context, rect, palette, up)
   if (!hasSquares) return
   if (rect.width >= namesFrom) paintName(context, scene, host, rect, up ? ready : undefined, up)
-  const berth = stage.berths[host]
+  const slot = stage.podSlots[host]
   looks.forEach((look, at) => {
     const square = onScreen(podSquare(grid, at), lens)
-    const uid = berth?.[at]
+    const uid = slot?.[at]
     paintPod(context, square, look, palette, uid !== undefined && uid === scene.chosen.pod)
     const pod: PodView | undefined = uid === undefined ? undefined : stage.pods[uid]
     if (pod !== undefined && square.width >= podNamesFrom)

@@ -77,8 +77,8 @@ export interface PodGrid {
 const capacities = [6, 15, 30, 60, 110, 256] as const
 
 /** For how many Pods each tile has room: one number for all, so that squares are equal and fullness can be compared. */
-export const capacityFor = (mostPods: number): number =>
-  capacities.find((capacity) => capacity >= mostPods) ?? mostPods
+export const capacityFor = (maxPods: number): number =>
+  capacities.find((capacity) => capacity >= maxPods) ?? maxPods
 
 /** The squares of a tile with room for `capacity` Pods, as large as fit. */
 export function podGrid(tile: Rect, capacity: number): PodGrid {

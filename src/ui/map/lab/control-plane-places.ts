@@ -12,7 +12,7 @@ export interface Space extends Column {
 }
 
 export interface ControlPlane
-  extends Pick<Layout, 'line' | 'balancer' | 'etcd' | 'shelf' | 'masters' | 'processes'> {
+  extends Pick<Layout, 'line' | 'balancer' | 'etcd' | 'recordRow' | 'masters' | 'processes'> {
   readonly hull: Rect | null
   /** Its lower edge. */
   readonly bottom: number
@@ -60,7 +60,7 @@ function placeMembers(topology: Topology, row: Rect, hasTitle: boolean): Record<
 
 const ELECTED = ['kube-controller-manager', 'kube-scheduler']
 
-const shelfIn = ({ x, y, width, height }: Rect, name: number): Rect => ({
+const recordRowIn = ({ x, y, width, height }: Rect, name: number): Rect => ({
   x: x + name,
   y: y + 3,
   width: Math.max(0, width - name - INSET),
@@ -86,7 +86,7 @@ function placeSideBySide({ topology, x, width, top, isLow }: Space): ControlPlan
   const you: Rect = { x, y: top + head - INSET, width: YOU, height: row + 2 * INSET }
   return {
     ...{ line, hull, etcd, balancer: null, bottom: hull.y + hull.height },
-    shelf: shelfIn(line, LINE_NAME.wide),
+    recordRow: recordRowIn(line, LINE_NAME.wide),
     masters: split(mastersOf(topology), master),
     processes: {
       ...split(idsOf(topology, 'kubectl'), you),
@@ -109,7 +109,7 @@ function placeInRows({ topology, x, width, top }: Space): ControlPlane {
   }
   return {
     ...{ line, etcd, hull: null, balancer: null, bottom: master.y + master.height },
-    shelf: shelfIn(line, LINE_NAME.narrow),
+    recordRow: recordRowIn(line, LINE_NAME.narrow),
     masters: split(mastersOf(topology), master),
     processes: {
       ...placeMembers(topology, { x: x + 4, y: top + 4, width: width - 8, height: ROW }, false),
@@ -151,10 +151,15 @@ function placeMasters({ topology, x, width, top }: Space): ControlPlane {
   }
   const balancer: Rect = { x, y: y + height + 8, width, height: BALANCER }
   const you: Rect = { x, y: y + height - HIGH_ROW, width: YOU, height: HIGH_ROW }
-  const shelf: Rect = { x, y: balancer.y + BALANCER + 3, width: isWide ? width : 0, height: isWide ? 28 : 0 }
+  const recordRow: Rect = {
+    x,
+    y: balancer.y + BALANCER + 3,
+    width: isWide ? width : 0,
+    height: isWide ? 28 : 0,
+  }
   return {
-    ...{ balancer, masters, shelf, etcd: null, hull: null, bottom: shelf.y + shelf.height },
-    line: { x: left, y: balancer.y, width: room, height: shelf.y + shelf.height - balancer.y },
+    ...{ balancer, masters, recordRow, etcd: null, hull: null, bottom: recordRow.y + recordRow.height },
+    line: { x: left, y: balancer.y, width: room, height: recordRow.y + recordRow.height - balancer.y },
     processes: { ...processes, ...(isWide ? split(idsOf(topology, 'kubectl'), you) : {}) },
   }
 }

@@ -21,9 +21,9 @@ test.each([
   [{ nodes: 12 }, { width: 954, height: 440 }] as const,
 ])('a cluster of %j fits into %j, and no thing covers another', (size, room) => {
   const layout = layOutLab(scene(size, room), false)
-  const { width, height, processes, nodes, berths, bands } = layout
+  const { width, height, processes, nodes, podSlots, bands } = layout
   const drawn = Object.values(processes).filter((rect) => rect.width > 0)
-  const all: readonly Rect[] = [...drawn, ...Object.values(berths), ...Object.values(bands)]
+  const all: readonly Rect[] = [...drawn, ...Object.values(podSlots), ...Object.values(bands)]
   const whole = { x: 0, y: 0, width, height }
   expect([...all, ...Object.values(nodes)].filter((rect) => !contains(whole, rect))).toEqual([])
   expect(all.filter((one) => all.some((other) => other !== one && overlap(one, other)))).toEqual([])

@@ -5,10 +5,10 @@ import { textWidth } from '../../design/text-width.ts'
 import { fleetIn } from '../fleet/fleet-places.ts'
 import type { Rect } from '../layout/geometry.ts'
 import { PHONE } from '../layout/geometry.ts'
-import { MOST_COLUMNS, machinesOf, ROW_GAP } from '../layout/heights.ts'
+import { MAX_COLUMNS, machinesOf, ROW_GAP } from '../layout/heights.ts'
 import type { Column } from '../layout/layout.ts'
 import { columnsOf, FIRST_TO_GO, fleetHead, machineGrid, PROGRAMS } from '../layout/layout.ts'
-import type { Layout, Scene, Street } from '../layout/scene.ts'
+import type { Layout, Scene, TrafficLane } from '../layout/scene.ts'
 import { placeControlPlane } from './control-plane-places.ts'
 
 /** The room in which the picture is complete at its own size. */
@@ -39,7 +39,7 @@ export function layOutLab(scene: Scene, isPresent: boolean): Layout {
   const { topology, services } = scene
   const zoom = zoomOf(scene, isPresent)
   const [width, height] = [scene.width / zoom, scene.height / zoom]
-  const rows = Math.ceil(machinesOf(scene).length / MOST_COLUMNS) || 1
+  const rows = Math.ceil(machinesOf(scene).length / MAX_COLUMNS) || 1
   const thinBands = Math.max(0, services.length - 1) * (THIN_BAND + BAND_GAP)
   const isLow = height - thinBands - (rows - 1) * (MACHINE.least + ROW_GAP) < LOW
   const { pad, gap, hang, lane, band } = isLow || width < PHONE ? TIGHT : USUAL
@@ -60,16 +60,16 @@ export function layOutLab(scene: Scene, isPresent: boolean): Layout {
   if (docker !== undefined && beside !== null) nodes[docker] = { ...beside, y, height: machines }
   const first: Rect = { ...cluster, y: y + machines + lane, height: band }
   const tiles: Rect = { ...cluster, y: y + fleetHead - 8, height: machines - fleetHead + 8 }
-  const { berths, programs } = placeInMachines(scene, nodes, !isLow && rowHeight >= MACHINE.withPrograms)
+  const { podSlots, programs } = placeInMachines(scene, nodes, !isLow && rowHeight >= MACHINE.withPrograms)
   return {
-    ...{ lab: { zoom, isLow, hull }, width, height, nodes, berths, ...control },
-    ...{ large: false, guests: 'tabs', isMemory: false, seats: 1, isToScale: scene.isToScale },
-    ...{ lists: null, judgement: null, records: {}, stacks: {}, closeUp: [], opened: null },
-    ...{ owners: null, timing: null, windows: [], floors: {} },
+    ...{ lab: { zoom, isLow, hull }, width, height, nodes, podSlots, ...control },
+    ...{ large: false, clientBoxes: 'tabs', isMemory: false, seats: 1, isToScale: scene.isToScale },
+    ...{ lists: null, admission: null, records: {}, stacks: {}, closeUp: [], opened: null },
+    ...{ owners: null, timing: null, windows: [], charts: {} },
     processes: { ...programs, ...control.processes },
     fleet: topology.fleet === undefined ? null : fleetIn(topology.fleet, tiles),
     bands: Object.fromEntries(services.map((name, index) => [name, bandAt(first, index)])),
-    streets: streetsOf(
+    trafficLanes: trafficLanesOf(
       scene,
       first,
       docker === undefined || beside === null ? null : { name: docker, ...beside },
@@ -86,24 +86,24 @@ const bandAt = (first: Rect, index: number): Rect =>
 const BAND_WORDS = { count: 110, kind: 90 }
 
 /** Visitors, also those from inside the cluster, walk in the open Service's line, between its words. */
-function streetsOf(
-  { services: [open], isVisited }: Scene,
+function trafficLanesOf(
+  { services: [open], hasRequests }: Scene,
   band: Rect,
   docker: (Column & { readonly name: string }) | null,
-): Layout['streets'] {
-  if (!isVisited) return {}
-  const street = (from: number, to: number): Street => ({
+): Layout['trafficLanes'] {
+  if (!hasRequests) return {}
+  const trafficLane = (from: number, to: number): TrafficLane => ({
     from,
     to,
-    door: (from + to) / 2,
+    entryX: (from + to) / 2,
     y: band.y + band.height / 2,
   })
   const words = textWidth(open?.split('/')[1] ?? '', 16) + BAND_WORDS.kind
   const from = band.x + Math.max(words, band.width * 0.25)
   const to = band.x + band.width - Math.max(BAND_WORDS.count, band.width * 0.25)
   return {
-    ...(open === undefined ? {} : { [open]: street(from, to) }),
-    ...(docker === null ? {} : { [docker.name]: street(docker.x, docker.x + docker.width) }),
+    ...(open === undefined ? {} : { [open]: trafficLane(from, to) }),
+    ...(docker === null ? {} : { [docker.name]: trafficLane(docker.x, docker.x + docker.width) }),
   }
 }
 
@@ -112,34 +112,34 @@ const CHIP_GAP = 4
 
 /** Programs stand in a row below the machine's name. One without room has a place without size, where its lines end. */
 function placeInMachines({ topology }: Scene, nodes: Layout['nodes'], hasPrograms: boolean) {
-  const berths: Record<string, Rect> = {}
+  const podSlots: Record<string, Rect> = {}
   const programs: Record<string, Rect> = {}
   for (const [host, card] of Object.entries(nodes)) {
     const inset = card.width < 150 ? 6 : 12
     const top = HEAD + (hasPrograms ? PROGRAM_ROW : 0)
     const foot = card.height < 100 ? 6 : 12
-    const berth = {
+    const slot = {
       x: card.x + inset,
       y: card.y + top,
       width: card.width - 2 * inset,
       height: card.height - top - foot,
     }
-    berths[host] = berth
+    podSlots[host] = slot
     const own = topology.processes.filter((process) => process.host === host)
     for (const { id } of own)
       programs[id] = { x: card.x + Math.min(42, card.width / 2), y: card.y, width: 0, height: 0 }
     const all = hasPrograms ? PROGRAMS.flatMap((kind) => own.filter((one) => one.kind === kind)) : []
     const fits = (some: typeof own): boolean =>
-      some.reduce((sum, { kind }) => sum + chipWidth(kind) + CHIP_GAP, -CHIP_GAP) <= berth.width
+      some.reduce((sum, { kind }) => sum + chipWidth(kind) + CHIP_GAP, -CHIP_GAP) <= slot.width
     const shown = FIRST_TO_GO.reduce(
       (left, kind) => (fits(left) ? left : left.filter((one) => one.kind !== kind)),
       all,
     )
-    let { x } = berth
+    let { x } = slot
     for (const { id, kind } of shown) {
       programs[id] = { x, y: card.y + HEAD, width: chipWidth(kind), height: 24 }
       x += chipWidth(kind) + CHIP_GAP
     }
   }
-  return { berths, programs }
+  return { podSlots, programs }
 }

@@ -36,23 +36,23 @@ export interface Stack {
   /** By process id. */
   readonly programs: Readonly<Record<string, Rect>>
   /** The room that is left for Pods. */
-  readonly berth: Rect
+  readonly slot: Rect
 }
 
 /** Machines beside each other have the same rows, so a program that one of them lacks is a gap. */
-export function stackIn(host: string, berth: Rect, { topology, closeUp }: Scene): Stack {
+export function stackIn(host: string, slot: Rect, { topology, closeUp }: Scene): Stack {
   const shown = topology.processes.filter((one) => closeUp.includes(one.host) && CALLS.includes(one.kind))
   const rows = CALLS.filter((kind) => shown.some((one) => one.kind === kind))
-  const width = Math.min(WIDEST_PROGRAM, Math.max(88, berth.width * 0.48))
-  const whole = berth.height + ROW_GAP
+  const width = Math.min(WIDEST_PROGRAM, Math.max(88, slot.width * 0.48))
+  const whole = slot.height + ROW_GAP
   const height = Math.min(HIGHEST_PROGRAM, (whole - ROW_GAP * (rows.length - 1)) / rows.length)
   const step = rows.length > 1 ? (whole - height) / (rows.length - 1) : 0
   const programs = shown
     .filter((one) => one.host === host)
-    .map(({ id, kind }) => [id, { x: berth.x, y: berth.y + rows.indexOf(kind) * step, width, height }])
+    .map(({ id, kind }) => [id, { x: slot.x, y: slot.y + rows.indexOf(kind) * step, width, height }])
   const taken = width + ROW_GAP
   return {
     programs: Object.fromEntries(programs),
-    berth: { ...berth, x: berth.x + taken, width: berth.width - taken },
+    slot: { ...slot, x: slot.x + taken, width: slot.width - taken },
   }
 }

@@ -3,24 +3,24 @@
 
 import type { Rect } from './geometry.ts'
 import { PHONE } from './geometry.ts'
-import type { Guests, Layout, Topology } from './scene.ts'
+import type { ClientBoxes, Layout, Topology } from './scene.ts'
 
 export interface ControlPlaneSpace {
   readonly topology: Topology
   readonly x: number
   readonly width: number
   readonly top: number
-  readonly guestHeight: number
+  readonly clientBoxHeight: number
   readonly lineY: number
   readonly lineHeight: number
-  readonly guests: Guests
+  readonly clientBoxes: ClientBoxes
   readonly isMemory: boolean
   readonly hasWindows: boolean
   readonly large: boolean
   readonly gap: number
 }
 
-type Placed = Pick<Layout, 'line' | 'balancer' | 'etcd' | 'shelf' | 'masters' | 'processes' | 'windows'>
+type Placed = Pick<Layout, 'line' | 'balancer' | 'etcd' | 'recordRow' | 'masters' | 'processes' | 'windows'>
 
 /** Shares of the line's width: the reader, etcd, the controllers, the scheduler. */
 type Weights = readonly [you: number, etcd: number, controllers: number, scheduler: number]
@@ -67,7 +67,7 @@ export function placeControlPlane(space: ControlPlaneSpace): Placed {
     height: lineHeight - 10,
   }
   const { etcd, ...others } = boxesIn(space, weightsOf(space, members.length))
-  const beside = space.isMemory ? lowered(others, MOST_BESIDE) : others
+  const beside = space.isMemory ? lowered(others, MAX_BESIDE) : others
   const { you, controllers, scheduler } = space.hasWindows
     ? { ...lowered(others, TAB), you: others.you }
     : beside
@@ -76,27 +76,27 @@ export function placeControlPlane(space: ControlPlaneSpace): Placed {
     'kube-controller-manager': controllers,
     'kube-scheduler': scheduler,
   }
-  const guests = topology.processes.flatMap(({ id, kind }): [string, Rect][] =>
+  const clientBoxes = topology.processes.flatMap(({ id, kind }): [string, Rect][] =>
     byKind[kind] === undefined ? [] : [[id, byKind[kind]]],
   )
-  const isOpen = space.guests === 'open'
+  const isOpen = space.clientBoxes === 'open'
   return {
     line,
     balancer: null,
     etcd: isOpen ? etcd : null,
-    shelf: isOpen ? shelfIn(etcd, space) : inLine,
+    recordRow: isOpen ? recordRowIn(etcd, space) : inLine,
     masters: {},
-    processes: { ...own, ...Object.fromEntries(guests), ...membersIn(members, etcd, space) },
+    processes: { ...own, ...Object.fromEntries(clientBoxes), ...membersIn(members, etcd, space) },
     windows: space.hasWindows ? windowsIn(you) : [],
   }
 }
 
 function weightsOf(
-  { guests, isMemory, hasWindows, large, width }: ControlPlaneSpace,
+  { clientBoxes, isMemory, hasWindows, large, width }: ControlPlaneSpace,
   members: number,
 ): Weights {
   if (hasWindows) return width < PHONE ? WINDOWS_ALONE : BESIDE_WINDOWS
-  if (guests === 'tabs') return tabWeights(members)
+  if (clientBoxes === 'tabs') return tabWeights(members)
   if (isMemory) return large ? LARGE_MEMORY : MEMORY
   return large ? LARGE : OPEN
 }
@@ -111,15 +111,15 @@ function windowsIn(you: Rect): readonly Rect[] {
 }
 
 /** Without a cluster, you stand over Docker's machine. */
-function placeYou({ topology, x, width, top, guestHeight, lineY }: ControlPlaneSpace): Placed {
+function placeYou({ topology, x, width, top, clientBoxHeight, lineY }: ControlPlaneSpace): Placed {
   const nowhere: Rect = { x, y: lineY, width: 0, height: 0 }
   const own = topology.processes.filter(({ kind }) => kind === 'kubectl')
-  const you: Rect = { x: x + width / 2 - 50, y: top, width: 100, height: guestHeight }
+  const you: Rect = { x: x + width / 2 - 50, y: top, width: 100, height: clientBoxHeight }
   return {
     line: nowhere,
     balancer: null,
     etcd: null,
-    shelf: nowhere,
+    recordRow: nowhere,
     masters: {},
     processes: Object.fromEntries(own.map(({ id }) => [id, you])),
     windows: [],
@@ -134,7 +134,7 @@ interface Boxes {
 }
 
 /** Side by side, as wide as their weights say. */
-function boxesIn({ x, width, top, guestHeight, gap }: ControlPlaneSpace, weights: Weights): Boxes {
+function boxesIn({ x, width, top, clientBoxHeight, gap }: ControlPlaneSpace, weights: Weights): Boxes {
   const shown = (all: readonly number[]): number => all.filter((weight) => weight > 0).length
   const room = width - (shown(weights) - 1) * gap
   const sum = weights.reduce((all, one) => all + one, 0)
@@ -145,14 +145,14 @@ function boxesIn({ x, width, top, guestHeight, gap }: ControlPlaneSpace, weights
       x: x + room * share + shown(before) * gap,
       y: top,
       width: (room * (weights[index] ?? 0)) / sum,
-      height: guestHeight,
+      height: clientBoxHeight,
     }
   }
   return { you: boxAt(0), etcd: boxAt(1), controllers: boxAt(2), scheduler: boxAt(3) }
 }
 
 /** Beside a large subject the others stand low on the line. */
-const MOST_BESIDE = 100
+const MAX_BESIDE = 100
 const TAB = 34
 const lowered = <Name extends string>(
   boxes: Readonly<Record<Name, Rect>>,
@@ -169,11 +169,11 @@ const lowered = <Name extends string>(
 const tabWeights = (members: number): Weights => [1, Math.min(5, members) * 0.85, 1.4, 1.2]
 
 /** If etcd is the subject, the members themselves show their records. */
-const memberHeight = ({ isMemory, guestHeight }: ControlPlaneSpace): number =>
-  isMemory ? guestHeight - ETCD_TITLE - ETCD_FOOT : MEMBER
+const memberHeight = ({ isMemory, clientBoxHeight }: ControlPlaneSpace): number =>
+  isMemory ? clientBoxHeight - ETCD_TITLE - ETCD_FOOT : MEMBER
 
 function membersIn(ids: readonly string[], frame: Rect, space: ControlPlaneSpace): Record<string, Rect> {
-  const isTab = space.guests !== 'open'
+  const isTab = space.clientBoxes !== 'open'
   const inset = isTab ? 0 : 10
   const gap = isTab ? 4 : 8
   const width = Math.max(0, frame.width - 2 * inset - gap * (ids.length - 1)) / ids.length
@@ -190,7 +190,7 @@ function membersIn(ids: readonly string[], frame: Rect, space: ControlPlaneSpace
   )
 }
 
-function shelfIn(frame: Rect, space: ControlPlaneSpace): Rect {
+function recordRowIn(frame: Rect, space: ControlPlaneSpace): Rect {
   if (space.isMemory) return { x: frame.x, y: frame.y, width: 0, height: 0 }
   const y = frame.y + ETCD_TITLE + memberHeight(space) + 9
   return { x: frame.x + 10, y, width: frame.width - 20, height: frame.y + frame.height - y - 8 }
@@ -235,7 +235,7 @@ function placeMasters(space: ControlPlaneSpace): Placed {
     line: { x: from, y: lineY, width: x + width - from, height: lineHeight },
     balancer: { x, y: bottom - BALANCER, width, height: BALANCER },
     etcd: isStacked ? null : etcd,
-    shelf: { x, y: top, width: side, height: height - youHeight - 8 },
+    recordRow: { x, y: top, width: side, height: height - youHeight - 8 },
     masters,
     processes: Object.fromEntries(processes),
     windows: [],

@@ -1,7 +1,7 @@
 // The heights of the stage's parts, from top to bottom. The subject gets the room, and what does not fit folds. Pure.
 
 import { mastersOf } from './control-plane-places.ts'
-import type { Guests, Scene } from './scene.ts'
+import type { ClientBoxes, Scene } from './scene.ts'
 
 export interface Sizes {
   readonly pad: number
@@ -20,19 +20,19 @@ export interface Sizes {
   readonly foot: number
   readonly band: number
   readonly thinBand: number
-  readonly street: number
-  readonly floor: number
+  readonly trafficLane: number
+  readonly chart: number
   /** Between the lower edge of a machine and the first Service's line. */
   readonly lane: number
 }
 
 const USUAL: Sizes = {
   ...{ pad: 14, gap: 14, tab: 32, open: 130, memory: 132, masters: 194, line: 46, hang: 38 },
-  ...{ head: 40, foot: 22, band: 42, thinBand: 26, street: 42, floor: 94, lane: 32 },
+  ...{ head: 40, foot: 22, band: 42, thinBand: 26, trafficLane: 42, chart: 94, lane: 32 },
 }
 const LARGE: Sizes = {
   ...{ pad: 12, gap: 10, tab: 34, open: 116, memory: 118, masters: 170, line: 46, hang: 38 },
-  ...{ head: 42, foot: 20, band: 42, thinBand: 28, street: 42, floor: 92, lane: 32 },
+  ...{ head: 42, foot: 20, band: 42, thinBand: 28, trafficLane: 42, chart: 92, lane: 32 },
 }
 /** The map of an exercise is low, and shows no programs between the line and the machines. */
 const LOW: Sizes = {
@@ -41,51 +41,51 @@ const LOW: Sizes = {
 }
 /** A phone's low picture, where no program stands between the line and the machines. */
 const SMALLEST: Sizes = { ...LARGE, pad: 10, line: 42, hang: 16 }
-const LEAST_MACHINE = 118
+const MIN_MACHINE = 118
 const SMALL = 400
 const ROOMY = 560
-const LEAST_IN_SMALL = 88
+const MIN_IN_SMALL = 88
 /** Its name, and a row of squares. */
 const LOWEST_MACHINE = 56
 /** Between two rows of machines, for the programs on the upper edge of the second. */
 export const ROW_GAP = 24
-const MOST_MACHINE = 270
-const MOST_MEMORY = 380
+const MAX_MACHINE = 270
+const MAX_MEMORY = 380
 /** A machine's height while etcd is the subject. */
 const BESIDE_MEMORY = 170
 /** More Pods need a second row of squares. */
-const MOST_IN_A_ROW = 10
+const MAX_IN_A_ROW = 10
 /** A heading and four Pods. */
 const LIST = 108
-const LEAST_WITH_LIST = 240
-const MOST_WITH_LIST = 400
+const MIN_WITH_LIST = 240
+const MAX_WITH_LIST = 400
 /** kube-apiserver's line while it judges a request. */
-const JUDGEMENT = { least: 120, most: 280 }
+const ADMISSION_BOX = { least: 120, most: 280 }
 /** The line is so much higher while it holds a paper for each machine. */
 const RECORDS = 72
-const MOST_CLOSE_UP = 390
+const MAX_CLOSE_UP = 390
 /** Lower machines could not show a Pod from inside, or four programs above each other. */
-const LEAST_CLOSE_UP = { pod: 300, programs: 190 }
-const LEAST_ABOVE_LIVES = 340
+const MIN_CLOSE_UP = { pod: 300, programs: 190 }
+const MIN_ABOVE_LIVES = 340
 /** A row for each member of etcd or for each window, and the axis. */
 const TIMING = 128
-const LEAST_FOR_TIMING = 500
+const MIN_FOR_TIMING = 500
 /** A window's command, seven rows and its count. */
-const MOST_WINDOW = 300
-const MORE_FOR_FLOOR = 90
+const MAX_WINDOW = 300
+const MORE_FOR_CHART = 90
 /** Side by side; more stand in two rows. */
-export const MOST_COLUMNS = 6
+export const MAX_COLUMNS = 6
 /** In pixels; 0: the part is not there. */
 export interface Heights {
-  readonly guests: Guests
+  readonly clientBoxes: ClientBoxes
   /** Those who stand on kube-apiserver's line. */
   readonly above: number
   /** kube-apiserver's. */
   readonly line: number
   readonly machine: number
   readonly bands: number
-  readonly street: number
-  readonly floor: number
+  readonly trafficLane: number
+  readonly chart: number
   /** The part of a machine that has its list of Pods. */
   readonly list: number
   /** Between the machines and the Services' lines. */
@@ -104,104 +104,105 @@ export function heightsOf(scene: Scene, sizes: Sizes): Heights {
   if (!scene.hasLists || scene.services.length === 0) return usualHeights(scene, sizes)
   // The lists are the Service's line in pieces, one in each machine.
   const whole = usualHeights({ ...scene, services: [] }, sizes)
-  if (whole.machine < LEAST_WITH_LIST) return usualHeights(scene, sizes)
+  if (whole.machine < MIN_WITH_LIST) return usualHeights(scene, sizes)
   return { ...whole, machine: whole.machine + whole.lane, lane: 0, list: LIST }
 }
 
 function usualHeights(scene: Scene, sizes: Sizes): Heights {
   const several = mastersOf(scene.topology).length > 1
-  const rows = Math.ceil(machinesOf(scene).length / MOST_COLUMNS) || 1
+  const rows = Math.ceil(machinesOf(scene).length / MAX_COLUMNS) || 1
   let bands =
     scene.services.length === 0 ? 0 : sizes.band + (scene.services.length - 1) * (sizes.thinBand + 6)
   // Without visitors there is room for two records in etcd, however large the letters are.
-  const open = scene.isVisited || scene.height < ROOMY ? sizes.open : USUAL.open
+  const open = scene.hasRequests || scene.height < ROOMY ? sizes.open : USUAL.open
   const full = {
     open: several ? sizes.masters : scene.isMemory ? sizes.memory : open,
     tabs: several ? sizes.masters : sizes.tab,
-    folded: 0,
+    collapsed: 0,
   }
   // On a phone, the subject needs all the room.
   const isCrowded =
     scene.height < SMALL && (scene.owners.length > 0 || scene.inLine !== null || scene.closeUp.length > 0)
-  let guests = isCrowded ? 'folded' : scene.guests
-  let floor = scene.isVisited ? sizes.floor : 0
-  let street = scene.hasStreet ? sizes.street : 0
-  const lane = scene.services.length > 0 || scene.isVisited ? sizes.lane : 0
+  let clientBoxes = isCrowded ? 'collapsed' : scene.clientBoxes
+  let chart = scene.hasRequests ? sizes.chart : 0
+  let trafficLane = scene.hasTrafficLane ? sizes.trafficLane : 0
+  const lane = scene.services.length > 0 || scene.hasRequests ? sizes.lane : 0
   let line = sizes.line + (scene.inLine === 'records' && !several ? RECORDS : 0)
   const rest = (): number =>
     scene.height -
     2 * sizes.pad -
-    full[guests] -
-    (full[guests] > 0 ? LEGS : 0) -
+    full[clientBoxes] -
+    (full[clientBoxes] > 0 ? CLIENT_STEM : 0) -
     line -
     sizes.hang -
     ROW_GAP * (rows - 1) -
     lane -
     bands -
-    street -
-    floor
+    trafficLane -
+    chart
   // In a low picture, visitors matter more than the insides of Pods.
-  const usual = scene.height < SMALL ? LEAST_IN_SMALL : LEAST_MACHINE
-  const most = mostMachine(scene, usual)
+  const usual = scene.height < SMALL ? MIN_IN_SMALL : MIN_MACHINE
+  const most = maxMachine(scene, usual)
   const least = Math.min(
     most,
-    scene.closeUp.length === 0 ? usual : LEAST_CLOSE_UP[scene.opened === null ? 'programs' : 'pod'],
+    scene.closeUp.length === 0 ? usual : MIN_CLOSE_UP[scene.opened === null ? 'programs' : 'pod'],
   )
   const isTight = (): boolean => rest() / rows < least
-  const fold = (): void => {
-    if (isTight() && guests === 'open') guests = 'tabs'
+  const collapse = (): void => {
+    if (isTight() && clientBoxes === 'open') clientBoxes = 'tabs'
   }
   // Guests that the reader has met stay, unless the subject needs their room.
   if (scene.introduced === 'already' && isPlain(scene)) {
-    const wished = guests
-    guests = 'open'
-    if (rest() / rows < most) guests = wished
+    const wanted = clientBoxes
+    clientBoxes = 'open'
+    if (rest() / rows < most) clientBoxes = wanted
   }
   // The subject folds last.
-  if (!scene.isMemory) fold()
-  if (isTight()) floor = 0
-  if (isTight()) street = 0
-  if (scene.isMemory) fold()
+  if (!scene.isMemory) collapse()
+  if (isTight()) chart = 0
+  if (isTight()) trafficLane = 0
+  if (scene.isMemory) collapse()
   if (rest() / rows < LOWEST_MACHINE) bands = 0
   // As the subject, etcd gets the room that the machines do not need.
-  const isWide = scene.isMemory && guests === 'open'
-  const hasLives = scene.opened !== null && rest() - TIMING >= LEAST_ABOVE_LIVES
+  const isWide = scene.isMemory && clientBoxes === 'open'
+  const hasLives = scene.opened !== null && rest() - TIMING >= MIN_ABOVE_LIVES
   const isTimed =
-    (isWide || scene.hasWindows || hasLives) && !scene.isVisited && scene.height >= LEAST_FOR_TIMING
+    (isWide || scene.hasWindows || hasLives) && !scene.hasRequests && scene.height >= MIN_FOR_TIMING
   const timing = isTimed ? TIMING : 0
   const grown = (limit: number): number =>
-    Math.min(limit, full[guests] + Math.max(0, rest() - most * rows - timing))
-  if (isWide) full.open = grown(MOST_MEMORY)
-  if (scene.hasWindows) full.tabs = grown(MOST_WINDOW)
-  if (scene.inLine === 'judgement' && !several) {
+    Math.min(limit, full[clientBoxes] + Math.max(0, rest() - most * rows - timing))
+  if (isWide) full.open = grown(MAX_MEMORY)
+  if (scene.hasWindows) full.tabs = grown(MAX_WINDOW)
+  if (scene.inLine === 'admission' && !several) {
     const room = Math.min(
-      JUDGEMENT.most,
-      line + rest() - rows * (scene.height < SMALL ? LOWEST_MACHINE : LEAST_MACHINE),
+      ADMISSION_BOX.most,
+      line + rest() - rows * (scene.height < SMALL ? LOWEST_MACHINE : MIN_MACHINE),
     )
-    if (room >= JUDGEMENT.least) line = room
+    if (room >= ADMISSION_BOX.least) line = room
   }
   const machine = Math.min(most, Math.max(LOWEST_MACHINE, (rest() - timing) / rows))
-  const above = full[guests]
-  const own = (above > 0 ? above + LEGS : 0) + line + sizes.hang + machine * rows + ROW_GAP * (rows - 1)
-  const below = lane + bands + street + floor + timing
+  const above = full[clientBoxes]
+  const own =
+    (above > 0 ? above + CLIENT_STEM : 0) + line + sizes.hang + machine * rows + ROW_GAP * (rows - 1)
+  const below = lane + bands + trafficLane + chart + timing
   // Guests come and go between two beats. The machines' lower edge stands still, because their room is kept.
-  const withGuests = full.open + LEGS + sizes.line + sizes.hang + MOST_MACHINE
-  const kept = scene.introduced === 'never' ? own : Math.max(own, withGuests)
+  const withClientBoxes = full.open + CLIENT_STEM + sizes.line + sizes.hang + MAX_MACHINE
+  const kept = scene.introduced === 'never' ? own : Math.max(own, withClientBoxes)
   // The tiles of a large cluster fill the room.
   const isFull = scene.topology.fleet !== undefined
   const left = isFull ? 0 : Math.max(0, scene.height - 2 * sizes.pad - kept - below)
-  const more = floor > 0 ? Math.min(MORE_FOR_FLOOR, left) : 0
+  const more = chart > 0 ? Math.min(MORE_FOR_CHART, left) : 0
   const ground = Math.min(scene.height - sizes.pad - below - more, sizes.pad + (left - more) / 2 + kept)
   return {
     top: isFull ? sizes.pad : Math.max(sizes.pad, ground - own),
-    guests,
+    clientBoxes,
     above,
     line,
     machine,
     list: 0,
     bands,
-    street,
-    floor: floor + more,
+    trafficLane,
+    chart: chart + more,
     lane,
     timing,
   }
@@ -211,19 +212,19 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
 const isPlain = ({ isMemory, inLine, hasLists, hasWindows, owners, closeUp }: Scene): boolean =>
   !isMemory && inLine === null && closeUp.length === 0 && !hasLists && !hasWindows && owners.length === 0
 
-function mostMachine(scene: Scene, least: number): number {
-  const { isMemory, areMachinesFolded, seats, services, owners, hasLists } = scene
-  if (hasLists && services.length === 0) return MOST_WITH_LIST
+function maxMachine(scene: Scene, least: number): number {
+  const { isMemory, areMachinesCollapsed, seats, services, owners, hasLists } = scene
+  if (hasLists && services.length === 0) return MAX_WITH_LIST
   if (owners.length > 0) return Number.POSITIVE_INFINITY
-  if (scene.closeUp.length > 0) return MOST_CLOSE_UP
+  if (scene.closeUp.length > 0) return MAX_CLOSE_UP
   if (scene.hasWindows) return LOWEST_MACHINE
-  if (!isMemory) return MOST_MACHINE
-  if (!areMachinesFolded) return BESIDE_MEMORY
-  return services.length > 0 || seats > MOST_IN_A_ROW ? least : LOWEST_MACHINE
+  if (!isMemory) return MAX_MACHINE
+  if (!areMachinesCollapsed) return BESIDE_MEMORY
+  return services.length > 0 || seats > MAX_IN_A_ROW ? least : LOWEST_MACHINE
 }
 
 /** Between the components and kube-apiserver's line. */
-export const LEGS = 20
+export const CLIENT_STEM = 20
 
 const byNumber = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true })
 

@@ -4,7 +4,7 @@ import { makeTopology, scene } from '../../testing/scenes.ts'
 import { contains, overlap, pointAlong } from './geometry.ts'
 import { layOut } from './layout.ts'
 import { routeBetween } from './routes.ts'
-import type { Guests, Layout, Scene, Topology } from './scene.ts'
+import type { ClientBoxes, Layout, Scene, Topology } from './scene.ts'
 
 const spaces = [
   { width: 954, height: 660 },
@@ -19,16 +19,16 @@ const sizes: readonly Size[] = [
   ...[2, 3].map((controlPlanes) => ({ controlPlanes })),
   { docker: true },
 ]
-const guests: readonly Guests[] = ['open', 'tabs', 'folded']
+const clientBoxes: readonly ClientBoxes[] = ['open', 'tabs', 'collapsed']
 
 /** Rectangles that hold something to read. */
-const thingsOf = ({ processes, nodes, bands, floors, timing }: Layout): [string, Layout['line']][] =>
+const thingsOf = ({ processes, nodes, bands, charts, timing }: Layout): [string, Layout['line']][] =>
   [
     ...(timing === null ? [] : [['timing', timing] as [string, Layout['line']]]),
     ...Object.entries(processes).filter(([id]) => !id.includes('/')),
     ...Object.entries(nodes),
     ...Object.entries(bands),
-    ...Object.entries(floors).map(([name, rect]): [string, Layout['line']] => [`floor ${name}`, rect]),
+    ...Object.entries(charts).map(([name, rect]): [string, Layout['line']] => [`floor ${name}`, rect]),
   ].filter(([, { width, height }]) => width > 0 && height > 0)
 
 /** Programs stand side by side on their machine. */
@@ -47,31 +47,30 @@ function expectApart({ processes, nodes }: Layout, all: Topology['processes']): 
 }
 
 /** Scenes that a beat may ask for. */
-const wishes: readonly Partial<Scene>[] = [
-  ...guests.map((who) => ({ guests: who })),
+const variants: readonly Partial<Scene>[] = [
+  ...clientBoxes.map((who) => ({ clientBoxes: who })),
   { isMemory: true },
-  { inLine: 'judgement' },
-  { isMemory: true, areMachinesFolded: true, services: [], isVisited: false, hasStreet: false },
+  { inLine: 'admission' },
+  { isMemory: true, areMachinesCollapsed: true, services: [], hasRequests: false, hasTrafficLane: false },
 ]
 
-test.each(sizes.flatMap((size) => spaces.flatMap((space) => wishes.map((wish) => ({ size, space, wish })))))(
-  'nothing overlaps or leaves the picture: %j',
-  ({ size, space, wish }) => {
-    const layout = layOut(scene(size, { ...space, ...wish }))
-    const things = thingsOf(layout)
-    const whole = { x: 0, y: 0, width: space.width, height: space.height }
-    const { processes, hosts } = makeTopology(size)
-    expect(Object.keys(layout.processes).sort()).toEqual(processes.map(({ id }) => id).sort())
-    for (const { name, role } of hosts)
-      if (role === 'node' || role === 'docker') expect(layout.nodes[name]?.width, name).toBeGreaterThan(0)
-    expectApart(layout, processes)
-    for (const [index, [a, rect]] of things.entries()) {
-      expect(contains(whole, rect), `${a} ${JSON.stringify(rect)}`).toBe(true)
-      for (const [b, other] of things.slice(index + 1))
-        expect(overlap(rect, other), `${a} and ${b}`).toBe(false)
-    }
-  },
-)
+test.each(
+  sizes.flatMap((size) => spaces.flatMap((space) => variants.map((variant) => ({ size, space, variant })))),
+)('nothing overlaps or leaves the picture: %j', ({ size, space, variant }) => {
+  const layout = layOut(scene(size, { ...space, ...variant }))
+  const things = thingsOf(layout)
+  const whole = { x: 0, y: 0, width: space.width, height: space.height }
+  const { processes, hosts } = makeTopology(size)
+  expect(Object.keys(layout.processes).sort()).toEqual(processes.map(({ id }) => id).sort())
+  for (const { name, role } of hosts)
+    if (role === 'node' || role === 'docker') expect(layout.nodes[name]?.width, name).toBeGreaterThan(0)
+  expectApart(layout, processes)
+  for (const [index, [a, rect]] of things.entries()) {
+    expect(contains(whole, rect), `${a} ${JSON.stringify(rect)}`).toBe(true)
+    for (const [b, other] of things.slice(index + 1))
+      expect(overlap(rect, other), `${a} and ${b}`).toBe(false)
+  }
+})
 
 test('each machine of the control plane holds its own components', () => {
   const layout = layOut(scene({ controlPlanes: 3 }))
@@ -83,9 +82,9 @@ test('each machine of the control plane holds its own components', () => {
     for (const [b, other] of own.slice(index + 1)) expect(overlap(rect, other), `${a} ${b}`).toBe(false)
 })
 
-test('the order stays when a beat needs less', () => {
-  const names = (who: Guests): string[] =>
-    Object.entries(layOut(scene({}, { guests: who })).processes)
+test('the order stays when a step needs less', () => {
+  const names = (who: ClientBoxes): string[] =>
+    Object.entries(layOut(scene({}, { clientBoxes: who })).processes)
       .filter(([id]) => !id.includes('/') && !id.startsWith('kube-apiserver'))
       .sort(([, a], [, b]) => a.x - b.x)
       .map(([id]) => id)
@@ -127,22 +126,22 @@ test('there is no way to a process that is not on the stage', () => {
   expect(routeBetween(layOut(scene({})), 'kubectl', 'nobody')).toBeNull()
 })
 
-test('etcd as the subject gets the room that folded machines leave, and its writes are timed', () => {
-  const fields = { services: [], isVisited: false, hasStreet: false, areMachinesFolded: true }
+test('etcd as the subject gets the room that collapsed machines leave, and its writes are timed', () => {
+  const fields = { services: [], hasRequests: false, hasTrafficLane: false, areMachinesCollapsed: true }
   const heightOf = (isMemory: boolean): number => layOut(scene({}, { ...fields, isMemory })).etcd?.height ?? 0
   expect(heightOf(true)).toBeGreaterThan(1.5 * heightOf(false))
   expect(layOut(scene({}, { ...fields, isMemory: true })).timing).not.toBeNull()
 })
 
-test('each machine has its list below its Pods, and visitors come in where they enter the cluster', () => {
-  const layout = layOut(scene({}, { hasLists: true, entrance: 'node-3', guests: 'folded' }))
+test('each machine has its list below its Pods, and clients come in where they enter the cluster', () => {
+  const layout = layOut(scene({}, { hasLists: true, entrance: 'node-3', clientBoxes: 'collapsed' }))
   for (const [machine, list] of Object.entries(layout.lists ?? {})) {
-    const [card, berth] = [layout.nodes[machine]!, layout.berths[machine]!]
+    const [card, slot] = [layout.nodes[machine]!, layout.podSlots[machine]!]
     expect(contains(card, list), machine).toBe(true)
-    expect(overlap(berth, list), machine).toBe(false)
+    expect(overlap(slot, list), machine).toBe(false)
   }
   const entrance = layout.nodes['node-3']!
-  expect(layout.streets['default/shop']?.door).toBe(entrance.x + entrance.width / 2)
+  expect(layout.trafficLanes['default/shop']?.entryX).toBe(entrance.x + entrance.width / 2)
   // Without the room, the Service keeps its line.
   expect(layOut(scene({}, { hasLists: true, height: 380 })).lists).toBeNull()
 })
@@ -157,8 +156,8 @@ test('a single subject is wider than the others where Pods would be too narrow t
 })
 
 test.each(spaces)('your windows are the largest things in %o, and cover nothing', (space) => {
-  const quiet = { services: [], isVisited: false, hasStreet: false }
-  const layout = layOut(scene({}, { ...space, ...quiet, guests: 'tabs', hasWindows: true }))
+  const quiet = { services: [], hasRequests: false, hasTrafficLane: false }
+  const layout = layOut(scene({}, { ...space, ...quiet, clientBoxes: 'tabs', hasWindows: true }))
   const things = thingsOf(layout).filter(([id]) => id !== 'kubectl')
   expect(layout.windows).toHaveLength(2)
   for (const window of layout.windows) {
@@ -170,14 +169,14 @@ test.each(spaces)('your windows are the largest things in %o, and cover nothing'
 test.each(spaces)(
   'a machine that is looked at closely in %o has its programs in a column beside its Pods',
   (space) => {
-    const layout = layOut(scene({}, { ...space, guests: 'folded', closeUp: ['node-2'] }))
-    const { nodes, processes, berths } = layout
+    const layout = layOut(scene({}, { ...space, clientBoxes: 'collapsed', closeUp: ['node-2'] }))
+    const { nodes, processes, podSlots } = layout
     const [kubelet, containerd] = [processes['node-2/kubelet']!, processes['node-2/containerd']!]
     expect(nodes['node-2']!.width).toBeGreaterThan(3 * nodes['node-1']!.width)
     expect(kubelet.y + kubelet.height).toBeLessThan(containerd.y)
     for (const program of [kubelet, containerd]) {
       expect(contains(nodes['node-2']!, program)).toBe(true)
-      expect(overlap(berths['node-2']!, program)).toBe(false)
+      expect(overlap(podSlots['node-2']!, program)).toBe(false)
     }
   },
 )

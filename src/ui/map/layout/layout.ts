@@ -8,9 +8,9 @@ import { placeControlPlane } from './control-plane-places.ts'
 import type { Rect } from './geometry.ts'
 import { PHONE } from './geometry.ts'
 import type { Heights, Sizes } from './heights.ts'
-import { heightsOf, LEGS, MOST_COLUMNS, machinesOf, ROW_GAP, sizesOf } from './heights.ts'
+import { CLIENT_STEM, heightsOf, MAX_COLUMNS, machinesOf, ROW_GAP, sizesOf } from './heights.ts'
 import { placeOwners } from './owner-places.ts'
-import type { Layout, Scene, Street } from './scene.ts'
+import type { Layout, Scene, TrafficLane } from './scene.ts'
 
 /** Between the machines and the floor that times the subject. */
 const TIMING_GAP = 20
@@ -21,7 +21,7 @@ export const PROGRAMS = ['kubelet', 'dockershim', 'dockerd', 'containerd', 'cni'
 type Program = (typeof PROGRAMS)[number]
 const PROGRAM_HEIGHT = 26
 /** A letter of a program's name is about so wide. */
-const MOST_LETTER = 7.6
+const MAX_LETTER = 7.6
 
 export interface Column {
   readonly x: number
@@ -38,20 +38,20 @@ export function layOut(scene: Scene): Layout {
   const docker = topology.hosts.find(({ role }) => role === 'docker')?.name
   const whole: Column = { x: pad, width: width - 2 * pad }
   const [beside, cluster] = columnsOf(scene, whole, docker, sizes.gap)
-  const hasGuests = heights.above > 0
-  const rows = Math.ceil(machinesOf(scene).length / MOST_COLUMNS) || 1
+  const hasClientBoxes = heights.above > 0
+  const rows = Math.ceil(machinesOf(scene).length / MAX_COLUMNS) || 1
   const machines = heights.machine * rows + ROW_GAP * (rows - 1)
   const { top } = heights
-  const lineY = top + heights.above + (hasGuests ? LEGS : 0)
+  const lineY = top + heights.above + (hasClientBoxes ? CLIENT_STEM : 0)
   const control = placeControlPlane({
     topology,
     x: cluster.x,
     width: cluster.width,
     top,
-    guestHeight: heights.above,
+    clientBoxHeight: heights.above,
     lineY,
     lineHeight: heights.line,
-    guests: heights.guests,
+    clientBoxes: heights.clientBoxes,
     isMemory: scene.isMemory,
     hasWindows: scene.hasWindows,
     large,
@@ -60,7 +60,7 @@ export function layOut(scene: Scene): Layout {
   const machineY = lineY + heights.line + sizes.hang
   const rowHeight = heights.machine
   const inLine = heights.line > sizes.line ? scene.inLine : null
-  const hasOwners = scene.owners.length > 0 && heights.machine >= sizes.head + LEAST_ROW * scene.owners.length
+  const hasOwners = scene.owners.length > 0 && heights.machine >= sizes.head + MIN_ROW * scene.owners.length
   const [names, field] = hasOwners ? besideOwners(scene, cluster, sizes.gap) : [null, cluster]
   const grid = machineGrid(scene, field, { y: machineY, height: rowHeight, ...sizes })
   const nodes: Record<string, Rect> = { ...grid }
@@ -76,7 +76,14 @@ export function layOut(scene: Scene): Layout {
           width: cluster.width,
           height: Math.max(
             60,
-            height - machineY - fleetHead - heights.lane - heights.bands - heights.street - heights.floor - 8,
+            height -
+              machineY -
+              fleetHead -
+              heights.lane -
+              heights.bands -
+              heights.trafficLane -
+              heights.chart -
+              8,
           ),
         })
   const low = fleet === null ? bottom : fleet.rect.y + fleet.rect.height
@@ -99,25 +106,25 @@ export function layOut(scene: Scene): Layout {
     width: cluster.width - 28,
     height: heights.line - sizes.line - 8,
   }
-  const { berths, stacks, programs } = placeInMachines(scene, nodes, sizes, heights.list)
+  const { podSlots, stacks, programs } = placeInMachines(scene, nodes, sizes, heights.list)
   return {
     lab: null,
     width,
     height,
     large,
-    guests: heights.guests,
+    clientBoxes: heights.clientBoxes,
     isMemory: scene.isMemory,
     ...control,
     // Owners have rows of their own, and an open line is full.
-    shelf: hasOwners || inLine !== null ? { ...control.shelf, width: 0 } : control.shelf,
+    recordRow: hasOwners || inLine !== null ? { ...control.recordRow, width: 0 } : control.recordRow,
     nodes,
     fleet,
-    berths,
+    podSlots,
     stacks,
     closeUp: scene.closeUp,
     opened: scene.opened,
     lists,
-    judgement: inLine === 'judgement' ? inside : null,
+    admission: inLine === 'admission' ? inside : null,
     records: inLine === 'records' ? recordsAbove(grid, inside) : {},
     owners:
       names === null
@@ -151,18 +158,18 @@ const recordsAbove = (machines: Layout['nodes'], { y, height }: Rect): Layout['r
 
 /** The room for Pods in each machine, and the places of its programs. */
 function placeInMachines(scene: Scene, nodes: Layout['nodes'], sizes: Sizes, list: number) {
-  const berths: Record<string, Rect> = {}
+  const podSlots: Record<string, Rect> = {}
   const stacks: Record<string, Rect> = {}
   const programs: Record<string, Rect> = {}
   for (const [host, card] of Object.entries(nodes)) {
-    const berth = berthOf(card, sizes, scene, list)
-    const stack = scene.opened === null && scene.closeUp.includes(host) ? stackIn(host, berth, scene) : null
-    berths[host] = stack?.berth ?? berth
+    const slot = slotOf(card, sizes, scene, list)
+    const stack = scene.opened === null && scene.closeUp.includes(host) ? stackIn(host, slot, scene) : null
+    podSlots[host] = stack?.slot ?? slot
     Object.assign(programs, Object.fromEntries(programPlaces(host, card, scene)), stack?.programs)
     const [first] = Object.values(stack?.programs ?? {})
-    if (first !== undefined) stacks[host] = { ...first, y: berth.y, height: berth.height }
+    if (first !== undefined) stacks[host] = { ...first, y: slot.y, height: slot.height }
   }
-  return { berths, stacks, programs }
+  return { podSlots, stacks, programs }
 }
 
 /** Docker's machine stands on the left, outside the cluster. */
@@ -186,7 +193,7 @@ export function columnsOf(
 }
 
 /** Lower rows could not be read, so Pods stand on their machines as usual. */
-const LEAST_ROW = 34
+const MIN_ROW = 34
 /** Owners stand on the left of the machines. */
 const OWNERS_SHARE = 0.23
 /** Several namespaces have more to tell, such as a quota. */
@@ -211,7 +218,7 @@ interface Row {
 }
 
 /** The words in a narrower Pod would be cut. */
-const LEAST_POD = 130
+const MIN_POD = 130
 /** The subject is so much wider than the others where its Pods would be too narrow. */
 const SUBJECT_WIDTH = 1.7
 
@@ -219,12 +226,12 @@ const SUBJECT_WIDTH = 1.7
 export function machineGrid(scene: Scene, { x, width }: Column, row: Row): Record<string, Rect> {
   const { seats, subject } = scene
   const names = machinesOf(scene)
-  const rows = Math.ceil(names.length / MOST_COLUMNS)
+  const rows = Math.ceil(names.length / MAX_COLUMNS)
   const columns = Math.ceil(names.length / rows)
   const across = (width - row.gap * (columns - 1)) / columns
   const room = width - row.gap * (columns - 1)
   const isClose = names.some((name) => scene.closeUp.includes(name))
-  const isCramped = subject !== null && names.includes(subject) && across / seats < LEAST_POD
+  const isCramped = subject !== null && names.includes(subject) && across / seats < MIN_POD
   if (rows === 1 && (isClose || isCramped)) {
     const share = room / (columns - 1 + SUBJECT_WIDTH)
     const widths = isClose
@@ -252,11 +259,11 @@ export function machineGrid(scene: Scene, { x, width }: Column, row: Row): Recor
   )
 }
 
-const berthOf = (card: Rect, { head, foot }: Sizes, { areMachinesFolded }: Scene, list: number): Rect => ({
+const slotOf = (card: Rect, { head, foot }: Sizes, { areMachinesCollapsed }: Scene, list: number): Rect => ({
   x: card.x + 12,
   y: card.y + head,
   width: card.width - 24,
-  height: card.height - head - (areMachinesFolded ? 8 : foot) - (list > 0 ? list + LIST_LANE : 0),
+  height: card.height - head - (areMachinesCollapsed ? 8 : foot) - (list > 0 ? list + LIST_LANE : 0),
 })
 
 /** Between the ports of a machine's Pods and its own list. */
@@ -296,7 +303,7 @@ function programPlaces(host: string, card: Rect, scene: Scene): [id: string, pla
   const lettersOf = (kind: string): number => Math.max(6, kind.length) + 3
   const letters = shown.reduce((sum, { kind }) => sum + lettersOf(kind), 0)
   // Beside a single subject the others are narrow, and their programs have nothing to say.
-  const isAside = subject !== null && subject !== host && letters * MOST_LETTER > card.width
+  const isAside = subject !== null && subject !== host && letters * MAX_LETTER > card.width
   // In a close-up, only the machine of an opened Pod has programs on its edge.
   const isBare = scene.closeUp.length > 0 && (scene.opened === null || !scene.closeUp.includes(host))
   const own = isAside || isBare ? [] : legible(shown, scene, card.width)
@@ -308,7 +315,7 @@ function programPlaces(host: string, card: Rect, scene: Scene): [id: string, pla
   const places = new Map<string, Rect>()
   own.forEach(({ id, kind }, index) => {
     const share = (room * (weights[index] ?? 0)) / sum
-    const width = Math.min(share, MOST_LETTER * lettersOf(kind))
+    const width = Math.min(share, MAX_LETTER * lettersOf(kind))
     places.set(id, { x, y: card.y - PROGRAM_HEIGHT / 2, width, height: PROGRAM_HEIGHT })
     x += width + 4
   })
@@ -332,7 +339,7 @@ interface Below {
 function placeBelow(
   { services }: Scene,
   { cluster, beside, docker, low, heights, sizes, entrance }: Below,
-): Pick<Layout, 'bands' | 'streets' | 'floors'> {
+): Pick<Layout, 'bands' | 'trafficLanes' | 'charts'> {
   const bands: Record<string, Rect> = {}
   let y = low + heights.lane
   for (const [index, name] of (heights.bands > 0 ? services : []).entries()) {
@@ -348,18 +355,20 @@ function placeBelow(
       width: cluster.width,
       height: heights.list + 10,
     }
-  const streetY = low + heights.lane + heights.bands + (heights.street > 0 ? heights.street - 14 : -14)
-  const floorY = streetY + 30
-  const streets: Record<string, Street> = {}
-  const floors: Record<string, Rect> = {}
+  const trafficLaneY =
+    low + heights.lane + heights.bands + (heights.trafficLane > 0 ? heights.trafficLane - 14 : -14)
+  const chartY = trafficLaneY + 30
+  const trafficLanes: Record<string, TrafficLane> = {}
+  const charts: Record<string, Rect> = {}
   const add = (name: string, { x, width }: Column): void => {
-    const door = heights.list > 0 && entrance !== undefined ? entrance.x + entrance.width / 2 : x + width / 2
-    if (heights.street > 0) streets[name] = { from: x, to: x + width, door, y: streetY }
-    if (heights.floor > 0) floors[name] = { x, y: floorY, width, height: heights.floor - 30 }
+    const entryX =
+      heights.list > 0 && entrance !== undefined ? entrance.x + entrance.width / 2 : x + width / 2
+    if (heights.trafficLane > 0) trafficLanes[name] = { from: x, to: x + width, entryX, y: trafficLaneY }
+    if (heights.chart > 0) charts[name] = { x, y: chartY, width, height: heights.chart - 30 }
   }
   if (open !== undefined) add(open, cluster)
   if (docker !== undefined && beside !== null) add(docker, beside)
-  return { bands, streets, floors }
+  return { bands, trafficLanes, charts }
 }
 
 /** Above the tiles, for the line that sums them up. */

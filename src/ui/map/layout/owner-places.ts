@@ -47,11 +47,11 @@ const LOW = 260
 /** Between a Pod and the edge of its machine. */
 const INSET = 5
 /** A row with several lines of Pods has lower ones. */
-const MOST_ROW = { alone: 150, several: 106 }
+const MAX_ROW = { alone: 150, several: 106 }
 const WALL = 14
-const MOST_POD = { width: 190, height: 98 }
+const MAX_POD = { width: 190, height: 98 }
 /** Narrower Pods stand in several lines. */
-const LEAST_POD = { usual: 62, large: 78 }
+const MIN_POD = { usual: 62, large: 78 }
 /** A row of disks has no names of its own to show. */
 const DISKS = 0.85
 
@@ -64,14 +64,14 @@ export function placeOwners(
   const right = Math.max(x + width, ...machines.map(([, card]) => card.x + card.width))
   const bottom = Math.max(y, ...machines.map(([, card]) => card.y + card.height))
   const [gap, edge] = GAPS[bottom - y < LOW ? 'low' : 'usual']
-  const least = LEAST_POD[large ? 'large' : 'usual']
+  const least = MIN_POD[large ? 'large' : 'usual']
   const across = (machines[0]?.[1].width ?? 0) - 2 * INSET
   const columns = Math.max(1, Math.floor((across + INSET) / (least + INSET)))
   const linesOf = (owner: OwnerView): number => Math.ceil(mostTogether(owner) / columns) || 1
   const walls: Rect[] = []
   const namespaces = new Set(owners.map(({ namespace }) => namespace)).size
   const share = owners.reduce((sum, one) => sum + linesOf(one) + (one.disks.length > 0 ? DISKS : 0), 0)
-  const most = MOST_ROW[owners.some((owner) => linesOf(owner) > 1) ? 'several' : 'alone']
+  const most = MAX_ROW[owners.some((owner) => linesOf(owner) > 1) ? 'several' : 'alone']
   const line = Math.min(most, (bottom - y - gap * owners.length - WALL * (namespaces - 1)) / share)
   const rows: OwnerRow[] = []
   const pods: Record<string, OwnerPlaces['pods'][string]> = {}
@@ -93,7 +93,7 @@ export function placeOwners(
       band: { x: x + width, y: top, width: right - x - width, height },
     })
     const together = Math.min(columns, mostTogether(owner))
-    const own = Math.min(MOST_POD.width, (across - INSET * (together - 1)) / together)
+    const own = Math.min(MAX_POD.width, (across - INSET * (together - 1)) / together)
     for (const [host, card] of machines) {
       owner.pods
         .filter(({ node }) => node === host)
@@ -102,7 +102,7 @@ export function placeOwners(
             x: card.x + INSET + (index % columns) * (own + INSET),
             y: top + edge + Math.floor(index / columns) * line,
             width: own,
-            height: Math.min(MOST_POD.height, line - 2 * edge),
+            height: Math.min(MAX_POD.height, line - 2 * edge),
           }
           pods[pod.uid] = { ...pod, rect, names: namesUnder(owner, pod) }
         })

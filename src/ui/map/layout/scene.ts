@@ -13,7 +13,7 @@ export interface Topology {
 }
 
 /** `open`: boxes with words; `tabs`: their names; `folded`: only the line itself is there. */
-export type Guests = 'open' | 'tabs' | 'folded'
+export type ClientBoxes = 'open' | 'tabs' | 'collapsed'
 
 /** `already`: the lesson has shown the guests, so they stay where there is room. `later`: it will, so their room is kept. */
 export type Introduced = 'never' | 'later' | 'already'
@@ -26,7 +26,7 @@ export interface Scene {
   readonly height: number
   /** For a projector or a phone: fewer things, and words of at least 16 pixels. */
   readonly large: boolean
-  readonly guests: Guests
+  readonly clientBoxes: ClientBoxes
   readonly introduced: Introduced
   /** The picture is a low map above a terminal. */
   readonly isLow: boolean
@@ -41,11 +41,11 @@ export interface Scene {
   /** Services with a line, by `namespace/name`; the first one is open. */
   readonly services: readonly string[]
   /** Somebody asks for a Service, so the floor counts. */
-  readonly isVisited: boolean
+  readonly hasRequests: boolean
   /** Visitors come from outside, and walk below the lines. */
-  readonly hasStreet: boolean
+  readonly hasTrafficLane: boolean
   /** Machines without Pods fold to their names. */
-  readonly areMachinesFolded: boolean
+  readonly areMachinesCollapsed: boolean
   /** The owners with their Pods, which stand in the rows of their owners. Empty: no beat is about owners. */
   readonly owners: readonly OwnerView[]
   /** Each machine shows the list by which it sends visitors on. */
@@ -53,7 +53,7 @@ export interface Scene {
   /** The machine at which all visitors come in. Null: they come in at different ones. */
   readonly entrance: string | null
   /** kube-apiserver's line opens, and shows how it judges a request, or what the records say about each machine. */
-  readonly inLine: 'judgement' | 'records' | null
+  readonly inLine: 'admission' | 'records' | null
   /** Machines that are looked at closely: they show their programs in a column, or the opened Pod. */
   readonly closeUp: readonly string[]
   /** The Pod that is shown from inside, `namespace/name`. */
@@ -66,11 +66,11 @@ export interface Scene {
   readonly isToScale: boolean
 }
 
-/** The way of visitors: in from the right, up through a Service's line at `door`, and out to the left. */
-export interface Street {
+/** The way of visitors: in from the right, up through a Service's line at `entryX`, and out to the left. */
+export interface TrafficLane {
   readonly from: number
   readonly to: number
-  readonly door: number
+  readonly entryX: number
   readonly y: number
 }
 
@@ -90,7 +90,7 @@ export interface Layout {
   readonly width: number
   readonly height: number
   readonly large: boolean
-  readonly guests: Guests
+  readonly clientBoxes: ClientBoxes
   readonly isMemory: boolean
   /** kube-apiserver's line; the hull of all pieces where there are several apiservers. */
   readonly line: Rect
@@ -99,7 +99,7 @@ export interface Layout {
   /** The frame around etcd's members; null: they stand in the machines of the control plane, or are folded away. */
   readonly etcd: Rect | null
   /** The records that people can read: workloads, and Pods that have no machine yet. */
-  readonly shelf: Rect
+  readonly recordRow: Rect
   /** Machines of the control plane by host, where there are several. */
   readonly masters: Readonly<Record<string, Rect>>
   /** Machines by host. A fleet has none: see `placeOf`. */
@@ -107,11 +107,11 @@ export interface Layout {
   /** More machines than could be read as cards: they are painted as tiles. Null: there are cards. */
   readonly fleet: Fleet | null
   /** The room for Pods inside each machine. Their ports are on its lower edge. */
-  readonly berths: Readonly<Record<string, Rect>>
+  readonly podSlots: Readonly<Record<string, Rect>>
   /** By machine, where each shows its own list of the open Service's Pods. The Service's line is as high as they are, and not drawn. */
   readonly lists: Readonly<Record<string, Rect>> | null
   /** Inside kube-apiserver's line, where it shows how it judges a request. */
-  readonly judgement: Rect | null
+  readonly admission: Rect | null
   /** By machine, the paper about it inside kube-apiserver's line. */
   readonly records: Readonly<Record<string, Rect>>
   /** By machine, the hull of its programs where they stand in a column. */
@@ -131,7 +131,7 @@ export interface Layout {
   /** Services' lines, by `namespace/name`. */
   readonly bands: Readonly<Record<string, Rect>>
   /** Keyed by the visited Service, or by the machine of Docker. */
-  readonly streets: Readonly<Record<string, Street>>
+  readonly trafficLanes: Readonly<Record<string, TrafficLane>>
   /** The columns that count visitors, likewise. */
-  readonly floors: Readonly<Record<string, Rect>>
+  readonly charts: Readonly<Record<string, Rect>>
 }

@@ -11,7 +11,7 @@ import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
 import { layOutLab } from '../lab/lab-layout.ts'
 import { layOut, PROGRAMS } from './layout.ts'
-import type { Guests, Introduced, Layout, Scene, Topology } from './scene.ts'
+import type { ClientBoxes, Introduced, Layout, Scene, Topology } from './scene.ts'
 
 /** The parts of the tables that decide places, as one text: frames change tables often, places hardly ever. */
 const keyOf = rememberLast((hosts: StageView['hosts'], processes: StageView['processes']): string => {
@@ -78,7 +78,7 @@ function parseKey(key: string): Topology {
 
 type Needs = Pick<
   Scene,
-  | 'guests'
+  | 'clientBoxes'
   | 'introduced'
   | 'isMemory'
   | 'inLine'
@@ -90,13 +90,13 @@ type Needs = Pick<
   | 'owners'
   | 'hasLists'
   | 'hasWindows'
-  | 'areMachinesFolded'
+  | 'areMachinesCollapsed'
   | 'isDockerAlone'
 >
 
 /** In free play each part is there to be pointed at. */
 const ALL: Needs = {
-  guests: 'open',
+  clientBoxes: 'open',
   introduced: 'already',
   isMemory: false,
   programs: PROGRAMS,
@@ -108,25 +108,25 @@ const ALL: Needs = {
   opened: null,
   hasLists: false,
   hasWindows: false,
-  areMachinesFolded: false,
+  areMachinesCollapsed: false,
   isDockerAlone: false,
 }
 
 /** The map of an exercise is low, and speaks of Pods and Services. */
-const PRACTICE: Needs = { ...ALL, guests: 'folded', introduced: 'never', programs: [] }
+const PRACTICE: Needs = { ...ALL, clientBoxes: 'collapsed', introduced: 'never', programs: [] }
 
-const isGuest = (id: string): boolean =>
+const isApiClient = (id: string): boolean =>
   /^(etcd|control-plane|kube-controller-manager|kube-scheduler)/.test(id)
 
-function introducedIn({ beat, looks }: LessonView): Introduced {
-  const first = looks.findIndex((look) => look.length === 0 || look.some(isGuest))
-  return first < 0 ? 'never' : first < beat ? 'already' : 'later'
+function introducedIn({ step, looks }: LessonView): Introduced {
+  const first = looks.findIndex((look) => look.length === 0 || look.some(isApiClient))
+  return first < 0 ? 'never' : first < step ? 'already' : 'later'
 }
 
 /** Everybody of whom a beat speaks, and everybody who sends or gets a message in it. */
 const partakersOf = ({ look, motion }: LessonView): readonly string[] => [
   ...look,
-  ...motion.legs.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to])),
+  ...motion.hops.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to])),
 ]
 
 /** etcd's members are compared with each other, and not with the rest of the control plane. */
@@ -141,12 +141,16 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
   const all = partakersOf(lesson)
   const isAnywhere = (id: string): boolean =>
     id === 'nodes' ||
-    id === 'visitors' ||
+    id === 'clients' ||
     id.startsWith('pods/') ||
     ['node', 'docker'].includes(roleOf(id.split('/')[0] ?? '') ?? '')
   const isAboutAll = lesson.look.length === 0
-  const guests: Guests =
-    isAboutAll || hasMasters || all.some(isGuest) ? 'open' : all.includes('kubectl') ? 'tabs' : 'folded'
+  const clientBoxes: ClientBoxes =
+    isAboutAll || hasMasters || all.some(isApiClient)
+      ? 'open'
+      : all.includes('kubectl')
+        ? 'tabs'
+        : 'collapsed'
   const isMemory = isAboutMemory(lesson.look)
   const hasLists = lesson.look.includes('rules')
   const hasWindows = lesson.proof.kind === 'conversations' && !hasMasters
@@ -156,9 +160,9 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
   const hasMachines = all.some(isAnywhere) && !(isMemory && lesson.seats === 0)
   const isDockerAlone =
     lesson.look.some((id) => roleOf(id) === 'docker') &&
-    !all.some((id) => id === 'nodes' || isGuest(id) || roleOf(id.split('/')[0] ?? '') === 'node')
+    !all.some((id) => id === 'nodes' || isApiClient(id) || roleOf(id.split('/')[0] ?? '') === 'node')
   // A program is there to be seen when the beat names it, or when it sends or gets a message.
-  const messages = lesson.motion.legs
+  const messages = lesson.motion.hops
     .filter(({ kind }) => kind === 'message')
     .flatMap(({ ways }) => ways.filter(({ from, to }) => from !== to))
   const kinds = new Set(
@@ -168,10 +172,10 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
   )
   return {
     // Rows of owners, lists and windows need the room.
-    guests:
-      isDockerAlone || hasWindows || ((lesson.owners.length > 0 || hasLists) && guests === 'open')
+    clientBoxes:
+      isDockerAlone || hasWindows || ((lesson.owners.length > 0 || hasLists) && clientBoxes === 'open')
         ? 'tabs'
-        : guests,
+        : clientBoxes,
     introduced: isDockerAlone ? 'never' : introducedIn(lesson),
     isMemory,
     // kube-proxy writes the lists, so it is visible.
@@ -180,7 +184,7 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
     subject,
     owners: lesson.owners,
     inLine: lesson.look.includes('permissions')
-      ? 'judgement'
+      ? 'admission'
       : lesson.look.includes('records')
         ? 'records'
         : null,
@@ -189,7 +193,7 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
     opened: lesson.opened?.pod ?? null,
     hasLists,
     hasWindows,
-    areMachinesFolded: !hasMachines && !isAboutAll,
+    areMachinesCollapsed: !hasMachines && !isAboutAll,
     isDockerAlone,
   }
 })
@@ -205,14 +209,14 @@ const textOf = (needs: Needs): string => JSON.stringify(needs)
 // ── Services ────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** More lines would cover the machines. */
-const MOST_BANDS = 3
+const MAX_BANDS = 3
 /** For so long after the last request a Service still counts as visited. */
 const MEMORY_SECONDS = 30
 
 /** The Services that are visited, or were a moment ago; Docker's ports are named after their machine. */
-function visitedNow({ views, clock }: Pick<View, 'views' | 'clock'>): readonly string[] {
+function requestedNow({ views, clock }: Pick<View, 'views' | 'clock'>): readonly string[] {
   const second = clock.now / 1_000_000
-  return Object.entries(views.visits?.services ?? {})
+  return Object.entries(views.serviceRequests?.services ?? {})
     .filter(
       ([, { perSecond, seconds }]) =>
         perSecond > 0 || (seconds.at(-1)?.second ?? Number.NEGATIVE_INFINITY) > second - MEMORY_SECONDS,
@@ -222,19 +226,19 @@ function visitedNow({ views, clock }: Pick<View, 'views' | 'clock'>): readonly s
 
 /** The one that is chosen or visited is open, and comes first. */
 function servicesIn(view: View, chosen: string | null): readonly string[] {
-  const visited = visitedNow(view)
+  const requested = requestedNow(view)
   // A deleted Service keeps its place while visitors come. Docker's ports are no Services.
-  const asked = visited.filter((name) => view.stage.hosts[name.split('/')[0] ?? '']?.role !== 'docker')
+  const asked = requested.filter((name) => view.stage.hosts[name.split('/')[0] ?? '']?.role !== 'docker')
   const own = [...new Set([...Object.keys(view.views.services ?? {}), ...asked])].filter((name) =>
     isReaders({ key: `services/${name}`, namespace: name.split('/')[0] ?? '' }),
   )
-  const rank = (name: string): number => (name === chosen ? 0 : visited.includes(name) ? 1 : 2)
-  return own.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)).slice(0, MOST_BANDS)
+  const rank = (name: string): number => (name === chosen ? 0 : requested.includes(name) ? 1 : 2)
+  return own.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)).slice(0, MAX_BANDS)
 }
 
 /** The machine through which the present visitors come in. Null: there are none, or they come in everywhere. */
 function entranceIn({ views }: View): string | null {
-  const entrances = new Set((views.visits?.journeys ?? []).map(({ entrance }) => entrance))
+  const entrances = new Set((views.serviceRequests?.journeys ?? []).map(({ entrance }) => entrance))
   const [only = null] = entrances
   return entrances.size === 1 ? only : null
 }
@@ -262,9 +266,9 @@ export function usePlan(width: number, height: number): Plan {
     selected?.kind === 'object' && selected.key.startsWith('services/') ? selected.key.slice(9) : null,
   )
   const services = useView((view) => servicesIn(view, chosen).join(' '))
-  const isVisited = useView((view) => visitedNow(view).length > 0)
-  const hasStreet = useView((view) =>
-    visitedNow(view).some((name) => view.views.visits?.services[name]?.machines === null),
+  const hasRequests = useView((view) => requestedNow(view).length > 0)
+  const hasTrafficLane = useView((view) =>
+    requestedNow(view).some((name) => view.views.serviceRequests?.services[name]?.machines === null),
   )
   const entrance = useView(entranceIn)
   const isToScale = useView((view) => view.scenario?.toScale === true)
@@ -283,9 +287,9 @@ export function usePlan(width: number, height: number): Plan {
       large,
       ...given,
       services: services === '' || given.isDockerAlone ? [] : services.split(' '),
-      isVisited,
+      hasRequests,
       // Who practises asks from a machine, and not from the street.
-      hasStreet: hasStreet && !isPractising,
+      hasTrafficLane: hasTrafficLane && !isPractising,
       isToScale,
       isLow: isPractising,
       entrance,
@@ -298,8 +302,8 @@ export function usePlan(width: number, height: number): Plan {
     fleet,
     needs,
     services,
-    isVisited,
-    hasStreet,
+    hasRequests,
+    hasTrafficLane,
     isToScale,
     entrance,
     width,

@@ -13,7 +13,7 @@ export const namesOn = rememberLast(
     ...Object.values(layout.processes).filter(({ width }) => width > 0 && width < layout.width * 0.7),
     ...(layout.fleet === null ? Object.values(layout.nodes) : []).map((card) => ({ ...card, height: HEAD })),
     ...(layout.etcd === null ? [] : [{ ...layout.etcd, height: HEAD }]),
-    layout.shelf,
+    layout.recordRow,
     { ...layout.line, width: 150 },
     ...Object.values(layout.bands),
     ...[...placePods(layout, pods, nodes).places.values()].map(({ rect }) => ({

@@ -2,7 +2,7 @@
 // lesson's score and its second, so that going back, stills and reduced motion need nothing of their own.
 
 import { useEffect, useMemo, useRef } from 'react'
-import type { Leg } from '../../../session/protocol/views.ts'
+import type { Hop } from '../../../session/protocol/views.ts'
 import { useLanguage } from '../../i18n/use-texts.ts'
 import { useFollowed } from '../../store/lesson.ts'
 import { motionMillis } from '../../store/motion-clock.ts'
@@ -26,16 +26,16 @@ interface Way {
 }
 
 interface Drawn {
-  readonly leg: Leg
+  readonly hop: Hop
   readonly ways: readonly Way[]
 }
 
-export function LegLayer({ layout }: { readonly layout: Layout }) {
-  const legs = useFollowed()?.motion.legs ?? null
+export function HopLayer({ layout }: { readonly layout: Layout }) {
+  const hops = useFollowed()?.motion.hops ?? null
   const language = useLanguage()
   const drawn = useMemo(
-    () => (legs ?? []).map((leg, index) => drawnOf(layout, leg, turnAfter(layout, leg, legs?.[index + 1]))),
-    [legs, layout],
+    () => (hops ?? []).map((hop, index) => drawnOf(layout, hop, turnAfter(layout, hop, hops?.[index + 1]))),
+    [hops, layout],
   )
   const svg = useRef<SVGSVGElement>(null)
   const label = useRef<HTMLDivElement>(null)
@@ -47,10 +47,10 @@ export function LegLayer({ layout }: { readonly layout: Layout }) {
     const paint = (now: number): void => {
       const view = useView.getState()
       const millis = motionMillis(view, now)
-      const picture = `${millis} ${view.lesson?.phase} ${view.frames}`
-      if (picture !== painted)
+      const drawKey = `${millis} ${view.lesson?.phase} ${view.frames}`
+      if (drawKey !== painted)
         draw(parts, drawn, layout, { millis, language, isMoving: view.lesson?.phase === 'moving' })
-      painted = picture
+      painted = drawKey
       request = requestAnimationFrame(paint)
     }
     request = requestAnimationFrame(paint)
@@ -60,26 +60,26 @@ export function LegLayer({ layout }: { readonly layout: Layout }) {
     }
   }, [drawn, layout, language])
   return (
-    <div className="packets legs" aria-hidden="true">
+    <div className="packets hops" aria-hidden="true">
       <svg ref={svg} width="1" height="1" aria-hidden="true">
-        {drawn.flatMap(({ leg, ways }, index) =>
+        {drawn.flatMap(({ hop, ways }, index) =>
           ways.map(({ key, path }, way) =>
             path === null ? null : (
               <g
-                key={`${leg.from} ${key}`}
-                data-leg={index}
+                key={`${hop.from} ${key}`}
+                data-hop={index}
                 data-way={way}
-                className={ways.length > MANY ? 'leg is-many' : 'leg'}
+                className={ways.length > MANY ? 'hop is-many' : 'hop'}
               >
-                <path className="leg-trace" d={path.d} />
-                <circle className="leg-halo" r="12" />
-                <circle className="leg-dot" r="6.5" />
+                <path className="hop-trace" d={path.d} />
+                <circle className="hop-halo" r="12" />
+                <circle className="hop-dot" r="6.5" />
               </g>
             ),
           ),
         )}
       </svg>
-      <div ref={label} className="pill leg-label" />
+      <div ref={label} className="pill hop-label" />
     </div>
   )
 }
@@ -88,8 +88,8 @@ export function LegLayer({ layout }: { readonly layout: Layout }) {
 const MANY = 12
 
 /** A message that reaches kube-apiserver goes on inside its line, to where the next one leaves it. */
-function turnAfter(layout: Layout, leg: Leg, next: Leg | undefined): number | undefined {
-  const [way] = leg.ways
+function turnAfter(layout: Layout, hop: Hop, next: Hop | undefined): number | undefined {
+  const [way] = hop.ways
   const [on] = next?.ways ?? []
   if (way === undefined || on === undefined || !isServer(way.to) || way.to !== on.from) return undefined
   if (on.to === 'kubectl' && layout.windows.length > 0) return undefined
@@ -97,11 +97,11 @@ function turnAfter(layout: Layout, leg: Leg, next: Leg | undefined): number | un
   return place === undefined ? undefined : centre(place).x
 }
 
-function drawnOf(layout: Layout, leg: Leg, turn: number | undefined): Drawn {
+function drawnOf(layout: Layout, hop: Hop, turn: number | undefined): Drawn {
   // The things that are on the stage when the motion begins stay until it ends.
   const { stage, views } = useView.getState()
-  const routeOf = ({ from, to, command }: Leg['ways'][number]): Path | null => {
-    if (leg.kind === 'traffic') return trafficRoute(layout, stage, from, to)
+  const routeOf = ({ from, to, command }: Hop['ways'][number]): Path | null => {
+    if (hop.kind === 'traffic') return trafficRoute(layout, stage, from, to)
     // A command's window comes after those of the commands that began before it.
     const own = layout.windows[views.conversations?.filter((one) => one.command < (command ?? 0)).length ?? 0]
     const places =
@@ -109,8 +109,8 @@ function drawnOf(layout: Layout, leg: Leg, turn: number | undefined): Drawn {
     return routeBetween(places, from, to, turn)
   }
   return {
-    leg,
-    ways: leg.ways.map((way) => {
+    hop,
+    ways: hop.ways.map((way) => {
       const { from, to } = way
       const rect = placeOf(layout, from)
       return {
@@ -142,21 +142,21 @@ const ease = (share: number): number => {
 function draw({ svg, label }: Parts, drawn: readonly Drawn[], layout: Layout, moment: Moment): void {
   const { millis, language, isMoving } = moment
   svg.parentElement?.setAttribute('data-rest', String(!isMoving))
-  const present = drawn.findIndex(({ leg }) => millis >= leg.from && millis < leg.to)
-  const last = drawn.findLastIndex(({ leg }) => leg.from <= millis)
+  const present = drawn.findIndex(({ hop }) => millis >= hop.from && millis < hop.to)
+  const last = drawn.findLastIndex(({ hop }) => hop.from <= millis)
   let spot: Point | null = null
-  for (const group of svg.querySelectorAll<SVGGElement>('.leg')) {
-    const index = Number(group.dataset.leg)
+  for (const group of svg.querySelectorAll<SVGGElement>('.hop')) {
+    const index = Number(group.dataset.hop)
     const entry = drawn[index]
     if (entry === undefined) continue
-    const { leg } = entry
-    const state = !isMoving || millis >= leg.to ? 'done' : index === present ? 'now' : 'next'
-    group.dataset.state = leg.lost && state === 'done' ? 'lost' : state
+    const { hop } = entry
+    const state = !isMoving || millis >= hop.to ? 'done' : index === present ? 'now' : 'next'
+    group.dataset.state = hop.lost && state === 'done' ? 'lost' : state
     if (state !== 'now') continue
-    const share = ease((millis - leg.from) / (leg.to - leg.from))
+    const share = ease((millis - hop.from) / (hop.to - hop.from))
     const path = entry.ways[Number(group.dataset.way)]?.path
     if (path == null) continue
-    const at = pointAlong(path, leg.lost ? Math.min(breaksAt, share) : share)
+    const at = pointAlong(path, hop.lost ? Math.min(breaksAt, share) : share)
     for (const circle of group.querySelectorAll('circle')) {
       circle.setAttribute('cx', at.x.toFixed(1))
       circle.setAttribute('cy', at.y.toFixed(1))
@@ -164,21 +164,21 @@ function draw({ svg, label }: Parts, drawn: readonly Drawn[], layout: Layout, mo
     spot ??= at
   }
   const entry = drawn[present]
-  const holding = drawn[last]?.leg
+  const holding = drawn[last]?.hop
   setHolders(
     holding === undefined || !isMoving
       ? []
       : holding.ways.map(({ from, to }) => (millis >= holding.to ? to : from)),
-    drawn.filter(({ leg }) => leg.to <= millis).length,
+    drawn.filter(({ hop }) => hop.to <= millis).length,
   )
   spot ??= entry?.ways.find(({ at }) => at !== null)?.at ?? null
   // The trial of each machine explains a choice, so it needs no label.
-  if (entry === undefined || spot === null || !isMoving || entry.leg.decision !== null) {
+  if (entry === undefined || spot === null || !isMoving || entry.hop.decision !== null) {
     label.classList.add('is-spare')
     return
   }
   const text =
-    entry.leg.label[language] + (entry.leg.count > entry.leg.ways.length ? ` ×${entry.leg.count}` : '')
+    entry.hop.label[language] + (entry.hop.count > entry.hop.ways.length ? ` ×${entry.hop.count}` : '')
   if (label.textContent !== text) label.textContent = text
   label.classList.remove('is-spare')
   const { stage } = useView.getState()

@@ -17,7 +17,7 @@ import { labelsOf, packetsAt } from './packets-in-flight.ts'
 
 const svgNamespace = 'http://www.w3.org/2000/svg'
 
-const mostLabels = 2
+const maxLabels = 2
 
 interface Sprite {
   readonly group: SVGGElement
@@ -30,7 +30,7 @@ export function PacketLayer({ layout }: { readonly layout: Layout }) {
   const labels = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (svg.current === null || labels.current === null) return
-    const stopActing = actOnLabels(labels.current)
+    const stopHandling = handleLabelEvents(labels.current)
     const painter = makePainter(layout, svg.current, labels.current)
     let request = 0
     const paint = (screenNow: number): void => {
@@ -40,7 +40,7 @@ export function PacketLayer({ layout }: { readonly layout: Layout }) {
     request = requestAnimationFrame(paint)
     return () => {
       cancelAnimationFrame(request)
-      stopActing()
+      stopHandling()
       painter.clear()
     }
   }, [layout])
@@ -95,9 +95,9 @@ function makePainter(layout: Layout, svg: SVGSVGElement, pillBox: HTMLDivElement
       const { showNoise, language } = useSettings.getState()
       const now = virtualNow(clock, receivedAt, screenNow)
       // Nothing moves while paused: the last picture stands.
-      const picture = `${frames} ${now} ${showNoise} ${language} ${still.matches}`
-      if (picture === painted) return
-      painted = picture
+      const drawKey = `${frames} ${now} ${showNoise} ${language} ${still.matches}`
+      if (drawKey === painted) return
+      painted = drawKey
       // A class would take the frozen messages of the lesson for effects of the teacher's own act.
       const isHidden = useMode.getState().present && lesson?.away === true && (clock.held || !clock.playing)
       const packets = isHidden ? [] : packetsAt({ flights, now, showNoise, still: still.matches, pathOf })
@@ -108,7 +108,7 @@ function makePainter(layout: Layout, svg: SVGSVGElement, pillBox: HTMLDivElement
         group.setAttribute('class', 'packet is-spare')
         trail.removeAttribute('d')
       }
-      const labels = labelsOf(packets, mostLabels, language)
+      const labels = labelsOf(packets, maxLabels, language)
       const placed: Rect[] = []
       const things = labels.length === 0 ? [] : namesOn(layout, stage.pods, stage.nodes)
       const { width, height } = layout
@@ -172,7 +172,7 @@ function write(pill: HTMLDivElement, text: string): number {
 }
 
 /** A label chooses its message, and opens what can be done to it. The keyboard reaches messages in the events. */
-function actOnLabels(box: HTMLElement): () => void {
+function handleLabelEvents(box: HTMLElement): () => void {
   const subjectOf = (event: Event): { readonly kind: 'event'; readonly seq: number } | null => {
     const seq = event.target instanceof HTMLElement ? Number(event.target.dataset.seq) : Number.NaN
     return Number.isFinite(seq) ? { kind: 'event', seq } : null

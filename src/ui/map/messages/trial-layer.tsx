@@ -2,7 +2,7 @@
 // Pod is tried in each of them: where it has no room it sticks out on the right. All of it is read from the recorded decision.
 
 import { useCallback } from 'react'
-import type { DecisionView, Leg, NodeDecisionView, PodView } from '../../../session/protocol/views.ts'
+import type { DecisionView, Hop, NodeDecisionView, PodView } from '../../../session/protocol/views.ts'
 import { refusalOf } from '../../cluster-state/node-decision.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useFollowed } from '../../store/lesson.ts'
@@ -10,37 +10,37 @@ import { useMotion } from '../../store/motion-clock.ts'
 import { useView } from '../../store/view.ts'
 import type { Rect } from '../layout/geometry.ts'
 import type { Layout } from '../layout/scene.ts'
-import { LEAST_TO_SCALE, placePods, widthOf } from '../pods/pod-places.ts'
+import { MIN_TO_SCALE, placePods, widthOf } from '../pods/pod-places.ts'
 import { namesOf } from '../pods/pods.tsx'
 
 /** With more machines, nobody reads the reasons. */
-const MOST_NODES = 6
+const MAX_NODES = 6
 
-export function TrialLayer({ layout }: { readonly layout: Layout }) {
-  const legs = useFollowed()?.motion.legs ?? []
-  const leg = legs.findLast(({ decision, milestone }) => decision !== null && milestone !== null)
+export function SchedulingLayer({ layout }: { readonly layout: Layout }) {
+  const hops = useFollowed()?.motion.hops ?? []
+  const hop = hops.findLast(({ decision, milestone }) => decision !== null && milestone !== null)
   const pods = useView(({ stage }) => stage.pods)
-  const decision = leg?.decision
-  if (leg === undefined || decision == null || layout.fleet !== null || decision.nodes.length > MOST_NODES)
+  const decision = hop?.decision
+  if (hop === undefined || decision == null || layout.fleet !== null || decision.nodes.length > MAX_NODES)
     return null
   const pod = Object.values(pods).find(({ namespace, name }) => `${namespace}/${name}` === decision.pod)
   return pod === undefined ? null : (
-    <Trial key={leg.from} leg={leg} decision={decision} pod={pod} layout={layout} />
+    <NodeVerdict key={hop.from} hop={hop} decision={decision} pod={pod} layout={layout} />
   )
 }
 
-interface TrialProps {
-  readonly leg: Leg
+interface NodeVerdictProps {
+  readonly hop: Hop
   readonly decision: DecisionView
   readonly pod: PodView
   readonly layout: Layout
 }
 
-function Trial({ leg, decision, pod, layout }: TrialProps) {
+function NodeVerdict({ hop, decision, pod, layout }: NodeVerdictProps) {
   const texts = useTexts().stage
   const lesson = useTexts().lesson
   const nodes = [...decision.nodes].sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }))
-  const { from, to } = leg
+  const { from, to } = hop
   const count = nodes.length
   /** -1 before the trial begins, then the index of the tried machine, and their number after the decision. */
   const step = useMotion(
@@ -59,7 +59,7 @@ function Trial({ leg, decision, pod, layout }: TrialProps) {
       ? `✓ ${isChosen && hasChoice ? texts.mostRoom : lesson.fits}`
       : `✕ ${lesson.refusal(refusalOf(node))}`
   return (
-    <div className="trials" aria-hidden="true">
+    <div className="node-verdicts" aria-hidden="true">
       {nodes.slice(0, step + 1).map((node, index) => {
         const card = layout.nodes[node.node]
         if (card === undefined) return null
@@ -69,14 +69,14 @@ function Trial({ leg, decision, pod, layout }: TrialProps) {
         return (
           <div key={node.node}>
             <small
-              className={`trial-verdict${isChosen ? ' is-chosen' : node.feasible ? '' : ' is-refused'}`}
+              className={`node-verdict-text${isChosen ? ' is-chosen' : node.feasible ? '' : ' is-refused'}`}
               style={{ left: card.x, top: layout.line.y + layout.line.height + 4, width: card.width }}
             >
               <span>{verdictOn(node, isChosen)}</span>
             </small>
             {ghost === null ? null : (
               <span
-                className={`trial${ghost.x + ghost.width > card.x + card.width - 6 ? ' is-over' : ''}`}
+                className={`node-verdict${ghost.x + ghost.width > card.x + card.width - 6 ? ' is-over' : ''}`}
                 style={{ left: ghost.x, top: ghost.y, width: ghost.width, height: ghost.height }}
               >
                 <b>{namesOf(pod)[0]}</b>
@@ -94,18 +94,18 @@ function useGhosts(pod: PodView, layout: Layout): (node: string) => Rect | null 
   const pods = useView(({ stage }) => stage.pods)
   const nodes = useView(({ stage }) => stage.nodes)
   return (node) => {
-    const berth = layout.berths[node]
-    if (!layout.isToScale || berth === undefined) return null
+    const slot = layout.podSlots[node]
+    if (!layout.isToScale || slot === undefined) return null
     const others = Object.fromEntries(Object.entries(pods).filter(([uid]) => uid !== pod.uid))
     const { places } = placePods(layout, others, nodes)
     const x = Math.max(
-      berth.x,
+      slot.x,
       ...Object.values(others).flatMap((one) => {
         const rect = one.node === node ? places.get(one.uid)?.rect : undefined
         return rect === undefined ? [] : [rect.x + rect.width + 4]
       }),
     )
-    const width = widthOf(berth, pod.requests.cpu, nodes[node]?.cpu.allocatable ?? 0) - 4
-    return { x, y: berth.y, width: Math.max(LEAST_TO_SCALE, width), height: berth.height }
+    const width = widthOf(slot, pod.requests.cpu, nodes[node]?.cpu.allocatable ?? 0) - 4
+    return { x, y: slot.y, width: Math.max(MIN_TO_SCALE, width), height: slot.height }
   }
 }

@@ -22,7 +22,7 @@ export function Copies({ owner: { namespace, kind, name, pods: cast }, children 
     (one) => one.namespace === namespace,
   )
   const wanted = workloads.find((one) => one.kind === kind && one.name === name)?.progress?.wanted ?? 0
-  const quota = workloads.find(({ mostPods }) => mostPods !== undefined)?.mostPods
+  const quota = workloads.find(({ maxPods }) => maxPods !== undefined)?.maxPods
   const own = cast
     .flatMap(({ uid }) => pods[uid] ?? [])
     .filter(({ recorded, deleting }) => recorded && !deleting)

@@ -83,12 +83,12 @@ function Container({ container }: { readonly container: ContainerView }) {
 }
 
 /** A young Pod's lives don't fill the floor. */
-const LEAST_SPAN = 4_000_000
+const MIN_SPAN = 4_000_000
 /** A life that has just begun ends before the floor does. */
 const HEADROOM = 1.06
 
 /** Its node's id is the Pod's `namespace/name`. */
-export function LivesFloor({ data: { id } }: NodeProps<ProcessNode>) {
+export function LifetimesChart({ data: { id } }: NodeProps<ProcessNode>) {
   const pod = useView(({ stage }) =>
     Object.values(stage.pods).find((one) => `${one.namespace}/${one.name}` === id),
   )
@@ -96,7 +96,7 @@ export function LivesFloor({ data: { id } }: NodeProps<ProcessNode>) {
   if (pod === undefined) return null
   const from = pod.sandboxLife[0] ?? now
   const share = (micros: number): string =>
-    `${((micros / Math.max(LEAST_SPAN, (now - from) * HEADROOM)) * 100).toFixed(2)}%`
+    `${((micros / Math.max(MIN_SPAN, (now - from) * HEADROOM)) * 100).toFixed(2)}%`
   const rows = [{ name: PAUSE, lives: pod.sandboxLife }, ...pod.containers]
   return (
     <div className="lives" aria-hidden="true">

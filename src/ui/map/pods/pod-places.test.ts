@@ -16,7 +16,7 @@ const sceneOf = (fields: Partial<Scene> = {}): Scene => ({
   width: 954,
   height: 660,
   large: false,
-  guests: 'folded',
+  clientBoxes: 'collapsed',
   introduced: 'never',
   isLow: false,
   isMemory: false,
@@ -31,9 +31,9 @@ const sceneOf = (fields: Partial<Scene> = {}): Scene => ({
   hasWindows: false,
   entrance: null,
   services: [],
-  isVisited: false,
-  hasStreet: false,
-  areMachinesFolded: false,
+  hasRequests: false,
+  hasTrafficLane: false,
+  areMachinesCollapsed: false,
   isDockerAlone: false,
   isToScale: false,
   ...fields,
@@ -71,10 +71,10 @@ test('where machines are drawn to scale, a Pod is as wide as the CPU that it res
     podView('quarter', { seat: 1, requests: { cpu: 500, memory: 0 } }),
   ])
   const { places } = placePods(layout, pods, NODES)
-  const berth = layout.berths['node-1']!
+  const slot = layout.podSlots['node-1']!
   const widthOf = (uid: string): number => (places.get(uid)?.rect.width ?? 0) + 4
-  expect(widthOf('half')).toBeCloseTo(berth.width / 2)
-  expect(widthOf('quarter')).toBeCloseTo(berth.width / 4)
+  expect(widthOf('half')).toBeCloseTo(slot.width / 2)
+  expect(widthOf('quarter')).toBeCloseTo(slot.width / 4)
 })
 
 test('Pods of the cluster itself, and Pods without a machine, hang in none', () => {

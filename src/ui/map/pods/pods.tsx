@@ -34,7 +34,7 @@ export function PodLayer({ layout }: { readonly layout: Layout }) {
   const services = useView(({ views }) => views.services)
   const serving = useMemo(() => new Set(Object.values(services ?? {}).flatMap(({ led }) => led)), [services])
   // Ports matter as soon as somebody may come.
-  const hasPorts = Object.keys(layout.bands).length > 0 || Object.keys(layout.streets).length > 0
+  const hasPorts = Object.keys(layout.bands).length > 0 || Object.keys(layout.trafficLanes).length > 0
   // The chips of a machine share one lane, which leads to the first Service. A port on it would look like an endpoint of that Service.
   const [first = ''] = Object.keys(layout.bands)
   const isOfLaterService = (pod: string): boolean =>
@@ -93,9 +93,9 @@ function ScaleNote({ layout }: { readonly layout: Layout }) {
 }
 
 /** In a narrower row, only the workload's name can be read. */
-const LEAST_FOR_OWN = 150
+const MIN_FOR_OWN = 150
 /** In a narrower row, a state fits only beside the workload's name. */
-const LEAST_FOR_ALL = 240
+const MIN_FOR_ALL = 240
 
 /** The size of a row's letters, and the room around its words. */
 const ROW_LETTER = 14
@@ -226,7 +226,7 @@ function PodCard({
         ) : shape === 'row' ? (
           <>
             <strong>
-              {rect.width < (isPlain(state) ? LEAST_FOR_OWN : LEAST_FOR_ALL)
+              {rect.width < (isPlain(state) ? MIN_FOR_OWN : MIN_FOR_ALL)
                 ? names[0]
                 : `${placeIn(names[0])}${shortPodName(pod.name, rect.width - 60)}`}
             </strong>

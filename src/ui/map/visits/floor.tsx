@@ -2,7 +2,7 @@
 // lost ones below it. Columns stand for equal time.
 
 import { useShallow } from 'zustand/react/shallow'
-import type { VisitedColumn, VisitedColumns } from '../../../session/protocol/views.ts'
+import type { RequestColumn, RequestColumns } from '../../../session/protocol/views.ts'
 import { textWidth } from '../../design/text-width.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { isPausedByUser, useView } from '../../store/view.ts'
@@ -11,13 +11,13 @@ import type { Rect } from '../layout/geometry.ts'
 import type { Layout } from '../layout/scene.ts'
 import { useLightPods } from '../pods/versions.ts'
 import { changeIn, namePlaces } from './mark-names.ts'
-import { visitedName } from './ways.ts'
+import { requestedName } from './ways.ts'
 
 /** The least number of columns. They leave room for the next seconds. */
-const LEAST_COLUMNS = 40
+const MIN_COLUMNS = 40
 /** Narrower floors show the two numbers alone. */
-const LEAST_FOR_WORDS = 185
-const LEAST_FOR_NOTE = 480
+const MIN_FOR_WORDS = 185
+const MIN_FOR_NOTE = 480
 /** Above the axis; the rest is for lost visitors. */
 const ABOVE = 0.58
 const HEAD = 26
@@ -28,20 +28,20 @@ const LETTER = { usual: 13, large: 16 }
 /** The room of the two sums, in such letters. */
 const SUMS = 17
 
-export function Floors({ layout }: { readonly layout: Layout }) {
+export function RequestCharts({ layout }: { readonly layout: Layout }) {
   return (
-    <svg className="floors" width="1" height="1" aria-hidden="true">
-      {Object.entries(layout.floors).map(([name, rect]) => (
-        <Floor key={name} name={name} rect={rect} letter={LETTER[layout.large ? 'large' : 'usual']} />
+    <svg className="map-charts" width="1" height="1" aria-hidden="true">
+      {Object.entries(layout.charts).map(([name, rect]) => (
+        <RequestChart key={name} name={name} rect={rect} letter={LETTER[layout.large ? 'large' : 'usual']} />
       ))}
     </svg>
   )
 }
 
-function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'letter'>) {
-  const texts = useLateTexts().visits
+function RequestChart({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'letter'>) {
+  const texts = useLateTexts().serviceRequests
   const isLight = useLightPods()
-  const service = useView((view) => view.views.visits?.services[visitedName(view, name)])
+  const service = useView((view) => view.views.serviceRequests?.services[requestedName(view, name)])
   const start = useTaskStart()
   const stands = useView((view) => (!view.clock.playing || view.clock.held) && !isPausedByUser(view))
   if (service === undefined || service.whole.columns.length === 0) return null
@@ -51,16 +51,16 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
   const lost = columns.reduce((sum, one) => sum + one.lost, 0)
   const most = Math.max(1, ...columns.map(({ ok, lost: bad }) => ok + bad))
   const { x, width } = rect
-  const isWide = width > LEAST_FOR_WORDS
+  const isWide = width > MIN_FOR_WORDS
   // Visitors walk on while a lesson or a button holds the clock, so a number that doesn't grow would look like a fault.
-  const note = stands && service.perSecond > 0 && width > LEAST_FOR_NOTE ? texts.notCounting : ''
+  const note = stands && service.perSecond > 0 && width > MIN_FOR_NOTE ? texts.notCounting : ''
   const room = rect.height - HEAD - FOOT
   const axis = rect.y + HEAD + room * ABOVE
   const up = room * ABOVE - 3
   const down = room * (1 - ABOVE) - 3
-  const step = width / Math.max(LEAST_COLUMNS, columns.length)
+  const step = width / Math.max(MIN_COLUMNS, columns.length)
   const bar = step > 7 ? step - 2.5 : step > 3 ? step - 1 : step
-  const lightOf = ({ pods }: VisitedColumn): number =>
+  const lightOf = ({ pods }: RequestColumn): number =>
     Object.entries(pods).reduce((sum, [pod, count]) => sum + (isLight(pod) ? count : 0), 0)
   const paths = { now: '', light: '', lost: '' }
   columns.forEach((column, index) => {
@@ -77,19 +77,19 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
     paths.lost += box(axis + 2, bad)
   })
   return (
-    <g className="floor">
-      <path className="floor-now" d={paths.now} />
-      <path className="floor-light" d={paths.light} />
-      <path className="floor-lost" d={paths.lost} />
-      <path className="floor-axis" d={`M${x} ${axis}H${x + width}`} />
+    <g className="map-chart">
+      <path className="map-chart-now" d={paths.now} />
+      <path className="map-chart-light" d={paths.light} />
+      <path className="map-chart-lost" d={paths.lost} />
+      <path className="map-chart-axis" d={`M${x} ${axis}H${x + width}`} />
       <Marks name={name} rect={rect} letter={letter} step={step} whole={whole} note={note} />
-      <text x={x + width} y={rect.y + 14} className="floor-sum">
+      <text x={x + width} y={rect.y + 14} className="map-chart-sum">
         {note === '' ? null : <tspan>{note}</tspan>}
-        <tspan dx={note === '' ? 0 : 8} className="floor-served">
+        <tspan dx={note === '' ? 0 : 8} className="map-chart-served">
           {served}
         </tspan>
         {isWide ? <tspan dx="5">{texts.served}</tspan> : null}
-        <tspan dx="12" className={lost > 0 ? 'floor-missed' : 'floor-none'}>
+        <tspan dx="12" className={lost > 0 ? 'map-chart-missed' : 'map-chart-none'}>
           {lost}
         </tspan>
         {isWide ? <tspan dx="5">{texts.lost}</tspan> : null}
@@ -99,7 +99,7 @@ function Floor({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'lette
 }
 
 /** The columns from the one that contains this second. */
-function since({ from, length, columns }: VisitedColumns, second: number): VisitedColumns {
+function since({ from, length, columns }: RequestColumns, second: number): RequestColumns {
   const first = Math.max(0, Math.floor((second - from) / length))
   return { from: from + first * length, length, columns: columns.slice(first) }
 }
@@ -111,7 +111,7 @@ interface MarksProps {
   /** The size of the letters in pixels. */
   readonly letter: number
   readonly step: number
-  readonly whole: VisitedColumns
+  readonly whole: RequestColumns
   /** The text before the sums; it may be empty. */
   readonly note: string
 }
@@ -150,7 +150,7 @@ function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
     // Only a line with a name reaches into the row of that name, so none is crossed out.
     const top = place?.isAbove === true ? rect.y + 2 : rect.y + HEAD - 4
     return (
-      <g key={mark.key} className={`floor-mark is-${mark.kind}`}>
+      <g key={mark.key} className={`map-chart-mark is-${mark.kind}`}>
         <path d={`M${mark.x.toFixed(1)} ${top}V${place?.isAbove === false ? bottom : bottom - FOOT}`} />
         {place === undefined ? null : (
           <text x={place.left} y={place.isAbove ? rect.y + 14 : bottom - 2}>

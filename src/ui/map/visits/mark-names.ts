@@ -24,18 +24,18 @@ type Span = readonly [from: number, to: number]
 /**
  * The newest names get their room first.
  * @param marks oldest first
- * @param floor `sums` is the width of the numbers at the end of the upper row
+ * @param chart `sums` is the width of the numbers at the end of the upper row
  * @returns the place of each name that has room
  */
 export function namePlaces<One extends Mark>(
   marks: readonly One[],
-  floor: { readonly x: number; readonly width: number; readonly sums: number },
+  chart: { readonly x: number; readonly width: number; readonly sums: number },
 ): ReadonlyMap<One, NamePlace> {
-  const end = floor.x + floor.width
+  const end = chart.x + chart.width
   const below: Span[] = []
-  const above: Span[] = [[end - floor.sums, end]]
+  const above: Span[] = [[end - chart.sums, end]]
   const isFree = ([from, to]: Span, row: readonly Span[]): boolean =>
-    from >= floor.x && to <= end && row.every(([left, right]) => to + GAP <= left || from - GAP >= right)
+    from >= chart.x && to <= end && row.every(([left, right]) => to + GAP <= left || from - GAP >= right)
   const places = new Map<One, NamePlace>()
   for (const mark of marks.toReversed()) {
     const { x, width } = mark

@@ -4,13 +4,13 @@ import './visits.css'
 import { useEffect, useMemo, useRef } from 'react'
 import { isPausedByUser, useView } from '../../store/view.ts'
 import { isSilent } from '../../visits/is-silent.ts'
-import { visitOf } from '../../visits/present-visits.ts'
+import { requestAt } from '../../visits/present-visits.ts'
 import type { Path, Point } from '../layout/geometry.ts'
 import { placeOf } from '../layout/layout.ts'
-import type { Layout, Street } from '../layout/scene.ts'
+import type { Layout, TrafficLane } from '../layout/scene.ts'
 import type { Errand, Fate, Walker } from './walkers.ts'
 import { callersAt, walkersAt } from './walkers.ts'
-import { crossingOf, HALF_DOOR, portsOf, trafficRoute, visitedName, wayToPort } from './ways.ts'
+import { crossingOf, HALF_ENTRY, portsOf, requestedName, trafficRoute, wayToPort } from './ways.ts'
 
 const SVG = 'http://www.w3.org/2000/svg'
 /** The moment of the street that a still picture shows. */
@@ -18,29 +18,33 @@ const STILL_SECONDS = 10.3
 /** The cluster's clock runs on for less than this while a pause reaches it. */
 const SAME_MOMENT_MICROS = 500_000
 
-export function StreetLayer({ layout }: { readonly layout: Layout }) {
+export function TrafficLaneLayer({ layout }: { readonly layout: Layout }) {
   const used = useView((view) =>
-    Object.keys(layout.streets)
-      .filter((name) => (view.views.visits?.services[visitedName(view, name)]?.seconds.length ?? 0) > 0)
+    Object.keys(layout.trafficLanes)
+      .filter(
+        (name) => (view.views.serviceRequests?.services[requestedName(view, name)]?.seconds.length ?? 0) > 0,
+      )
       .join(' '),
   ).split(' ')
   return (
-    <svg className="streets" width="1" height="1" aria-hidden="true">
+    <svg className="traffic-lanes" width="1" height="1" aria-hidden="true">
       <defs>
         {(['walk', 'in', 'ok', 'bad'] as const).map((fate) => (
           <Person key={fate} fate={fate} />
         ))}
         {(['in', 'ok', 'bad'] as const).map((fate) => (
-          <g key={fate} id={`request-${fate}`} className={`visitor is-${fate}`}>
+          <g key={fate} id={`request-${fate}`} className={`lane-client is-${fate}`}>
             <rect x="-8" y="-8" width="16" height="16" rx="3.5" />
             {fate === 'bad' ? (
-              <path className="visitor-cross" d="M-3.500-3.500 3.500 3.500M3.500-3.500-3.500 3.500" />
+              <path className="lane-client-cross" d="M-3.500-3.500 3.500 3.500M3.500-3.500-3.500 3.500" />
             ) : null}
           </g>
         ))}
       </defs>
-      {Object.entries(layout.streets).map(([name, street]) =>
-        used.includes(name) ? <Visited key={name} name={name} street={street} layout={layout} /> : null,
+      {Object.entries(layout.trafficLanes).map(([name, trafficLane]) =>
+        used.includes(name) ? (
+          <ServiceLane key={name} name={name} trafficLane={trafficLane} layout={layout} />
+        ) : null,
       )}
       {Object.keys(layout.bands).map((name) => (
         <Called key={name} name={name} layout={layout} />
@@ -50,19 +54,19 @@ export function StreetLayer({ layout }: { readonly layout: Layout }) {
 }
 
 const Person = ({ fate }: { readonly fate: Fate }) => (
-  <g id={`visitor-${fate}`} className={`visitor is-${fate}`}>
+  <g id={`lane-client-${fate}`} className={`lane-client is-${fate}`}>
     <circle r="13" />
     {fate === 'bad' ? (
-      <path className="visitor-cross" d="M-4.500-4.500 4.500 4.500M4.500-4.500-4.500 4.500" />
+      <path className="lane-client-cross" d="M-4.500-4.500 4.500 4.500M4.500-4.500-4.500 4.500" />
     ) : (
       <path d="M0-7.700a3.700 3.700 0 1 1 0 7.400a3.700 3.700 0 1 1 0-7.400M-7 7.200C-7 2.600-4.200 1 0 1S7 2.600 7 7.200z" />
     )}
   </g>
 )
 
-interface VisitedProps {
+interface ServiceLaneProps {
   readonly name: string
-  readonly street: Street
+  readonly trafficLane: TrafficLane
   readonly layout: Layout
 }
 
@@ -70,7 +74,7 @@ interface VisitedProps {
 const screen = { last: 0, paused: 0 }
 
 /** The street's own clock. It runs while a reader reads a lesson, and stands if the user has paused the cluster. */
-function streetSeconds(now: number): number {
+function trafficLaneSeconds(now: number): number {
   if (isPausedByUser(useView.getState())) screen.paused += now - screen.last
   screen.last = now
   return (now - screen.paused) / 1000
@@ -80,7 +84,7 @@ function streetSeconds(now: number): number {
  * Draws people or requests.
  * @param walkersAt those of a moment, in seconds of the screen. Another function starts a new picture.
  */
-function usePainted(shape: 'visitor' | 'request', walkersNow: (clock: number) => readonly Walker[]) {
+function usePainted(shape: 'lane-client' | 'request', walkersNow: (clock: number) => readonly Walker[]) {
   const box = useRef<SVGGElement>(null)
   useEffect(() => {
     const group = box.current
@@ -89,7 +93,7 @@ function usePainted(shape: 'visitor' | 'request', walkersNow: (clock: number) =>
     const marks: SVGUseElement[] = []
     let request = 0
     const paint = (now: number): void => {
-      const walkers = walkersNow(still.matches ? STILL_SECONDS : streetSeconds(now))
+      const walkers = walkersNow(still.matches ? STILL_SECONDS : trafficLaneSeconds(now))
       walkers.forEach(({ at, fate, opacity }, index) => {
         marks[index] ??= group.appendChild(document.createElementNS(SVG, 'use'))
         const mark = marks[index]
@@ -111,7 +115,7 @@ function usePainted(shape: 'visitor' | 'request', walkersNow: (clock: number) =>
 }
 
 /** Requests from inside the cluster are square: no people. */
-function Called({ name, layout }: Omit<VisitedProps, 'street'>) {
+function Called({ name, layout }: Omit<ServiceLaneProps, 'trafficLane'>) {
   const requestsNow = useMemo(() => {
     const errands = makeErrands(name, layout)
     return (clock: number) => (isCalledFrom(name, 'inside', layout) ? callersAt(clock, errands) : [])
@@ -119,31 +123,32 @@ function Called({ name, layout }: Omit<VisitedProps, 'street'>) {
   return <g ref={usePainted('request', requestsNow)} />
 }
 
-function Visited({ name, street, layout }: VisitedProps) {
+function ServiceLane({ name, trafficLane, layout }: ServiceLaneProps) {
   const peopleNow = useMemo(() => {
     const errands = makeErrands(name, layout)
-    return (clock: number) => (isCalledFrom(name, 'outside', layout) ? walkersAt(street, clock, errands) : [])
-  }, [name, street, layout])
-  const { from, to, door, y } = street
+    return (clock: number) =>
+      isCalledFrom(name, 'outside', layout) ? walkersAt(trafficLane, clock, errands) : []
+  }, [name, trafficLane, layout])
+  const { from, to, entryX, y } = trafficLane
   const band = layout.bands[name]
   const top = band === undefined ? crossingOf(layout, name) : band.y + band.height
   return (
     <>
       <path
-        className="street"
-        d={`M${from} ${y}H${door - HALF_DOOR - 12}q12 0 12-12V${top}M${door + HALF_DOOR} ${top}V${y - 12}q0 12 12 12H${to}`}
+        className="traffic-lane"
+        d={`M${from} ${y}H${entryX - HALF_ENTRY - 12}q12 0 12-12V${top}M${entryX + HALF_ENTRY} ${top}V${y - 12}q0 12 12 12H${to}`}
       />
-      <g ref={usePainted('visitor', peopleNow)} />
+      <g ref={usePainted('lane-client', peopleNow)} />
     </>
   )
 }
 
-function isCalledFrom(name: string, place: 'inside' | 'outside', { lab, streets }: Layout): boolean {
+function isCalledFrom(name: string, place: 'inside' | 'outside', { lab, trafficLanes }: Layout): boolean {
   const view = useView.getState()
-  const service = view.views.visits?.services[visitedName(view, name)]
+  const service = view.views.serviceRequests?.services[requestedName(view, name)]
   if (service === undefined || service.perSecond === 0 || isSilent(service, view.stage)) return false
-  const isOnStreet = lab === null ? service.machines === null : name in streets
-  return isOnStreet === (place === 'outside')
+  const isOnTrafficLane = lab === null ? service.machines === null : name in trafficLanes
+  return isOnTrafficLane === (place === 'outside')
 }
 
 type Ways = readonly [there: Path | null, back: Path | null]
@@ -176,8 +181,8 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
     const shares = stage.hosts[machine]?.up === false ? [0.5] : [0.5, 0.3, 0.7, 0.1, 0.9]
     const spots = shares.map((share) => card.x + share * card.width)
     const x = spots.reduce((best, spot) => (distanceAt(spot) > distanceAt(best) ? spot : best))
-    const berth = layout.berths[machine]
-    const whole = layout.fleet?.rect ?? (layout.lists === null || berth === undefined ? card : berth)
+    const slot = layout.podSlots[machine]
+    const whole = layout.fleet?.rect ?? (layout.lists === null || slot === undefined ? card : slot)
     return waysTo({ x, y: whole.y + whole.height - 4 })
   }
   const wayFrom = (machine: string, pod: string | undefined): Ways => {
@@ -188,11 +193,11 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
   const errandFor = (index: number): Errand | null => {
     const view = useView.getState()
     const { stage } = view
-    const sample = visitOf(view, visitedName(view, name), index)
+    const sample = requestAt(view, requestedName(view, name), index)
     if (sample === undefined) return null
     const { entrance, to } = sample
     const ok = sample.end?.ok ?? false
-    if (layout.streets[name] === undefined) {
+    if (layout.trafficLanes[name] === undefined) {
       const [there, back] = wayFrom(entrance, to?.pod)
       return { ok, there, back }
     }

@@ -4,8 +4,8 @@
 
 import type { Path, Point } from '../layout/geometry.ts'
 import { pointAlong } from '../layout/geometry.ts'
-import type { Street } from '../layout/scene.ts'
-import { HALF_DOOR } from './ways.ts'
+import type { TrafficLane } from '../layout/scene.ts'
+import { HALF_ENTRY } from './ways.ts'
 
 /** Screen seconds between two visitors, and for one way between the street and a Pod. */
 const EVERY = 0.8
@@ -34,18 +34,18 @@ export interface Errand {
  * @param errandOf the errand of the visitor with this number; null: no request has ended yet, so nobody went in
  */
 export function walkersAt(
-  street: Street,
+  trafficLane: TrafficLane,
   clock: number,
   errandOf: (index: number) => Errand | null,
 ): readonly Walker[] {
-  const { from, to, door, y } = street
-  const newest = Math.ceil(clock / EVERY + (to - door - HALF_DOOR) / APART)
-  const oldest = Math.floor((clock - 2 * WAY - STAY) / EVERY - (door - HALF_DOOR - from) / APART)
+  const { from, to, entryX, y } = trafficLane
+  const newest = Math.ceil(clock / EVERY + (to - entryX - HALF_ENTRY) / APART)
+  const oldest = Math.floor((clock - 2 * WAY - STAY) / EVERY - (entryX - HALF_ENTRY - from) / APART)
   const found: Walker[] = []
   for (let index = oldest; index <= newest; index++) {
     const since = clock - index * EVERY
     if (since < 0) {
-      const x = door + HALF_DOOR + (-since / EVERY) * APART
+      const x = entryX + HALF_ENTRY + (-since / EVERY) * APART
       if (x < to - 6) found.push({ at: { x, y }, fate: 'walk', opacity: Math.min(1, (to - x) / 40) })
       continue
     }
@@ -53,11 +53,11 @@ export function walkersAt(
     if (errand === null) continue
     const over = since - 2 * WAY - STAY
     if (over < 0) {
-      const walker = onErrand(street, since, errand)
+      const walker = onErrand(trafficLane, since, errand)
       if (walker !== null) found.push(walker)
       continue
     }
-    const x = door - HALF_DOOR - (over / EVERY) * APART
+    const x = entryX - HALF_ENTRY - (over / EVERY) * APART
     if (x > from + 6)
       found.push({ at: { x, y }, fate: errand.ok ? 'ok' : 'bad', opacity: Math.min(1, (x - from) / 60) })
   }
@@ -66,10 +66,10 @@ export function walkersAt(
 
 const ease = (share: number): number => share * share * (3 - 2 * share)
 
-function onErrand({ door, y }: Street, since: number, { ok, there, back }: Errand): Walker | null {
+function onErrand({ entryX, y }: TrafficLane, since: number, { ok, there, back }: Errand): Walker | null {
   if (there === null || back === null) {
     // Nobody is on the list: he turns round at the door.
-    const x = door + HALF_DOOR - Math.min(1, since / (2 * WAY)) * 2 * HALF_DOOR
+    const x = entryX + HALF_ENTRY - Math.min(1, since / (2 * WAY)) * 2 * HALF_ENTRY
     return { at: { x, y: y - 16 }, fate: ok ? 'ok' : 'bad', opacity: 1 }
   }
   return onWay(since, ok, there, back)

@@ -11,7 +11,7 @@ import type { Layout } from '../layout/scene.ts'
 import { placePods } from '../pods/pod-places.ts'
 
 /** Half the distance between the requests and the answers, which pass each other at a door. */
-export const HALF_DOOR = 22
+export const HALF_ENTRY = 22
 /** Below the port, so that a visitor covers no name. */
 const UNDER_PORT = 12
 
@@ -19,9 +19,9 @@ const UNDER_PORT = 12
  * The name under which visits are counted. Docker's visitors ask its machine, and their Service is named after it.
  * @param name of a Service, or of Docker's machine
  */
-export function visitedName({ views, stage }: Pick<View, 'views' | 'stage'>, name: string): string {
+export function requestedName({ views, stage }: Pick<View, 'views' | 'stage'>, name: string): string {
   if (stage.hosts[name]?.role !== 'docker') return name
-  return Object.keys(views.visits?.services ?? {}).find((one) => one.startsWith(`${name}/`)) ?? name
+  return Object.keys(views.serviceRequests?.services ?? {}).find((one) => one.startsWith(`${name}/`)) ?? name
 }
 
 /** Ports by `namespace/name` of their Pods. */
@@ -55,13 +55,13 @@ export function crossingOf({ bands, nodes }: Layout, name: string | null = null)
  * @param side 1: on his way in; -1: on his way out
  */
 export function wayToPort(layout: Layout, name: string, port: Point, side: 1 | -1): Path | null {
-  const street = layout.streets[name]
-  if (street === undefined) return null
-  const x = street.door + side * HALF_DOOR
+  const trafficLane = layout.trafficLanes[name]
+  if (trafficLane === undefined) return null
+  const x = trafficLane.entryX + side * HALF_ENTRY
   const y = crossingOf(layout, name)
   return pathOf(
     corners([
-      { x, y: street.y },
+      { x, y: trafficLane.y },
       { x, y },
       { x: port.x, y },
       { x: port.x, y: port.y + UNDER_PORT },
@@ -82,8 +82,8 @@ function endOf(layout: Layout, stage: StageView, id: string): Point | null {
   if (id.startsWith('pods/')) return portsOf(layout, stage.pods, stage.nodes).get(id.slice(5)) ?? null
   const machine = layout.nodes[id.split('/')[0] ?? '']
   if (machine !== undefined) return { x: machine.x + machine.width / 2, y: crossingOf(layout) }
-  const [street] = Object.values(layout.streets)
-  return street === undefined
+  const [trafficLane] = Object.values(layout.trafficLanes)
+  return trafficLane === undefined
     ? { x: layout.width / 2, y: Math.min(layout.height - 10, crossingOf(layout) + 60) }
-    : { x: street.door, y: street.y }
+    : { x: trafficLane.entryX, y: trafficLane.y }
 }

@@ -7,7 +7,7 @@ import type { Range } from './windowing.ts'
 
 const PAGE_ROWS = 100
 /** The most pages to keep. A large cluster fills thousands of pages within minutes. */
-const MOST_PAGES = 20
+const MAX_PAGES = 20
 
 export type RowFilter = Omit<RowQuery, 'offset' | 'limit'>
 
@@ -64,7 +64,7 @@ export function createRowSource(fetchRows: (query: RowQuery) => Promise<RowPage>
 
   const keep = (page: number, rows: readonly (Row | undefined)[]): void => {
     pages.set(page, rows)
-    if (pages.size <= MOST_PAGES) return
+    if (pages.size <= MAX_PAGES) return
     const farthest = [...pages.keys()].reduce((far, other) =>
       Math.abs(other - page) > Math.abs(far - page) ? other : far,
     )

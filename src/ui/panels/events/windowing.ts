@@ -8,13 +8,13 @@ const OVERSCAN = 8
  * The most rows in the table. Pages can be 33 million pixels high in Chromium and 18 million in Firefox, and the end of a
  * higher page can't be reached.
  */
-const MOST_ROWS = 500_000
+const MAX_ROWS = 500_000
 /** The table drops its oldest rows in steps of this size, because it jumps each time. */
 const ROWS_LEFT_OUT = 100_000
 
 /** The first row that is in the table. */
 export const firstRow = (total: number): number =>
-  Math.max(0, Math.ceil((total - MOST_ROWS) / ROWS_LEFT_OUT) * ROWS_LEFT_OUT)
+  Math.max(0, Math.ceil((total - MAX_ROWS) / ROWS_LEFT_OUT) * ROWS_LEFT_OUT)
 
 export interface Range {
   /** Index of the first row. */

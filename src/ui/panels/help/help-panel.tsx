@@ -15,9 +15,9 @@ export function HelpPanel() {
     <div className="help">
       {text === null ? null : (
         <section aria-labelledby="help-practice">
-          <h3 id="help-practice">{text.night === null ? texts.exercise : texts.night}</h3>
+          <h3 id="help-practice">{text.incident === null ? texts.exercise : texts.incident}</h3>
           <ul className="help-practice">
-            {(text.night === null ? texts.exerciseAbout : texts.nightAbout).map((line) => (
+            {(text.incident === null ? texts.exerciseAbout : texts.incidentAbout).map((line) => (
               <li key={line}>
                 <Sentence text={line} />
               </li>

@@ -2,7 +2,7 @@
 // every language.
 
 import type { LateCatalogue } from '../../i18n/catalogue.ts'
-import type { AltWish } from '../../keyboard/keys.ts'
+import type { AltCommand } from '../../keyboard/keys.ts'
 import { altKeys } from '../../keyboard/keys.ts'
 
 type HelpTexts = LateCatalogue['help']
@@ -20,7 +20,7 @@ export const keyRows: readonly (readonly [keys: readonly string[], name: keyof H
   [['Esc'], 'escape'],
   [['?'], 'help'],
   [['Shift + F10'], 'menu'],
-  ...Object.entries(altKeys).map(([wish, key]) => [[`Alt + ${key}`], wish as AltWish] as const),
+  ...Object.entries(altKeys).map(([command, key]) => [[`Alt + ${key}`], command as AltCommand] as const),
 ]
 
 export type SignName = keyof HelpTexts['signs']

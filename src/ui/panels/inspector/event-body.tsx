@@ -36,7 +36,7 @@ export function EventBody({ inspection }: { readonly inspection: EventInspection
           title={row.deliveredAt === null ? texts.recorded : texts.incoming}
           value={row.deliveredAt === null ? withoutHeader(incoming) : incoming}
           empty={texts.nothingIn}
-          isFolded={decision !== null}
+          isCollapsed={decision !== null}
         />
       ) : (
         <Refusal refused={refused} />
@@ -47,7 +47,7 @@ export function EventBody({ inspection }: { readonly inspection: EventInspection
         </Section>
       )}
       {(phases.length > 0 || isThere(outgoing)) && (
-        <Payload title={texts.outgoing} value={outgoing} empty={texts.noAnswer} isFolded={false} />
+        <Payload title={texts.outgoing} value={outgoing} empty={texts.noAnswer} isCollapsed={false} />
       )}
       <WhyList why={why} whyIsCut={whyIsCut} />
       <Section title={texts.led}>
@@ -116,21 +116,21 @@ interface PayloadProps {
   readonly title: string
   readonly value: unknown
   readonly empty: string
-  readonly isFolded: boolean
+  readonly isCollapsed: boolean
 }
 
 /** Bookkeeping that hides the point; one click opens it. */
-const FOLDED = ['managedFields', 'headers', 'previous', 'decision'].flatMap((key) => [
+const COLLAPSED = ['managedFields', 'headers', 'previous', 'decision'].flatMap((key) => [
   `/${key}`,
   `/body/metadata/${key}`,
   `/metadata/${key}`,
 ])
 
-function Payload({ title, value, empty, isFolded }: PayloadProps) {
+function Payload({ title, value, empty, isCollapsed }: PayloadProps) {
   return (
-    <Section title={title} isFolded={isFolded}>
+    <Section title={title} isCollapsed={isCollapsed}>
       {isThere(value) ? (
-        <ValueTree value={value} label={title} folded={FOLDED} />
+        <ValueTree value={value} label={title} collapsed={COLLAPSED} />
       ) : (
         <p className="look-empty">{empty}</p>
       )}

@@ -39,7 +39,7 @@ export function ObjectBody({ inspection }: { readonly inspection: ObjectInspecti
             value={object}
             label={texts.yaml}
             changed={changed}
-            folded={['/metadata/managedFields']}
+            collapsed={['/metadata/managedFields']}
             onChangedClick={goToLast}
             changedTitle={texts.changedTitle}
           />

@@ -11,13 +11,13 @@ import { hover, useEmphasis } from '../../store/selection.ts'
 interface SectionProps {
   readonly title: string
   readonly note?: string
-  readonly isFolded?: boolean
+  readonly isCollapsed?: boolean
   readonly children: ReactNode
 }
 
-export function Section({ title, note, isFolded = false, children }: SectionProps) {
+export function Section({ title, note, isCollapsed = false, children }: SectionProps) {
   return (
-    <details className="look-section" open={!isFolded}>
+    <details className="look-section" open={!isCollapsed}>
       <summary>
         <h3>{title}</h3>
         {note !== undefined && <span className="look-note">{note}</span>}

@@ -18,7 +18,7 @@ test('Ctrl+R finds the newest line with the text, and each further one an older 
   expect(after('p', 'o', 'd', '^r', 's')).toEqual(['kubectl get pods', "(reverse-i-search)`pods':"])
 })
 
-test('a text that no line has leaves the line found before, and Backspace searches anew', () => {
+test('a text that no line has leaves the line found before, and Backspace searches again', () => {
   expect(after('n', 'o', 'x')).toEqual(['kubectl get nodes', "(failed reverse-i-search)`nox':"])
   expect(after('n', 'o', 'x', 'Backspace')).toEqual(['kubectl get nodes', "(reverse-i-search)`no':"])
 })

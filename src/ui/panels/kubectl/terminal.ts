@@ -81,7 +81,7 @@ export function giveUp(): void {
 
 /** The command that continues the lesson. Null if the lesson doesn't wait for a command. */
 export const readyLine = ({ lesson }: View): string | null =>
-  lesson?.act?.kind === 'kubectl' && !lesson.away ? lesson.act.label.en : null
+  lesson?.action?.kind === 'kubectl' && !lesson.away ? lesson.action.label.en : null
 
 /** Types the keys that were pressed before the terminal was ready. */
 export function typeKeys(keys: string, ready: string | null): void {
@@ -159,12 +159,12 @@ async function answer(
 }
 
 /** Some commands never end, such as a loop. So many waits are skipped for the lines behind them. */
-const MOST_SKIPS = 20
+const MAX_SKIPS = 20
 
 /** Lets the running command and the lines that wait behind it come to their ends at once. */
 export async function finishLines(): Promise<void> {
   const runs = ({ stage }: View): boolean => Object.values(stage.terminal).some(isBusy)
-  for (let skips = 0; skips < MOST_SKIPS; skips++) {
+  for (let skips = 0; skips < MAX_SKIPS; skips++) {
     await Promise.race([answered, isShown(runs)])
     if (!runs(useView.getState())) return
     await call('skipWait')

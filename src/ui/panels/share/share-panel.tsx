@@ -64,10 +64,10 @@ function ShareLink() {
         if (isOver) return
         const { scenario, lesson } = useView.getState()
         if (scenario === null) return
-        const { name, seed, beats } = scenario
-        const beat = lesson === null ? undefined : beats[lesson.beat - 1]
+        const { name, seed, steps } = scenario
+        const lessonStep = lesson === null ? undefined : steps[lesson.step - 1]
         // The last milestone of a beat is the moment at which the beat has shown everything.
-        const step = beat?.milestones.at(-1) ?? beat?.id
+        const step = lessonStep?.milestones.at(-1) ?? lessonStep?.id
         const { language } = useSettings.getState()
         const made = {
           session: isAtStep(isBuiltInLesson) ? null : session,

@@ -9,7 +9,7 @@ import type { Panel } from './panel.ts'
 export function PanelBody({ panel }: { readonly panel: Panel }) {
   const texts = useTexts().app
   const box = useRef<HTMLDivElement>(null)
-  useFocusWish(panel.id, box)
+  useFocusRequest(panel.id, box)
   const Body = panel.component
   return (
     <div ref={box} className="panel-body" data-panel={panel.id} tabIndex={-1}>
@@ -32,11 +32,11 @@ export function PanelBody({ panel }: { readonly panel: Panel }) {
 }
 
 /** A lazy panel is not there yet when the wish comes: the focus follows as soon as its field appears. */
-function useFocusWish(id: string, box: { readonly current: HTMLElement | null }): void {
-  const wish = useMode((mode) => (mode.focusWish?.panel === id ? mode.focusWish.count : 0))
+function useFocusRequest(id: string, box: { readonly current: HTMLElement | null }): void {
+  const request = useMode((mode) => (mode.focusRequest?.panel === id ? mode.focusRequest.count : 0))
   useEffect(() => {
     const element = box.current
-    if (wish === 0 || element === null) return
+    if (request === 0 || element === null) return
     const focus = (): boolean => {
       const field = element.querySelector<HTMLElement>('[data-autofocus]')
       field?.focus()
@@ -49,5 +49,5 @@ function useFocusWish(id: string, box: { readonly current: HTMLElement | null })
     })
     observer.observe(element, { childList: true, subtree: true })
     return () => observer.disconnect()
-  }, [wish, box])
+  }, [request, box])
 }

@@ -6,7 +6,7 @@ import { hover, select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import type { TrafficRow } from './traffic-rows.ts'
 import { totalOf, trafficRows } from './traffic-rows.ts'
-import { Visitors } from './visitors.tsx'
+import { RequestButtons } from './visitors.tsx'
 import './traffic.css'
 
 export function TrafficPanel() {
@@ -17,7 +17,7 @@ export function TrafficPanel() {
   const columns = ['lists', 'gets', 'writes', 'watches', 'events', 'failures'] as const
   return (
     <div className="traffic">
-      <Visitors />
+      <RequestButtons />
       <p className="traffic-note">
         {rows.length === 0 ? texts.nothing : texts.saves(total.events, total.watches, total.lists)}
       </p>

@@ -71,15 +71,15 @@ export interface Claim {
   readonly name: ObjectName
 }
 
-export type Judgement =
+export type AdmissionResult =
   | { readonly allowed: true; readonly claims: readonly Claim[] }
   | { readonly allowed: false; readonly status: Status }
 
 const NO_CLAIMS: readonly Claim[] = Object.freeze([])
-const ALLOWED: Judgement = Object.freeze({ allowed: true, claims: NO_CLAIMS })
+const ALLOWED: AdmissionResult = Object.freeze({ allowed: true, claims: NO_CLAIMS })
 
 /** The request with its object after the mutating phase. */
-export function judgedRequest(asked: AdmissionRequest, object: KubeObject | null): AdmissionRequest {
+export function requestToValidate(asked: AdmissionRequest, object: KubeObject | null): AdmissionRequest {
   const name = asked.operation === 'CREATE' ? (object?.metadata.name ?? '') : asked.name
   return { ...asked, object, name }
 }
@@ -89,9 +89,9 @@ export function runValidating(
   asked: AdmissionRequest,
   object: KubeObject | null,
   surroundings: Surroundings,
-): Judgement {
+): AdmissionResult {
   if (!chain.validating.some((plugin) => plugin.handles(asked))) return ALLOWED
-  const request = judgedRequest(asked, object)
+  const request = requestToValidate(asked, object)
   let claims = NO_CLAIMS
   for (const plugin of chain.validating) {
     if (!plugin.handles(request)) continue

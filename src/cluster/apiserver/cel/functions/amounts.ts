@@ -77,18 +77,18 @@ function compareVersions(a: Semver, b: Semver): bigint {
   return -1n
 }
 
-type Judge = (text: string) => readonly string[]
-type Format = Special<Judge>
+type Validator = (text: string) => readonly string[]
+type Format = Special<Validator>
 
 const withoutHyphen = (text: string): string => text.replace(/-$/, 'a')
 const test =
-  (isRight: (text: string) => boolean, message: string): Judge =>
+  (isRight: (text: string) => boolean, message: string): Validator =>
   (text) =>
     isRight(text) ? [] : [message]
 
 const UUID = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i
 
-const FORMATS: Readonly<Record<string, Judge>> = {
+const FORMATS: Readonly<Record<string, Validator>> = {
   dns1123Label: isDNS1123Label,
   dns1123Subdomain: isDNS1123Subdomain,
   dns1035Label: isDNS1035Label,
@@ -105,8 +105,8 @@ const FORMATS: Readonly<Record<string, Judge>> = {
 }
 
 const formatNamed = (name: string): Format | undefined => {
-  const judge = Object.hasOwn(FORMATS, name) ? FORMATS[name] : undefined
-  return judge && new Special('kubernetes.NamedFormat', name, judge)
+  const validate = Object.hasOwn(FORMATS, name) ? FORMATS[name] : undefined
+  return validate && new Special('kubernetes.NamedFormat', name, validate)
 }
 
 export const AMOUNTS: readonly Signature[] = [
@@ -130,8 +130,8 @@ export const AMOUNTS: readonly Signature[] = [
     ),
   }),
   ...members({
-    'Format.validate(string): optional(list(string))': ({ parts: judge }: Format, text: string) => {
-      const errors = judge(text)
+    'Format.validate(string): optional(list(string))': ({ parts: validate }: Format, text: string) => {
+      const errors = validate(text)
       return new Optional(errors.length === 0 ? undefined : new List(errors))
     },
     'Quantity.isGreaterThan(Quantity): bool': (a: QuantityValue, b: QuantityValue) =>

@@ -10,10 +10,10 @@ export function fail(why: string): never {
   throw new EvaluationError(why)
 }
 
-const MOST_INT = (1n << 63n) - 1n
+const MAX_INT = (1n << 63n) - 1n
 
 export const int = (value: bigint): bigint =>
-  value > MOST_INT || value < -MOST_INT - 1n ? fail('integer overflow') : value
+  value > MAX_INT || value < -MAX_INT - 1n ? fail('integer overflow') : value
 
 export const uint = (value: bigint): Uint =>
   value < 0n || value >= 1n << 64n ? fail('unsigned integer overflow') : new Uint(value)

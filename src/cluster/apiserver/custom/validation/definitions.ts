@@ -18,7 +18,7 @@ import { isSchema } from '../custom-schema.ts'
 import { goText } from './go-text.ts'
 import { schemaErrors } from './schema-rules.ts'
 import { structuralErrors } from './structural.ts'
-import { ValueJudge } from './values.ts'
+import { ValueValidator } from './values.ts'
 
 type Spec = CustomResourceDefinition['spec']
 type Version = Spec['versions'][number]
@@ -154,7 +154,7 @@ function wholeSchemaErrors(
 function defaultErrors(schema: Schema, path: FieldPath): readonly FieldError[] {
   const { default: usual, items, properties = {}, additionalProperties } = schema
   const at = path.child('default')
-  const errors = usual === undefined ? [] : [...new ValueJudge(at).errors(usual, schema, at)]
+  const errors = usual === undefined ? [] : [...new ValueValidator(at).errors(usual, schema, at)]
   if (items !== undefined) addErrors(errors, defaultErrors(items, path.child('items')))
   for (const [name, property] of Object.entries(properties))
     addErrors(errors, defaultErrors(property, path.child('properties').key(name)))
@@ -204,19 +204,19 @@ function nameErrors(names: Spec['names']): readonly FieldError[] {
   const at = SPEC.child('names')
   for (const name of ['plural', 'singular', 'kind', 'listKind'] as const)
     if ((names[name] ?? '') === '') errors.push(required(at.child(name)))
-  const judge = (path: FieldPath, text = '', isMixed = false): void => {
+  const validate = (path: FieldPath, text = '', isMixed = false): void => {
     const wrong = text === '' ? [] : isDNS1035Label(isMixed ? text.toLowerCase() : text)
     const before = isMixed ? 'may have mixed case, but should otherwise match: ' : ''
     if (wrong.length > 0) errors.push(invalid(path, text, before + wrong.join()))
   }
-  judge(at.child('plural'), names.plural)
-  judge(at.child('singular'), names.singular)
-  judge(at.child('kind'), names.kind, true)
-  judge(at.child('listKind'), names.listKind, true)
-  for (const [i, name] of (names.shortNames ?? []).entries()) judge(at.child('shortNames').index(i), name)
+  validate(at.child('plural'), names.plural)
+  validate(at.child('singular'), names.singular)
+  validate(at.child('kind'), names.kind, true)
+  validate(at.child('listKind'), names.listKind, true)
+  for (const [i, name] of (names.shortNames ?? []).entries()) validate(at.child('shortNames').index(i), name)
   if (names.kind !== '' && names.kind === names.listKind)
     errors.push(invalid(at.child('listKind'), names.listKind, 'kind and listKind may not be the same'))
-  for (const [i, name] of (names.categories ?? []).entries()) judge(at.child('categories').index(i), name)
+  for (const [i, name] of (names.categories ?? []).entries()) validate(at.child('categories').index(i), name)
   return errors
 }
 

@@ -13,7 +13,7 @@ export interface SchemaExtent extends Extent {
 /** A request's most bytes. */
 export const LARGEST = 3 * 1024 * 1024
 /** Without the quotes or brackets around it. */
-const MOST_INSIDE = LARGEST - 2
+const MAX_INSIDE = LARGEST - 2
 /** Characters have up to four bytes. */
 const BYTES = 4
 
@@ -27,13 +27,13 @@ const FORMATS: Readonly<Record<string, SchemaExtent>> = {
 export function extentOf(schema: Schema, isResource: boolean): SchemaExtent | undefined {
   const { maxLength } = schema
   if (schema['x-kubernetes-int-or-string'] === true)
-    return { most: maxLength === undefined ? MOST_INSIDE : maxLength * BYTES, bytes: 1 }
+    return { most: maxLength === undefined ? MAX_INSIDE : maxLength * BYTES, bytes: 1 }
   switch (schema.type) {
     case 'array': {
       const item =
         schema.items && extentOf(schema.items, schema.items['x-kubernetes-embedded-resource'] === true)
       if (item === undefined) return undefined
-      return { most: schema.maxItems ?? Math.floor(MOST_INSIDE / (item.bytes + 1)), bytes: 2, item }
+      return { most: schema.maxItems ?? Math.floor(MAX_INSIDE / (item.bytes + 1)), bytes: 2, item }
     }
     case 'object':
       return extentOfObject(schema, isResource)
@@ -51,7 +51,7 @@ export function extentOf(schema: Schema, isResource: boolean): SchemaExtent | un
 
 function longestText({ maxLength, format, enum: choices = [] }: Schema): number {
   if (maxLength !== undefined) return format === 'byte' ? maxLength : maxLength * BYTES
-  if (choices.length === 0 || format === 'byte') return MOST_INSIDE
+  if (choices.length === 0 || format === 'byte') return MAX_INSIDE
   return Math.max(...choices.map((choice) => (typeof choice === 'string' ? choice.length : 0)))
 }
 
@@ -63,7 +63,7 @@ function extentOfObject(schema: Schema, isResource: boolean): SchemaExtent | und
       additionalProperties['x-kubernetes-embedded-resource'] === true,
     )
     if (item === undefined) return undefined
-    const most = maxProperties ?? Math.floor(MOST_INSIDE / (item.bytes + 6))
+    const most = maxProperties ?? Math.floor(MAX_INSIDE / (item.bytes + 6))
     return { most, bytes: 2, key: { most: 0 }, item }
   }
   const fields = new Map<string, Extent>()

@@ -6,8 +6,8 @@ import type { FieldError, FieldErrorType } from '../../../api/schema/field-error
 import { FieldPath, invalid } from '../../../api/schema/field-errors.ts'
 import type { Schema } from '../custom-schema.ts'
 import { duplicates } from './list-types.ts'
-import { RuleJudge } from './rules.ts'
-import { ValueJudge } from './values.ts'
+import { RuleValidator } from './rules.ts'
+import { ValueValidator } from './values.ts'
 
 /** Rules can't be tried on an object with one of these errors. */
 const BLOCKING: readonly FieldErrorType[] = [
@@ -33,18 +33,18 @@ export function objectErrors(
     part === 'status'
       ? status === undefined || own(json, 'status') === undefined
         ? []
-        : new ValueJudge(STATUS).errors(
+        : new ValueValidator(STATUS).errors(
             json.status ?? null,
             status,
             STATUS,
             old && own(asJson(old), 'status'),
           )
-      : new ValueJudge().errors(json, schema, FieldPath.WHOLE, before)
+      : new ValueValidator().errors(json, schema, FieldPath.WHOLE, before)
   const errors = [...values, ...duplicates(json, schema)]
   if (!hasRules(schema)) return errors
   if (errors.some(({ type }) => BLOCKING.includes(type)))
     return [...errors, invalid(FieldPath.WHOLE, undefined, NOT_CHECKED)]
-  return [...errors, ...new RuleJudge().errors(json, schema, FieldPath.WHOLE, before)]
+  return [...errors, ...new RuleValidator().errors(json, schema, FieldPath.WHOLE, before)]
 }
 
 // cache: whether schemas have rules. They belong to kinds and are frozen or shared with them.

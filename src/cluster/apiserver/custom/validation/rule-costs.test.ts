@@ -38,5 +38,5 @@ test.each([
 ])('%s', (rule, cost) => {
   const type = typeOfSchema(schema, false, 'self')
   const extent = extentOf(schema, false)
-  expect(type && extent && compileFor(type, rule, { rule }).mostCost(extent)).toBe(cost)
+  expect(type && extent && compileFor(type, rule, { rule }).maxCost(extent)).toBe(cost)
 })

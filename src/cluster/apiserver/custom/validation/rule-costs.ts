@@ -3,8 +3,8 @@ import type { FieldError, FieldPath } from '../../../api/schema/field-errors.ts'
 import { forbidden } from '../../../api/schema/field-errors.ts'
 import type { Schema } from '../custom-schema.ts'
 
-const MOST_OF_RULE = 10_000_000
-const MOST_OF_ALL = 100_000_000
+const MAX_OF_RULE = 10_000_000
+const MAX_TOTAL = 100_000_000
 const SHOWN = 4
 
 /** The largest number of values inside of a schema in one object; undefined: there is no limit. */
@@ -28,12 +28,12 @@ export class Costs {
 
   add(what: 'rule' | 'messageExpression', path: FieldPath, cost: number): readonly FieldError[] {
     this.total += cost
-    if (cost >= MOST_OF_ALL / 100) this.high.push({ path, cost })
-    return cost > MOST_OF_RULE ? [forbidden(path, tooMuch(`estimated ${what} cost`, cost, MOST_OF_RULE))] : []
+    if (cost >= MAX_TOTAL / 100) this.high.push({ path, cost })
+    return cost > MAX_OF_RULE ? [forbidden(path, tooMuch(`estimated ${what} cost`, cost, MAX_OF_RULE))] : []
   }
 
   errors(path: FieldPath): readonly FieldError[] {
-    if (this.total <= MOST_OF_ALL) return []
+    if (this.total <= MAX_TOTAL) return []
     const highest = this.high.sort((a, b) => b.cost - a.cost).slice(0, SHOWN)
     const all = 'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema'
     return [
@@ -43,7 +43,7 @@ export class Costs {
           'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema',
         ),
       ),
-      forbidden(path, tooMuch(all, this.total, MOST_OF_ALL)),
+      forbidden(path, tooMuch(all, this.total, MAX_TOTAL)),
     ]
   }
 }

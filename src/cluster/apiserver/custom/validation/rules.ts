@@ -14,7 +14,7 @@ import { CostError, EvaluationError } from '../../cel/errors.ts'
 import { fromJson } from '../../cel/json-values.ts'
 import type { Program } from '../../cel/program.ts'
 import { compile } from '../../cel/program.ts'
-import { MOST_PER_CALL, MOST_PER_OBJECT, Spending } from '../../cel/spending.ts'
+import { MAX_PER_CALL, MAX_PER_OBJECT, Spending } from '../../cel/spending.ts'
 import type { Type } from '../../cel/types.ts'
 import { optionalOf } from '../../cel/types.ts'
 import type { Value } from '../../cel/values.ts'
@@ -77,20 +77,20 @@ function nodeOf(schema: Schema, isResource: boolean): Node | null {
 /** No rule is tried any more: the others would cost too much. */
 class Exhausted extends Error {}
 
-export class RuleJudge {
-  private left = MOST_PER_OBJECT
+export class RuleValidator {
+  private left = MAX_PER_OBJECT
   private readonly found: FieldError[] = []
 
   errors(value: Json, schema: Schema, path = FieldPath.WHOLE, before?: Json): readonly FieldError[] {
     try {
-      this.judge(value, schema, path, before, path === FieldPath.WHOLE)
+      this.validate(value, schema, path, before, path === FieldPath.WHOLE)
     } catch (error) {
       if (!(error instanceof Exhausted)) throw error
     }
     return this.found
   }
 
-  private judge(
+  private validate(
     value: Json,
     schema: Schema,
     path: FieldPath,
@@ -100,26 +100,26 @@ export class RuleJudge {
     if (value === null) return
     const isWhole = isResource || schema['x-kubernetes-embedded-resource'] === true
     const node = nodeOf(schema, isWhole)
-    if (node !== null) this.judgeNode(node, value, schema, path, before)
+    if (node !== null) this.validateNode(node, value, schema, path, before)
     if (isJsonArray(value)) {
       const { items } = schema
       if (items === undefined) return
       const old = itemBefore(schema, before)
-      for (const [i, item] of value.entries()) this.judge(item, items, path.index(i), old(item), false)
+      for (const [i, item] of value.entries()) this.validate(item, items, path.index(i), old(item), false)
     } else if (isJsonObject(value)) {
       const { properties = {}, additionalProperties } = schema
       const old = isJsonObject(before) && schema['x-kubernetes-map-type'] !== 'atomic' ? before : {}
       for (const name of Object.keys(value).sort()) {
         const property = own(properties, name)
         const member = value[name] ?? null
-        if (property !== undefined) this.judge(member, property, path.child(name), own(old, name), false)
+        if (property !== undefined) this.validate(member, property, path.child(name), own(old, name), false)
         else if (isSchema(additionalProperties))
-          this.judge(member, additionalProperties, path.key(name), own(old, name), false)
+          this.validate(member, additionalProperties, path.key(name), own(old, name), false)
       }
     }
   }
 
-  private judgeNode(
+  private validateNode(
     { type, rules }: Node,
     value: Json,
     schema: Schema,
@@ -151,7 +151,7 @@ export class RuleJudge {
 
   /** Null: the rule is kept. An empty text: it is broken. Another text: it cannot be computed. */
   private run(program: Program, lookup: (name: string) => Value | undefined, rule: Rule): string | null {
-    const spending = new Spending(Math.min(MOST_PER_CALL, this.left))
+    const spending = new Spending(Math.min(MAX_PER_CALL, this.left))
     try {
       return program.run(lookup, spending) === true ? null : ''
     } catch (error) {
@@ -178,7 +178,7 @@ export class RuleJudge {
     const usual = (rule.message ?? '') === '' ? `failed rule: ${rule.rule.trim()}` : shownRule(rule)
     if (expression === null) return usual
     try {
-      const text = expression.run(lookup, new Spending(Math.max(0, Math.min(MOST_PER_CALL, this.left))))
+      const text = expression.run(lookup, new Spending(Math.max(0, Math.min(MAX_PER_CALL, this.left))))
       return typeof text === 'string' ? (messageFrom(text) ?? usual) : usual
     } catch (error) {
       if (error instanceof EvaluationError) return usual
@@ -187,12 +187,12 @@ export class RuleJudge {
   }
 }
 
-const MOST_OF_MESSAGE = 5 * 1024
+const MAX_OF_MESSAGE = 5 * 1024
 
 /** The text that an expression has made for people; undefined: it is of no use. */
 export function messageFrom(text: string): string | undefined {
   const trimmed = text.trim()
-  return trimmed === '' || trimmed.includes('\n') || trimmed.length > MOST_OF_MESSAGE ? undefined : trimmed
+  return trimmed === '' || trimmed.includes('\n') || trimmed.length > MAX_OF_MESSAGE ? undefined : trimmed
 }
 
 const shownRule = ({ rule, message = '' }: Rule): string => (message === '' ? rule : message).trim()

@@ -257,7 +257,7 @@ function compilationErrors(
       continue
     }
     const often = times ?? Math.floor(LARGEST / (extent.bytes + 1))
-    addErrors(errors, costs.add('rule', at.child('rule'), program.mostCost(extent) * often))
+    addErrors(errors, costs.add('rule', at.child('rule'), program.maxCost(extent) * often))
     if (program.uses('oldSelf')) {
       if (unrelated !== undefined)
         errors.push(
@@ -286,7 +286,7 @@ function compilationErrors(
     else if (message !== null)
       addErrors(
         errors,
-        costs.add('messageExpression', at.child('messageExpression'), message.mostCost(extent)),
+        costs.add('messageExpression', at.child('messageExpression'), message.maxCost(extent)),
       )
   }
   return errors

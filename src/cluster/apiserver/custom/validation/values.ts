@@ -37,9 +37,9 @@ interface Tried {
   readonly depth: number
 }
 
-export class ValueJudge {
+export class ValueValidator {
   private readonly prefix: string
-  private judged = 0
+  private validated = 0
 
   /** @param above the field to which the names in messages are relative, such as `status` */
   constructor(above: FieldPath = FieldPath.WHOLE) {
@@ -48,7 +48,7 @@ export class ValueJudge {
 
   /** @param before the same value in the present object; undefined: there is none */
   errors(value: Json, schema: Schema, path: FieldPath, before?: Json): readonly FieldError[] {
-    this.judged++
+    this.validated++
     const errors: FieldError[] = []
     const found = typeOf(value)
     const types = typesOf(schema)
@@ -91,8 +91,8 @@ export class ValueJudge {
     }
     const tried = (schemas: readonly Schema[]): readonly Tried[] =>
       schemas.map((one) => {
-        const before = this.judged
-        return { errors: this.errors(value, one, path), depth: this.judged - before }
+        const before = this.validated
+        return { errors: this.errors(value, one, path), depth: this.validated - before }
       })
     const any = tried(anyOf)
     if (any.length > 0 && any.every(isWrong)) {

@@ -12,7 +12,7 @@ import { RESOURCE_NAMES, resourceAmounts } from '../pods/pod-requests.ts'
 import { allocatableOf, nodeLabels } from './node-status.ts'
 
 /** The fields of a Node that admission reads. */
-export interface JudgedNode extends NamedNode {
+export interface AdmissionNode extends NamedNode {
   readonly spec: Pick<Node['spec'], 'taints'>
   readonly status: Pick<Node['status'], 'allocatable'>
 }
@@ -36,7 +36,7 @@ const NOT_TOLERATED: Rejection = {
 export function admitPod(
   pod: Pod,
   requests: ResourceAmounts,
-  node: JudgedNode,
+  node: AdmissionNode,
   load: NodeLoad,
 ): Rejection | null {
   const shortage = lacking(requests, node.status.allocatable, load)
@@ -70,7 +70,7 @@ const insufficient = (resource: string, requested: number, used: number, capacit
 })
 
 /** The Node as last seen; while there is none, as this kubelet would register it. */
-export function nodeAnyWay({ apiNode, config }: KubeletState): JudgedNode {
+export function nodeAnyWay({ apiNode, config }: KubeletState): AdmissionNode {
   if (apiNode !== null) return apiNode
   const { node: name, labels = {}, taints = [], capacity } = config
   return {

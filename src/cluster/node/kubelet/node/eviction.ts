@@ -59,7 +59,7 @@ export function watchPressure(
   context: Context,
   runner: KubeletRunner,
 ): readonly string[] {
-  const told: string[] = []
+  const reported: string[] = []
   let evicts = true
   for (const shortage of SHORTAGES) {
     const signal = SIGNALS[shortage]
@@ -67,14 +67,14 @@ export function watchPressure(
     const left = leftOf(state, shortage, context)
     if (left !== null) {
       state.pressure = Object.freeze({ ...state.pressure, [shortage]: context.now })
-      if (seenAt === null) told.push(signal.begun)
+      if (seenAt === null) reported.push(signal.begun)
       if (evicts) evicts = !reclaim(state, shortage, left, context, runner)
     } else if (seenAt !== null && context.now - seenAt >= TRANSITION_PERIOD) {
       state.pressure = Object.freeze({ ...state.pressure, [shortage]: null })
-      told.push(signal.over)
+      reported.push(signal.over)
     }
   }
-  return told
+  return reported
 }
 
 /** Returns true if anything could be reclaimed: images, dead containers or a Pod. */

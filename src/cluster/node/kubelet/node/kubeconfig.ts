@@ -6,10 +6,10 @@ import { filesOfNode } from '../../runtime/programs/node-disk.ts'
 import { KUBELET_KUBECONFIG_PATH } from '../../runtime/programs/node-texts.ts'
 import type { ContainerdDisk } from '../../runtime/store.ts'
 import type { KubeletState } from '../kubelet-state.ts'
-import { say } from '../sayings.ts'
+import { writeJournal } from '../sayings.ts'
 
 /** Without servers where the file leads to a place at which none listens. */
-export function addressToldTo(state: KubeletState, context: Context): Address {
+export function configuredAddress(state: KubeletState, context: Context): Address {
   const { config, runtime } = state
   const disk = context.diskOf(config.containerd ?? runtime) as ContainerdDisk | undefined
   const file = disk === undefined ? undefined : filesOfNode(disk).get(KUBELET_KUBECONFIG_PATH)
@@ -18,6 +18,6 @@ export function addressToldTo(state: KubeletState, context: Context): Address {
   const name = server.replace(/^\w+:\/\//, '')
   const cause = `Post "${server}/api/v1/nodes": dial tcp ${name}: connect: connection refused`
   const text = `"Unable to register node with API server" err=${JSON.stringify(cause)} node="${config.node}"`
-  say(state, { severity: 'E', place: 'kubelet_node_status.go:107', text }, context)
+  writeJournal(state, { severity: 'E', place: 'kubelet_node_status.go:107', text }, context)
   return { name, servers: [] }
 }

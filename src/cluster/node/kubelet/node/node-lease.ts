@@ -16,14 +16,14 @@ import type { LeaseView } from '../effects.ts'
 import { leaseView } from '../effects.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState } from '../kubelet-state.ts'
-import { say } from '../sayings.ts'
+import { writeJournal } from '../sayings.ts'
 
 const API_VERSION = 'coordination.k8s.io/v1'
 const LEASE_NAMESPACE = 'kube-node-lease'
 const LEASE_SECONDS = 40
 const LEASE_PERIOD = seconds(10)
 const LEASE_JITTER = 0.04
-const RENEW_TRIES = 5
+const RENEW_ATTEMPTS = 5
 const TICK: Message = Object.freeze({ type: 'node-lease' })
 
 /** Joined, since it is kept. */
@@ -35,7 +35,7 @@ export function leaseTick(state: KubeletState, context: Context, runner: Kubelet
   if (state.leasing || !state.registered) return
   state.leasing = true
   const { leaseMetadata: metadata, leaseSpec, leasePath, nodeName: holderIdentity } = state
-  if (metadata === null || state.apiNode === null) return renewByTask(state, RENEW_TRIES, context, runner)
+  if (metadata === null || state.apiNode === null) return renewByTask(state, RENEW_ATTEMPTS, context, runner)
   const renewTime = formatMicroTime(context.clock)
   // Written out: it is much the fastest, and nothing has to be fetched from memory for it.
   const spec =
@@ -69,27 +69,27 @@ export function renewalAnswered(
   state.leaseMetadata = result.ok ? result.object.metadata : null
   if (!result.ok) {
     const text = `"Failed to update lease" err=${JSON.stringify(result.status.message)}`
-    say(state, { severity: 'E', place: 'controller.go:195', text }, context)
+    writeJournal(state, { severity: 'E', place: 'controller.go:195', text }, context)
   }
   // Without an answer another try is of use only where another apiserver has the same address.
   const { address } = state.client
   const isAlone = typeof address === 'string' || address.servers.length === 1
   const isVain = !result.ok && result.status.code === 0 && isAlone
   if (result.ok || isVain) state.leasing = false
-  else renewByTask(state, RENEW_TRIES - 1, context, runner)
+  else renewByTask(state, RENEW_ATTEMPTS - 1, context, runner)
 }
 
-function renewByTask(state: KubeletState, tries: number, context: Context, runner: KubeletRunner): void {
-  runner.start(state, 'renewLease', [leaseViewOf(state, context), tries], context)
+function renewByTask(state: KubeletState, attempts: number, context: Context, runner: KubeletRunner): void {
+  runner.start(state, 'renewLease', [leaseViewOf(state, context), attempts], context)
 }
 
 export const leaseViewOf = ({ apiNode: node }: KubeletState, { clock: now }: Context): LeaseView =>
   Object.freeze({ node, now })
 
 /** Renews the Lease and returns it; null: that failed. `first` is the kubelet's view at the start. */
-export function* renewLease(first: LeaseView, tries: number): Task<Lease | null> {
+export function* renewLease(first: LeaseView, attempts: number): Task<Lease | null> {
   let view = first
-  for (let attempt = 0; attempt < tries; attempt++) {
+  for (let attempt = 0; attempt < attempts; attempt++) {
     if (attempt > 0) view = yield* leaseView()
     const { node, now } = view
     if (node === null) return null

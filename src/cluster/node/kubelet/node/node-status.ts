@@ -141,7 +141,7 @@ function nodeConditions(
   previous: readonly NodeCondition[] | undefined,
 ): readonly NodeCondition[] {
   const time = formatTime(now)
-  const told = (type: string, isTrue: boolean, reason: string, message: string): NodeCondition => {
+  const condition = (type: string, isTrue: boolean, reason: string, message: string): NodeCondition => {
     const status = isTrue ? 'True' : 'False'
     const before = findCondition(previous, type)
     const since = before?.status === status ? before.lastTransitionTime : undefined
@@ -149,25 +149,25 @@ function nodeConditions(
   }
   return [
     memoryPressure
-      ? told(
+      ? condition(
           'MemoryPressure',
           true,
           'KubeletHasInsufficientMemory',
           'kubelet has insufficient memory available',
         )
-      : told(
+      : condition(
           'MemoryPressure',
           false,
           'KubeletHasSufficientMemory',
           'kubelet has sufficient memory available',
         ),
     diskPressure
-      ? told('DiskPressure', true, 'KubeletHasDiskPressure', 'kubelet has disk pressure')
-      : told('DiskPressure', false, 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
-    told('PIDPressure', false, 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
+      ? condition('DiskPressure', true, 'KubeletHasDiskPressure', 'kubelet has disk pressure')
+      : condition('DiskPressure', false, 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
+    condition('PIDPressure', false, 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
     notReady === ''
-      ? told('Ready', true, 'KubeletReady', 'kubelet is posting ready status')
-      : told('Ready', false, 'KubeletNotReady', notReady),
+      ? condition('Ready', true, 'KubeletReady', 'kubelet is posting ready status')
+      : condition('Ready', false, 'KubeletNotReady', notReady),
   ]
 }
 

@@ -10,7 +10,7 @@ import type { ContainerStatus, PodSandboxStatus, RuntimeImage, RuntimeStatus } f
 import { cri, garbage, nodeReport } from '../effects.ts'
 import { nodeStatusPatch } from './node-status.ts'
 
-const REPORT_TRIES = 5
+const REPORT_ATTEMPTS = 5
 const FIRST_RETRY_MICROS = 100_000
 const LAST_RETRY_MICROS = 7_000_000
 const RUNTIME_RETRY_MICROS = 5_000_000
@@ -56,7 +56,7 @@ export function* reportNodeStatus(): Task<boolean> {
   if (current === null) return false
   const first = yield* patchStatus(current, draft)
   if (first.ok) return true
-  for (let attempt = 1; attempt < REPORT_TRIES; attempt++) {
+  for (let attempt = 1; attempt < REPORT_ATTEMPTS; attempt++) {
     const fresh = yield* api.get(NODES, null, current.metadata.name)
     if (fresh.ok) {
       const again = yield* nodeReport(fresh.object)

@@ -54,14 +54,14 @@ export function podConditions(
 ): readonly PodCondition[] {
   const containersReady = containersReadyVerdict(facts)
   const { generation } = facts.pod.metadata
-  const told = (type: string, verdict: Verdict): PodCondition =>
+  const condition = (type: string, verdict: Verdict): PodCondition =>
     conditionAfter(findCondition(previous, type), type, generation, verdict, now)
   const own = [
-    told('PodReadyToStartContainers', facts.sandboxReady ? YES : NO),
-    told('Initialized', initializedVerdict(facts)),
-    told('Ready', readyVerdict(facts, containersReady)),
-    told('ContainersReady', containersReady),
-    told('PodScheduled', YES),
+    condition('PodReadyToStartContainers', facts.sandboxReady ? YES : NO),
+    condition('Initialized', initializedVerdict(facts)),
+    condition('Ready', readyVerdict(facts, containersReady)),
+    condition('ContainersReady', containersReady),
+    condition('PodScheduled', YES),
   ]
   const ofResize = facts.resize === null ? NO_CONDITIONS : conditionsOfResize(facts.resize)
   const others = facts.foreign.length + ofResize.length > 0

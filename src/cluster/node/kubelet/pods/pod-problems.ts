@@ -5,8 +5,8 @@ import type { Context } from '../../../../kernel/process.ts'
 import { own } from '../../../../linux/encodings/json.ts'
 import type { PodWorker } from '../kubelet-state.ts'
 import { NO_PROBLEMS } from '../kubelet-state.ts'
-import type { Speaker } from '../sayings.ts'
-import { say } from '../sayings.ts'
+import type { JournalWriter } from '../sayings.ts'
+import { writeJournal } from '../sayings.ts'
 import type { Problem } from './pod-status.ts'
 
 /** The problems are replaced and not changed: nearly all Pods have none, and share that. */
@@ -19,7 +19,7 @@ export function noteProblem(worker: PodWorker, container: string, problem: Probl
 
 /** Without an apiserver, the journal is the only place that tells why a static Pod doesn't run. */
 export function sayProblem(
-  speaker: Speaker,
+  speaker: JournalWriter,
   { pod: { metadata } }: PodWorker,
   container: string,
   { reason, message }: Problem,
@@ -28,5 +28,5 @@ export function sayProblem(
   const { namespace, name, uid } = metadata
   const why = `failed to "StartContainer" for "${container}" with ${reason}: ${JSON.stringify(message)}`
   const text = `"Error syncing pod, skipping" err=${JSON.stringify(why)} pod="${namespace}/${name}" podUID="${uid}"`
-  say(speaker, { severity: 'E', place: 'pod_workers.go:1324', text }, context)
+  writeJournal(speaker, { severity: 'E', place: 'pod_workers.go:1324', text }, context)
 }

@@ -10,7 +10,7 @@ import { asResourceVersion, asUid, objectKey } from '../../../api/objects.ts'
 import { isMirror } from '../../../api/static-pods.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
-import type { JudgedNode, Rejection } from '../node/admission.ts'
+import type { AdmissionNode, Rejection } from '../node/admission.ts'
 import { admitPod, NOT_SELECTED, nodeAnyWay } from '../node/admission.ts'
 import { refusedUnderPressure } from '../node/eviction.ts'
 import type { RuntimeInventory } from '../node/node-tasks.ts'
@@ -69,7 +69,7 @@ export function acceptPod(
   pod: Pod,
   context: Context,
   runner: KubeletRunner,
-  node: JudgedNode = nodeAnyWay(state),
+  node: AdmissionNode = nodeAnyWay(state),
 ): void {
   const requests = deepFreeze(podRequests(asReported(pod)))
   admit(state, pod, requests, refusal(state, pod, requests, node), context, runner)
@@ -122,7 +122,7 @@ function refusal(
   state: KubeletState,
   pod: Pod,
   requests: ResourceAmounts,
-  node: JudgedNode,
+  node: AdmissionNode,
 ): Rejection | null {
   if (isOver(pod)) return null
   const pressed = pressedNow(state)

@@ -114,7 +114,7 @@ test('a container that waits in a crash loop shows its last end', () => {
   })
 })
 
-test('containers are told of by name, and init containers in their order', () => {
+test('containers are notified of by name, and init containers in their order', () => {
   const names = ['b', 'c', 'a'].map((name) => makeContainer(name))
   const status = generatePodStatus(
     makePod({ containers: names, initContainers: names.map(({ name }) => makeContainer(`i${name}`)) }),

@@ -21,7 +21,7 @@ import { filesOfNode, manifestDirectory } from '../../runtime/programs/node-disk
 import type { ContainerdDisk } from '../../runtime/store.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState } from '../kubelet-state.ts'
-import { say } from '../sayings.ts'
+import { writeJournal } from '../sayings.ts'
 import { sendReport } from './pod-reports.ts'
 import { acceptPod } from './pod-sources.ts'
 import { podGone, podUpdated } from './pod-workers.ts'
@@ -90,7 +90,7 @@ function manifestsIn(state: KubeletState, mirrors: readonly Pod[], context: Cont
     const read = podOf(entry.document, path, state.nodeName, context)
     if (typeof read === 'string') {
       const text = `"Could not process manifest file" err=${JSON.stringify(`${path}: ${read}`)} path="${path}"`
-      say(state, { severity: 'E', place: 'file.go:187', text }, context)
+      writeJournal(state, { severity: 'E', place: 'file.go:187', text }, context)
       continue
     }
     const status = mirrors.find((one) => uidOnNode(one) === read.metadata.uid)?.status
@@ -182,7 +182,7 @@ function mirrorOf({ metadata, ...rest }: Pod, { metadata: { name, uid } }: Node)
 export function mirrorsAligned(state: KubeletState, problems: readonly Problem[], context: Context): void {
   for (const { text: problem } of problems) {
     const text = `"Failed creating a mirror pod" err=${JSON.stringify(problem)}`
-    if (problem !== '') say(state, { severity: 'E', place: 'mirror_client.go:139', text }, context)
+    if (problem !== '') writeJournal(state, { severity: 'E', place: 'mirror_client.go:139', text }, context)
   }
   if (problems.some(({ mayPass }) => mayPass)) context.timer(RETRY_AFTER, { type: 'manifests' })
 }

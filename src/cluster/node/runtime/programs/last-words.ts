@@ -6,12 +6,12 @@ import type { ContainerRecord } from '../store.ts'
 import { filesOf } from './container-system.ts'
 
 /** The kubelet reads no more of it. */
-const MOST_TEXT = 4096
+const MAX_TEXT = 4096
 
 export function lastWordsOf(state: ContainerdState, container: ContainerRecord, now: Micros): string {
   // Without any files written by programs, there is nothing to look up.
   if (state.disk.programs?.files.has(container.status.id) !== true) return ''
   const path = container.config?.terminationMessagePath ?? TERMINATION_LOG
   const entry = filesOf(state, container, now).find(path)
-  return entry?.kind === 'file' ? entry.text.slice(0, MOST_TEXT) : ''
+  return entry?.kind === 'file' ? entry.text.slice(0, MAX_TEXT) : ''
 }

@@ -7,7 +7,7 @@ import type { Found } from '../../../../linux/shell/finding.ts'
 import { DEFAULT_PATH, findProgram } from '../../../../linux/shell/finding.ts'
 import { MACHINE_CODE } from '../../../../linux/shell/program.ts'
 import type { ProcessStart } from '../../../../linux/shell/system.ts'
-import { isKnownImage, isKnownProgram, ORDERS, TOLD_PROGRAM } from '../../../images/index.ts'
+import { isKnownImage, isKnownProgram, ORDERS, OVERRIDE_PROGRAM } from '../../../images/index.ts'
 import type { ContainerConfig } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerRecord } from '../store.ts'
@@ -25,10 +25,10 @@ const SERVES: Launch = Object.freeze({ kind: 'serves' })
 export function launchOf(state: ContainerdState, container: ContainerRecord, context: Context): Launch {
   const { behaviour, config, status } = container
   if (!behaviour.isProgram) return SERVES
-  if (behaviour.told !== undefined) {
-    const program = `/usr/local/bin/${TOLD_PROGRAM}`
+  if (behaviour.imageOverride !== undefined) {
+    const program = `/usr/local/bin/${OVERRIDE_PROGRAM}`
     filesOf(state, container, context.now).assume(program, PROGRAM)
-    const orders = [{ name: ORDERS, value: JSON.stringify(behaviour.told) }]
+    const orders = [{ name: ORDERS, value: JSON.stringify(behaviour.imageOverride) }]
     return { kind: 'program', start: startOf(state, container, [program], null, false, orders) }
   }
   const { command } = behaviour

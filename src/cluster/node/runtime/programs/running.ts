@@ -27,9 +27,9 @@ import type { Listener, Programs, RunningProgram, Waiting } from './program-stat
 import { programsOf } from './programs-of.ts'
 
 /** The number of commands that a container may run at once, and the number that each second adds. */
-const MOST_CREDIT = 20_000
+const MAX_CREDIT = 20_000
 const CREDIT_PER_SECOND = 500
-const MOST_PROCESSES = 100
+const MAX_PROCESSES = 100
 const KILLED = 137
 const EXIT_CODES: Readonly<Partial<Record<Signal, number>>> = {
   HUP: 129,
@@ -69,7 +69,7 @@ export function beginProgram(
 ): number | null {
   const programs = programsOf(state)
   const own = [...programs.running.values()].filter((one) => one.container === container)
-  if (own.length >= MOST_PROCESSES) return null
+  if (own.length >= MAX_PROCESSES) return null
   const isFirst = parent === 0 && listener === null && caller === null
   const record = state.disk.containers.get(container)
   if (record === undefined) assert(false, 'a program begins in a container that is gone')
@@ -203,9 +203,9 @@ function takeStep(
 
 /** The time in microseconds before a container's next commands; 0: it can go on. */
 function spend({ credits }: Programs, container: string, spent: number, now: Micros): number {
-  const { commands, at } = credits.get(container) ?? { commands: MOST_CREDIT, at: now }
+  const { commands, at } = credits.get(container) ?? { commands: MAX_CREDIT, at: now }
   const earned = ((now - at) / 1_000_000) * CREDIT_PER_SECOND
-  const left = Math.min(MOST_CREDIT, commands + earned) - spent
+  const left = Math.min(MAX_CREDIT, commands + earned) - spent
   credits.set(container, Object.freeze({ commands: left, at: now }))
   return left >= 0 ? 0 : Math.ceil((-left / CREDIT_PER_SECOND) * 1_000_000)
 }

@@ -156,8 +156,8 @@ export function recount(
   if (other.metadata.namespace !== pod.metadata.namespace) return state
   return state.map((spread) => {
     const place = placeOf(node, spread.key)
-    const isConcerned = spread.selector.requirements.length > 0 && isCounted(spread.selector, other)
-    if (place === undefined || !isConcerned || !nodesFor(spread, state, pod)(node)) return spread
+    const isAffected = spread.selector.requirements.length > 0 && isCounted(spread.selector, other)
+    if (place === undefined || !isAffected || !nodesFor(spread, state, pod)(node)) return spread
     const tally = recounted(spread.tally, place, sign)
     const before = countAt(spread.tally, place)
     // Only a place that had the fewest can raise that number by another Pod.

@@ -39,7 +39,7 @@ const create = ({ words }: Target, cluster: Cluster): Meaning => {
   )
 }
 
-export const ACTING = {
+export const ACTION_INTENTS = {
   stop: {
     words: 'stop halt pause shutdown shut suspend disable down quit close end cancel',
     rule: text(

@@ -3,7 +3,7 @@
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { CommandHint } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { nearest } from './near.ts'
 
 const PROMPT = /[$#%>❯➜]$/
@@ -17,7 +17,7 @@ const copiedPrompt: CommandHint = {
     const at = values.findIndex((word, i) => i > 0 && PROMPT.test(values[i - 1] ?? '') && /^\w/.test(word))
     if (at < 0 || !values.slice(0, at).every((word) => /[^\w-]/.test(word))) return null
     const prompt = values[at - 1] ?? ''
-    return mended(
+    return corrected(
       text(
         `The \`${prompt}\` at the start isn’t part of the command. It only shows where to type.`,
         `开头的 \`${prompt}\` 不属于命令，只是提示从哪里开始输入。`,
@@ -95,7 +95,7 @@ const wrongSigns: CommandHint = {
     if (at < 0 || !/^(sudo|k\w*)$/i.test(all[0]?.split(' ')[0] ?? '')) return null
     const last = all.at(-1) ?? ''
     const line = typed.line([...all.slice(0, -1), last.replace(/[;.,]+$/, '')])
-    return mended(
+    return corrected(
       sayUnlike(words[at] ?? ''),
       text(
         'Command lines know plain signs only: - " \' , and an ordinary space. Word processors and Chinese keyboards put others in their place.',
@@ -121,7 +121,7 @@ const looseSpaces: CommandHint = {
     )
     if (kubectl === null || (hyphen < 0 && equals < 0)) return null
     const isAlone = values[equals] === '='
-    return mended(
+    return corrected(
       text('There’s a space too many: a flag is one word.', '多了一个空格：参数要连着写。'),
       text(
         'A space always begins a new word, also around `-` and `=`.',
@@ -149,7 +149,7 @@ const capitals: CommandHint = {
     const [program = '', verb = ''] = values
     if ((isLower(program) && isLower(verb)) || nearest(program, ['kubectl']) === null) return null
     const small = words.map((word, i) => (i < 2 || /^[A-Z-]+$/.test(word) ? word.toLowerCase() : word))
-    return mended(
+    return corrected(
       text('It works in small letters.', '全部换成小写就可以了。'),
       text(
         'Programs and their commands have small letters. Only kinds are flexible: Pods and pods are the same.',

@@ -67,7 +67,7 @@ function templateOf({ metadata }: Pod): string | null {
   return owner.kind === 'Job' ? null : `${owner.kind.toLowerCase()}/${owner.name}`
 }
 
-type Present = Pick<ClusterView, 'stage' | 'objects' | 'visits'>
+type Present = Pick<ClusterView, 'stage' | 'objects' | 'serviceRequests'>
 
 /** kube-apiserver ends a generated name with this many letters. */
 const GENERATED_LETTERS = 5
@@ -201,8 +201,8 @@ export class Cluster {
   }
 
   /** True if the Service gets requests from visitors. */
-  isVisited({ namespace, name }: Thing): boolean {
-    return (this.now.visits.services[`${namespace}/${name}`]?.perSecond ?? 0) > 0
+  hasRequests({ namespace, name }: Thing): boolean {
+    return (this.now.serviceRequests.services[`${namespace}/${name}`]?.perSecond ?? 0) > 0
   }
 
   /** The address for other Pods in the cluster. Pods have no names there. */

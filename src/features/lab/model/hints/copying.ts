@@ -4,7 +4,7 @@ import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import type { CommandHint, Typed } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { nearest } from './near.ts'
 
 const WITH_COLON = /^(?:([^/:]+)\/)?([^/:]+):(.*)$/
@@ -58,7 +58,7 @@ const copyWhere: CommandHint = {
       const next = values[at + 1] ?? ''
       const isApart = found.path === '' && next.startsWith('/') && places.includes(at + 1)
       const path = isApart ? next : found.path || '/tmp/'
-      return mended(
+      return corrected(
         text(
           'Between the Pod’s name and the path in the container, there’s a colon.',
           'Pod 名字和容器里的路径之间要有冒号。',
@@ -84,7 +84,7 @@ const copyOfWhom: CommandHint = {
     const [thing] = isThere ? [] : cluster.meant(name)
     const [pod] = thing === undefined ? [] : cluster.podsOf(thing)
     if (at === undefined || thing === undefined || pod === undefined) return null
-    return mended(
+    return corrected(
       saidOf(name, thing, pod),
       text(
         'Files are copied from or to one container, so `cp` wants the name of a single Pod: `pod:path`, or `namespace/pod:path`.',
@@ -125,7 +125,7 @@ const copyAs: CommandHint = {
     const target = to === undefined ? '' : (values[to] ?? '')
     if (places.length > 2) return null
     if (to !== undefined && /^[^:]+:$/.test(target))
-      return mended(
+      return corrected(
         text('Say where in the container it should go.', '要写明放到容器里的什么位置。'),
         text('What follows the colon is a path in the container.', '冒号后面是容器里的路径。'),
         typed.with(to, 1, `${typed.words[to]}/tmp/`),
@@ -133,7 +133,7 @@ const copyAs: CommandHint = {
     const isFolder = target === '' || /^\.{1,2}$|\/$/.test(target)
     if (nameIn(path) === '' || !isFolder) return null
     const own = `${target === '.' || target === './' ? '' : target.replace(/([^/])$/, '$1/')}${nameIn(path)}`
-    return mended(
+    return corrected(
       text(`Say what the copy should be called here: \`${own}\`.`, `要写明复制过来叫什么名字：\`${own}\`。`),
       text(
         'Other than in `cp` of Linux, the target is the file itself, not the folder for it.',
@@ -155,7 +155,7 @@ const copyWhat: CommandHint = {
     const meant = nearest(name, files)
     return meant === null
       ? null
-      : mended(
+      : corrected(
           text(`There’s no file ${name}, but there’s ${meant}.`, `没有文件 ${name}，但有 ${meant}。`),
           text('`ls` lists the files on this computer.', '这台电脑上的文件，用 `ls` 可以列出。'),
           typed.with(from, 1, meant),

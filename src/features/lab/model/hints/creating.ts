@@ -8,7 +8,7 @@ import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
 import type { Cluster } from './cluster.ts'
 import { nearestKind, resourceOf } from './cluster.ts'
 import type { CommandHint, Finding, Meaning } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { nearest } from './near.ts'
 import { portOf } from './ports.ts'
 import { freeName, plainName, wantedBy } from './target.ts'
@@ -92,14 +92,14 @@ const notMade: CommandHint = {
     const near =
       resource === '' ? (nearest(word, MADE) ?? begun) : MADE.find((one) => resourceOf(one) === resource)
     if (near != null)
-      return mended(
+      return corrected(
         text(`\`kubectl create\` calls it \`${near}\`.`, `在 \`kubectl create\` 里，它叫 \`${near}\`。`),
         NEEDS_FILE,
         typed.with(at, 1, near),
       )
     const kind = nearestKind(word)
     if (kind !== null && resource === '')
-      return mended(
+      return corrected(
         text(`The kind is called \`${kind}\`.`, `这种资源叫 \`${kind}\`。`),
         NEEDS_FILE,
         typed.with(at, 1, kind),
@@ -228,7 +228,7 @@ const whichSort: CommandHint = {
     const [at] = kubectl?.args ?? []
     if (at === undefined || kubectl === null) return null
     if (kubectl.path === 'create secret')
-      return mended(
+      return corrected(
         text(
           'There are several sorts of Secret. For your own values, it’s `generic`.',
           'Secret 分好几类。存自己的内容，用 `generic`。',
@@ -247,7 +247,7 @@ function serviceFor(name: string, cluster: Cluster): Finding | null {
   const [thing] = cluster.meant(name, ['deployments', 'pods'])
   if (thing === undefined) return null
   const port = portOf(thing, cluster) ?? 80
-  return mended(
+  return corrected(
     text(
       `To give the Pods of ${thing.name} a Service, use \`expose\`.`,
       `要为 ${thing.name} 的 Pod 创建 Service，用 \`expose\`。`,
@@ -278,7 +278,7 @@ const invalidName: CommandHint = {
       INVALID.test(name)
     )
       return null
-    return mended(
+    return corrected(
       text(
         'This name isn’t allowed. Small letters, digits and hyphens between them always work.',
         '不能用这个名字。用小写字母和数字，中间可以加连字符。',
@@ -301,7 +301,7 @@ const noName: CommandHint = {
     const kind = kubectl?.path.split(' ').at(-1) ?? ''
     if (!kubectl?.path.startsWith('create ') || kubectl.args.length > 0 || kubectl.command?.run === undefined)
       return null
-    return mended(
+    return corrected(
       text('It needs a name, for example this one.', '要起个名字，例如这样。'),
       text(
         'Everything in the cluster has a name, and you choose it.',

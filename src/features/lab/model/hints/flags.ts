@@ -5,7 +5,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster } from './cluster.ts'
 import { resourceOf } from './cluster.ts'
 import type { CommandHint, Typed } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { nearest } from './near.ts'
 import { portOf } from './ports.ts'
 import { namesOf, takesValue } from './reading.ts'
@@ -24,7 +24,7 @@ const oneHyphen: CommandHint = {
     for (let at = 1; at < until; at++) {
       const [, name = ''] = /^-([a-z][a-z-]{3,})(=|$)/.exec(values[at] ?? '') ?? []
       if (name === '' || !namesOf(kubectl).includes(name)) continue
-      return mended(
+      return corrected(
         text(`Long flags have two hyphens: \`--${name}\`.`, `长参数要写两个连字符：\`--${name}\`。`),
         text(
           'After a single hyphen, each letter is a flag of its own.',
@@ -80,7 +80,7 @@ const missingValue: CommandHint = {
       : null
     const [, bare = ''] = /^(-[^=]*)/.exec(typed.words[flag.at] ?? '') ?? []
     const joined = bare.startsWith('--') ? [`${bare}=${value}`] : [bare, value ?? '']
-    return mended(
+    return corrected(
       sayMissing(bare, name, value),
       text(
         `\`${bare}\` needs a value after it, and kubectl doesn’t guess.`,
@@ -118,7 +118,7 @@ const outputFormat: CommandHint = {
     const format = flag?.value ?? ''
     const meant = format === 'yml' ? 'yaml' : FORMATS.includes(format) ? null : nearest(format, FORMATS)
     if (flag === undefined || meant === null || /[=]/.test(format)) return null
-    return mended(
+    return corrected(
       text(`The format is called \`${meant}\`.`, `这种格式叫 \`${meant}\`。`),
       text(
         'The usual ones are `wide`, `yaml`, `json` and `name`.',
@@ -136,7 +136,7 @@ const linesNotNamespace: CommandHint = {
   find(typed) {
     const flag = typed.kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
     if (typed.kubectl?.path !== 'logs' || flag === undefined || !/^\d+$/.test(flag.value ?? '')) return null
-    return mended(
+    return corrected(
       text(
         'In kubectl, `-n` is the namespace. For the number of lines, there’s `--tail`.',
         '在 kubectl 里，`-n` 是命名空间。要限制行数，用 `--tail`。',
@@ -171,7 +171,7 @@ const sortPath: CommandHint = {
     const word = (flag?.value ?? '').replace(/^\./, '').toLowerCase()
     const path = FIELDS.find(([words]) => words.split(' ').includes(word))?.[1]
     if (typed.kubectl?.path !== 'get' || flag === undefined || path === undefined) return null
-    return mended(
+    return corrected(
       text(
         `\`--sort-by\` wants the field’s whole path: \`${path}\`.`,
         `\`--sort-by\` 要写字段的完整路径：\`${path}\`。`,
@@ -198,7 +198,7 @@ const nameAsLabel: CommandHint = {
       : []
     const labels = thing === undefined ? '' : cluster.labelsOf(thing)
     if (flag === undefined || labels === '') return null
-    return mended(
+    return corrected(
       text(
         `${name} is a name. Its Pods have the label \`${labels}\`.`,
         `${name} 是名字，它的 Pod 带有标签 \`${labels}\`。`,
@@ -225,7 +225,7 @@ const selector: CommandHint = {
     if (flag === undefined)
       return loose === undefined
         ? null
-        : mended(
+        : corrected(
             text('To choose by label, put `-l` before it.', '按标签选择，前面要加 `-l`。'),
             why,
             typed.with(loose, 0, '-l'),
@@ -236,7 +236,7 @@ const selector: CommandHint = {
       /^[\w./-]+$/.test(value) && next !== undefined && resourceOf(values[next] ?? '') === undefined
     if (!isSplit && !/^[\w./-]+:[\w.-]+$/.test(value)) return null
     const pair = isSplit ? `${value}=${values[next ?? 0]}` : value.replace(':', '=')
-    return mended(
+    return corrected(
       text(`Labels are written with an equals sign: \`${pair}\`.`, `标签和值之间用等号：\`${pair}\`。`),
       why,
       typed.line(words.toSpliced(flag.at, flag.end - flag.at + (isSplit ? 2 : 1), '-l', pair)),

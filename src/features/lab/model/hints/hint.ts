@@ -73,7 +73,7 @@ export class Typed {
 export const SHELL = /^(\/bin\/)?(ba|da|z|a)?sh$/
 
 /** A finding with a single correct line. */
-export const mended = (
+export const corrected = (
   say: LocalizedText,
   why: LocalizedText,
   line: string,

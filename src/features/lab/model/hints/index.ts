@@ -140,12 +140,12 @@ function wideDeletion(line: string): LocalizedText | null {
 }
 
 /** No line has more mistakes than this. */
-const MOST = 6
+const MAX = 6
 
 /** The finding that what the corrected line asks for exists already. */
 function existing({ lines }: FoundHint, cluster: Cluster, hints: readonly CommandHint[]): FoundHint | null {
   let [meant] = lines.length === 1 ? lines : []
-  for (let round = 0; round < MOST && meant !== undefined; round++) {
+  for (let round = 0; round < MAX && meant !== undefined; round++) {
     const next = firstIn(meant.line, cluster, '', hints)
     if (next?.exists === true) return next
     meant = next?.lines[0]
@@ -160,7 +160,7 @@ function settled(
   hints: readonly CommandHint[],
 ): readonly Meaning[] {
   let now = line
-  for (let round = 0; round < MOST; round++) {
+  for (let round = 0; round < MAX; round++) {
     const next = firstIn(now, cluster, '', hints)
     if (next === null)
       return [{ line: now, does: wideDeletion(now) ?? (does === AS_MEANT ? nameOf(now) : does) }]

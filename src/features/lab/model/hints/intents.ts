@@ -1,10 +1,10 @@
 // The list of intentions behind verbs that kubectl doesn't have.
-import { ACTING } from './acting.ts'
+import { ACTION_INTENTS } from './acting.ts'
 import type { Intent } from './intent.ts'
-import { LOOKING } from './looking.ts'
+import { INSPECTION_INTENTS } from './looking.ts'
 
 /** All intentions, by name. */
-export const INTENTS = { ...ACTING, ...LOOKING }
+export const INTENTS = { ...ACTION_INTENTS, ...INSPECTION_INTENTS }
 
 const BY_WORD: ReadonlyMap<string, Intent> = new Map(
   Object.values<Intent>(INTENTS).flatMap((intent) => intent.words.split(' ').map((word) => [word, intent])),

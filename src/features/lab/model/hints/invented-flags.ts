@@ -5,7 +5,7 @@ import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster } from './cluster.ts'
 import type { Finding, Typed } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { nearest } from './near.ts'
 import { onNode } from './nodes.ts'
 import { portFlags } from './ports.ts'
@@ -164,7 +164,7 @@ export function inventedFlag(typed: Typed, flag: GivenFlag, cluster: Cluster): F
     const count = value !== '' && flag.value === null ? 2 : 1
     const left = typed.words.toSpliced(flag.at, count)
     const line = meant[0] === '|' ? typed.line([...left, ...meant]) : typed.with(flag.at, count, ...meant)
-    return mended(say, WHY, line)
+    return corrected(say, WHY, line)
   }
   return null
 }

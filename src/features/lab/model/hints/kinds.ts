@@ -5,7 +5,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { nearestKind, ROLLED_OUT, resourceOf, SCALABLE } from './cluster.ts'
 import type { CommandHint, Typed } from './hint.ts'
-import { AS_MEANT, mended } from './hint.ts'
+import { AS_MEANT, corrected } from './hint.ts'
 
 /** Commands that need a kind before the name, with the kinds that they accept. Undefined: all. */
 const TYPED: Readonly<Record<string, readonly string[] | undefined>> = {
@@ -150,7 +150,7 @@ const otherWord: CommandHint = {
     const word = wrong?.word.toLowerCase() ?? ''
     if (wrong === null || typed.kubectl?.path !== 'get' || !Object.hasOwn(NOT_KINDS, word)) return null
     const line = (NOT_KINDS[word] ?? '').replace('…', typed.words.slice(wrong.at + 1).join(' ')).trim()
-    return mended(
+    return corrected(
       text(
         `\`get\` can’t list \`${word}\`. This command shows what you’re looking for.`,
         `Kubernetes 没有叫 \`${word}\` 的资源。要看它，用这条命令。`,
@@ -171,7 +171,7 @@ const misspeltKind: CommandHint = {
     const wrong = wrongKind(typed, cluster)
     const meant = wrong === null ? null : nearestKind(wrong.word)
     if (wrong === null || meant === null) return null
-    return mended(
+    return corrected(
       text(`The kind is called ${meant}.`, `这种资源叫 ${meant}。`),
       text(
         '`kubectl api-resources` lists all kinds, with their short names: `po` for pods, `deploy` for deployments.',
@@ -192,7 +192,7 @@ const fileAsKind: CommandHint = {
     const isGiven = kubectl?.flags.some(({ spec }) => spec?.name === 'filename')
     const takesFiles = kubectl?.command?.flags.some(({ name }) => name === 'filename') === true
     if (at === undefined || isGiven === true || !takesFiles) return null
-    return mended(
+    return corrected(
       text('A file needs `-f` before it.', '文件名前面要加 `-f`。'),
       text(
         'Without `-f`, kubectl takes the word for a kind or a name.',

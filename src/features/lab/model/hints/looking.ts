@@ -14,7 +14,7 @@ function asTyped({ resource, things, words }: Target, cluster: Cluster): string 
   return thing === undefined ? undefined : `${called(thing)}${cluster.scope(thing)}`
 }
 
-export const LOOKING = {
+export const INSPECTION_INTENTS = {
   see: {
     words:
       'list ls ps see show status view display find search look state check count print give query all container containers',

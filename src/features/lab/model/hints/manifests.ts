@@ -5,7 +5,7 @@ import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import { listOf } from '../../../../session/protocol/names.ts'
 import type { CommandHint } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { nearest } from './near.ts'
 
 const fileFlag = (typed: Parameters<CommandHint['find']>[0]) =>
@@ -29,7 +29,7 @@ const noFile: CommandHint = {
     const near = name.includes('/') ? null : nearest(stemOf(name), files.map(stemOf))
     const meant = files.find((file) => stemOf(file) === near)
     if (meant !== undefined)
-      return mended(
+      return corrected(
         text(`There’s no file ${name}, but there’s ${meant}.`, `没有文件 ${name}，但有 ${meant}。`),
         FROM_FOLDER,
         typed.with(flag.at, flag.end - flag.at + 1, '-f', meant),
@@ -37,7 +37,7 @@ const noFile: CommandHint = {
     // The user may have written the file in the terminal. Only kubectl's answer shows that it is missing.
     if (!answer.includes(`"${name}" does not exist`)) return null
     const others = listOf(files)
-    return mended(
+    return corrected(
       files.length === 0
         ? text(
             `There’s no file ${name}. Write it first, for example with \`vi ${name}\`.`,
@@ -69,7 +69,7 @@ const onlyFiles: CommandHint = {
     const others = typed.words.filter((_word, at) =>
       kubectl.flags.some((flag) => flag.spec?.name !== 'filename' && at >= flag.at && at <= flag.end),
     )
-    return mended(
+    return corrected(
       text(
         `\`${kubectl.path}\` only wants the files, each with \`-f\` before it.`,
         `\`${kubectl.path}\` 只要文件名，每个前面加 \`-f\`。`,
@@ -136,7 +136,7 @@ const wrongVersion: CommandHint = {
       )
     if (kind === '' || meant === undefined) return null
     const right = apiVersionOf(meant)
-    return mended(
+    return corrected(
       meant.kind === kind
         ? text(
             `In the file, the \`apiVersion\` of a ${kind} is \`${right}\`, not \`${version}\`.`,
@@ -201,7 +201,7 @@ const wrongValue: CommandHint = {
     )
     const at = typed.values.findIndex((word) => word === value || word.endsWith(`=${value}`))
     if (value === '' || meant === null || at < 0) return null
-    return mended(
+    return corrected(
       text(`The value is spelled \`${meant}\`.`, `应写成 \`${meant}\`。`),
       text('In values like this one, capitals count.', '这类值要区分大小写。'),
       typed.with(at, 1, (typed.words[at] ?? '').replace(value, meant)),

@@ -3,7 +3,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { resourceOf } from './cluster.ts'
 import type { CommandHint, Typed } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { intentOf } from './intents.ts'
 import { nearest } from './near.ts'
 import { targetOf } from './target.ts'
@@ -28,7 +28,7 @@ const neededFlag: CommandHint = {
     const path = typed.kubectl?.path ?? ''
     const [flag, value] = (Object.hasOwn(NEEDED, path) ? NEEDED[path] : undefined) ?? []
     if (flag === undefined || has(typed, flag)) return null
-    return mended(
+    return corrected(
       text(
         `\`${path}\` also needs \`--${flag}\`, for example \`${value}\`.`,
         `\`${path}\` 还需要 \`--${flag}\`，例如 \`${value}\`。`,
@@ -57,7 +57,7 @@ const ofWhat: CommandHint = {
     const words = wordsOf(typed)
     const why = text('kubectl never guesses which thing you mean.', 'kubectl 从不猜你指的是哪一个。')
     if (/^(get|describe|explain)$/.test(path) && words.length === 0)
-      return mended(
+      return corrected(
         text('Of what? Pods are a good start.', '看什么？可以先看 Pod。'),
         why,
         typed.line([...typed.words, 'pods']),
@@ -68,7 +68,7 @@ const ofWhat: CommandHint = {
       const [pod] = cluster.all('pods').filter((one) => one.namespace === namespace)
       return pod === undefined
         ? null
-        : mended(
+        : corrected(
             text('The log of which Pod? Here’s one.', '看哪个 Pod 的日志？这是其中一个。'),
             why,
             typed.line([...typed.words, pod.name]),
@@ -80,7 +80,7 @@ const ofWhat: CommandHint = {
         .filter((one) => cluster.isAtHand(one))
       return workload === undefined
         ? null
-        : mended(
+        : corrected(
             text('Which one? Here’s one.', '扩缩哪一个？这是其中一个。'),
             why,
             typed.with(kubectl.commandAt + 1, words.length, workload.kind, workload.name),
@@ -89,7 +89,7 @@ const ofWhat: CommandHint = {
     const [kind = ''] = words
     if (path !== 'delete' || words.length !== 1 || kind.includes('/') || resourceOf(kind) === undefined)
       return null
-    return mended(
+    return corrected(
       text('Which one? Look at their names first.', '删除哪一个？先看看名字。'),
       text('To delete them all, you have to say `--all`.', '要全部删除，必须写明 `--all`。'),
       `kubectl get ${kind}`,
@@ -115,7 +115,7 @@ const rolloutWhat: CommandHint = {
     const words = wordsOf(typed)
     const [used] = cluster.meant(values[at] ?? '', ['nodes', 'pods'])
     if (kubectl.path === 'top' && used !== undefined)
-      return mended(
+      return corrected(
         text('Usage of what: `pods` or `nodes`?', '要写明看 `pods` 还是 `nodes` 的用量。'),
         TOP,
         typed.with(at, 1, used.resource, used.name),
@@ -130,10 +130,14 @@ const rolloutWhat: CommandHint = {
     }
     const part = nearest(words[0] ?? '', PARTS)
     if (part !== null)
-      return mended(text(`It’s spelled \`${part}\`.`, `应写成 \`${part}\`。`), TOP, typed.with(at, 1, part))
+      return corrected(
+        text(`It’s spelled \`${part}\`.`, `应写成 \`${part}\`。`),
+        TOP,
+        typed.with(at, 1, part),
+      )
     const thing = thingIn(typed, cluster)
     if (thing === undefined) return null
-    return mended(
+    return corrected(
       text(
         'A rollout can be watched, undone or repeated. Say which.',
         '上线可以查看、撤销或重来，要写明是哪一种。',
@@ -160,7 +164,7 @@ const wholePair: CommandHint = {
     const at = kubectl?.args.at(-1) ?? 0
     const last = values[at] ?? ''
     if (kubectl?.path === 'taint' && /^[\w./-]+=?[\w.-]*[^-]$/.test(last) && kubectl.args.length > 2)
-      return mended(
+      return corrected(
         text(
           'A taint also says what it does, for example `NoSchedule`.',
           '污点还要写明效果，例如 `NoSchedule`。',
@@ -174,7 +178,7 @@ const wholePair: CommandHint = {
     if (!/^(label|annotate)$/.test(kubectl?.path ?? '')) return null
     if (/^[\w./-]+:[\w.-]+$/.test(last) && (kubectl?.args.length ?? 0) > 1) {
       const pair = last.replace(':', '=')
-      return mended(
+      return corrected(
         text(`Key and value are joined by an equals sign: \`${pair}\`.`, `键和值之间用等号：\`${pair}\`。`),
         text('The colon is for YAML files.', '冒号是 YAML 文件里的写法。'),
         typed.with(at, 1, pair),
@@ -183,7 +187,7 @@ const wholePair: CommandHint = {
     if ((kubectl?.args.length ?? 0) < 4) return null
     const key = values[at - 1] ?? ''
     if (wordsOf(typed).some((word) => /=|-$/.test(word))) return null
-    return mended(
+    return corrected(
       text(`Key and value are one word: \`${key}=${last}\`.`, `键和值要连成一个词：\`${key}=${last}\`。`),
       text('A hyphen at the end, as in `key-`, removes the label.', '在键后面加连字符（`key-`）就是去掉它。'),
       typed.with(at - 1, 2, `${key}=${last}`),
@@ -199,7 +203,7 @@ const fieldPath: CommandHint = {
     const { kubectl } = typed
     const [first = 0] = kubectl?.args ?? []
     if (kubectl?.path !== 'explain' || kubectl.args.length < 2) return null
-    return mended(
+    return corrected(
       text('The fields are joined by dots.', '字段之间用点连接。'),
       text('It reads like a path from the outside to the inside.', '像路径一样，从外层写到里层。'),
       typed.with(first, kubectl.args.length, wordsOf(typed).join('.')),
@@ -216,7 +220,7 @@ const nameEverywhere: CommandHint = {
     const thing = thingIn(typed, cluster)
     if (flag === undefined || typed.kubectl?.path !== 'get' || (typed.kubectl?.args.length ?? 0) < 2)
       return null
-    return mended(
+    return corrected(
       text(
         'A name counts in one namespace only, so `-A` and a name don’t go together.',
         '名字只在一个命名空间里有效，所以 `-A` 不能和名字一起用。',

@@ -5,7 +5,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { ROLLED_OUT, resourceOf, USUAL } from './cluster.ts'
 import type { CommandHint, Meaning, Typed } from './hint.ts'
-import { AS_MEANT, mended } from './hint.ts'
+import { AS_MEANT, corrected } from './hint.ts'
 import { choice, isTyped, kindsFor, withScope } from './kinds.ts'
 import { nearest } from './near.ts'
 
@@ -96,7 +96,7 @@ const kindsWithSpace: CommandHint = {
       return null
     const [first = 0] = kubectl.args
     const last = kubectl.args.at(-1) ?? first
-    return mended(
+    return corrected(
       text('Several kinds are joined by commas, without a space.', '几种资源之间用逗号连接，不加空格。'),
       text('After a space, kubectl expects names of the first kind.', '空格后面的词，kubectl 会当成名字。'),
       typed.with(first, last - first + 1, kinds.join(',')),
@@ -113,7 +113,7 @@ const kindTwice: CommandHint = {
     const isJoined = kubectl?.args.some((at) => /^[\w.]+\/./.test(values[at] ?? ''))
     const extra = kubectl?.args.find((at) => resourceOf(values[at] ?? '') !== undefined)
     if (!isTyped(kubectl?.path ?? '') || isJoined !== true || extra === undefined) return null
-    return mended(
+    return corrected(
       text('The kind stands before the slash already.', '斜杠前面已经写了种类。'),
       text(
         'Both `pod web-1` and `pod/web-1` are fine, but not at once.',
@@ -134,7 +134,7 @@ const allAsName: CommandHint = {
     const isAll = (values[second ?? 0] ?? '').toLowerCase() === 'all'
     if (kubectl.path !== 'delete') {
       if (!isAll || second === undefined) return null
-      return mended(
+      return corrected(
         text('Without a name, you get all of them.', '不写名字，就是全部。'),
         WHOLE,
         typed.with(second, 1),
@@ -144,7 +144,7 @@ const allAsName: CommandHint = {
     const isOnlyAll = values[first] === 'all' && kubectl.args.length === 1 && !isGiven
     if (!isOnlyAll && !isAll) return null
     const line = isOnlyAll ? typed.with(first + 1, 0, '--all') : typed.with(second ?? 0, 1, '--all')
-    return mended(
+    return corrected(
       text('To delete all of them, you have to say `--all`.', '真要全部删除，必须写明 `--all`。'),
       WHOLE,
       line,
@@ -206,7 +206,7 @@ const otherNamespace: CommandHint = {
     const [thing] = wrong === null ? [] : cluster.named(wrong.name, [wrong.resource])
     const flag = typed.kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
     if (wrong === null || thing === undefined) return null
-    return mended(
+    return corrected(
       text(
         `${thing.name} is in the namespace ${thing.namespace}.`,
         `${thing.name} 在命名空间 ${thing.namespace} 里。`,
@@ -233,7 +233,7 @@ const nothingHere: CommandHint = {
     const own = [...places].filter((name) => !name.startsWith('kube-'))
     const [place] = own
     if (place === undefined || own.length > 1 || place === cluster.namespace) return null
-    return mended(
+    return corrected(
       text(`There are some in the namespace ${place}.`, `命名空间 ${place} 里有。`),
       NAMESPACES,
       typed.line([...typed.words, '-n', place]),
@@ -312,7 +312,7 @@ const misspeltName: CommandHint = {
     const [thing = onlyWorkload(typed, wrong, cluster)] = cluster.meant(wrong.name, [wrong.resource])
     if (thing === undefined) return null
     const wasThere = cluster.wasThere(wrong.resource, wrong.name)
-    return mended(
+    return corrected(
       wasThere
         ? text(
             `${wrong.name} is gone. ${thing.name} took its place.`,
@@ -340,7 +340,7 @@ const goneName: CommandHint = {
     const wrong = wrongName(typed, cluster, answer)
     if (answer === '' || wrong === null || !cluster.wasThere(wrong.resource, wrong.name)) return null
     const kind = KINDS.nameOf(wrong.resource)
-    return mended(
+    return corrected(
       text(`The ${kind} ${wrong.name} was deleted.`, `${kind} ${wrong.name} 已经删除了。`),
       text('kubectl only finds what is in the records now.', 'kubectl 只能查到记录里现在还有的东西。'),
       `kubectl get ${wrong.resource}`,

@@ -7,7 +7,7 @@ const typos = (typed: string, meant: string): number =>
 
 const sorted = (word: string): string => [...word].sort().join('')
 
-const mostTypos = ({ length }: string): number => (length < 2 ? 0 : length < 6 ? 1 : length < 10 ? 2 : 3)
+const maxTypos = ({ length }: string): number => (length < 2 ? 0 : length < 6 ? 1 : length < 10 ? 2 : 3)
 
 /** `node-7` is not a typing error of `node-3`. */
 function isNumberedOtherwise(typed: string, name: string): boolean {
@@ -37,7 +37,7 @@ const SHORT = 3
 export function nearest(word: string, names: Iterable<string>): string | null {
   const typed = word.toLowerCase().replaceAll('_', '-')
   let best: string | null = null
-  let least = mostTypos(typed) + 1
+  let least = maxTypos(typed) + 1
   for (const name of names) {
     if (isNumberedOtherwise(typed, name) || isAnotherWord(typed, name.toLowerCase())) continue
     // A wrong first letter is rare, so it counts more.

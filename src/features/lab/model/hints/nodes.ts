@@ -3,7 +3,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { resourceOf } from './cluster.ts'
 import type { CommandHint, Meaning, Typed } from './hint.ts'
-import { mended, SHELL } from './hint.ts'
+import { corrected, SHELL } from './hint.ts'
 
 /** The flags that select the Pods of one node. */
 export const onNode = (node: string): readonly string[] => ['--field-selector', `spec.nodeName=${node}`]
@@ -83,7 +83,7 @@ const podsOfNode: CommandHint = {
     const isPods = kubectl?.path === 'get' && resourceOf(values[kind] ?? '') === 'pods'
     const [thing] = isPods && more === undefined ? cluster.meant(values[at ?? -1] ?? '') : []
     if (at === undefined || thing?.resource !== 'nodes') return null
-    return mended(
+    return corrected(
       text(`${thing.name} is a node. This lists its Pods.`, `${thing.name} 是节点。这样列出上面的 Pod。`),
       ON_WHICH,
       typed.with(at, 1, ...onNode(thing.name)),
@@ -111,7 +111,7 @@ const debugWith: CommandHint = {
     if (has('image') && target === word) return null
     const isOpen = typed.values.some((one) => /^-(it|ti|i)$/.test(one))
     const added = has('image') ? [] : [...(isOpen ? [] : ['-it']), '--image=busybox']
-    return mended(
+    return corrected(
       has('image')
         ? text(`${word} is a node: write \`${target}\`.`, `${word} 是节点，要写成 \`${target}\`。`)
         : text(

@@ -5,7 +5,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { ROLLED_OUT, resourceOf } from './cluster.ts'
 import type { CommandHint, Finding, Typed } from './hint.ts'
-import { mended, SHELL } from './hint.ts'
+import { corrected, SHELL } from './hint.ts'
 import { nearest } from './near.ts'
 
 const INTO_PODS = /^(logs|exec|attach|port-forward)$/
@@ -24,7 +24,7 @@ const kindApart: CommandHint = {
     if (!BY_NAME.test(kubectl?.path ?? '') || next !== at + 1 || resource === undefined) return null
     const isPlain = resource === 'pods' || resource === 'nodes'
     const name = values[next] ?? ''
-    return mended(
+    return corrected(
       isPlain
         ? text(`This command wants the name alone.`, '这个命令只写名字，不写种类。')
         : text(`Here, kind and name are one word, with a slash.`, '在这里，种类和名字要用斜杠连成一个词。'),
@@ -61,13 +61,13 @@ function withoutPod(
   cluster: Cluster,
 ): Finding {
   if (thing === undefined || !ROLLED_OUT.includes(thing.resource))
-    return mended(
+    return corrected(
       text(`There’s no Pod ${name}.`, `没有叫 ${name} 的 Pod。`),
       OF_ONE_POD,
       `kubectl get pods${namespace === undefined ? '' : ` -n ${namespace}`}`,
       text('See which Pods there are', '看看有哪些 Pod'),
     )
-  return mended(
+  return corrected(
     text(
       `${thing.name} is a ${thing.type}, not a Pod, and it has no Pods at the moment.`,
       `${thing.name} 是 ${thing.type}，不是 Pod，而且现在一个 Pod 也没有。`,
@@ -99,7 +99,7 @@ const noSuchPod: CommandHint = {
     const words = flag === undefined ? typed.words : typed.words.toSpliced(flag.at, flag.end - flag.at + 1)
     const place = flag !== undefined && flag.at < at ? at - (flag.end - flag.at + 1) : at
     const scope = cluster.isAtHand(thing) ? [] : ['-n', thing.namespace]
-    return mended(
+    return corrected(
       there !== null
         ? text(
             `${thing.name} is in the namespace ${thing.namespace}.`,
@@ -151,13 +151,13 @@ const noDashes: CommandHint = {
       ...(command === undefined ? ['sh'] : own.slice(end)),
     ])
     return command === undefined
-      ? mended(
+      ? corrected(
           text('What should run in there? A shell, perhaps.', '要在里面执行什么？也许是一个 shell。'),
           why,
           line,
           text('Open a shell in there', '在里面打开 shell'),
         )
-      : mended(text('The command needs `--` before it.', '要执行的命令前面要加 `--`。'), why, line)
+      : corrected(text('The command needs `--` before it.', '要执行的命令前面要加 `--`。'), why, line)
   },
 }
 
@@ -179,7 +179,7 @@ const wrongContainer: CommandHint = {
     const typedName = flag?.value ?? (second === undefined ? null : (values[second] ?? null))
     const meant = nearest(typedName ?? '', names) ?? names[0] ?? ''
     if (typedName === null || names.includes(typedName)) return null
-    return mended(
+    return corrected(
       names.length === 1
         ? text(`Its container is called ${meant}.`, `里面的容器叫 ${meant}。`)
         : text(`Its containers are ${names.join(', ')}.`, `里面的容器有 ${names.join('、')}。`),
@@ -203,12 +203,12 @@ const notStarted: CommandHint = {
     const thing = thingIn(typed, cluster)
     if (answer === '' || !INTO_PODS.test(typed.kubectl?.path ?? '') || thing === null) return null
     if (answer.includes('previous terminated'))
-      return mended(
+      return corrected(
         text('It never crashed, so there’s no earlier log.', '它没有崩溃过，所以没有上一次的日志。'),
         text('`-p` shows the log of the container before this one.', '`-p` 显示的是上一个容器的日志。'),
         typed.line(typed.words.filter((word) => word !== '-p' && word !== '--previous')),
       )
-    return mended(
+    return corrected(
       text(
         'Its container hasn’t started yet. The events below its description say why.',
         '它的容器还没有启动。原因写在描述末尾的事件里。',
@@ -237,7 +237,7 @@ const noProgram: CommandHint = {
       ? 'sh'
       : nearest(name, ['sh', 'bash', 'ls', 'cat', 'env', 'curl', 'printenv'])
     if (answer === '' || kubectl?.path !== 'exec' || at === 0 || meant === null) return null
-    return mended(
+    return corrected(
       text(
         `The container has no program \`${name}\`. \`sh\` is nearly always there.`,
         `容器里没有程序 \`${name}\`。\`sh\` 几乎都有。`,

@@ -5,7 +5,7 @@ import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
 import { resourceOf } from './cluster.ts'
 import { compose } from './compose.ts'
 import type { CommandHint } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { intentOf } from './intents.ts'
 import { nearest } from './near.ts'
 import { targetOf } from './target.ts'
@@ -24,7 +24,7 @@ const misspeltKubectl: CommandHint = {
     const joined = /^kubectl([a-z]+)$/.exec(name)?.[1]
     const isIt = NICKNAMES.test(name) || joined !== undefined || nearest(name, ['kubectl']) !== null
     if (!isIt || name === 'k' || name === 'kubeadm') return null
-    return mended(
+    return corrected(
       text('The program is called `kubectl`.', '这个程序叫 `kubectl`。'),
       text(
         'It’s short for “Kubernetes control”. Here, `k` is enough, as on many computers.',
@@ -53,7 +53,7 @@ const missingKubectl: CommandHint = {
     const isMeant =
       resourceOf(first) !== undefined || (isVerb && (resource !== undefined || things.length > 0))
     if (!isMeant || typed.kubectl !== null) return null
-    return mended(
+    return corrected(
       text('This one is for kubectl, so its name comes first.', '这是给 kubectl 的命令，要以 kubectl 开头。'),
       text(
         'bash takes the first word of a line for the name of a program, and there’s none of that name.',
@@ -83,7 +83,7 @@ const dockerByImage: CommandHint = {
     const at = typed.values.findIndex((word, index) => index > 1 && !word.startsWith('-'))
     const [name, ...others] = at < 0 ? [] : cluster.dockerContainersOf(typed.values[at] ?? '')
     if (typed.values[0] !== 'docker' || name === undefined) return null
-    return mended(
+    return corrected(
       text('That’s the image. Its container has a name of its own.', '这是镜像名，容器另有自己的名字。'),
       text(
         'Without `--name`, `docker run` makes up a name. `docker ps` lists them.',

@@ -5,7 +5,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { specOf } from './cluster.ts'
 import type { CommandHint, Finding } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { thingIn } from './pods.ts'
 import { portOf } from './ports.ts'
 
@@ -17,7 +17,7 @@ const noPorts: CommandHint = {
     const thing = thingIn(typed, cluster)
     if (kubectl?.path !== 'port-forward' || kubectl.args.length !== 1 || thing === null) return null
     const port = portOf(thing, cluster) ?? 80
-    return mended(
+    return corrected(
       text(
         'Say which port on your computer leads to which port of the Pod.',
         '要写明你电脑的哪个端口通到 Pod 的哪个端口。',
@@ -35,7 +35,7 @@ const WORKLOADS = ['deployments', 'statefulsets']
 
 /** A Deployment has no address, and the addresses of its Pods change. */
 const noAddress = (thing: Thing, cluster: Cluster): Finding =>
-  mended(
+  corrected(
     text(
       `${thing.name} has no address yet. It takes two steps: a Service gives it one, and then you can ask it from inside the cluster.`,
       `${thing.name} 还没有地址。要分两步：先给它创建一个 Service，再从集群内部访问。`,
@@ -96,7 +96,7 @@ const fromOutside: CommandHint = {
     const at = port === '' ? portOf(thing, cluster) : Number(port)
     return {
       say: thing.resource === 'pods' && !isAddress ? byAddressOnly(host, name) : fromElsewhere(host, thing),
-      why: cluster.isVisited(thing)
+      why: cluster.hasRequests(thing)
         ? text(`${INSIDE.en} ${SENT.en}`, `${INSIDE['zh-CN']}${SENT['zh-CN']}`)
         : INSIDE,
       lines: [

@@ -3,7 +3,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster } from './cluster.ts'
 import { resourceOf } from './cluster.ts'
 import type { CommandHint, Typed } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { ON_WHICH, onNode } from './nodes.ts'
 
 const PATHS = /^(get|describe|logs|top pod|top node|delete|edit|scale|expose)$/
@@ -25,7 +25,7 @@ const inPlace: CommandHint = {
     for (const at of among(typed, PLACES, cluster)) {
       const place = typed.values[at + 1] ?? ''
       if (cluster.hasNamespace(place))
-        return mended(
+        return corrected(
           text(
             `A namespace is named with \`-n\`: \`-n ${place}\`.`,
             `指定命名空间要用 \`-n\`：\`-n ${place}\`。`,
@@ -35,7 +35,7 @@ const inPlace: CommandHint = {
         )
       const [node] = cluster.named(place, ['nodes'])
       if (node !== undefined && resourceOf(typed.values[at - 1] ?? '') === 'pods')
-        return mended(
+        return corrected(
           text('Pods are chosen by their node like this.', '按节点选择 Pod，要这样写。'),
           ON_WHICH,
           typed.with(at, 2, ...onNode(place)),
@@ -54,7 +54,7 @@ const smallWords: CommandHint = {
     // In `delete all web` and `delete all pods`, "all" is important.
     if (small.length === 0 || (kubectl?.path === 'delete' && words.includes('all'))) return null
     const extra = small.map((at) => typed.values[at]).join(' ')
-    return mended(
+    return corrected(
       text(`Leave out \`${extra}\`. kubectl reads no sentences.`, `去掉 \`${extra}\`，kubectl 读不懂句子。`),
       text(
         'The order is: what to do, the kind of thing, its name.',

@@ -3,7 +3,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster } from './cluster.ts'
 import { resourceOf } from './cluster.ts'
 import type { CommandHint, Finding, Typed } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { inventedFlag, wordAfter } from './invented-flags.ts'
 import { nearest } from './near.ts'
 import type { GivenFlag } from './reading.ts'
@@ -48,7 +48,7 @@ export const unknownFlag: CommandHint = {
     const other = Object.hasOwn(OTHER_NAMES, name) ? (OTHER_NAMES[name] ?? '') : ''
     // Without this flag the command would really change something.
     if (name.startsWith('dry') && names.includes('dry-run'))
-      return mended(
+      return corrected(
         text('To only try it, write `--dry-run=client`.', '只想试一试，要写 `--dry-run=client`。'),
         ALL_COMMANDS,
         typed.with(flag.at, 1, '--dry-run=client'),
@@ -64,7 +64,7 @@ export const unknownFlag: CommandHint = {
       : (nearest(name, names) ?? names.find((one) => isPartOf(name, one)))
     if (meant !== undefined) return renamed(typed, flag, meant)
     if (kubectl.path === 'describe' && /^o(utput)?/.test(name))
-      return mended(
+      return corrected(
         text(
           '`describe` has one format only. `get` can print the whole record.',
           '`describe` 只有一种格式，要看完整记录用 `get`。',
@@ -76,7 +76,7 @@ export const unknownFlag: CommandHint = {
         typed.with(kubectl.commandAt, 1, 'get'),
       )
     const { path } = kubectl
-    return mended(
+    return corrected(
       text(
         `\`${path}\` has no flag \`${shown(flag)}\`. It works without.`,
         `\`${path}\` 没有参数 \`${shown(flag)}\`，去掉就行。`,
@@ -111,7 +111,7 @@ function asShort(typed: Typed, { name, at }: GivenFlag): Finding | null {
   const isShort = (letter: string): boolean =>
     specs.some(({ short, type }) => short === letter && (type === 'bool' || name.length === 1))
   if (!typed.values[at]?.startsWith('--') || name.length > 2 || ![...name].every(isShort)) return null
-  return mended(
+  return corrected(
     text(`Short flags have one hyphen: \`-${name}\`.`, `短参数只写一个连字符：\`-${name}\`。`),
     ALL_COMMANDS,
     typed.with(at, 1, `-${name}`),
@@ -122,7 +122,7 @@ function asShort(typed: Typed, { name, at }: GivenFlag): Finding | null {
 function asLabel(typed: Typed, { name, at, value }: GivenFlag, names: readonly string[]): Finding | null {
   const isLabel = /^[\w.-]+$/.test(value ?? '') && !FORMER.test(name) && nearest(name, names) === null
   if (typed.kubectl?.path !== 'run' || !isLabel) return null
-  return mended(
+  return corrected(
     text(
       `\`run\` has no flag \`--${name}\`. If it’s a label, this is how to set it.`,
       `\`run\` 没有参数 \`--${name}\`。如果是标签，这样设置。`,
@@ -141,7 +141,7 @@ const FORMER = /^(generator|schedule|serviceaccount|hostport|save-config)$/
 
 function renamed(typed: Typed, flag: GivenFlag, meant: string, count = 1) {
   const value = /=.*$/s.exec(typed.words[flag.at] ?? '')?.[0] ?? ''
-  return mended(
+  return corrected(
     text(
       `There’s no flag \`${shown(flag)}\` here, but there’s \`--${meant}\`.`,
       `这里没有参数 \`${shown(flag)}\`，但有 \`--${meant}\`。`,

@@ -4,7 +4,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
 import { nearestKind, resourceOf } from './cluster.ts'
 import type { CommandHint, Finding } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { intentBehind, intentOf, VERBS } from './intents.ts'
 import { isTyped } from './kinds.ts'
 import { nearest } from './near.ts'
@@ -18,7 +18,7 @@ const isKind = (word: string): boolean => resourceOf(word) !== undefined
 const POWER = /^(start|stop|restart|reboot|boot|halt|shutdown|poweroff|kill|up|down)$/
 
 const ofMachine = (name: string): Finding =>
-  mended(
+  corrected(
     text(
       `${name} is a machine, and kubectl can’t switch machines on or off. Its button and its menu in the picture can.`,
       `${name} 是一台机器，kubectl 不能开关机器。可以用图上它的按钮或右键菜单。`,
@@ -75,7 +75,7 @@ const nounFirst: CommandHint = {
     if (isAlsoVerb && (noun === 'ns' || cluster.named(values[next] ?? '').length === 0)) return null
     const verb = values[next] ?? ''
     const isVerb = next > 0 && (NAMES.includes(verb) || intentOf(verb) !== undefined)
-    return mended(
+    return corrected(
       text(
         `The verb comes first: \`${isVerb ? verb : 'get'} ${noun}\`.`,
         `动词写在前面：\`${isVerb ? verb : 'get'} ${noun}\`。`,
@@ -109,13 +109,13 @@ const joinedVerb: CommandHint = {
       '空格把词分开，连字符把一个词的几部分连在一起。',
     )
     if (whole !== undefined)
-      return mended(
+      return corrected(
         text(`It’s one word: \`${whole}\`.`, `这是一个词：\`${whole}\`。`),
         why,
         typed.with(at, whole === both ? next - at + 1 : 1, whole),
       )
     const noun = word.slice((verb ?? '').length).replace(/^[-_.]/, '')
-    return mended(
+    return corrected(
       text(`There’s a space missing: \`${verb} ${noun}\`.`, `中间少了一个空格：\`${verb} ${noun}\`。`),
       why,
       typed.with(at, 1, verb ?? '', noun),
@@ -144,7 +144,7 @@ const misspeltVerb: CommandHint = {
       (nearestKind(verb) === null ? null : 'get')
     if (at === 0 || meant === null) return null
     const isNoun = meant === 'get' && nearestKind(verb) !== null && nearest(verb, NAMES) === null
-    return mended(
+    return corrected(
       isNoun
         ? text(
             `kubectl has no command \`${verb}\`. To see things, begin with \`get\`.`,
@@ -173,7 +173,7 @@ const nameOnly: CommandHint = {
     const [at = 0] = kubectl.args
     const [thing] = at === 0 ? [] : cluster.named(values[at] ?? '')
     if (thing === undefined) return null
-    return mended(
+    return corrected(
       text(
         `That’s the name of a ${thing.type}. Say first what to do with it.`,
         `这是一个 ${thing.type} 的名字。要先写对它做什么。`,
@@ -195,7 +195,7 @@ const fileOnly: CommandHint = {
     const { kubectl, values } = typed
     const [at = 0] = kubectl?.args ?? []
     if (kubectl === null || kubectl.command !== null || !/\.(ya?ml|json)$/.test(values[at] ?? '')) return null
-    return mended(
+    return corrected(
       text(
         'Say what to do with the file. `apply` creates what’s in it.',
         '要说明对文件做什么。`apply` 会创建里面写的资源。',
@@ -221,7 +221,7 @@ const twoVerbs: CommandHint = {
     if (!isPossible || kubectl?.path === 'get' || !NAMES.includes(second) || isKind(second)) return null
     // `create config` is a ConfigMap.
     if (second === 'config' || cluster.named(second).length > 0) return null
-    return mended(
+    return corrected(
       text(`One verb is enough: \`${second}\`.`, `一个动词就够了：\`${second}\`。`),
       text(
         'The order is: what to do, the kind of thing, its name.',

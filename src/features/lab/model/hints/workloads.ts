@@ -4,7 +4,7 @@ import type { Deployment, Pod } from '../../../../cluster/api/objects.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import { SCALABLE, specOf } from './cluster.ts'
 import type { CommandHint } from './hint.ts'
-import { mended } from './hint.ts'
+import { corrected } from './hint.ts'
 import { has, thingIn } from './missing.ts'
 import { portFlags, portOf } from './ports.ts'
 
@@ -19,7 +19,7 @@ const howMany: CommandHint = {
     const thing = thingIn(typed, cluster)
     const now = thing === undefined ? 1 : (specOf<{ readonly replicas: number }>(thing).replicas ?? 1)
     const wanted = at === undefined ? String(now + 1) : (/\d+$/.exec(values[at] ?? '')?.[0] ?? '')
-    return mended(
+    return corrected(
       text('`--replicas` says how many copies you want.', '要几个副本，用 `--replicas` 说明。'),
       text(
         'A bare number could be a name, so kubectl wants the flag.',
@@ -42,7 +42,7 @@ const portAsName: CommandHint = {
     const at = kubectl?.args.find((one, i) => i > 0 && portFlags(values[one] ?? '') !== null)
     if (kubectl?.path !== 'expose' || at === undefined) return null
     const flags = has(typed, 'port') ? [] : (portFlags(values[at] ?? '') ?? [])
-    return mended(
+    return corrected(
       flags.length === 0
         ? text(
             `\`${values[at]}\` is one too many: kubectl takes it for another name.`,
@@ -67,7 +67,7 @@ const whichPort: CommandHint = {
     const pod = cluster.podsOf(thing)[0]?.object as Pod | undefined
     if (pod?.spec.containers.some(({ ports = [] }) => ports.length > 0)) return null
     const port = portOf(thing, cluster) ?? 80
-    return mended(
+    return corrected(
       text(
         `Which port? The containers of ${thing.name} don’t say, so you have to.`,
         `哪个端口？${thing.name} 的容器没有写明，要由你指定。`,
@@ -92,7 +92,7 @@ const exposedAlready: CommandHint = {
       return null
     const [service] = cluster.named(thing.name, ['services'])
     if (service === undefined || service.namespace !== thing.namespace) return null
-    return mended(
+    return corrected(
       text(`${thing.name} has a Service already.`, `${thing.name} 已经有 Service 了。`),
       text(
         '`expose` gives the Service the same name, and there can be only one of each.',
@@ -124,7 +124,7 @@ const createdAgain: CommandHint = {
     const [container] = (spec.template?.spec ?? spec).containers ?? []
     const target = `${thing.kind}/${thing.name}${cluster.scope(thing)}`
     if (number !== null && number !== String(spec.replicas))
-      return mended(
+      return corrected(
         text(
           `${thing.name} exists already. To change its number of copies, use \`scale\`.`,
           `${thing.name} 已经存在。要改副本数，用 \`scale\`。`,
@@ -133,7 +133,7 @@ const createdAgain: CommandHint = {
         `kubectl scale ${target} --replicas=${number}`,
       )
     if (container === undefined || image === null || image === container.image) return null
-    return mended(
+    return corrected(
       text(
         `${thing.name} exists already, with the image ${container.image}. To change that, use \`set image\`.`,
         `${thing.name} 已经存在，镜像是 ${container.image}。要换镜像，用 \`set image\`。`,
@@ -158,7 +158,7 @@ const singlePod: CommandHint = {
     if (pod?.resource !== 'pods' || others.length > 0 || pod.object.metadata.ownerReferences !== undefined)
       return null
     const [container] = (pod.object as Pod).spec.containers
-    return mended(
+    return corrected(
       text(
         `${pod.name} is a single Pod, and a Pod can’t be scaled. For copies you need a Deployment.`,
         `${pod.name} 是单独的一个 Pod，不能扩缩。要多个副本，得用 Deployment。`,
@@ -231,7 +231,7 @@ const whichContainer: CommandHint = {
       !IMAGE.test(word)
     )
       return null
-    return mended(
+    return corrected(
       names.length === 1
         ? text(
             `The image belongs to a container, and that one is called ${name}.`,
@@ -258,7 +258,7 @@ const noHistory: CommandHint = {
     const thing = thingIn(typed, cluster)
     if (typed.kubectl?.path !== 'rollout undo' || thing === undefined || cluster.hasHistory(thing))
       return null
-    return mended(
+    return corrected(
       text(
         `${thing.name} has had one version only, so there’s none to go back to.`,
         `${thing.name} 只有过一个版本，没有可以退回的。`,

@@ -9,7 +9,7 @@ import { worldFor } from '../../../../session/world.ts'
 import { Lesson } from '../lesson.ts'
 
 /** A kubectl line, a fault, the end of one (`fault-1` is the first of the whole story), or a wait. */
-export type Deed =
+export type AttemptAction =
   | string
   | { readonly fault: string; readonly target: string; readonly milliseconds?: number }
   | { readonly heal: string }
@@ -45,7 +45,7 @@ function readerOf(scenario: Scenario): Reader {
 export function attempt(
   scenario: Scenario,
   id: string,
-  deeds: readonly Deed[],
+  actions: readonly AttemptAction[],
   patience = GIVEN_UP_MICROS,
 ): ChallengeView {
   const { session, lesson } = readerOf(scenario)
@@ -55,13 +55,13 @@ export function attempt(
     if (challenge == null) throw new Error(`${scenario.name} has no challenge "${id}"`)
     return challenge
   }
-  for (const deed of deeds) {
-    if (typeof deed === 'string') session.kubectl(deed, {}, true)
-    else if ('fault' in deed) session.fault({ ...deed })
-    else if ('heal' in deed) session.act({ do: 'heal', id: deed.heal })
+  for (const action of actions) {
+    if (typeof action === 'string') session.kubectl(action, {}, true)
+    else if ('fault' in action) session.fault({ ...action })
+    else if ('heal' in action) session.perform({ do: 'heal', id: action.heal })
     session.goTo(
       session.cursor +
-        (typeof deed === 'object' && 'wait' in deed ? durationMicros(deed.wait) : BETWEEN_MICROS),
+        (typeof action === 'object' && 'wait' in action ? durationMicros(action.wait) : BETWEEN_MICROS),
     )
   }
   const end = session.cursor + patience

@@ -1,7 +1,7 @@
 // The inspector on the start page. The clock waits while the reader looks at a thing or a message.
 
 import { useEffect } from 'react'
-import { ActRow } from '../../../../ui/diagram/context-menu/act-row.tsx'
+import { ActionRow } from '../../../../ui/diagram/context-menu/act-row.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { panels } from '../../../../ui/panels/index.ts'
 import { PanelBody } from '../../../../ui/panels/shared/panel-body.tsx'
@@ -27,7 +27,7 @@ export function Details() {
       <button type="button" className="column-back quiet" onClick={() => select(null)}>
         <span aria-hidden="true">‹</span> {app.backFromLook}
       </button>
-      <ActRow />
+      <ActionRow />
       <div className="column-look">{inspector === undefined ? null : <PanelBody panel={inspector} />}</div>
     </aside>
   )

@@ -8,7 +8,7 @@ export interface LessonSummary {
   readonly title: LocalizedText
   readonly about: LocalizedText
   /** The ids of the beats, in order. With fewer than two the scenario has no lesson, and is for free play. */
-  readonly beats: readonly string[]
+  readonly steps: readonly string[]
   /** The last milestone of each beat. A link with this step opens the beat at its end. */
   readonly ends: readonly string[]
   readonly minutes: Readonly<Record<Language, number>>

@@ -9,8 +9,8 @@ test('the course begins with what it is all for, and has both parts', () => {
 
 test('a lesson is summed up from its scenario', () => {
   const flagship = lessons.find(({ name }) => name === 'pod-creation')
-  expect(flagship?.beats[0]).toBe('opening')
-  expect(flagship?.beats).toContain('13.3')
+  expect(flagship?.steps[0]).toBe('opening')
+  expect(flagship?.steps).toContain('13.3')
   // The first lesson should take 8 to 12 minutes.
   for (const minutes of Object.values(flagship?.minutes ?? {})) {
     expect(minutes).toBeGreaterThanOrEqual(8)

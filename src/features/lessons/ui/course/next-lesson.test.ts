@@ -8,7 +8,7 @@ const lesson = (name: string): LessonSummary => ({
   name,
   title: text,
   about: text,
-  beats: ['opening', 'middle', 'last'],
+  steps: ['opening', 'middle', 'last'],
   ends: ['opening', 'middle', 'last'],
   minutes: { en: 1, 'zh-CN': 1 },
 })

@@ -10,18 +10,18 @@ export interface Invitation {
 }
 
 /** The beat to continue at, from 1. A lesson that is new, finished or has changed starts at 1. */
-export function beatReached({ name, beats }: LessonSummary, { lessons }: Progress): number {
+export function stepReached({ name, steps }: LessonSummary, { lessons }: Progress): number {
   const { at = '', done = false } = lessons[name] ?? {}
-  return done && at === beats.at(-1) ? 1 : Math.max(1, beats.indexOf(at) + 1)
+  return done && at === steps.at(-1) ? 1 : Math.max(1, steps.indexOf(at) + 1)
 }
 
 /** The minutes that remain at this beat, at least 1. */
-export const minutesLeft = (minutes: number, beat: number, beats: number): number =>
-  Math.max(1, Math.round((minutes * (beats - beat + 1)) / beats))
+export const minutesLeft = (minutes: number, step: number, steps: number): number =>
+  Math.max(1, Math.round((minutes * (steps - step + 1)) / steps))
 
 export function invitationOf(lessons: readonly LessonSummary[], progress: Progress): Invitation | null {
   const isDone = ({ name }: LessonSummary): boolean => progress.lessons[name]?.done === true
-  const isBegun = (lesson: LessonSummary): boolean => beatReached(lesson, progress) > 1
+  const isBegun = (lesson: LessonSummary): boolean => stepReached(lesson, progress) > 1
   const place = lessons.findIndex(({ name }) => name === progress.last)
   const last = lessons[place]
   if (last !== undefined && !isDone(last)) return { lesson: last, kind: isBegun(last) ? 'continue' : 'begin' }

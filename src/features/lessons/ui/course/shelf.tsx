@@ -5,52 +5,52 @@ import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-te
 import { useProgress } from '../../../../ui/store/progress.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import type { LessonSummary } from './lesson-summary.ts'
-import { beatReached, minutesLeft } from './next-lesson.ts'
+import { minutesLeft, stepReached } from './next-lesson.ts'
 
-interface ShelfProps {
+interface LessonListProps {
   readonly title: string
   readonly lessons: readonly LessonSummary[]
   /** The number of its first lesson in the whole course. */
   readonly first: number
 }
 
-export function Shelf({ title, lessons, first }: ShelfProps) {
+export function LessonList({ title, lessons, first }: LessonListProps) {
   if (lessons.length === 0) return null
   return (
-    <section className="shelf-part">
+    <section className="lesson-list-part">
       <h2>{title}</h2>
       <ol>
         {lessons.map((lesson, index) => (
-          <LessonOnShelf key={lesson.name} lesson={lesson} number={first + index} />
+          <LessonListItem key={lesson.name} lesson={lesson} number={first + index} />
         ))}
       </ol>
     </section>
   )
 }
 
-function LessonOnShelf({ lesson, number }: { readonly lesson: LessonSummary; readonly number: number }) {
+function LessonListItem({ lesson, number }: { readonly lesson: LessonSummary; readonly number: number }) {
   const texts = useTexts().course
   const translated = useTranslated()
   const language = useLanguage()
   const address = useLessonAddress()
   const progress = useProgress()
-  const beat = beatReached(lesson, progress)
+  const step = stepReached(lesson, progress)
   const isDone = progress.lessons[lesson.name]?.done === true
-  const count = lesson.beats.length
+  const count = lesson.steps.length
   return (
-    <li className="shelf-lesson">
+    <li className="lesson-list-lesson">
       <a href={address(lesson.name)} data-done={isDone}>
-        <span className="shelf-number" aria-hidden="true">
+        <span className="lesson-list-number" aria-hidden="true">
           {number}
         </span>
         <strong>
           <WholeWords>{translated(lesson.title)}</WholeWords>
         </strong>
-        <span className="shelf-state" data-told={isDone || beat > 1}>
+        <span className="lesson-list-state" data-shown={isDone || step > 1}>
           {isDone
             ? texts.done
-            : beat > 1
-              ? texts.left(minutesLeft(lesson.minutes[language], beat, count))
+            : step > 1
+              ? texts.left(minutesLeft(lesson.minutes[language], step, count))
               : texts.minutes(lesson.minutes[language])}
         </span>
       </a>

@@ -16,10 +16,10 @@ import { useView } from '../../../../ui/store/view.ts'
 import { NextLesson } from './next-lesson.tsx'
 
 /** The goal is checked at the cluster's next event, which comes within this time. */
-const JUDGED_MICROS = 2_000_000
+const GRADED_MICROS = 2_000_000
 
 /** So many steps stay in sight while the column scrolls. */
-const MOST_IN_HEAD = 4
+const MAX_IN_HEAD = 4
 
 export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView }) {
   const texts = useTexts().lesson
@@ -30,7 +30,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
   const now = useView(({ clock }) => clock.now)
   const lesson = useView(({ scenario }) => scenario?.name ?? '')
   // The picture goes back to that beat, so the lesson's last acts are undone.
-  const beat = useView(({ lesson: view }) => (view !== null && view.beat < view.beats ? view.beat : null))
+  const step = useView(({ lesson: view }) => (view !== null && view.step < view.steps ? view.step : null))
   const isTyping = useMode(({ typing }) => typing)
   // A hint describes the way from the start, which the reader may have left.
   const isHintOpen = useMode(({ hint }) => hint === challenge.id)
@@ -63,7 +63,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
       </ul>
     )
   const isDone = outcome === 'reached'
-  const isShort = text.steps.length <= MOST_IN_HEAD
+  const isShort = text.steps.length <= MAX_IN_HEAD
   return (
     <>
       <header className="challenge-head" data-outcome={outcome}>
@@ -82,7 +82,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
           <button
             type="button"
             className="framed challenge-due"
-            onClick={() => request('seek', { at: dueAt + JUDGED_MICROS })}
+            onClick={() => request('seek', { at: dueAt + GRADED_MICROS })}
           >
             {texts.letPass(howLong(dueAt - now))}
           </button>
@@ -103,7 +103,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
       </header>
       <section className="challenge" aria-label={texts.tryYourself}>
         {isShort && !isDone ? null : steps}
-        {beat === null || isDone ? null : <p className="challenge-from">{texts.beginsAt(beat)}</p>}
+        {step === null || isDone ? null : <p className="challenge-from">{texts.beginsAt(step)}</p>}
         {isDone ? null : <Hint challenge={challenge.id} source={translated(challenge.hint)} />}
         {outcome !== 'open' || !isHintOpen ? null : (
           <button type="button" className="framed" onClick={() => request('challenge', challenge.id)}>

@@ -7,13 +7,13 @@ import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { select } from '../../../../ui/store/selection.ts'
 
 /** The most rows in which a reader finds the first one. */
-const MOST_ROWS = 6
+const MAX_ROWS = 6
 
 export function ChoiceTable({ decision }: { readonly decision: DecisionView }) {
   const texts = useTexts().lesson
   const nodes = [...decision.nodes]
     .sort((a, b) => Number(b.node === decision.chosen) - Number(a.node === decision.chosen))
-    .slice(0, MOST_ROWS)
+    .slice(0, MAX_ROWS)
     .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }))
   return (
     <table className="proof proof-choice">

@@ -15,7 +15,7 @@ spec:
             requests: { cpu: 500m }
           image: nginx:1.29`
 
-test('what the beat speaks of is left, with what stands below it, and what the file is', () => {
+test('what the step speaks of is left, with what stands below it, and what the file is', () => {
   const shown = excerptOf(FILE, ['replicas:', 'resources:'])
   expect(shown.map(({ text }) => text.trim())).toEqual([
     ...['kind: ReplicaSet', 'metadata: { name: web }', 'spec:', 'replicas: 1', '…'],
@@ -24,7 +24,7 @@ test('what the beat speaks of is left, with what stands below it, and what the f
   expect(shown.filter(({ matters }) => matters)).toHaveLength(3)
 })
 
-test('in front of a class its kind is left, and what the beat speaks of', () => {
+test('in front of a class its kind is left, and what the step speaks of', () => {
   const shown = excerptOf(FILE, ['replicas:', 'resources:'], true)
   expect(shown.map(({ text }) => text)).toEqual([
     ...['kind: ReplicaSet', '…', '  replicas: 1', '…'],

@@ -6,7 +6,7 @@ export interface ExcerptLine {
 }
 
 /** Shorter runs of other lines stay whole. */
-const MOST_BETWEEN = 4
+const MAX_BETWEEN = 4
 /** They say what kind of object it is, and its name. */
 const AT_THE_TOP = 3
 /** In front of a class the lines are large, and few fit: of the others only this one is left. */
@@ -34,7 +34,7 @@ export function excerptOf(file: string, fields: readonly string[], isBrief = fal
   }
   if (isBrief) return runs.flatMap(briefly)
   return runs.flatMap((run, index) =>
-    run[0]?.matters === true || run.length <= MOST_BETWEEN
+    run[0]?.matters === true || run.length <= MAX_BETWEEN
       ? run
       : [...run.slice(0, index === 0 ? AT_THE_TOP : 0), { text: '…', matters: false }],
   )

@@ -23,7 +23,7 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
         <kbd>{texts.space}</kbd>
       </button>
       <div className="go-on-others">
-        <button type="button" className="quiet" disabled={lesson.beat === 1} onClick={goBack}>
+        <button type="button" className="quiet" disabled={lesson.step === 1} onClick={goBack}>
           <span aria-hidden="true">←</span> {texts.back}
         </button>
         <button type="button" className="quiet" aria-pressed={on} onClick={() => setAutoplay(!on)}>
@@ -37,14 +37,14 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
 function Label({ lesson }: { readonly lesson: LessonView }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
-  const { phase, act, beat, beats } = lesson
+  const { phase, action, step, steps } = lesson
   if (phase === 'moving') return <span>{texts.showEnd}</span>
-  if (phase === 'question' && act === null) return <span>{texts.reveal}</span>
-  if (act !== null)
-    return act.kind === 'kubectl' ? (
-      <CommandLine line={`$ ${translated(act.label)}`} />
+  if (phase === 'question' && action === null) return <span>{texts.reveal}</span>
+  if (action !== null)
+    return action.kind === 'kubectl' ? (
+      <CommandLine line={`$ ${translated(action.label)}`} />
     ) : (
-      <WholeWords>{translated(act.label)}</WholeWords>
+      <WholeWords>{translated(action.label)}</WholeWords>
     )
-  return <span>{beat === 1 ? texts.begin : beat === beats ? texts.finish : texts.goOn}</span>
+  return <span>{step === 1 ? texts.begin : step === steps ? texts.finish : texts.goOn}</span>
 }

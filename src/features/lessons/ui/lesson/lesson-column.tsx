@@ -5,13 +5,13 @@ import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import '../../../../ui/column/reading-column.css'
 import type { ReactNode } from 'react'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
-import type { BeatText, Leg, LessonView } from '../../../../session/protocol/views.ts'
+import type { Hop, LessonStepText, LessonView } from '../../../../session/protocol/views.ts'
 import { useCreation } from '../../../../ui/architecture/followed-pod.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { SaveFigure } from '../../../../ui/exports/save-figure.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { legAt, useMotion } from '../../../../ui/store/motion-clock.ts'
+import { hopAt, useMotion } from '../../../../ui/store/motion-clock.ts'
 import { useShownView } from '../../../../ui/store/shown-view.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { GoOn } from './go-on.tsx'
@@ -26,13 +26,13 @@ export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
   useReadingPause(lesson)
   if (scenario === null) return null
   if (lesson.phase === 'end') return <LessonEnd scenario={scenario} />
-  const beat = scenario.beats[lesson.beat - 1]
-  if (beat === undefined) return null
+  const step = scenario.steps[lesson.step - 1]
+  if (step === undefined) return null
   return (
     <div className="lesson" data-phase={lesson.phase}>
       <Progress scenario={scenario} lesson={lesson} />
       <div className="lesson-scroll">
-        <Body key={`${lesson.beat} ${lesson.phase}`} scenario={scenario} lesson={lesson} beat={beat} />
+        <Body key={`${lesson.step} ${lesson.phase}`} scenario={scenario} lesson={lesson} step={step} />
       </div>
       <GoOn lesson={lesson} />
     </div>
@@ -42,13 +42,13 @@ export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
 interface BodyProps {
   readonly scenario: ScenarioView
   readonly lesson: LessonView
-  readonly beat: BeatText
+  readonly step: LessonStepText
 }
 
-function Body({ scenario, lesson, beat }: BodyProps) {
+function Body({ scenario, lesson, step }: BodyProps) {
   if (lesson.phase === 'moving') {
-    const isFirst = scenario.beats.findIndex(({ chapter }) => chapter === beat.chapter) === lesson.beat - 1
-    const chapter = isFirst ? scenario.chapters.find(({ id }) => id === beat.chapter) : undefined
+    const isFirst = scenario.steps.findIndex(({ chapter }) => chapter === step.chapter) === lesson.step - 1
+    const chapter = isFirst ? scenario.chapters.find(({ id }) => id === step.chapter) : undefined
     return <Happening lesson={lesson} lead={chapter?.intro} />
   }
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
@@ -63,7 +63,7 @@ function Body({ scenario, lesson, beat }: BodyProps) {
     )
   const guessed = questions.find(({ id }) => id === lesson.guess?.question)
   return (
-    <Words lesson={lesson} beat={beat}>
+    <Words lesson={lesson} step={step}>
       {guessed === undefined || lesson.guess === null ? null : (
         <Guess question={guessed} option={lesson.guess.option} />
       )}
@@ -81,8 +81,8 @@ function Happening({
 }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
-  const now = useMotion(legAt)
-  const { legs } = lesson.motion
+  const now = useMotion(hopAt)
+  const { hops } = lesson.motion
   return (
     <>
       {lead === undefined ? null : (
@@ -91,12 +91,12 @@ function Happening({
         </div>
       )}
       <ol className="lesson-happening" aria-live="polite">
-        {legs.slice(0, now === null ? 0 : legs.indexOf(now) + 1).map((leg) => (
-          <li key={leg.from} data-now={leg === now || undefined}>
+        {hops.slice(0, now === null ? 0 : hops.indexOf(now) + 1).map((hop) => (
+          <li key={hop.from} data-now={hop === now || undefined}>
             <small>
-              <WholeWords>{wayOf(leg, texts.visitors)}</WholeWords>
+              <WholeWords>{wayOf(hop, texts.clients)}</WholeWords>
             </small>
-            {leg.decision === null ? translated(leg.label) : texts.compares}
+            {hop.decision === null ? translated(hop.label) : texts.compares}
           </li>
         ))}
       </ol>
@@ -105,12 +105,12 @@ function Happening({
 }
 
 /** The ends of a message. A request of visitors goes to a machine, and not to the plug-in that made its network. */
-function wayOf({ kind, ways: [way, ...others] }: Leg, visitors: string): string {
+function wayOf({ kind, ways: [way, ...others] }: Hop, clients: string): string {
   if (way === undefined) return ''
   const more = others.length === 0 ? '' : ` +${others.length}`
   const [from, to] = [way.from, way.to].map((id) =>
-    id === 'visitors'
-      ? visitors
+    id === 'clients'
+      ? clients
       : id.replace(/^pods\/[^/]+\//, '').replace(kind === 'traffic' ? /\/cni$/ : '', ''),
   )
   return from === to ? `${from}${more}` : `${from} → ${to}${more}`
@@ -121,20 +121,20 @@ interface WordsProps extends Omit<BodyProps, 'scenario'> {
   readonly children: ReactNode
 }
 
-function Words({ lesson, beat, children }: WordsProps) {
+function Words({ lesson, step, children }: WordsProps) {
   const texts = useTexts().lesson
   const translated = useTranslated()
-  const more = translated(beat.more)
+  const more = translated(step.more)
   const isReported = useCreation()?.steps.at(-1)?.id === 'report-notify'
   const isComplete = useShownView() === 'architecture' && isReported
   return (
     <article className="lesson-words">
       <h2>
-        <WholeWords>{translated(beat.title)}</WholeWords>
+        <WholeWords>{translated(step.title)}</WholeWords>
       </h2>
       {children}
       <div className="lesson-prose" aria-live="polite">
-        <Prose source={translated(beat.words)} />
+        <Prose source={translated(step.words)} />
       </div>
       {isComplete ? <SaveFigure /> : null}
       <ProofView proof={lesson.proof} lesson={lesson} />

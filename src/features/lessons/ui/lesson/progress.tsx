@@ -8,7 +8,7 @@ import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { request } from '../../../../ui/store/host.ts'
 
 /** The number of marks in a row that has room for `most`. */
-const rowOf = (beats: number, most: number): number => Math.ceil(beats / Math.ceil(beats / most))
+const rowOf = (steps: number, most: number): number => Math.ceil(steps / Math.ceil(steps / most))
 
 export function Progress({
   scenario,
@@ -19,18 +19,18 @@ export function Progress({
 }) {
   const { lesson: texts, architecture } = useTexts()
   const translated = useTranslated()
-  const beats = scenario.beats.length
-  const chapterOf = (index: number): string | null => scenario.beats[index]?.chapter ?? null
-  const chapter = scenario.chapters.find(({ id }) => id === chapterOf(lesson.beat - 1))
-  const step = scenario.beats[lesson.beat - 1]?.milestones.find((id) => /^\d/.test(id))
+  const steps = scenario.steps.length
+  const chapterOf = (index: number): string | null => scenario.steps[index]?.chapter ?? null
+  const chapter = scenario.chapters.find(({ id }) => id === chapterOf(lesson.step - 1))
+  const step = scenario.steps[lesson.step - 1]?.milestones.find((id) => /^\d/.test(id))
   // The steps have one numbering, so this lesson doesn't count its beats.
-  if (scenario.teachesSteps)
+  if (scenario.teachesCreationSteps)
     return (
       <div className="progress has-rail">
         <p>
           <span>{translated(chapter?.title ?? scenario.title)}</span>
           <span className="progress-count">
-            {step !== undefined ? architecture.stepOf(step) : lesson.beat > 1 ? architecture.after : null}
+            {step !== undefined ? architecture.stepOf(step) : lesson.step > 1 ? architecture.after : null}
           </span>
         </p>
         <Rail />
@@ -40,22 +40,22 @@ export function Progress({
     <nav className="progress" aria-label={texts.progress}>
       <p>
         <span>{translated(chapter?.title ?? scenario.title)}</span>
-        <span className="progress-count">{texts.beatOf(lesson.beat, beats)}</span>
+        <span className="progress-count">{texts.stepOf(lesson.step, steps)}</span>
       </p>
-      <ol style={{ '--row': rowOf(beats, 15), '--narrow-row': rowOf(beats, 12) } as CSSProperties}>
-        {scenario.beats.map((beat, index) => (
+      <ol style={{ '--row': rowOf(steps, 15), '--narrow-row': rowOf(steps, 12) } as CSSProperties}>
+        {scenario.steps.map((step, index) => (
           <li
-            key={beat.id}
-            data-state={index + 1 < lesson.beat ? 'done' : index + 1 === lesson.beat ? 'now' : 'next'}
-            data-first={(index > 0 && beat.chapter !== chapterOf(index - 1)) || undefined}
+            key={step.id}
+            data-state={index + 1 < lesson.step ? 'done' : index + 1 === lesson.step ? 'now' : 'next'}
+            data-first={(index > 0 && step.chapter !== chapterOf(index - 1)) || undefined}
           >
             <button
               type="button"
-              data-beat-mark
-              aria-label={texts.goTo(index + 1, translated(beat.title))}
-              aria-current={index + 1 === lesson.beat ? 'step' : undefined}
-              title={translated(beat.title)}
-              onClick={() => request('beat', index + 1)}
+              data-step-mark
+              aria-label={texts.goTo(index + 1, translated(step.title))}
+              aria-current={index + 1 === lesson.step ? 'step' : undefined}
+              title={translated(step.title)}
+              onClick={() => request('goToStep', index + 1)}
             />
           </li>
         ))}

@@ -14,8 +14,8 @@ import type { ExcerptLine } from './excerpt.ts'
 import { excerptOf } from './excerpt.ts'
 import { RecordLines } from './record-lines.tsx'
 
-const VisitsCard = lazy(() =>
-  import('../../../../ui/visits/visits-card.tsx').then((module) => ({ default: module.VisitsCard })),
+const RequestsCard = lazy(() =>
+  import('../../../../ui/visits/visits-card.tsx').then((module) => ({ default: module.RequestsCard })),
 )
 
 const Backends = lazy(() => import('./backends.tsx').then((module) => ({ default: module.Backends })))
@@ -24,12 +24,12 @@ const NodeDisk = lazy(() =>
   import('../../../../ui/disk/node-disk.tsx').then((module) => ({ default: module.NodeDisk })),
 )
 
-const Trials = lazy(() => import('./trials.tsx').then((module) => ({ default: module.Trials })))
+const Benchmarks = lazy(() => import('./trials.tsx').then((module) => ({ default: module.Benchmarks })))
 
 export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly lesson: LessonView }) {
   switch (proof.kind) {
     case 'decision': {
-      const decision = lesson.motion.legs.findLast((leg) => leg.decision !== null)?.decision
+      const decision = lesson.motion.hops.findLast((hop) => hop.decision !== null)?.decision
       return decision == null ? null : <ChoiceTable decision={decision} />
     }
     case 'object':
@@ -38,11 +38,11 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
       return <FileLines name={proof.name} fields={proof.fields} />
     case 'members':
       return <Copies />
-    case 'visits':
+    case 'requests':
       return (
         <Suspense fallback={null}>
-          <VisitsCard name={proof.service} isCompared={proof.beside !== undefined} />
-          {proof.beside === undefined ? null : <VisitsCard name={proof.beside} isCompared />}
+          <RequestsCard name={proof.service} isCompared={proof.beside !== undefined} />
+          {proof.beside === undefined ? null : <RequestsCard name={proof.beside} isCompared />}
         </Suspense>
       )
     case 'backends':
@@ -57,10 +57,10 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
           <NodeDisk node={proof.node} />
         </Suspense>
       )
-    case 'trials':
+    case 'benchmarks':
       return (
         <Suspense fallback={null}>
-          <Trials />
+          <Benchmarks />
         </Suspense>
       )
     // The stage and the terminal show these.

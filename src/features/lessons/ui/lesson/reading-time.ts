@@ -7,7 +7,7 @@ const MILLIS_A_WORD: Readonly<Record<Language, number>> = { en: 400, 'zh-CN': 26
 /** To find the words after the motion, and to look back at the picture. */
 const LOOK_MILLIS = 6_000
 const PROOF_MILLIS = 6_000
-const LEAST_MILLIS = 8_000
+const MIN_MILLIS = 8_000
 
 /** Words in English; characters in Chinese, where a Latin word counts as two. */
 export function wordsIn(text: string, language: Language): number {
@@ -21,6 +21,6 @@ export function wordsIn(text: string, language: Language): number {
 /** Screen milliseconds. */
 export const readingMillis = (text: string, language: Language, hasProof: boolean): number =>
   Math.max(
-    LEAST_MILLIS,
+    MIN_MILLIS,
     wordsIn(text, language) * MILLIS_A_WORD[language] + LOOK_MILLIS + (hasProof ? PROOF_MILLIS : 0),
   )

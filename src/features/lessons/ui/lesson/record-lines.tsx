@@ -5,7 +5,7 @@ import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { select } from '../../../../ui/store/selection.ts'
 import { useInspection } from '../../../../ui/store/use-inspection.ts'
 
-const MOST_CHANGES = 5
+const MAX_CHANGES = 5
 
 export function RecordLines({
   recordKey,
@@ -20,7 +20,7 @@ export function RecordLines({
   const lines =
     fields.length > 0
       ? fields.map((path) => [path, valueAt(found.object, path)] as const)
-      : found.changes.slice(0, MOST_CHANGES).map(({ path, after }) => [path, after] as const)
+      : found.changes.slice(0, MAX_CHANGES).map(({ path, after }) => [path, after] as const)
   return (
     <table className="proof proof-record">
       <caption>

@@ -1,23 +1,23 @@
 // Compares the time of one task in differently built clusters. Each has a bar that grows while the cluster works.
 import './trials.css'
-import type { TrialView } from '../../../../session/protocol/views.ts'
+import type { BenchmarkView } from '../../../../session/protocol/views.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLateTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { useAnswer } from '../../../../ui/store/use-answer.ts'
 
 // A host that is gone is told of elsewhere.
-const ask = (): Promise<readonly TrialView[] | null> => call('trials').catch(() => null)
-const isPartial = (trials: readonly TrialView[] | null): boolean =>
-  trials?.some(({ isOver }) => !isOver) ?? false
+const ask = (): Promise<readonly BenchmarkView[] | null> => call('benchmarks').catch(() => null)
+const isPartial = (benchmarks: readonly BenchmarkView[] | null): boolean =>
+  benchmarks?.some(({ isOver }) => !isOver) ?? false
 
-export function Trials() {
-  const texts = useLateTexts().visits.trials
+export function Benchmarks() {
+  const texts = useLateTexts().serviceRequests.benchmarks
   const translated = useTranslated()
-  const trials = useAnswer({ ask, pauseMillis: 10, isPartial }) ?? []
-  const longest = Math.max(1, ...trials.map(({ micros }) => micros))
+  const benchmarks = useAnswer({ ask, pauseMillis: 10, isPartial }) ?? []
+  const longest = Math.max(1, ...benchmarks.map(({ micros }) => micros))
   return (
-    <table className="proof proof-trials">
+    <table className="proof proof-benchmarks">
       <caption>
         <WholeWords>{texts.caption}</WholeWords>
       </caption>
@@ -29,12 +29,12 @@ export function Trials() {
         </tr>
       </thead>
       <tbody>
-        {trials.map(({ label, micros, writes, isOver }) => (
+        {benchmarks.map(({ label, micros, writes, isOver }) => (
           <tr key={label.en}>
             <th scope="row">{translated(label)}</th>
             <td>
               <i
-                className="proof-trial-bar"
+                className="proof-benchmark-bar"
                 style={{ width: `${(micros / longest) * 100}%` }}
                 data-over={isOver}
               />

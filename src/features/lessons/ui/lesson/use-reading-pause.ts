@@ -10,7 +10,7 @@ import { readingMillis } from './reading-time.ts'
 export function useReadingPause(lesson: LessonView): void {
   const language = useLanguage()
   const on = useAutoplay((state) => state.on)
-  const words = useView(({ scenario }) => scenario?.beats[lesson.beat - 1]?.words[language] ?? '')
+  const words = useView(({ scenario }) => scenario?.steps[lesson.step - 1]?.words[language] ?? '')
   const { phase, proof } = lesson
   useEffect(() => {
     if (!on || phase === 'moving' || phase === 'end') return

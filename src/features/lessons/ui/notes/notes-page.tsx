@@ -8,7 +8,7 @@ import type { QuestionText } from '../../../../session/protocol/scenario.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { wishOf } from '../../../../ui/keyboard/keys.ts'
+import { keyCommandOf } from '../../../../ui/keyboard/keys.ts'
 import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
 import type { Drive, NotesChannel, Shown } from './notes-channel.ts'
 import { drives, openChannel } from './notes-channel.ts'
@@ -27,7 +27,7 @@ export function NotesPage() {
           <p>{texts.waiting}</p>
         </main>
       ) : (
-        <Beat shown={shown} />
+        <StepNotes shown={shown} />
       )}
       <footer>
         <Clock />
@@ -56,10 +56,10 @@ function useShown(): { readonly shown: Shown | null; readonly drive: (drive: Dri
     const onKeyDown = (event: KeyboardEvent): void => {
       const isPress = event.key === ' ' || event.key === 'Enter'
       if (event.repeat || (isPress && event.target instanceof HTMLButtonElement)) return
-      const wish = asDrive(event)
-      if (wish === undefined) return
+      const command = asDrive(event)
+      if (command === undefined) return
       event.preventDefault()
-      opened.say({ type: 'drive', drive: wish })
+      opened.say({ type: 'drive', drive: command })
     }
     document.addEventListener('keydown', onKeyDown)
     return () => {
@@ -71,34 +71,34 @@ function useShown(): { readonly shown: Shown | null; readonly drive: (drive: Dri
 }
 
 function asDrive(event: KeyboardEvent): Drive | undefined {
-  const wish = wishOf(event, true)
-  if (wish === 'play-pause' || wish === 'next') return 'next-milestone'
-  if (wish === 'previous') return 'previous-milestone'
-  return drives.find((known) => known === wish)
+  const command = keyCommandOf(event, true)
+  if (command === 'play-pause' || command === 'next') return 'next-milestone'
+  if (command === 'previous') return 'previous-milestone'
+  return drives.find((known) => known === command)
 }
 
-function Beat({ shown }: { readonly shown: Shown }) {
+function StepNotes({ shown }: { readonly shown: Shown }) {
   const { notes: texts, lesson: lessonTexts } = useTexts()
   const translated = useTranslated()
   const notes = notesOf(shown)
   if (notes === null) return null
-  const { beat, question, next } = notes
+  const { step, question, next } = notes
   const { lesson, scenario } = shown
   return (
     <main>
       <section className="notes-now" aria-live="polite">
         <p className="notes-place">
-          {[translated(scenario.title), lessonTexts.beatOf(lesson.beat, scenario.beats.length)]
+          {[translated(scenario.title), lessonTexts.stepOf(lesson.step, scenario.steps.length)]
             .filter((part) => part !== '')
             .join(' · ')}
         </p>
         <h1>
-          <WholeWords>{translated(beat.title)}</WholeWords>
+          <WholeWords>{translated(step.title)}</WholeWords>
         </h1>
-        <Prose source={translated(beat.words)} />
-        {translated(beat.more) === '' ? null : (
+        <Prose source={translated(step.words)} />
+        {translated(step.more) === '' ? null : (
           <div className="notes-more">
-            <Prose source={translated(beat.more)} />
+            <Prose source={translated(step.more)} />
           </div>
         )}
         {question === null ? null : <Answer question={question} />}
@@ -148,10 +148,10 @@ function Answer({ question }: { readonly question: QuestionText }) {
 function NextLabel({ shown }: { readonly shown: Shown | null }) {
   const texts = useTexts().notes
   const translated = useTranslated()
-  const { phase, act } = shown?.lesson ?? { phase: 'words', act: null }
+  const { phase, action } = shown?.lesson ?? { phase: 'words', action: null }
   if (phase === 'question') return texts.reveal
-  if (phase === 'moving' || act === null) return texts.goOn
-  return act.kind === 'kubectl' ? <code>$ {translated(act.label)}</code> : translated(act.label)
+  if (phase === 'moving' || action === null) return texts.goOn
+  return action.kind === 'kubectl' ? <code>$ {translated(action.label)}</code> : translated(action.label)
 }
 
 /** The time since the notes were opened. A click restarts it. */

@@ -24,13 +24,13 @@ export function readJson<T>(folder: Folder, path: string, schema: ZodMiniType<T>
   if (hasProtoMember(value)) throw new ExerciseError(`${path}: nothing may be named "__proto__"`)
   const result = schema.safeParse(value)
   if (result.success) return result.data
-  const problems = result.error.issues.slice(0, MOST_PROBLEMS)
+  const problems = result.error.issues.slice(0, MAX_PROBLEMS)
   throw new ExerciseError(
     problems.map((issue) => `${path}: ${[...issue.path, issue.message].join(': ')}`).join('\n'),
   )
 }
 
-const MOST_PROBLEMS = 5
+const MAX_PROBLEMS = 5
 
 function parsed(path: string, text: string): unknown {
   try {

@@ -36,13 +36,13 @@ const cause = z.looseObject({
 })
 
 /** Not of the common format: see `Night`. */
-const night = z.looseObject({
+const incident = z.looseObject({
   ...cause.shape,
   service: line,
   visitors: z.optional(
     z.object({
-      perSecond: z.optional(within(1, LIMITS.visitorsPerSecond)),
-      crowd: z.optional(within(1, LIMITS.visitorsPerSecond)),
+      perSecond: z.optional(within(1, LIMITS.requestsPerSecond)),
+      crowd: z.optional(within(1, LIMITS.requestsPerSecond)),
       doors: z.optional(z.array(line).check(z.maxLength(LIMITS.entries))),
       https: z.optional(z.object({ host: line, authority: path })),
     }),
@@ -72,7 +72,7 @@ export const indexSchema = z.looseObject({
     }),
   ),
   backend: z.optional(z.looseObject({ imageid: optional })),
-  night: z.optional(night),
+  night: z.optional(incident),
   interface: z.optional(z.looseObject({ layout: optional })),
 })
 

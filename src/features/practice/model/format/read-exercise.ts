@@ -3,7 +3,7 @@
 import type * as z from 'zod/mini'
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { LIMITS } from '../../../../session/input/limits.ts'
-import type { Cause, Layout, Machines, Night } from '../../../../session/protocol/exercise-view.ts'
+import type { Cause, Incident, Layout, Machines } from '../../../../session/protocol/exercise-view.ts'
 import { assetsFor, publishedFiles } from './assets.ts'
 import type { Asset, Exercise, Page, Script, Step } from './exercise.ts'
 import { ExerciseError } from './exercise.ts'
@@ -38,7 +38,7 @@ export function readExercise(folder: Folder): Exercise {
         typeof file === 'string' || !PICTURE.test(path) ? [] : [[path, file]],
       ),
     ),
-    night: nightOf(index),
+    incident: incidentOf(index),
   }
   if (reader.problems.length > 0) throw new ExerciseError(reader.problems.join('\n'))
   return exercise
@@ -72,18 +72,22 @@ function machinesOf(imageid: string): Machines {
   return { cluster: 'kubeadm', nodes: machines - 1 }
 }
 
-function nightOf({ night }: Index): Night | null {
-  if (night === undefined) return null
-  const { service, visitors = {}, memory = {}, litter = '', second } = night
+function incidentOf({ night: incident }: Index): Incident | null {
+  if (incident === undefined) return null
+  const { service, visitors: clients = {}, memory = {}, litter = '', second } = incident
   return {
-    ...{ service, visitors, memory, litter },
-    causes: [causeOf(night, 0), ...(second === undefined ? [] : [causeOf(second, second.after)])],
+    ...{ service, clients, memory, litter },
+    causes: [causeOf(incident, 0), ...(second === undefined ? [] : [causeOf(second, second.after)])],
   }
 }
 
-function causeOf(night: IndexCause, after: number): Cause {
-  const { look, shows } = night
-  const texts = { was: textOf(night, 'was'), because: textOf(night, 'because'), clue: textOf(night, 'clue') }
+function causeOf(incident: IndexCause, after: number): Cause {
+  const { look, shows } = incident
+  const texts = {
+    was: textOf(incident, 'was'),
+    because: textOf(incident, 'because'),
+    clue: textOf(incident, 'clue'),
+  }
   return { after, look, shows, ...texts }
 }
 

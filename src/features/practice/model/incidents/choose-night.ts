@@ -1,30 +1,30 @@
 // The exercise that a night's number stands for. Each level has nights of its own. After them all come again, in another order.
 
-import type { IncidentRequest, NightItem } from '../../../../session/protocol/incident-request.ts'
+import type { IncidentItem, IncidentRequest } from '../../../../session/protocol/incident-request.ts'
 import { randomFrom } from '../../../../session/protocol/seeded-random.ts'
 
 /** On the last level, two things break. */
 const TWO_AT_ONCE = 4
 
 /** The folders of the incident, in the order in which their faults begin. */
-export const chooseNight = ({ order: { items }, level, number }: IncidentRequest): readonly string[] =>
+export const chooseIncident = ({ order: { items }, level, number }: IncidentRequest): readonly string[] =>
   inTurn(level === TWO_AT_ONCE ? pairsOf(items) : soloOf(items, level), number)
 
-const soloOf = (nights: readonly NightItem[], level: number): readonly (readonly string[])[] =>
-  nights.filter((night) => night.level === level).map(({ path }) => [path])
+const soloOf = (incidents: readonly IncidentItem[], level: number): readonly (readonly string[])[] =>
+  incidents.filter((incident) => incident.level === level).map(({ path }) => [path])
 
 /** With errors that differ, so that one sees what each cure has helped. */
-const pairsOf = (nights: readonly NightItem[]): readonly (readonly string[])[] =>
-  nights.flatMap(({ path, loses }) =>
-    nights
+const pairsOf = (incidents: readonly IncidentItem[]): readonly (readonly string[])[] =>
+  incidents.flatMap(({ path, loses }) =>
+    incidents
       .filter((other) => loses !== undefined && other.loses !== undefined && other.loses !== loses)
       .map((other) => [path, other.path]),
   )
 
-function inTurn(nights: readonly (readonly string[])[], number: number): readonly string[] {
+function inTurn(incidents: readonly (readonly string[])[], number: number): readonly string[] {
   const index = Math.max(0, number - 1)
-  const round = Math.floor(index / nights.length)
-  const order = [...nights]
+  const round = Math.floor(index / incidents.length)
+  const order = [...incidents]
   const random = randomFrom(round)
   for (let last = order.length - 1; round > 0 && last > 0; last--) {
     const other = Math.floor(random() * (last + 1))
@@ -32,5 +32,5 @@ function inTurn(nights: readonly (readonly string[])[], number: number): readonl
     order[last] = order[other] ?? []
     order[other] = moved
   }
-  return order[index % nights.length] ?? []
+  return order[index % incidents.length] ?? []
 }

@@ -6,8 +6,11 @@ import { randomFrom } from '../../../../session/protocol/seeded-random.ts'
 import { twoAtOnce } from './two-at-once.ts'
 import { textOf, vary } from './vary.ts'
 
-/** @param folders the files of each folder that `chooseNight` has named, in its order */
-export function makeNight({ order, number }: IncidentRequest, folders: readonly FolderFiles[]): FolderFiles {
+/** @param folders the files of each folder that `chooseIncident` has named, in its order */
+export function makeIncident(
+  { order, number }: IncidentRequest,
+  folders: readonly FolderFiles[],
+): FolderFiles {
   const random = randomFrom(number)
   const quantity = random()
   const [first = {}, second] = folders.map((files) => {

@@ -16,7 +16,7 @@ export interface Task {
 const SHORT = { least: 0, most: 28 }
 const LONG = { least: 70, most: 105 }
 /** Draws until the tasks take the right time, and keeps the last draw if none does. */
-const MOST_DRAWS = 200
+const MAX_DRAWS = 200
 
 /** @param minutesOf the time that an exercise takes */
 export function chooseTasks(
@@ -28,7 +28,7 @@ export function chooseTasks(
   const random = randomFrom(seed)
   const { least, most } = isLong ? LONG : SHORT
   let tasks: readonly Task[] = []
-  for (let draw = 0; draw < MOST_DRAWS; draw++) {
+  for (let draw = 0; draw < MAX_DRAWS; draw++) {
     tasks = drawTasks(areas, isLong, random, minutesOf)
     const minutes = tasks.reduce((sum, { exercise }) => sum + minutesOf(exercise), 0)
     if (minutes >= least && minutes <= most) break

@@ -31,7 +31,7 @@ const addressOf = ({ track, seed, isLong }: ExamName): string => {
   return `./?${address}`
 }
 
-const MOST_SEED = 10_000
+const MAX_SEED = 10_000
 
 /** Goes on with the kept exam if the address asks for it. Otherwise the address names a new one. */
 function examHere(): ExamName {
@@ -43,7 +43,7 @@ function examHere(): ExamName {
     useExam.setState(kept)
     return kept.name
   }
-  return { ...asked, seed: asked.seed ?? Math.floor(Math.random() * MOST_SEED) }
+  return { ...asked, seed: asked.seed ?? Math.floor(Math.random() * MAX_SEED) }
 }
 
 export function ExamPage() {

@@ -3,7 +3,7 @@
 
 import { create } from 'zustand'
 import type { Task } from './choose-tasks.ts'
-import { judgeTask } from './judge-task.ts'
+import { gradeTask } from './judge-task.ts'
 import type { KeptTask } from './keep-task.ts'
 import { CLOSING } from './keep-task.ts'
 import type { Exam, ExamName } from './kept-exam.ts'
@@ -104,7 +104,7 @@ export async function finishExam(tasks: readonly Task[]): Promise<void> {
   useExam.setState({ open: null })
   const { begun, records } = useExam.getState()
   for (const task of begun) {
-    const { record, ...result } = await judgeTask(tasks[task]?.exercise ?? '', records[task] ?? '')
+    const { record, ...result } = await gradeTask(tasks[task]?.exercise ?? '', records[task] ?? '')
     useExam.setState((exam) => ({
       records: { ...exam.records, [task]: record },
       results: { ...exam.results, [task]: result },

@@ -7,7 +7,7 @@ import { isShown, useView } from '../../../../ui/store/view.ts'
 import { findExercise, OWN } from '../exercise/folders/index.ts'
 import { outcomeOf } from '../results/outcome.ts'
 
-interface Judged {
+interface GradedTask {
   /** The part of the task that is done, from 0 to 1. */
   readonly share: number
   readonly says: LocalizedText
@@ -17,7 +17,7 @@ interface Judged {
 
 const nothing = { en: '', 'zh-CN': '' }
 
-export async function judgeTask(exercise: string, record: string): Promise<Judged> {
+export async function gradeTask(exercise: string, record: string): Promise<GradedTask> {
   try {
     const files = await findExercise({ exercises: OWN, exercise })
     if (files === null || record === '') return { share: 0, says: nothing, record }

@@ -26,7 +26,7 @@ test('an exam is the same after a reload', () => {
   expect(again(over)).toEqual(over)
 })
 
-test('an exam that was being judged has no time left, and is judged again', () => {
+test('an exam that was being checked has no time left, and is checked again', () => {
   expect(again({ ...running, phase: 'judging', open: null })).toMatchObject({ phase: 'running', end: 1_000 })
 })
 
@@ -46,7 +46,7 @@ test('an address without tasks asks for the exam that runs, and one with tasks o
   expect(isAsked(running, { ...asked, track: 'administrator' }, false)).toBe(false)
 })
 
-test('results come back with a reload, and the next student begins anew', () => {
+test('results come back with a reload, and the next student begins again', () => {
   const asked = { track: 'developer', seed: 7, isLong: false } as const
   expect([isAsked(over, asked, true), isAsked(over, asked, false)]).toEqual([true, false])
   expect(isAsked(over, { ...asked, seed: null }, true)).toBe(false)

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react'
 import type { CommandView } from '../../../../session/protocol/views.ts'
 import { useClock } from '../../../../ui/design/moment.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useIsNight } from '../../../../ui/store/exercise.ts'
+import { useIsIncident } from '../../../../ui/store/exercise.ts'
 import { request } from '../../../../ui/store/host.ts'
 import { BEFORE_MICROS } from '../../../../ui/store/log-moments.ts'
 import { isBusy } from '../../../../ui/store/terminal.ts'
@@ -18,7 +18,7 @@ export function BesideCommand({ command }: { readonly command: CommandView }) {
   const clock = useClock()
   const isLong = useIsLong(isBusy(command))
   const time = clock(command.at)
-  const isNight = useIsNight()
+  const isIncident = useIsIncident()
   return (
     <span className="beside-command">
       {isLong ? (
@@ -26,7 +26,7 @@ export function BesideCommand({ command }: { readonly command: CommandView }) {
           {texts.skipWait} <span aria-hidden="true">→</span>
         </button>
       ) : null}
-      {isQuiet || isNight ? null : (
+      {isQuiet || isIncident ? null : (
         <button
           type="button"
           aria-label={texts.backTo(time)}

@@ -61,15 +61,15 @@ function OneBlock({ block }: { readonly block: Block }) {
       return <Listing code={block.code} />
     case 'table':
       return <Grid head={block.head} rows={block.rows} />
-    case 'fold':
-      return <Fold summary={block.summary} blocks={block.blocks} />
+    case 'details':
+      return <Details summary={block.summary} blocks={block.blocks} />
     case 'rule':
       return <hr />
   }
 }
 
 /** Folds have hints and solutions, so an exam shows none. */
-function Fold({ summary, blocks }: Pick<Extract<Block, { kind: 'fold' }>, 'summary' | 'blocks'>) {
+function Details({ summary, blocks }: Pick<Extract<Block, { kind: 'details' }>, 'summary' | 'blocks'>) {
   if (isQuiet) return null
   return (
     <details onToggle={() => noteHint(JSON.stringify(blocks))}>
@@ -122,7 +122,7 @@ function Listing({ code }: { readonly code: Code }) {
       <button
         type="button"
         className="exercise-listing"
-        data-acts={isRun || undefined}
+        data-action={isRun || undefined}
         title={isRun ? texts.run : isFile ? texts.copy : texts.take}
         onClick={() => (isFile ? copy().catch(() => {}) : give(code))}
       >
@@ -181,7 +181,7 @@ function OneInline({ inline }: { readonly inline: Inline }) {
         <button
           type="button"
           className="exercise-code"
-          data-acts={inline.use === 'copy' ? undefined : true}
+          data-action={inline.use === 'copy' ? undefined : true}
           title={inline.use === 'copy' ? texts.take : texts.run}
           onClick={() => give(inline)}
         >

@@ -51,7 +51,7 @@ export function ExerciseColumn({ practice: given }: { readonly practice: Practic
           <SetUpNote setUp={practice.setUp} />
         </footer>
       ) : (
-        <NextAct text={text} practice={practice} page={page} isDone={check?.exitCode === 0} />
+        <NextAction text={text} practice={practice} page={page} isDone={check?.exitCode === 0} />
       )}
     </div>
   )
@@ -114,7 +114,7 @@ function ExerciseProgress({
         <span>{useTimeNeeded()(time)}</span>
         {hasSteps ? (
           <span className="progress-count">
-            {texts.lesson.beatOf(marks.indexOf(practice.page) + 1, marks.length)}
+            {texts.lesson.stepOf(marks.indexOf(practice.page) + 1, marks.length)}
           </span>
         ) : null}
       </p>
@@ -160,14 +160,14 @@ function Mark({ index, title, practice: { page, checks } }: MarkProps) {
   )
 }
 
-interface NextActProps {
+interface NextActionProps {
   readonly text: ExerciseView
   readonly practice: PracticeView
   readonly page: PageView
   readonly isDone: boolean
 }
 
-function NextAct({ text, practice, page, isDone }: NextActProps) {
+function NextAction({ text, practice, page, isDone }: NextActionProps) {
   const texts = usePracticeTexts().exercise
   const isChecking = useChecking()
   const pages = pagesOf(text)
@@ -235,7 +235,7 @@ function NextAct({ text, practice, page, isDone }: NextActProps) {
   )
 }
 
-function HandInExercise({ text, practice }: Pick<NextActProps, 'text' | 'practice'>) {
+function HandInExercise({ text, practice }: Pick<NextActionProps, 'text' | 'practice'>) {
   const texts = usePracticeTexts().results
   const translated = useTranslated()
   const howLong = useHowLong()

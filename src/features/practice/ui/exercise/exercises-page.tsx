@@ -16,8 +16,8 @@ import { Notices } from '../../../../ui/page-frame/notices.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
 import { addressWith } from '../../../../ui/store/address-with.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
-import { nextNight, openLevel, useFixed } from '../incident/levels.ts'
-import { addressOfNight } from '../incident/night.ts'
+import { nextIncident, openLevel, useFixed } from '../incident/levels.ts'
+import { addressOfIncident } from '../incident/night.ts'
 import { addressOf, nameOf, OWN } from './folders/index.ts'
 import { placeOf, useSolved } from './solved.ts'
 import { useTimeNeeded } from './time-needed.ts'
@@ -63,22 +63,22 @@ export function ExercisesPage() {
 }
 
 function Invitations() {
-  const { exam, night, results } = usePracticeTexts()
+  const { exam, incident, results } = usePracticeTexts()
   const fixed = useFixed()
   return (
     <>
-      <a className="exam-invitation" href={addressOfNight(nextNight(fixed))}>
-        <strong>{night.invitation}</strong> {night.invitationAbout}
+      <a className="exam-invitation" href={addressOfIncident(nextIncident(fixed))}>
+        <strong>{incident.invitation}</strong> {incident.invitationAbout}
       </a>
-      <ul className="night-levels">
+      <ul className="incident-levels">
         {LEVELS.map((level) => (
           <li key={level}>
             {/* A teacher may hand out any level. */}
             <a
-              href={addressOfNight(nextNight(fixed, level))}
+              href={addressOfIncident(nextIncident(fixed, level))}
               data-ahead={level > openLevel(fixed) || undefined}
             >
-              {night.level(level)}
+              {incident.level(level)}
             </a>
           </li>
         ))}

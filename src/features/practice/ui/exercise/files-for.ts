@@ -2,13 +2,13 @@
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
 import type { PageAddress } from '../../../../ui/page-frame/page-address.ts'
-import { findNight } from '../incident/find-night.ts'
+import { findIncident } from '../incident/find-night.ts'
 import { findExercise } from './folders/index.ts'
 
 /** Null: it is not there. */
 export const filesFor = ({
-  night,
+  incident,
   level,
   ...place
-}: Pick<PageAddress, 'night' | 'level' | 'exercise' | 'exercises'>): Promise<FolderFiles | null> =>
-  night === null ? findExercise(place) : findNight(night, level ?? 1)
+}: Pick<PageAddress, 'incident' | 'level' | 'exercise' | 'exercises'>): Promise<FolderFiles | null> =>
+  incident === null ? findExercise(place) : findIncident(incident, level ?? 1)

@@ -3,18 +3,20 @@
 import { isSystem } from '../../../../ui/cluster-state/system-pods.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
-import { useHasNight } from '../../../../ui/store/exercise.ts'
+import { useHasIncident } from '../../../../ui/store/exercise.ts'
 import { changeSettings, useSettings } from '../../../../ui/store/settings.ts'
 import { useView } from '../../../../ui/store/view.ts'
 
 /** More Pods are only counted. */
-const MOST_SQUARES = 12
+const MAX_SQUARES = 12
 
 export function PracticeBar() {
   const texts = useTexts()
-  const { exercise, night } = usePracticeTexts()
-  const isNight = useHasNight()
-  const [hide, show] = isNight ? [night.hideStreet, night.showStreet] : [exercise.hideMap, exercise.showMap]
+  const { exercise, incident } = usePracticeTexts()
+  const isIncident = useHasIncident()
+  const [hide, show] = isIncident
+    ? [incident.hideScene, incident.showScene]
+    : [exercise.hideMap, exercise.showMap]
   const hasMap = useSettings(({ map }) => map)
   return (
     <div className="practice-bar">
@@ -45,7 +47,7 @@ function Summary() {
   return (
     <span className="practice-summary">
       <span aria-hidden="true">
-        {own.slice(0, MOST_SQUARES).map(({ uid, ready: isReady }) => (
+        {own.slice(0, MAX_SQUARES).map(({ uid, ready: isReady }) => (
           <i key={uid} data-ready={isReady} />
         ))}
       </span>

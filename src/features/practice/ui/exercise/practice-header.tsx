@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useState } from 'react'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { useExerciseText, useHasNight } from '../../../../ui/store/exercise.ts'
+import { useExerciseText, useHasIncident } from '../../../../ui/store/exercise.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
@@ -17,8 +17,8 @@ export function PracticeHeader({ children }: { readonly children: ReactNode }) {
   const texts = useTexts()
   const translated = useTranslated()
   const title = useExerciseText(({ text }) => text?.title)
-  const isNight = useHasNight()
-  const { night } = usePracticeTexts()
+  const isIncident = useHasIncident()
+  const { incident } = usePracticeTexts()
   const start = useLessonAddress()(null)
   const exercises = new URLSearchParams(window.location.search).get('exercises')
   // The exam has a header of its own.
@@ -36,7 +36,7 @@ export function PracticeHeader({ children }: { readonly children: ReactNode }) {
             <span aria-hidden="true">/</span>
           </>
         )}
-        <h1>{isNight ? night.title : title === undefined ? '' : translated(title)}</h1>
+        <h1>{isIncident ? incident.title : title === undefined ? '' : translated(title)}</h1>
       </div>
       {isOpened(exercises ?? '') ? null : <CopyLink />}
       {children}

@@ -13,7 +13,7 @@ export function Solution({ lines }: { readonly lines: string }) {
       <button
         type="button"
         className="exercise-listing"
-        data-acts
+        data-action
         title={texts.run}
         onClick={() => runInTerminal(lines.trimEnd(), false)}
       >

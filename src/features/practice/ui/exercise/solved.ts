@@ -4,12 +4,12 @@ import { create } from 'zustand'
 import { keep, readKept } from '../../../../ui/store/storage.ts'
 
 const KEY = 'vitrine.exercises'
-const MOST = 2_000
+const MAX = 2_000
 
 export function parseSolved(text: string | null): readonly string[] {
   try {
     const stored: unknown = JSON.parse(text ?? '[]')
-    return Array.isArray(stored) ? stored.filter((one) => typeof one === 'string').slice(-MOST) : []
+    return Array.isArray(stored) ? stored.filter((one) => typeof one === 'string').slice(-MAX) : []
   } catch {
     return []
   }

@@ -5,18 +5,18 @@ import { call } from '../../../../ui/store/host.ts'
 import { readBelow } from '../exercise/folders/folder.ts'
 import { findFolder, OWN } from '../exercise/folders/index.ts'
 
-const NIGHTS = 'nights'
+const INCIDENTS = 'nights'
 /** It lists the nights from easy to hard. */
-const ORDER = `${NIGHTS}/structure.json`
+const ORDER = `${INCIDENTS}/structure.json`
 
 /** Null: the page has no nights. */
-export async function findNight(number: number, level: number): Promise<FolderFiles | null> {
+export async function findIncident(number: number, level: number): Promise<FolderFiles | null> {
   const folder = await findFolder(OWN)
   const order = (await folder?.read([ORDER]))?.[ORDER]
   if (folder === null || order === undefined) return null
   const text = typeof order === 'string' ? order : new TextDecoder().decode(order)
   const request = { order: JSON.parse(text), level, number }
   const paths = await call('chooseIncident', request)
-  const folders = await Promise.all(paths.map((path) => readBelow(folder, `${NIGHTS}/${path}`)))
+  const folders = await Promise.all(paths.map((path) => readBelow(folder, `${INCIDENTS}/${path}`)))
   return call('makeIncident', { ...request, folders })
 }

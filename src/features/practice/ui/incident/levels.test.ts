@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest'
-import type { NightPlace } from './levels.ts'
-import { nextNight, openLevel, parseFixed } from './levels.ts'
+import type { IncidentId } from './levels.ts'
+import { nextIncident, openLevel, parseFixed } from './levels.ts'
 
 const fixed = (...places: readonly (readonly [number, number, boolean])[]) => places
 
-test.each<[ReturnType<typeof fixed>, NightPlace]>([
+test.each<[ReturnType<typeof fixed>, IncidentId]>([
   [fixed(), { level: 1, number: 1 }],
   [fixed([1, 1, true], [1, 2, false], [1, 4, true]), { level: 1, number: 3 }],
   [fixed([1, 1, true], [1, 2, true], [1, 4, true]), { level: 2, number: 1 }],
   // A teacher's link leads to any level, and opens none below it.
   [fixed([3, 1, true], [3, 2, true], [3, 3, true]), { level: 1, number: 1 }],
-])('after %j the next night is %j', (all, next) => {
-  expect(nextNight(all)).toEqual(next)
+])('after %j the next incident is %j', (all, next) => {
+  expect(nextIncident(all)).toEqual(next)
 })
 
 test('after the last level it goes on', () => {
   const all = [1, 2, 3, 4].flatMap((level) => [1, 2, 3].map((number) => [level, number, true] as const))
   expect(openLevel(all)).toBe(4)
-  expect(nextNight(all)).toEqual({ level: 4, number: 4 })
+  expect(nextIncident(all)).toEqual({ level: 4, number: 4 })
 })
 
 test.each([null, '{', '{}', '[3, "a", [1], [1, 2, 3]]'])('%s in storage counts as nothing', (text) => {

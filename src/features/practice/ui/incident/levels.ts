@@ -5,7 +5,7 @@ import { LEVELS } from '../../../../session/protocol/incident-request.ts'
 import { keep, readKept } from '../../../../ui/store/storage.ts'
 
 const KEY = 'vitrine.nights'
-const MOST = 2_000
+const MAX = 2_000
 export const ENOUGH = 3
 const QUICK_MICROS = 5 * 60_000_000
 
@@ -22,7 +22,7 @@ const isFixed = (one: unknown): one is Fixed =>
 export function parseFixed(text: string | null): readonly Fixed[] {
   try {
     const stored: unknown = JSON.parse(text ?? '[]')
-    return Array.isArray(stored) ? stored.filter(isFixed).slice(-MOST) : []
+    return Array.isArray(stored) ? stored.filter(isFixed).slice(-MAX) : []
   } catch {
     return []
   }
@@ -38,13 +38,13 @@ export const quickOn = (level: number, fixed: readonly Fixed[]): number =>
 export const openLevel = (fixed: readonly Fixed[]): number =>
   LEVELS.find((level) => quickOn(level, fixed) < ENOUGH) ?? LEVELS.length
 
-export interface NightPlace {
+export interface IncidentId {
   readonly level: number
   readonly number: number
 }
 
 /** The first night of the highest open level that isn't fixed. */
-export function nextNight(fixed: readonly Fixed[], level = openLevel(fixed)): NightPlace {
+export function nextIncident(fixed: readonly Fixed[], level = openLevel(fixed)): IncidentId {
   const known = new Set(fixed.filter((one) => one[0] === level).map(([, number]) => number))
   let number = 1
   while (known.has(number)) number++
@@ -54,7 +54,7 @@ export function nextNight(fixed: readonly Fixed[], level = openLevel(fixed)): Ni
 export const useFixed = (): readonly Fixed[] => useStore(({ fixed }) => fixed)
 
 /** Reads the stored nights first, because another tab may have added some. */
-export function noteFixed({ level, number }: NightPlace, micros: number): void {
+export function noteFixed({ level, number }: IncidentId, micros: number): void {
   const stored = parseFixed(readKept(KEY))
   const fixed = [
     ...stored.filter((one) => one[0] !== level || one[1] !== number),

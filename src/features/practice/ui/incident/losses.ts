@@ -1,6 +1,6 @@
 // The share of visitors who are lost now, as one says it: "1 in 3".
 
-import type { VisitedService } from '../../../../session/protocol/views.ts'
+import type { ServiceTraffic } from '../../../../session/protocol/views.ts'
 
 /** Long enough that a share doesn't jump, short enough that a cure is seen at once. */
 const SECONDS = 16
@@ -28,7 +28,7 @@ export interface Losses {
  * Null: everybody is served, or nobody has come.
  * @param now microseconds of virtual time
  */
-export function lossesNow({ seconds }: Pick<VisitedService, 'seconds'>, now: number): Losses | null {
+export function lossesNow({ seconds }: Pick<ServiceTraffic, 'seconds'>, now: number): Losses | null {
   // A time-out is known a second late.
   const newest = Math.floor(now / 1_000_000) - 1
   const present = seconds.filter(({ second }) => second > newest - SECONDS && second <= newest)

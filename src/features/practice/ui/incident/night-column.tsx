@@ -15,27 +15,27 @@ import { request } from '../../../../ui/store/host.ts'
 import { runInTerminal } from '../../../../ui/store/terminal-lines.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { noteHint } from '../exercise/help-opened.ts'
-import { nightPlace, tellStory, useLosses, useNight, useNightText, useServed } from './night.ts'
+import { currentIncidentId, showStory, useIncident, useIncidentText, useLosses, useServed } from './night.ts'
 
-export function NightColumn() {
-  const texts = usePracticeTexts().night
-  const night = useNight()
+export function IncidentColumn() {
+  const texts = usePracticeTexts().incident
+  const incident = useIncident()
   const howLong = useHowLong()
   const now = useView((view) => view.clock.now)
-  const place = nightPlace()
-  if (night?.over != null) return <Afterwards />
+  const place = currentIncidentId()
+  if (incident?.over != null) return <Afterwards />
   return (
-    <div className="lesson night">
-      <p className="night-where">
+    <div className="lesson incident">
+      <p className="incident-where">
         <span>{place.number === 0 ? texts.title : texts.place(place)}</span>
-        {night === null ? null : <time>{texts.sinceAlarm(howLong(now - night.alarmAt))}</time>}
+        {incident === null ? null : <time>{texts.sinceAlarm(howLong(now - incident.alarmAt))}</time>}
       </p>
       <h2>
-        <WholeWords>{night === null ? texts.evening : texts.find}</WholeWords>
+        <WholeWords>{incident === null ? texts.evening : texts.find}</WholeWords>
       </h2>
-      {night === null ? (
+      {incident === null ? (
         <>
-          <p className="night-about">
+          <p className="incident-about">
             <WholeWords>{texts.eveningAbout}</WholeWords>
           </p>
           <footer className="go-on">
@@ -58,10 +58,10 @@ export function NightColumn() {
 
 /** When the night is over, the reader may go on in its cluster, with the lab's column. */
 function Afterwards() {
-  const texts = usePracticeTexts().night
+  const texts = usePracticeTexts().incident
   return (
     <>
-      <button type="button" className="column-back framed" onClick={tellStory}>
+      <button type="button" className="column-back framed" onClick={showStory}>
         {texts.was}
       </button>
       <LabColumn />
@@ -71,18 +71,18 @@ function Afterwards() {
 
 /** kubectl looks in `default`, so the reader has to know where the shop is. */
 function Where() {
-  const texts = usePracticeTexts().night
-  const [namespace = ''] = (useNightText()?.service ?? '').split('/')
+  const texts = usePracticeTexts().incident
+  const [namespace = ''] = (useIncidentText()?.service ?? '').split('/')
   return (
-    <p className="night-about">
+    <p className="incident-about">
       <Sentence text={texts.inNamespace(namespace)} />
     </p>
   )
 }
 
 function Signs() {
-  const texts = usePracticeTexts().night
-  const service = (useNightText()?.service ?? '').replace(/^.*\//, '')
+  const texts = usePracticeTexts().incident
+  const service = (useIncidentText()?.service ?? '').replace(/^.*\//, '')
   const losses = useLosses()
   const { nodes, pods, processes } = useView(({ stage }) => stage)
   const ready = Object.values(nodes).filter((node) => node.ready === 'True').length
@@ -91,8 +91,8 @@ function Signs() {
   const notRunning = own.filter(({ status }) => status !== 'Running' && status !== 'Completed').length
   const apiserver = Object.values(processes).find(({ kind }) => kind === 'kube-apiserver')
   return (
-    <ul className="night-signs">
-      <li className="night-alarm" data-bad={losses !== null}>
+    <ul className="incident-signs">
+      <li className="incident-alarm" data-bad={losses !== null}>
         <span>{losses === null ? texts.works(service) : texts.fails(losses.some, losses.of, service)}</span>
       </li>
       <Sign isWell={ready === all} name={texts.machines} says={texts.ready(ready, all)} />
@@ -128,16 +128,16 @@ const Sign = ({ isWell, name, says }: SignProps) => (
 
 function Until() {
   const served = useServed()
-  const texts = usePracticeTexts().night
-  const causes = useNightText()?.causes ?? []
+  const texts = usePracticeTexts().incident
+  const causes = useIncidentText()?.causes ?? []
   const translated = useTranslated()
   const [hints, setHints] = useState(0)
   // For each thing that broke: where to look, and then what one sees there.
   const cause = causes[Math.ceil(hints / 2) - 1]
   return (
-    <footer className="go-on night-until">
+    <footer className="go-on incident-until">
       {cause === undefined ? null : (
-        <p className="night-hint">
+        <p className="incident-hint">
           {texts.lookAt}{' '}
           <button type="button" className="exercise-listing" onClick={() => runInTerminal(cause.look, false)}>
             <code>{cause.look}</code> <span aria-hidden="true">⏎</span>
@@ -145,14 +145,14 @@ function Until() {
         </p>
       )}
       {cause === undefined || hints % 2 === 1 ? null : (
-        <p className="night-hint">
+        <p className="incident-hint">
           <Sentence text={translated(cause.clue)} />
         </p>
       )}
       <p>
         <WholeWords>{texts.overWhen}</WholeWords>
       </p>
-      <p className="night-meter">
+      <p className="incident-meter">
         <span>{texts.servedFor}</span> <span>{texts.ofMinute(served)}</span>
         <progress value={served} max={60} aria-label={texts.servedFor} />
       </p>
@@ -173,7 +173,7 @@ function Until() {
         >
           {hints === 0 ? texts.hint : texts.anotherHint}
         </button>
-        <button type="button" className="quiet" onClick={tellStory}>
+        <button type="button" className="quiet" onClick={showStory}>
           {texts.giveUp}
         </button>
       </div>

@@ -17,28 +17,28 @@ import { helpOpened } from '../exercise/help-opened.ts'
 import { NowHint } from '../exercise/now-hint.tsx'
 import { OwnWay } from '../exercise/own-acts.tsx'
 import { HandIn } from '../results/hand-in.tsx'
-import { ENOUGH, nextNight, openLevel, quickOn, useFixed } from './levels.ts'
-import { addressOfNight, backToTerminal, nightPlace, useNight, useNoteFixed } from './night.ts'
+import { ENOUGH, nextIncident, openLevel, quickOn, useFixed } from './levels.ts'
+import { addressOfIncident, backToTerminal, currentIncidentId, useIncident, useNoteFixed } from './night.ts'
 
-export function NightResult() {
-  const { night: texts, results } = usePracticeTexts()
-  const place = nightPlace()
+export function IncidentResult() {
+  const { incident: texts, results } = usePracticeTexts()
+  const place = currentIncidentId()
   const howLong = useHowLong()
-  const night = useNight()
+  const incident = useIncident()
   const solution = useExerciseText(({ text }) => text?.pages[1]?.solution ?? null)
-  const objection = useObjection(night?.over?.at ?? null)
+  const objection = useObjection(incident?.over?.at ?? null)
   const translated = useTranslated()
   useNoteFixed()
-  if (night === null) return null
-  const { alarmAt, over, lost } = night
-  const outcome = over === null ? texts.notFixed : texts.fixedIn(howLong(over.mendedAt - alarmAt))
+  if (incident === null) return null
+  const { alarmAt, over, lost } = incident
+  const outcome = over === null ? texts.notFixed : texts.fixedIn(howLong(over.fixedAt - alarmAt))
   return (
-    <div className="lesson night">
+    <div className="lesson incident">
       <div className="lesson-scroll">
-        <h2 className="night-outcome" data-done={over !== null}>
+        <h2 className="incident-outcome" data-done={over !== null}>
           <WholeWords>{outcome}</WholeWords>
         </h2>
-        <p className="night-about">{texts.cost(lost)}</p>
+        <p className="incident-about">{texts.cost(lost)}</p>
         <Levels />
         <NowHint isOver />
         {over === null ? null : (
@@ -63,14 +63,14 @@ export function NightResult() {
         )}
       </div>
       <footer className="go-on">
-        <NextNight />
+        <NextIncident />
         <div className="go-on-others">
           <button type="button" className="quiet" onClick={backToTerminal}>
             {texts.backToTerminal}
           </button>
           {place.number === 0 ? null : (
             <HandIn
-              says={results.night(texts.place(place), outcome, lost)}
+              says={results.incident(texts.place(place), outcome, lost)}
               begun={Math.round(performance.timeOrigin)}
               claims={helpOpened()}
               records={async () => [await call('share')]}
@@ -101,25 +101,25 @@ function useObjection(overAt: number | null): LocalizedText | null {
 }
 
 function Levels() {
-  const texts = usePracticeTexts().night
+  const texts = usePracticeTexts().incident
   const fixed = useFixed()
-  const { level, number } = nightPlace()
+  const { level, number } = currentIncidentId()
   if (number === 0) return null
   const quick = quickOn(level, fixed)
   const opened = openLevel(fixed)
-  if (opened > level) return <p className="night-level">{texts.levelOpen(opened)}</p>
+  if (opened > level) return <p className="incident-level">{texts.levelOpen(opened)}</p>
   return opened < level || level === LEVELS.length ? null : (
-    <p className="night-level">{texts.towards(quick, ENOUGH, level + 1)}</p>
+    <p className="incident-level">{texts.towards(quick, ENOUGH, level + 1)}</p>
   )
 }
 
-function NextNight() {
-  const texts = usePracticeTexts().night
+function NextIncident() {
+  const texts = usePracticeTexts().incident
   const fixed = useFixed()
-  const { level, number } = nightPlace()
-  const next = openLevel(fixed) > level ? nextNight(fixed) : { level, number: number + 1 }
+  const { level, number } = currentIncidentId()
+  const next = openLevel(fixed) > level ? nextIncident(fixed) : { level, number: number + 1 }
   return (
-    <a className="go-on-button" href={addressOfNight(next)}>
+    <a className="go-on-button" href={addressOfIncident(next)}>
       <span>{texts.next}</span>
       {next.level === level ? null : <small>{texts.level(next.level)}</small>}
     </a>

@@ -1,7 +1,7 @@
 // When the night is over: what it was, what it cost, and the output in which one could have seen it.
 
 import './night.css'
-import type { Cause, CommandView, VisitedColumns } from '../../../../session/protocol/views.ts'
+import type { Cause, CommandView, RequestColumns } from '../../../../session/protocol/views.ts'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { useClock } from '../../../../ui/design/moment.ts'
 import { widthOf } from '../../../../ui/design/phrases.ts'
@@ -9,7 +9,7 @@ import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useTerminal } from '../../../../ui/store/terminal.ts'
-import { useNight, useNightText, useVisited } from './night.ts'
+import { useIncident, useIncidentText, useServiceTraffic } from './night.ts'
 
 const SECOND = 1_000_000
 /** Seconds before it breaks that the picture shows. */
@@ -19,26 +19,26 @@ const HEIGHT = 54
 /** The width of a Chinese character in the texts below it. */
 const LETTER = 14
 /** The most lines of an output that are shown. */
-const MOST_LINES = 12
+const MAX_LINES = 12
 
 const printedBy = ({ printed }: CommandView): string => printed.map(({ text }) => text).join('')
 
 /** For each cause, the first command of the reader that showed it. Undefined: none did. */
 function useClues(): readonly (CommandView | undefined)[] {
-  const causes = useNightText()?.causes ?? []
-  const alarmAt = useNight()?.alarmAt ?? 0
+  const causes = useIncidentText()?.causes ?? []
+  const alarmAt = useIncident()?.alarmAt ?? 0
   const typed = useTerminal().filter(({ at }) => at >= alarmAt)
   return causes.map(({ shows }) => typed.find((command) => printedBy(command).includes(shows)))
 }
 
-export function NightStory() {
-  const texts = usePracticeTexts().night
+export function IncidentStory() {
+  const texts = usePracticeTexts().incident
   const translated = useTranslated()
-  const text = useNightText()
+  const text = useIncidentText()
   const clues = useClues()
   if (text === null) return null
   return (
-    <section id="stage" className="night-story" tabIndex={-1}>
+    <section id="stage" className="incident-story" tabIndex={-1}>
       <p>{texts.was}</p>
       {inPlace(
         text.causes.map(({ was, because }) => (
@@ -68,10 +68,10 @@ interface ClueProps {
 }
 
 function Clue({ cause: { look, shows, clue }, shown }: ClueProps) {
-  const texts = usePracticeTexts().night
+  const texts = usePracticeTexts().incident
   const translated = useTranslated()
   return (
-    <div className="night-clue">
+    <div className="incident-clue">
       {shown === undefined ? (
         <pre>
           <mark>{look}</mark>
@@ -98,14 +98,12 @@ const marked = (line: string) => <mark>{line}</mark>
 function Shown({ output, shows, line }: ShownProps) {
   const lines = output.trimEnd().split('\n')
   const first = lines.findIndex((one) => one.includes(shows))
-  const from = Math.max(0, first - MOST_LINES + 3)
+  const from = Math.max(0, first - MAX_LINES + 3)
   return (
     <pre>
       <b>$ {line}</b>
       {inPlace(
-        lines
-          .slice(from, from + MOST_LINES)
-          .flatMap((one) => ['\n', one.includes(shows) ? marked(one) : one]),
+        lines.slice(from, from + MAX_LINES).flatMap((one) => ['\n', one.includes(shows) ? marked(one) : one]),
       )}
     </pre>
   )
@@ -118,22 +116,22 @@ interface Column {
 }
 
 /** Columns of the picture, in seconds of virtual time. */
-const columnsFrom = ({ from, length, columns }: VisitedColumns, start: number): readonly Column[] =>
+const columnsFrom = ({ from, length, columns }: RequestColumns, start: number): readonly Column[] =>
   columns
     .map(({ ok, lost }, index) => ({ from: from + index * length, ok, lost }))
     .filter((column) => column.from >= start)
 
 /** Visitors over time: served above the line, lost below it. */
 function Course({ clues }: { readonly clues: readonly (CommandView | undefined)[] }) {
-  const texts = usePracticeTexts().night
+  const texts = usePracticeTexts().incident
   const clock = useClock()
-  const night = useNight()
-  const visited = useVisited()
-  const causes = useNightText()?.causes ?? []
-  if (night === null || visited === null) return null
-  const start = night.brokenAt / SECOND - BEFORE
-  const { length } = visited.whole
-  const columns = columnsFrom(visited.whole, start)
+  const incident = useIncident()
+  const traffic = useServiceTraffic()
+  const causes = useIncidentText()?.causes ?? []
+  if (incident === null || traffic === null) return null
+  const start = incident.brokenAt / SECOND - BEFORE
+  const { length } = traffic.whole
+  const columns = columnsFrom(traffic.whole, start)
   const end = Math.max(start + 60, (columns.at(-1)?.from ?? 0) + length)
   const x = (second: number): number => ((second - start) / (end - start)) * WIDTH
   const most = Math.max(1, ...columns.map(({ ok, lost }) => ok + lost))
@@ -141,14 +139,14 @@ function Course({ clues }: { readonly clues: readonly (CommandView | undefined)[
   const marks = [
     ...causes.map(({ after }, index) => ({
       ...{
-        at: night.brokenAt + after * SECOND,
+        at: incident.brokenAt + after * SECOND,
         says: index === 0 ? texts.breaks : texts.alsoBreaks,
         kind: 'bad',
       },
     })),
-    { at: night.alarmAt, says: texts.alarm, kind: '' },
+    { at: incident.alarmAt, says: texts.alarm, kind: '' },
     ...clues.flatMap((clue) => (clue === undefined ? [] : [{ at: clue.at, says: texts.seen, kind: 'clue' }])),
-    ...(night.over === null ? [] : [{ at: night.over.mendedAt, says: texts.mended, kind: 'ok' }]),
+    ...(incident.over === null ? [] : [{ at: incident.over.fixedAt, says: texts.fixed, kind: 'ok' }]),
   ]
   /** The right end of the last text in each row. */
   const rows: number[] = []
@@ -164,7 +162,7 @@ function Course({ clues }: { readonly clues: readonly (CommandView | undefined)[
   })
   return (
     <svg
-      className="night-course"
+      className="incident-course"
       viewBox={`0 0 ${WIDTH} ${HEIGHT + 34 + rows.length * 24}`}
       aria-hidden="true"
     >

@@ -6,8 +6,8 @@ import { useEffect, useRef } from 'react'
 import type { JourneyView } from '../../../../session/protocol/views.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useView } from '../../../../ui/store/view.ts'
-import { presentVisits } from '../../../../ui/visits/present-visits.ts'
-import { useLosses, useNight, useNightText } from './night.ts'
+import { recentRequests } from '../../../../ui/visits/present-visits.ts'
+import { useIncident, useIncidentText, useLosses } from './night.ts'
 import { Shop } from './shop.tsx'
 
 const SVG = 'http://www.w3.org/2000/svg'
@@ -15,31 +15,31 @@ const SVG = 'http://www.w3.org/2000/svg'
 const EVERY = 1.1
 /** Pixels a second. */
 const SPEED = 46
-const DOOR = { served: 702, lost: 560 }
+const ENTRANCE = { served: 702, lost: 560 }
 const GROUND = 248
 /** The moment of the street that a still picture shows. */
 const STILL_SECONDS = 10.3
 
-export function Street() {
-  const texts = usePracticeTexts().night
-  const night = useNight()
-  const service = useNightText()?.service ?? ''
+export function ShopScene() {
+  const texts = usePracticeTexts().incident
+  const incident = useIncident()
+  const service = useIncidentText()?.service ?? ''
   const losses = useLosses()
   return (
-    <section id="stage" className="night-street" tabIndex={-1}>
+    <section id="stage" className="incident-scene" tabIndex={-1}>
       <svg viewBox="0 0 954 300" preserveAspectRatio="xMidYMax slice" aria-hidden="true">
         <Shop name={service.slice(service.indexOf('/') + 1)} />
         {/* The hours before the alarm pass at once, so those who were served then are long gone. */}
-        <People key={night === null ? 'evening' : 'alarm'} service={service} />
+        <People key={incident === null ? 'evening' : 'alarm'} service={service} />
       </svg>
-      <div className="night-feel" role="status">
-        {night === null ? null : (
+      <div className="incident-feel" role="status">
+        {incident === null ? null : (
           <>
             <strong data-bad={losses !== null}>
               {losses === null ? texts.allServed : texts.leave(losses.some, losses.of)}
             </strong>
-            <span>{texts.lostSoFar(night.lost)}</span>
-            {losses === null ? null : <Told service={service} />}
+            <span>{texts.lostSoFar(incident.lost)}</span>
+            {losses === null ? null : <BrowserError service={service} />}
           </>
         )}
       </div>
@@ -57,16 +57,16 @@ const CERTIFICATE_ERRORS: ReadonlyMap<string, string> = new Map([
 ])
 
 /** The error that a lost visitor reads in his browser. */
-function Told({ service }: { readonly service: string }) {
-  const { told } = usePracticeTexts().night
+function BrowserError({ service }: { readonly service: string }) {
+  const { browserError } = usePracticeTexts().incident
   const how = useView(
-    (view) => presentVisits(view, service).findLast(({ end }) => end?.ok === false)?.end?.how ?? '',
+    (view) => recentRequests(view, service).findLast(({ end }) => end?.ok === false)?.end?.how ?? '',
   )
   if (how === '') return null
-  if (/^\d+$/.test(how)) return <q>{told.error(how)}</q>
+  if (/^\d+$/.test(how)) return <q>{browserError.error(how)}</q>
   const code = CERTIFICATE_ERRORS.get(how)
-  if (code !== undefined) return <q>{told.notPrivate(code)}</q>
-  return <q>{how === 'refused' ? told.refused : told.late}</q>
+  if (code !== undefined) return <q>{browserError.notPrivate(code)}</q>
+  return <q>{how === 'refused' ? browserError.refused : browserError.late}</q>
 }
 
 interface Person {
@@ -80,10 +80,10 @@ interface Person {
 function personAt(isServed: boolean, since: number): Person | null {
   const walked = since * SPEED
   if (isServed) {
-    const x = DOOR.served + walked
+    const x = ENTRANCE.served + walked
     return x > 980 ? null : { isServed, x, size: 0.66, opacity: Math.max(0.25, 1 - walked / 330) }
   }
-  const x = DOOR.lost - walked
+  const x = ENTRANCE.lost - walked
   return x < -60 ? null : { isServed, x, size: 0.78 + walked / 800, opacity: Math.min(1, 0.6 + since) }
 }
 
@@ -101,7 +101,7 @@ function People({ service }: { readonly service: string }) {
     const fateOf = (index: number): boolean | null => {
       const known = fates.get(index)
       if (known !== undefined) return known
-      const present: readonly JourneyView[] = presentVisits(useView.getState(), service)
+      const present: readonly JourneyView[] = recentRequests(useView.getState(), service)
       const fate = present.at(index % Math.max(1, present.length))?.end?.ok ?? null
       if (fate !== null) fates.set(index, fate)
       return fate
@@ -118,7 +118,7 @@ function People({ service }: { readonly service: string }) {
       people.forEach(({ isServed, x, size, opacity }, index) => {
         marks[index] ??= group.appendChild(document.createElementNS(SVG, 'use'))
         const mark = marks[index]
-        mark.setAttribute('href', isServed ? '#night-served' : '#night-lost')
+        mark.setAttribute('href', isServed ? '#incident-served' : '#incident-lost')
         // He rises a little with each step.
         const step = Math.abs(Math.sin(x / 9)) * 2.2
         mark.setAttribute(

@@ -21,8 +21,8 @@ const DID = 'did'
 /** Some programs show the letters of an address as they are, and not as `%E5`. Each part ends before what begins the next one. */
 const ADDRESS = /\?([^\s#?]{1,600})#([^\s#?<>"]{1,400000})/g
 /** A class, and some who handed in twice. */
-const MOST_RESULTS = 100
-const MOST_NAME = 60
+const MAX_RESULTS = 100
+const MAX_NAME = 60
 
 export const addressOfResult = ({
   search,
@@ -34,7 +34,7 @@ export const addressOfResult = ({
   records,
 }: HandedIn): string => {
   const fragment = new URLSearchParams({
-    by: by.slice(0, MOST_NAME),
+    by: by.slice(0, MAX_NAME),
     begun: String(begun),
     help: String(help),
     ...(sawSolution ? { solution: '1' } : {}),
@@ -47,7 +47,7 @@ export const addressOfResult = ({
 /** The results in a text, whatever stands around them. One that was pasted twice counts once. */
 export const readHandedIn = (text: string): readonly HandedIn[] =>
   [...new Map([...text.matchAll(ADDRESS)].map((found) => [found[0], found])).values()]
-    .slice(0, MOST_RESULTS)
+    .slice(0, MAX_RESULTS)
     .flatMap(([, search = '', fragment = '']) => {
       const given = new URLSearchParams(fragment)
       const did = given.get(DID)
@@ -59,7 +59,7 @@ export const readHandedIn = (text: string): readonly HandedIn[] =>
       return [
         {
           search,
-          by: (given.get('by') ?? '').slice(0, MOST_NAME),
+          by: (given.get('by') ?? '').slice(0, MAX_NAME),
           begun: number('begun'),
           help: number('help'),
           sawSolution: number('solution') === 1,

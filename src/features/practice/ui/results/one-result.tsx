@@ -13,7 +13,7 @@ import { addressWith } from '../../../../ui/store/address-with.ts'
 import type { Done, Played } from './replay.ts'
 
 /** The most lines of an output that are shown. The cluster has all. */
-const MOST_LINES = 6
+const MAX_LINES = 6
 
 /** The page of the exercise, at a moment of what was done. */
 const addressAt = ({ search, record }: Done, at: number): string =>
@@ -29,7 +29,7 @@ interface OneResultProps {
   readonly played: Played | undefined
 }
 
-interface Act {
+interface ActionEntry {
   readonly at: number
   readonly line: string
   readonly says: string
@@ -39,11 +39,11 @@ interface Act {
 }
 
 export function OneResult({ by, points, done, played }: OneResultProps) {
-  const { results: texts, exam, night } = usePracticeTexts()
+  const { results: texts, exam, incident } = usePracticeTexts()
   const translated = useTranslated()
   if (played === undefined) return null
   const { title, causes, problem, lines, checks, start, end, outcome, harm, objection, replay } = played
-  const acts: readonly Act[] = [
+  const actions: readonly ActionEntry[] = [
     ...lines.map(({ at, line, printed, exitCode }) => ({
       ...{ at, line, says: printed.map(({ text }) => text).join(''), isCheck: false },
       isDone: exitCode === null ? null : exitCode === 0,
@@ -52,8 +52,8 @@ export function OneResult({ by, points, done, played }: OneResultProps) {
       ...{ at, line: texts.check, says: translated(output), isCheck: true, isDone: exitCode === 0 },
     })),
   ].toSorted((a, b) => a.at - b.at)
-  const row = (act: Act) => (
-    <ActRow act={act} time={clockAt(act.at, start)} address={addressAt(done, act.at)} />
+  const row = (action: ActionEntry) => (
+    <ActionRow action={action} time={clockAt(action.at, start)} address={addressAt(done, action.at)} />
   )
   const causeOf = ({ was }: Cause) => (
     <span>
@@ -75,11 +75,11 @@ export function OneResult({ by, points, done, played }: OneResultProps) {
       {replay === null ? null : <ReplayNote report={replay} />}
       {harm.map(({ kind, name, how }) => (
         <p key={`${kind}/${name}`} className="result-problem">
-          <Sentence text={night.harm[how](kind, name)} />
+          <Sentence text={incident.harm[how](kind, name)} />
         </p>
       ))}
       {objection === null ? null : <p className="result-problem">{translated(objection)}</p>}
-      {acts.length === 0 ? problem === '' && <p>{texts.noLines}</p> : <ol>{inPlace(acts.map(row))}</ol>}
+      {actions.length === 0 ? problem === '' && <p>{texts.noLines}</p> : <ol>{inPlace(actions.map(row))}</ol>}
       {problem === '' ? (
         <a className="framed" href={addressAt(done, end)} target="_blank" rel="noreferrer">
           {texts.seeEnd}
@@ -102,13 +102,13 @@ function ReplayNote({ report }: { readonly report: ReplayReport }) {
   )
 }
 
-interface ActRowProps {
-  readonly act: Act
+interface ActionRowProps {
+  readonly action: ActionEntry
   readonly time: string
   readonly address: string
 }
 
-function ActRow({ act: { line, says, isDone, isCheck }, time, address }: ActRowProps) {
+function ActionRow({ action: { line, says, isDone, isCheck }, time, address }: ActionRowProps) {
   const texts = usePracticeTexts().results
   const printed = says.trimEnd().split('\n')
   return (
@@ -128,8 +128,8 @@ function ActRow({ act: { line, says, isDone, isCheck }, time, address }: ActRowP
           <p>{says.trim()}</p>
         ) : says.trim() === '' ? null : (
           <pre>
-            {printed.slice(0, MOST_LINES).join('\n')}
-            {printed.length > MOST_LINES ? '\n…' : ''}
+            {printed.slice(0, MAX_LINES).join('\n')}
+            {printed.length > MAX_LINES ? '\n…' : ''}
           </pre>
         )}
       </div>

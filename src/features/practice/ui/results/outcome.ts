@@ -14,11 +14,11 @@ export interface Outcome {
 
 /** @param now the moment that the page shows, in microseconds of virtual time */
 export function outcomeOf({ pages }: ExerciseView, practice: PracticeView, now: number): Outcome {
-  const { night, checks, readyAt } = practice
-  if (night !== null) {
-    const { over, alarmAt, lost } = night
+  const { incident, checks, readyAt } = practice
+  if (incident !== null) {
+    const { over, alarmAt, lost } = incident
     const isSolved = over !== null
-    return { isSolved, share: isSolved ? 1 : 0, micros: (over?.mendedAt ?? now) - alarmAt, lost }
+    return { isSolved, share: isSolved ? 1 : 0, micros: (over?.fixedAt ?? now) - alarmAt, lost }
   }
   const wanted = pages.flatMap(({ hasCheck }, page) => (hasCheck ? [checks[page]] : []))
   const isSolved = wanted.every((check) => check?.exitCode === 0)

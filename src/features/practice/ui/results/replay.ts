@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react'
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import type { ReplayReport } from '../../../../session/protocol/replay-report.ts'
-import type { Cause, CheckView, CommandView, NightView } from '../../../../session/protocol/views.ts'
+import type { Cause, CheckView, CommandView, IncidentView } from '../../../../session/protocol/views.ts'
 import { parseAddress } from '../../../../ui/page-frame/page-address.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
@@ -38,7 +38,7 @@ export interface Played {
   /** The cause of a night's trouble. */
   readonly causes: readonly Cause[]
   /** The objects of others that the student's cure has harmed. */
-  readonly harm: NonNullable<NightView['over']>['harm']
+  readonly harm: NonNullable<IncidentView['over']>['harm']
   /** The objection of the night's check to that cure. Null: it has none. */
   readonly objection: LocalizedText | null
 }
@@ -56,7 +56,7 @@ async function play({ search, record }: Done): Promise<Played> {
     checks: [],
     harm: [],
     objection: null,
-    causes: text?.night?.causes ?? [],
+    causes: text?.incident?.causes ?? [],
   }
   const title = text?.title ?? { en: search, 'zh-CN': search }
   let replay: ReplayReport | undefined
@@ -71,7 +71,7 @@ async function play({ search, record }: Done): Promise<Played> {
   }
   const { practice, clock, timeline, stage } = useView.getState()
   if (practice === null) throw new Error('an open exercise has its state')
-  const over = practice.night?.over ?? null
+  const over = practice.incident?.over ?? null
   return {
     ...nothing,
     harm: over?.harm ?? [],

@@ -237,12 +237,12 @@ function Row({ result, twin, played, isOpen, choose }: RowProps) {
 }
 
 function TitleOf({ result: { search, parts, isExam }, played }: Pick<RowProps, 'result' | 'played'>) {
-  const { exam, night } = usePracticeTexts()
+  const { exam, incident } = usePracticeTexts()
   const translated = useTranslated()
   const given = new URLSearchParams(search)
   if (isExam) return exam.tracks[examIn(search).track]
   if (given.has('night'))
-    return night.place({ level: Number(given.get('level') ?? 1), number: Number(given.get('night')) })
+    return incident.place({ level: Number(given.get('level') ?? 1), number: Number(given.get('night')) })
   const [part] = parts
   const one = part === undefined ? undefined : played.get(keyOf(part))
   return one === undefined ? '' : translated(one.title)

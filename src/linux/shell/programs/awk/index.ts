@@ -101,7 +101,7 @@ export const awk: LongProgram = function* (runner) {
   const options = optionsOf(args)
   if (!options.has('f') && !HAS_COMMANDS.test(options.rest[0] ?? '')) return yield* runner.quick(atOnce)
   const results: CommandResult[] = []
-  let [shown, told] = [0, 0]
+  let [shown, reported] = [0, 0]
   let input: string | null = null
   for (;;) {
     let wanted: { readonly command: string; readonly input: string | null; readonly isRead: boolean } | null =
@@ -123,9 +123,9 @@ export const awk: LongProgram = function* (runner) {
       }
       const whole = [call.out, call.err] as const
       call.out = whole[0].slice(shown)
-      call.err = whole[1].slice(told)
+      call.err = whole[1].slice(reported)
       shown = Math.max(shown, whole[0].length)
-      told = Math.max(told, whole[1].length)
+      reported = Math.max(reported, whole[1].length)
       return exitCode
     })
     if (needsInput) {

@@ -38,8 +38,8 @@ class Jump extends Error {
   }
 }
 
-const MOST_STEPS = 5_000_000
-const MOST_CALLS = 200
+const MAX_STEPS = 5_000_000
+const MAX_CALLS = 200
 
 export class AwkMachine implements Machine {
   private readonly globals = new Map<string, Cell>()
@@ -231,7 +231,7 @@ export class AwkMachine implements Machine {
   }
 
   private spend(): void {
-    if (++this.steps > MOST_STEPS) throw new AwkError('the program takes too long')
+    if (++this.steps > MAX_STEPS) throw new AwkError('the program takes too long')
   }
 
   private do(statement: Statement): void {
@@ -435,7 +435,7 @@ export class AwkMachine implements Machine {
   private callOwn(name: string, { parameters, body }: AwkFunction, args: readonly Expression[]): Value {
     if (args.length > parameters.length)
       throw new AwkError(`function ${name} called with more arguments than declared`)
-    if (++this.calls > MOST_CALLS) throw new AwkError('functions call each other too deeply')
+    if (++this.calls > MAX_CALLS) throw new AwkError('functions call each other too deeply')
     const given = parameters.map((parameter, i): [string, Cell] => {
       const argument = args[i]
       if (argument === undefined) return [parameter, new Cell()]

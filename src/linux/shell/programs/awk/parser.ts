@@ -41,7 +41,7 @@ const KEYWORDS: ReadonlySet<string> = new Set([
   ...['BEGIN', 'END', 'function', 'func', 'if', 'else', 'while', 'for', 'do', 'break', 'continue', 'next'],
   ...['nextfile', 'exit', 'return', 'delete', 'in', 'getline', 'print', 'printf'],
 ])
-const MOST_DEPTH = 200
+const MAX_DEPTH = 200
 
 /** Signs that don't belong to an expression: `>` after `print`. */
 interface Limits {
@@ -143,7 +143,7 @@ export class AwkParser {
   }
 
   private statement(): Statement {
-    if (++this.depth > MOST_DEPTH) throw new AwkError('program too deeply nested')
+    if (++this.depth > MAX_DEPTH) throw new AwkError('program too deeply nested')
     const statement = this.anyStatement()
     this.depth--
     return statement
@@ -261,7 +261,7 @@ export class AwkParser {
   // ── expressions, from those that bind loosely to those that bind closely ──────────────────────────────────────────
 
   private expression(limits: Limits = {}): Expression {
-    if (++this.depth > MOST_DEPTH) throw new AwkError('expression too deeply nested')
+    if (++this.depth > MAX_DEPTH) throw new AwkError('expression too deeply nested')
     const left = this.choice(limits)
     const isTarget = ['name', 'item', 'field'].includes(left.is)
     const operator = ASSIGNMENTS.find((one) => isTarget && this.is(one))

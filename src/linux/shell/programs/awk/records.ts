@@ -1,10 +1,10 @@
 // Records and fields: how awk takes its input apart.
-import { remembering } from '../../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../../kernel/collections/remembering.ts'
 import type { Pattern } from '../../pattern.ts'
 import { readPattern } from '../../pattern.ts'
 
 // cache: patterns by their texts, at most 200: programs use a few, each for every line.
-export const patternFor = remembering(200, (text: string): Pattern => readPattern(text, { by: 'awk' }))
+export const patternFor = memoize(200, (text: string): Pattern => readPattern(text, { by: 'awk' }))
 
 /** The parts of a text between the matches of a pattern, and what matched. */
 export function splitBy(text: string, pattern: Pattern): readonly [parts: string[], between: string[]] {

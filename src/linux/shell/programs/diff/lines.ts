@@ -9,7 +9,7 @@ export interface Hunk {
 }
 
 /** With more pairs of lines than this, the whole rest counts as one difference. */
-const MOST_PAIRS = 4_000_000
+const MAX_PAIRS = 4_000_000
 
 /** The text at the end of a last line without a line feed, so that it differs from the same line with one. */
 export const UNENDED = '\n\\ No newline at end of file'
@@ -41,7 +41,7 @@ export function hunksOf(
   })
   if (x.length + y.length === 0) return []
   const width = y.length + 1
-  if (x.length * y.length > MOST_PAIRS) return [hunk(0, 0, x.length, y.length)]
+  if (x.length * y.length > MAX_PAIRS) return [hunk(0, 0, x.length, y.length)]
   // The number of common lines in the rests of both texts, for each pair of positions.
   const common = new Uint32Array((x.length + 1) * width)
   const at = (i: number, j: number): number => common[i * width + j] ?? 0

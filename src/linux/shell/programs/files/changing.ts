@@ -18,7 +18,7 @@ const inside = (directory: string, name: string): string =>
 interface Copying {
   readonly isDeep: boolean
   readonly keepsTime: boolean
-  readonly isTold: boolean
+  readonly isVerbose: boolean
 }
 
 function copy(
@@ -31,7 +31,7 @@ function copy(
   const { files } = call.system
   const entry = files.find(from, !how.isDeep)
   if (entry === undefined) throw new FileFailure('No such file or directory')
-  if (how.isTold) call.out += `'${names[0]}' -> '${names[1]}'\n`
+  if (how.isVerbose) call.out += `'${names[0]}' -> '${names[1]}'\n`
   if (entry.kind === 'link') return files.replace(to, entry)
   if (entry.kind !== 'directory') {
     if (entry.kind === 'file' && entry.bytes !== undefined && entry.text === '') {
@@ -109,7 +109,7 @@ export const cp: Program = (call) => {
   const options = readOptions(call.args, 'rRapfvdnLuTt:ilsPHx', COPYING)
   if (options.problem !== '') return call.refuse(options.problem)
   const isDeep = isRecursive(options)
-  const how = { isDeep, keepsTime: options.has('p') || options.has('a'), isTold: options.has('v') }
+  const how = { isDeep, keepsTime: options.has('p') || options.has('a'), isVerbose: options.has('v') }
   let exitCode = 0
   const result = transfer(call, options, (from, to, names) => {
     if (!isDeep && call.system.files.isDirectory(from)) {
@@ -126,7 +126,7 @@ export const cp: Program = (call) => {
 export const mv: Program = (call) => {
   const options = readOptions(call.args, 'fvniuTt:b', COPYING)
   if (options.problem !== '') return call.refuse(options.problem)
-  const how = { isDeep: true, keepsTime: true, isTold: false }
+  const how = { isDeep: true, keepsTime: true, isVerbose: false }
   return transfer(call, options, (from, to, names) => {
     if (from === to) throw new FileFailure(`'${names[1]}' are the same file`)
     copy(call, from, to, how, names)
@@ -154,7 +154,7 @@ export const install: Program = (call) => {
     )
   if (options.has('D')) makeAll(parentOf(call.path(options.rest.at(-1) ?? '')))
   return transfer(call, options, (from, to, names) => {
-    copy(call, from, to, { isDeep: false, keepsTime: false, isTold: options.has('v') }, names)
+    copy(call, from, to, { isDeep: false, keepsTime: false, isVerbose: options.has('v') }, names)
     const made = files.find(to)
     if (made !== undefined && 'mode' in made) files.replace(to, { ...made, mode })
   })
@@ -302,10 +302,13 @@ export const ln: Program = (call) => {
         if (options.has('s')) files.link(call.path(name), target)
         else if (call.find(name, false) !== undefined) throw new FileFailure('File exists')
         else
-          copy(call, call.path(target), call.path(name), { isDeep: false, keepsTime: true, isTold: false }, [
-            target,
-            name,
-          ])
+          copy(
+            call,
+            call.path(target),
+            call.path(name),
+            { isDeep: false, keepsTime: true, isVerbose: false },
+            [target, name],
+          )
         if (options.has('v')) call.out += `'${name}' -> '${target}'\n`
       }) || exitCode
   }

@@ -24,8 +24,8 @@ export interface Surroundings {
 }
 
 /** A script that goes round in circles ends after so many commands. */
-const MOST_STEPS = 1_000_000
-const MOST_WIDTH = 70
+const MAX_STEPS = 1_000_000
+const MAX_WIDTH = 70
 
 type Flow = 'next' | 'restart' | 'deleted' | 'quit'
 
@@ -104,7 +104,7 @@ export class Editor {
   private cycle(): Flow {
     this.hasReplaced = false
     for (let i = 0; i < this.script.length; ) {
-      if (++this.steps > MOST_STEPS) throw new SedError('the script takes too long')
+      if (++this.steps > MAX_STEPS) throw new SedError('the script takes too long')
       const instruction = this.script[i]
       if (instruction === undefined) break
       const applies = this.applies(instruction) !== instruction.isNegated
@@ -166,7 +166,7 @@ export class Editor {
         this.isOver = true
         return 'deleted'
       case 'l':
-        this.add(visible(this.space, one.number ?? MOST_WIDTH))
+        this.add(visible(this.space, one.number ?? MAX_WIDTH))
         return undefined
       case '=':
         this.add(`${this.at + 1}\n`)

@@ -16,12 +16,12 @@ interface Decimal {
 
 class BcProblem extends Error {}
 
-const MOST_STEPS = 100_000
-const MOST_DIGITS = 100_000
+const MAX_STEPS = 100_000
+const MAX_DIGITS = 100_000
 const ZERO: Decimal = { digits: 0n, scale: 0 }
 const ONE: Decimal = { digits: 1n, scale: 0 }
 
-const ten = (power: number): bigint => tenTo(Math.min(MOST_DIGITS, Math.max(0, power)))
+const ten = (power: number): bigint => tenTo(Math.min(MAX_DIGITS, Math.max(0, power)))
 const inScale = ({ digits, scale }: Decimal, wanted: number): Decimal => ({
   digits: wanted >= scale ? digits * ten(wanted - scale) : digits / ten(scale - wanted),
   scale: wanted,
@@ -93,7 +93,7 @@ class Calculator {
   }
 
   private statement(): void {
-    if (++this.steps > MOST_STEPS) throw new BcProblem('the calculation takes too long')
+    if (++this.steps > MAX_STEPS) throw new BcProblem('the calculation takes too long')
     if (this.takes('{')) {
       while (!this.takes('}')) if (!this.takes('\n') && !this.takes(';')) this.statement()
       return
@@ -243,7 +243,7 @@ class Calculator {
 
   private raised(base: Decimal, exponent: number): Decimal {
     const times = Math.abs(exponent)
-    if (String(base.digits).length * times > MOST_DIGITS) throw new BcProblem('exponent too large')
+    if (String(base.digits).length * times > MAX_DIGITS) throw new BcProblem('exponent too large')
     const scale = Math.min(base.scale * times, Math.max(this.scale, base.scale))
     const power = { digits: wholePower(base.digits, times), scale: base.scale * times }
     return exponent < 0 ? this.combined('/', ONE, power) : inScale(power, scale)

@@ -47,7 +47,7 @@ const wc: Program = (call) => {
 }
 
 /** More would not fit into a text. */
-const MOST_NUMBERS = 1_000_000
+const MAX_NUMBERS = 1_000_000
 
 const seq: Program = (call) => {
   const options = readOptions(
@@ -66,7 +66,7 @@ const seq: Program = (call) => {
   if (by === 0) return call.refuse(`invalid Zero increment value: ${call.quoted(step)}`)
   const digits = Math.max(...[first, step].map((word) => (word.split('.')[1] ?? '').length))
   const count = Math.floor((to - from) / by + 1e-9)
-  if (count > MOST_NUMBERS) return call.fail(`out of memory: at most ${MOST_NUMBERS} numbers here`)
+  if (count > MAX_NUMBERS) return call.fail(`out of memory: at most ${MAX_NUMBERS} numbers here`)
   const plain = (value: number): string => value.toFixed(digits)
   const format = options.get('f')
   const width = options.has('w') ? Math.max(plain(from).length, plain(to).length) : 0

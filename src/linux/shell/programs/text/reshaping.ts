@@ -32,7 +32,7 @@ const fold: Program = (call) => {
     { width: 'w', spaces: 's' },
   )
   const width = Number(options.get('w') ?? 80)
-  const folded = (line: string): readonly string[] => {
+  const wrapped = (line: string): readonly string[] => {
     const parts: string[] = []
     let rest = line
     while (rest.length > width) {
@@ -43,7 +43,7 @@ const fold: Program = (call) => {
     }
     return [...parts, rest]
   }
-  return transform(call, options.rest, (lines) => lines.flatMap(folded))
+  return transform(call, options.rest, (lines) => lines.flatMap(wrapped))
 }
 
 /** Fills the lines of each paragraph. */

@@ -5,7 +5,7 @@
 /** The end of a block of code, with what the author wrote behind it. */
 const END_WITH_USE = /^(\s*)(`{3,}|~{3,})\s*(\{\{[^}]*\}\})\s*$/
 const FENCE = /^\s*(?:[-*+>]\s+|\d+[.)]\s+)*(`{3,}|~{3,})/
-const FOLD_TAG = /(<\/?details[^>]*>|<summary[^>]*>.*?<\/summary>)/gi
+const DETAILS_TAG = /(<\/?details[^>]*>|<summary[^>]*>.*?<\/summary>)/gi
 
 /** Twenty signs of a quote or a list, and those that follow. */
 const TOO_DEEP = /^((?:[ \t]*(?:>|[-*+](?=[ \t])|\d{1,9}[.)](?=[ \t]))){20})[-*+>.) \t\d]*/
@@ -26,7 +26,7 @@ export function prepared(text: string): string {
     if (open === '') {
       open = fence
       const flat = line.replace(TOO_DEEP, '$1 ').replace(TOO_FAR_IN, ' '.repeat(80))
-      lines.push(fence === '' ? flat.replace(FOLD_TAG, '\n\n$1\n\n') : flat)
+      lines.push(fence === '' ? flat.replace(DETAILS_TAG, '\n\n$1\n\n') : flat)
       continue
     }
     if (closes(fence, open) && line.trim() === fence) open = ''

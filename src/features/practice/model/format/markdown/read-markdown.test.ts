@@ -41,7 +41,7 @@ describe('code says what a click does', () => {
 })
 
 describe('HTML', () => {
-  test('a fold holds Markdown, without empty lines around it', () => {
+  test('a details block holds Markdown, without empty lines around it', () => {
     const lines = [
       '<details><summary>Hint</summary>',
       '```',
@@ -52,7 +52,7 @@ describe('HTML', () => {
     ]
     expect(read(...lines)).toEqual([
       {
-        kind: 'fold',
+        kind: 'details',
         summary: [text('Hint')],
         blocks: [{ kind: 'listing', language: '', code: { kind: 'code', text: 'k get po', use: 'exec' } }],
       },

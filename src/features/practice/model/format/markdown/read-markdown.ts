@@ -10,7 +10,7 @@ import { readHtml } from './html.ts'
 import { prepared } from './prepare.ts'
 
 /** Lists and quotes inside of each other. Deeper ones are left out. */
-const MOST_DEPTH = 20
+const MAX_DEPTH = 20
 
 /**
  * @param text at most `LIMITS.exerciseText` characters
@@ -49,13 +49,13 @@ class Reader {
 
   blocks(nodes: readonly RootContent[], depth: number): readonly Block[] {
     const blocks: Block[] = []
-    if (depth > MOST_DEPTH) return blocks
+    if (depth > MAX_DEPTH) return blocks
     for (let index = 0; index < nodes.length; index++) {
       const node = nodes[index]
       if (node === undefined) continue
       if (node.type === 'html' && /^<details/i.test(node.value)) {
-        const length = foldLength(nodes.slice(index))
-        blocks.push(this.fold(nodes.slice(index + 1, index + length - 1), depth))
+        const length = detailsLength(nodes.slice(index))
+        blocks.push(this.details(nodes.slice(index + 1, index + length - 1), depth))
         index += length - 1
         continue
       }
@@ -95,11 +95,11 @@ class Reader {
     }
   }
 
-  private fold(nodes: readonly RootContent[], depth: number): Block {
+  private details(nodes: readonly RootContent[], depth: number): Block {
     const [first, ...others] = nodes
     const hasSummary = first?.type === 'html' && /^<summary/i.test(first.value)
     return {
-      kind: 'fold',
+      kind: 'details',
       summary: hasSummary ? readHtml(first.value, this.file) : [],
       blocks: this.blocks(hasSummary ? others : nodes, depth + 1),
     }
@@ -113,7 +113,7 @@ class Reader {
   }
 
   private inlines(nodes: readonly PhrasingContent[], depth: number): readonly Inline[] {
-    if (depth > MOST_DEPTH) return []
+    if (depth > MAX_DEPTH) return []
     return nodes.flatMap((node, index): readonly Inline[] => {
       const before = nodes[index - 1]
       if (node.type === 'text')
@@ -169,7 +169,7 @@ const paragraph = (content: readonly Inline[]): readonly Block[] =>
     : [{ kind: 'paragraph', content }]
 
 /** The number of nodes from `<details>` to its end. Folds may be inside of each other. */
-function foldLength(nodes: readonly RootContent[]): number {
+function detailsLength(nodes: readonly RootContent[]): number {
   let open = 0
   for (const [index, node] of nodes.entries()) {
     if (node.type !== 'html') continue

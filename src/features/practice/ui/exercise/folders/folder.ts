@@ -10,8 +10,8 @@ export interface ExerciseFolder {
 }
 
 /** The most bytes of a folder that somebody opens, and the most files. */
-export const MOST_BYTES = 64 * 1024 * 1024
-export const MOST_FILES = 20_000
+export const MAX_BYTES = 64 * 1024 * 1024
+export const MAX_FILES = 20_000
 
 /** The files of one exercise, by their paths below its folder. */
 export async function readBelow(folder: ExerciseFolder, path: string): Promise<FolderFiles> {

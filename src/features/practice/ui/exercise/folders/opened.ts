@@ -5,7 +5,7 @@ import { del, get, keys, set } from 'idb-keyval'
 import type { FolderFiles } from '../../../../../session/protocol/calls.ts'
 import { isOfTools, withLinks } from '../../../../../session/protocol/folder-files.ts'
 import type { ExerciseFolder } from './folder.ts'
-import { MOST_BYTES, MOST_FILES } from './folder.ts'
+import { MAX_BYTES, MAX_FILES } from './folder.ts'
 
 /** Keys of other things in the same store begin otherwise. */
 const PREFIX = 'exercises '
@@ -55,7 +55,7 @@ class Basket {
   ): Promise<void> {
     if (isOfTools(path)) return
     this.bytes += file.size
-    if (this.bytes > MOST_BYTES || ++this.count > MOST_FILES) throw new RangeError(path)
+    if (this.bytes > MAX_BYTES || ++this.count > MAX_FILES) throw new RangeError(path)
     this.files[path] = new Uint8Array(await file.arrayBuffer())
   }
 }
@@ -80,7 +80,7 @@ export async function fromZip(file: File): Promise<Given> {
         filter: ({ name, originalSize }) => {
           if (isOfTools(name) || name.endsWith('/')) return false
           bytes += originalSize
-          if (bytes > MOST_BYTES) throw new RangeError(name)
+          if (bytes > MAX_BYTES) throw new RangeError(name)
           return true
         },
       },
