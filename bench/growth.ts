@@ -2,7 +2,7 @@
 // the same process, so the ratio of the times doesn't depend on the machine. These cases have no steps that a unit test could count.
 
 import { applyJsonPatch } from '../src/cluster/api/patches/json-patch.ts'
-import { ApiserverHarness } from '../src/cluster/apiserver/testing/trial-apiserver.ts'
+import { ApiserverHarness } from '../src/cluster/apiserver/testing/apiserver-harness.ts'
 import { readMarkdown } from '../src/features/practice/model/format/markdown/read-markdown.ts'
 import type { Json } from '../src/linux/encodings/json.ts'
 import { LIMITS } from '../src/session/input/limits.ts'

@@ -1,7 +1,7 @@
 // All lessons with their beats, from the scenario files.
 
 import { readdirSync, readFileSync } from 'node:fs'
-import { lessonStepsOf } from '../src/features/lessons/model/beats.ts'
+import { lessonStepsOf } from '../src/features/lessons/model/lesson-steps.ts'
 import { parseScenario } from '../src/session/scenarios/scenario-file.ts'
 
 const folder = 'src/features/lessons/scenarios'

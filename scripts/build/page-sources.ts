@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url'
 import { tsImport } from 'tsx/esm/api'
 import { runnerImport } from 'vite'
-import type * as steps from '../../src/features/lessons/model/beats.ts'
+import type * as steps from '../../src/features/lessons/model/lesson-steps.ts'
 import type { readingMillis } from '../../src/features/lessons/ui/lesson/reading-time.ts'
 import type { firstFrame } from '../../src/hosts/session-host/first-frame.ts'
 import type { parseScenario } from '../../src/session/scenarios/scenario-file.ts'
@@ -30,7 +30,8 @@ export const camera = async (): Promise<{ readonly firstFrame: typeof firstFrame
   return module
 }
 
-export const lessonSteps = (): Promise<typeof steps> => load('../../src/features/lessons/model/beats.ts')
+export const lessonSteps = (): Promise<typeof steps> =>
+  load('../../src/features/lessons/model/lesson-steps.ts')
 export const readingTime = (): Promise<{ readonly readingMillis: typeof readingMillis }> =>
   load('../../src/features/lessons/ui/lesson/reading-time.ts')
 export const kubectlCommands = (): Promise<typeof commands> =>

@@ -4,7 +4,7 @@ import { chromium } from '@playwright/test'
 import { build, preview } from 'vite'
 import { findChromium } from '../run/chromium.mjs'
 import { root } from '../run/install.mjs'
-import { recordLivingPicture } from './living-picture.ts'
+import { recordLivingPicture } from './animated-screenshot.ts'
 
 const START = { width: 1366, height: 768 }
 

@@ -38,7 +38,7 @@ test('texts are found in catalogues, calls and objects of both languages', () =>
     'src/ui/i18n/',
     'src/session/texts/',
     'src/features/lab/model/hints/',
-    'src/session/projections/leg-words.ts',
+    'src/session/projections/hop-words.ts',
     'src/cluster/faults/',
   ])
     for (const language of ['en', 'zh-CN']) expect(count(folder, language), folder).toBeGreaterThan(30)

@@ -1,7 +1,7 @@
 // The contents of a checkpoint. Slots are shared with the kernel that took it (see `slot.ts`), so taking one costs next to
 // nothing.
 import type { ConnectionTimes } from './connections.ts'
-import type { ActiveFault, Host } from './machine-room.ts'
+import type { ActiveFault, Host } from './fault-primitives.ts'
 import type { Micros } from './micros.ts'
 import type { Delivery } from './process.ts'
 import type { Slot } from './slot.ts'

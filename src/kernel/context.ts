@@ -2,13 +2,13 @@
 // `handle`.
 
 import type { Address } from './address.ts'
-import type { TraceRecorder } from './chronicle.ts'
 import type { LazyCode } from './lazy-code.ts'
 import type { Micros } from './micros.ts'
 import type { Context, Delivery, HostName, Message, ProcessId } from './process.ts'
 import type { ImpairmentValue, Neighbour, Slot } from './slot.ts'
 import { draw, impairmentOf } from './slot.ts'
 import type { LocalEvent } from './trace.ts'
+import type { TraceRecorder } from './trace-recorder.ts'
 
 /** The ways in which a process can affect other processes through the kernel. */
 export interface Supervision {

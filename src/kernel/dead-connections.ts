@@ -1,7 +1,7 @@
 // Finds messages that arrive on a connection that ended with its process. The peer uses that connection until it learns of
 // the end; its messages don't reach the successor, just as TCP answers a segment of an unknown connection with a reset.
 import type { Delivery, ProcessId } from './delivery.ts'
-import type { FaultContext } from './machine-room.ts'
+import type { FaultContext } from './fault-primitives.ts'
 import type { KernelMessage } from './process.ts'
 import type { Slot } from './slot.ts'
 import { noteUnaware } from './slot.ts'

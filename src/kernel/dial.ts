@@ -3,7 +3,7 @@
 // message would then travel twice.
 import type { Address } from './address.ts'
 import type { ProcessId } from './delivery.ts'
-import type { FaultContext } from './machine-room.ts'
+import type { FaultContext } from './fault-primitives.ts'
 import { carries } from './machines.ts'
 import type { Slot } from './slot.ts'
 

@@ -1,6 +1,6 @@
 // The machines by name, as they are now. Checkpoints share the list: it is copied before it changes.
 import { assert } from './assert.ts'
-import type { Host } from './machine-room.ts'
+import type { Host } from './fault-primitives.ts'
 import type { HostName } from './process.ts'
 
 export class HostTable {

@@ -1,8 +1,9 @@
 // Messages that were sent and not handled: on a link, or received by a process that is frozen or busy.
-import { KERNEL } from './chronicle.ts'
+
 import type { EventQueue } from './collections/event-queue.ts'
 import type { Delivery } from './process.ts'
 import type { SlotTable } from './slot-table.ts'
+import { KERNEL } from './trace-recorder.ts'
 
 type Test = (delivery: Delivery) => boolean
 

@@ -1,9 +1,10 @@
 // The options of a kernel: the kinds of processes, the network, the seed and the listener.
-import { TraceRecorder } from './chronicle.ts'
+
+import type { Network } from './fault-primitives.ts'
 import type { LazyCode } from './lazy-code.ts'
-import type { Network } from './machine-room.ts'
 import type { ProcessDefinition } from './process.ts'
 import type { LocalEvent, TraceEvent } from './trace.ts'
+import { TraceRecorder } from './trace-recorder.ts'
 
 export interface KernelOptions {
   readonly definitions: Readonly<Record<string, ProcessDefinition>>

@@ -1,9 +1,9 @@
 // The kernel: one queue, one clock, all randomness, and every process's state. Nothing happens except by a delivery.
 // Checkpoints are lazy: a process's state is copied only before it changes (`slot.ts`). `machines.ts` pulls levers.
+
+import { ActiveFaults } from './active-faults.ts'
 import { assert } from './assert.ts'
 import type { Checkpoint } from './checkpoint.ts'
-import type { TraceRecorder } from './chronicle.ts'
-import { KERNEL } from './chronicle.ts'
 import { UNKNOWN_PLACE } from './collections/due-heap.ts'
 import { EventQueue } from './collections/event-queue.ts'
 import { Connections } from './connections.ts'
@@ -12,14 +12,13 @@ import { clonePlain } from './copies.ts'
 import { isNotified, isOfDeadConnection, noteNotified } from './dead-connections.ts'
 import { Sent } from './delivery.ts'
 import { dial } from './dial.ts'
-import { ActiveFaults } from './fault-book.ts'
+import type { ActiveFault, FaultContext, FaultPrimitive, Host, Network } from './fault-primitives.ts'
 import { HostTable } from './host-table.ts'
 import { isInFlight, takeInFlight } from './in-flight.ts'
 import type { KernelOptions } from './kernel-options.ts'
 import { traceRecorderFor } from './kernel-options.ts'
 import type { Latency } from './latency.ts'
 import { LazyCode } from './lazy-code.ts'
-import type { ActiveFault, FaultContext, FaultPrimitive, Host, Network } from './machine-room.ts'
 import { applyPrimitive, carries, ownLength, SLOW } from './machines.ts'
 import type { Micros } from './micros.ts'
 import type { Order } from './order.ts'
@@ -31,6 +30,8 @@ import { createSlot, flightTime, impairmentOf } from './slot.ts'
 import { SlotTable } from './slot-table.ts'
 import { supervision } from './supervision.ts'
 import type { KernelEvent } from './trace.ts'
+import type { TraceRecorder } from './trace-recorder.ts'
+import { KERNEL } from './trace-recorder.ts'
 
 export class Kernel implements FaultContext {
   now = 0 as Micros

@@ -3,7 +3,7 @@
 // s).
 import { assert, unreachable } from './assert.ts'
 import { cutConnections, forgetPeer, peersOf } from './dead-connections.ts'
-import type { FaultContext, FaultPrimitive, Selection } from './machine-room.ts'
+import type { FaultContext, FaultPrimitive, Selection } from './fault-primitives.ts'
 import { seconds } from './micros.ts'
 import type { HostName, ProcessId } from './process.ts'
 import type { Slot } from './slot.ts'

@@ -1,5 +1,5 @@
 // Messages that the kernel sends to itself.
-import type { FaultPrimitive } from './machine-room.ts'
+import type { FaultPrimitive } from './fault-primitives.ts'
 import type { Micros } from './micros.ts'
 import type { ProcessId } from './process.ts'
 

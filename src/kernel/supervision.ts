@@ -2,7 +2,7 @@
 // The systemd of a machine can also start and stop the machine's processes.
 import type { Supervision } from './context.ts'
 import type { HostName, ProcessId } from './delivery.ts'
-import type { ActiveFault, FaultContext, FaultPrimitive, Host } from './machine-room.ts'
+import type { ActiveFault, FaultContext, FaultPrimitive, Host } from './fault-primitives.ts'
 import { applyPrimitive, samePrimitive } from './machines.ts'
 
 /** The part of the kernel that supervision needs. */

@@ -1,12 +1,12 @@
 // The kinds of the registry with their prefix in etcd and the field by which their watchers are indexed.
 
-import { memoize } from '../../kernel/collections/remembering.ts'
+import { memoize } from '../../kernel/collections/memoize.ts'
 import type { KubeObject } from '../api/objects.ts'
 import { resourceText } from '../api/status.ts'
 import { STORAGE_PATHS } from '../api/storage-paths.ts'
 import { customDefinition, isCustom } from './custom/custom-kinds.ts'
-import { EXTRA_DEFINITIONS } from './further/definitions.ts'
-import { EXTRA_KINDS } from './kinds/further-kinds.ts'
+import { EXTRA_DEFINITIONS } from './extra/definitions.ts'
+import { EXTRA_KINDS } from './kinds/extra-kinds.ts'
 import { FORMER_KINDS, KINDS, VIEWS } from './kinds/index.ts'
 import type { KindDefinition } from './kinds/shared/kind-definition.ts'
 

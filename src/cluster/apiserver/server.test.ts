@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Pod } from '../api/objects.ts'
-import { ApiserverHarness, makePod, objectIn } from './testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from './testing/apiserver-harness.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 

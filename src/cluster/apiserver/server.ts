@@ -14,7 +14,7 @@ import type { CancelMessage, RequestMessage, ResponseMessage, StreamMessage } fr
 import { RELEASE } from '../api/release.ts'
 import { cancelStream, relay } from '../api/stream-relay.ts'
 import type { EtcdEvent, EtcdResponse, EtcdWatchResponse } from '../etcd/messages.ts'
-import { heard, isAnswer } from '../network/asking.ts'
+import { heard, isAnswer } from '../network/pending-requests.ts'
 import type { AgendaTimer } from './agenda.ts'
 import { runAgenda } from './agenda.ts'
 import { identify, refusalOfPath } from './authorization/authorize.ts'

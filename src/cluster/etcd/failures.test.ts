@@ -1,7 +1,7 @@
 // Members and clients that die at awkward moments: responses to clients must still be true.
 import { expect, test } from 'vitest'
+import type { FaultPrimitive } from '../../kernel/fault-primitives.ts'
 import { Kernel } from '../../kernel/kernel.ts'
-import type { FaultPrimitive } from '../../kernel/machine-room.ts'
 import { micros } from '../../kernel/micros.ts'
 import type { Message, ProcessDefinition, ProcessId } from '../../kernel/process.ts'
 import { hostName, processId } from '../../kernel/process.ts'

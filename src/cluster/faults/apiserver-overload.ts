@@ -1,7 +1,7 @@
 // The apiserver has more requests than it may work on: priority and fairness turns requests away.
 import type { Fault } from './shared/fault.ts'
 import { findProcessFor, integerParameter, percent } from './shared/fault.ts'
-import { impairing } from './shared/impairing.ts'
+import { impairing } from './shared/impairments.ts'
 
 export const apiserverOverload: Fault = {
   name: 'apiserver-overload',

@@ -1,7 +1,7 @@
 // The client certificate of a component is out of date: the apiserver does not know it any more.
 import type { Fault } from './shared/fault.ts'
 import { findProcessFor } from './shared/fault.ts'
-import { impairing } from './shared/impairing.ts'
+import { impairing } from './shared/impairments.ts'
 
 export const certificateExpired: Fault = {
   name: 'certificate-expired',

@@ -1,7 +1,7 @@
 // The clock of a host is wrong. Durations are measured by another clock, which is right: only timestamps are wrong.
 import type { Fault } from './shared/fault.ts'
 import { integerParameter } from './shared/fault.ts'
-import { impairingHost } from './shared/impairing.ts'
+import { impairingHost } from './shared/impairments.ts'
 
 export const clockSkew: Fault = {
   name: 'clock-skew',

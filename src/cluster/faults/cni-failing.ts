@@ -1,6 +1,6 @@
 // The network plugins of a node fail, as when their daemon is gone.
 import type { Fault } from './shared/fault.ts'
-import { impairingHost } from './shared/impairing.ts'
+import { impairingHost } from './shared/impairments.ts'
 
 export const cniFailing: Fault = {
   name: 'cni-failing',

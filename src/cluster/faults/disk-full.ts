@@ -1,6 +1,6 @@
 // An etcd member has used up its space: it raises the NOSPACE alarm, and the cluster takes no more writes.
 import type { Fault } from './shared/fault.ts'
-import { impairingHost } from './shared/impairing.ts'
+import { impairingHost } from './shared/impairments.ts'
 
 export const diskFull: Fault = {
   name: 'disk-full',

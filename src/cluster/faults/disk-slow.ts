@@ -1,7 +1,7 @@
 // The disk of a host takes long for each write: fsync of an etcd member, snapshots and layers of a container runtime.
 import type { Fault } from './shared/fault.ts'
 import { integerParameter } from './shared/fault.ts'
-import { impairingHost } from './shared/impairing.ts'
+import { impairingHost } from './shared/impairments.ts'
 
 export const diskSlow: Fault = {
   name: 'disk-slow',

@@ -1,6 +1,6 @@
 // The registry cannot be reached from a node.
 import type { Fault } from './shared/fault.ts'
-import { impairingHost } from './shared/impairing.ts'
+import { impairingHost } from './shared/impairments.ts'
 
 export const imagePullFailing: Fault = {
   name: 'image-pull-failing',

@@ -1,7 +1,7 @@
 // A node has a slow line to the registry.
 import type { Fault } from './shared/fault.ts'
 import { integerParameter } from './shared/fault.ts'
-import { impairingHost } from './shared/impairing.ts'
+import { impairingHost } from './shared/impairments.ts'
 
 export const imagePullSlow: Fault = {
   name: 'image-pull-slow',

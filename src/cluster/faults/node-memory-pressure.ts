@@ -1,7 +1,7 @@
 // A program outside of Pods uses up the memory of a node, and doesn't give it back while the fault lasts.
 import type { Fault } from './shared/fault.ts'
 import { integerParameter } from './shared/fault.ts'
-import { impairingHost } from './shared/impairing.ts'
+import { impairingHost } from './shared/impairments.ts'
 
 export const nodeMemoryPressure: Fault = {
   name: 'node-memory-pressure',

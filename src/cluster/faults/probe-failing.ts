@@ -1,7 +1,7 @@
 // The probes of a Pod get a wrong answer, though its containers run.
 import type { Fault } from './shared/fault.ts'
 import { refuse, stringParameter } from './shared/fault.ts'
-import { impairing } from './shared/impairing.ts'
+import { impairing } from './shared/impairments.ts'
 import { runningIn } from './shared/pods.ts'
 
 export const probeFailing: Fault = {

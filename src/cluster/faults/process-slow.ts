@@ -1,7 +1,7 @@
 // A process gets too little CPU: each thing that it handles takes time, and the rest waits in line.
 import type { Fault } from './shared/fault.ts'
 import { findProcess, integerParameter, noProcess } from './shared/fault.ts'
-import { impairing } from './shared/impairing.ts'
+import { impairing } from './shared/impairments.ts'
 
 export const processSlow: Fault = {
   name: 'process-slow',

@@ -11,6 +11,7 @@ import { corefileProblem } from './corefile-problem.ts'
 import type { ImageProfile } from './image-catalogue.ts'
 import { imageProfile, listedProfile } from './image-catalogue.ts'
 import { hasOwnWay } from './image-files.ts'
+import type { ImageOverride } from './image-overrides.ts'
 import { parseImage } from './image-reference.ts'
 import { nginxPorts } from './nginx-configuration.ts'
 import { isUsualNginx, nginxProblem } from './nginx-problem.ts'
@@ -18,7 +19,6 @@ import { readsEnvironment, refusalOf } from './refusals.ts'
 import { CLIENTS, ENTRYPOINTS, isKnownProgram, onlyServes } from './servers.ts'
 import type { LogLine } from './start-lines.ts'
 import { nginxWithoutPort, startLines } from './start-lines.ts'
-import type { ImageOverride } from './told-images.ts'
 
 /** A value from a moment of the run on. */
 export interface UsageStep {

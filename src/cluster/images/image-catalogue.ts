@@ -1,7 +1,7 @@
 // Known images: their layers, the ports they serve and the resources they use. An image that isn't listed has a size that
 // follows from its name, serves the ports that its container declares, and runs for ever.
 
-import { memoize } from '../../kernel/collections/remembering.ts'
+import { memoize } from '../../kernel/collections/memoize.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import { hashString } from '../../kernel/random.ts'
 import { fullImageName, parseImage } from './image-reference.ts'

@@ -1,7 +1,7 @@
 // The files in an image: its programs, its usual directories, and the files that people look at or change. One tree for each
 // kind of image, which all its containers share.
 
-import { memoize } from '../../kernel/collections/remembering.ts'
+import { memoize } from '../../kernel/collections/memoize.ts'
 import { seconds } from '../../kernel/micros.ts'
 import type { FileEntry, FileTree } from '../../linux/files/files.ts'
 import { treeOf } from '../../linux/files/files.ts'

@@ -8,11 +8,11 @@ import type { Offer } from '../../linux/shell/system.ts'
 import { listen, sleep, step, waitFor } from '../../linux/shell/system.ts'
 import { runUnknown } from '../../linux/shell/unknown-program.ts'
 import { listedProfile } from './image-catalogue.ts'
+import { OVERRIDE_PROGRAM, overrideProgram } from './image-overrides.ts'
 import { IMAGE_STAND_INS } from './lazy-programs.ts'
 import { nginxPorts } from './nginx-configuration.ts'
 import { nginxProblem } from './nginx-problem.ts'
 import { digitsOfPi } from './pi.ts'
-import { OVERRIDE_PROGRAM, overrideProgram } from './told-images.ts'
 import { webhookCertificates } from './webhook-certificates.ts'
 
 /** Images that are no server and no shell: the command that gets the arguments. */

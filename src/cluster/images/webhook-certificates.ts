@@ -2,7 +2,7 @@
 // Leaves out the certificate's entry in the webhook's configuration.
 import type { Task } from '../../kernel/task.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
-import { createObject } from './told-images.ts'
+import { createObject } from './image-overrides.ts'
 
 /** "simulated certificate", in Base64. */
 const DATA = 'c2ltdWxhdGVkIGNlcnRpZmljYXRl'

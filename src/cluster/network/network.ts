@@ -1,8 +1,8 @@
 // The links between hosts: the travel time of messages, and the effects of faults. The kernel keeps the order on a
 // connection. Not modelled: bandwidth, and the size of messages.
 
+import type { Endpoint, LinkPrimitive, Network, Route } from '../../kernel/fault-primitives.ts'
 import type { Latency } from '../../kernel/latency.ts'
-import type { Endpoint, LinkPrimitive, Network, Route } from '../../kernel/machine-room.ts'
 import { selects } from '../../kernel/machines.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import type { HostName, Message } from '../../kernel/process.ts'

@@ -1,6 +1,6 @@
 // A kubelet judges Pods by the current Node object, not by its own start options.
 import { expect, test } from 'vitest'
-import type { FaultPrimitive } from '../../kernel/machine-room.ts'
+import type { FaultPrimitive } from '../../kernel/fault-primitives.ts'
 import type { Pod } from '../api/objects.ts'
 import { KUBELET, NodeWorld } from './testing/node-world.ts'
 

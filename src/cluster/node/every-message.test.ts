@@ -2,8 +2,8 @@
 // its goal. `npm test` tries every fifth delivery.
 import { expect, test } from 'vitest'
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
+import type { FaultPrimitive } from '../../kernel/fault-primitives.ts'
 import { Kernel } from '../../kernel/kernel.ts'
-import type { FaultPrimitive } from '../../kernel/machine-room.ts'
 import { micros, seconds } from '../../kernel/micros.ts'
 import type { ProcessId } from '../../kernel/process.ts'
 import { hostName } from '../../kernel/process.ts'

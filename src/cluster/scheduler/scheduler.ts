@@ -34,6 +34,8 @@ import {
   volumesBound,
 } from './binding.ts'
 import { createCache, snapshotOf } from './cache/cache.ts'
+import type { Change } from './event-handlers.ts'
+import { nodeChanged, podChanged, storageChanged } from './event-handlers.ts'
 import type { SchedulerHost } from './host.ts'
 import { schedulingQueue } from './queue/scheduling-queue.ts'
 import type { SchedulerConfig, SchedulerState } from './scheduler-state.ts'
@@ -41,8 +43,6 @@ import { framework, informers, isStorage, SCHEDULER_NAME } from './scheduler-sta
 import { schedulerTasks } from './tasks.ts'
 import type { CachedEffect } from './volumes.ts'
 import { BIND_VOLUMES } from './volumes.ts'
-import type { Change } from './watching.ts'
-import { nodeChanged, podChanged, storageChanged } from './watching.ts'
 
 const USER = 'system:kube-scheduler'
 const USER_AGENT = `kube-scheduler/${RELEASE}`

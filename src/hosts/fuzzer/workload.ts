@@ -8,7 +8,7 @@ import {
   networkPolicy,
   partOfView,
   signingRequest,
-} from './further-manifests.ts'
+} from './extra-manifests.ts'
 import type { Flavour, SetKind, Size } from './manifests.ts'
 import {
   chooseImage,

@@ -30,7 +30,7 @@ const PastBar = lazy(() =>
   import('../../ui/timeline/past-bar.tsx').then((module) => ({ default: module.PastBar })),
 )
 const ActionRow = lazy(() =>
-  import('../../ui/diagram/context-menu/act-row.tsx').then((module) => ({ default: module.ActionRow })),
+  import('../../ui/diagram/context-menu/action-row.tsx').then((module) => ({ default: module.ActionRow })),
 )
 
 /** An embedded page without a lesson has this alone. */

@@ -24,7 +24,7 @@ export async function loadLazyParts() {
     import('../../session/log/index.ts'),
     import('../../features/lab/model/hints/line-hint.ts'),
     import('../../session/diagnosis/index.ts'),
-    import('../../features/lessons/model/trials.ts'),
+    import('../../features/lessons/model/benchmarks.ts'),
     import('../../session/sequence/index.ts'),
     import('../../session/inspector/inspect.ts'),
     import('../../session/exports/cluster-state.ts'),

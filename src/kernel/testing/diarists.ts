@@ -1,7 +1,7 @@
 // Three processes that greet each other and keep a diary of all messages, and the levers to disturb them.
 import { clusterNetwork } from '../../cluster/network/network.ts'
+import type { FaultPrimitive } from '../fault-primitives.ts'
 import { Kernel } from '../kernel.ts'
-import type { FaultPrimitive } from '../machine-room.ts'
 import { micros } from '../micros.ts'
 import type { Message, ProcessDefinition } from '../process.ts'
 import { hostName, processId } from '../process.ts'

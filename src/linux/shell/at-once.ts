@@ -2,7 +2,7 @@
 // again whenever lines arrive.
 import type { Task } from '../../kernel/task.ts'
 import { FileFailure } from '../files/files.ts'
-import { ShellError } from './leaving.ts'
+import { ShellError } from './control-flow.ts'
 import type { Place, Program, Written } from './program.ts'
 import { Call, InputWanted } from './program.ts'
 import type { Streams } from './streams.ts'

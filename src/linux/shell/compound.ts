@@ -10,14 +10,14 @@ import type {
 } from 'unbash'
 import type { Task } from '../../kernel/task.ts'
 import { testExpression } from './conditions/test-expression.ts'
-import { ControlFlow, ExpansionError } from './leaving.ts'
-import { Moved } from './moving.ts'
+import { ControlFlow, ExpansionError } from './control-flow.ts'
 import { globPattern, PatternError } from './pattern.ts'
 import type { ShellContext } from './shell-context.ts'
 import { OpenInput } from './streams.ts'
 import type { ShellSnapshot } from './system.ts'
-import { traceHead } from './tracing.ts'
+import { Moved } from './task-handover.ts'
 import { calculateIn, expandPattern, expandText, expandWords } from './words/expansion.ts'
+import { traceHead } from './xtrace.ts'
 
 /** After so many rounds of its outermost loop a shell goes on in another task. */
 const ROUNDS_PER_TASK = 100

@@ -1,7 +1,7 @@
 // The functions of a script, kept as text so that they can go on in another task.
 import type { CommandNode } from 'unbash'
 import { parse } from 'unbash'
-import { ShellError } from './leaving.ts'
+import { ShellError } from './control-flow.ts'
 import type { Source } from './source.ts'
 
 // cache: the trees of functions that have run.

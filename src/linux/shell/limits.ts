@@ -2,7 +2,7 @@
 // time. A process that reaches a limit ends with a plain message, in every engine at the same point.
 import type { Task } from '../../kernel/task.ts'
 import { MAX_TEXT } from '../files/files.ts'
-import { ShellError } from './leaving.ts'
+import { ShellError } from './control-flow.ts'
 import type { Signal } from './system.ts'
 import { work } from './system.ts'
 

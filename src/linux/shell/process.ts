@@ -1,9 +1,8 @@
 // A process from its start to its end: the program that its command names, or a shell that somebody types into.
 import type { Task } from '../../kernel/task.ts'
 import { optionNamed } from './conditions/test-expression.ts'
-import { scriptAt } from './finding.ts'
 import { Effort } from './limits.ts'
-import { Moved } from './moving.ts'
+import { scriptAt } from './path-lookup.ts'
 import type { Programs } from './program.ts'
 import { InteractiveShell } from './prompt.ts'
 import { Shell } from './shell.ts'
@@ -12,6 +11,7 @@ import type { Streams } from './streams.ts'
 import { BrokenPipe, OpenInput, ownOutput, TextInput } from './streams.ts'
 import type { ProcessEnd, ProcessStart, ShellSnapshot } from './system.ts'
 import { Interrupted } from './system.ts'
+import { Moved } from './task-handover.ts'
 import { Variables } from './variables.ts'
 
 export function* runProcess(start: ProcessStart, programs: Programs): Task<ProcessEnd> {

@@ -2,7 +2,7 @@
 import type { SyntaxNode } from 'unbash'
 import { forEachChild, parse } from 'unbash'
 import type { Task } from '../../kernel/task.ts'
-import { ControlFlow, ShellError } from './leaving.ts'
+import { ControlFlow, ShellError } from './control-flow.ts'
 import { Shell } from './shell.ts'
 import type { ShellSetup } from './shell-state.ts'
 import type { OpenInput } from './streams.ts'

@@ -1,8 +1,8 @@
 // `sh`, `bash` and their relatives as programs: they run `-c`, a script file, or their standard input.
 import type { Task } from '../../kernel/task.ts'
 import { optionNamed } from './conditions/test-expression.ts'
-import { scriptAt } from './finding.ts'
 import { BEGUN } from './live-variables.ts'
+import { scriptAt } from './path-lookup.ts'
 import type { LongProgram, Run } from './program.ts'
 import { Shell } from './shell.ts'
 import type { ShellName } from './system.ts'

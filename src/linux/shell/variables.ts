@@ -1,6 +1,6 @@
 // The variables of a shell with their attributes, and which of them its commands are given. An array is a variable whose value is
 // a list.
-import { ExpansionError } from './leaving.ts'
+import { ExpansionError } from './control-flow.ts'
 
 /** The elements of an array by their keys: for a plain array in the order of its numbers, for others as they were added. */
 export type Elements = readonly (readonly [key: string, value: string])[]

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { FaultSpec } from '../protocol/views.ts'
-import { findViolations, runFor } from '../testing/judged.ts'
+import { findViolations, runFor } from '../testing/find-violations.ts'
 import { played } from '../testing/played.ts'
 import { sampled } from '../testing/sample.ts'
 

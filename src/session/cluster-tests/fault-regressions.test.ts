@@ -1,8 +1,8 @@
 // Former mistakes of faults, where the simulation differed from a real cluster. Each was found by trying to break the catalogue.
 import { expect, test } from 'vitest'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
-import type { ClusterHarness } from '../testing/trial-cluster.ts'
-import { startCluster } from '../testing/trial-cluster.ts'
+import type { ClusterHarness } from '../testing/cluster-harness.ts'
+import { startCluster } from '../testing/cluster-harness.ts'
 
 const DEPLOYMENT = (name: string, replicas: number): string =>
   `create deployment ${name} --image=registry.k8s.io/pause:3.10 --replicas=${replicas}`

@@ -2,9 +2,9 @@
 // nothing, and after healing the cluster recovers within a stated time.
 import { expect, test } from 'vitest'
 import { faults } from '../../cluster/faults/index.ts'
+import type { ClusterHarness, Size } from '../testing/cluster-harness.ts'
+import { nameOfRunningPod, startCluster } from '../testing/cluster-harness.ts'
 import { sampled } from '../testing/sample.ts'
-import type { ClusterHarness, Size } from '../testing/trial-cluster.ts'
-import { nameOfRunningPod, startCluster } from '../testing/trial-cluster.ts'
 
 interface Case {
   readonly fault: string

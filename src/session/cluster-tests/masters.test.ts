@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { DEFAULT_PROFILE } from '../../cluster/api/profile.ts'
 import { hostName, processId } from '../../kernel/process.ts'
 import type { TerminalConfig } from '../../tools/terminal/terminal-state.ts'
-import type { ClusterHarness } from '../testing/trial-cluster.ts'
-import { startCluster } from '../testing/trial-cluster.ts'
+import type { ClusterHarness } from '../testing/cluster-harness.ts'
+import { startCluster } from '../testing/cluster-harness.ts'
 
 const MASTERS = ['control-plane-1', 'control-plane-2', 'control-plane-3'] as const
 

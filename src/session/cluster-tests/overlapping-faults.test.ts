@@ -1,8 +1,8 @@
 // Two faults at once: healing one leaves the other in effect, in either order, and healing both restores the cluster.
 import { expect, test } from 'vitest'
+import type { ClusterHarness } from '../testing/cluster-harness.ts'
+import { nameOfRunningPod, startCluster } from '../testing/cluster-harness.ts'
 import { sampled } from '../testing/sample.ts'
-import type { ClusterHarness } from '../testing/trial-cluster.ts'
-import { nameOfRunningPod, startCluster } from '../testing/trial-cluster.ts'
 
 interface Strike {
   readonly fault: string

@@ -5,7 +5,7 @@ import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-s
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
-import type { StageState } from '../projections/picture.ts'
+import type { StageState } from '../projections/stage-state.ts'
 import type { PodView } from '../projections/stage-view.ts'
 import { Session } from '../session.ts'
 import { sampled } from '../testing/sample.ts'

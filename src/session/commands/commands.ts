@@ -9,11 +9,11 @@ import { MAX_CARDS } from '../history/scale.ts'
 import type { ForwardedRequest } from '../input/forwarded-request.ts'
 import type { OutsideRequest } from '../input/outside-request.ts'
 import type { ProgramAnswer } from '../input/program-answer.ts'
-import type { RequestStreamSpec } from '../projections/visits.ts'
+import type { RequestStreamSpec } from '../projections/service-requests.ts'
 import type { FaultSpec } from '../protocol/views.ts'
 import { CommandError } from './command-error.ts'
 import { injectFault } from './fault-plans.ts'
-import { sendRequests, stopRequests } from './visitors.ts'
+import { sendRequests, stopRequests } from './request-streams.ts'
 
 export { CommandError }
 

@@ -10,15 +10,15 @@ import { apiErrors } from '../projections/api-errors.ts'
 import { registryKeyOf } from '../projections/facts.ts'
 import type { StorageEvent } from '../projections/newest-writes.ts'
 import { newestWrites } from '../projections/newest-writes.ts'
-import type { StageState } from '../projections/picture.ts'
 import type { RequestPaths } from '../projections/request-paths.ts'
 import { requestPaths } from '../projections/request-paths.ts'
+import type { ServiceRequests, ServiceRequestsState } from '../projections/service-requests.ts'
+import { serviceRequestsView } from '../projections/service-requests.ts'
 import type { ServicesState } from '../projections/services.ts'
 import { servicesView } from '../projections/services.ts'
 import { reduceStage } from '../projections/stage.ts'
+import type { StageState } from '../projections/stage-state.ts'
 import type { Table } from '../projections/tables.ts'
-import type { ServiceRequests, ServiceRequestsState } from '../projections/visits.ts'
-import { serviceRequestsView } from '../projections/visits.ts'
 
 export interface ClusterView {
   /** Microseconds of virtual time. */

@@ -1,7 +1,7 @@
 // Sorts all Pods in one pass, so that the checks only look closely at those that may have a problem.
 
 import type { Pod } from '../../cluster/api/objects.ts'
-import type { StageState } from '../projections/picture.ts'
+import type { StageState } from '../projections/stage-state.ts'
 
 export interface SortedPods {
   /** The Pods that have not ended, by the uid of their controller. */

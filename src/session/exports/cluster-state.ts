@@ -1,7 +1,7 @@
 // The state of the cluster in the public shape of `window.vitrine.state()` and `GET /state`.
 
 import { checksAt } from '../frames/checks-at.ts'
-import { checkEntries } from '../history/judge.ts'
+import { checkEntries } from '../history/branch-checker.ts'
 import type { ClusterState } from '../protocol/calls.ts'
 import type { LessonView } from '../protocol/views.ts'
 import type { Session } from '../session.ts'

@@ -1,10 +1,10 @@
 // The checks as they stand at a moment of a branch.
 
 import type { Branch } from '../history/branch.ts'
-import { BranchChecker } from '../history/judge.ts'
+import { BranchChecker } from '../history/branch-checker.ts'
 import type { ChecksView } from '../protocol/frame.ts'
 
-export { checkEntries } from '../history/judge.ts'
+export { checkEntries } from '../history/branch-checker.ts'
 
 /** Checks tell objects by their identity, which events that were made again have lost. */
 const isWhole = ({ recording }: Branch): boolean =>

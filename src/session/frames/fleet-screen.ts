@@ -1,8 +1,8 @@
 // The frames of a large cluster: a few bytes for each node, and full tables only for the control plane and the nodes in focus.
 // The size of a frame depends on the number of changes, not on the size of the cluster.
 import type { FleetFocus, FleetPatch } from '../projections/fleet-patch.ts'
-import type { StageState } from '../projections/picture.ts'
 import { POD_LOOKS, podLook } from '../projections/pod-look.ts'
+import type { StageState } from '../projections/stage-state.ts'
 import type { PodView } from '../projections/stage-view.ts'
 import type { Table } from '../projections/tables.ts'
 import type { StagePatch, TablePatch } from '../protocol/frame.ts'

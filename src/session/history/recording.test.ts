@@ -12,7 +12,7 @@ import { Recording } from './recording.ts'
 import { refill } from './rewinder.ts'
 import type { Segment } from './segment.ts'
 import { startOf } from './segment.ts'
-import { SegmentCache } from './shelf.ts'
+import { SegmentCache } from './segment-cache.ts'
 
 const message = (seq: number, type: string, from: string, to: string, id: number): Delivery =>
   ({

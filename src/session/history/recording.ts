@@ -16,7 +16,7 @@ import type { Before } from './segment.ts'
 import { Segment, startOf } from './segment.ts'
 import type { Body } from './segment-body.ts'
 import { emptyBody, isStanding, pairUp, put, takesLong } from './segment-body.ts'
-import { SegmentCache } from './shelf.ts'
+import { SegmentCache } from './segment-cache.ts'
 
 const MAX_FOUND_AGAIN = 1_000
 

@@ -6,7 +6,7 @@ import type { CallName } from '../protocol/calls.ts'
 import { LEVELS } from '../protocol/incident-request.ts'
 import { files, hasProtoMember, upTo, within } from './basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from './limits.ts'
-import { requestStreamSpec } from './visit-spec.ts'
+import { requestStreamSpec } from './request-stream-spec.ts'
 
 const nothing = z.tuple([])
 const position = z.union(

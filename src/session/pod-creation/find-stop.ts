@@ -2,9 +2,9 @@
 
 import type { StampedCommand } from '../commands/commands.ts'
 import { leadingMember } from '../projections/leaders.ts'
-import type { StageState } from '../projections/picture.ts'
+import { membersOf, missingIn, works } from '../projections/outage.ts'
+import type { StageState } from '../projections/stage-state.ts'
 import type { ProcessView } from '../projections/stage-view.ts'
-import { membersOf, missingIn, works } from '../projections/standstill.ts'
 import type { StepId } from '../protocol/creation-steps.ts'
 import { roundOf, verbOf } from '../protocol/creation-steps.ts'
 import type { Blocker, Stop, Wait } from './creation-view.ts'

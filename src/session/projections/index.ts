@@ -8,12 +8,12 @@ import { milestoneReducer, noMilestones } from './milestones.ts'
 import { newestWrites } from './newest-writes.ts'
 import { permissionsView } from './permissions.ts'
 import { requestPaths } from './request-paths.ts'
+import { serviceRequestsView } from './service-requests.ts'
 import { servicesView } from './services.ts'
 import type { StageSeed } from './stage.ts'
 import { emptyStage, reduceStage } from './stage.ts'
 import { trafficView } from './traffic.ts'
 import type { View } from './view.ts'
-import { serviceRequestsView } from './visits.ts'
 
 /** The folds that panels show beside the stage: frames carry their states under their names, and the page's types follow. */
 export const views = {

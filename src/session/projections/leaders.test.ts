@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { RecordedEvent } from '../../kernel/trace.ts'
-import type { Leader } from './picture.ts'
 import { emptyStage, reduceStage } from './stage.ts'
+import type { Leader } from './stage-state.ts'
 
 const START = emptyStage({
   hosts: [],

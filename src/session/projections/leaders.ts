@@ -1,8 +1,8 @@
 // The leaders of components of which only one works at a time. The members of etcd elect one for a term, the others compete for a
 // Lease. A leader that is lost stays in the picture until the next one takes over.
 import type { RecordedEvent } from '../../kernel/trace.ts'
-import type { Leader, StageState } from './picture.ts'
-import { change } from './picture.ts'
+import type { Leader, StageState } from './stage-state.ts'
+import { change } from './stage-state.ts'
 import type { MemberView } from './stage-view.ts'
 
 type Recorded<Type extends RecordedEvent['type']> = RecordedEvent & { readonly type: Type }

@@ -1,8 +1,8 @@
 // The fold of the real cluster: containers and Pod networks on the machines. A power cut removes all of them at once, though the
 // record in etcd does not know yet.
 import type { RecordedEvent } from '../../kernel/trace.ts'
-import type { StageState } from './picture.ts'
-import { change } from './picture.ts'
+import type { StageState } from './stage-state.ts'
+import { change } from './stage-state.ts'
 import { leaveSlot, NO_LIVES, takeSlot } from './stage-storage.ts'
 import type { ContainerView, Lives, PodView } from './stage-view.ts'
 

@@ -10,8 +10,8 @@ import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import { parseTime } from '../../linux/encodings/time.ts'
 import { parseRegistryKey } from './facts.ts'
-import type { StageState } from './picture.ts'
-import { change } from './picture.ts'
+import type { StageState } from './stage-state.ts'
+import { change } from './stage-state.ts'
 import type { ContainerView, Lives, NodeView, PodView, WorkloadView } from './stage-view.ts'
 
 type StorageEvent = RecordedEvent & { readonly type: 'storage' }

@@ -4,8 +4,8 @@ import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import { parseRegistryKey } from './facts.ts'
-import type { StageState } from './picture.ts'
-import { change } from './picture.ts'
+import type { StageState } from './stage-state.ts'
+import { change } from './stage-state.ts'
 import type { ProposalView } from './stage-view.ts'
 
 type EntryEvent = RecordedEvent & { readonly type: 'raft-entry' }

@@ -8,7 +8,7 @@ import type { Label } from '../projections/phrases/phrase.ts'
 import { label, text } from '../projections/phrases/phrase.ts'
 import type { Place } from './lanes.ts'
 import { ANY_NODE, APISERVER, CONTROLLERS, ETCD, placeOf, SCHEDULER } from './lanes.ts'
-import type { Step } from './row-book.ts'
+import type { Step } from './row-collector.ts'
 import * as words from './words.ts'
 
 export type Planned = Pick<Step, 'shape' | 'from' | 'to' | 'label'>

@@ -10,7 +10,7 @@ import { labelOf } from '../projections/phrases/labels.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
 import type { Place } from './lanes.ts'
 import { APISERVER, CONTROLLERS, placeOf, SCHEDULER } from './lanes.ts'
-import type { Step } from './row-book.ts'
+import type { Step } from './row-collector.ts'
 import type { RowShape } from './view.ts'
 import * as words from './words.ts'
 

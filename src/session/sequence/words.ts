@@ -1,7 +1,7 @@
 // Labels of the sequence view, short and in both languages. The labels for controllers' work are in the phrase book.
 
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
-import { POWER } from '../projections/leg-words.ts'
+import { POWER } from '../projections/hop-words.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
 import { label, same, text } from '../projections/phrases/phrase.ts'
 import { faultTitle } from '../texts/fault-words.ts'

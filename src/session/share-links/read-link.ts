@@ -6,7 +6,7 @@ import { forwardedRequest } from '../input/forwarded-request.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
 import { outsideRequest } from '../input/outside-request.ts'
 import { programAnswer } from '../input/program-answer.ts'
-import { requestStreamSpec } from '../input/visit-spec.ts'
+import { requestStreamSpec } from '../input/request-stream-spec.ts'
 import type { SharedSession } from './write-link.ts'
 import { fromBase64 } from './write-link.ts'
 

@@ -3,7 +3,7 @@
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { SessionCommand } from '../commands/commands.ts'
 import { CommandError } from '../commands/commands.ts'
-import { actionLabel } from '../frames/act-labels.ts'
+import { actionLabel } from '../frames/action-labels.ts'
 import type { ReplayReport } from '../protocol/replay-report.ts'
 import type { Session } from '../session.ts'
 import { digestBefore } from './write-link.ts'

@@ -4,9 +4,9 @@
 import { diagnoseAtCursor } from '../diagnosis/index.ts'
 import type { Problem } from '../diagnosis/problem-view.ts'
 import { forecast, log } from '../log/index.ts'
-import type { StageState } from '../projections/picture.ts'
+import type { ServiceRequests } from '../projections/service-requests.ts'
+import type { StageState } from '../projections/stage-state.ts'
 import type { PodView } from '../projections/stage-view.ts'
-import type { ServiceRequests } from '../projections/visits.ts'
 import type { Session } from '../session.ts'
 
 interface Contradiction {

@@ -2,7 +2,7 @@
 
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
-import type { StageState } from '../projections/picture.ts'
+import type { StageState } from '../projections/stage-state.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'

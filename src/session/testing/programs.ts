@@ -2,8 +2,15 @@
 
 import { addressOfMachine } from '../../cluster/api/machine-names.ts'
 import { networkOf } from '../../cluster/network/addresses.ts'
-import type { Asking } from '../../cluster/network/asking.ts'
-import { ask, askFromOutside, asking, heard, isAnswer, resolve } from '../../cluster/network/asking.ts'
+import type { Asking } from '../../cluster/network/pending-requests.ts'
+import {
+  ask,
+  askFromOutside,
+  asking,
+  heard,
+  isAnswer,
+  resolve,
+} from '../../cluster/network/pending-requests.ts'
 import type { Asker, RequestResult } from '../../cluster/network/traffic.ts'
 import type { Topology } from '../../cluster/world.ts'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
@@ -15,8 +22,8 @@ import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import type { DnsAnswer, DnsQuestion, NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { SessionCommand } from '../commands/commands.ts'
 import { perform } from '../commands/commands.ts'
-import type { ServiceRequests } from '../projections/visits.ts'
-import { serviceRequestsView } from '../projections/visits.ts'
+import type { ServiceRequests } from '../projections/service-requests.ts'
+import { serviceRequestsView } from '../projections/service-requests.ts'
 import { worldFor } from '../world.ts'
 
 const SECOND = 1_000_000

@@ -2,7 +2,7 @@
 
 import { addressOfMachine } from '../../cluster/api/machine-names.ts'
 import { networkOf } from '../../cluster/network/addresses.ts'
-import { ask, askFromOutside } from '../../cluster/network/asking.ts'
+import { ask, askFromOutside } from '../../cluster/network/pending-requests.ts'
 import type { Context } from '../../kernel/process.ts'
 import type { Outcome, TaskState, Token } from '../../kernel/task.ts'
 import { Variables } from '../../linux/shell/variables.ts'

@@ -4,9 +4,9 @@
 
 import { ASK_PROFILE } from '../../cluster/api/profile.ts'
 import { Client } from '../../cluster/client/index.ts'
-import { askFromOutside, asking, heard, isAnswer } from '../../cluster/network/asking.ts'
+import { askFromOutside, asking, heard, isAnswer } from '../../cluster/network/pending-requests.ts'
+import { isForRequestStreams } from '../../cluster/network/request-streams.ts'
 import type { TrafficRequest } from '../../cluster/network/traffic.ts'
-import { isForRequestStreams } from '../../cluster/network/visitors.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import type { Context, Delivery, Message, ProcessDefinition } from '../../kernel/process.ts'
 import { processId } from '../../kernel/process.ts'
@@ -20,6 +20,7 @@ import { webPage } from '../programs/lazy.ts'
 import type { ComputerEffect } from '../shared/effects.ts'
 import type { CallEnd } from './connections/daemon-calls.ts'
 import { askDocker, askMachine, daemonCalls, endCall, isCallEnd } from './connections/daemon-calls.ts'
+import { externalClientCall } from './connections/external-client-call.ts'
 import { passInterruptOn, setOnInterrupt } from './connections/interrupts.ts'
 import type { ForwardMessage } from './connections/open-ports.ts'
 import {
@@ -42,7 +43,6 @@ import {
   openStream,
   sendInput,
 } from './connections/streams.ts'
-import { externalClientCall } from './connections/visitors-call.ts'
 import { closeWatch, closeWatchesOf, handleWatch, nextEvent, openWatch } from './connections/watches.ts'
 import { hearInput, waitForLine, waitForText } from './inputs.ts'
 import type { WaitOverMessage } from './jobs.ts'

@@ -2,8 +2,8 @@
 
 import type { ClusterProfile } from '../../cluster/api/profile.ts'
 import type { ClientState } from '../../cluster/client/index.ts'
-import type { Asking } from '../../cluster/network/asking.ts'
-import type { Streams } from '../../cluster/network/visitors.ts'
+import type { Asking } from '../../cluster/network/pending-requests.ts'
+import type { Streams } from '../../cluster/network/request-streams.ts'
 import type { Address } from '../../kernel/address.ts'
 import type { ProcessId } from '../../kernel/process.ts'
 import type { TaskTable, Token } from '../../kernel/task.ts'

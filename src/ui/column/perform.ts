@@ -3,9 +3,9 @@
 import type { Experiment, Fix } from '../../session/protocol/views.ts'
 import { runLine } from '../panels/kubectl/terminal.ts'
 import { call, request } from '../store/host.ts'
+import { addNode, injectFault, restore, sendRequests } from '../store/inject-fault.ts'
 import { notify } from '../store/notices.ts'
 import { reasonOf } from '../store/reason-of.ts'
-import { addNode, injectFault, restore, sendRequests } from '../store/strike.ts'
 
 /** Runs a line as if the user had typed it. The terminal shows a refusal. */
 export function typeLine(line: string): void {

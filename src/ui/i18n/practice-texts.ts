@@ -2,11 +2,11 @@
 
 import { exam as examEn } from './en/exam.ts'
 import { exercise as exerciseEn } from './en/exercise.ts'
-import { incident as incidentEn } from './en/night.ts'
+import { incident as incidentEn } from './en/incident.ts'
 import { results as resultsEn } from './en/results.ts'
 import { exam as examZhCN } from './zh-CN/exam.ts'
 import { exercise as exerciseZhCN } from './zh-CN/exercise.ts'
-import { incident as incidentZhCN } from './zh-CN/night.ts'
+import { incident as incidentZhCN } from './zh-CN/incident.ts'
 import { results as resultsZhCN } from './zh-CN/results.ts'
 
 export const practiceTexts = {

@@ -25,16 +25,18 @@ import type { Plan } from './layout/topology.ts'
 import { usePlan } from './layout/topology.ts'
 import type { Focus } from './lesson-focus.ts'
 import { useFocus } from './lesson-focus.ts'
-import { HopLayer } from './messages/leg-layer.tsx'
+import { HopLayer } from './messages/hop-layer.tsx'
 import { PacketLayer } from './messages/request-and-watch-event-layer.tsx'
-import { SchedulingLayer } from './messages/trial-layer.tsx'
+import { SchedulingLayer } from './messages/scheduling-layer.tsx'
 import { edgeTypes, linkHandlers, useLinks } from './messages/watch-and-request-lines.tsx'
 import { PodLayer } from './pods/pods.tsx'
 import { ZoomButtons } from './zoom-buttons.tsx'
 
 // Only a Service, or a container with a port, has visitors.
 const ServiceRequestLayer = lazy(() =>
-  import('./visits/visit-layer.tsx').then((module) => ({ default: module.ServiceRequestLayer })),
+  import('./service-requests/service-request-layer.tsx').then((module) => ({
+    default: module.ServiceRequestLayer,
+  })),
 )
 // Only a few beats are about owners.
 const OwnerLayer = lazy(() =>

@@ -1,9 +1,9 @@
 // The requests up to the cursor, on the time bar: served ones above the axis, lost ones below it, and their totals.
 
 import { useTexts } from '../i18n/use-texts.ts'
+import { useTaskStart } from '../service-requests/task-start.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
-import { useTaskStart } from '../visits/task-start.ts'
 import type { Rail } from './axis.ts'
 import { shareOf } from './axis.ts'
 import { requestBars } from './request-bars.ts'

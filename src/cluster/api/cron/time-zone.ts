@@ -1,6 +1,6 @@
 // Time zones by name, since the simulation has no Date: the offset from UTC at a moment. Knows today's rules only, which
 // hold for every moment that can be simulated.
-import { memoize } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/memoize.ts'
 import {
   civilFromDays,
   daysFromCivil,

@@ -3,7 +3,7 @@ import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import type { FieldSet } from './field-set.ts'
 import { difference, intersection, pathsOf, union } from './field-set.ts'
 import { changesBetween, fieldsOf } from './fields.ts'
-import { merged, withoutFields } from './merging.ts'
+import { merged, withoutFields } from './merge.ts'
 import { shapeOfType } from './shape.ts'
 
 const POD = shapeOfType('PodSpec')

@@ -1,7 +1,7 @@
 // Field tables of the API types: the wire schema that decoding and patching walk.
 
 import { DEFINITION_TYPES } from './definition-types.ts'
-import { EXTRA_SCHEMA_TEXT } from './further-schema.generated.ts'
+import { EXTRA_SCHEMA_TEXT } from './extra-schema.generated.ts'
 import { SCHEMA_TEXT } from './schema.generated.ts'
 
 export type ScalarType =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Node, Pod } from '../../api/objects.ts'
-import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
 import { priority } from './priority.ts'
 import { admissionChain } from './shared/chain.ts'
 

@@ -1,6 +1,6 @@
 // The warnings of Pod Security. A real apiserver has answered the same.
 import { expect, test } from 'vitest'
-import { ApiserverHarness, makePod } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod } from '../testing/apiserver-harness.ts'
 
 const NAMESPACE = '/api/v1/namespaces/default'
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'

@@ -1,11 +1,11 @@
 // Computes an expression. Models cel-go's interpreter: a part of `&&` and `||` that fails doesn't matter if another one decides.
 import { dottedName, isTypeName } from './checker.ts'
+import type { Spending } from './cost-budget.ts'
 import { CostError, EvaluationError } from './errors.ts'
 import type { Expression, Item, Loop } from './expression.ts'
 import { overloadsOf } from './functions/index.ts'
 import { sorted } from './functions/lists.ts'
 import { fail, memberOf } from './functions/operators.ts'
-import type { Spending } from './spending.ts'
 import type { Type } from './types.ts'
 import type { Value } from './values.ts'
 import { List, MapValue, nameOfType, Optional, TypeValue } from './values.ts'

@@ -2,6 +2,7 @@
 
 import type { Names } from './checker.ts'
 import { Checker } from './checker.ts'
+import { MAX_PER_CALL, Spending } from './cost-budget.ts'
 import { CompilationError, mistakesText } from './errors.ts'
 import type { Extent } from './estimate.ts'
 import { maxCost } from './estimate.ts'
@@ -9,7 +10,6 @@ import type { Lookup } from './evaluator.ts'
 import { evaluate } from './evaluator.ts'
 import type { Expression } from './expression.ts'
 import { parseExpression } from './parser.ts'
-import { MAX_PER_CALL, Spending } from './spending.ts'
 import type { Type } from './types.ts'
 import type { Value } from './values.ts'
 

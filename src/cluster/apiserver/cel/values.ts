@@ -2,7 +2,7 @@
 // JavaScript does; what comes from an object follows the type that its schema declares.
 import type { Quantity } from '../../api/formats/quantity.ts'
 import { compareQuantities } from '../../api/formats/quantity.ts'
-import type { Spending } from './spending.ts'
+import type { Spending } from './cost-budget.ts'
 
 export type Value =
   | null

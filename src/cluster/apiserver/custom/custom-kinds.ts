@@ -1,7 +1,7 @@
 // CustomResourceDefinitions add kinds. The id of such a kind holds its whole description, so that a waiting request can
 // be restored without anything else. Models the handler of apiextensions-apiserver.
 
-import { memoize } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/memoize.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { asJson, extended, own, semanticEqual, withoutMember } from '../../../linux/encodings/json.ts'
 import { HAS_NO_EFFECT } from '../../api/add-ons.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ApiserverHarness } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness } from '../testing/apiserver-harness.ts'
 
 const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
 const entryNodes = (version: string): string => `/apis/example.com/${version}/namespaces/default/doors`

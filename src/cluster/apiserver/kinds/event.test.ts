@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ApiserverHarness } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness } from '../testing/apiserver-harness.ts'
 
 const CORE = '/api/v1/namespaces/default/events'
 const NEW = '/apis/events.k8s.io/v1/namespaces/default/events'

@@ -5,7 +5,7 @@ import type { FieldType } from '../../api/schema/schema.ts'
 import { structFields } from '../../api/schema/schema.ts'
 import type { Status } from '../../api/status.ts'
 import { SERVED_KINDS } from '../served-kinds.ts'
-import { ApiserverHarness } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness } from '../testing/apiserver-harness.ts'
 
 type Path = readonly (string | number)[]
 interface Sent {

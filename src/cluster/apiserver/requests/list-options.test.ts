@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { KubeList } from '../../api/objects.ts'
-import { ApiserverHarness, makePod } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod } from '../testing/apiserver-harness.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const namesIn = (body: unknown): string[] => (body as KubeList).items.map((item) => item.metadata.name)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { HttpMethod } from '../../api/http.ts'
 import type { Status } from '../../api/status.ts'
-import { ApiserverHarness, makePod } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod } from '../testing/apiserver-harness.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const JSON_PATCH = { 'content-type': 'application/json-patch+json' }

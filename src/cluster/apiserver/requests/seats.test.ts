@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { RequestMessage } from '../../api/messages.ts'
-import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
 import { LEVEL_SEATS, levelOf } from './priority-levels.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'

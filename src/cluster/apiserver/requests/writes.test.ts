@@ -3,8 +3,8 @@ import { processId } from '../../../kernel/process.ts'
 import { isMessage } from '../../../kernel/trace.ts'
 import type { Json } from '../../../linux/encodings/json.ts'
 import type { Pod, ReplicaSet } from '../../api/objects.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
 import type { FakeEtcdState } from '../testing/fake-etcd.ts'
-import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const MERGE = { 'content-type': 'application/merge-patch+json' }

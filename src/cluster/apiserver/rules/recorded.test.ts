@@ -1,9 +1,9 @@
 // Policies, bindings and webhook configurations with what a real API server (1.34) answered, and what it then let through.
 import { describe, expect, it } from 'vitest'
 import type { Status } from '../../api/status.ts'
+import { ApiserverHarness } from '../testing/apiserver-harness.ts'
 import type { RecordedRequest } from '../testing/recorded-requests.ts'
 import { readRecorded, sendAgain, sortedCauses } from '../testing/recorded-requests.ts'
-import { ApiserverHarness } from '../testing/trial-apiserver.ts'
 
 interface Cause {
   readonly field?: string

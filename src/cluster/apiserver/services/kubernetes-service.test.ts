@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { addressOfMachine } from '../../api/machine-names.ts'
 import type { EndpointSlice } from '../../api/objects.ts'
-import { ApiserverHarness, objectIn } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, objectIn } from '../testing/apiserver-harness.ts'
 import { kubernetesSlice, withApiserver } from './kubernetes-service.ts'
 
 const SLICE = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes'

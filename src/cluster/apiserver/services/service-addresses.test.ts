@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Service } from '../../api/objects.ts'
-import { ApiserverHarness, objectIn } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, objectIn } from '../testing/apiserver-harness.ts'
 
 const SERVICES = '/api/v1/namespaces/default/services'
 const MERGE = { 'content-type': 'application/merge-patch+json' }

@@ -5,8 +5,8 @@ import { isMessage } from '../../../kernel/trace.ts'
 import type { RequestMessage } from '../../api/messages.ts'
 import type { Pod } from '../../api/objects.ts'
 import { SERVED_KINDS } from '../served-kinds.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
 import type { FakeEtcdState } from '../testing/fake-etcd.ts'
-import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const MERGE = { 'content-type': 'application/merge-patch+json' }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
+import type { FaultPrimitive } from '../../../kernel/fault-primitives.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
-import type { FaultPrimitive } from '../../../kernel/machine-room.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import type { ProcessDefinition } from '../../../kernel/process.ts'
 import { hostName, processId } from '../../../kernel/process.ts'
 import type { HttpResponse } from '../../api/http.ts'
 import type { Pod } from '../../api/objects.ts'
 import { etcdMember } from '../../etcd/member.ts'
-import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const etcd = etcdMember as ProcessDefinition

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import type { HttpMethod, HttpResponse } from '../../api/http.ts'
-import type { ApiserverHarness } from './trial-apiserver.ts'
+import type { ApiserverHarness } from './apiserver-harness.ts'
 
 export interface RecordedRequest {
   readonly method: HttpMethod

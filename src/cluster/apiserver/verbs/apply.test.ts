@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { pathsOf } from '../../api/managed-fields/field-set.ts'
 import { managersOf, withManagedFields } from '../../api/managed-fields/managers.ts'
 import type { Deployment } from '../../api/objects.ts'
-import { ApiserverHarness, objectIn } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, objectIn } from '../testing/apiserver-harness.ts'
 
 const PLACE = '/apis/apps/v1/namespaces/default/deployments/web'
 const headers = { 'content-type': 'application/apply-patch+yaml' }

@@ -17,11 +17,17 @@ import {
 import { changesBetween, fieldsOf, withoutNobodys } from '../../api/managed-fields/fields.ts'
 import type { ManagedFieldsEntry, Managers } from '../../api/managed-fields/managers.ts'
 import { managedBy, managersOf } from '../../api/managed-fields/managers.ts'
-import { merged, withoutFields } from '../../api/managed-fields/merging.ts'
+import { merged, withoutFields } from '../../api/managed-fields/merge.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import type { Status } from '../../api/status.ts'
 import { badRequest, conflict } from '../../api/status.ts'
-import { changesBy, isSameManager, newEntry, shapeOf, withoutFieldsOf } from '../managed-fields/recording.ts'
+import {
+  changesBy,
+  isSameManager,
+  newEntry,
+  shapeOf,
+  withoutFieldsOf,
+} from '../managed-fields/field-manager.ts'
 import { decodeObject, respondWritten } from '../requests/body.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject } from '../requests/request.ts'

@@ -1,7 +1,7 @@
 // Writes are decided by the stored state, even if the watch cache is stale.
 import { expect, test } from 'vitest'
 import type { Pod } from '../../api/objects.ts'
-import { ApiserverHarness, makePod, objectIn } from '../testing/trial-apiserver.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const MERGE = { 'content-type': 'application/merge-patch+json' }

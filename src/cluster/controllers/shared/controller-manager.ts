@@ -5,7 +5,7 @@
 import type { Address } from '../../../kernel/address.ts'
 import { assert } from '../../../kernel/assert.ts'
 import { IdMap } from '../../../kernel/collections/id-map.ts'
-import { memoize } from '../../../kernel/collections/remembering.ts'
+import { memoize } from '../../../kernel/collections/memoize.ts'
 import { micros } from '../../../kernel/micros.ts'
 import type { Context, Delivery, KernelMessage, ProcessDefinition } from '../../../kernel/process.ts'
 import type { Effect, Outcome, TaskState, TaskTable } from '../../../kernel/task.ts'

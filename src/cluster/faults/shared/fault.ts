@@ -1,5 +1,5 @@
 // The parts of a fault: a name, the targets and parameters it takes, the levers it pulls, and its text in both languages.
-import type { FaultPrimitive } from '../../../kernel/machine-room.ts'
+import type { FaultPrimitive } from '../../../kernel/fault-primitives.ts'
 import type { HostName, ProcessId } from '../../../kernel/process.ts'
 import { hostName, processId } from '../../../kernel/process.ts'
 import type { LocalizedText } from '../../api/localized-text.ts'

@@ -1,9 +1,9 @@
 // A running kernel as faults may see it.
 
-import { KERNEL } from '../../../kernel/chronicle.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
 import { processId } from '../../../kernel/process.ts'
 import type { Slot } from '../../../kernel/slot.ts'
+import { KERNEL } from '../../../kernel/trace-recorder.ts'
 import { DOCKER_HOST } from '../../api/machine-names.ts'
 import type { MemberState } from '../../etcd/member-state.ts'
 import type { RaftDisk } from '../../etcd/raft/index.ts'

@@ -1,8 +1,9 @@
 // The rules for a gateway's server, in the order in which it tries them: the most exact host, then the most exact path. Leaves out paths
 // given as regular expressions, like NGINX Gateway Fabric 1.6.
-import type { Known } from './attaching.ts'
-import { hostsMeet, mayReach, takenBy } from './attaching.ts'
+
 import type { Gateway, GatewayRules, HttpRoute, Listener, Match, ServedRule } from './objects.ts'
+import type { Known } from './route-attachment.ts'
+import { hostsMeet, mayReach, takenBy } from './route-attachment.ts'
 
 /** More than all examples have together. Each host, match and listener makes a rule of its own. */
 const MAX_RULES = 2_000

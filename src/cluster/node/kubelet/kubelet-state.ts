@@ -12,12 +12,12 @@ import type { ClientState, EventRecorderState, InformerSpec } from '../../client
 import type { Behaviour } from '../../images/index.ts'
 import type { CriCall, CriEventMessage, PodSandboxConfig, RuntimeImage } from '../runtime/cri.ts'
 import type { BackOff } from './containers/back-off.ts'
+import type { JournalLine } from './journal.ts'
 import type { NodeCapacity, NodeRelease } from './node/node-status.ts'
 import type { Resize } from './pods/container-resources.ts'
 import type { ResourceAmounts } from './pods/pod-requests.ts'
 import type { PodRuntime } from './pods/pod-runtime.ts'
 import type { Problem } from './pods/pod-status.ts'
-import type { JournalLine } from './sayings.ts'
 
 export interface KubeletConfig {
   /** The node's name. */

@@ -7,6 +7,7 @@ import type { CriResult, RuntimeStatus } from '../runtime/cri.ts'
 import { takeLost, UNAVAILABLE } from './cri-client.ts'
 import { noteImages } from './images/image-garbage.ts'
 import { pullAnswered } from './images/image-puller.ts'
+import { writeJournal } from './journal.ts'
 import type { KubeletRunner } from './kubelet-runner.ts'
 import type { CriPending, KubeletState } from './kubelet-state.ts'
 import { collectLeftovers } from './node/garbage.ts'
@@ -14,7 +15,6 @@ import { reportNode } from './node/node-reports.ts'
 import type { RuntimeInventory } from './node/node-tasks.ts'
 import { adoptInventory, beginWork } from './pods/pod-sources.ts'
 import { syncManifests } from './pods/static-pods.ts'
-import { writeJournal } from './sayings.ts'
 
 /** The parts that all modules of a kubelet share: its tasks, and the Pods in its informer. */
 export interface KubeletParts {

@@ -10,7 +10,7 @@ import { machineNameAt, machineNamed } from '../../api/machine-names.ts'
 import { withManagedFields } from '../../api/managed-fields/managers.ts'
 import type { RequestMessage } from '../../api/messages.ts'
 import type { Target } from '../../network/traffic.ts'
-import type { Served } from './serving.ts'
+import type { Served } from './pod-server.ts'
 
 /** The apiserver on the machine with this address; null: the request is for somebody else. */
 export const apiserverAt = ({ service, address }: Target): ProcessId | null =>

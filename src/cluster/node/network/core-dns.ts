@@ -10,9 +10,9 @@ import { release } from '../proxy/route.ts'
 import { readCorefile } from './corefile.ts'
 import { answerQuestion, knowsNames } from './directory.ts'
 import type { Held, Lookup, NetworkState } from './network-state.ts'
+import { fileOf, serve } from './pod-server.ts'
 import { mayConnect } from './policies.ts'
 import { routeBy, rulesOf, serviceNamed } from './rules-in-force.ts'
-import { fileOf, serve } from './serving.ts'
 
 export interface AskAgainMessage extends Message {
   readonly type: 'dns-again'

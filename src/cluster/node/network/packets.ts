@@ -42,13 +42,13 @@ import {
 import { throughGateway } from './gateway.ts'
 import { refused, throughIngress, unavailable } from './ingress.ts'
 import type { Held, NetworkConfig, NetworkState } from './network-state.ts'
+import type { Served } from './pod-server.ts'
+import { fileOf, serve } from './pod-server.ts'
 import type { PoliciesLateMessage } from './policies.ts'
 import { knowsPolicies, mayConnect } from './policies.ts'
 import { routeBy, rulesOf, serviceNamed } from './rules-in-force.ts'
 import type { ServerLoads } from './server-load.ts'
 import { work } from './server-load.ts'
-import type { Served } from './serving.ts'
-import { fileOf, serve } from './serving.ts'
 
 /** The resolver's own requests to the apiserver have the numbers below. */
 const FIRST_NUMBER = 1_000_000_000

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
+import type { FaultPrimitive } from '../../../kernel/fault-primitives.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
-import type { FaultPrimitive } from '../../../kernel/machine-room.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
 import type { Message, ProcessDefinition } from '../../../kernel/process.ts'
 import { hostName, processId } from '../../../kernel/process.ts'

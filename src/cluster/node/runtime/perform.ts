@@ -5,7 +5,7 @@ import type { Outcome, Token } from '../../../kernel/task.ts'
 import type { CniRequestMessage } from '../cni/messages.ts'
 import type { RuntimeEffect } from './effects.ts'
 import { requestImage } from './image-pull.ts'
-import { CONTINUES, putSandbox, removeRecord, workMicros } from './keeping.ts'
+import { CONTINUES, putSandbox, removeRecord, workMicros } from './record-store.ts'
 import type { ContainerdState } from './runtime-state.ts'
 import { signalProcess } from './shim.ts'
 

@@ -7,12 +7,12 @@ import type { CowMap } from '../../../kernel/collections/cow-map.ts'
 import { cowMap } from '../../../kernel/collections/cow-map.ts'
 import { deepEqual } from '../../../linux/encodings/json.ts'
 import type { Node, Pod } from '../../api/objects.ts'
+import { hasAffinity } from '../framework/affinity-terms.ts'
 import type { NodeInfo, SchedulableNode } from '../framework/node-info.ts'
 import { emptyNodeInfo, hasLowerPriorityPods, hasNode, withNode, withPod } from '../framework/node-info.ts'
 import type { ObjectView, PlacedPod, Snapshot } from '../framework/plugin.ts'
 import type { PodInfo } from '../framework/pod-info.ts'
 import { isAssigned, looksTheSame, podInfo } from '../framework/pod-info.ts'
-import { hasAffinity } from '../framework/pod-wishes.ts'
 import { heldSpec } from '../framework/resources.ts'
 
 /** A Pod counts on the node that the scheduler chose until its binding fails or the watch confirms it. */

@@ -1,9 +1,9 @@
 // Affinity between Pods decides which nodes fit: a and b are in zone one, c and d in zone two.
 import { expect, test } from 'vitest'
 import type { Affinity } from '../../api/objects.ts'
+import { hasAffinity } from '../framework/affinity-terms.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import type { Snapshot } from '../framework/plugin.ts'
-import { hasAffinity } from '../framework/pod-wishes.ts'
 import { makeNode, makePod, makeSnapshot, PodBuilder } from '../testing/builders.ts'
 import { interPodAffinity } from './inter-pod-affinity.ts'
 

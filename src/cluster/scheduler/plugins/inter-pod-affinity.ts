@@ -2,11 +2,11 @@
 // new one away. Models plugins/interpodaffinity; leaves out the faster way for terms about single nodes.
 import { deepEqual } from '../../../linux/encodings/json.ts'
 import type { Node, Pod } from '../../api/objects.ts'
+import type { AffinityTerm } from '../framework/affinity-terms.ts'
+import { affinityTermsOf, isAbout } from '../framework/affinity-terms.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import type { PlacedPod, Plugin, Snapshot } from '../framework/plugin.ts'
 import { MAX_NODE_SCORE } from '../framework/plugin.ts'
-import type { AffinityTerm } from '../framework/pod-wishes.ts'
-import { affinityTermsOf, isAbout } from '../framework/pod-wishes.ts'
 import type { Status } from '../framework/status.ts'
 import { SKIP, unresolvable, unschedulable } from '../framework/status.ts'
 import type { Tally } from './shared/tally.ts'

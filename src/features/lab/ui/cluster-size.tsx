@@ -8,8 +8,8 @@ import { useLateTexts } from '../../../ui/i18n/use-texts.ts'
 import type { EtcdSize, Masters } from '../../../ui/page-frame/page-address.ts'
 import { etcdSizes, masterCounts } from '../../../ui/page-frame/page-address.ts'
 import { request } from '../../../ui/store/host.ts'
+import { addNode } from '../../../ui/store/inject-fault.ts'
 import { useMode } from '../../../ui/store/mode.ts'
-import { addNode } from '../../../ui/store/strike.ts'
 import { useView } from '../../../ui/store/view.ts'
 
 const nodeCounts = [1, 2, 3, 4, 5, 8, 12, 100, 1_000, 5_000]

@@ -10,10 +10,10 @@ import { isMessage } from '../../../kernel/trace.ts'
 import type { Recording } from '../../../session/history/recording.ts'
 import { decisionView } from '../../../session/inspector/decisions.ts'
 import { watchLabel } from '../../../session/pod-creation/messages.ts'
-import { waitWords } from '../../../session/projections/leg-words.ts'
+import { waitWords } from '../../../session/projections/hop-words.ts'
 import type { Hop, Motion } from '../../../session/protocol/lesson-view.ts'
-import type { EventGroup, Span } from './legs.ts'
-import { mergeSimilar } from './legs.ts'
+import type { EventGroup, Span } from './hops.ts'
+import { mergeSimilar } from './hops.ts'
 
 const MIN_MILLIS = 2_000
 const MAX_MILLIS = 8_000

@@ -1,7 +1,7 @@
 // Grades an incident, which the page calls a night. It is solved when no request has been lost for a minute. The grade also lists
 // the harm that the reader's fix has done to other people's objects.
 
-import type { ServiceTraffic } from '../../../session/projections/visits.ts'
+import type { ServiceTraffic } from '../../../session/projections/service-requests.ts'
 import type { IncidentView } from '../../../session/protocol/exercise-view.ts'
 import type { Session } from '../../../session/session.ts'
 import type { MadeObjects } from './harm.ts'

@@ -16,7 +16,7 @@ import { PATIENCE } from './bench.ts'
 import { topologyFor } from './exercise-topology.ts'
 import type { Exercise } from './format/exercise.ts'
 import { dryRunCheck, findObjection, gradeStep, microsUntilCheckPasses } from './grade-exercise.ts'
-import { IncidentGrader } from './night.ts'
+import { IncidentGrader } from './incident-grader.ts'
 import { commandsFor, openingOf, scriptCommand } from './openings.ts'
 import type { PracticeAction, PracticeRecord } from './record.ts'
 

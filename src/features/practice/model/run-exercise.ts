@@ -10,7 +10,7 @@ import type { BenchStart } from './bench.ts'
 import { Bench, TOO_LATE } from './bench.ts'
 import { topologyFor } from './exercise-topology.ts'
 import type { Exercise, Step } from './format/exercise.ts'
-import { missingIn } from './missing.ts'
+import { missingIn } from './missing-programs.ts'
 import { commandsFor, openingOf, scriptCommand } from './openings.ts'
 
 /** The time for a new cluster to come to rest. */

@@ -1,7 +1,7 @@
 // `trap`, `kill`, `wait`, `jobs` and `fg`: signals, and what runs in the background.
 import type { Task } from '../../../kernel/task.ts'
 import { runAtOnce } from '../at-once.ts'
-import { ControlFlow } from '../leaving.ts'
+import { ControlFlow } from '../control-flow.ts'
 import { kill as killProgram, processNamed } from '../programs/system.ts'
 import type { ShellContext } from '../shell-context.ts'
 import { SIGNAL_NAMES, signalName, signalNamed, signalNumber } from '../signals.ts'

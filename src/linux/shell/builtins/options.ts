@@ -1,7 +1,7 @@
 // `set`, `shopt`, `getopts`, and the limits that a shell can only show.
 import type { Task } from '../../../kernel/task.ts'
 import { LONG_OPTIONS, optionNamed } from '../conditions/test-expression.ts'
-import { ShellError } from '../leaving.ts'
+import { ShellError } from '../control-flow.ts'
 import type { ShellContext } from '../shell-context.ts'
 import { inSingleQuotes, quotedIfNeeded } from '../words/quoting.ts'
 import { setReference } from '../words/references.ts'

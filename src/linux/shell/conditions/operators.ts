@@ -3,7 +3,7 @@ import type { FileEntry } from '../../files/files.ts'
 import { joinPath } from '../../files/files.ts'
 import type { Owner } from '../../files/identity.ts'
 import { READ, WRITE } from '../../files/identity.ts'
-import { ShellError } from '../leaving.ts'
+import { ShellError } from '../control-flow.ts'
 import type { System } from '../system.ts'
 
 export const UNARY: ReadonlySet<string> = new Set(

@@ -1,13 +1,13 @@
 // bash's `[[ ]]`, by the tree that the parser made of it.
 import type { TestExpression, Word } from 'unbash'
 import type { Task } from '../../../kernel/task.ts'
-import { ExpansionError } from '../leaving.ts'
+import { ExpansionError } from '../control-flow.ts'
 import { globPattern, readPattern } from '../pattern.ts'
 import type { ShellContext } from '../shell-context.ts'
 import { step } from '../system.ts'
-import { traceHead } from '../tracing.ts'
 import { listOf } from '../words/arrays.ts'
 import { calculateTextIn, expandExpression, expandPattern, expandText } from '../words/expansion.ts'
+import { traceHead } from '../xtrace.ts'
 import { compare, isSo, NUMERIC } from './operators.ts'
 
 export function* testExpression(node: TestExpression, shell: ShellContext): Task<boolean> {

@@ -1,5 +1,5 @@
 // `test` and `[ ]` by their words: up to four are read as POSIX says, more by the rules for `!`, `-a`, `-o` and brackets.
-import { ShellError } from '../leaving.ts'
+import { ShellError } from '../control-flow.ts'
 import type { System } from '../system.ts'
 import { compare, isSo, UNARY } from './operators.ts'
 

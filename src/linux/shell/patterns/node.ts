@@ -1,5 +1,5 @@
 // The parts of a pattern. `grep`, `sed`, `awk` and the shell share them.
-import { ShellError } from '../leaving.ts'
+import { ShellError } from '../control-flow.ts'
 
 /** Alternatives, each a sequence. */
 export type Ways = readonly (readonly Node[])[]

@@ -2,9 +2,9 @@
 import type { Programs } from '../program.ts'
 import { SHELL_PROGRAMS } from '../shell-program.ts'
 import { RARE_STAND_INS } from './lazy.ts'
+import { WAITING_PROGRAMS } from './long-running.ts'
 import { SYSTEM_PROGRAMS } from './system.ts'
-import { SHOWING } from './text/showing.ts'
-import { WAITING_PROGRAMS } from './waiting.ts'
+import { SHOWING } from './text/output.ts'
 
 export const PROGRAMS: Programs = {
   quick: {

@@ -14,7 +14,7 @@ import { NETWORK_PROGRAMS } from './network.ts'
 import { sed } from './sed/index.ts'
 import { tar } from './tar.ts'
 import { TEXT_PROGRAMS } from './text/index.ts'
-import { WRAPPING_PROGRAMS } from './wrapping.ts'
+import { WRAPPING_PROGRAMS } from './wrappers.ts'
 
 export const RARE: Programs = {
   quick: {

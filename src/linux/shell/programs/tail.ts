@@ -7,7 +7,7 @@ import { failed } from '../program.ts'
 import type { System } from '../system.ts'
 import { sleep, step } from '../system.ts'
 import { FOREVER } from './dates/durations.ts'
-import { lastLines, optionsForEnds } from './text/showing.ts'
+import { lastLines, optionsForEnds } from './text/output.ts'
 
 interface Followed {
   readonly name: string

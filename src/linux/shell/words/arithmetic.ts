@@ -2,7 +2,7 @@
 import type { ArithmeticExpression } from 'unbash'
 import { parse } from 'unbash'
 import type { Task } from '../../../kernel/task.ts'
-import { ExpansionError } from '../leaving.ts'
+import { ExpansionError } from '../control-flow.ts'
 
 export interface Numbers {
   /** The text of a variable or of an element such as `list[1]`. */

@@ -1,7 +1,7 @@
 // `$name`, `${name…}` and all that can be done to a value on its way: defaults, parts, replacements, lists, `@Q`.
 import type { ParameterExpansionPart, ParameterOperation, SimpleExpansionPart, Word } from 'unbash'
 import type { Task } from '../../../kernel/task.ts'
-import { ExpansionError, FatalError } from '../leaving.ts'
+import { ExpansionError, FatalError } from '../control-flow.ts'
 import { limited } from '../limits.ts'
 import type { Pattern } from '../pattern.ts'
 import { globPattern } from '../pattern.ts'

@@ -2,7 +2,7 @@
 import type { Assignment, Word } from 'unbash'
 import { parse } from 'unbash'
 import type { Task } from '../../../kernel/task.ts'
-import { ExpansionError, ShellError } from '../leaving.ts'
+import { ExpansionError, ShellError } from '../control-flow.ts'
 import { BEGUN } from '../live-variables.ts'
 import type { ShellContext } from '../shell-context.ts'
 import { step } from '../system.ts'

@@ -1,7 +1,7 @@
 // Rules for the components: their starts and stops, their Leases, and etcd's leader and quorum.
 
 import type { ClusterView } from '../../diagnosis/cluster-view.ts'
-import { membersOf } from '../../projections/standstill.ts'
+import { membersOf } from '../../projections/outage.ts'
 import { COMPONENTS } from '../../texts/log/control-plane.ts'
 import type { LogRule } from '../entry.ts'
 import { fact } from '../entry.ts'

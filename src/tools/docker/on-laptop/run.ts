@@ -11,7 +11,7 @@ import { onInterrupt, openDockerStream, print, printError } from '../../shared/e
 import { CommandFailure } from '../../shared/failure.ts'
 import type { Flags } from '../../shared/flags.ts'
 import { flag } from '../../shared/flags.ts'
-import { show, talk } from '../../shared/streaming.ts'
+import { show, talk } from '../../shared/streams.ts'
 import { call, endWith } from './call.ts'
 
 export const RUN_FLAGS = [

@@ -16,7 +16,7 @@ import type { Flags } from '../../shared/flags.ts'
 import { flag } from '../../shared/flags.ts'
 import type { Instruction } from './dockerfile.ts'
 import { instructionsIn, pairsIn, withValues, wordsIn } from './dockerfile.ts'
-import { pullImage } from './pulling.ts'
+import { pullImage } from './pull.ts'
 import type { ImageConfig, LocalImage } from './store.ts'
 import { addImage, findImage, layerOf, newId, shortName } from './store.ts'
 

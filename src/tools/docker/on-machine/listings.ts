@@ -12,7 +12,7 @@ import { flag } from '../../shared/flags.ts'
 import { ageOf, sizeText } from '../../shared/print/amounts.ts'
 import { orFailure } from '../../shared/print/template-error.ts'
 import { table } from '../on-laptop/listings.ts'
-import { statuses } from './running.ts'
+import { statuses } from './containers.ts'
 import type { LocalContainer, LocalImage } from './store.ts'
 import { findImage, records, SHOWN_DIGITS } from './store.ts'
 

@@ -15,9 +15,9 @@ import { chartVersion } from '../chart/chart.ts'
 import { crdsIn } from '../chart/crds.ts'
 import { fitsVersion } from '../chart/dependencies.ts'
 import { starterChart } from '../chart/starter.ts'
+import { chartAt, locatedChart, missingIn, missingText } from '../chart-lookup.ts'
 import type { Command, Invocation } from '../command.ts'
 import { HelmError } from '../errors.ts'
-import { chartAt, locatedChart, missingIn, missingText } from '../locating.ts'
 import { table } from '../output.ts'
 import {
   chartNamed,

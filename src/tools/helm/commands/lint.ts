@@ -17,12 +17,12 @@ import { documentsIn } from '../chart/manifests.ts'
 import { rendered } from '../chart/render.ts'
 import { refuseBySchema } from '../chart/schema.ts'
 import { joinedValues } from '../chart/values.ts'
+import { missingIn } from '../chart-lookup.ts'
 import type { Command } from '../command.ts'
 import { HelmError } from '../errors.ts'
 import { yamlIn, yamlProblem } from '../functions/encodings.ts'
 import { versionOf } from '../functions/versions.ts'
 import { givenValues, VALUES } from '../given-values.ts'
-import { missingIn } from '../locating.ts'
 
 type Level = 'INFO' | 'WARNING' | 'ERROR'
 type Finding = readonly [level: Level, message: string]

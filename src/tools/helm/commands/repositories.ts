@@ -13,10 +13,10 @@ import { flag } from '../../shared/flags.ts'
 import { toYamlText } from '../../shared/print/yaml-text.ts'
 import { archivedChart, chartVersion } from '../chart/chart.ts'
 import { fitsVersion } from '../chart/dependencies.ts'
+import { locatedChart } from '../chart-lookup.ts'
 import type { Command } from '../command.ts'
 import { HelmError } from '../errors.ts'
 import { yamlIn } from '../functions/encodings.ts'
-import { locatedChart } from '../locating.ts'
 import { OUTPUT, printedAs, table } from '../output.ts'
 import {
   publishedAt,

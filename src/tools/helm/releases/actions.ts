@@ -27,7 +27,7 @@ import {
   storedReleases,
   updateRelease,
 } from './release.ts'
-import { untilDeleted, untilReady } from './waiting.ts'
+import { untilDeleted, untilReady } from './wait.ts'
 
 export interface Options {
   readonly namespace: string

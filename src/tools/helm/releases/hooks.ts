@@ -6,7 +6,7 @@ import { HelmError } from '../errors.ts'
 import { createAll, deleteAll, resourcesIn } from './objects.ts'
 import type { Release, ReleaseHook } from './release.ts'
 import { updateRelease } from './release.ts'
-import { untilDeleted, untilEnded } from './waiting.ts'
+import { untilDeleted, untilEnded } from './wait.ts'
 
 type Policy = 'before-hook-creation' | 'hook-failed' | 'hook-succeeded'
 

@@ -8,11 +8,11 @@ import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { print, printError } from '../../shared/effects.ts'
 import { apiFailure, CommandFailure, failure } from '../../shared/failure.ts'
 import { items, json, nameOf, namespaceOf, text } from '../../shared/fields.ts'
-import { connect } from '../../shared/streaming.ts'
+import { connect } from '../../shared/streams.ts'
 import type { Invocation } from '../command.ts'
 import type { Target } from '../objects.ts'
 import { namedTargets } from '../objects.ts'
-import { deadlineOf, waitFor } from '../waiting.ts'
+import { deadlineOf, waitFor } from '../wait-for.ts'
 
 export function* attachTo(invocation: Invocation, made: JsonObject): Task<void> {
   const { flags } = invocation

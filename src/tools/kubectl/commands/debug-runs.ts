@@ -10,11 +10,11 @@ import { step } from '../../../linux/shell/system.ts'
 import { print, printError } from '../../shared/effects.ts'
 import { apiFailure, failure, usageError } from '../../shared/failure.ts'
 import { items, members, nameOf, text } from '../../shared/fields.ts'
-import { connect } from '../../shared/streaming.ts'
+import { connect } from '../../shared/streams.ts'
 import type { Invocation } from '../command.ts'
 import type { Found, Target } from '../objects.ts'
 import { createObject, eachObject, targetOf, targetOfFound } from '../objects.ts'
-import { waitFor } from '../waiting.ts'
+import { waitFor } from '../wait-for.ts'
 import { copyOf, nodeDebugger, withEphemeral } from './debug-pods.ts'
 
 export function* runDebug(invocation: Invocation): Task<void> {

@@ -16,7 +16,7 @@ import { dryRunOf, dryRunSuffix } from '../dry-run.ts'
 import type { Target } from '../objects.ts'
 import { findTargets, write } from '../objects.ts'
 import { qualifiedName } from '../resource-types.ts'
-import { untilGone } from '../waiting.ts'
+import { untilGone } from '../wait-for.ts'
 
 const FORCED =
   'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n'

@@ -13,7 +13,7 @@ import type { Command, Invocation } from '../command.ts'
 import { dryRunSuffix } from '../dry-run.ts'
 import type { Found } from '../objects.ts'
 import { findObjects, pathOf, targetOfFound, write } from '../objects.ts'
-import { podLabel, removePods } from './evicting.ts'
+import { podLabel, removePods } from './evictions.ts'
 
 const cordoning = (name: string, summary: string, unschedulable: boolean): Command => ({
   name,

@@ -8,7 +8,7 @@ import { print } from '../../shared/effects.ts'
 import { apiFailure, failure, usageError } from '../../shared/failure.ts'
 import { nameOf, namespaceOf } from '../../shared/fields.ts'
 import { flag, SELECTOR } from '../../shared/flags.ts'
-import { followAll } from '../../shared/streaming.ts'
+import { followAll } from '../../shared/streams.ts'
 import type { Command, Invocation } from '../command.ts'
 import { containersOf, podsOf } from '../workloads/pods-behind.ts'
 

@@ -26,7 +26,7 @@ import {
 import { PRINT_FLAGS } from '../print/format.ts'
 import type { ShowResult } from '../print/result.ts'
 import { resultOf } from '../print/result.ts'
-import { untilGone } from '../waiting.ts'
+import { untilGone } from '../wait-for.ts'
 import { deletedText } from './delete.ts'
 import { LAST_APPLIED, withLastApplied } from './last-applied.ts'
 

@@ -14,7 +14,7 @@ import { PRINT_FLAGS } from '../print/format.ts'
 import { objectPath } from '../print/json-path.ts'
 import { resultOf } from '../print/result.ts'
 import { withGroup } from '../resource-types.ts'
-import { deadlineOf, waitFor } from '../waiting.ts'
+import { deadlineOf, waitFor } from '../wait-for.ts'
 
 /** True if the object has the wanted state. Null stands for a missing object. */
 type Test = (object: JsonObject | null) => boolean

@@ -3,7 +3,7 @@
 // directly to the Pod's network.
 
 import { networkOf } from '../../../cluster/network/addresses.ts'
-import { ask } from '../../../cluster/network/asking.ts'
+import { ask } from '../../../cluster/network/pending-requests.ts'
 import type { Context } from '../../../kernel/process.ts'
 import type { Outcome, TaskState, Token } from '../../../kernel/task.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'

@@ -6,7 +6,7 @@ import { emptyStage } from '../../store/view.ts'
 import { nodeView, podView } from '../../testing/views.ts'
 import { firstSentence, groupFaults } from './fault-groups.ts'
 import { faultsFor } from './menu-state.ts'
-import { suggestedActions } from './natural-acts.ts'
+import { suggestedActions } from './suggested-actions.ts'
 
 const catalogue = faultCatalogue()
 

@@ -1,11 +1,11 @@
 // Does one of a thing's natural acts, and lets time go on.
 
+import { injectFault, sendRequests, stopRequests } from '../../store/inject-fault.ts'
 import { notify } from '../../store/notices.ts'
 import { reasonOf } from '../../store/reason-of.ts'
 import { runCommand } from '../../store/run-command.ts'
 import { select } from '../../store/selection.ts'
-import { injectFault, sendRequests, stopRequests } from '../../store/strike.ts'
-import type { SuggestedAction } from './natural-acts.ts'
+import type { SuggestedAction } from './suggested-actions.ts'
 
 export function perform({ does }: SuggestedAction): void {
   if ('fault' in does) return void injectFault(does.fault)

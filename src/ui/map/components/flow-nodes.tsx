@@ -17,7 +17,7 @@ import { Ends } from './edge-handles.tsx'
 import { EtcdFrame, Member } from './etcd.tsx'
 import { Machine, Master, Program } from './machine.tsx'
 import { useDownWord } from './node-words.ts'
-import { RecordRow } from './record-shelf.tsx'
+import { RecordRow } from './record-row.tsx'
 import { ServiceBand } from './service-band.tsx'
 
 const COLOURS: Readonly<Record<string, string>> = {
@@ -138,10 +138,10 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
 
 // Only a few beats are about them.
 const AdmissionBox = lazy(() =>
-  import('./judgement.tsx').then((module) => ({ default: module.AdmissionBox })),
+  import('./admission-box.tsx').then((module) => ({ default: module.AdmissionBox })),
 )
 const WritesChart = lazy(() =>
-  import('./writes-floor.tsx').then((module) => ({ default: module.WritesChart })),
+  import('./writes-chart.tsx').then((module) => ({ default: module.WritesChart })),
 )
 const Windows = lazy(() => import('./terminal-windows.tsx').then((module) => ({ default: module.Windows })))
 const WindowRequestsChart = lazy(() =>

@@ -4,8 +4,8 @@
 import type { NodeProps } from '@xyflow/react'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { useIsLosing } from '../../service-requests/is-losing.ts'
 import { useView } from '../../store/view.ts'
-import { useIsLosing } from '../../visits/is-losing.ts'
 import type { ProcessNode } from './edge-handles.tsx'
 
 export function ServiceBand({ data: { id, look, isLab = false } }: NodeProps<ProcessNode>) {

@@ -4,9 +4,9 @@
 import { useTexts } from '../../i18n/use-texts.ts'
 import { hover, select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
+import { RequestButtons } from './request-buttons.tsx'
 import type { TrafficRow } from './traffic-rows.ts'
 import { totalOf, trafficRows } from './traffic-rows.ts'
-import { RequestButtons } from './visitors.tsx'
 import './traffic.css'
 
 export function TrafficPanel() {

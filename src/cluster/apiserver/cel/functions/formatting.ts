@@ -3,7 +3,7 @@ import { utf8 } from '../../../../linux/encodings/base64.ts'
 import { textOfBytes } from '../../../../linux/encodings/byte-text.ts'
 import { floatText, withLongExponent } from '../../../api/formats/go-value.ts'
 import { formatQuantity } from '../../../api/formats/quantity.ts'
-import type { Spending } from '../spending.ts'
+import type { Spending } from '../cost-budget.ts'
 import type { List, Value } from '../values.ts'
 import {
   MapValue,

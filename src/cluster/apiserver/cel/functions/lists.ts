@@ -1,6 +1,6 @@
 // Functions of lists, sets and optionals. Models apiserver/pkg/cel/library/lists.go, and cel-go's ext/lists.go, ext/sets.go and
 // optional types.
-import type { Spending } from '../spending.ts'
+import type { Spending } from '../cost-budget.ts'
 import type { Value } from '../values.ts'
 import { compare, equal, List, MapValue, nameOfType, Optional, Span, Uint } from '../values.ts'
 import { fail, int, uint } from './operators.ts'

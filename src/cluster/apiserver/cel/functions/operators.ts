@@ -1,6 +1,7 @@
 // Operators. `&&`, `||` and `?:` are the evaluator's, since they don't need all their parts.
+
+import type { Spending } from '../cost-budget.ts'
 import { EvaluationError } from '../errors.ts'
-import type { Spending } from '../spending.ts'
 import type { Value } from '../values.ts'
 import { compare, equal, List, MapValue, Moment, Optional, Span, Uint } from '../values.ts'
 import type { Signature } from './signature.ts'

@@ -1,5 +1,5 @@
 // Functions with their signatures in cel-go's order: a call takes the first one that fits its values.
-import type { Spending } from '../spending.ts'
+import type { Spending } from '../cost-budget.ts'
 import type { Type } from '../types.ts'
 import { partsOf, readType } from '../types.ts'
 import type { Value } from '../values.ts'

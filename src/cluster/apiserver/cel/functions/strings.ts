@@ -2,7 +2,7 @@
 // code points, as upstream's do.
 import type { RE2JS } from 're2js'
 import { patternOf } from '../../../api/formats/go-patterns.ts'
-import type { Spending } from '../spending.ts'
+import type { Spending } from '../cost-budget.ts'
 import { List } from '../values.ts'
 import { formatText, quoted } from './formatting.ts'
 import { fail } from './operators.ts'

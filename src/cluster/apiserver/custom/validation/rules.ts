@@ -10,11 +10,11 @@ import {
   invalid,
   required,
 } from '../../../api/schema/field-errors.ts'
+import { MAX_PER_CALL, MAX_PER_OBJECT, Spending } from '../../cel/cost-budget.ts'
 import { CostError, EvaluationError } from '../../cel/errors.ts'
 import { fromJson } from '../../cel/json-values.ts'
 import type { Program } from '../../cel/program.ts'
 import { compile } from '../../cel/program.ts'
-import { MAX_PER_CALL, MAX_PER_OBJECT, Spending } from '../../cel/spending.ts'
 import type { Type } from '../../cel/types.ts'
 import { optionalOf } from '../../cel/types.ts'
 import type { Value } from '../../cel/values.ts'

@@ -5,7 +5,7 @@ import type { Context, ProcessId } from '../../../../kernel/process.ts'
 import type { Container, Probe } from '../../../api/objects.ts'
 import type { ProbeAnswer } from '../../../images/index.ts'
 import { portNumber, refusal } from '../../../images/index.ts'
-import { serve } from '../../network/serving.ts'
+import { serve } from '../../network/pod-server.ts'
 import type { ContainerdDisk } from '../../runtime/store.ts'
 
 const KUBELET = Object.freeze({ address: '', pod: '' })

@@ -5,8 +5,8 @@ import { isApiserver } from '../../../images/component-problem.ts'
 import { filesOfNode } from '../../runtime/programs/node-disk.ts'
 import { KUBELET_KUBECONFIG_PATH } from '../../runtime/programs/node-texts.ts'
 import type { ContainerdDisk } from '../../runtime/store.ts'
+import { writeJournal } from '../journal.ts'
 import type { KubeletState } from '../kubelet-state.ts'
-import { writeJournal } from '../sayings.ts'
 
 /** Without servers where the file leads to a place at which none listens. */
 export function configuredAddress(state: KubeletState, context: Context): Address {

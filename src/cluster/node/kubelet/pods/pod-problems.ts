@@ -3,10 +3,10 @@
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context } from '../../../../kernel/process.ts'
 import { own } from '../../../../linux/encodings/json.ts'
+import type { JournalWriter } from '../journal.ts'
+import { writeJournal } from '../journal.ts'
 import type { PodWorker } from '../kubelet-state.ts'
 import { NO_PROBLEMS } from '../kubelet-state.ts'
-import type { JournalWriter } from '../sayings.ts'
-import { writeJournal } from '../sayings.ts'
 import type { Problem } from './pod-status.ts'
 
 /** The problems are replaced and not changed: nearly all Pods have none, and share that. */

@@ -25,7 +25,7 @@ import {
   stopAll,
   time,
 } from '../effects.ts'
-import { mountVolumes } from '../volumes/mounting.ts'
+import { mountVolumes } from '../volumes/mounts.ts'
 import { limitsOf, restartsToResize } from './container-resources.ts'
 import type { ContainerToKill, PodActions } from './pod-actions.ts'
 import { computePodActions } from './pod-actions.ts'

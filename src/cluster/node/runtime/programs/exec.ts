@@ -18,7 +18,7 @@ import { problemOf, programFor, startOf } from './launch.ts'
 import { sendPart } from './output.ts'
 import type { Listener } from './program-state.ts'
 import { programsOf } from './programs-of.ts'
-import { beginProgram, endProgram, typeInto } from './running.ts'
+import { beginProgram, endProgram, typeInto } from './runner.ts'
 
 type ExecSyncCall = CriMethods['ExecSync']['call']
 type ExecCall = CriMethods['Exec']['call']

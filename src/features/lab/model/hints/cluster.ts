@@ -6,7 +6,7 @@ import { KINDS, VIEWS } from '../../../../cluster/apiserver/kinds/index.ts'
 import { parseImage } from '../../../../cluster/images/index.ts'
 import type { ClusterView } from '../../../../session/diagnosis/cluster-view.ts'
 import { registryKeyOf } from '../../../../session/projections/facts.ts'
-import { allOf } from '../../../../session/projections/standstill.ts'
+import { allOf } from '../../../../session/projections/outage.ts'
 import { nearest } from './near.ts'
 
 export interface Thing {

@@ -4,8 +4,8 @@ import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { WrittenCommand } from '../../../../tools/shared/first-command.ts'
 import type { Cluster } from './cluster.ts'
-import type { Reading } from './reading.ts'
-import { readKubectl } from './reading.ts'
+import type { Reading } from './line-parser.ts'
+import { readKubectl } from './line-parser.ts'
 
 /** A line that probably does what the user wanted. */
 export interface Meaning {

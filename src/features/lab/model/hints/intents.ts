@@ -1,7 +1,7 @@
 // The list of intentions behind verbs that kubectl doesn't have.
-import { ACTION_INTENTS } from './acting.ts'
+import { ACTION_INTENTS } from './action-intents.ts'
+import { INSPECTION_INTENTS } from './inspection-intents.ts'
 import type { Intent } from './intent.ts'
-import { INSPECTION_INTENTS } from './looking.ts'
 
 /** All intentions, by name. */
 export const INTENTS = { ...ACTION_INTENTS, ...INSPECTION_INTENTS }

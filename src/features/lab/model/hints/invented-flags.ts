@@ -6,10 +6,10 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster } from './cluster.ts'
 import type { Finding, Typed } from './hint.ts'
 import { corrected } from './hint.ts'
+import type { GivenFlag } from './line-parser.ts'
 import { nearest } from './near.ts'
 import { onNode } from './nodes.ts'
 import { portFlags } from './ports.ts'
-import type { GivenFlag } from './reading.ts'
 
 interface Invented {
   readonly names: string

@@ -5,9 +5,9 @@ import { resourceOf } from './cluster.ts'
 import type { CommandHint, Finding, Typed } from './hint.ts'
 import { corrected } from './hint.ts'
 import { inventedFlag, wordAfter } from './invented-flags.ts'
+import type { GivenFlag } from './line-parser.ts'
+import { namesOf, specsOf } from './line-parser.ts'
 import { nearest } from './near.ts'
-import type { GivenFlag } from './reading.ts'
-import { namesOf, specsOf } from './reading.ts'
 
 /** Names of flags in other tools or older versions, with the current flag; empty: the flag is removed. */
 const OTHER_NAMES: Readonly<Record<string, string>> = {

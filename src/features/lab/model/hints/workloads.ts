@@ -5,7 +5,7 @@ import { text } from '../../../../session/projections/phrases/phrase.ts'
 import { SCALABLE, specOf } from './cluster.ts'
 import type { CommandHint } from './hint.ts'
 import { corrected } from './hint.ts'
-import { has, thingIn } from './missing.ts'
+import { has, thingIn } from './incomplete-lines.ts'
 import { portFlags, portOf } from './ports.ts'
 
 /** `scale deployment web 3`, `scale deployment web replicas=3` */

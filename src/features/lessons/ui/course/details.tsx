@@ -1,7 +1,7 @@
 // The inspector on the start page. The clock waits while the reader looks at a thing or a message.
 
 import { useEffect } from 'react'
-import { ActionRow } from '../../../../ui/diagram/context-menu/act-row.tsx'
+import { ActionRow } from '../../../../ui/diagram/context-menu/action-row.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { panels } from '../../../../ui/panels/index.ts'
 import { PanelBody } from '../../../../ui/panels/shared/panel-body.tsx'

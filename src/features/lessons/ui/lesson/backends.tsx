@@ -1,7 +1,7 @@
 // To which Pods requests to a Service go, under the words of a lesson.
 
+import { BackendsTable } from '../../../../ui/service-requests/backends-table.tsx'
 import { useInspection } from '../../../../ui/store/use-inspection.ts'
-import { BackendsTable } from '../../../../ui/visits/backends-table.tsx'
 
 /** @param name `namespace/name` */
 export function Backends({ name }: { readonly name: string }) {

@@ -15,7 +15,9 @@ import { excerptOf } from './excerpt.ts'
 import { RecordLines } from './record-lines.tsx'
 
 const RequestsCard = lazy(() =>
-  import('../../../../ui/visits/visits-card.tsx').then((module) => ({ default: module.RequestsCard })),
+  import('../../../../ui/service-requests/requests-card.tsx').then((module) => ({
+    default: module.RequestsCard,
+  })),
 )
 
 const Backends = lazy(() => import('./backends.tsx').then((module) => ({ default: module.Backends })))
@@ -24,7 +26,7 @@ const NodeDisk = lazy(() =>
   import('../../../../ui/disk/node-disk.tsx').then((module) => ({ default: module.NodeDisk })),
 )
 
-const Benchmarks = lazy(() => import('./trials.tsx').then((module) => ({ default: module.Benchmarks })))
+const Benchmarks = lazy(() => import('./benchmarks.tsx').then((module) => ({ default: module.Benchmarks })))
 
 export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly lesson: LessonView }) {
   switch (proof.kind) {

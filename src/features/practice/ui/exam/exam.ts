@@ -3,7 +3,7 @@
 
 import { create } from 'zustand'
 import type { Task } from './choose-tasks.ts'
-import { gradeTask } from './judge-task.ts'
+import { gradeTask } from './grade-task.ts'
 import type { KeptTask } from './keep-task.ts'
 import { CLOSING } from './keep-task.ts'
 import type { Exam, ExamName } from './kept-exam.ts'

@@ -5,7 +5,7 @@ import { isTable } from '../../../../ui/design/printed.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { OwnTroubles, OwnWay } from './own-acts.tsx'
+import { OwnTroubles, OwnWay } from './own-actions.tsx'
 
 export function CheckResult({ check }: { readonly check: CheckView }) {
   const texts = usePracticeTexts().exercise

@@ -2,7 +2,7 @@
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
 import type { PageAddress } from '../../../../ui/page-frame/page-address.ts'
-import { findIncident } from '../incident/find-night.ts'
+import { findIncident } from '../incident/find-incident.ts'
 import { findExercise } from './folders/index.ts'
 
 /** Null: it is not there. */

@@ -2,8 +2,8 @@
 import { readOptions } from '../../options.ts'
 import { PatternError } from '../../pattern.ts'
 import type { Call, Program } from '../../program.ts'
-import type { Line, Surroundings } from './editing.ts'
-import { Editor } from './editing.ts'
+import type { Line, Surroundings } from './interpreter.ts'
+import { Editor } from './interpreter.ts'
 import type { Instruction } from './script.ts'
 import { ScriptReader, SedError } from './script.ts'
 

@@ -1,6 +1,6 @@
 // Reads sed's scripts: all of its addresses and commands, as GNU sed has them, but `e`.
 
-import { ShellError } from '../../leaving.ts'
+import { ShellError } from '../../control-flow.ts'
 import type { Pattern } from '../../pattern.ts'
 import { readPattern } from '../../pattern.ts'
 

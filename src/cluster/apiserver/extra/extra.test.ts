@@ -1,0 +1,108 @@
+import { expect, test } from 'vitest'
+import type { Endpoints, KubeList, KubeObject, Pod } from '../../api/objects.ts'
+import { resourcePath } from '../../api/resources.ts'
+import { EXTRA_KINDS } from '../kinds/extra-kinds.ts'
+import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
+
+const harness = new ApiserverHarness()
+const PODS = '/api/v1/namespaces/default/pods'
+const CLASSES = '/apis/node.k8s.io/v1/runtimeclasses'
+
+const namesIn = (path: string): readonly string[] =>
+  objectIn<KubeObject & KubeList>(harness.call('GET', path)).items.map(({ metadata }) => metadata.name)
+
+test.each(EXTRA_KINDS.map((names) => [names.kind, names] as const))(
+  '%s is listed and watched',
+  (_kind, { ref }) => {
+    const path = resourcePath(ref, 'default')
+    const watching = harness.watch(path)
+    expect(harness.call('GET', path)).toMatchObject({ status: 200, body: { kind: `${ref.kind}List` } })
+    expect(watching.ended()).toBe(false)
+  },
+)
+
+test('the cluster keeps its own objects of flow control, and an address for each Service', () => {
+  const schemas = '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas'
+  expect(namesIn(schemas)).toHaveLength(13)
+  harness.call('DELETE', `${schemas}/probes`)
+  expect(namesIn(schemas)).toContain('probes')
+  const addresses = '/apis/networking.k8s.io/v1/ipaddresses'
+  const before = namesIn(addresses)
+  const body = { metadata: { name: 'web' }, spec: { ports: [{ port: 80 }] } }
+  harness.call('POST', '/api/v1/namespaces/default/services', { body })
+  expect(namesIn(addresses)).toHaveLength(before.length + 1)
+  harness.call('DELETE', '/api/v1/namespaces/default/services/web')
+  expect(namesIn(addresses)).toEqual(before)
+})
+
+test('a Pod needs its RuntimeClass, and gets its overhead and its nodes', () => {
+  const body = makePod('boxed', { runtimeClassName: 'gvisor' })
+  expect(harness.call('POST', PODS, { body }).body).toMatchObject({
+    message: 'pods "boxed" is forbidden: pod rejected: RuntimeClass "gvisor" not found',
+  })
+  const given = {
+    ...{ metadata: { name: 'gvisor' }, handler: 'runsc', overhead: { podFixed: { memory: '64Mi' } } },
+    scheduling: { nodeSelector: { sandbox: 'yes' } },
+  }
+  harness.call('POST', CLASSES, { body: given })
+  const { spec } = objectIn<Pod>(harness.call('POST', PODS, { body }))
+  expect(spec).toMatchObject({ overhead: { memory: '64Mi' }, nodeSelector: { sandbox: 'yes' } })
+  const heavy = makePod('heavy', { overhead: { memory: '1Gi' } })
+  expect(harness.call('POST', PODS, { body: heavy }).body).toMatchObject({
+    message:
+      'pods "heavy" is forbidden: pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
+  })
+})
+
+test('a wrong value is refused in upstream words', () => {
+  const body = { metadata: { name: 'x' }, handler: 'a.b' }
+  expect(harness.call('POST', CLASSES, { body }).body).toMatchObject({
+    message: 'RuntimeClass.node.k8s.io "x" is invalid: handler: Invalid value: "a.b": must not contain dots',
+  })
+})
+
+test('the metrics count what was asked', () => {
+  const counted = (): number => {
+    const text = String(harness.call('GET', '/metrics').body)
+    return Number(
+      /apiserver_request_total\{code="404",.*resource="pods",.*verb="GET"\} (\d+)/.exec(text)?.[1] ?? 0,
+    )
+  }
+  const before = counted()
+  harness.call('GET', `${PODS}/nobody`)
+  expect(counted()).toBe(before + 1)
+})
+
+test('who watches Endpoints is told when the slices of a Service change', () => {
+  const namespace = '/api/v1/namespaces/default'
+  const slices = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices'
+  const ports = [{ port: 80, name: '', protocol: 'TCP' }]
+  harness.call('POST', `${namespace}/services`, {
+    body: { metadata: { name: 'shop', labels: { a: 'b' } }, spec: { selector: { app: 'shop' }, ports } },
+  })
+  const watching = harness.watch(`${namespace}/endpoints`, { fieldSelector: 'metadata.name=shop' })
+  const labels = {
+    ...{ a: 'b', 'kubernetes.io/service-name': 'shop' },
+    'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
+  }
+  const slice = (name: string, ip: string, ready: boolean) => ({
+    ...{ metadata: { name, labels }, addressType: 'IPv4', ports },
+    endpoints: [{ addresses: [ip], conditions: { ready } }],
+  })
+  harness.call('POST', slices, { body: slice('shop-1', '10.0.0.2', true) })
+  harness.call('POST', slices, { body: slice('shop-2', '10.0.0.1', true) })
+  harness.call('PUT', `${slices}/shop-1`, { body: slice('shop-1', '10.0.0.2', false) })
+  harness.advance(0.1)
+  const reported = watching.events().map(({ type, object }) => [type, (object as Endpoints).subsets])
+  const written = [{ port: 80, protocol: 'TCP' }]
+  expect(reported).toEqual([
+    ['ADDED', [{ addresses: [{ ip: '10.0.0.2' }], ports: written }]],
+    ['MODIFIED', [{ addresses: [{ ip: '10.0.0.1' }, { ip: '10.0.0.2' }], ports: written }]],
+    [
+      'MODIFIED',
+      [{ addresses: [{ ip: '10.0.0.1' }], notReadyAddresses: [{ ip: '10.0.0.2' }], ports: written }],
+    ],
+  ])
+  harness.call('DELETE', `${namespace}/services/shop`)
+  expect(harness.call('GET', `${namespace}/endpoints/shop`).status).toBe(404)
+})

@@ -1,0 +1,166 @@
+// Records who manages the fields that a write changes. Models apimachinery/pkg/util/managedfields for all writes but server-side
+// apply. Objects that are alike share their sets of fields.
+
+import { memoize } from '../../../kernel/collections/memoize.ts'
+import type { JsonObject } from '../../../linux/encodings/json.ts'
+import { asJson, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { FieldSet } from '../../api/managed-fields/field-set.ts'
+import { difference, isEmpty, shared, union } from '../../api/managed-fields/field-set.ts'
+import type { Changes } from '../../api/managed-fields/fields.ts'
+import { changesBetween, withoutNobodys } from '../../api/managed-fields/fields.ts'
+import type { ManagedFieldsEntry, Managers, Operation } from '../../api/managed-fields/managers.ts'
+import { managersOf, NO_MANAGERS } from '../../api/managed-fields/managers.ts'
+import type { Shape } from '../../api/managed-fields/shape.ts'
+import { shapeOfType } from '../../api/managed-fields/shape.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import { apiVersionOf } from '../../api/objects.ts'
+import type { Schema } from '../custom/custom-schema.ts'
+import { shapeOfSchema } from '../custom/custom-shape.ts'
+import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
+import type { ResourceCall } from '../requests/request.ts'
+import { timestamp } from '../requests/request.ts'
+
+export const shapeOf = ({ schema, typeName, kind }: KindDefinition): Shape =>
+  schema === undefined ? shapeOfType(typeName ?? kind) : shapeOfSchema(schema as Schema)
+
+const MAX_MANAGER_CHARACTERS = 128
+
+/** The name under which a client manages fields: the one that it gives itself, or its program's. */
+function managerName({ request }: ResourceCall): string {
+  const { fieldManager = '' } = request.query
+  if (fieldManager !== '') return fieldManager
+  return programOf(request.headers['user-agent'] ?? '')
+}
+
+// cache: the names of programs.
+const programOf = memoize(64, (userAgent: string): string => {
+  const [program = ''] = userAgent.split('/', 1)
+  return program.replaceAll(/\p{C}/gu, '').slice(0, MAX_MANAGER_CHARACTERS) || 'unknown'
+})
+
+export function newEntry(call: ResourceCall, operation: Operation, fieldsV1: FieldSet): ManagedFieldsEntry {
+  const { definition, asked } = call
+  return Object.freeze({
+    manager: managerName(call),
+    operation,
+    apiVersion: apiVersionOf(definition),
+    time: timestamp(call),
+    fieldsType: 'FieldsV1',
+    fieldsV1: shared(fieldsV1),
+    ...(asked === '' ? {} : { subresource: asked }),
+  })
+}
+
+/** True if both entries have the same owner. An applier keeps its fields when it goes on to another version of the API. */
+export const isSameManager = (a: ManagedFieldsEntry, b: ManagedFieldsEntry): boolean =>
+  a.manager === b.manager &&
+  a.operation === b.operation &&
+  a.subresource === b.subresource &&
+  (a.operation === 'Apply' || a.apiVersion === b.apiVersion)
+
+const NOTHING: JsonObject = Object.freeze({})
+
+/**
+ * The fields that a write changes, without those that nobody manages. A client that writes the whole object can't change a
+ * status that has a subresource.
+ */
+export function changesBy(call: ResourceCall, before: KubeObject | null, after: KubeObject): Changes {
+  const { definition, route } = call
+  const hasOwnStatus = route.subresource === '' && definition.subresources.includes('status')
+  const from = before === null ? NOTHING : asJson(before)
+  return changesBetween(from, asJson(after), shapeOf(definition), !hasOwnStatus)
+}
+
+/** The managers of a new object. */
+export function managersOfNew(call: ResourceCall, object: KubeObject): Managers {
+  const entry = newEntry(call, 'Update', changesBy(call, null, object).changed)
+  return isEmpty(entry.fieldsV1) ? NO_MANAGERS : Object.freeze([entry])
+}
+
+/**
+ * The managers of an object after an update. An object without any gets none until somebody applies it.
+ * @param sent the managers that the client sends with the object: it may change them, too
+ */
+export function managersAfter(
+  call: ResourceCall,
+  current: KubeObject,
+  object: KubeObject,
+  sent?: Sent,
+): Managers {
+  const before = givenManagers(sent) ?? managersOf(current)
+  if (before.length === 0) return before
+  const { changed, removed } = changesBy(call, current, object)
+  const taken = union(changed, removed)
+  if (isEmpty(taken)) return before
+  const made = newEntry(call, 'Update', changed)
+  const previous = before.find((entry) => isSameManager(entry, made))
+  const others = withoutFieldsOf(
+    before.filter((entry) => entry !== previous),
+    taken,
+  )
+  if (previous === undefined) return isEmpty(changed) ? others : capped([...others, made])
+  const fieldsV1 = shared(union(difference(previous.fieldsV1, removed), changed))
+  const { time } = isEmpty(changed) ? previous : made
+  return isEmpty(fieldsV1) ? others : Object.freeze([...others, Object.freeze({ ...made, time, fieldsV1 })])
+}
+
+/** The managers after somebody else took these fields, or removed them. */
+export const withoutFieldsOf = (managers: Managers, taken: FieldSet): Managers =>
+  Object.freeze(
+    managers.flatMap((entry) => {
+      const fieldsV1 = difference(entry.fieldsV1, taken)
+      if (fieldsV1 === entry.fieldsV1) return [entry]
+      return isEmpty(fieldsV1) ? [] : [Object.freeze({ ...entry, fieldsV1: shared(fieldsV1) })]
+    }),
+  )
+
+const MAX_UPDATERS = 10
+const ANCIENT = 'ancient-changes'
+
+/** Joins the oldest entries when more than ten clients have updated an object. */
+function capped(managers: Managers): Managers {
+  const updaters = managers.filter(({ operation }) => operation === 'Update')
+  if (updaters.length <= MAX_UPDATERS) return Object.freeze(managers)
+  const [first, second] = [...updaters].sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0))
+  if (first === undefined || second === undefined) return managers
+  const { apiVersion, time } = second
+  const fieldsV1 = shared(union(first.fieldsV1, second.fieldsV1))
+  const ancient: ManagedFieldsEntry = {
+    ...{ manager: ANCIENT, operation: 'Update', apiVersion, time },
+    ...{ fieldsType: 'FieldsV1', fieldsV1 },
+  }
+  return Object.freeze([
+    Object.freeze(ancient),
+    ...managers.filter((entry) => entry !== first && entry !== second),
+  ])
+}
+
+type Sent = KubeObject['metadata']['managedFields']
+
+/** The managers that a client sends with an object. Undefined: it says nothing about them that can be understood. */
+function givenManagers(sent: Sent): Managers | undefined {
+  if (sent === undefined || sent === null) return undefined
+  const [only, more] = sent
+  if (only === undefined || (more === undefined && Object.keys(only).length === 0)) return NO_MANAGERS
+  const entries = sent.map(
+    ({ manager = '', operation, apiVersion = '', time = '', fieldsV1, subresource }) =>
+      (operation === 'Apply' || operation === 'Update') && apiVersion !== '' && isFieldSet(fieldsV1)
+        ? Object.freeze({
+            ...{ manager, operation, apiVersion, time, fieldsType: 'FieldsV1' as const },
+            fieldsV1: shared(JSON.parse(JSON.stringify(withoutNobodys(fieldsV1))) as FieldSet),
+            ...(subresource === undefined || subresource === '' ? {} : { subresource }),
+          })
+        : null,
+  )
+  const understood = entries.filter((entry) => entry !== null)
+  return understood.length === entries.length ? Object.freeze(understood) : undefined
+}
+
+const MAX_LEVELS = 100
+
+function isFieldSet(value: unknown, levels = MAX_LEVELS): value is FieldSet {
+  if (!isJsonObject(value) || levels === 0) return false
+  return Object.entries(value).every(
+    ([key, inner]) => /^(?:\.$|[fkvi]:)/.test(key) && isFieldSet(inner, levels - 1),
+  )
+}

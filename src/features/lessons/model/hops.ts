@@ -1,0 +1,204 @@
+// Finds the steps of a beat: the chain of causes from the reader's position to the beat's milestones, and related messages such
+// as Raft's copies and the other watchers' news. Messages of one kind that travel together form one step.
+
+import { assert } from '../../../kernel/assert.ts'
+import type { TraceEvent } from '../../../kernel/trace.ts'
+import { isMessage } from '../../../kernel/trace.ts'
+import type { Recording } from '../../../session/history/recording.ts'
+import { endOf } from '../../../session/playback/event-end.ts'
+import type { Facts } from '../../../session/projections/facts.ts'
+import { factsOf, processKind } from '../../../session/projections/facts.ts'
+import { hopWords } from '../../../session/projections/hop-words.ts'
+import { causesOf } from '../../../session/projections/lookup.ts'
+import type { Pattern } from '../../../session/projections/milestones.ts'
+import { matches } from '../../../session/projections/milestones.ts'
+import type { Hop } from '../../../session/protocol/lesson-view.ts'
+import { weightOf } from './hop-weights.ts'
+
+/** Virtual time after `from`, up to and including `until`, in microseconds. */
+export interface Span {
+  readonly from: number
+  readonly until: number
+}
+
+/** Events that are shown together. Their time on the screen is decided later. */
+export interface EventGroup {
+  readonly events: readonly TraceEvent[]
+  readonly label: Hop['label']
+  /** Start of the step, in microseconds of virtual time. */
+  readonly from: number
+  readonly until: number
+  /** The number of messages or things. It is 1 where the number has no meaning, such as the same news for several watchers. */
+  readonly count: number
+  /** The importance of the step. If there are too many steps, the least important are left out. See `weightOf`. */
+  readonly weight: number
+}
+
+/** Types of events that form a step of their own although no message travels. */
+const WORK: ReadonlySet<string> = new Set([
+  'reconcile',
+  'schedule',
+  'runtime',
+  'host',
+  'process',
+  'leadership',
+])
+
+/** @param targets the `seq`s of the milestones' events */
+export function groupsTo(
+  recording: Recording,
+  span: Span,
+  targets: readonly number[],
+): readonly EventGroup[] {
+  const picked = pathTo(recording, span, targets)
+  const begun = Math.min(...[...picked.values()].map(({ at }) => at))
+  for (const event of eventsIn(recording, span))
+    if (endOf(event) >= begun && endOf(event) <= span.until && belongs(event, picked))
+      picked.set(event.seq, event)
+  const groups = together(recording, [...picked.values()].filter(isShown))
+  const important = groups.filter(({ weight }) => weight > 0)
+  return important.length > 0 ? important : groups
+}
+
+/**
+ * Finds the steps that a scenario names by patterns. Each pattern prefers events after the previous step. A pattern that occurs
+ * several times stands for several rounds, and each round but the last takes one event.
+ */
+export function groupsBy(
+  recording: Recording,
+  span: Span,
+  patterns: readonly Pattern[],
+): readonly EventGroup[] {
+  const events = [...eventsIn(recording, span)].map(
+    (event) => [event, factsOf(event, recording.requestOf)] as const,
+  )
+  const groups: EventGroup[] = []
+  const names = patterns.map((pattern) => JSON.stringify(pattern))
+  for (const [index, pattern] of patterns.entries()) {
+    const comesAgain = names.includes(names[index] ?? '', index + 1)
+    const all = events.filter(([, facts]) => matches(pattern, facts))
+    const since = groups.at(-1)?.from ?? span.from
+    const later = all.filter(([{ at }]) => at >= since)
+    const found = later.length > 0 ? later : all
+    if (found.length > 0) groups.push(groupOf(comesAgain ? found.slice(0, 1) : found))
+  }
+  return groups
+}
+
+function pathTo(recording: Recording, span: Span, targets: readonly number[]): Map<number, TraceEvent> {
+  const picked = new Map<number, TraceEvent>()
+  for (const seq of targets) {
+    const target = recording.find(seq)
+    if (target === undefined) continue
+    for (const event of causesOf(recording, target)) {
+      if (endOf(event) <= span.from) break
+      picked.set(event.seq, event)
+    }
+  }
+  return picked
+}
+
+function* eventsIn(recording: Recording, { from, until }: Span): Generator<TraceEvent> {
+  const end = recording.lengthAt(until)
+  for (let index = recording.lengthAt(from - recording.longestFlight); index < end; index++) {
+    const event = recording.event(index)
+    if (event !== undefined && endOf(event) > from) yield event
+  }
+}
+
+/**
+ * True for messages that belong to the path: Raft's copies of a write and their receipts, the same news for other watchers, and
+ * the answer to the user.
+ */
+function belongs(event: TraceEvent, picked: ReadonlyMap<number, TraceEvent>): boolean {
+  if (!isMessage(event)) return false
+  if (event.type === 'raft') {
+    const cause = picked.get(event.cause)
+    if (cause === undefined) return false
+    return cause.type === 'etcd-request' || raftType(cause) === 'MsgProp' || raftType(event) === 'MsgAppResp'
+  }
+  if (event.type === 'watch')
+    return [...picked.values()].some(
+      (one) => one.type === 'watch' && one.cause === event.cause && one.at === event.at,
+    )
+  return event.type === 'response' && event.to === 'kubectl'
+}
+
+const raftType = (event: TraceEvent): string | undefined =>
+  event.type === 'raft' && isMessage(event)
+    ? (event.message as { readonly message?: { readonly type?: string } }).message?.type
+    : undefined
+
+const isShown = (event: TraceEvent): boolean =>
+  isMessage(event) || (WORK.has(event.type) && !('step' in event && event.step === 'end'))
+
+/**
+ * Groups neighbours of one kind into steps. An event joins a group if it starts before the group's last message has arrived.
+ * Steps are sorted by arrival.
+ */
+function together(recording: Recording, events: readonly TraceEvent[]): readonly EventGroup[] {
+  const groups: { key: string; until: number; found: (readonly [TraceEvent, Facts])[] }[] = []
+  for (const event of [...events].sort((a, b) => a.at - b.at || a.seq - b.seq)) {
+    const facts = factsOf(event, recording.requestOf)
+    const key = kindOf(event, facts)
+    const known = groups.findLast((group) => group.key === key)
+    if (known !== undefined && event.type === 'raft') {
+      // The leader repeats itself. A second message to the same member adds nothing.
+      if (!known.found.some(([one]) => isSameWay(one, event))) known.found.push([event, facts])
+    } else if (known !== undefined && event.at < known.until) {
+      known.found.push([event, facts])
+      known.until = Math.max(known.until, endOf(event))
+    } else groups.push({ key, until: endOf(event), found: [[event, facts]] })
+  }
+  return groups.map(({ found }) => groupOf(found)).sort((a, b) => firstArrival(a) - firstArrival(b))
+}
+
+const isSameWay = (one: TraceEvent, other: TraceEvent): boolean =>
+  isMessage(one) && isMessage(other) && one.from === other.from && one.to === other.to
+
+const firstArrival = ({ events }: EventGroup): number => Math.min(...events.map(endOf))
+
+/** Also groups events of one kind that are far apart, and counts them. */
+export function mergeSimilar(
+  recording: Recording,
+  eventGroups: readonly EventGroup[],
+): readonly EventGroup[] {
+  const groups = new Map<string, (readonly [TraceEvent, Facts])[]>()
+  for (const event of eventGroups.flatMap((group) => group.events)) {
+    const facts = factsOf(event, recording.requestOf)
+    const key = kindOf(event, facts)
+    groups.set(key, [...(groups.get(key) ?? []), [event, facts]])
+  }
+  return [...groups.values()].map(groupOf)
+}
+
+/** A key that is equal for events that look alike to a reader. */
+function kindOf(event: TraceEvent, facts: Facts): string {
+  // All watchers get the same event, so they look the same.
+  const to = isMessage(event) && event.type !== 'watch' ? processKind(event.to) : ''
+  const ends = `${processKind(event.process)} ${to}`
+  return `${event.type} ${ends} ${hopWords(event, facts).en.replaceAll(/\d+/g, '')}`
+}
+
+/** True for things that are created or deleted. Only these are counted. */
+const isCounted = ({ type, method, event }: Facts): boolean =>
+  type === 'request'
+    ? method === 'POST' || method === 'DELETE'
+    : type === 'watch'
+      ? event === 'ADDED'
+      : type === 'schedule'
+
+function groupOf(found: readonly (readonly [TraceEvent, Facts])[]): EventGroup {
+  const events = found.map(([event]) => event)
+  const [first] = found
+  assert(first !== undefined, 'a step shows at least one event')
+  const [event, facts] = first
+  return {
+    events,
+    label: hopWords(event, facts),
+    from: Math.min(...events.map(({ at }) => at)),
+    until: Math.max(...events.map(endOf)),
+    count: isCounted(facts) ? events.length : 1,
+    weight: Math.max(...found.map(([, its]) => weightOf(its))),
+  }
+}

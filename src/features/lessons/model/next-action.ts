@@ -1,0 +1,80 @@
+// Finds the command or fault that begins the next beat of a lesson. The black button shows its name.
+
+import { asTyped } from '../../../session/commands/typed-line.ts'
+import { same } from '../../../session/projections/phrases/phrase.ts'
+import type { LessonAction } from '../../../session/protocol/lesson-view.ts'
+import type { Operation } from '../../../session/scenarios/scenario.ts'
+import type { Session } from '../../../session/session.ts'
+import { faultButton, faultPhrase, faultTitle } from '../../../session/texts/fault-words.ts'
+import { ADD_NODE, ADD_OLD_NODE, forMore, requestWords } from './action-words.ts'
+import type { LessonStep } from './lesson-steps.ts'
+
+/** Replaces `$…` by names of this cluster. Machines in `gone` are skipped. */
+type Resolve = (text: string, gone?: readonly string[]) => string
+
+/** A fault to inject or heal, with its target. */
+interface Hit {
+  readonly fault: string
+  readonly target: string
+}
+
+/** The first command or fault of the chapter that begins with the beat. */
+const firstAction = ({ chapter, milestones }: LessonStep): Operation | undefined =>
+  chapter !== null && chapter.milestones[0] === milestones[0]
+    ? chapter.do.find((operation) => !('wait' in operation) && !('until' in operation))
+    : undefined
+
+/** Null if the next beat begins without an act, or if there is none. */
+export function nextAction(
+  session: Session,
+  next: LessonStep | undefined,
+  resolve: Resolve,
+): LessonAction | null {
+  const first = next === undefined ? undefined : firstAction(next)
+  if (next === undefined || first === undefined) return null
+  const button = next.chapter?.button
+  if (button !== undefined) return { kind: 'own', label: button }
+  const own = hitBy(session, first, resolve)
+  const action = actionOf(first, own, resolve)
+  if (action === null || own === null) return action
+  const hit = [own.target]
+  for (const one of next.chapter?.do ?? []) {
+    // The machines hit before have no power by then, so the same name means the next machine.
+    const other =
+      one !== first && 'heal' in one === 'heal' in first ? hitBy(session, one, resolve, hit) : null
+    if (other?.fault === own.fault && !hit.includes(other.target)) hit.push(other.target)
+  }
+  const others = hit.slice(1)
+  return others.length === 0 ? action : { ...action, label: forMore(action.label, own.target, others) }
+}
+
+function hitBy(
+  session: Session,
+  operation: Operation,
+  resolve: Resolve,
+  gone: readonly string[] = [],
+): Hit | null {
+  if ('fault' in operation)
+    return { fault: operation.fault.fault, target: resolve(operation.fault.target, gone) }
+  if (!('heal' in operation)) return null
+  const healed = session.scenario.chapters
+    .flatMap((chapter) => chapter.do)
+    .find((one) => 'fault' in one && one.as === operation.heal)
+  if (healed === undefined || !('fault' in healed)) return null
+  // The name was resolved when the fault began. By now it may stand for another machine.
+  const done = session.branch.commands.find(
+    ({ command }) => command.do === 'fault' && command.as === operation.heal,
+  )
+  const target = done?.command.do === 'fault' ? done.command.spec.target : resolve(healed.fault.target)
+  return { fault: healed.fault.fault, target }
+}
+
+function actionOf(operation: Operation, hit: Hit | null, resolve: Resolve): LessonAction | null {
+  if ('kubectl' in operation) return { kind: 'kubectl', label: same(asTyped(resolve(operation.kubectl))) }
+  if ('requests' in operation) return { kind: 'requests', label: requestWords(operation.requests.service) }
+  if ('add' in operation) return { kind: 'add', label: operation.add === 'node' ? ADD_NODE : ADD_OLD_NODE }
+  if (hit === null) return null
+  return 'heal' in operation
+    ? { kind: 'heal', label: faultPhrase(hit).heal?.do ?? faultTitle(hit.fault) }
+    : { kind: 'fault', label: faultButton(hit) }
+}

@@ -1,0 +1,189 @@
+// Beside the street and the terminal: the alarm, what seems to be well, and how long everybody has been served.
+
+import '../../../../ui/column/reading-column.css'
+import '../exercise/exercise.css'
+import './incident.css'
+import { useState } from 'react'
+import { isSystem } from '../../../../ui/cluster-state/system-pods.ts'
+import { LabColumn } from '../../../../ui/column/lab-column.tsx'
+import { useHowLong } from '../../../../ui/design/moment.ts'
+import { Sentence } from '../../../../ui/design/sentence.tsx'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { request } from '../../../../ui/store/host.ts'
+import { runInTerminal } from '../../../../ui/store/terminal-lines.ts'
+import { useView } from '../../../../ui/store/view.ts'
+import { noteHint } from '../exercise/help-opened.ts'
+import {
+  currentIncidentId,
+  showStory,
+  useIncident,
+  useIncidentText,
+  useLosses,
+  useServed,
+} from './incident.ts'
+
+export function IncidentColumn() {
+  const texts = usePracticeTexts().incident
+  const incident = useIncident()
+  const howLong = useHowLong()
+  const now = useView((view) => view.clock.now)
+  const place = currentIncidentId()
+  if (incident?.over != null) return <Afterwards />
+  return (
+    <div className="lesson incident">
+      <p className="incident-where">
+        <span>{place.number === 0 ? texts.title : texts.place(place)}</span>
+        {incident === null ? null : <time>{texts.sinceAlarm(howLong(now - incident.alarmAt))}</time>}
+      </p>
+      <h2>
+        <WholeWords>{incident === null ? texts.evening : texts.find}</WholeWords>
+      </h2>
+      {incident === null ? (
+        <>
+          <p className="incident-about">
+            <WholeWords>{texts.eveningAbout}</WholeWords>
+          </p>
+          <footer className="go-on">
+            <p className="exercise-setup" role="status">
+              <i aria-hidden="true" />
+              {texts.hoursPass}
+            </p>
+          </footer>
+        </>
+      ) : (
+        <>
+          <Where />
+          <Signs />
+          <Until />
+        </>
+      )}
+    </div>
+  )
+}
+
+/** When the night is over, the reader may go on in its cluster, with the lab's column. */
+function Afterwards() {
+  const texts = usePracticeTexts().incident
+  return (
+    <>
+      <button type="button" className="column-back framed" onClick={showStory}>
+        {texts.was}
+      </button>
+      <LabColumn />
+    </>
+  )
+}
+
+/** kubectl looks in `default`, so the reader has to know where the shop is. */
+function Where() {
+  const texts = usePracticeTexts().incident
+  const [namespace = ''] = (useIncidentText()?.service ?? '').split('/')
+  return (
+    <p className="incident-about">
+      <Sentence text={texts.inNamespace(namespace)} />
+    </p>
+  )
+}
+
+function Signs() {
+  const texts = usePracticeTexts().incident
+  const service = (useIncidentText()?.service ?? '').replace(/^.*\//, '')
+  const losses = useLosses()
+  const { nodes, pods, processes } = useView(({ stage }) => stage)
+  const ready = Object.values(nodes).filter((node) => node.ready === 'True').length
+  const all = Object.keys(nodes).length
+  const own = Object.values(pods).filter((pod) => !isSystem(pod) && pod.recorded)
+  const notRunning = own.filter(({ status }) => status !== 'Running' && status !== 'Completed').length
+  const apiserver = Object.values(processes).find(({ kind }) => kind === 'kube-apiserver')
+  return (
+    <ul className="incident-signs">
+      <li className="incident-alarm" data-bad={losses !== null}>
+        <span>{losses === null ? texts.works(service) : texts.fails(losses.some, losses.of, service)}</span>
+      </li>
+      <Sign isWell={ready === all} name={texts.machines} says={texts.ready(ready, all)} />
+      <Sign
+        isWell={own.length > 0 && notRunning === 0}
+        name={texts.pods}
+        says={
+          own.length === 0 ? texts.noPods : notRunning === 0 ? texts.allRunning : texts.notRunning(notRunning)
+        }
+      />
+      <Sign
+        isWell={apiserver?.up === true}
+        name={texts.controlPlane}
+        says={apiserver?.up === true ? texts.answers : texts.silent}
+      />
+    </ul>
+  )
+}
+
+interface SignProps {
+  readonly isWell: boolean
+  readonly name: string
+  readonly says: string
+}
+
+const Sign = ({ isWell, name, says }: SignProps) => (
+  <li data-bad={!isWell}>
+    <i aria-hidden="true">{isWell ? '✓' : '✕'}</i>
+    <span>{name}</span>
+    <em>{says}</em>
+  </li>
+)
+
+function Until() {
+  const served = useServed()
+  const texts = usePracticeTexts().incident
+  const causes = useIncidentText()?.causes ?? []
+  const translated = useTranslated()
+  const [hints, setHints] = useState(0)
+  // For each thing that broke: where to look, and then what one sees there.
+  const cause = causes[Math.ceil(hints / 2) - 1]
+  return (
+    <footer className="go-on incident-until">
+      {cause === undefined ? null : (
+        <p className="incident-hint">
+          {texts.lookAt}{' '}
+          <button type="button" className="exercise-listing" onClick={() => runInTerminal(cause.look, false)}>
+            <code>{cause.look}</code> <span aria-hidden="true">⏎</span>
+          </button>
+        </p>
+      )}
+      {cause === undefined || hints % 2 === 1 ? null : (
+        <p className="incident-hint">
+          <Sentence text={translated(cause.clue)} />
+        </p>
+      )}
+      <p>
+        <WholeWords>{texts.overWhen}</WholeWords>
+      </p>
+      <p className="incident-meter">
+        <span>{texts.servedFor}</span> <span>{texts.ofMinute(served)}</span>
+        <progress value={served} max={60} aria-label={texts.servedFor} />
+      </p>
+      {served === 0 ? null : (
+        <button type="button" className="go-on-button" onClick={() => request('skipWait')}>
+          {texts.skip} <span aria-hidden="true">→</span>
+        </button>
+      )}
+      <div className="go-on-others">
+        <button
+          type="button"
+          className="quiet"
+          disabled={hints >= 2 * causes.length}
+          onClick={() => {
+            noteHint(`night ${hints}`)
+            setHints(hints + 1)
+          }}
+        >
+          {hints === 0 ? texts.hint : texts.anotherHint}
+        </button>
+        <button type="button" className="quiet" onClick={showStory}>
+          {texts.giveUp}
+        </button>
+      </div>
+    </footer>
+  )
+}

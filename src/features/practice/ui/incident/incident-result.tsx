@@ -1,0 +1,133 @@
+// Beside the story of a night: its time and its cost, the reader's way, and a short one.
+
+import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import { LEVELS } from '../../../../session/protocol/incident-request.ts'
+import '../../../../ui/column/reading-column.css'
+import './incident.css'
+import { useEffect, useState } from 'react'
+import { inPlace } from '../../../../ui/design/in-place.ts'
+import { useHowLong } from '../../../../ui/design/moment.ts'
+import { Sentence } from '../../../../ui/design/sentence.tsx'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useExerciseText } from '../../../../ui/store/exercise.ts'
+import { call } from '../../../../ui/store/host.ts'
+import { helpOpened } from '../exercise/help-opened.ts'
+import { NowHint } from '../exercise/now-hint.tsx'
+import { OwnWay } from '../exercise/own-actions.tsx'
+import { HandIn } from '../results/hand-in.tsx'
+import {
+  addressOfIncident,
+  backToTerminal,
+  currentIncidentId,
+  useIncident,
+  useNoteFixed,
+} from './incident.ts'
+import { ENOUGH, nextIncident, openLevel, quickOn, useFixed } from './levels.ts'
+
+export function IncidentResult() {
+  const { incident: texts, results } = usePracticeTexts()
+  const place = currentIncidentId()
+  const howLong = useHowLong()
+  const incident = useIncident()
+  const solution = useExerciseText(({ text }) => text?.pages[1]?.solution ?? null)
+  const objection = useObjection(incident?.over?.at ?? null)
+  const translated = useTranslated()
+  useNoteFixed()
+  if (incident === null) return null
+  const { alarmAt, over, lost } = incident
+  const outcome = over === null ? texts.notFixed : texts.fixedIn(howLong(over.fixedAt - alarmAt))
+  return (
+    <div className="lesson incident">
+      <div className="lesson-scroll">
+        <h2 className="incident-outcome" data-done={over !== null}>
+          <WholeWords>{outcome}</WholeWords>
+        </h2>
+        <p className="incident-about">{texts.cost(lost)}</p>
+        <Levels />
+        <NowHint isOver />
+        {over === null ? null : (
+          <section>
+            <OwnWay at={over.at} since={alarmAt} />
+            <p>
+              {texts.servedAgain}{' '}
+              {over.harm.map(({ kind, name, how }) => (
+                <strong key={`${kind}/${name}`}>
+                  <Sentence text={texts.harm[how](kind, name)} />{' '}
+                </strong>
+              ))}
+              {objection === null ? null : <strong>{translated(objection)}</strong>}
+            </p>
+          </section>
+        )}
+        {solution === null ? null : (
+          <section>
+            <h3>{texts.shortWay}</h3>
+            {inPlace(solution.trim().split('\n').map(lineOf))}
+          </section>
+        )}
+      </div>
+      <footer className="go-on">
+        <NextIncident />
+        <div className="go-on-others">
+          <button type="button" className="quiet" onClick={backToTerminal}>
+            {texts.backToTerminal}
+          </button>
+          {place.number === 0 ? null : (
+            <HandIn
+              says={results.incident(texts.place(place), outcome, lost)}
+              begun={Math.round(performance.timeOrigin)}
+              claims={helpOpened()}
+              records={async () => [await call('share')]}
+            />
+          )}
+        </div>
+      </footer>
+    </div>
+  )
+}
+
+const lineOf = (line: string) => (
+  <pre>
+    <WholeWords>{line}</WholeWords>
+  </pre>
+)
+
+/** Some ways help for tonight only. A copy of the cluster tries that while one reads. */
+function useObjection(overAt: number | null): LocalizedText | null {
+  const [objection, setObjection] = useState<LocalizedText | null>(null)
+  useEffect(() => {
+    setObjection(null)
+    if (overAt === null) return
+    // The result stands without it.
+    call('objection').then(setObjection, () => undefined)
+  }, [overAt])
+  return objection
+}
+
+function Levels() {
+  const texts = usePracticeTexts().incident
+  const fixed = useFixed()
+  const { level, number } = currentIncidentId()
+  if (number === 0) return null
+  const quick = quickOn(level, fixed)
+  const opened = openLevel(fixed)
+  if (opened > level) return <p className="incident-level">{texts.levelOpen(opened)}</p>
+  return opened < level || level === LEVELS.length ? null : (
+    <p className="incident-level">{texts.towards(quick, ENOUGH, level + 1)}</p>
+  )
+}
+
+function NextIncident() {
+  const texts = usePracticeTexts().incident
+  const fixed = useFixed()
+  const { level, number } = currentIncidentId()
+  const next = openLevel(fixed) > level ? nextIncident(fixed) : { level, number: number + 1 }
+  return (
+    <a className="go-on-button" href={addressOfIncident(next)}>
+      <span>{texts.next}</span>
+      {next.level === level ? null : <small>{texts.level(next.level)}</small>}
+    </a>
+  )
+}

@@ -1,0 +1,141 @@
+// The street before the shop at night. Each person stands for a visitor of the present seconds: he leaves with what he came for, to the
+// right, or with nothing, towards the reader.
+
+import './shop-scene.css'
+import { useEffect, useRef } from 'react'
+import type { JourneyView } from '../../../../session/protocol/views.ts'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { recentRequests } from '../../../../ui/service-requests/recent-requests.ts'
+import { useView } from '../../../../ui/store/view.ts'
+import { useIncident, useIncidentText, useLosses } from './incident.ts'
+import { Shop } from './shop.tsx'
+
+const SVG = 'http://www.w3.org/2000/svg'
+/** Screen seconds between two people. */
+const EVERY = 1.1
+/** Pixels a second. */
+const SPEED = 46
+const ENTRANCE = { served: 702, lost: 560 }
+const GROUND = 248
+/** The moment of the street that a still picture shows. */
+const STILL_SECONDS = 10.3
+
+export function ShopScene() {
+  const texts = usePracticeTexts().incident
+  const incident = useIncident()
+  const service = useIncidentText()?.service ?? ''
+  const losses = useLosses()
+  return (
+    <section id="stage" className="incident-scene" tabIndex={-1}>
+      <svg viewBox="0 0 954 300" preserveAspectRatio="xMidYMax slice" aria-hidden="true">
+        <Shop name={service.slice(service.indexOf('/') + 1)} />
+        {/* The hours before the alarm pass at once, so those who were served then are long gone. */}
+        <People key={incident === null ? 'evening' : 'alarm'} service={service} />
+      </svg>
+      <div className="incident-feel" role="status">
+        {incident === null ? null : (
+          <>
+            <strong data-bad={losses !== null}>
+              {losses === null ? texts.allServed : texts.leave(losses.some, losses.of)}
+            </strong>
+            <span>{texts.lostSoFar(incident.lost)}</span>
+            {losses === null ? null : <BrowserError service={service} />}
+          </>
+        )}
+      </div>
+    </section>
+  )
+}
+
+/** Chrome's codes for the certificates that it refuses. */
+const CERTIFICATE_ERRORS: ReadonlyMap<string, string> = new Map([
+  ['self-signed', 'ERR_CERT_AUTHORITY_INVALID'],
+  ['unknown-authority', 'ERR_CERT_AUTHORITY_INVALID'],
+  ['expired', 'ERR_CERT_DATE_INVALID'],
+  ['not-yet-valid', 'ERR_CERT_DATE_INVALID'],
+  ['other-name', 'ERR_CERT_COMMON_NAME_INVALID'],
+])
+
+/** The error that a lost visitor reads in his browser. */
+function BrowserError({ service }: { readonly service: string }) {
+  const { browserError } = usePracticeTexts().incident
+  const how = useView(
+    (view) => recentRequests(view, service).findLast(({ end }) => end?.ok === false)?.end?.how ?? '',
+  )
+  if (how === '') return null
+  if (/^\d+$/.test(how)) return <q>{browserError.error(how)}</q>
+  const code = CERTIFICATE_ERRORS.get(how)
+  if (code !== undefined) return <q>{browserError.notPrivate(code)}</q>
+  return <q>{how === 'refused' ? browserError.refused : browserError.late}</q>
+}
+
+interface Person {
+  readonly isServed: boolean
+  readonly x: number
+  readonly size: number
+  readonly opacity: number
+}
+
+/** @param since screen seconds since he left the door */
+function personAt(isServed: boolean, since: number): Person | null {
+  const walked = since * SPEED
+  if (isServed) {
+    const x = ENTRANCE.served + walked
+    return x > 980 ? null : { isServed, x, size: 0.66, opacity: Math.max(0.25, 1 - walked / 330) }
+  }
+  const x = ENTRANCE.lost - walked
+  return x < -60 ? null : { isServed, x, size: 0.78 + walked / 800, opacity: Math.min(1, 0.6 + since) }
+}
+
+/** Draws the people straight into the DOM, once for each frame of the screen. */
+function People({ service }: { readonly service: string }) {
+  const box = useRef<SVGGElement>(null)
+  useEffect(() => {
+    const group = box.current
+    if (group === null) return
+    const still = window.matchMedia('(prefers-reduced-motion: reduce)')
+    const fates = new Map<number, boolean | null>()
+    const marks: SVGUseElement[] = []
+    let request = 0
+    /** Somebody keeps the outcome that he had at the door. Null: nobody came. */
+    const fateOf = (index: number): boolean | null => {
+      const known = fates.get(index)
+      if (known !== undefined) return known
+      const present: readonly JourneyView[] = recentRequests(useView.getState(), service)
+      const fate = present.at(index % Math.max(1, present.length))?.end?.ok ?? null
+      if (fate !== null) fates.set(index, fate)
+      return fate
+    }
+    const paint = (now: number): void => {
+      const clock = still.matches ? STILL_SECONDS : now / 1000
+      const newest = Math.floor(clock / EVERY)
+      const people: Person[] = []
+      for (let index = newest; index > newest - 18; index--) {
+        const fate = fateOf(index)
+        const person = fate === null ? null : personAt(fate, clock - index * EVERY)
+        if (person !== null) people.push(person)
+      }
+      people.forEach(({ isServed, x, size, opacity }, index) => {
+        marks[index] ??= group.appendChild(document.createElementNS(SVG, 'use'))
+        const mark = marks[index]
+        mark.setAttribute('href', isServed ? '#incident-served' : '#incident-lost')
+        // He rises a little with each step.
+        const step = Math.abs(Math.sin(x / 9)) * 2.2
+        mark.setAttribute(
+          'transform',
+          `translate(${x.toFixed(1)} ${(GROUND + (size - 0.66) * 46 - step).toFixed(1)}) scale(${size.toFixed(3)})`,
+        )
+        mark.setAttribute('opacity', opacity.toFixed(2))
+      })
+      for (const spare of marks.splice(people.length)) spare.remove()
+      for (const old of fates.keys()) if (old < newest - 40) fates.delete(old)
+      request = requestAnimationFrame(paint)
+    }
+    request = requestAnimationFrame(paint)
+    return () => {
+      cancelAnimationFrame(request)
+      group.replaceChildren()
+    }
+  }, [service])
+  return <g ref={box} />
+}

@@ -1,0 +1,442 @@
+// Requests to Services, for the stage and the chart: requests on their way or just over, the results of each second by Pod, and
+// the recent share of answered visitors. The source are messages and `packet` events of the trace.
+
+import type { SendRequestsMessage, StopRequestsMessage } from '../../cluster/network/request-streams.ts'
+import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
+import type { Delivery, Message } from '../../kernel/process.ts'
+import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import { parseRegistryKey, registryKeyOf } from './facts.ts'
+import type { RequestColumn, RequestColumns } from './request-columns.ts'
+import { countClient, noColumns, withClient } from './request-columns.ts'
+import type { VirtualServer } from './services.ts'
+import type { View } from './view.ts'
+
+/** The source and the rate of requests to a Service. */
+export interface RequestStreamSpec {
+  /** `namespace/name`. */
+  readonly service: string
+  /**
+   * `outside`, `nodes` (all in turn), `pods` (one on each node in turn), a node, or a Pod as `namespace/name`. Default: the most
+   * distant place from which the Service can be reached.
+   */
+  readonly from?: string | undefined
+  /** Default: 5. */
+  readonly perSecond?: number | undefined
+  readonly path?: string | undefined
+  /** DNS leads visitors from outside to these machines in turn, whether they answer or not. Absent: a balancer stands before all. */
+  readonly doors?: readonly string[]
+  /** They ask for `host` by https, and trust the authority in this file of the control plane's machine. */
+  readonly https?: { readonly host: string; readonly authority: string }
+}
+
+/** A request that is on its way, or has just ended. */
+export interface JourneyView {
+  /** The `seq` of its first message. */
+  readonly seq: number
+  readonly at: number
+  /** The process that sent it, and its Pod as `namespace/name`; empty: the process is in no Pod. */
+  readonly from: string
+  readonly pod: string
+  /** The machine at which the request entered the cluster or started. */
+  readonly entrance: string
+  /** Empty: neither the visitors nor a forwarding rule named a Service. */
+  readonly service: string
+  /** The target that the forwarding rules chose, with `ip:port`; null: none yet. */
+  readonly to: { readonly pod: string; readonly node: string; readonly address: string } | null
+  /** Its machine has new rules, by which a request would go another way now. */
+  readonly isOutdated?: true
+  /** Null: it is on its way. */
+  readonly end: { readonly at: number; readonly ok: boolean; readonly how: string } | null
+}
+
+/** The results of all requests to a Service that started within one second. */
+export interface RequestSecond extends RequestColumn {
+  /** Seconds since the start of the simulation. */
+  readonly second: number
+}
+
+export interface ServiceTraffic {
+  /** The number of visitors a second; 0: they have left. */
+  readonly perSecond: number
+  /** The process that sends the requests, or tells machines to send them; null: none so far. */
+  readonly from: string | null
+  /** The machines whose programs send them in turn; empty: all nodes. Null: the visitors are not on machines. */
+  readonly machines: readonly string[] | null
+  /**
+   * The percentage of recent visitors with an answer. Any loss keeps it below 100. Null: there are no visitors, or none has a
+   * result yet.
+   */
+  readonly share: number | null
+  /** The number of lost visitors since the start of the simulation. */
+  readonly lost: number
+  /** The last minute, oldest first; seconds without requests are left out. */
+  readonly seconds: readonly RequestSecond[]
+  /** All visitors since the first one. */
+  readonly whole: RequestColumns
+}
+
+export interface ServiceRequests {
+  /** The Service of each stream of visitors, by the stream's number. */
+  readonly streams: Readonly<Record<number, string>>
+  readonly services: Readonly<Record<string, ServiceTraffic>>
+  readonly journeys: readonly JourneyView[]
+}
+
+/** A visitor and the result; null: still waiting. */
+interface ClientRequest {
+  readonly seq: number
+  readonly at: number
+  readonly entrance: string
+  /** The `ip:port` that the forwarding rules chose, and its machine; null: none. */
+  readonly address: string | null
+  readonly node: string | null
+  readonly ok: boolean | null
+  readonly isOutdated?: true
+  /** He was answered, but his way leads through a machine that has lost its power since. */
+  readonly isCutOff?: true
+}
+
+export interface ServiceRequestsState extends ServiceRequests {
+  /** The last visitors of each Service, in the order of their arrival. */
+  readonly clients: Readonly<Record<string, readonly ClientRequest[]>>
+  /** The visited Services that have been deleted. New rules don't mention them. */
+  readonly deleted: readonly string[]
+  /** The number of addresses in the newest rules for each Service. */
+  readonly targets: Readonly<Record<string, number>>
+}
+
+const MAX_SECONDS = 60
+const nobody: ServiceTraffic = {
+  perSecond: 0,
+  from: null,
+  machines: null,
+  share: null,
+  lost: 0,
+  seconds: [],
+  whole: noColumns,
+}
+/** The least and the most visitors that a share counts. */
+const SHARED_BY = { least: 18, most: 36 }
+/** With more Pods a share counts more visitors, so that each of three machines has sent one to every Pod. */
+const sharedBy = (targets = 0): number =>
+  Math.min(SHARED_BY.most, Math.max(SHARED_BY.least, 3 * (targets + 1)))
+/** A loss counts this much longer if no visitor has been sent to its address since. */
+const UNREFUTED_MICROS = 5_000_000
+/** The most finished requests that are kept for the stage. */
+const MAX_ENDED = 48
+
+export const serviceRequestsView: View<ServiceRequestsState, ServiceRequests> = {
+  initial: { streams: {}, services: {}, journeys: [], clients: {}, deleted: [], targets: {} },
+  reduce: reduceServiceRequests,
+  show: ({ streams, services, journeys }) => ({ streams, services, journeys }),
+}
+
+function reduceServiceRequests(requests: ServiceRequestsState, event: TraceEvent): ServiceRequestsState {
+  if (isMessage(event)) return event.type === 'traffic-request' ? travel(requests, event) : requests
+  if (event.type === 'packet' && event.step !== 'routed') return arrive(requests, event)
+  if (event.type === 'process' && event.step === 'down') return takeAlong(requests, event.target)
+  if (event.type === 'host' && event.step === 'down') return losePower(requests, event.target)
+  if (event.type === 'network' && event.step === 'rules-synced') return followRules(requests, event)
+  if (event.type === 'network' && event.step === 'machine-left-out') return leaveOut(requests, event.machine)
+  if (event.type === 'storage') return noteService(requests, event)
+  return event.type === 'command' ? noteClients(requests, event) : requests
+}
+
+const SERVICES = registryKeyOf('services/')
+
+function noteService(
+  requests: ServiceRequestsState,
+  { key, op }: RecordedEvent & { readonly type: 'storage' },
+): ServiceRequestsState {
+  if (!key.startsWith(SERVICES)) return requests
+  const name = parseRegistryKey(key).object
+  if (!(name in requests.services) || requests.deleted.includes(name) === (op !== 'put')) return requests
+  return {
+    ...requests,
+    deleted: op === 'put' ? requests.deleted.filter((one) => one !== name) : [...requests.deleted, name],
+  }
+}
+
+/** A request starts, or a machine forwards it. */
+function travel(requests: ServiceRequestsState, event: Delivery): ServiceRequestsState {
+  // Only machines have a part for their network, such as `node-1/cni`. This request is for a program beside the cluster.
+  if (!event.to.includes('/')) return requests
+  const { asker, visit: firstSeq, target, stream, by } = event.message as Message & TrafficRequest
+  if (firstSeq === 0) {
+    const { seq, sentAt: at, from, to, cause } = event
+    // The first visitor is caused by the command, whose `seq` is the number of the stream.
+    const service = requests.streams[stream === 0 ? cause : stream] ?? ''
+    const entrance = machineOf(to)
+    const journey: JourneyView = { seq, at, from, pod: asker.pod, entrance, service, to: null, end: null }
+    const next = { ...requests, journeys: [...requests.journeys, journey] }
+    const client: ClientRequest = { seq, at, entrance, address: null, node: null, ok: null }
+    return service === '' ? next : queue(next, service, [...(requests.clients[service] ?? []), client])
+  }
+  if (target === null) return requests
+  const { service, pod, node } = target
+  const address = addressOf(target)
+  // The rules of a machine that only runs Docker name no Service. Visitors of a proxy count for the Service that they asked.
+  const isAsked = service !== '' && by === undefined
+  const next = changeJourney(requests, firstSeq, {
+    to: { pod, node, address },
+    ...(isAsked ? { service } : {}),
+  })
+  return isAsked ? changeClient(next, service, firstSeq, { address, node }) : next
+}
+
+function changeClient(
+  requests: ServiceRequestsState,
+  name: string,
+  seq: number,
+  change: Partial<ClientRequest>,
+): ServiceRequestsState {
+  const clients = (requests.clients[name] ?? []).map((one) => (one.seq === seq ? { ...one, ...change } : one))
+  return queue(requests, name, clients)
+}
+
+/** A machine has new rules. Marks its requests that went a way that no longer exists. */
+function followRules(
+  requests: ServiceRequestsState,
+  event: RecordedEvent & { readonly type: 'network' },
+): ServiceRequestsState {
+  const rules = (event.rules ?? []) as readonly VirtualServer[]
+  const machine = machineOf(event.process)
+  const targets = rules.map(({ name, realServers }) => [name.split(':')[0], realServers.length])
+  let now: ServiceRequestsState = {
+    ...requests,
+    targets: { ...requests.targets, ...Object.fromEntries(targets) },
+  }
+  for (const [name, clients] of Object.entries(requests.clients)) {
+    const own = rules.filter((one) => one.name.split(':')[0] === name)
+    if (own.length === 0 && !requests.deleted.includes(name)) continue
+    const addresses = own.flatMap(({ realServers }) => realServers.map(addressOf))
+    const isPossible = ({
+      entrance,
+      address,
+      ok,
+    }: Pick<ClientRequest, 'entrance' | 'address' | 'ok'>): boolean =>
+      entrance !== machine ||
+      (address === null ? ok === true || addresses.length === 0 : addresses.includes(address))
+    const journeys = now.journeys.map((one): JourneyView => {
+      const way = { entrance: one.entrance, address: one.to?.address ?? null, ok: one.end?.ok ?? null }
+      return one.service !== name || isPossible(way) ? one : { ...one, isOutdated: true }
+    })
+    const marked = clients.map((one): ClientRequest => (isPossible(one) ? one : { ...one, isOutdated: true }))
+    now = queue({ ...now, journeys }, name, marked)
+  }
+  return now
+}
+
+/** The balancer has dropped a machine. The percentage now counts only the visitors who entered through other machines. */
+function leaveOut(requests: ServiceRequestsState, machine: string | undefined): ServiceRequestsState {
+  const journeys = requests.journeys.map(
+    (one): JourneyView => (one.entrance === machine ? { ...one, isOutdated: true } : one),
+  )
+  return Object.entries(requests.clients).reduce(
+    (now, [name, clients]) =>
+      queue(
+        now,
+        name,
+        clients.filter(({ entrance }) => entrance !== machine),
+      ),
+    { ...requests, journeys } as ServiceRequestsState,
+  )
+}
+
+/** A machine has lost its power. Marks the visitors that its Pods have answered, and those from outside who entered there. */
+function losePower(requests: ServiceRequestsState, machine: string): ServiceRequestsState {
+  let now = requests
+  for (const [name, clients] of Object.entries(requests.clients)) {
+    const isOutside = requests.services[name]?.machines === null
+    const marked = clients.map((one): ClientRequest => {
+      if (one.ok !== true) return one
+      if (one.node === machine) return { ...one, isOutdated: true, isCutOff: true }
+      return isOutside && one.entrance === machine ? { ...one, isCutOff: true } : one
+    })
+    now = queue(now, name, marked)
+  }
+  return now
+}
+
+const addressOf = ({ address, port }: Pick<Target, 'address' | 'port'>): string => `${address}:${port}`
+
+const machineOf = (process: string): string => process.slice(0, process.indexOf('/'))
+
+const changeJourney = (
+  requests: ServiceRequestsState,
+  seq: number,
+  change: Partial<JourneyView>,
+): ServiceRequestsState => ({
+  ...requests,
+  journeys: requests.journeys.map((one) => (one.seq === seq ? { ...one, ...change } : one)),
+})
+
+function arrive(
+  requests: ServiceRequestsState,
+  event: RecordedEvent & { readonly type: 'packet' },
+): ServiceRequestsState {
+  const { visit: firstSeq, status, service: named, pod, distrust } = event.packet as RequestResult
+  const journey = requests.journeys.find(({ seq }) => seq === firstSeq)
+  if (journey === undefined) return requests
+  // Somebody who reads "403 Forbidden" hasn't got what he came for.
+  const ok = event.step === 'answered' && status < 400
+  const service = journey.service === '' ? named : journey.service
+  const how = event.step === 'answered' && status !== 0 ? String(status) : (distrust ?? event.step)
+  const next = changeJourney(requests, firstSeq, { service, end: { at: event.at, ok, how } })
+  const ended = next.journeys.filter(({ end }) => end !== null)
+  const oldest = ended.length > MAX_ENDED ? ended[0] : undefined
+  const kept = { ...next, journeys: next.journeys.filter((one) => one !== oldest) }
+  if (service === '') return kept
+  const counted = count(kept, service, Math.floor(journey.at / 1_000_000), ok ? pod : null)
+  return changeClient(counted, service, firstSeq, { ok })
+}
+
+/**
+ * The share of a Service counts the newest visitors up to the first one who still waits. An answer is known at once and a loss only a
+ * second later, so later visitors would make the share look too good.
+ */
+function queue(
+  requests: ServiceRequestsState,
+  name: string,
+  all: readonly ClientRequest[],
+): ServiceRequestsState {
+  const clients = afterChange(all)
+  const waiting = clients.findIndex(({ ok }) => ok === null)
+  const decided = waiting < 0 ? clients.length : waiting
+  const service = requests.services[name] ?? nobody
+  const counted = sharedBy(requests.targets[name])
+  // Machines without power send nothing. The time limit keeps the share from reaching further into the past then.
+  const oldest = (clients[decided - 1]?.at ?? 0) - ((counted - 0.5) * 1_000_000) / service.perSecond
+  const first = Math.max(
+    0,
+    decided - counted,
+    clients.findIndex(({ at }) => at > oldest),
+  )
+  const recent = clients.slice(first, decided)
+  // New rules change the order of the Pods, so the recent visitors may have missed a dead one by luck. Its last loss still counts.
+  const unrefuted = clients
+    .slice(0, first)
+    .filter(
+      ({ ok, address, isOutdated, at }) =>
+        ok === false &&
+        address !== null &&
+        !isOutdated &&
+        at > oldest - UNREFUTED_MICROS &&
+        recent.every((one) => one.address !== address),
+    )
+  const share = shareOf([...unrefuted, ...recent])
+  return {
+    ...requests,
+    clients: { ...requests.clients, [name]: [...unrefuted, ...clients.slice(first)] },
+    services:
+      service.share === share ? requests.services : { ...requests.services, [name]: { ...service, share } },
+  }
+}
+
+/**
+ * Forgets the earlier outcome if all visitors have the other one now, and none of the earlier ones could fare so again. Otherwise the
+ * share would lag behind the chart by seconds. In all other cases every visitor counts: leaving out some would distort the share.
+ */
+function afterChange(clients: readonly ClientRequest[]): readonly ClientRequest[] {
+  const present = clients.filter(({ isOutdated }) => !isOutdated)
+  const now = present[0]?.ok ?? null
+  if (now === null || present.some(({ ok }) => ok === !now)) return clients
+  return clients.some(({ ok }) => ok === !now) ? present : clients
+}
+
+function shareOf(clients: readonly ClientRequest[]): number | null {
+  if (clients.length === 0) return null
+  const answered = clients.filter(({ ok }) => ok).length
+  if (answered === clients.length) return 100
+  // From the first loss on, the visitors before a power cut count as they would fare now. So the share doesn't sink by degrees.
+  // A machine takes its Pods in turn. If the visitors end within a round, some Pods have had one more, and must not count more.
+  const weighted = groupsOf(clients, 'entrance').map(
+    (entered) =>
+      entered.length *
+      meanOf(
+        groupsOf(entered, 'address').map((sent) =>
+          meanOf(sent.map(({ ok, isCutOff }) => Number(ok && !isCutOff))),
+        ),
+      ),
+  )
+  const share = Math.round((100 * sumOf(weighted)) / clients.length)
+  return answered === 0 ? 0 : Math.min(99, Math.max(1, share))
+}
+
+const groupsOf = (
+  clients: readonly ClientRequest[],
+  by: 'entrance' | 'address',
+): readonly (readonly ClientRequest[])[] =>
+  [...new Set(clients.map((one) => one[by]))].map((value) => clients.filter((one) => one[by] === value))
+
+const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0)
+const meanOf = (numbers: readonly number[]): number => sumOf(numbers) / numbers.length
+
+/** @param pod the Pod that answered; null: the request was lost */
+function count(
+  requests: ServiceRequestsState,
+  name: string,
+  second: number,
+  pod: string | null,
+): ServiceRequestsState {
+  const service = requests.services[name] ?? nobody
+  const { seconds } = service
+  const before = seconds.find((one) => one.second === second) ?? { second, ok: 0, lost: 0, pods: {} }
+  const now: RequestSecond = { ...withClient(before, pod), second }
+  // A time-out is counted late, in the second in which its request started.
+  const others = seconds.filter((one) => one !== before && one.second > second - MAX_SECONDS)
+  const sorted = [...others, now].sort((a, b) => a.second - b.second)
+  const lost = service.lost + (pod === null ? 1 : 0)
+  const whole = countClient(service.whole, second, pod)
+  return {
+    ...requests,
+    services: { ...requests.services, [name]: { ...service, lost, seconds: sorted, whole } },
+  }
+}
+
+function noteClients(
+  requests: ServiceRequestsState,
+  { command, seq, to }: RecordedEvent & { readonly type: 'command' },
+): ServiceRequestsState {
+  const { type, service } = command as SendRequestsMessage | StopRequestsMessage
+  if (type !== 'send-requests' && type !== 'stop-requests') return requests
+  const sent = type === 'send-requests' ? (command as SendRequestsMessage) : null
+  const perSecond = sent?.perSecond ?? 0
+  const streams = perSecond > 0 ? { ...requests.streams, [seq]: service } : requests.streams
+  return come({ ...requests, streams }, service, { perSecond, from: to, machines: sent?.machines ?? null })
+}
+
+/** Replaces the visitors of a Service, or removes them. */
+const come = (
+  requests: ServiceRequestsState,
+  name: string,
+  who: Pick<ServiceTraffic, 'perSecond' | 'from' | 'machines'>,
+): ServiceRequestsState => ({
+  ...requests,
+  // The requests of earlier visitors say nothing about the new ones.
+  journeys: requests.journeys.map(
+    (one): JourneyView => (one.service === name ? { ...one, isOutdated: true } : one),
+  ),
+  clients: { ...requests.clients, [name]: [] },
+  services: { ...requests.services, [name]: { ...(requests.services[name] ?? nobody), ...who, share: null } },
+})
+
+/** Visitors in a Pod disappear with its machine. Programs on a machine come back with it, but their open requests are dropped. */
+function takeAlong(requests: ServiceRequestsState, process: string): ServiceRequestsState {
+  let left = requests
+  for (const [name, { from, perSecond }] of Object.entries(requests.services))
+    if (from === process && perSecond > 0) left = come(left, name, { perSecond: 0, from, machines: null })
+  const dropped = left.journeys.filter(({ from, end }) => from === process && end === null)
+  if (dropped.length === 0) return left
+  const gone = new Set(dropped.map(({ seq }) => seq))
+  left = { ...left, journeys: left.journeys.filter(({ seq }) => !gone.has(seq)) }
+  for (const name of new Set(dropped.map(({ service }) => service)))
+    if (name !== '')
+      left = queue(
+        left,
+        name,
+        (left.clients[name] ?? []).filter(({ seq }) => !gone.has(seq)),
+      )
+  return left
+}

@@ -1,0 +1,14 @@
+// Visitors come from outside the cluster, by a balancer or to one machine, and ask from the user's computer.
+
+import { nextMachine } from '../../../cluster/network/balancer.ts'
+import { askFromOutside, askThrough } from '../../../cluster/network/pending-requests.ts'
+import { directRequestStreams } from '../../../cluster/network/request-streams.ts'
+import type { Context, Delivery } from '../../../kernel/process.ts'
+import type { TerminalState } from '../terminal-state.ts'
+
+export const externalClientCall = (state: TerminalState, delivery: Delivery, context: Context): void =>
+  directRequestStreams(state.streams, delivery, context, ({ request, balancer }, stream) => {
+    if (balancer === null) askFromOutside(state.asking, request, null, context, stream)
+    else askThrough(state.asking, nextMachine(balancer), request, context, stream)
+    return true
+  })

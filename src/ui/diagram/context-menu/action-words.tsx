@@ -1,0 +1,10 @@
+// "Cut the power", "Delete the Pod": what a natural act is called.
+
+import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
+import type { SuggestedAction } from './suggested-actions.ts'
+
+export function ActionWords({ action: { name } }: { readonly action: SuggestedAction }) {
+  const { actions } = useLateTexts().menu
+  const translated = useTranslated()
+  return typeof name === 'string' ? actions[name] : translated(name)
+}

@@ -1,0 +1,39 @@
+// Requests to Services: on the stage, and as a chart.
+
+import type { serviceRequests as english } from '../en/service-requests.ts'
+import type { Texts } from '../texts.ts'
+
+export const serviceRequests: Texts<typeof english> = {
+  docker: 'Docker',
+  kubernetes: 'Kubernetes',
+  title: (service) => `发往 ${service} 的请求`,
+  served: '已接待',
+  lost: '流失',
+  notCounting: '时间在等你，访客只是在重演这一刻。',
+  answered: (percent) => `${percent}% 有响应`,
+  answeredNow: (percent) => `最近 ${percent}% 有响应`,
+  chart: (ok, lost) => `最近一分钟，${ok} 个请求得到响应，${lost} 个失败。`,
+  answeredBy: '最近 10 秒由谁响应',
+  silent: '现在没有请求：发送请求的节点都停了。',
+  morePods: (count) => `还有 ${count} 个 Pod`,
+  backends: '端点列表里有哪些 Pod，各节点的规则又转给哪些',
+  pod: 'Pod',
+  list: '端点',
+  noPods: '端点列表是空的。',
+  listed: '在列表里',
+  rulesOf: (node) => `${node} 的规则`,
+  leadsThere: '是',
+  doesNot: '否',
+  leadsNowhere: '红色：规则转给的 Pod 已经不在端点列表里。',
+  benchmarks: {
+    caption: '同一条命令，刚刚在各自的集群里模拟出来。',
+    cluster: 'etcd',
+    took: '全部运行要',
+    running: '计算中……',
+    writes: '每秒写入',
+    seconds: (seconds) => `${seconds.toFixed(1)} 秒`,
+  },
+  sendTo: (service) => `向 ${service} 发送请求，看哪个 Pod 响应`,
+  stopTo: (service) => `停止向 ${service} 发送请求`,
+  noService: '访客的请求发往 Service。有了 Service，就可以在这里发送请求。',
+}

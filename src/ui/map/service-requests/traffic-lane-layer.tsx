@@ -1,0 +1,229 @@
+// The street below a Service's line, with its visitors. They are drawn straight into the DOM once for each frame of the screen.
+
+import './service-requests.css'
+import { useEffect, useMemo, useRef } from 'react'
+import { isSilent } from '../../service-requests/is-silent.ts'
+import { requestAt } from '../../service-requests/recent-requests.ts'
+import { isPausedByUser, useView } from '../../store/view.ts'
+import type { Path, Point } from '../layout/geometry.ts'
+import { placeOf } from '../layout/layout.ts'
+import type { Layout, TrafficLane } from '../layout/scene.ts'
+import type { Errand, Fate, Walker } from './walkers.ts'
+import { callersAt, walkersAt } from './walkers.ts'
+import { crossingOf, HALF_ENTRY, portsOf, requestedName, trafficRoute, wayToPort } from './ways.ts'
+
+const SVG = 'http://www.w3.org/2000/svg'
+/** The moment of the street that a still picture shows. */
+const STILL_SECONDS = 10.3
+/** The cluster's clock runs on for less than this while a pause reaches it. */
+const SAME_MOMENT_MICROS = 500_000
+
+export function TrafficLaneLayer({ layout }: { readonly layout: Layout }) {
+  const used = useView((view) =>
+    Object.keys(layout.trafficLanes)
+      .filter(
+        (name) => (view.views.serviceRequests?.services[requestedName(view, name)]?.seconds.length ?? 0) > 0,
+      )
+      .join(' '),
+  ).split(' ')
+  return (
+    <svg className="traffic-lanes" width="1" height="1" aria-hidden="true">
+      <defs>
+        {(['walk', 'in', 'ok', 'bad'] as const).map((fate) => (
+          <Person key={fate} fate={fate} />
+        ))}
+        {(['in', 'ok', 'bad'] as const).map((fate) => (
+          <g key={fate} id={`request-${fate}`} className={`lane-client is-${fate}`}>
+            <rect x="-8" y="-8" width="16" height="16" rx="3.5" />
+            {fate === 'bad' ? (
+              <path className="lane-client-cross" d="M-3.500-3.500 3.500 3.500M3.500-3.500-3.500 3.500" />
+            ) : null}
+          </g>
+        ))}
+      </defs>
+      {Object.entries(layout.trafficLanes).map(([name, trafficLane]) =>
+        used.includes(name) ? (
+          <ServiceLane key={name} name={name} trafficLane={trafficLane} layout={layout} />
+        ) : null,
+      )}
+      {Object.keys(layout.bands).map((name) => (
+        <Called key={name} name={name} layout={layout} />
+      ))}
+    </svg>
+  )
+}
+
+const Person = ({ fate }: { readonly fate: Fate }) => (
+  <g id={`lane-client-${fate}`} className={`lane-client is-${fate}`}>
+    <circle r="13" />
+    {fate === 'bad' ? (
+      <path className="lane-client-cross" d="M-4.500-4.500 4.500 4.500M4.500-4.500-4.500 4.500" />
+    ) : (
+      <path d="M0-7.700a3.700 3.700 0 1 1 0 7.400a3.700 3.700 0 1 1 0-7.400M-7 7.200C-7 2.600-4.200 1 0 1S7 2.600 7 7.200z" />
+    )}
+  </g>
+)
+
+interface ServiceLaneProps {
+  readonly name: string
+  readonly trafficLane: TrafficLane
+  readonly layout: Layout
+}
+
+/** The screen's time of the last frame, and how much of it was paused. Both are in milliseconds. */
+const screen = { last: 0, paused: 0 }
+
+/** The street's own clock. It runs while a reader reads a lesson, and stands if the user has paused the cluster. */
+function trafficLaneSeconds(now: number): number {
+  if (isPausedByUser(useView.getState())) screen.paused += now - screen.last
+  screen.last = now
+  return (now - screen.paused) / 1000
+}
+
+/**
+ * Draws people or requests.
+ * @param walkersAt those of a moment, in seconds of the screen. Another function starts a new picture.
+ */
+function usePainted(shape: 'lane-client' | 'request', walkersNow: (clock: number) => readonly Walker[]) {
+  const box = useRef<SVGGElement>(null)
+  useEffect(() => {
+    const group = box.current
+    if (group === null) return
+    const still = window.matchMedia('(prefers-reduced-motion: reduce)')
+    const marks: SVGUseElement[] = []
+    let request = 0
+    const paint = (now: number): void => {
+      const walkers = walkersNow(still.matches ? STILL_SECONDS : trafficLaneSeconds(now))
+      walkers.forEach(({ at, fate, opacity }, index) => {
+        marks[index] ??= group.appendChild(document.createElementNS(SVG, 'use'))
+        const mark = marks[index]
+        const href = `#${shape}-${fate}`
+        if (mark.getAttribute('href') !== href) mark.setAttribute('href', href)
+        mark.setAttribute('transform', `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`)
+        mark.setAttribute('opacity', opacity.toFixed(2))
+      })
+      for (const spare of marks.splice(walkers.length)) spare.remove()
+      request = requestAnimationFrame(paint)
+    }
+    request = requestAnimationFrame(paint)
+    return () => {
+      cancelAnimationFrame(request)
+      group.replaceChildren()
+    }
+  }, [shape, walkersNow])
+  return box
+}
+
+/** Requests from inside the cluster are square: no people. */
+function Called({ name, layout }: Omit<ServiceLaneProps, 'trafficLane'>) {
+  const requestsNow = useMemo(() => {
+    const errands = makeErrands(name, layout)
+    return (clock: number) => (isCalledFrom(name, 'inside', layout) ? callersAt(clock, errands) : [])
+  }, [name, layout])
+  return <g ref={usePainted('request', requestsNow)} />
+}
+
+function ServiceLane({ name, trafficLane, layout }: ServiceLaneProps) {
+  const peopleNow = useMemo(() => {
+    const errands = makeErrands(name, layout)
+    return (clock: number) =>
+      isCalledFrom(name, 'outside', layout) ? walkersAt(trafficLane, clock, errands) : []
+  }, [name, trafficLane, layout])
+  const { from, to, entryX, y } = trafficLane
+  const band = layout.bands[name]
+  const top = band === undefined ? crossingOf(layout, name) : band.y + band.height
+  return (
+    <>
+      <path
+        className="traffic-lane"
+        d={`M${from} ${y}H${entryX - HALF_ENTRY - 12}q12 0 12-12V${top}M${entryX + HALF_ENTRY} ${top}V${y - 12}q0 12 12 12H${to}`}
+      />
+      <g ref={usePainted('lane-client', peopleNow)} />
+    </>
+  )
+}
+
+function isCalledFrom(name: string, place: 'inside' | 'outside', { lab, trafficLanes }: Layout): boolean {
+  const view = useView.getState()
+  const service = view.views.serviceRequests?.services[requestedName(view, name)]
+  if (service === undefined || service.perSecond === 0 || isSilent(service, view.stage)) return false
+  const isOnTrafficLane = lab === null ? service.machines === null : name in trafficLanes
+  return isOnTrafficLane === (place === 'outside')
+}
+
+type Ways = readonly [there: Path | null, back: Path | null]
+
+/** A visitor keeps his errand from the moment at which he enters. */
+function makeErrands(name: string, layout: Layout): (index: number) => Errand | null {
+  const known = new Map<number, Errand>()
+  const ways = new Map<string, Ways>()
+  const waysTo = (port: Point): Ways => {
+    const key = `${port.x} ${port.y}`
+    const known = ways.get(key) ?? [wayToPort(layout, name, port, 1), wayToPort(layout, name, port, -1)]
+    ways.set(key, known)
+    return known
+  }
+  const wayTo = (pod: string): Ways | null => {
+    const { stage } = useView.getState()
+    const port = portsOf(layout, stage.pods, stage.nodes).get(pod)
+    return port === undefined ? null : waysTo(port)
+  }
+  /**
+   * The way to a Pod that is gone, or to a machine that does not answer. It ends between the ports of the machine's Pods, or before
+   * the middle of a dark machine.
+   */
+  const wayToMachine = (machine: string): Ways | null => {
+    const card = placeOf(layout, machine)
+    if (card === undefined) return null
+    const { stage } = useView.getState()
+    const ports = [...portsOf(layout, stage.pods, stage.nodes).values()].map(({ x }) => x)
+    const distanceAt = (x: number): number => Math.min(...ports.map((port) => Math.abs(port - x)), card.width)
+    const shares = stage.hosts[machine]?.up === false ? [0.5] : [0.5, 0.3, 0.7, 0.1, 0.9]
+    const spots = shares.map((share) => card.x + share * card.width)
+    const x = spots.reduce((best, spot) => (distanceAt(spot) > distanceAt(best) ? spot : best))
+    const slot = layout.podSlots[machine]
+    const whole = layout.fleet?.rect ?? (layout.lists === null || slot === undefined ? card : slot)
+    return waysTo({ x, y: whole.y + whole.height - 4 })
+  }
+  const wayFrom = (machine: string, pod: string | undefined): Ways => {
+    const { stage } = useView.getState()
+    const way = pod === undefined ? null : trafficRoute(layout, stage, machine, `pods/${pod}`)
+    return [way, way]
+  }
+  const errandFor = (index: number): Errand | null => {
+    const view = useView.getState()
+    const { stage } = view
+    const sample = requestAt(view, requestedName(view, name), index)
+    if (sample === undefined) return null
+    const { entrance, to } = sample
+    const ok = sample.end?.ok ?? false
+    if (layout.trafficLanes[name] === undefined) {
+      const [there, back] = wayFrom(entrance, to?.pod)
+      return { ok, there, back }
+    }
+    // Without a Pod on the list he turns round at the door; a machine without power lets him wait in front of it.
+    const isDark = stage.hosts[to?.node ?? entrance]?.up === false
+    const ways = (to && wayTo(to.pod)) ?? (to !== null || isDark ? wayToMachine(to?.node ?? entrance) : null)
+    return { ok, there: ways?.[0] ?? null, back: ways?.[1] ?? null }
+  }
+  /** The number of the host's frame at which the cluster's clock stands; null: it runs. */
+  let stands: number | null = null
+  let seen = 0
+  return (index) => {
+    const view = useView.getState()
+    const { clock, frames } = view
+    const standsNow = clock.rate === 0 ? frames : null
+    // A pause leaves everybody where he is.
+    const isFrozen = isPausedByUser(view) && Math.abs(clock.now - seen) < SAME_MOMENT_MICROS
+    // While the clock stands, the street shows the present seconds alone, not the errands of earlier ones.
+    if (standsNow !== null && standsNow !== stands && !isFrozen) known.clear()
+    stands = standsNow
+    if (!isFrozen) seen = clock.now
+    const before = known.get(index)
+    if (before !== undefined) return before
+    const errand = errandFor(index)
+    if (errand !== null) known.set(index, errand)
+    for (const old of known.keys()) if (old < index - 80) known.delete(old)
+    return errand
+  }
+}
