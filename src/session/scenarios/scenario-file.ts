@@ -12,6 +12,7 @@ import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
 import { imageOverrides } from './images-schema.ts'
+import { allowOldKeys, withCurrentKeys } from './old-keys.ts'
 import { OPENING } from './opening.ts'
 import { patternProblem } from './pattern-cost.ts'
 import { ScenarioError } from './scenario-error.ts'
@@ -358,28 +359,33 @@ const scenarioFile = z
 
 export type Scenario = z.infer<typeof scenarioFile>
 
-export const scenarioSchema = (): unknown => z.toJSONSchema(scenarioFile, { io: 'input' })
+export const scenarioSchema = (): unknown =>
+  z.toJSONSchema(scenarioFile, { io: 'input', override: ({ jsonSchema }) => allowOldKeys(jsonSchema) })
 
 /** Throws `ScenarioError` with the path of the first problem. */
 export function parseScenario(source: string): Scenario {
-  const scenario = readAs(scenarioFile, source, 'scenario')
+  const scenario = readAs(scenarioFile, withCurrentKeys(readValue(source)), 'scenario')
   checkPatterns(scenario)
   checkReferences(scenario)
   return scenario
 }
 
 /** Reads `images.yaml`. Throws a `ScenarioError` for a wrong one. */
-export const parseImages = (source: string) => readAs(imageOverrides, source, 'images')
+export const parseImages = (source: string) => readAs(imageOverrides, readValue(source), 'images')
 
-function readAs<Schema extends z.ZodMiniType>(
-  schema: Schema,
-  source: string,
-  what: string,
-): z.output<Schema> {
+function readValue(source: string): unknown {
   if (source.length > LIMITS.file)
     throw new ScenarioError(`the file is longer than ${LIMITS.file} characters`)
   const value = parseYaml(source)
   if (hasProtoMember(value)) throw new ScenarioError('nothing may be named "__proto__"')
+  return value
+}
+
+function readAs<Schema extends z.ZodMiniType>(
+  schema: Schema,
+  value: unknown,
+  what: string,
+): z.output<Schema> {
   const result = schema.safeParse(value)
   if (result.success) return result.data
   const problems = result.error.issues

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest'
+import { parseScenario, scenarioSchema } from './scenario-file.ts'
+
+const text = '{ en: a, zh-CN: a }'
+const words = `short: ${text}, title: ${text}, text: ${text}`
+
+const fileWith = (hops: string, benchmarks: string, requests: string): string => `
+name: renamed
+title: ${text}
+about: ${text}
+${benchmarks}:
+  kubectl: get pods
+  until: { type: storage }
+  clusters: [{ label: ${text}, etcd: 1 }, { label: ${text} }]
+chapters:
+  - id: one
+    title: ${text}
+    intro: ${text}
+    milestones:
+      - { id: a, ${words}, on: { type: storage }, ${hops}: [{ type: request }], proof: { kind: ${benchmarks} } }
+      - { id: b, ${words}, on: { type: storage }, proof: { kind: ${requests}, service: default/web } }
+`
+
+test('a file with the old keys is the same scenario as one with the current keys', () => {
+  const scenario = parseScenario(fileWith('legs', 'trials', 'visits'))
+  expect(scenario).toEqual(parseScenario(fileWith('hops', 'benchmarks', 'requests')))
+  expect(scenario.benchmarks?.clusters).toHaveLength(2)
+  expect(scenario.chapters[0]?.milestones[0]?.hops).toEqual([{ type: 'request' }])
+})
+
+test('a file with both spellings of a key is rejected', () => {
+  expect(() => parseScenario(fileWith('legs: [], hops', 'benchmarks', 'requests'))).toThrow(
+    'chapters.0.milestones.0',
+  )
+})
+
+test.each([
+  '"legs":{"deprecated":true',
+  '"trials":{"deprecated":true',
+  '"enum":["requests","visits"]',
+  '"enum":["benchmarks","trials"]',
+])('the JSON Schema has %s', (part) => {
+  expect(JSON.stringify(scenarioSchema())).toContain(part)
+})
