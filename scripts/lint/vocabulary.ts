@@ -1,0 +1,135 @@
+// Keeps the project's former private words out of identifiers and file names. The page's texts may use them.
+// Words that also have an ordinary sense in code (act, fold, floor, picture, visit, later) are left to review.
+
+import type { ESTree } from 'vite'
+import { Visitor } from 'vite'
+import type { SourceFile } from './source-tree.ts'
+import { isCode, lineAt, parse } from './source-tree.ts'
+
+/** Each pattern matches one whole word of a name, in lower case. */
+const privateWords: readonly (readonly [pattern: RegExp, standard: string])[] = [
+  [/^anew$/, 'again'],
+  [/^beats?$/, 'step'],
+  [/^chronicles?$/, 'recorder'],
+  [/^concerned$/, 'affected'],
+  [/^deeds?$/, 'action'],
+  [/^doors?$/, 'entry point or boundary'],
+  [/^guests?$/, 'client'],
+  [/^judg(e[ds]?|ing|e?ments?)$/, 'validate, check or grade'],
+  [/^legs?$/, 'hop'],
+  [/^levers?$/, 'fault primitive'],
+  [/^mend(s|ed|ers?|ing)?$/, 'fix or recovery'],
+  [/^nights?$/, 'incident'],
+  [/^shel(f|ves)$/, 'cache, row or list'],
+  [/^slips?$/, 'hint'],
+  [/^standstills?$/, 'outage'],
+  [/^streets?$/, 'traffic lane'],
+  [/^(told|tellings?)$/, 'reported, notified or log entry'],
+  [/^trials?$/, 'dry run, benchmark or harness'],
+  [/^visitors$/, 'clients or requests'],
+  [/^wish(e[ds])?$/, 'desired state'],
+]
+
+/** A name that outsiders or stored data rely on. It may be a property's name, and nothing else. */
+export interface KeptSpelling {
+  readonly name: string
+  /** The beginnings of the paths that may use it. */
+  readonly in: readonly string[]
+  readonly why: string
+}
+
+export const keptSpellings: readonly KeptSpelling[] = [
+  {
+    name: 'beat',
+    in: ['e2e/', 'src/features/lessons/model/', 'src/hosts/', 'src/session/'],
+    why: 'Share links store it, and `vitrine.state()` returns it.',
+  },
+  {
+    name: 'beats',
+    in: ['e2e/', 'src/hosts/page/', 'src/session/'],
+    why: '`vitrine.state()` returns it.',
+  },
+  {
+    name: 'night',
+    in: ['src/features/practice/model/', 'src/hosts/cli/'],
+    why: "It is a key of an exercise's `index.json`.",
+  },
+  {
+    name: 'visitors',
+    in: ['src/features/practice/model/format/'],
+    why: "It is a key of an exercise's `index.json`.",
+  },
+  {
+    name: 'doors',
+    in: ['src/features/practice/model/', 'src/session/'],
+    why: "It is a key of an exercise's `index.json`, and of the command that sends its requests.",
+  },
+]
+
+const wordsOf = (name: string): readonly string[] =>
+  (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? []).map((word) => word.toLowerCase())
+
+/** Returns advice if the name has a private word. */
+function adviceFor(name: string): string | undefined {
+  if (/(^|_)MOST(_|$)/.test(name)) return 'name a limit MAX_X.'
+  for (const word of wordsOf(name)) {
+    const standard = privateWords.find(([pattern]) => pattern.test(word))?.[1]
+    if (standard !== undefined) return `"${word}" is a private word; say ${standard}.`
+  }
+  return undefined
+}
+
+interface Name {
+  readonly name: string
+  readonly start: number
+  readonly isProperty: boolean
+}
+
+function namesIn(file: SourceFile): readonly Name[] {
+  const names: Name[] = []
+  const properties = new Set<number>()
+  const add = ({ name, start }: { readonly name: string; readonly start: number }): void => {
+    names.push({ name, start, isProperty: properties.has(start) })
+  }
+  const addKey = (node: { readonly key: ESTree.Node; readonly shorthand?: boolean }): void => {
+    // A shorthand property names a variable, too.
+    if (node.shorthand !== true) properties.add(node.key.start)
+  }
+  new Visitor({
+    MemberExpression: ({ property, computed }) => {
+      if (!computed) properties.add(property.start)
+    },
+    Property: addKey,
+    TSPropertySignature: addKey,
+    Identifier: add,
+    JSXIdentifier: add,
+  }).visit(parse(file).program)
+  return names
+}
+
+/** Pages of the web keep the names that they have there. */
+const namedByOthers = 'src/tools/downloads/documentation/'
+
+/** @returns one line for each private word in a file's path or identifiers, and for each kept spelling that nothing uses */
+export function findPrivateWords(
+  files: readonly SourceFile[],
+  kept: readonly KeptSpelling[],
+): readonly string[] {
+  const found = new Set<string>()
+  const unused = new Set(kept)
+  for (const file of files) {
+    const { path, text } = file
+    if (path.startsWith(namedByOthers)) continue
+    const pathAdvice = adviceFor(path)
+    if (pathAdvice !== undefined) found.add(`${path}: ${pathAdvice}`)
+    if (!isCode(path)) continue
+    for (const { name, start, isProperty } of namesIn(file)) {
+      const advice = adviceFor(name)
+      if (advice === undefined) continue
+      const spelling = kept.find((one) => one.name === name && one.in.some((part) => path.startsWith(part)))
+      if (isProperty && spelling !== undefined) unused.delete(spelling)
+      else found.add(`${path}:${lineAt(text, start)}: ${name}: ${advice}`)
+    }
+  }
+  return [...found, ...[...unused].map(({ name }) => `${name}: nothing uses this kept spelling; remove it.`)]
+}
