@@ -1,4 +1,4 @@
-// Times things and says the median, which a busy machine disturbs least.
+// Times functions and reports the median, which a busy machine disturbs least.
 
 export interface Timing {
   readonly median: number
@@ -32,7 +32,7 @@ export function summary(lengths: readonly number[]): Timing {
   return { median: at(0.5), p95: at(0.95), longest: sorted.at(-1) ?? 0 }
 }
 
-/** The same shares in every run: the minimal standard generator. */
+/** Random numbers from 0 to 1, the same in every run (the minimal standard generator). */
 export function shares(count: number): readonly number[] {
   let random = 1
   return Array.from({ length: count }, () => {

@@ -1,6 +1,6 @@
-// Measures a large cluster in Chromium: `npm run build && npx tsx bench/page.ts --nodes 5000 --pods 20000`. Opens the built
-// page and creates Deployments with a hundred Pods each. Prints the lengths of frames, the memory of the largest tab on the
-// machine, and the time to go back and to act there.
+// Measures a large cluster in Chromium: `npm run build && npx tsx bench/page.ts --nodes 5000 --pods 20000`. Opens the built page
+// and creates Deployments with a hundred Pods each. Prints the lengths of frames, the memory of the largest tab on the machine,
+// and the time to go back and perform an action in the past.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -27,7 +27,7 @@ const { values } = parseArgs({
     screenshot: { type: 'string' },
     /** The longest wait for the Pods, in minutes. */
     patience: { type: 'string', default: '15' },
-    /** The file for a performance trace of the jumps back and the acts there. Open it in Chromium's profiler. */
+    /** The file for a performance trace of the jumps back and the actions in the past. Open it in Chromium's profiler. */
     trace: { type: 'string' },
   },
 })

@@ -1,5 +1,5 @@
-// Measures `vitrine serve` as its users meet it: `npm run bench:serve`. It needs a `kubectl`: the one on the PATH, or the one that
-// `npm run clients` has fetched. Names of parts choose among them: `npm run bench:serve -- start pods motion late`.
+// Measures `vitrine serve` from a user's side: `npm run bench:serve`. It needs a `kubectl`: the one on the PATH, or the one that
+// `npm run clients` has fetched. To run only some parts, name them: `npm run bench:serve -- start pods motion late`.
 
 import type { ChildProcess } from 'node:child_process'
 import { execFile, execFileSync, spawn } from 'node:child_process'

@@ -32,7 +32,7 @@ export const isSettled = (page: Page): Promise<unknown> =>
     return before === camera() && !document.getAnimations().some(isRunning)
   })
 
-/** Looks again where something was still fading. */
+/** Retries the check, because an element may still be fading. */
 export const expectNoFaults = (page: Page, part: string, colorsOnly: boolean, theme: string): Promise<void> =>
   expect
     .poll(() => faultsIn(page, part, colorsOnly), { message: `${part}, ${theme}`, timeout: 10_000 })

@@ -1,4 +1,4 @@
-// The Architecture view: the 13 steps on the start page, its switches, its tickets, and that it can be read at every size.
+// The Architecture view: the 13 steps on the start page, its switches, its tickets, and its legibility at every size.
 
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'

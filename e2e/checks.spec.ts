@@ -21,7 +21,7 @@ test('every check is listed, holds, and explains itself', async ({ page, open })
 /** The first event of every history, which makes the cluster. Other numbers may be those of timers, which are no events. */
 const FIRST_EVENT = 1
 
-/** Makes the page believe that its host told of a violation by the event with this `seq`. */
+/** Fakes a report from the page's host that the event with this `seq` violated a check. */
 const pretendViolation = (seq: number): void => {
   const listen = Worker.prototype.addEventListener
   Worker.prototype.addEventListener = function (this: Worker, type: string, listener: unknown) {

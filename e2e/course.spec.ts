@@ -19,7 +19,7 @@ async function openStart(page: Page): Promise<void> {
   await page.evaluate(() => window.vitrine!.ready)
 }
 
-/** The column says at which beat the lesson stands. */
+/** Expects the column to show this step of the lesson. */
 const standsAt = (page: Page, step: number, steps: number): Promise<void> =>
   expect(page.getByRole('navigation').getByText(en.lesson.stepOf(step, steps), { exact: true })).toBeVisible()
 

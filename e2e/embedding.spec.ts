@@ -215,14 +215,14 @@ test('the session can be taken along as files', async ({ open }) => {
     files.set(download.suggestedFilename().replace(/^.*\./, ''), Buffer.concat(chunks))
   }
 
-  // The pictures show the stage with its texts, but without its buttons.
+  // The exported images show the stage with its texts, but without its buttons.
   const png = files.get('png')!
   expect(png.subarray(1, 4).toString()).toBe('PNG')
   expect(png.readUInt32BE(16) / 2).toBeCloseTo(size!.width, 0)
   const svg = files.get('svg')!.toString()
   expect(svg).toContain('kube-apiserver')
   expect(svg).not.toContain(texts.stage.zoomIn)
-  // Fonts have a file for each group of scripts. The picture contains only the files that the page needed.
+  // Fonts have a file for each group of scripts. The image contains only the files that the page needed.
   const fonts = svg.split('data:font/woff2').length - 1
   expect(fonts).toBeGreaterThan(0)
   expect(fonts).toBeLessThan(5)

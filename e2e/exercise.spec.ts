@@ -1,4 +1,4 @@
-// Practice: an exercise is opened, tried, checked, taken back and solved.
+// Practice: the user opens an exercise, attempts it, checks it, undoes the attempt and solves it.
 
 import { readRecord, writeRecord } from '../src/features/practice/model/record.ts'
 import { expectAccessible } from './accessible.ts'

@@ -1,5 +1,5 @@
-// The extension contract: a kind, a controller, a scheduler plugin, a fault, a scenario and a panel are each added to a
-// copy of the sources as the contract says, one file (a panel: a folder and a projection) and one line, and then work.
+// The extension contract. The test adds a kind, a controller, a scheduler plugin, a fault, a scenario and a panel to a copy of
+// the sources. Each takes one file (a panel: a folder and a projection) and one line, and must then work.
 import { spawn, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,5 +1,5 @@
-// A large cluster: tiles and squares that are painted, and still pointed at, walked through, chosen and broken like
-// anything else on the stage.
+// A large cluster is painted as tiles and squares. The user can still point at them, move through them, select them and break
+// them, like anything else on the stage.
 
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, test } from './vitrine-page.ts'

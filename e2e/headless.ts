@@ -6,7 +6,7 @@ import type { RunResult } from '../src/session/scenarios/headless.ts'
 
 const run = promisify(execFile)
 
-/** Plays a scenario headless. Its own seed, when none is given. */
+/** Plays a scenario headless. The default seed is the scenario's own. */
 export async function playHeadless(scenario: string, seed?: number): Promise<RunResult> {
   const options = seed === undefined ? [] : ['--seed', String(seed)]
   const args = ['scripts/run/vitrine.mjs', 'run', scenario, '--json', ...options]

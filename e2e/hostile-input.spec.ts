@@ -1,5 +1,5 @@
-// Input that means harm, through every door of the page: its API, messages, storage, address and files. It is refused with
-// an error that says why, nothing changes, and the page answers all the same.
+// Sends hostile input to every entry point of the page: its API, messages, storage, address and files. The page must refuse the
+// input with an error that says why, change nothing, and stay responsive.
 
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, test } from './vitrine-page.ts'
@@ -12,7 +12,7 @@ declare global {
   }
 }
 
-/** Runs a hostile act. Afterwards the session must be unchanged, and the page must answer within a second. */
+/** Runs a hostile action. Afterwards the session must be unchanged, and the page must answer within a second. */
 async function bearsIt(vitrine: VitrinePage, action: () => Promise<unknown>): Promise<void> {
   const before = await vitrine.state()
   await action()

@@ -169,7 +169,7 @@ test('in front of a class, time waits at each moment with trouble', async ({ pag
   await expect(vitrine.now.getByRole('heading', { level: 3 }).first()).toBeVisible()
   const { now } = await vitrine.state()
   expect(now - cut).toBeLessThan(5_000_000)
-  // A look at the details is no wish to go on.
+  // A click on the details must not advance the clock.
   await vitrine.now.getByRole('heading', { level: 3 }).first().click()
   await page.waitForTimeout(1_000)
   expect((await vitrine.state()).now).toBe(now)

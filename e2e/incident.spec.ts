@@ -1,4 +1,4 @@
-// A night on which something breaks: its alarm, a cure of the reader's own, and what the page tells afterwards.
+// An incident: its alarm, the reader's own fix, and the report that the page shows afterwards.
 
 import { expectAccessible, expectNoFaults } from './accessible.ts'
 import { expect, test, VitrinePage } from './vitrine-page.ts'

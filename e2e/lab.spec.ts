@@ -1,4 +1,4 @@
-// The lab: an empty cluster in the size that one likes, a node that joins, and things that are broken by pointing at them.
+// The lab: an empty cluster of any size, a node that joins, and things that the user breaks with the pointer.
 
 import { lateEn } from '../src/ui/i18n/en/late.ts'
 import { lateZhCN } from '../src/ui/i18n/zh-CN/late.ts'

@@ -1,4 +1,4 @@
-// All lessons with their beats, from the scenario files.
+// All lessons with their steps, from the scenario files.
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { lessonStepsOf } from '../src/features/lessons/model/lesson-steps.ts'
@@ -12,5 +12,5 @@ export const lessons = readdirSync(folder)
     const scenario = parseScenario(readFileSync(`${folder}/${file}`, 'utf8'))
     return { name: scenario.name, steps: lessonStepsOf(scenario) }
   })
-  // A scenario with fewer than two beats has no lesson.
+  // A scenario with fewer than two steps has no lesson.
   .filter(({ steps }) => steps.length > 1)

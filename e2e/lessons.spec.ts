@@ -1,5 +1,5 @@
-// Plays lessons in the page like a reader who only presses Continue. Each beat moves for a few seconds, and its words stay until
-// the next press. The things that they describe are visible and not covered. Half of each lesson is read in each language.
+// Plays lessons in the page like a reader who only presses Continue. Each step moves for a few seconds, and its text stays until
+// the next press. The things that the text describes are visible and not covered. Half of each lesson is read in each language.
 
 import { wordsIn } from '../src/features/lessons/ui/lesson/reading-time.ts'
 import { sampled } from '../src/session/testing/sample.ts'
@@ -13,7 +13,7 @@ const MAX_MILLIS = 8_000
 const MAX_KNOWN_MILLIS = 3_000
 /** The extra time that a busy machine may add to a motion. */
 const LATE_MILLIS = 1_500
-/** The longest wait for a motion. The page simulates the next beat while the user reads, but here nobody does. */
+/** The longest wait for a motion. The page simulates the next step while the user reads, but a test doesn't pause to read. */
 const MAX_WAIT_MILLIS = 10_000
 
 interface Press {
@@ -50,7 +50,7 @@ const press = ({ page }: VitrinePage): Promise<Press> =>
     return { ...lesson, waited: begun - pressed, moved: stands - begun, frames }
   })
 
-/** The words of the beat, without the text behind "More". */
+/** The text of the step, without the part behind "More". */
 const wordsOf = ({ column }: VitrinePage): Promise<string> =>
   column.getByRole('article').locator('[aria-live]').innerText()
 
@@ -59,7 +59,7 @@ const IN_FULL_MOTION = 'etcd-speed'
 /** The greatest median of a frame, with another test on the same machine. `npm run perf` measures the page alone. */
 const MAX_FRAME_MILLIS = 34
 
-/** The visible faults of a beat, in the page's current language. */
+/** The visible faults of a step, in the page's current language. */
 async function faultsOf(vitrine: VitrinePage): Promise<string[]> {
   const { language } = vitrine
   const found: string[] = []
@@ -76,7 +76,7 @@ const lookOf = (step: (typeof lessons)[number]['steps'][number] | undefined): re
     (name) => /^(kubectl|kube-[a-z-]+-\d|node-\d+|pods\/.*[a-z0-9])$/.test(name) && !name.includes('$'),
   )
 
-/** Things that the beat speaks of and the picture doesn't show. A large cluster is one canvas, without things of their own. */
+/** Things that the step mentions and the stage doesn't show. A large cluster is one canvas, without an element for each thing. */
 async function missing({ stage }: VitrinePage, names: readonly string[]): Promise<string[]> {
   if ((await stage.locator('canvas').count()) > 0) return []
   const shown = await stage
@@ -128,7 +128,7 @@ for (const [index, { name, steps }] of played)
       frames.push(...after.frames)
       expect(after.waiting, `step ${after.beat}`).toBe(true)
       if (await vitrine.recap.isVisible()) break
-      // This press has asked or answered a question, without a new beat.
+      // This press has asked or answered a question, without starting a new step.
       if (after.beat === step) continue
       expect(after.beat).toBe(step + 1)
       step = after.beat
@@ -168,7 +168,7 @@ test('the words stay until the reader goes on, however long that takes', async (
   expect(await wordsOf(vitrine)).toBe(words)
 })
 
-/** Names, states and places of everything on the stage, but for the visitors: they walk on while one reads. */
+/** Names, states and positions of everything on the stage, except the clients, which keep moving while the user reads. */
 const pictureOf = async (vitrine: VitrinePage): Promise<readonly string[]> => {
   await vitrine.settled()
   return vitrine.stage.locator('[data-stage-item]').evaluateAll((items) =>
@@ -182,7 +182,7 @@ const pictureOf = async (vitrine: VitrinePage): Promise<readonly string[]> => {
   )
 }
 
-/** The name of the button that leads to a beat: its mark in the progress, or its step on the rail. */
+/** The name of the button that leads to a lesson step: its mark in the progress bar, or its creation step on the rail. */
 function markOf({ texts }: VitrinePage, lesson: string, lessonStep: number): RegExp {
   const step = lessons.find(({ name }) => name === lesson)?.steps[lessonStep - 1]?.milestones[0]?.id ?? ''
   const onRail = step === '0' ? `0 ${texts.architecture.listThenWatch}` : texts.architecture.stepName(step)

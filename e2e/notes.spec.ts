@@ -18,7 +18,7 @@ test('the notes stay in step with the presentation, and drive it', async ({ page
   const coming = await next.innerText()
 
   await notes.getByRole('button', { name: en.notes.goOn }).click()
-  // Both windows show the next beat now.
+  // Both windows show the next step now.
   await expect(notes.getByRole('heading', { level: 1, name: coming })).toBeVisible()
   await expect(page.getByRole('heading', { level: 2, name: coming })).toBeVisible()
 

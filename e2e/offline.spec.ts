@@ -1,5 +1,5 @@
-// After the first visit the page needs no network: the start page, lessons that were never open, the other language, and
-// parts that are loaded late.
+// After the first load the page needs no network. This covers the start page, lessons that were never opened, the other
+// language, and lazily loaded code.
 
 import type { Page } from '@playwright/test'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
@@ -30,7 +30,7 @@ test('after one request everything works without a network', async ({ page, cont
   await page.reload()
   await expect(page.getByRole('heading', { level: 1, name: en.course.headline })).toBeVisible()
 
-  // A lesson that was never open, by its place on the shelf.
+  // Opens a lesson that was never opened, by its position in the list.
   await page.getByRole('listitem').getByRole('link').last().click()
   await page.waitForURL(/scenario=/)
   await page.evaluate(() => window.vitrine!.ready)

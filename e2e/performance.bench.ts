@@ -314,7 +314,7 @@ test('an exercise from a folder can be read after a second, and its terminal ans
   await chosen.setFiles(process.env.EXERCISES ?? 'public/practice/first-steps')
   await page.waitForURL(/exercises=opened/)
   const address = (await page.getByRole('main').getByRole('link').first().getAttribute('href')) ?? ''
-  /** The page's own time at which it shows a text there, in milliseconds. */
+  /** The time at which the selected element shows the text, in milliseconds on the page's own clock. */
   const shownAfter = async (selector: string, text: string): Promise<number> =>
     Number(
       await (

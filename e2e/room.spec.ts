@@ -1,4 +1,4 @@
-// The lab left of the column: the picture, the time bar, and the dock with the terminal and the tools.
+// The lab left of the column: the stage, the time bar, and the dock with the terminal and the tools.
 
 import type { Locator } from '@playwright/test'
 import { overlap } from '../src/ui/map/layout/geometry.ts'

@@ -1,5 +1,5 @@
-// The sequence view in the built page: the same moment and the same selection as the map, by pointer and by keyboard, and
-// as a picture of its own.
+// The sequence view in the built page. It shows the same moment and selection as the map, works by pointer and by keyboard, and
+// can be exported as an image.
 
 import { readFile } from 'node:fs/promises'
 import type { Locator } from '@playwright/test'
@@ -42,7 +42,7 @@ test("steps, selection and moments are the map's", async ({ open }) => {
   await expect(reported.getByRole('button', { name: literally(chinese.step('4')) })).toBeVisible()
 })
 
-/** The size of the smallest text in the picture, in pixels. */
+/** The size of the smallest text in the diagram, in pixels. */
 const smallestText = (sequence: Locator): Promise<number> =>
   sequence
     .locator('text')

@@ -1,4 +1,4 @@
-// A static host as people have it: the built page lies in a folder of a larger site, and is replaced by a newer version.
+// A typical static host: it serves the built page from a folder of a larger site, and can replace it with a newer version.
 
 import { createReadStream } from 'node:fs'
 import { cp, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'

@@ -154,7 +154,7 @@ test('the past says what it is, one press leads back, and who acts there begins 
     await expect(past, way).toHaveCount(0)
     expect(await now(), way).toBe(newest)
   }
-  // Each mark of the timeline leads to its own act.
+  // Each mark of the timeline leads to its own action.
   await vitrine.goToMark('kubectl scale')
   await expect(past).toBeVisible()
   expect(Math.abs((await now()) - scaledAt)).toBeLessThan(1_000)

@@ -53,7 +53,7 @@ export class VitrinePage {
   }
 
   async settled(): Promise<void> {
-    // The first beat about a subject fetches the code that draws it.
+    // The first step about a subject fetches the code that draws it.
     await expect(this.stage.locator('.react-flow__node-windows:empty, .pod-open:empty')).toHaveCount(0)
     await isSettled(this.page)
   }
@@ -121,12 +121,12 @@ export class VitrinePage {
     return this.page.getByRole('complementary', { name: this.texts.app.column })
   }
 
-  /** The button that continues the lesson. Its name is different in each beat, because it describes the effect. */
+  /** The button that continues the lesson. Its name is different in each step, because it describes the effect. */
   get goOn(): Locator {
     return this.column.getByRole('button').and(this.page.locator('[data-phase]'))
   }
 
-  /** The mark of the current beat in the lesson's progress, or of the current step on its rail. */
+  /** The mark of the current lesson step in the progress bar, or of the current creation step on the rail. */
   get currentStep(): Locator {
     return this.column.getByRole('navigation').locator('[aria-current="step"]')
   }
@@ -237,7 +237,7 @@ export class VitrinePage {
     return this.page.evaluate((query) => window.vitrine!.events(query), filter)
   }
 
-  /** Starts three Pods behind the Service web. From second 30 on, it gets visitors. */
+  /** Starts three Pods behind the Service web. From second 30 on, the Service gets requests. */
   openShop(): Promise<void> {
     return this.page.evaluate(async () => {
       const api = window.vitrine!
@@ -300,7 +300,7 @@ export const hiddenNames = ({ stage }: VitrinePage): Promise<string[]> =>
     })
   })
 
-/** Names on the stage that end with dots, and words too small to read. What the beat does not speak of may be short. */
+/** Finds truncated names on the stage, and text too small to read. Things that the step doesn't mention may be truncated. */
 export const unreadable = ({ stage }: VitrinePage, least = 11.5): Promise<string[]> =>
   stage.evaluate((box, pixels) => {
     const found: string[] = []

@@ -5,7 +5,7 @@ import { BaseImage, Cluster } from '@ngrok/webernetes'
 
 const [nodes = 3, pods = 100] = process.argv.slice(2).map(Number)
 
-/** A container that does nothing until it is told to stop. */
+/** A container that does nothing until it is killed. */
 class Idle extends BaseImage {
   static imageName = 'idle'
   static imageVersion = '1.0'

@@ -1,4 +1,4 @@
-// The scripts of `examples/operator-test` in other languages, each where its language is installed.
+// Runs the scripts of `examples/operator-test` in other languages. Each runs only if its language is installed.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'

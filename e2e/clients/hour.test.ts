@@ -1,5 +1,5 @@
-// An hour of the cluster's time with clients that must never be wrong for long: informers, an operator and two candidates for one Lease,
-// while connections are cut, the apiserver restarts, and etcd forgets its past every five minutes.
+// Runs an hour of cluster time with clients that must never be wrong for long: informers, an operator and two candidates for one
+// Lease. Meanwhile connections are cut, the apiserver restarts, and etcd compacts its history every five minutes.
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'

@@ -1,6 +1,6 @@
-// Installs each chart and manifest of the folder in `npm run clients -- FOLDER`. Each has a cluster to itself, and has arrived when its
-// workloads are ready and no container had to be restarted. Then it loses what its Pods need, and must not come up again. A chart is also
-// installed without each of these objects, and helm must wait in vain.
+// Installs each chart and manifest of the folder in `npm run clients -- FOLDER`, each in its own cluster. An installation
+// succeeds when its workloads are ready and no container had to be restarted. Then the test deletes objects that its Pods need,
+// and the Pods must not come up again. A chart is also installed without each of these objects, and helm's wait must fail.
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'

@@ -1,4 +1,4 @@
-// Lines of every family of kubectl's commands, in one story, with what a real cluster lets kubectl print.
+// Runs commands of every kubectl family in one story, and expects the output that a real cluster gives.
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Cluster } from '../../src/hosts/test-cluster/index.ts'
 import { startCluster } from '../../src/hosts/test-cluster/index.ts'

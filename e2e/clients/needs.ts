@@ -1,4 +1,4 @@
-// Takes away what the Pods of an installation need. A cluster in which everything comes up would prove nothing.
+// Deletes objects that the Pods of an installation need. A cluster in which everything comes up would prove nothing.
 import type { Pod } from 'kubernetes-types/core/v1'
 import { expect } from 'vitest'
 import type { Cluster } from '../../src/hosts/test-cluster/index.ts'
@@ -82,7 +82,7 @@ export async function needsIn(cluster: Cluster): Promise<readonly Need[]> {
   return needs
 }
 
-/** Fails unless the Pods that need a missing object go on waiting, and an Event says why. Returns its words. */
+/** Fails unless the Pods that need a missing object keep waiting, and an Event says why. Returns the Event's text. */
 export async function staysDown(cluster: Cluster, need: Need): Promise<string> {
   const { kind, namespace, name } = need
   await cluster.advance('3m')
@@ -95,7 +95,10 @@ export async function staysDown(cluster: Cluster, need: Need): Promise<string> {
   return why.exec(events)?.[0] ?? ''
 }
 
-/** Takes a needed object away from a running installation, and lets its Pods start anew. Returns what the Event said. */
+/**
+ * Deletes a needed object of a running installation, and the Pods that need it, so that they start again. Returns the Event's
+ * text.
+ */
 export async function takeAway(cluster: Cluster, need: Need): Promise<string> {
   const { kind, namespace, name } = need
   const kubectl = `kubectl -n ${namespace}`

@@ -1,4 +1,5 @@
-// The package in the test runners of other projects: packed, and installed beside them in a copy of `examples/operator-test`.
+// Tests the package in the test runners of other projects. It is packed, and installed beside them in a copy of
+// `examples/operator-test`.
 import { exec } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

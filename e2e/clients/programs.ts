@@ -36,7 +36,7 @@ export function run(cluster: Cluster, line: string, input = '', variables = {}):
   })
 }
 
-/** Fails with what a person would look at next, unless the line succeeds. Returns its text. */
+/** Runs a line and returns its output. If the line fails, the error includes what a person would look at next. */
 export async function runWell(cluster: Cluster, line: string): Promise<string> {
   const { text, code } = await run(cluster, line)
   if (code === 0) return text

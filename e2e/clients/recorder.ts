@@ -1,4 +1,4 @@
-// Stands between kubectl and a cluster, and notes the requests, so that `npm test` can play them without kubectl.
+// A proxy between kubectl and a cluster. It records the requests, so that `npm test` can replay them without kubectl.
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import { createServer, request as secureRequest } from 'node:https'
@@ -13,7 +13,7 @@ import type { Administrator } from '../../src/hosts/server/testing/story-cluster
 import type { Cluster } from '../../src/hosts/test-cluster/index.ts'
 
 export interface Recorder {
-  /** Returns the requests since the last time. */
+  /** Returns the requests since the previous call. */
   take(): readonly Sent[]
   close(): void
 }
@@ -21,7 +21,7 @@ export interface Recorder {
 /** kubectl asks these before nearly every command. Once is enough. */
 const DISCOVERY = /^\/(?:openapi\/|(?:api|apis|version)\?)/
 
-/** Leads the cluster's kubeconfig to the recorder. */
+/** Points the cluster's kubeconfig at the recorder. */
 export async function record(cluster: Cluster, administrator: Administrator): Promise<Recorder> {
   const authority = await Authority.create()
   const { certificate, key } = await authority.identify([['CN', 'recorder']], ofServer(['127.0.0.1']))

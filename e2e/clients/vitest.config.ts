@@ -1,4 +1,4 @@
-// One file after the other: each has a cluster to itself, and clients that wait for it.
+// The files run one after the other: each has its own cluster, and clients that wait for it.
 import { defineConfig } from 'vitest/config'
 
 export default defineConfig({

@@ -1,5 +1,5 @@
-// Vite plugin: the browser fetches the Architecture view while it still reads React. Most pages show it, and would ask for it only when their
-// first code runs. With 80 ms to the server, the first picture comes 100 ms earlier.
+// Vite plugin: makes the browser fetch the Architecture view while it still loads React. Most pages show that view, and would
+// otherwise request it only when their first code runs. With 80 ms to the server, the first render comes 100 ms earlier.
 
 import type { Plugin, Rolldown } from 'vite'
 

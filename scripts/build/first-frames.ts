@@ -1,13 +1,13 @@
-// Vite plugin: `import frames from '…/scenarios/index.ts?first-frames'` yields, for each scenario, how to load the frame that
-// it begins with. A page shows that frame at once, while the simulation is loaded and boots the same cluster. `?free-frame` is the
-// same without the lesson, for the start page.
+// Vite plugin: `import frames from '…/scenarios/index.ts?first-frames'` returns a loader for the first frame of each scenario. A
+// page shows that frame at once, while the simulation loads and boots the same cluster. `?free-frame` is the same without the
+// lesson, for the start page.
 
 import { readFile } from 'node:fs/promises'
 import type { Plugin } from 'vite'
 import { namesIn } from './lesson-summaries.ts'
 import { camera, scenarioReader } from './page-sources.ts'
 
-/** JSON has no typed arrays, which the picture of a large cluster is made of. */
+/** JSON has no typed arrays, and the view state of a large cluster consists of them. */
 const asText = (frame: unknown): string =>
   JSON.stringify(frame, (_key, value: unknown) =>
     value instanceof Uint8Array || value instanceof Uint16Array

@@ -7,7 +7,7 @@ import type { LessonSummary } from '../../src/features/lessons/ui/course/lesson-
 import type { Scenario } from '../../src/session/scenarios/scenario.ts'
 import { lessonSteps, readingTime, scenarioReader } from './page-sources.ts'
 
-/** The average motion of a beat before its words. */
+/** The average length of a step's motion, before its text appears. */
 const MOTION_MILLIS = 5_000
 
 async function summaryOf(scenario: Scenario): Promise<LessonSummary> {

@@ -1,5 +1,6 @@
-// `npm pack`: builds what the package has, the command line, the exports for tests and the page, and writes a package.json for it. All
-// libraries are in the bundles, so the package needs none. Afterwards `package.mjs restore` brings back the own package.json.
+// `npm pack`: builds the package's contents (the command line, the exports for tests and the page), and writes a package.json
+// for it. All libraries are in the bundles, so the package has no dependencies. Afterwards `package.mjs restore` restores the
+// project's package.json.
 
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'

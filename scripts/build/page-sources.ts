@@ -1,5 +1,5 @@
-// The build reads scenarios and draws their first pictures with the page's own modules. This file loads these modules only when they
-// are needed. With plain imports, each start of Vite and Vitest would bundle them with the configuration.
+// The build reads scenarios and computes their first frames with the page's own modules. This file loads these modules only when
+// they are needed. With plain imports, each start of Vite and Vitest would bundle them with the configuration.
 import { fileURLToPath } from 'node:url'
 import { tsImport } from 'tsx/esm/api'
 import { runnerImport } from 'vite'
@@ -21,7 +21,7 @@ function load<Module>(path: string): Promise<Module> {
 export const scenarioReader = (): Promise<{ readonly parseScenario: typeof parseScenario }> =>
   load('../../src/session/scenarios/scenario-file.ts')
 
-/** Vite itself loads this one: the user's programs read files as texts (`?raw`), which Node.js can't. */
+/** Vite loads this module, because the user's programs import files as text (`?raw`), which Node.js can't do. */
 export const camera = async (): Promise<{ readonly firstFrame: typeof firstFrame }> => {
   const path = fileURLToPath(new URL('../../src/hosts/session-host/first-frame.ts', import.meta.url))
   const known = loaded.get(path) ?? runnerImport(path, { configFile: false, logLevel: 'error' })

@@ -1,4 +1,4 @@
-// Folders of exercises beside the page, each with a list of its files: those that come with the page, and one that somebody names.
+// Serves folders of exercises beside the page, each with a list of its files: the built-in folders, and one that the user names.
 
 import { createReadStream, readdirSync, realpathSync, statSync } from 'node:fs'
 import { join, resolve, sep } from 'node:path'

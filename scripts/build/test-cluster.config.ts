@@ -1,5 +1,5 @@
-// The Vite configuration for `vitrine/testing` and `vitrine/playwright`. They lie as deep in the package as in the sources. Jest
-// needs CommonJS.
+// The Vite configuration for `vitrine/testing` and `vitrine/playwright`. Their folder depth is the same in the package as in the
+// sources. Jest needs CommonJS.
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vite'
 

@@ -3,7 +3,7 @@
 /** The page keeps its state in modules, and the worker in globals. So each of these files gets a new thread. */
 export const ISOLATED = ['src/{ui,features/*/ui,hosts/page,hosts/worker}/**/*.test.{ts,tsx}']
 
-/** These mock or reset modules, or load what a plugin makes of every lesson. They always run from their sources. */
+/** These tests mock or reset modules, or load a plugin's output for every lesson. They always run from their sources. */
 export const NEVER_COMPILED = [
   'src/session/cluster-tests/added-kind.test.ts',
   'src/hosts/session-host/first-frames.test.ts',

@@ -92,11 +92,11 @@ function cut(
   return { width: across, height: down, pixels }
 }
 
-/** Stores of each picture only what differs from the one before. */
+/** Stores only the pixels of each frame that differ from the previous frame. */
 function encode(pictures: readonly Picture[]): Uint8Array {
   const gif = GIFEncoder()
   if (pictures.length === 0) throw new Error('Nothing was recorded.')
-  // Numbers, tickets and dark machines come at different times, so the palette is made of pictures from all along.
+  // Numbers, tickets and dark machines appear at different times, so the palette uses frames from the whole recording.
   const samples = pictures.filter((_picture, index) => index % Math.ceil(pictures.length / 12) === 0)
   const palette = quantize(new Uint8Array(Buffer.concat(samples.map(({ pixels }) => pixels))), COLOURS)
   const transparentIndex = palette.length

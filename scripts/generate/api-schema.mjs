@@ -1,8 +1,7 @@
-// Generates src/cluster/api/schema/schema.generated.ts: which fields each API type has, and of which Go type. The types that only few
-// clusters need are in further-schema.generated.ts.
-// Source: the model classes of @kubernetes/client-node, which are generated from the Kubernetes OpenAPI
-// document. The package is installed into a temporary folder, as nothing else here needs it.
-// Run: node scripts/generate/api-schema.mjs
+// Generates src/cluster/api/schema/schema.generated.ts: the fields of each API type, with their Go types. The types that few
+// clusters need are in extra-schema.generated.ts. Source: the model classes of @kubernetes/client-node, which are generated from
+// the Kubernetes OpenAPI document. The package is installed into a temporary folder, as nothing else here needs it. Run: node
+// scripts/generate/api-schema.mjs
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,5 @@
-// `npm run screenshot`: records the moving pictures of the READMEs from the real start page. Run it on an idle machine, or they stutter.
+// `npm run screenshot`: records the animated images of the READMEs from the real start page. Run it on an idle machine, or they
+// stutter.
 import { join } from 'node:path'
 import { chromium } from '@playwright/test'
 import { build, preview } from 'vite'

@@ -1,6 +1,6 @@
-// Generates src/hosts/server/protobuf/wire-types.generated.ts: under which number Kubernetes' protobuf has each field of the API types.
-// Source: the struct tags of the Go types, in checkouts of kubernetes/api and kubernetes/apimachinery.
-// Run: node scripts/generate/wire-types.mjs API_FOLDER APIMACHINERY_FOLDER
+// Generates src/hosts/server/protobuf/wire-types.generated.ts: the protobuf field numbers of the Kubernetes API types. Source:
+// the struct tags of the Go types, in checkouts of kubernetes/api and kubernetes/apimachinery. Run: node
+// scripts/generate/wire-types.mjs API_FOLDER APIMACHINERY_FOLDER
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -89,7 +89,7 @@ function read(target) {
     // Alpha versions are disabled in the cluster.
     if (number === undefined || /v\d(alpha|beta)/.test(type)) continue
     const [name = '', ...flags] = json.split(',')
-    // Go writes the zero of a field unless it is told to leave it out; where it is a pointer, a zero was meant.
+    // Go writes a field's zero value unless its tag omits it. In a pointer field, a zero is intentional.
     const keeps = type.startsWith('*') || !flags.some((flag) => flag.startsWith('omit')) ? '!' : ''
     fields.push(`${name}${name === '' ? '' : keeps}:${number}:${code(type, home)}`)
   }

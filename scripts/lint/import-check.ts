@@ -127,7 +127,7 @@ function findStale(paths: readonly string[]): readonly string[] {
     .map((name) => `scripts/lint/import-rules.ts names ${name}, which holds no file.`)
 }
 
-/** @param files those of `src`, with paths relative to the root */
+/** @param files the files of `src`, with paths relative to the root */
 export function checkImports(files: readonly SourceFile[]): ImportReport {
   const paths = files.map(({ path }) => path)
   const present = new Set(paths)

@@ -1,5 +1,5 @@
-// The texts in the source code that a reader of the page may see, by language. A text with Chinese in it is Chinese; the
-// English one stands right before it in the same call, or beside it in the same object, or in the English catalogue.
+// Collects the texts in the source code that a reader of the page may see, by language. A text with Chinese characters is
+// Chinese. Its English version is right before it in the same call, beside it in the same object, or in the English catalogue.
 
 import type { ESTree } from 'vite'
 import { Visitor } from 'vite'

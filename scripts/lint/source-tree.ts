@@ -12,7 +12,7 @@ export interface SourceFile {
 
 export type Parsed = ReturnType<typeof parseSync>
 
-/** Every file below `folder` of `root`, in order of path; of files that are not code, the text is empty. */
+/** Every file below `folder` of `root`, sorted by path. The text is empty for files that are not code. */
 export function readSources(root: string, folder: string): readonly SourceFile[] {
   if (!existsSync(join(root, folder))) return []
   return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })

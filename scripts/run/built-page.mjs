@@ -1,4 +1,5 @@
-// The built page for `vitrine serve`, which shows it attached to its cluster. A missing or old one is built meanwhile.
+// The built page for `vitrine serve`, which shows it attached to its cluster. A missing or outdated build is made in the
+// background.
 
 import { spawn } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'

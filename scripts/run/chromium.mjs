@@ -1,5 +1,5 @@
-// Finds a Chromium for the end-to-end tests and, when there is none, gets one. Shared by `npm test`, which may install,
-// and by playwright.config.ts, which only looks. Uses only Node.js built-ins until it asks Playwright.
+// Finds a Chromium for the end-to-end tests, and installs one if there is none. Shared by `npm test`, which may install, and by
+// playwright.config.ts, which only searches. Uses only Node.js built-ins until it asks Playwright.
 
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, readFileSync } from 'node:fs'

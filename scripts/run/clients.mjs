@@ -1,5 +1,5 @@
-// `npm run clients [-- FOLDER]`: tries `vitrine serve` with unmodified clients, and installs the charts and manifests of a folder. The
-// clients come from npm packages, into a folder of their own that nothing else needs.
+// `npm run clients [-- FOLDER]`: tests `vitrine serve` with unmodified clients, and installs the charts and manifests of a
+// folder. The clients come from npm packages, and are installed in a separate folder that nothing else needs.
 
 import { spawnSync } from 'node:child_process'
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'

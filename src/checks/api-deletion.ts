@@ -15,7 +15,7 @@ const MAX_WAIT_MICROS = 600_000_000
 /** The most objects whose last requests are remembered. */
 const MAX_ASKED = 10_000
 
-/** Finalizers that decide about the dependents. Each deletion request chooses them anew. */
+/** Finalizers that decide what happens to the dependents. Each deletion request chooses them again. */
 const CHOSEN_BY_DELETIONS: readonly string[] = ['orphan', 'foregroundDeletion']
 
 class Deletions {

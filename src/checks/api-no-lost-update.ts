@@ -9,7 +9,7 @@ import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Change, Recorded } from './recorded.ts'
 
-/** The number of changes of one object that are kept. Later answers can't be judged. */
+/** The number of changes that are kept for one object. Answers that come later can't be checked. */
 const CHANGES_KEPT = 8
 
 interface Written {
@@ -83,7 +83,7 @@ class Updates {
     const known = this.written.get(uid)
     const write = known?.find((one) => one.revision === revision)
     if (known === undefined || version === 0 || revision === version) return fine
-    // This answer is too late to be judged.
+    // This answer is too late to be checked.
     if (write === undefined) {
       const isOld = revision < (known[0]?.revision ?? 0)
       return isOld

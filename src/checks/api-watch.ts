@@ -1,5 +1,5 @@
-// Promises of the API for a watch: resourceVersions only grow, an event tells only of objects that were stored, and a watch on everything
-// of a kind leaves nothing out. A bookmark says so truly.
+// Checks the API's promises for a watch: resourceVersions only grow, events report only objects that were stored, and a watch on
+// all objects of a kind leaves nothing out. Bookmarks are correct.
 import type { CancelMessage, RequestMessage, WatchEndMessage, WatchMessage } from '../cluster/api/messages.ts'
 import type { ObjectMeta } from '../cluster/api/objects.ts'
 import type { Delivery } from '../kernel/delivery.ts'

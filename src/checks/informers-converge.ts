@@ -1,5 +1,5 @@
 // Checks that all caches come to agree with etcd: the watch caches of the apiserver, and every informer that watches through it.
-// An informer that lost a watch event to the fault for that is skipped until it lists again.
+// If a fault dropped one of an informer's watch events, that informer is skipped until it lists again.
 import type { RequestMessage } from '../cluster/api/messages.ts'
 import type { KubeObject } from '../cluster/api/objects.ts'
 import type { CowMap } from '../kernel/collections/cow-map.ts'

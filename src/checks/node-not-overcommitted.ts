@@ -32,7 +32,7 @@ class Nodes {
     return fine
   }
 
-  /** The node has given the Pod more or less than it had when it was placed. */
+  /** Updates the node's usage after a Pod was resized in place. */
   private resize(pod: Pod): void {
     const { uid, generation = 1 } = pod.metadata
     const bound = this.bound.get(uid)

@@ -1,11 +1,11 @@
-// The effect of a change on the room on nodes: a bound Pod takes some, and a finished or deleted Pod gives it back. The scheduler
-// did not place a Pod that was created with a node.
+// The effect of a change on the free resources of nodes: a bound Pod takes some, and a finished or deleted Pod gives them back.
+// The scheduler did not place a Pod that was created with a node.
 import type { Pod } from '../cluster/api/objects.ts'
 import { isOver } from './pod-requests.ts'
 import type { Change } from './recorded.ts'
 
 export interface Placement {
-  /** The uid of the Pod that no longer needs its room. */
+  /** The uid of the Pod that no longer needs its resources. */
   readonly released: string | null
   readonly placed: { readonly pod: Pod; readonly node: string } | null
 }

@@ -47,7 +47,7 @@ export function podRequests({ spec }: Pod): Amounts {
   return { ...plus(most(together, peak), amountsOf(spec.overhead)), pods: 1 }
 }
 
-/** The Pod with the requests that its node has accepted, whatever is asked for by now. */
+/** The Pod with the requests that its node has allocated, even if its spec now asks for others. */
 export function asGiven(pod: Pod): Pod {
   const containers = pod.spec.containers.map((container): Container => {
     const known = pod.status?.containerStatuses?.find(({ name }) => name === container.name)

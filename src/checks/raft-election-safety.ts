@@ -9,7 +9,7 @@ import { fine } from './check.ts'
 import type { Place } from './persisted-log.ts'
 import { isNewer, PersistedLogs } from './persisted-log.ts'
 
-/** Messages of much older terms are not judged. */
+/** Messages of much older terms are not checked. */
 const TERMS_KEPT = 50
 
 interface Vote {

@@ -59,7 +59,7 @@ export class Recorded {
   /** The contents of a restored backup. Empty: the history began with nothing. */
   readonly given = new Map<string, Stored>()
 
-  /** Takes an event that tells of a restored backup. */
+  /** Applies an event that reports the contents of a restored backup. */
   give(event: StorageEvent): void {
     this.take(event)
     const stored = this.byKey.get(event.key)

@@ -134,7 +134,7 @@ test('what really happened is accepted; what is refused could not have happened,
     else wrong++
     if (!accepted) refused++
   }
-  // The search doesn't judge the revisions of writes that were overwritten before their answer. The check of their order does.
+  // The search doesn't check the revisions of writes that were overwritten before their answer. The check of their order does.
   expect(wrong).toBeGreaterThan(1_000)
   expect(refused / wrong).toBeGreaterThan(0.9)
 })

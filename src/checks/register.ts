@@ -56,7 +56,7 @@ export class Register {
   private configurations: readonly Configuration[]
   private step = 0
   private guesses = 0
-  /** True: the search became too large, so the key is no longer judged. */
+  /** True: the search became too large, so the key is no longer checked. */
   abandoned = false
 
   /** @param value the content at the beginning */

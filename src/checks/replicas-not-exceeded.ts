@@ -60,7 +60,7 @@ class Surplus {
     const wanted = now.spec.replicas ?? 1
     const known = this.desiredCounts.get(now.metadata.uid) ?? []
     if (known[known.length - 1]?.wanted === wanted) return
-    // A wish that is older than a minute counts until it was replaced.
+    // Keeps every desired count that was in force during the last minute, even if it was set earlier.
     const kept = known.filter((_, index) => (known[index + 1]?.at ?? at) > at - MINUTE)
     this.desiredCounts.set(now.metadata.uid, [...kept, { at, wanted }])
   }

@@ -24,7 +24,7 @@ export class Suite {
   private running: readonly Running[] = []
   private changing: readonly Running[] = []
   private readonly byType = new Map<string, Running[]>()
-  /** The `seq` of the event that told of other data in etcd; -1: there was none. */
+  /** The `seq` of the event that reported a restore of etcd; -1: there was none. */
   private restored = -1
   private readonly heldUp = new WeakSet<Message>()
   private isAnyHeldUp = false
@@ -35,7 +35,7 @@ export class Suite {
     this.begin()
   }
 
-  /** Promises are about one history of etcd. With a restored backup, another one begins. */
+  /** The promises hold within one history of etcd. A restored backup begins a new history, so all checks restart. */
   private begin(): void {
     this.recorded = new Recorded()
     this.running = this.checks.map(({ name, start }) => ({ name, run: start(this.recorded), found: 0 }))

@@ -44,7 +44,7 @@ export interface Topology {
   readonly kubeadm?: boolean | undefined
   /** True if another machine stands beside the cluster, with Docker alone. */
   readonly docker?: boolean | undefined
-  /** The machines to which the balancer before the cluster sends visitors; absent: all nodes. */
+  /** The machines to which the balancer in front of the cluster sends requests; absent: all nodes. */
   readonly balancer?: readonly string[] | undefined
   /**
    * True if the garbage collector watches also the kinds that few clusters look at from the start. Absent: once it sees an object that

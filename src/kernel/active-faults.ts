@@ -1,4 +1,4 @@
-// The active faults, and the levers that end each one.
+// The active faults, and the fault primitives that end each one.
 import type { ActiveFault, FaultPrimitive } from './fault-primitives.ts'
 import { samePrimitive } from './machines.ts'
 import type { Micros } from './micros.ts'
@@ -13,7 +13,7 @@ export class ActiveFaults {
     this.next = next
   }
 
-  /** Enters a fault under a new id. Returns it, and its levers with ids that are this fault's own. */
+  /** Registers a fault under a new id. Returns the id, and the fault's primitives with ids that are unique to this fault. */
   enter(
     { fault, target, heal }: Pick<ActiveFault, 'fault' | 'target' | 'heal'>,
     primitives: readonly FaultPrimitive[],
@@ -26,19 +26,19 @@ export class ActiveFaults {
     return { id, primitives: primitives.map(own) }
   }
 
-  /** Strikes a fault out. Undefined: there is none with this id (any more). */
+  /** Removes a fault. Undefined: no active fault has this id. */
   strikeOut(id: string): ActiveFault | undefined {
     const fault = this.active.find((active) => active.id === id)
     if (fault !== undefined) this.active = this.active.filter((active) => active !== fault)
     return fault
   }
 
-  /** True if healing one of the active faults would pull this lever. */
+  /** True if healing one of the active faults would apply this primitive. */
   holds(heal: FaultPrimitive): boolean {
     return this.active.some((fault) => fault.heal.some((other) => samePrimitive(other, heal)))
   }
 
-  /** The fault that pulled the lever with this id. */
+  /** The fault that applied the primitive with this id. */
   ownerOf(primitive: string): ActiveFault | undefined {
     return this.active.find(({ id }) => primitive.startsWith(`${id}/`))
   }

@@ -26,18 +26,18 @@ const NOTHING: ConnectionTimes = { ends: [], arrivals: [] }
 
 export class Connections {
   /**
-   * The number of the way to each process that ever received something, indexed by the sender's place. Most processes have a
-   * handful of peers, so a receiver is found here much sooner than among all processes.
+   * The number of the direction to each process that ever received a message, indexed by the sender's place. Most processes have
+   * a handful of peers, so this lookup is much faster than one among all processes.
    */
   private readonly ways: (Map<ProcessId, number> | undefined)[] = []
   private readonly ends: number[]
   private readonly arrivals: number[]
-  /** The latency in each direction, from the first time that somebody asks for it. */
+  /** The latency in each direction, computed on first use. */
   readonly latencies: (Latency | undefined)[]
-  /** The ends as the last checkpoint has them: there are seldom new ones. */
+  /** The ends as of the last checkpoint. New ones are rare. */
   private noted: readonly number[]
 
-  /** @param processes all there are, in the order of their places */
+  /** @param processes all processes, in the order of their places */
   constructor({ ends, arrivals }: ConnectionTimes = NOTHING, processes: readonly End[] = []) {
     this.ends = ends.slice()
     this.arrivals = arrivals.slice()
@@ -68,12 +68,12 @@ export class Connections {
     return way === undefined ? 0 : this.lastOf(way)
   }
 
-  /** The number of the way from one to the other; undefined until something is sent. */
+  /** The number of the direction from one process to the other; undefined until a message is sent. */
   wayTo(from: End, to: ProcessId): number | undefined {
     return this.ways[from.place]?.get(to)
   }
 
-  /** The first message is about to be sent from one to the other. There and back have numbers that differ in the last bit alone. */
+  /** Connects two processes before their first message. The numbers of the two directions differ only in the last bit. */
   join(from: End, to: End): number {
     this.ends.push(from.place, to.place, to.place, from.place)
     const way = this.arrivals.push(NONE, NONE) - 2

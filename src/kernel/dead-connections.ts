@@ -29,7 +29,7 @@ export function isOfDeadConnection(context: FaultContext, slot: Slot, delivery: 
   if (delivery.type === 'reset') return resetOf(delivery).upTo < slot.startSeq
   const since = slot.unaware.get(from)
   if (since === undefined) return false
-  // Not told: only a peer that was itself started since then has a new connection.
+  // If the peer was not notified, it has a new connection only if it was itself started since then.
   return since > 0 ? seq < since : context.slotOf(from).startSeq <= -since
 }
 

@@ -30,9 +30,9 @@ export interface Delivery<M extends Message = Message> {
 }
 
 /**
- * A delivery as the kernel makes it. It is a class for the sake of V8, which learns for each object literal how long its
- * objects live: after some thousands of waiting requests, as when a large cluster starts, V8 would create each delivery
- * among the old objects, where it outlives every minor collection with all its contents.
+ * A delivery as the kernel creates it. It is a class because V8 learns for each object literal how long its objects live. After
+ * some thousands of waiting requests, as when a large cluster starts, V8 would allocate each delivery in the old generation,
+ * where it survives every minor collection with all its contents.
  */
 export class Sent implements Delivery {
   readonly seq: number

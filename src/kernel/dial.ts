@@ -8,8 +8,9 @@ import { carries } from './machines.ts'
 import type { Slot } from './slot.ts'
 
 /**
- * One of the living servers, by the address of the client's host: all that one host sends goes to one server, and hosts take
- * turns (`balance source` of HAProxy). A connection that stands stays where it is. Where none lives, the first is dialed in vain.
+ * Chooses a running server by the address of the client's host: all connections of one host go to one server, and hosts are
+ * spread over the servers (HAProxy's `balance source`). An open connection keeps its server. If no server runs, the first one is
+ * dialed, and the connection fails.
  */
 export function dial(context: FaultContext, from: Slot, address: Address): ProcessId {
   if (typeof address === 'string') return address

@@ -1,5 +1,6 @@
-// The kernel's view of machines: the hosts that have power, the network between processes, and the levers that faults are
-// composed of. `src/cluster/network` implements `Network`; the kernel only asks it.
+// The kernel's view of machines: the hosts that have power, the network between processes, and the primitives that faults are
+// composed of. `src/cluster/network` implements `Network`; the kernel only calls it. No component knows that faults exist: a
+// process notices an impairment as the real one would, from its disk, its clock or its network.
 
 import type { Connections } from './connections.ts'
 import type { Delivery, HostName, Message, ProcessId } from './delivery.ts'
@@ -30,12 +31,12 @@ export type Route =
       /** The message arrives a second time at this moment. */
       readonly againAt?: Micros
     }
-  /** Lost for good; or, where the transport would send it again, `stranded` until the link heals. */
+  /** The message is lost for good or, if the transport would retransmit it, `stranded` until the link heals. */
   | {
       readonly arrives: false
       readonly stranded: boolean
       readonly reason: 'partition' | 'dropped'
-      /** The lever that lost the message, if its work is done now. */
+      /** The id of the fault primitive that lost the message, if that primitive is now used up. */
       readonly spent?: string
     }
 
@@ -44,7 +45,7 @@ export interface Network<N = unknown> {
   init(): N
   /** True if no link has a fault: then every message takes its latency, and `route` isn't called. */
   isCalm(state: N): boolean
-  /** Between two hosts, for good. */
+  /** The latency between two hosts. It never changes. */
   latency(from: HostName, to: HostName): Latency
   /** Decides when a message sent now arrives, or that it is lost, with draws from the sender's stream. */
   route(state: N, from: Endpoint, to: Endpoint, message: Message, now: Micros): Route
@@ -59,21 +60,24 @@ export interface Selection {
   readonly to: readonly string[]
 }
 
-/** Levers on links. What a connection cannot do (lose, repeat, reorder) befalls only messages that have none. */
+/**
+ * Fault primitives for links. Connections cannot lose, repeat or reorder messages, so these effects apply only to connectionless
+ * messages.
+ */
 export type LinkPrimitive =
   /** Messages are lost. */
   | (Selection & { readonly op: 'block'; readonly id: string })
   /** Messages take this much longer. */
   | (Selection & { readonly op: 'delay'; readonly id: string; readonly extraMicros: number })
-  /** This share of messages is lost; on a connection each loss costs the time to send again. */
+  /** This share of messages is lost; on a connection, each loss costs the time of a retransmission. */
   | (Selection & { readonly op: 'lose'; readonly id: string; readonly percent: number })
   /** This share of messages arrives twice. */
   | (Selection & { readonly op: 'duplicate'; readonly id: string; readonly percent: number })
-  /** Messages take up to this much longer, each its own time, and overtake each other. */
+  /** Each message gets its own extra delay, up to this limit, so messages overtake each other. */
   | (Selection & { readonly op: 'reorder'; readonly id: string; readonly spreadMicros: number })
   /** The next event of a watch to this process, about this resource (any: ''), is lost. */
   | { readonly op: 'swallow'; readonly id: string; readonly to: ProcessId; readonly kind: string }
-  /** Ends the lever with this id. */
+  /** Ends the link primitive with this id. */
   | { readonly op: 'unlink'; readonly id: string }
 
 /** All effects that faults can have. Each is data, so that a fault is data, too. */
@@ -90,13 +94,13 @@ export type FaultPrimitive =
   /** The process stops handling deliveries; they wait until `thaw`. */
   | { readonly op: 'freeze'; readonly process: ProcessId }
   | { readonly op: 'thaw'; readonly process: ProcessId }
-  /** Every process of the host dies at once and nobody is told. */
+  /** Every process of the host dies at once, and no peer is notified. */
   | { readonly op: 'power-off'; readonly host: HostName }
   /** The host boots: its processes start again, from their disks. */
   | { readonly op: 'power-on'; readonly host: HostName }
   /** Empties the disk of a process that is down. */
   | { readonly op: 'lose-disk'; readonly process: ProcessId }
-  /** A defect in the process's surroundings until `mend` with the same id; see `Context.impairment`. */
+  /** A defect in the process's surroundings until `recover` with the same id; see `Context.impairment`. */
   | {
       readonly op: 'impair'
       readonly id: string
@@ -106,8 +110,8 @@ export type FaultPrimitive =
     }
   | { readonly op: 'recover'; readonly id: string; readonly process: ProcessId }
   /**
-   * Sends this message to a process as if from nobody, if it runs: an event in the part of the world that the process looks
-   * after.
+   * Sends this message to a process without a sender, if the process runs. It stands for an event in the part of the world that
+   * the process manages.
    */
   | { readonly op: 'signal'; readonly process: ProcessId; readonly message: Message }
   /** Every connection between the groups is reset, and messages on their way there are lost. */
@@ -115,8 +119,8 @@ export type FaultPrimitive =
   /** The message with this `seq`, still in flight, is lost. */
   | { readonly op: 'drop'; readonly message: number }
   /**
-   * Connections that a block, or a host or server that went down or was frozen at `since`, has kept dead until now are
-   * given up, as HTTP/2 health checks do. The kernel schedules it.
+   * Closes the connections that have been dead since `since`, as HTTP/2 health checks do. The cause is a block, or a host or
+   * server that went down or was frozen. The kernel schedules this primitive.
    */
   | {
       readonly op: 'give-up-dead-connections'
@@ -135,14 +139,14 @@ export interface ActiveFault {
   readonly heal: readonly FaultPrimitive[]
 }
 
-/** The part of the kernel that levers need. */
+/** The part of the kernel that fault primitives need. */
 export interface FaultContext {
   readonly now: Micros
   readonly seq: number
   readonly network: Network
   readonly networkState: unknown
   readonly connections: Connections
-  /** The slot, to look at. */
+  /** The slot, for reading only. */
   slotOf(process: ProcessId): Slot
   /** The slot, ready to be changed. */
   change(process: ProcessId): Slot
@@ -153,9 +157,9 @@ export interface FaultContext {
   /** Gives a slot that is down a fresh state from its disk. */
   initialize(slot: Slot, boot: boolean, cause: number): void
   record(event: KernelEvent, cause: number): number
-  /** Pulls levers later, for events that take time: a supervisor's restart, the detection of a dead peer. */
+  /** Applies primitives after a delay, for events that take time: a supervisor's restart, the detection of a dead peer. */
   schedule(primitives: readonly FaultPrimitive[], afterMicros: number, cause: number): void
-  /** True if healing an active fault would pull this lever. Until then, the broken part stays broken. */
+  /** True if healing an active fault would apply this primitive. Until then, the broken part stays broken. */
   isHeld(heal: FaultPrimitive): boolean
   /** Tells a process that its connection to `peer` is gone, over the link between them or (`locally`) at once. */
   reset(
@@ -169,9 +173,9 @@ export interface FaultContext {
   redeliver(delivery: Delivery): void
   /** Sends stranded messages again over links that work again. */
   retransmit(): void
-  /** Drops stranded messages between such hosts. */
+  /** Drops stranded messages between hosts for which `isDead` is true. */
   forgetStranded(isDead: (from: HostName, to: HostName) => boolean): void
   dropInFlight(message: number, cause: number): void
-  /** Drops messages on their way between such hosts. */
+  /** Drops messages in flight between hosts for which `isDead` is true. */
   loseOnTheWay(isDead: (from: HostName, to: HostName) => boolean, cause: number): void
 }

@@ -16,7 +16,7 @@ export interface KernelOptions {
   readonly onEvent?: (event: TraceEvent, digest: number) => void
   /** Types of events that processes record about themselves and `onEvent` doesn't need. This changes nothing else. */
   readonly unread?: ReadonlySet<LocalEvent['type']>
-  /** False where nobody asks for the digest; it stays 0. */
+  /** False if the caller doesn't need the digest; it then stays 0. */
   readonly digests?: boolean
 }
 

@@ -1,5 +1,5 @@
-// The kernel: one queue, one clock, all randomness, and every process's state. Nothing happens except by a delivery.
-// Checkpoints are lazy: a process's state is copied only before it changes (`slot.ts`). `machines.ts` pulls levers.
+// The kernel: one queue, one clock, all randomness, and every process's state. Nothing happens except by a delivery. Checkpoints
+// are lazy: a process's state is copied only before it changes (`slot.ts`). `machines.ts` applies fault primitives.
 
 import { ActiveFaults } from './active-faults.ts'
 import { assert } from './assert.ts'
@@ -107,7 +107,7 @@ export class Kernel implements FaultContext {
     return delivery
   }
 
-  /** Handles everything up to and including `until`, and lets the clock stand there. */
+  /** Handles all deliveries up to and including `until`, and sets the clock to that time. */
   runUntil(until: Micros): void {
     for (let next = this.nextAt(); next !== undefined && next <= until; next = this.nextAt()) this.step()
     if (until > this.now) this.now = until
@@ -153,7 +153,7 @@ export class Kernel implements FaultContext {
     }
   }
 
-  /** Tells a process that a connection is gone, and drops its undelivered messages. Returns the message for it. */
+  /** Notifies a process that a connection is gone, and drops its undelivered messages. Returns the delivery for the process. */
   private endConnection(slot: Slot, delivery: Delivery): Delivery {
     const { peer, upTo } = noteNotified(this, slot.id, delivery)
     this.stranded = this.stranded.filter(
@@ -168,10 +168,10 @@ export class Kernel implements FaultContext {
     const hostUp = this.hostNamed(slot.host).up
     const reason = slot.up ? 'restarted' : hostUp ? 'process-down' : 'host-down'
     this.record({ type: 'lost', message: delivery.seq, reason }, delivery.seq)
-    // Only a sender that still runs can be told.
+    // Only a sender that still runs can be notified.
     if (!hostUp || delivery.type === 'reset' || this.slotOf(delivery.from).startSeq > delivery.seq) return
     const dead = slot.up && isOfDeadConnection(this, slot, delivery)
-    // A peer that has been told has a new connection, which a second reset would hit.
+    // A peer that has been notified has a new connection, which a second reset would hit.
     if (dead && isNotified(slot, delivery.from)) return
     // A peer that gave the connection up itself may have a new one since, whose messages aren't lost.
     const since = slot.unaware.get(delivery.from) ?? 0
@@ -226,7 +226,7 @@ export class Kernel implements FaultContext {
     return seq
   }
 
-  /** Pulls the levers of a fault and remembers those that heal it. Returns the fault's id. */
+  /** Applies the primitives of a fault and remembers those that heal it. Returns the fault's id. */
   inject(
     fault: string,
     target: string,
@@ -249,7 +249,7 @@ export class Kernel implements FaultContext {
     if (entry === undefined) return false
     const { fault, target, heal } = entry
     const cause = this.record({ type: 'fault', step: 'healed', id, fault, target, until: null }, 0)
-    // A lever that another fault still holds stays as it is.
+    // A primitive that another fault still holds is not applied.
     for (const primitive of heal) if (!this.isHeld(primitive)) applyPrimitive(this, primitive, cause)
     return true
   }
@@ -303,7 +303,7 @@ export class Kernel implements FaultContext {
     return this.hostTable.all()
   }
 
-  /** The state of a process, to look at and not to touch; undefined while it is down. */
+  /** The state of a process, for reading only; undefined while it is down. */
   stateOf(id: ProcessId): unknown {
     return this.slotOf(id).state
   }
@@ -449,14 +449,14 @@ export class Kernel implements FaultContext {
     return delivery.seq
   }
 
-  /** A message arrives a second time: a message of its own, of which the first is the cause. */
+  /** Delivers a message a second time. The duplicate is a separate message, caused by the first. */
   private repeat({ from, to, message, seq }: Delivery, at: Micros): void {
     const copy = this.compose(from, to, message, at, seq)
     this.recorder.recordMessage(copy, this.slotTable.placeOf(from), this.slotTable.placeOf(to))
     this.queue.add(copy)
   }
 
-  /** The fault that pulled this lever is over. */
+  /** Ends the fault that applied this primitive. */
   private end(primitive: string, cause: number): void {
     const fault = this.activeFaults.ownerOf(primitive)
     if (fault !== undefined) this.order({ type: 'heal', id: fault.id }, this.now, cause)

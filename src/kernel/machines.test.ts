@@ -1,4 +1,4 @@
-// Crashes, power cuts, freezes and partitions against one contract: a process that is told of a reset up to some `seq`
+// Tests crashes, power cuts, freezes and partitions against one contract: a process that is notified of a reset up to some `seq`
 // gets no answer to anything it sent up to there, and no message reaches a process that it was not sent to.
 import { expect, test } from 'vitest'
 import { seconds } from './micros.ts'

@@ -1,6 +1,6 @@
-// The effects of levers on hosts, processes and links. A crashed process's host resets its connections at once; a host
-// without power can't, so its peers find out by health checks, 45 s later, as client-go's HTTP/2 transport does (30 s + 15
-// s).
+// The effects of fault primitives on hosts, processes and links. A crashed process's host resets its connections at once; a host
+// without power can't, so its peers find out by health checks, 45 s later, as client-go's HTTP/2 transport does (30 s + 15 s). A
+// message that has left a machine arrives, even if that machine then loses power.
 import { assert, unreachable } from './assert.ts'
 import { cutConnections, forgetPeer, peersOf } from './dead-connections.ts'
 import type { FaultContext, FaultPrimitive, Selection } from './fault-primitives.ts'
@@ -277,7 +277,7 @@ export function carries(context: FaultContext, from: HostName, to: HostName | un
   return context.hostNamed(from).up && context.hostNamed(to).up && !network.blocked(networkState, from, to)
 }
 
-/** True if two levers have the same effect on the same target. */
+/** True if two fault primitives have the same effect on the same target. */
 export const samePrimitive = (one: FaultPrimitive, other: FaultPrimitive): boolean =>
   one.op === other.op && targetOf(one) === targetOf(other)
 

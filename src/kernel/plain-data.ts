@@ -1,13 +1,13 @@
-// Freezing and hashing of plain data. One rule serves both, and copies, too (`copies.ts`): a frozen value is immutable all
-// the way down, so it is shared instead of copied, never frozen again, and hashed only once if it is big.
+// Freezing and hashing of plain data. Both rely on one rule, as does `copies.ts`: a frozen value is deeply immutable. So it is
+// shared instead of copied, never frozen again, and hashed only once if it is big.
 import { assert } from './assert.ts'
 import { isCowMap } from './collections/cow-map.ts'
 import { IdMap } from './collections/id-map.ts'
 import { hashString } from './random.ts'
 
 /**
- * Freezes plain data all the way down. Stops at frozen values. A `CowMap`, an `IdMap` or a `Map` can't be frozen: a sender
- * puts a copy into the message that nobody changes, and the receiver copies it again.
+ * Deep-freezes plain data. Stops at frozen values. A `CowMap`, an `IdMap` or a `Map` can't be frozen: the sender puts a
+ * read-only copy into the message, and the receiver copies it again.
  */
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value
@@ -30,12 +30,12 @@ const HEAVY = 24
 const GENERATION = 100_000
 
 /**
- * Folds plain data into a running 32-bit hash. Key order counts; `undefined` fields do not, and neither does whether a
- * value is frozen. Each object is hashed by itself and then folded in, so that the hash of a big frozen one, such as an
- * API object that travels in message after message, is computed once. Small ones cost less to hash than to look up.
+ * Mixes plain data into a running 32-bit hash. Key order counts; `undefined` fields do not, and neither does whether a value is
+ * frozen. Each object is hashed by itself and then mixed in. So the hash of a big frozen object, such as an API object that
+ * travels in many messages, is computed once. Small objects cost less to hash than to look up.
  */
 export class PlainHasher {
-  /** cache: the hashes that were asked for lately, and in the generation before. One map of all would grow with the cluster. */
+  /** cache: the recently used hashes, in two generations. One map of all hashes would grow with the cluster. */
   private young = new WeakMap<object, number>()
   private old = new WeakMap<object, number>()
   private born = 0
@@ -125,7 +125,7 @@ function hashNumber(value: number, hash: number): number {
   return Number.isInteger(value) ? hashInteger(value, mix(hash, 13)) : hashString(String(value), mix(hash, 3))
 }
 
-/** Folds an integer of up to 53 bits. */
+/** Mixes an integer of up to 53 bits into the hash. */
 export function hashInteger(value: number, hash: number): number {
   return mix(mix(hash, value | 0), Math.floor(value / 4294967296) | 0)
 }

@@ -56,20 +56,20 @@ export interface Context {
   trace(event: LocalEvent): number
   /** True if somebody reads events of this type. Otherwise a process can skip a costly description. */
   reads(type: LocalEvent['type']): boolean
-  /** Stands for `count` events that nobody reads: they have their `seq` all the same. Returns the last one's. */
+  /** Skips `count` events that no listener reads; each still gets a `seq`. Returns the last one's. */
   traceUnread(count: number): number
   /** Ends this process once the delivery is handled; its supervisor starts it again, from its disk alone. */
   exit(reason: string, restartAfter: Micros): void
   /**
-   * Begins a process that waits for its first connection, as systemd's sockets do, unless it is there already. False: there is
-   * no such host.
+   * Starts a process that waits for its first connection, like systemd's socket activation, unless it exists already. False:
+   * there is no such host.
    */
   activate(process: ProcessId, kind: string, host: HostName): boolean
   /** The processes of this machine, for its init system. */
   neighbours(): readonly Neighbour[]
-  /** Starts or stops a process of this machine at once. Not this one. */
+  /** Starts or stops another process of this machine at once. */
   manage(process: ProcessId, order: 'start' | 'stop'): void
-  /** Ends all processes of this machine, which say goodbye to their peers, and boots it. Null: it stays off. */
+  /** Ends all processes of this machine, which notify their peers, and boots it. Null: the machine stays off. */
   reboot(bootMicros: Micros | null): void
 }
 

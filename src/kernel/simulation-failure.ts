@@ -1,4 +1,4 @@
-// The error that ends the simulation when a process breaks a promise. It holds what a developer needs to reproduce the bug.
+// The error that ends the simulation when a process violates an invariant. It holds what a developer needs to reproduce the bug.
 import type { ProcessId } from './process.ts'
 
 /** A bug in a process, with the seed and the place in the trace. */

@@ -52,7 +52,7 @@ export class SlotTable {
     return slot?.up === true ? diskIn(slot.state) : slot?.disk
   }
 
-  /** The slot, to look at. */
+  /** The slot, for reading only. */
   at(place: number): Slot {
     return this.list[place] ?? missing(place)
   }

@@ -20,7 +20,7 @@ export interface Impairment {
 
 export type ImpairmentValue = number | string
 
-/** A kernel, from one of its checkpoints to the next. Told apart by identity alone. */
+/** Identifies a kernel from one of its checkpoints to the next. Owners are compared by identity. */
 export type SlotOwner = Readonly<Record<string, never>>
 
 export interface ProcessChange {
@@ -52,13 +52,13 @@ export interface Slot {
   /** The data that survives while the process is down. */
   disk: unknown
   /**
-   * Peers of a predecessor. A positive number: the first `seq` that the peer sent after it was told of the end. A
-   * negative one: it is not told yet, and the predecessor stopped at this `seq`.
+   * Peers of a predecessor. A positive number: the first `seq` that the peer sent after it was notified of the end. A negative
+   * one: the peer is not notified yet, and the predecessor stopped at this `seq`.
    */
   unaware: CowMap<number>
   /** Deliveries that arrived while the process was frozen or busy. */
   held: readonly Delivery[]
-  /** Newest last. They are of the surroundings, so they outlive the process. */
+  /** Newest last. They belong to the surroundings, so they outlive the process. */
   impairments: readonly Impairment[]
   /** While a slow process works on a delivery: the time at which it finishes. 0: it isn't busy. */
   busyUntil: number
@@ -138,9 +138,9 @@ export function createSlot(
 }
 
 /**
- * Leaves a copy to the checkpoints and returns a slot that may be changed. The runner keeps the original state, because
- * the generators of its suspended tasks are found by the identity of their records. Where the copy was left before, by
- * another kernel, it gets a state of its own.
+ * Leaves a copy to the checkpoints and returns a slot that may be changed. The running kernel keeps the original state, because
+ * the generators of its suspended tasks are found by the identity of their records. If another kernel has already left the slot
+ * to checkpoints, the returned slot gets a copy of the state.
  */
 export function takeOver(slot: Slot, owner: SlotOwner): Slot {
   const mine: Slot = { ...slot, owner, left: false, lastLeft: slot }

@@ -1,6 +1,6 @@
-// Tasks let multi-step logic read like the real code: a module-level generator that touches the world only by yielding
-// effects. A task knows only its arguments and the results of its yields; that list, the transcript, is its whole state, so
-// a checkpoint keeps the transcript and a restore plays it back into a fresh generator.
+// Tasks let multi-step logic read like the real code: a module-level generator that touches the world only by yielding effects.
+// A task knows only its arguments and the results of its yields; that list, the transcript, is its whole state, so a checkpoint
+// keeps the transcript and a restore plays it back into a fresh generator. So a task must read nothing else: no state, no time.
 import { assert } from './assert.ts'
 import { IdMap } from './collections/id-map.ts'
 import type { LazyCode } from './lazy-code.ts'
@@ -34,7 +34,7 @@ function withCode(generator: Task<unknown>, first: Step, { lazyCode }: Context):
 
 type Step = IteratorResult<Effect, unknown>
 
-/** A task that has nothing to wait for, where others of its kind have. */
+/** Wraps a value as a task that finishes at once. */
 export function* atOnce<R>(value: R): Task<R> {
   yield* []
   return value
@@ -68,7 +68,7 @@ export interface TaskState {
   joint: { readonly results: unknown[]; missing: number } | null
   /** The `seq` of the event that started it. */
   readonly cause: number
-  /** For the result of any effect that it waits for by itself. */
+  /** The token for the result of a single effect, as opposed to a part of a joint one. */
   readonly token: Token
   [GENERATOR]?: Task<unknown>
 }
@@ -165,7 +165,7 @@ export class TaskRunner<S> {
     this.drive(state, task, generator, step, context)
   }
 
-  /** Ends a task where it stands; results that are still to come are ignored. */
+  /** Cancels a task; results that are still to come are ignored. */
   cancel(state: S, id: number): void {
     this.host.table(state).running.delete(id)
   }

@@ -1,11 +1,11 @@
-// A record of events as they happen: it numbers them, keeps the running digest and tells the listener.
+// The trace recorder: it numbers events as they happen, keeps the running digest and notifies the listener.
 import type { Micros } from './micros.ts'
 import { hashInteger, PlainHasher } from './plain-data.ts'
 import type { Delivery, ProcessId } from './process.ts'
 import { processId } from './process.ts'
 import type { KernelEvent, LocalEvent, RecordedEvent, TraceEvent } from './trace.ts'
 
-/** The sender of levers and of the kernel's own messages. */
+/** The sender of fault primitives and of the kernel's own messages. */
 export const KERNEL: ProcessId = processId('kernel')
 
 /** Stands in the digest for a message that repeats others. */
@@ -69,7 +69,10 @@ export class TraceRecorder {
     return seq
   }
 
-  /** A message that has its number already. @param from, to the places of the slots of sender and receiver */
+  /**
+   * Records a message that already has its `seq`.
+   * @param from, to the places of the slots of sender and receiver
+   */
   recordMessage(delivery: Delivery, from: number, to: number): void {
     if (this.options.digests) {
       const { message, type, seq, deliveredAt, cause } = delivery

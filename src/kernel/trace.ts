@@ -45,7 +45,7 @@ export type LocalEvent =
       /** For `committed`: the members known to hold the entry. */
       readonly acknowledged?: readonly string[]
     }
-  /** A member's store came to this revision. Each member records it; the first to do so makes the change known. */
+  /** A member's store reached this revision. Each member records it; the first to do so makes the change known. */
   | {
       readonly type: 'storage'
       readonly revision: number
@@ -55,8 +55,8 @@ export type LocalEvent =
       readonly previous: unknown
     }
   /**
-   * etcd has opened other data than before: those of a backup, or none. The `storage` events that this one causes tell what is gone,
-   * and all that is there.
+   * etcd has started with different data: a backup, or none. The `storage` events that this event causes report the removed keys
+   * and all present ones.
    */
   | { readonly type: 'restored'; readonly revision: number }
   /**
@@ -68,12 +68,12 @@ export type LocalEvent =
       readonly step: 'start' | 'look' | 'end'
       readonly controller: string
       readonly key: string
-      /** The finding and the next act of a controller. See `controllers/shared/controller-facts.ts`. */
+      /** The finding and the next action of a controller. See `cluster/controllers/shared/controller-facts.ts`. */
       readonly fact: { readonly did: string }
       readonly outcome?: 'done' | 'requeued' | 'failed'
       readonly error?: string
     }
-  /** A scheduling attempt, whole. See `scheduler/decision.ts` for the shape of `decision`. */
+  /** A complete scheduling attempt. See `cluster/scheduler/decision.ts` for the shape of `decision`. */
   | {
       readonly type: 'schedule'
       readonly pod: string
@@ -118,7 +118,10 @@ export type LocalEvent =
     }
   /** The use of a node's disk in bytes, recorded when images or large files come and go. */
   | { readonly type: 'disk'; readonly free: number; readonly parts: readonly DiskPart[] }
-  /** kube-proxy or CNI changed a node's rules, routes or addresses, or a balancer the machines to which it sends visitors. */
+  /**
+   * kube-proxy or CNI changed a node's rules, routes or addresses, or a balancer changed the machines to which it sends
+   * requests.
+   */
   | {
       readonly type: 'network'
       readonly step:
@@ -137,8 +140,8 @@ export type LocalEvent =
   /** A Lease-elected component became, or ceased to be, the leader. */
   | { readonly type: 'leadership'; readonly lease: string; readonly leader: boolean; readonly holder: string }
   /**
-   * A command line tool printed. `exitCode` is there when it has ended, `prompt` when it waits for a line, and `editor` when it
-   * waits for the user to edit a file. One that `rests` says nothing more until something comes from outside.
+   * Output of a command line tool. `exitCode` is set when it has ended, `prompt` when it waits for a line, and `editor` when it
+   * waits for the user to edit a file. A tool that `rests` prints nothing more until something comes from outside.
    */
   | {
       readonly type: 'output'
@@ -151,8 +154,8 @@ export type LocalEvent =
       readonly rests?: true
     }
   /**
-   * `kubectl proxy` gave a program outside the cluster a part of the answer to the request that `command` brought: the answer
-   * itself (of a watch its head), a line of a watch, or the news that nothing more comes.
+   * `kubectl proxy` passed a part of a response to a program outside the cluster; `command` brought the request. The part is the
+   * response itself (for a watch, its head), a line of a watch, or the end of the response.
    */
   | {
       readonly type: 'passed-on'
@@ -208,7 +211,7 @@ interface EventHeader {
 }
 
 export type RecordedEvent = EventHeader & (LocalEvent | KernelEvent)
-/** A message or something recorded. Tell them apart with `isMessage`. */
+/** A message or a recorded event. `isMessage` distinguishes them. */
 export type TraceEvent = Delivery | RecordedEvent
 
 export const isMessage = (event: TraceEvent): event is Delivery =>

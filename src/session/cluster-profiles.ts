@@ -5,9 +5,9 @@ import { DEFAULT_PROFILE } from '../cluster/api/profile.ts'
 import type { Topology } from '../cluster/world.ts'
 
 export interface ScenarioTopology extends Topology {
-  /** True for a cluster as practice platforms and exams have it. */
+  /** True for a cluster like those of practice platforms and exams. */
   readonly practice?: boolean | undefined
-  /** True if that cluster says that it is k3s. */
+  /** True if the cluster identifies itself as k3s. */
   readonly k3s?: boolean | undefined
 }
 

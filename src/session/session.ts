@@ -1,5 +1,5 @@
-// A session: one scenario with its branches and a cursor. It decides how far to simulate, where the cursor goes, and
-// when acting makes a new branch. It knows no wall clock and no page; hosts drive it and ask `Screen` what to show.
+// A session: one scenario with its branches and a cursor. It decides how far to simulate, where the cursor goes, and when an
+// action makes a new branch. It knows no wall clock and no page; hosts drive it and ask `Screen` what to show.
 
 import type { Micros } from '../kernel/micros.ts'
 import { micros } from '../kernel/micros.ts'
@@ -73,7 +73,7 @@ export class Session {
   cursor: number
   private readonly undo: { from: number; to: number; branch: string }[] = []
   private nextBranch = 2
-  /** The id of the branch with the lesson's script. An act on this branch makes a new branch. */
+  /** The id of the branch with the lesson's script. An action on this branch makes a new branch. */
   kept: string | null = null
   /** Gets each change as it is simulated, even if the user never sees that moment. */
   watcher: ((branch: Branch) => void) | null = null
@@ -121,8 +121,8 @@ export class Session {
   // ── going forward ─────────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * Simulates until `until`, running the scenario's operations as they fall due, and stops early when `enough` says so
-   * (asked after each delivery that recorded something) or when a chapter ended. Returns whether `until` was reached.
+   * Simulates until `until`, and runs the scenario's operations when they are due. Stops early if a chapter ends or if `enough`
+   * returns true; it is called after each delivery that recorded something. Returns true if `until` was reached.
    */
   simulate(until: number, enough: () => boolean = () => false): boolean {
     const { branch, attached } = this
@@ -155,7 +155,7 @@ export class Session {
     return true
   }
 
-  /** The moment itself, or the last one that this session may simulate. */
+  /** Returns `at`, or the last moment that this session may simulate if that is earlier. */
   reachable(at: number): number {
     return this.attached === null ? at : Math.min(at, this.attached.end)
   }
@@ -185,7 +185,7 @@ export class Session {
 
   // ── acting ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Does a command just after the cursor, and returns what `perform` returns for it. */
+  /** Performs a command just after the cursor, and returns what `perform` returns for it. */
   perform(command: SessionCommand): number | string {
     const { attached, branch, cursor } = this
     if (attached !== null) {
@@ -276,14 +276,14 @@ export class Session {
   }
 
   /**
-   * Makes the moment after the cursor the head. An act never changes a moment that the user has seen, so a step back finds that
-   * moment unchanged. A future that nobody has seen is dropped. A future that somebody has seen stays as a branch of its own,
-   * and so does the branch `kept`.
+   * Makes the moment after the cursor the head. An action never changes a moment that the user has seen, so a step back finds
+   * that moment unchanged. A future that nobody has seen is dropped. A future that somebody has seen stays as a branch of its
+   * own, and so does the branch `kept`.
    */
   private standAfterCursor(label: string, kept: string | null): void {
     this.goTo(this.cursor + 1)
     const { branch, cursor } = this
-    // Somebody acted at this moment and then went back. That act stays on the old branch.
+    // The user acted at this moment and then went back. That action stays on the old branch.
     const isTaken = branch.commands.some(({ at }) => at === cursor)
     if (branch.id !== kept && cursor >= branch.head && !isTaken) return
     const last = isTaken ? cursor - 1 : cursor

@@ -69,7 +69,7 @@ export function cancelStream(state: RelayState, client: StreamEnd, context: Cont
   state.streams = state.streams.filter(({ client: own }) => !is(own, client.peer, client.id))
 }
 
-/** A connection is gone: the other side of each of its streams is told. Returns those that had not been opened yet. */
+/** Handles a lost connection: notifies the other side of each of its streams. Returns the streams that were not open yet. */
 export function loseStreams(
   state: RelayState,
   peer: ProcessId,

@@ -1,4 +1,4 @@
-// The line and the heap of the agenda serve everybody as one list would that is sorted anew each second.
+// The agenda's queue and heap serve all entries in the same order as one list that is sorted again each second.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Micros } from '../../kernel/micros.ts'

@@ -147,7 +147,7 @@ export function postingComponent(task: TaskState): string | null {
 
 const componentOf = (event: EventObject): string => event.source?.component ?? ''
 
-/** The request by which an Event is told, or told to have happened again. */
+/** The request that creates an Event, or reports that it has happened again. */
 function requestFor(action: QueuedEvent['action'], event: EventObject): Effect {
   if (action === 'create') return requests.create(EVENTS, event)
   const { metadata, count, lastTimestamp, message } = event

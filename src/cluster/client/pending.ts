@@ -45,7 +45,7 @@ export interface Waiting {
    * find it without a look at the list.
    */
   newest: Pending | null
-  /** The first `olderCount` places are taken. A list that is emptied would be made anew each time that something comes. */
+  /** The first `olderCount` places are taken. An emptied list would be allocated again for each new entry. */
   readonly older: (Pending | null)[]
   olderCount: number
 }

@@ -37,7 +37,7 @@ export interface TransportOptions {
   /** Requests a second for each identity. Absent: no limit. */
   readonly qps?: number
   readonly burst?: number
-  /** For programs that are started for each task and then dial anew: without open requests, they have no connection. */
+  /** For programs that are started for each task and then dial again: without open requests, they have no connection. */
   readonly redials?: boolean
 }
 

@@ -42,7 +42,10 @@ export const ingressAddressController: Controller = {
   sync,
 }
 
-/** An address: visitors reach the controller there. A number: one may come after this time. Undefined: no controller runs. */
+/**
+ * Returns the address at which clients reach the controller, or the time after which there may be one. Undefined: no controller
+ * runs.
+ */
 function* addressFor(ingress: Ingress): Task<string | number | undefined> {
   const pod = (yield* cache.list(PODS)).find(isController)
   if (pod === undefined) return undefined

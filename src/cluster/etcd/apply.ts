@@ -21,7 +21,7 @@ import {
 import { statusOf } from './quota.ts'
 import { respond } from './requests.ts'
 
-/** `quiet`: the member does this again after a restart, and had told it before. */
+/** `quiet`: the member replays the command after a restart, and has reported it before. */
 export function applyCommand(state: MemberState, command: Command, quiet: boolean, context: Context): void {
   const before = state.store.revision
   const result = change(state, command, context)

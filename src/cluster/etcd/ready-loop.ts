@@ -147,7 +147,7 @@ function roleChanged(state: MemberState, context: Context): void {
   if (!leads) state.lessor = null
 }
 
-// ── telling ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── tracing ───────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 function tellEntries(entries: readonly Entry[], step: 'proposed' | 'persisted', context: Context): void {
   if (!context.reads('raft-entry')) {

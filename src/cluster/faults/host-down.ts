@@ -1,4 +1,4 @@
-// A host loses power: its processes die at once and its peers are not told.
+// A host loses power: its processes die at once and its peers are not notified.
 import type { Fault } from './shared/fault.ts'
 import { findHost, noHost } from './shared/fault.ts'
 

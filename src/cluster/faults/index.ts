@@ -1,5 +1,5 @@
-// The fault catalogue: one declarative entry each, composed from the kernel's levers. An entry decides from its target
-// and parameters which levers to pull and how to heal; it touches nothing by itself.
+// The fault catalogue: one declarative entry for each fault, composed from the kernel's fault primitives. From its target and
+// parameters, an entry decides which primitives to apply and how to heal. It changes nothing by itself.
 
 import { apiserverOverload } from './apiserver-overload.ts'
 import { certificateExpired } from './certificate-expired.ts'

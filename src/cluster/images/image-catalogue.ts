@@ -138,7 +138,7 @@ function unlistedProfile(hash: number, cpuMilli = 1 + (hash % 5)): ImageProfile 
   }
 }
 
-// cache: the layers of images, at most 256: each node asks for them anew.
+// cache: the layers of images, at most 256, because every node asks for them.
 /** The layers of an image, the base first. */
 export const imageLayers = memoize(256, (image: string): readonly ImageLayer[] => {
   const reference = parseImage(image)

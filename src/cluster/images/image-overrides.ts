@@ -1,5 +1,5 @@
-// The behaviour of images that Vitrine does not know, from the user's `images.yaml`, and of a few controllers that other parts of their
-// installation wait for. The program of such an image does as it is told, with the rights of its Pod.
+// The behaviour of images that Vitrine does not know, from the user's `images.yaml`, and of a few controllers that other parts
+// of their installation wait for. The program of such an image follows its override, with the rights of its Pod.
 
 import { micros } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'

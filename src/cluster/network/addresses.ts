@@ -59,8 +59,8 @@ export function nodesThere(context: Context, most: number): readonly string[] {
 }
 
 /**
- * The network of a living node, for a single request to a balancer's address: it keeps to one, as a leader of MetalLB would.
- * Steady visitors have a balancer that takes turns (`balancer.ts`).
+ * The network process of a running node, for a single request to a balancer's address. The choice sticks to one node, as with a
+ * MetalLB leader. Request streams have a round-robin balancer (`balancer.ts`).
  */
 export function nodeBehindBalancer(address: string, context: Context): ProcessId | null {
   if (!address.startsWith(BALANCERS)) return null

@@ -1,6 +1,6 @@
-// The balancer between visitors and the machines of a cluster. It has a list of machines, sends each request to the next
-// one, and leaves out those that don't answer its checks. The checks ask kube-proxy, as in real clouds, so Ready and
-// cordoned nodes get no special treatment (KEP-3458). Left out: a real balancer keeps each connection on one machine.
+// The balancer between clients and the machines of a cluster. It has a list of machines, sends each request to the next one, and
+// leaves out those that don't answer its checks. The checks ask kube-proxy, as in real clouds, so Ready and cordoned nodes get
+// no special treatment (KEP-3458). Left out: a real balancer keeps each connection on one machine.
 import type { Micros } from '../../kernel/micros.ts'
 import { seconds } from '../../kernel/micros.ts'
 import type { Context, Message } from '../../kernel/process.ts'
@@ -18,7 +18,7 @@ const MAX_MACHINES = 25
 export interface BalancerSpec {
   /** The machines that it was given; empty: all nodes, and also those that join later. */
   readonly machines: readonly string[]
-  /** Machines that haven't answered lately. The balancer already existed before the visitors came. */
+  /** Machines that haven't answered lately. The balancer already existed before the requests began. */
   readonly silent: readonly string[]
   /** It stands for DNS, which names the machines in turn and checks none. */
   readonly isBlind?: true
@@ -111,7 +111,7 @@ function recordHealth({ machines }: Balancer, name: string, isWell: boolean, con
   if (machine.doubts < (machine.takesPart ? FALL : RISE)) return
   machine.takesPart = isWell
   machine.doubts = 0
-  // If no other machine answers, visitors still come to this one.
+  // If no other machine answers, requests still go to this one.
   if (!Object.entries(machines).some(([other, { takesPart }]) => other !== name && takesPart)) return
   // Silence has no cause among the messages.
   context.cause = 0

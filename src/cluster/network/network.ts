@@ -11,7 +11,7 @@ import type { WatchMessage } from '../api/messages.ts'
 
 type WithEffect = Exclude<LinkPrimitive, { op: 'unlink' }>
 
-/** The levers that are pulled, by their ids. */
+/** The fault primitives that are in effect, by their ids. */
 export type NetworkState = Record<string, WithEffect>
 
 /** Loopback, one data centre, and from the user's computer to the cluster. */

@@ -1,6 +1,6 @@
-// Programs that send the same request again and again, so many a second, until somebody stops them: the visitors of a Service.
-// They run on a computer outside, on nodes, or in a Pod; the process that looks after such programs has this as a part. Those
-// on nodes take turns, by the clock of the computer outside: a node without power misses its turn, and has the next one again.
+// Request streams: clients of a Service that send the same request at a fixed rate until they are stopped. They run on a
+// computer outside, on nodes, or in a Pod, as a part of the process that manages such programs. Clients on nodes take turns by
+// the clock of the computer outside: a node without power misses its turn, but still gets its next one.
 
 import { micros, seconds } from '../../kernel/micros.ts'
 import type { Context, Delivery, Message } from '../../kernel/process.ts'
@@ -18,11 +18,11 @@ export interface SendRequestsMessage extends Message {
   readonly pod: string
   /** The machines on which they are; empty: all nodes, and also those that join later. Null: they are on none. */
   readonly machines: readonly string[] | null
-  /** True if the visitors run in a Pod on each machine. Only there are the names of Services known. */
+  /** True if the clients run in a Pod on each machine. Only Pods can resolve the names of Services. */
   readonly inPods?: true
-  /** The Service that they visit, as `namespace/name`, for readers of the trace. */
+  /** The Service that gets the requests, as `namespace/name`, for readers of the trace. */
   readonly service: string
-  /** The load balancer between the visitors and the cluster's machines; null: there is none. */
+  /** The load balancer between the clients and the cluster's machines; null: there is none. */
   readonly balancer: BalancerSpec | null
 }
 

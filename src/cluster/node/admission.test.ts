@@ -1,4 +1,4 @@
-// A kubelet judges Pods by the current Node object, not by its own start options.
+// A kubelet checks Pods against the current Node object, not against its own start options.
 import { expect, test } from 'vitest'
 import type { FaultPrimitive } from '../../kernel/fault-primitives.ts'
 import type { Pod } from '../api/objects.ts'

@@ -96,7 +96,7 @@ export function podChanged(state: SchedulerState, change: Change<Pod>, now: numb
   }
 }
 
-/** @param known the Pod as the watch had it last; undefined: it never told of it */
+/** @param known the Pod as the watch last reported it; undefined: the watch never reported it */
 function podDeleted(
   state: SchedulerState,
   pod: Pod,

@@ -87,7 +87,7 @@ const election = new LeaderElection<SchedulerState>({
   state: (state) => state.election,
   startTask,
   onStartedLeading() {},
-  // As the real one: what it knew may be out of date, so it begins anew.
+  // Like the real scheduler, it restarts, because its state may be out of date.
   onStoppedLeading: (_state, context) => context.exit('leaderelection lost', RESTART_MICROS),
 })
 

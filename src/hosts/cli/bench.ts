@@ -23,12 +23,12 @@ interface Measurement {
   readonly peakRssMiB: number
   readonly deliveries: number
   readonly virtualSeconds: number
-  /** The cluster at rest afterwards; null where it was not asked for. */
+  /** The cost of the cluster at rest afterwards. Null if it was not requested. */
   readonly steady: Steady | null
 }
 
 const PODS_PER_NODE = 110
-/** A larger Deployment is told as several, as real clusters of that size have them. */
+/** A larger Deployment is split into several, as in real clusters of that size. */
 const PODS_OF_A_LONE_DEPLOYMENT = 5_000
 const PODS_OF_ONE_OF_MANY = 100
 /** With more Pods, a single run is long enough to make the compilation irrelevant. */

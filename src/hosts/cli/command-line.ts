@@ -11,7 +11,7 @@ import { serve } from './serve.ts'
 import type { Terminal } from './terminal.ts'
 
 const commands: readonly Command[] = [run, exercise, serve, fuzz, bench]
-/** Named in the design, and told apart from a typing error. */
+/** Commands that are planned but not implemented. They get another message than a typing error. */
 const laterCommands = ['kubectl']
 
 export async function runCommandLine(args: readonly string[], terminal: Terminal): Promise<number> {

@@ -7,10 +7,10 @@ import { fetchedIn, isOfTools } from '../../session/protocol/folder-files.ts'
 import { UsageError } from './command.ts'
 
 export interface ExerciseFolder {
-  /** The path below the folder that was named, or its own name if it is an exercise itself. */
+  /** The path below the folder that the user named. If that folder is itself an exercise, this is its name. */
   readonly name: string
   readonly directory: string
-  /** The folder whose files it may share with others. */
+  /** The folder in which the exercise may share files with other exercises. */
   readonly collection: string
 }
 
@@ -37,7 +37,7 @@ export function exercisesIn(folder: string): readonly ExerciseFolder[] {
   return found.sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-/** @param collection a folder around it. Some exercises share files by links, which may lead anywhere in there, and nowhere else. */
+/** @param collection a parent folder. Some exercises share files by links, which must stay inside this folder. */
 export function readFolder(directory: string, collection = directory): Folder {
   const files = new Map<string, Uint8Array>()
   const within = realpathSync(collection) + sep
@@ -64,7 +64,7 @@ function collectionOf(folder: string): string {
   return folder
 }
 
-/** The solution of a step, which counts from 1. Null if there is none. */
+/** The solution of a step. Steps count from 1. Null if there is no solution. */
 export function solutionIn(solutions: string | undefined, name: string, step: number): string | null {
   const path = solutions === undefined ? '' : join(solutions, name, `${step}.sh`)
   return path !== '' && existsSync(path) ? readFileSync(path, 'utf8') : null

@@ -13,7 +13,7 @@ interface Hunt {
   readonly profile: string
   /** True if an intended check has found the bug. Another check may have found something else. */
   readonly found: boolean
-  /** The number of seeds until the bug was found, or of all seeds. */
+  /** The number of seeds until the bug was found. If it was not found, the number of all seeds. */
   readonly seeds: number
   /** The bug must be found within this many seeds. */
   readonly bound: number

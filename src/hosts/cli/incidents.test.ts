@@ -1,5 +1,6 @@
-// Each night of the page: visitors are lost before anybody acts, the named command shows the clue, each right way ends it without harm,
-// and no trap passes for a cure. The same holds for the nights that numbers stand for. `npm test` tries a few of both.
+// Plays each incident of the page: requests fail before the user acts, the named command shows the clue, each right solution
+// ends the incident without harm, and no trap counts as a fix. The same holds for the incidents that are generated from numbers.
+// `npm test` runs a few of both.
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
@@ -17,7 +18,7 @@ import { sampled } from '../../session/testing/sample.ts'
 import { SessionHost } from '../session-host/session-host.ts'
 import { exercisesIn, readFolder } from './exercise-folders.ts'
 
-/** A page that shows a night after its alarm. */
+/** A page that shows an incident after its alarm. */
 class IncidentPage {
   private practice: PracticeView | null = null
   private readonly host: SessionHost
@@ -105,7 +106,7 @@ function expectHealed(page: IncidentPage): void {
   expect(over?.harm.filter(({ how }) => how !== 'stopped')).toEqual([])
 }
 
-/** Sees the symptoms, looks where the author says, and heals it in his way. */
+/** Sees the symptoms, looks where the author says, and applies the author's fix. */
 async function solve(files: FolderFiles, seed?: number): Promise<IncidentPage> {
   const exercise = readExercise(new Map(Object.entries(files)))
   const causes = exercise.incident?.causes ?? []
@@ -134,7 +135,7 @@ describe.each(sampled(exercisesIn(INCIDENTS), 50))('$name', ({ directory }) => {
 
   const varies: Varies = JSON.parse(readFileSync(`${directory}/index.json`, 'utf8')).night.varies ?? {}
   const [others = []] = Object.values(varies)
-  // The variants of a night differ only in names and numbers, so the last one stands for all.
+  // The variants of an incident differ only in names and numbers, so the last one stands for all.
   test.each([...others.entries()].slice(-1))('and so is its variant %i, with %s', async (index) => {
     await solve(vary(filesIn(directory), varies, (index + 1.5) / (others.length + 1)))
   })
@@ -151,7 +152,7 @@ describe.each(sampled(exercisesIn(INCIDENTS), 50))('$name', ({ directory }) => {
     const page = await openIncident(filesIn(directory))
     page.typeAll(script)
     const { over } = page.waitForEnd(TRAP_MINUTES)
-    // Its first line has the check's answer. With some traps visitors are served, and the answer names the price.
+    // The script's first line has the check's answer. With some traps requests succeed, and the answer names the price.
     const answer = /^# (.*)/.exec(script)?.[1] ?? ''
     if (answer.endsWith('got no page.')) return expect(over).toBe(null)
     expect([over !== null, page.objection]).toEqual([true, expect.stringContaining(answer)])
@@ -213,7 +214,7 @@ test('where three Pods of nine refuse, a third of 1,000 clients is lost, within 
   const page = await openIncident(filesIn(`${INCIDENTS}/the-newsletter`))
   expect(page.type('kubectl -n shop get pods -l app=shop -o name').trim().split('\n')).toHaveLength(9)
   const { alarmAt, lost: before } = page.incident
-  // Four visitors come each second.
+  // Four requests arrive each second.
   page.goTo(alarmAt + 250_000_000)
   expect(Math.abs((page.incident.lost - before) / 1_000 - 1 / 3)).toBeLessThanOrEqual(0.04)
 })

@@ -46,7 +46,7 @@ export function isForeign(path: string): boolean {
   }
 }
 
-/** Writes the file, or a temporary one without a path. Returns its path. */
+/** Writes the file, or a temporary file if `path` is undefined. Returns its path. */
 export function writeKubeconfig(path: string | undefined, server: Described): string {
   const file = resolve(path ?? join(mkdtempSync(join(tmpdir(), 'vitrine-')), 'kubeconfig'))
   writeFileSync(file, contentFor(server), { mode: 0o600 })

@@ -1,4 +1,4 @@
-// The command line's entry: the arguments and streams of this process, and its exit code.
+// The entry point of the command line. It connects the arguments, streams and exit code of this process.
 
 import { loadScenarios } from '../session-host/built-in-scenarios.ts'
 import { loadAllCode } from '../session-host/lazy-code.ts'

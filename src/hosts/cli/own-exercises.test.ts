@@ -1,5 +1,5 @@
-// The exercises of the page. Each accepts its solution and another way, and refuses the usual wrong answers with a sentence about them.
-// `npm test` tries some solutions and some wrong answers, `npm run test:full` tries all.
+// Tests the exercises of the page. Each accepts its solution and an alternative, and refuses the usual wrong answers with an
+// explanation. `npm test` runs some solutions and some wrong answers, and `npm run test:full` runs all.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -18,7 +18,7 @@ interface Attempt {
   readonly lines: string
 }
 
-/** In `tries/`: `right-*.sh`, and `wrong-*.sh` with a part of the check's answer in their first line. */
+/** Reads the attempts in `tries/`: `right-*.sh` and `wrong-*.sh`. A wrong one has a part of the check's answer in its first line. */
 function attemptsIn(directory: string): readonly Attempt[] {
   const folder = join(directory, 'tries')
   if (!existsSync(folder)) return []
@@ -42,7 +42,7 @@ function answerTo(exercise: Exercise, lines: string) {
 
 const exercises = exercisesIn('public/practice')
 const isIncident = ({ name }: { readonly name: string }): boolean => name.startsWith('nights/')
-/** `incidents.test.ts` plays every night in a page. Here one night shows that the command line can run them, too. */
+/** `incidents.test.ts` plays every incident in a page. One incident here shows that the command line can run them, too. */
 const played = [...exercises.filter((one) => !isIncident(one)), ...exercises.filter(isIncident).slice(0, 1)]
 const solved = sampled(played, 10, 2)
 const failed = sampled(played, 14, 5)

@@ -1,4 +1,4 @@
-// `vitrine run --check`: the history of a run judged by all checks, as random testing judges it.
+// `vitrine run --check`: runs all checks on the history of a run, as the fuzzer does.
 import { CheckSuite } from '../../checks/index.ts'
 import type { HeadlessRun, RunResult } from '../../session/scenarios/headless.ts'
 import { UsageError } from './command.ts'

@@ -1,4 +1,4 @@
-// Explains a violation by its chain of causes, from the user's act or a timer to the event that revealed it. The story is
+// Explains a violation by its chain of causes, from the user's action or a timer to the event that revealed it. The story is
 // played once more for this, and its events are recorded.
 import type { Violation } from '../../checks/check.ts'
 import { Recording } from '../../session/history/recording.ts'

@@ -19,7 +19,7 @@ export function cronJob(random: Random, name: string): object {
   }
 }
 
-/** The urgent one matters more than the others. */
+/** The Pod named `urgent` gets a higher priority than the others. */
 export function importantPod(random: Random, name: string): object {
   const resources = { requests: { cpu: `${random.integer(10, 18) * 100}m` } }
   return {

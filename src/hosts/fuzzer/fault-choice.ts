@@ -23,7 +23,7 @@ interface Rule {
   readonly weight?: number
   /** The longest duration, in seconds. */
   readonly seconds?: number
-  /** The largest values of parameters, if a story has no time for those that the catalogue allows. */
+  /** Upper limits for parameters, where the values that the catalogue allows would take too long for a story. */
   readonly most?: Readonly<Record<string, number>>
 }
 
@@ -97,8 +97,8 @@ export function chooseFault(
 }
 
 /**
- * The repair for an expired certificate. After twenty refusals within a few seconds, Kubernetes' controllers wait a quarter of
- * an hour before the next try. An administrator who has renewed the certificate restarts them, so they try again at once.
+ * The recovery from an expired certificate. After twenty refusals within a few seconds, Kubernetes' controllers wait a quarter
+ * of an hour before the next attempt. An administrator who has renewed the certificate restarts them, so they retry at once.
  */
 export function recoveryByRestart({ fault, target }: FaultSpec): Pick<StoryAction, 'recovery'> {
   if (fault !== 'certificate-expired' || !target.startsWith('kube-controller-manager')) return {}

@@ -1,5 +1,5 @@
-// Generates a story from a seed: a cluster, the acts of its user, and faults at the same time. At the end all faults heal, and
-// the cluster gets time to come to rest.
+// Generates a story from a seed: a cluster, the actions of its user, and faults at the same time. At the end all faults heal,
+// and the cluster gets time to come to rest.
 import { seconds } from '../../kernel/micros.ts'
 import { chooseFault, faultNames, machinesOf, recoveryByRestart, weightsOf } from './fault-choice.ts'
 import { FLAVOURS } from './manifests.ts'
@@ -26,7 +26,7 @@ const REST_MILLIS = SETTLE_MILLIS + CONVERGE_MILLIS + QUIET_MILLIS
 /** A scenario file may have 200 operations: steps, waits between them, and repairs. */
 const MAX_USER_STEPS = 45
 
-/** The shortest story leaves some time for its acts and faults. */
+/** The shortest story leaves some time for its actions and faults. */
 export const SHORTEST_MICROS = seconds(REST_MILLIS / 1000 + 30)
 
 /** @param durationMicros the longest duration of the story, in virtual time */
@@ -68,7 +68,7 @@ function userSteps(random: Random, topology: Topology, active: number): readonly
   const weights = actionWeights(names.includes('create-deployment') ? names : ['create-deployment', ...names])
   const pause = random.magnitude(1_000, 20_000)
   const steps: Step[] = []
-  // The first act comes at once, so that the faults have something to hit.
+  // The first action comes at once, so that the faults have something to hit.
   for (let at = 100; at < active && steps.length < MAX_USER_STEPS; at += random.magnitude(1, pause * 2)) {
     const action = steps.length === 0 ? 'create-deployment' : random.weighted(weights)
     const storyAction = action === undefined ? undefined : doAction(action, workload)

@@ -31,7 +31,7 @@ test.each(sampled(SEEDS, SEEDS.length))('seed %i', (seed) => {
   expect(earlier).toEqual(later.slice(0, earlier.length))
   expect(later[earlier.length]?.at ?? moment).toBeGreaterThanOrEqual(moment)
 
-  // A new branch takes over a part of the entries, and reads the rest from the folds of its recording.
+  // A new branch takes over a part of the entries, and reads the rest from the projections of its recording.
   session.branchOffAt(LATER_MICROS, '')
   expect(log(session)).toEqual(later)
 })

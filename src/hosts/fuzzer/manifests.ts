@@ -122,7 +122,7 @@ export function replicationController(
   return { apiVersion: 'v1', kind: 'ReplicationController', metadata: { name }, spec }
 }
 
-/** A workload with special Pods: each with its own name, one on each node, or with an end. */
+/** The manifest of a StatefulSet, a DaemonSet or a Job. */
 export function set(random: Random, kind: SetKind, flavours: readonly Flavour[], size: Size): object {
   const name = kind.toLowerCase()
   const { replicas, cpuMilli } = size

@@ -20,7 +20,7 @@ const DETAIL_EVENTS: readonly LocalEvent['type'][] = [
 /** The limit for a story. A normal one has about 200,000 deliveries, so this many mean an endless loop. */
 const MAX_DELIVERIES = 5_000_000
 
-/** The check's name for a failed assertion of the program itself. */
+/** The name that is reported as the check when an assertion of the program itself fails. */
 export const INVARIANT = 'invariant'
 
 export interface Outcome {

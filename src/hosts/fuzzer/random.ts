@@ -8,7 +8,7 @@ export class Random {
     this.stream = hashString(`${seed}/${purpose}`) | 0
   }
 
-  /** A number from 0 to 1, without 1. */
+  /** A number from 0 (included) to 1 (excluded). */
   fraction(): number {
     this.stream = advanceStream(this.stream)
     return streamValue(this.stream)
@@ -19,7 +19,7 @@ export class Random {
     return from + Math.floor(this.fraction() * (to - from + 1))
   }
 
-  /** A whole number from `from` to `to` of which each order of magnitude is as likely as another; 0 is one of its own. */
+  /** A whole number from `from` to `to`. Each order of magnitude is equally likely, and 0 counts as a separate one. */
   magnitude(from: number, to: number): number {
     if (from === 0 && this.chance(0.15)) return 0
     const low = Math.max(1, from)
@@ -50,7 +50,7 @@ export class Random {
     return undefined
   }
 
-  /** Each of the choices with the given probability, in their order. */
+  /** Keeps each choice with the given probability. The order stays the same. */
   subset<T>(choices: readonly T[], probability: number): T[] {
     return choices.filter(() => this.chance(probability))
   }

@@ -1,5 +1,5 @@
-// A fixed set of seeds for each profile: `npm run test:full` plays all, `npm test` a sample. `found-seeds.test.ts` has those that
-// once found something, so that both threads have work. A campaign of any size runs with `npm run vitrine -- fuzz`.
+// A fixed set of seeds for each profile: `npm run test:full` plays all, and `npm test` a sample. Seeds that once found a bug are
+// in `found-seeds.test.ts`, so that both threads have work. `npm run vitrine -- fuzz` runs a campaign of any size.
 import { describe, expect, test } from 'vitest'
 import { sampled } from '../../session/testing/sample.ts'
 import { violationOf } from './testing/violation-of.ts'

@@ -9,7 +9,7 @@ import { healedAt, withoutIdleRecoveries } from './story.ts'
 export interface Shrunk {
   readonly story: Story
   readonly violation: Violation
-  /** Stories played to get there. */
+  /** The number of stories that were played while shrinking. */
   readonly attempts: number
 }
 
@@ -38,7 +38,7 @@ class Shrinker {
     return this.attempts >= this.options.maxAttempts
   }
 
-  /** Takes the story over if the same check fails in it. */
+  /** Keeps the candidate if the same check fails in it. */
   try(candidate: Story): boolean {
     if (this.isSpent) return false
     this.options.onTry(++this.attempts)

@@ -16,15 +16,15 @@ export type StoryAction = (
   | { readonly kubectl: string; readonly files?: Readonly<Record<string, string>> }
   | { readonly fault: FaultSpec }
 ) & {
-  /** A repair that the cluster needs after all faults have healed. Without it the cluster would never come to rest. */
+  /** A recovery action that the cluster needs after all faults have healed. Without it the cluster would never come to rest. */
   readonly recovery?: StoryAction
 }
 
-/** An act, with its time in milliseconds after the story's start. */
+/** An action, with its time in milliseconds after the story's start. */
 export interface Step {
   readonly at: number
   readonly action: StoryAction
-  /** True for a repair. It is removed together with the steps that need it. */
+  /** True for a recovery action. It is removed together with the steps that need it. */
   readonly isRecovery?: true
 }
 
@@ -42,14 +42,14 @@ export interface Story {
   readonly settled: boolean
 }
 
-/** The time after which no fault is active and no act follows, in milliseconds. */
+/** The time after which no fault is active and no action follows, in milliseconds. */
 export function healedAt(story: Pick<Story, 'steps'>): number {
   let last = 0
   for (const step of story.steps) last = Math.max(last, endOf(step))
   return last
 }
 
-/** The repairs that these steps need, without duplicates. */
+/** The recovery actions that these steps need, without duplicates. */
 export function recoveryOf(steps: readonly Step[]): readonly StoryAction[] {
   const recoveries = new Map<string, StoryAction>()
   for (const { action } of steps)
@@ -57,7 +57,7 @@ export function recoveryOf(steps: readonly Step[]): readonly StoryAction[] {
   return [...recoveries.values()]
 }
 
-/** Removes repairs that no remaining step needs. */
+/** Removes recovery actions that no remaining step needs. */
 export function withoutIdleRecoveries(steps: readonly Step[]): readonly Step[] {
   const needed = new Set(recoveryOf(steps).map((action) => JSON.stringify(action)))
   return steps.filter(

@@ -1,5 +1,5 @@
-// The acts of a story's user, all with kubectl. They use only a few names, so objects are created, changed, deleted and created
-// again while faults happen.
+// The actions of a story's user, all with kubectl. They use only a few names, so objects are created, changed, deleted and
+// created again while faults happen.
 import {
   cronJob,
   customKind,
@@ -50,7 +50,7 @@ export const PODS = ['solo', 'tool', 'probe'] as const
 const SETS: readonly SetKind[] = ['DaemonSet', 'Job', 'StatefulSet']
 const CONFIG_MAPS = ['settings', 'flags'] as const
 
-/** By name: the act, and its relative frequency. */
+/** The actions by name, with their relative frequencies. */
 const ACTIONS: Readonly<Record<string, { readonly weight: number; readonly action: Action }>> = {
   'create-deployment': { weight: 6, action: createDeployment },
   'change-deployment': { weight: 4, action: changeDeployment },
@@ -94,7 +94,7 @@ export const actionNames = (): readonly string[] => Object.keys(ACTIONS)
 export const actionWeights = (names: readonly string[]): ReadonlyMap<string, number> =>
   new Map(names.map((name) => [name, ACTIONS[name]?.weight ?? 0]))
 
-/** Undefined if there is no object for this act. */
+/** Undefined if there is no object for this action. */
 export const doAction = (name: string, workload: Workload): StoryAction | undefined =>
   ACTIONS[name]?.action(workload)
 

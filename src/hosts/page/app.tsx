@@ -43,7 +43,7 @@ const IncidentScene = lazy(() =>
     default: module.IncidentScene,
   })),
 )
-// A lesson begins without these two. They are fetched right after its first picture.
+// A lesson begins without these two parts. They are loaded right after its first frame.
 const loadTimeline = () => import('../../ui/timeline/timeline.tsx')
 const loadDock = () => import('./dock.tsx')
 const Timeline = lazy(() => loadTimeline().then((module) => ({ default: module.Timeline })))

@@ -36,9 +36,9 @@ export interface VitrineApi {
   seek(position: GivenPosition): Promise<void>
   play(speed?: number): Promise<void>
   pause(): Promise<void>
-  /** Does the same as Continue. Resolves when the next words are shown. */
+  /** Does the same as Continue. Resolves when the next text is shown. */
   next(): Promise<void>
-  /** Goes back to the previous words. */
+  /** Goes back to the previous text. */
   back(): Promise<void>
   /** Types a line into the terminal, like a user. Resolves when the effects were played and the prompt is back. */
   shell(line: string): Promise<OutputView>
@@ -46,16 +46,16 @@ export interface VitrineApi {
   heal(id: string): Promise<void>
   /** Adds a node to the cluster. */
   addNode(): Promise<{ readonly name: string }>
-  /** Starts visits to a Service: `{service: "default/web", perSecond: 5}`, until `stopRequests("default/web")`. */
+  /** Starts requests to a Service: `{service: "default/web", perSecond: 5}`, until `stopRequests("default/web")`. */
   sendRequests(spec: RequestStreamSpec): Promise<void>
   stopRequests(service: string): Promise<void>
   state(): Promise<ClusterState>
   events(filter?: Partial<RowQuery>): Promise<RowPage>
-  /** What happened up to the cursor, oldest first. */
+  /** The log entries up to the cursor, oldest first. */
   log(): Promise<readonly LogEntry[]>
-  /** What will happen in the next ten minutes if nobody acts. */
+  /** The log entries of the next ten minutes, if the user does nothing. */
   forecast(): Promise<readonly LogEntry[]>
-  /** What is wrong now: each symptom with its causes, down to the roots. Empty when all is well. */
+  /** The current problems: each symptom with its causes, down to the root causes. Empty when all is well. */
   diagnose(): Promise<readonly Problem[]>
   digest(): Promise<string>
 }

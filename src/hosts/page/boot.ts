@@ -1,4 +1,4 @@
-// Starts the page: reads the address, opens the session and installs `window.vitrine`. Runs once, before the first picture.
+// Starts the page: reads the address, opens the session and installs `window.vitrine`. Runs once, before the first frame.
 
 import type { ComponentType } from 'react'
 import { lab, lessonNamed } from '../../features/lessons/ui/course/lessons.ts'
@@ -109,7 +109,7 @@ async function showPractice(
 
 async function showCourse(startHost: () => HostConnection): Promise<ComponentType> {
   const page = import('./start-page/start-page.tsx')
-  // The simulation starts beside the page, so that a switch answers soon after the stored picture stands.
+  // The simulation starts while the page loads, so that switches respond soon after the stored frame is shown.
   connect(startHost())
   const opened = call('open', START_CLUSTER).then(() => {})
   installAutomation(Promise.all([opened, page]).then(() => {}))
@@ -149,7 +149,7 @@ function sharedOrKept({ scenario, shared, embed }: PageAddress): string | null {
   return isBack && !embed && scenario === lab?.name ? (keptCluster() ?? shared) : shared
 }
 
-/** Opens the exercise that the address names. With somebody's result, it begins where he was. */
+/** Opens the exercise that the address names. With a student's result, it begins where the student was. */
 async function openExercise(address: PageAddress): Promise<void> {
   const { filesFor } = await import('../../features/practice/ui/exercise/files-for.ts')
   const found = filesFor(address)
@@ -174,7 +174,7 @@ async function openExercise(address: PageAddress): Promise<void> {
   await Promise.all([opened, parts.then(() => useExerciseText.setState({ text }))])
   const hasIntroduction = (text.pages[0]?.blocks.en.length ?? 0) > 0
   if (address.shared !== null) await call('play', { speed: 1, mode: 'real' })
-  // On a night, the scripts of the first step break something at their own time.
+  // In an incident, the scripts of the first step break something at their own time.
   else if (!hasIntroduction && text.incident === null) await call('turnTo', 1)
 }
 
@@ -202,7 +202,7 @@ async function open(given: PageAddress): Promise<void> {
     // A shared session contains its own moment.
     const asked = address.shared === null ? address : { ...address, position: null }
     const wanted = { ...openOptions(asked, defaultScenario), ...placeLeft(address) }
-    // If the address names only a scenario, the page shows its first picture before the simulation has started.
+    // If the address names only a scenario, the page shows its first frame before the simulation has started.
     if (Object.keys(wanted).length === 1) showFirstFrame(wanted.scenario)
     try {
       await openAndReport(wanted)

@@ -1,5 +1,5 @@
-// The column beside the stage. It shows the inside of the selected thing, with a way back. Otherwise it has the lesson, or
-// Now, Log and Next.
+// The column beside the stage. It shows the details of the selection, with a way back. Otherwise it shows the lesson, or Now,
+// Log and Next.
 
 import { lazy, Suspense } from 'react'
 import { ChallengeCard } from '../../features/lessons/ui/lesson/challenge-card.tsx'
@@ -33,7 +33,7 @@ const ActionRow = lazy(() =>
   import('../../ui/diagram/context-menu/action-row.tsx').then((module) => ({ default: module.ActionRow })),
 )
 
-/** An embedded page without a lesson has this alone. */
+/** An embedded page without a lesson shows only this notice. */
 export const PastNotice = () =>
   useView(isInPast) ? (
     <Suspense fallback={null}>

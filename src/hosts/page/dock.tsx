@@ -1,4 +1,4 @@
-// The dock below the time bar: the terminal, and beside it one of the tools. It shares the height with the picture.
+// The dock below the time bar: the terminal, and one of the tools beside it. The dock shares the page's height with the stage.
 
 import './dock.css'
 import type { KeyboardEvent } from 'react'

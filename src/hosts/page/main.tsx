@@ -1,4 +1,4 @@
-// The composition root of the page: the interface, and the host that it shows.
+// The composition root of the page. It connects the user interface to the host.
 
 import '@fontsource-variable/inter/index.css'
 import '@fontsource-variable/jetbrains-mono/index.css'

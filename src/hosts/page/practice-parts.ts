@@ -1,4 +1,4 @@
-// The parts that the first picture of an exercise needs. They are fetched while the worker starts.
+// The parts that the first frame of an exercise needs. They are fetched while the worker starts.
 
 import { loadable } from '../../ui/design/loadable.tsx'
 import { KubectlPanel } from '../../ui/panels/index.ts'

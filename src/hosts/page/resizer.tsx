@@ -1,4 +1,4 @@
-// The edge of a panel, to be dragged or moved with the arrow keys. It stands in the panel, at its upper or left edge.
+// A handle that resizes a panel by dragging or with the arrow keys. It lies inside the panel, at its upper or left edge.
 
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { useTexts } from '../../ui/i18n/use-texts.ts'

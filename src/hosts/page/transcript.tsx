@@ -1,4 +1,4 @@
-// Describes the current steps for screen readers. It is polite, and changes at most about once a second.
+// Describes the current steps for screen readers. It is a polite live region, and changes at most about once a second.
 
 import { useEffect, useState } from 'react'
 import type { Row } from '../../session/protocol/views.ts'

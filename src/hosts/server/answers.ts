@@ -15,8 +15,9 @@ export const CONTENT_YAML = 'application/yaml'
 const MAX_UNREAD_BYTES = 16 * 1024 * 1024
 
 /**
- * Ends an endless answer whose client has stopped reading, before it fills the memory. The client of a watch lists again, as upstream.
- * @param first the bytes with which the answer began
+ * Ends an endless answer whose client has stopped reading, before it fills the memory. The client of a watch lists again, as
+ * upstream.
+ * @param first the size of the answer's first part, in bytes
  */
 export function endIfUnread(response: ServerResponse, first = 0): void {
   if (response.writableLength > first + MAX_UNREAD_BYTES) response.destroy()

@@ -26,7 +26,7 @@ export class ServerClock {
   private speed: number
   private paused = false
   private last = performance.now()
-  /** Microseconds of virtual time that the cluster is late. */
+  /** The cluster's lag behind the wall clock, in microseconds of virtual time. */
   private behind = 0
   private timer: ReturnType<typeof setTimeout> | undefined
   private hasEnded = false
@@ -138,7 +138,7 @@ export class ServerClock {
     }
   }
 
-  /** Runs `work`. After a bug of the simulation the clock stops for good. All other errors are for the caller. */
+  /** Runs `work`. A bug in the simulation stops the clock permanently. All other errors go to the caller. */
   private done<T>(work: () => T): T {
     try {
       return work()

@@ -69,7 +69,7 @@ export class Cluster {
     return false
   }
 
-  /** True while a real program works on a question of the cluster. It takes as long as it takes by the clock on the wall. */
+  /** True while a real program handles a call from the cluster. The call takes wall clock time. */
   get isCalling(): boolean {
     return this.calls.size > 0
   }
@@ -119,8 +119,8 @@ export class Cluster {
   }
 
   /**
-   * Advances time up to `at`. Stops earlier if `isTired` returns true, which is called after each event, and where the cluster calls a real
-   * program.
+   * Advances time up to `at`. Stops earlier if the cluster calls a real program, or if `isTired` returns true. `isTired` is
+   * called after each event.
    */
   moveTo(at: number, isTired: () => boolean): void {
     const { session } = this

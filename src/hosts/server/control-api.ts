@@ -110,7 +110,7 @@ async function answerTo(
   return { id }
 }
 
-/** An act of somebody at an attached page. */
+/** Performs the action of a user at an attached page. */
 function performIn(host: SessionHost, clock: ServerClock, body: unknown): RemoteAnswer {
   const { success, data } = readersCommand.safeParse(body)
   if (!success || hasProtoMember(body))

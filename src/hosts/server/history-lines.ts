@@ -1,5 +1,6 @@
-// The history of a served cluster for attached pages, a JSON object a line: first how the cluster was opened, and then its commands and
-// how far it is. A page repeats the history with them, so it needs no events.
+// Sends the history of a served cluster to attached pages, one JSON object per line: first the options that opened the cluster,
+// then its commands and its progress. A page replays the commands, so it needs no events and each user can go back in time
+// alone. Equal digests prove that both histories are the same.
 import type { ServerResponse } from 'node:http'
 import type { HistoryNews } from '../../session/attached/attached-history.ts'
 import type { StampedCommand } from '../../session/commands/commands.ts'

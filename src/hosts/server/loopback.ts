@@ -1,5 +1,6 @@
 // Decides which clients may use a server on the loopback: programs on this machine, and the server's own pages. Any page in a
-// browser can send requests to 127.0.0.1. Its Origin reveals it, or its Host if another name points to this address.
+// browser can send requests to 127.0.0.1. The Origin header reveals such a page, and so does the Host header if another name
+// points to this address.
 import type { IncomingMessage } from 'node:http'
 import { TLSSocket } from 'node:tls'
 

@@ -1,4 +1,4 @@
-// Serves the built page beside the cluster, so that it can attach to it.
+// Serves the built page beside the cluster, so that the page can attach to the cluster.
 import { createReadStream, statSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { extname, join, normalize, sep } from 'node:path'

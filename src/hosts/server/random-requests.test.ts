@@ -1,4 +1,4 @@
-// Random requests, ten thousand in `npm run test:full`: the server goes on, and so does the cluster behind it.
+// The server and its cluster survive random requests. `npm run test:full` sends ten thousand.
 import { connect } from 'node:net'
 import { expect, test } from 'vitest'
 import { isFullRun } from '../../session/testing/sample.ts'

@@ -1,4 +1,4 @@
-// Turns an HTTP request of a program outside into a request of the session.
+// Converts an HTTP request from an external program to a request of the session.
 import type { IncomingMessage } from 'node:http'
 import { CONTENT_JSON } from '../../cluster/api/http.ts'
 import type { Status } from '../../cluster/api/status.ts'

@@ -42,7 +42,7 @@ export interface RunningServer {
   readonly control: string
   /** The address of the page that is attached to the cluster. */
   readonly ui: string | null
-  /** The administrator's credentials. Null: he needs none. */
+  /** The administrator's credentials. Null: none are needed. */
   readonly credentials: Credentials | null
   /** Resolves when the server is closed. Rejects if a bug has stopped the simulation. */
   readonly closed: Promise<void>

@@ -1,4 +1,4 @@
-// A client that stops reading loses its watch, and the server keeps its memory.
+// A client that stops reading loses its watch, so the server's memory does not grow.
 import { connect } from 'node:net'
 import { expect, test } from 'vitest'
 import { startServer } from './server.ts'

@@ -1,4 +1,4 @@
-// The trace of a served cluster, a JSON object a line, as fast as the reader takes it.
+// Streams the trace of a served cluster, one JSON object per line, as fast as the client reads it.
 import type { ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'

@@ -11,7 +11,7 @@ const loaded = new Map<string, Scenario>()
 
 export const scenarioNames = (): readonly string[] => Object.keys(scenarioSources)
 
-/** Loads one scenario, or all. A name that is not there is left for `findScenario` to refuse. */
+/** Loads one scenario, or all. An unknown name is ignored here, and `findScenario` refuses it later. */
 export async function loadScenarios(names: readonly string[] = scenarioNames()): Promise<void> {
   await Promise.all(
     names.map(async (name) => {
@@ -27,10 +27,10 @@ export function ownOperations(name: string): readonly Operation[] {
   return [...prepare, ...chapters.flatMap((chapter) => chapter.do)]
 }
 
-/** True if the cluster of a loaded scenario is. */
+/** True if kubeadm has installed the cluster of this loaded scenario. */
 export const isFromKubeadm = (name: string): boolean => loaded.get(name)?.topology.kubeadm === true
 
-/** Throws `CommandError` for a name that is not there, naming those that are. */
+/** Throws `CommandError` for an unknown name. The message lists the known names. */
 export function findScenario(name: string): Scenario {
   const scenario = loaded.get(name)
   if (scenario === undefined) {

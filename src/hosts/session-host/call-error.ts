@@ -1,11 +1,11 @@
-// Turns what a call has thrown into the error that its caller gets.
+// Converts an exception in a call to the error that the caller gets.
 import { ExerciseError } from '../../features/practice/model/format/exercise.ts'
 import { SimulationFailure } from '../../kernel/simulation-failure.ts'
 import { CommandError } from '../../session/commands/command-error.ts'
 import type { CallError } from '../../session/protocol/calls.ts'
 import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
 
-/** An error as it travels to the page. */
+/** Converts an error to the form that is sent to the page. */
 export function errorOf(error: unknown): CallError {
   if (error instanceof CommandError) {
     const { code, message, texts } = error

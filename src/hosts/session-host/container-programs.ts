@@ -1,4 +1,4 @@
-// The programs of containers that are loaded on demand: the rare ones of the shell, and those of special images.
+// The container programs that are loaded on demand: the shell's rare programs, and those of special images.
 import { gatewayController } from '../../cluster/images/gateway/controller.ts'
 import { GATEWAY_CONTROLLER } from '../../cluster/images/lazy-programs.ts'
 import type { Programs } from '../../linux/shell/program.ts'

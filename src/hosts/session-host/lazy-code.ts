@@ -1,4 +1,6 @@
 // Loads the lazy parts of the simulation. The host owns the table of loaded code, and passes it to each world that it builds.
+// Code is loaded before the call that needs it and never in the middle of the simulation, so histories do not depend on what was
+// loaded.
 
 import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
 import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
@@ -45,8 +47,8 @@ export async function loadAllCode(): Promise<void> {
 
 /**
  * Loads the code that a lesson runs by itself.
- * @param objects the objects that it creates, with the scripts of their containers, as JSON
- * @param isFromKubeadm true if kubeadm has installed its cluster
+ * @param objects the objects that the lesson creates, with the scripts of their containers, as JSON
+ * @param isFromKubeadm true if kubeadm has installed the lesson's cluster
  */
 export async function loadCodeFor(
   lines: readonly string[],

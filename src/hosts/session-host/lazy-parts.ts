@@ -1,5 +1,6 @@
 // Loads the parts of the session that a lesson can begin without: the log, the sequence, the inspector, exports, the checks, the
-// readers of files and links, and some programs. They arrive after the first picture, or before the first call that needs them.
+// readers of files and links, and some programs. They are loaded after the first frame, or before the first call that needs
+// them.
 
 import { loadAllCode } from './lazy-code.ts'
 

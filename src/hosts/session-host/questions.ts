@@ -1,4 +1,4 @@
-// Which calls only ask. After any other call the host sends a frame.
+// The read-only calls. After any other call the host sends a frame.
 import type { CallName } from '../../session/protocol/calls.ts'
 
 /** Calls that need the code for exercises, but no open one. */

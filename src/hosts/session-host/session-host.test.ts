@@ -108,7 +108,7 @@ test('an object that was edited and saved is played', async () => {
   expect(host.playing).toBe(true)
 })
 
-/** The start page and links name the last step of a beat. */
+/** The start page and links name the last creation step of a lesson step. */
 test.each([
   ['pod-creation', [4, 19]],
   ['rolling-update', [3, 7]],
@@ -129,7 +129,7 @@ test.each([
     const { steps } = scenarioView(reader.session)
     for (const number of numbers) {
       while (reader.frame()?.lesson?.step !== number) {
-        // He reads for a while, and the host uses the time, piece by piece.
+        // The user reads for a while, and the host uses the time, piece by piece.
         let asked = 0
         while (!reader.rehearse(() => ++asked % 500 === 0));
         reader.call('next', [])

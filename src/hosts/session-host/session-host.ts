@@ -1,5 +1,5 @@
-// A host of the protocol: answers calls on one session and makes frames. The page's worker and the server wrap it; the
-// only things it does not have are a clock and a wire.
+// A host of the protocol: answers calls on one session and builds frames. It has no clock and no transport. The page's worker
+// and the server wrap it and add these.
 
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import { forgetClusters } from '../../cluster/etcd/mvcc/index.ts'
@@ -147,9 +147,9 @@ export class SessionHost {
   }
 
   /**
-   * @param onOpening called with the progress towards the first picture, from 0 to 1
+   * @param onOpening called with the progress towards the first frame, from 0 to 1
    * @param scale memory limits that replace those of a page
-   * @param remote the way to clusters that run elsewhere; null: `open` refuses `attached`
+   * @param remote the connection to remote clusters; null: `open` refuses `attached`
    */
   constructor(
     onOpening: (share: number) => void = () => {},
@@ -192,7 +192,7 @@ export class SessionHost {
     return { options, history }
   }
 
-  /** Follows the cluster also while the user looks at an earlier moment. */
+  /** Keeps up with the attached cluster, even while the user looks at an earlier moment. */
   private keepUp({ end }: AttachedHistory): void {
     let events = 0
     try {
@@ -225,7 +225,7 @@ export class SessionHost {
     }
   }
 
-  /** Like `call`, and an act on a cluster that runs elsewhere waits for its answer. */
+  /** Like `call`, but an action on a remote cluster waits for that cluster's answer. */
   async ask<Name extends CallName>(name: Name, args: CallArguments<Name>): Promise<CallAnswer<Name>> {
     try {
       return this.call(name, args)
@@ -236,7 +236,7 @@ export class SessionHost {
     }
   }
 
-  /** Screen time went by; true when there is something new to show. */
+  /** Advances screen time. Returns true if there is something new to show. */
   tick(millis: number): boolean {
     if (this.current === null) return false
     try {
@@ -255,7 +255,7 @@ export class SessionHost {
     }
   }
 
-  /** Uses a moment in which nothing moves. True when there is nothing left to do. */
+  /** Uses idle time to simulate the lesson ahead. Returns true when there is nothing left to do. */
   rehearse(isTired: () => boolean): boolean {
     return this.current === null || this.playing || this.current.lesson.rehearse(isTired)
   }
@@ -270,19 +270,22 @@ export class SessionHost {
     return player.playing || lesson.moving || practice?.isSettingUp === true
   }
 
-  /** The least time between two frames while ticks take longer than the time that they pass, in milliseconds. */
+  /** The minimum time between two frames while ticks take longer than the time that they simulate, in milliseconds. */
   get pauseMillis(): number {
     return this.current?.session.branch.world.scale.pauseMillis ?? 0
   }
 
-  /** The least time between two frames at any time, in milliseconds. In real time no message is seen, and the page moves the rest. */
+  /**
+   * The minimum time between any two frames, in milliseconds. In real time no message is visible, and the page animates the
+   * rest.
+   */
   get frameMillis(): number {
     const { player, lesson, session } = this.current ?? {}
     const isRealTime = player?.mode === 'real' && lesson?.moving === false
     return isRealTime && session?.branch.world.scale.taught === true ? REAL_TIME_FRAME_MILLIS : 0
   }
 
-  /** For a host whose programs ask for more than the protocol has. */
+  /** Direct access to the session, for a host whose programs need more than the protocol offers. */
   get session(): Session {
     return this.opened.session
   }
@@ -301,7 +304,7 @@ export class SessionHost {
     return this.reader
   }
 
-  /** Acts in the exercise. The cluster's time then runs on, at the pace of a real one. */
+  /** Performs an action in the exercise. The cluster's time then runs on, at the pace of a real cluster. */
   private practised<T>(action: (practice: Practice) => T): T {
     const result = action(this.practice)
     const { player } = this.opened
@@ -322,7 +325,7 @@ export class SessionHost {
     return this.loaded
   }
 
-  /** Acting, playing and stepping by hand leave the lesson. The lesson keeps its place. */
+  /** Manual actions, playing and stepping leave the lesson. The lesson keeps its place. */
   private get byHand(): Opened {
     this.opened.lesson.leave()
     return this.opened
@@ -415,7 +418,7 @@ export class SessionHost {
     return { ...view, ...replayed }
   }
 
-  /** Somebody else's acts are played again up to the position, and then time stands. */
+  /** The actions of a shared exercise are replayed up to the position, and then time is paused. */
   private openExercise({ shared, seed, position }: OpenOptions, files: FolderFiles): CallAnswer<'open'> {
     const exercise = this.exercises.readExercise(new Map(Object.entries(files)))
     const record = shared === undefined ? null : this.exercises.readRecord(shared)
@@ -463,7 +466,7 @@ export class SessionHost {
     return null
   }
 
-  /** A bug of the program stops the session where it is and is shown. */
+  /** A bug in the program stops the session where it is, and the page shows the error. */
   private note(error: unknown): void {
     if (!(error instanceof SimulationFailure) || this.current === null) return
     const { player, screen } = this.current

@@ -12,7 +12,7 @@ export interface ClusterOptions {
   nodes?: number
   /** The number of members of etcd: 1, 3, 5 or 7. */
   etcd?: number
-  /** The speed of the cluster's time; 1 is that of the wall clock. With 0 it stands, but for `advance` and for answers. */
+  /** The speed of the cluster's time; 1 is that of the wall clock. With 0, time moves only for `advance` and for answers. */
   speed?: number
   /** The first time on the cluster's clock, such as `2026-03-29T00:59:00Z`. */
   startTime?: string
@@ -28,7 +28,7 @@ export interface ClusterOptions {
 export interface Fault {
   fault: string
   target: string
-  /** Heals it after this time. Default: `heal` does. */
+  /** Heals the fault after this time. Default: it lasts until `heal` is called. */
   for?: string
   [parameter: string]: string | number | boolean | undefined
 }
@@ -38,7 +38,7 @@ export interface NamedObject {
   metadata?: { name?: string; namespace?: string }
 }
 
-/** Something that is wrong now. One without `causes` is a root cause. */
+/** A current problem. A problem without `causes` is a root cause. */
 export interface Problem {
   kind: string
   /** A machine (`node-1`), a process (`node-1/kubelet`), `etcd`, or an object (`Deployment/default/web`). */
@@ -63,7 +63,7 @@ export interface Cluster {
   /** Begins a fault. Returns its id for `heal`. */
   fault(fault: Fault): Promise<string>
   heal(id: string): Promise<void>
-  /** What is wrong now: each symptom with its causes. Empty when all is well. */
+  /** The current problems: each symptom with its causes. Empty when all is well. */
   diagnose(): Promise<Problem[]>
   /** All events so far. */
   trace(): Promise<Record<string, unknown>[]>

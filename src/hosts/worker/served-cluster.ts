@@ -1,4 +1,4 @@
-// The way from a page to the cluster that `vitrine serve` runs beside it.
+// Connects a page to the cluster of the `vitrine serve` that serves the page.
 
 import type { HistoryNews, RemoteAnswer } from '../../session/attached/attached-history.ts'
 import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
@@ -14,7 +14,7 @@ export class ServedCluster implements RemoteCluster {
     const lines = linesOf(await fetch(`${address}/history`))
     const { value } = await lines.next()
     if (value === undefined) throw new CommandError('NotThere', `${address} has no history`)
-    // The commands so far belong to the first picture.
+    // The first frame includes the commands so far.
     const first = await lines.next()
     if (first.value !== undefined) onNews(JSON.parse(first.value) as HistoryNews)
     this.follow(lines, onNews)

@@ -51,7 +51,7 @@ const REHEARSAL_MILLIS = 20
 
 let rehearsal: ReturnType<typeof setTimeout> | undefined
 
-/** Simulates the next beat in small pieces while the user reads. */
+/** Simulates the next lesson step in small pieces while the user reads. */
 function keepRehearsing(): void {
   if (rehearsal !== undefined) return
   rehearsal = setTimeout(() => {
@@ -71,7 +71,7 @@ async function answer({ id, name, arguments: args }: CallMessage): Promise<void>
     const result = await host.ask(name, args)
     showWhatCameOf(name)
     post({ type: 'answer', id, answer: result })
-    // Load the other parts after the first picture. If this fails, the first call that needs them tries again and reports the error.
+    // Load the other parts after the first frame. If this fails, the first call that needs them retries and reports the error.
     if (name === 'open') host.prepare('checks', []).catch(() => {})
   } catch (error) {
     const failure = errorOf(error)

@@ -1,6 +1,6 @@
-// Ordered maps whose copies are cheap: copies share their nodes and copy only what one of them changes. It keeps big collections
-// cheap in checkpoints, Raft snapshots and forks. B+ trees from a maintained library keep the order; where nearly every
-// access is to one key, a hash table is used instead for as long as nobody asks for order or for copies.
+// Ordered copy-on-write maps: copies share their nodes and copy only what one of them changes. This keeps big collections cheap
+// in checkpoints, Raft snapshots and forks. B+ trees from a maintained library keep the order. Where nearly every access is to
+// one key, a hash table is used instead, until a caller needs the order or a copy.
 import type BTree from 'sorted-btree'
 import * as library from 'sorted-btree'
 
@@ -49,7 +49,7 @@ export abstract class CowMap<V> {
   abstract forEachPair(visit: (key: string, value: V) => void): void
 
   abstract clone(): CowMap<V>
-  /** A copy that nobody changes: the last one, if nothing has changed since. */
+  /** A read-only copy. Returns the previous snapshot if nothing has changed since. */
   abstract snapshot(): CowMap<V>
   abstract mapValues<R>(map: (value: V, key: string) => R): CowMap<R>
   /** One of the values, in no particular order. Undefined: there is none. */
@@ -70,7 +70,7 @@ export abstract class CowMap<V> {
 
 /** A map whose values stand in the tree that has its order. */
 abstract class MapWithTree<V> extends CowMap<V> {
-  /** The last snapshot, while it is true. */
+  /** The last snapshot, until the map changes. */
   protected unchanged: CowMap<V> | undefined = undefined
 
   protected abstract override inOrder(): BTree<string, V>
@@ -285,12 +285,12 @@ class TreeMap<V> extends MapWithTree<V> {
   }
 }
 
-/** A map that is mostly asked for single keys, and has its order when somebody asks for it. */
+/** A map for mostly single-key lookups. It computes its order on demand. */
 export function cowMap<V>(entries?: [string, V][]): CowMap<V> {
   return new IndexedMap<V>(entries === undefined ? undefined : new Map(entries), undefined)
 }
 
-/** A map that is asked for its order with nearly every change. */
+/** A map whose order is read after nearly every change. */
 export function orderedCowMap<V>(entries?: [string, V][]): CowMap<V> {
   return new TreeMap(new Tree<string, V>(entries, compareKeys))
 }

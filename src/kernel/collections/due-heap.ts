@@ -13,7 +13,7 @@ export class DueHeap {
   /** In the order of the heap: the first is the earliest. */
   readonly items: Delivery[] = []
   private times = new Float64Array(ROOM_AT_FIRST)
-  /** The places of the receivers' slots: among 20,000 processes it takes long to look one up by its name. */
+  /** The places of the receivers' slots. Among 20,000 processes, a lookup by name is slow. */
   private places = new Int32Array(ROOM_AT_FIRST)
 
   /** @param place of the receiver's slot, where it is known */

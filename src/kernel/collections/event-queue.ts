@@ -23,7 +23,7 @@ const slice = (): Slice => ({ items: [], places: [] })
 
 export class EventQueue {
   private readonly soon = new DueHeap()
-  /** The number of the slice that stands in the heap, along with anything earlier. */
+  /** The number of the slice that is in the heap, along with all earlier entries. */
   private present = 0
   /** Keyed by the last digits of their numbers, up to `SLICES` after the present one. */
   private readonly later: (Slice | undefined)[] = []

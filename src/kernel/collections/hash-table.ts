@@ -146,7 +146,7 @@ function eachOf<V>(place: Place<V>, visit: (value: V) => void): void {
   if (there !== undefined) visit(there)
 }
 
-/** Calls back at least for each key that only one of the two has. What they share is not looked at. */
+/** Calls back at least for each key that only one of the two tables has. Skips the chunks that they share. */
 export function eachDifference<V extends Keyed>(
   one: Table<V>,
   other: Table<V>,

@@ -1,7 +1,7 @@
-// A binary heap in a plain list, as a process's state needs it: the first entry is the earliest. The kernel's own queue has
-// another one, `due-heap.ts`, which is made for nothing else.
+// A binary heap in a plain array, so that a process's state can hold it. The first entry is the earliest. The kernel's queue has
+// its own specialized heap, `due-heap.ts`.
 
-/** @param isBefore a total order: otherwise equal entries come out in the order of the heap's past */
+/** @param isBefore a total order; otherwise the order of equal entries depends on the heap's history */
 export function addToHeap<T>(items: T[], added: T, isBefore: (item: T, other: T) => boolean): void {
   let hole = items.push(added) - 1
   while (hole > 0) {

@@ -1,7 +1,6 @@
-// A map for entries that come and go all the time: open requests, running tasks. Its keys are growing numbers, so that two
-// lists in their order are enough. V8's `Map` doesn't suit: each time that its table is rebuilt, the old one keeps pointing
-// at the new one, and once one of them has grown old, every later table with all its entries outlives each minor collection.
-// A cluster spent a third of its time on that.
+// A map for short-lived entries: open requests, running tasks. Its keys are growing numbers, so two sorted arrays are enough.
+// V8's `Map` doesn't suit: each time its table is rebuilt, the old table keeps pointing at the new one. Once one table is in the
+// old generation, every later table and its entries survive each minor collection. A cluster spent a third of its time on that.
 
 /** The number of entries at the end that a lookup tries before it searches the rest. */
 const NEAR = 4
@@ -9,9 +8,9 @@ const NEAR = 4
 /** The room before the first entry is given back once it is this large, and half of the whole. */
 const WASTE = 64
 
-/** Like a `Map` whose order is that of the keys. A visit only sees entries that existed when it began. */
+/** Like a `Map` that is ordered by key. An iteration sees only the entries that existed when it began. */
 export class IdMap<V> {
-  /** Both lists count from `first` up to `end`. Emptied lists would be created anew for each new entry. */
+  /** Both lists count from `first` up to `end`. Emptied lists would be allocated again for each new entry. */
   private readonly ids: number[] = []
   private readonly list: (V | undefined)[] = []
   private first = 0

@@ -1,8 +1,8 @@
 // A function that remembers its latest results, so that equal keys share one value.
 
 /**
- * `make` is a function of its key alone. At most `most` values are kept: when they are that many, all are let go, and those
- * still in use come back by and by.
+ * `make` must depend only on its key. The cache keeps at most `most` values. When it is full, it drops all of them, and those
+ * still in use are computed again on demand.
  */
 export function memoize<K, V>(most: number, make: (key: K) => V): (key: K) => V {
   const known = new Map<K, V>()

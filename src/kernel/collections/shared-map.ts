@@ -1,6 +1,6 @@
-// A map for processes with equal contents, such as the members of a database cluster: as long as they make the same changes
-// in the same order, they share all of it, and so do copies. The newest version is a table that is changed in place. Older
-// versions only know the later changes, until somebody wants a copy of one: then it gets a table of its own.
+// A map for processes with equal contents, such as the members of a database cluster. As long as they make the same changes in
+// the same order, they share all of it, and so do copies. The newest version is a table that is changed in place. An older
+// version stores only the later changes, and gets its own table when it is copied.
 import type BTree from 'sorted-btree'
 import { assert } from '../assert.ts'
 import { CowMap, keyTree } from './cow-map.ts'
@@ -24,7 +24,7 @@ class Version<V extends Keyed> {
   /** The number of changes since the empty map. */
   readonly serial: number
   table: Table<V> | undefined
-  /** The owner that may change the table to make the next version; undefined: nobody, since others may have seen it. */
+  /** The owner that may change the table to make the next version; undefined: none, because others may have seen the table. */
   owner: Owner | undefined
   /** Set if there is no table: the next version, and the key that changed. */
   next: Version<V> | undefined = undefined
@@ -144,7 +144,7 @@ interface Change {
 // cache: the latest changes, at most as many as `Recent` keeps, by the serial of the version that was changed.
 const latest = new Recent<Change>()
 
-/** Lets go of the maps of another cluster. It may go on all the same, where the one that was to take its place is refused. */
+/** Releases the maps of the previous cluster. That cluster can still continue if its replacement is refused. */
 export function forgetSharedMaps(): void {
   latest.forget()
   const { count, versions } = linked
@@ -182,7 +182,7 @@ class SharedMap<V extends Keyed> extends CowMap<V> {
     return this.at.size
   }
 
-  /** Maps with the same version hold the same; others may, too. */
+  /** Maps with the same version have the same contents. Maps with different versions may, too. */
   get version(): object {
     return this.at
   }
@@ -339,5 +339,5 @@ function visitIn<V extends Keyed>(
 
 export type { SharedMap }
 
-/** A map of frozen values for processes that hold the same. */
+/** A map of frozen values for processes that have equal contents. */
 export const sharedMap = <V extends Keyed>(): SharedMap<V> => new SharedMap<V>(NOTHING)

@@ -1,4 +1,4 @@
-// Three processes that greet each other and keep a diary of all messages, and the levers to disturb them.
+// Three processes that greet each other and keep a diary of all messages, and the fault primitives to disturb them.
 import { clusterNetwork } from '../../cluster/network/network.ts'
 import type { FaultPrimitive } from '../fault-primitives.ts'
 import { Kernel } from '../kernel.ts'

@@ -1,4 +1,4 @@
-// Base64 of texts, as the data of Secrets has it: the bytes are those of UTF-8.
+// Base64 of UTF-8 text, as used in the data of Secrets.
 
 import { base64 } from '@scure/base'
 
@@ -6,7 +6,7 @@ export const encodeBase64 = (text: string): string => encodeBytes(utf8(text))
 
 export const encodeBytes = (bytes: readonly number[]): string => base64.encode(Uint8Array.from(bytes))
 
-/** Undefined where the text is no base64. */
+/** Undefined if the text is not valid base64. */
 export function decodeBase64(text: string): string | undefined {
   const bytes = decodeBytes(text)
   return bytes === undefined ? undefined : textOf(bytes)
@@ -15,7 +15,7 @@ export function decodeBase64(text: string): string | undefined {
 /** The size in bytes of the decoded text. */
 export const base64Length = (text: string): number => decodeBytes(text)?.length ?? 0
 
-/** Undefined where the text is no base64. */
+/** Undefined if the text is not valid base64. */
 export function decodeBytes(text: string): number[] | undefined {
   const digits = text.replace(/\s/g, '')
   const [, plain = '', padding = ''] = /^([A-Za-z0-9+/]*)(={0,2})$/.exec(digits) ?? [undefined, '', '-']

@@ -1,5 +1,5 @@
-// Texts that can hold any bytes. What programs read and write here are texts, and most bytes are UTF-8. A byte that is not becomes a
-// lone surrogate from U+DC80 to U+DCFF, which UTF-8 never has, so that nothing is lost on the way back.
+// Strings that can hold any bytes. Programs here read and write strings, and most bytes are valid UTF-8. Any other byte becomes
+// a lone surrogate from U+DC80 to U+DCFF, which UTF-8 never encodes, so the round trip loses nothing.
 
 const ESCAPE = 0xdc00
 /** Characters that are made of codes at once: engines limit the number of arguments. */

@@ -5,7 +5,7 @@ export interface JsonObject {
   readonly [key: string]: Json
 }
 
-/** Objects of the API hold nothing but JSON, so this is a change of view and not a conversion. */
+/** API objects hold only JSON, so this changes the type and converts nothing. */
 export function asJson(value: object): JsonObject {
   return value as JsonObject
 }
@@ -19,7 +19,7 @@ export function isJsonArray(value: unknown): value is readonly Json[] {
   return Array.isArray(value)
 }
 
-/** Undefined: the text is no JSON. */
+/** Undefined: the text is not valid JSON. */
 export function parseJson(text: string): Json | undefined {
   try {
     return JSON.parse(text) as Json
@@ -55,7 +55,7 @@ export function copied<T extends object>(base: T): Open<T> {
   return copy as Open<T>
 }
 
-/** The same without up to two members, neither of which has to be there. */
+/** Like `copied`, but without up to two members, which may be absent. */
 export function copiedWithout<T extends object, K extends keyof T>(
   base: T,
   one: K,
@@ -76,7 +76,7 @@ export function extended<T extends object, M extends object>(base: T, more: M): 
   return copy as Open<T> & M
 }
 
-/** Like `extended`, but an object that isn't frozen is still under construction, and gets the members itself. */
+/** Like `extended`, but an object that isn't frozen is still under construction, and is changed in place. */
 export function completed<T extends object, M extends object>(base: T, more: M): Open<T> & M {
   if (Object.isFrozen(base)) return extended(base, more)
   for (const member in more) setMember(base as Record<string, unknown>, member, more[member])
@@ -143,8 +143,8 @@ export function deepFreeze<T>(value: T): T {
 }
 
 /**
- * A copy without one member. After `delete`, engines keep an object as a table of its own kind, which makes every access
- * slow; a new object is as fast as others.
+ * A copy without one member. After `delete`, engines keep an object in dictionary mode, which makes every access slow; a new
+ * object stays fast.
  */
 export function withoutMember(object: JsonObject, key: string): Record<string, Json> {
   const rest: Record<string, Json> = {}

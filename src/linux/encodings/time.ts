@@ -27,7 +27,7 @@ export function formatMicroTime(micros: number): string {
 const RFC3339 =
   /^(\d{4})-(\d{2})-(\d{2})[Tt](\d{2}):(\d{2}):(\d{2})(?:\.(\d{1,9}))?(?:[Zz]|([+-])(\d{2}):(\d{2}))$/
 
-/** Virtual microseconds of an RFC 3339 time, or undefined where it is none. */
+/** Parses an RFC 3339 time to virtual microseconds. Undefined: the text is not such a time. */
 export function parseTime(text: string): number | undefined {
   return parsePlain(text) ?? parseAny(text)
 }

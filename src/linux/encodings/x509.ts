@@ -1,6 +1,6 @@
-// Certificates and requests for them, in the form that openssl and Kubernetes read and write: PEM around DER. A signature is here a
-// mark of the key that signed: nothing is encrypted in the simulation, so there is nothing to steal. Attributes of a name that no
-// exercise uses are left out.
+// Certificates and certificate requests, in the form that openssl and Kubernetes read and write: PEM around DER. A signature
+// here is only a mark of the signing key: nothing is encrypted in the simulation, so there is nothing to steal. Name attributes
+// that no exercise uses are left out.
 
 import { decodeBytes, encodeBytes } from './base64.ts'
 import { bytesOfText, textOfBytes } from './byte-text.ts'
@@ -22,7 +22,7 @@ export interface CertificateRequest {
 export interface Extensions {
   /** Other names for its owner: `DNS:shop.com`, `IP Address:10.0.0.1`. */
   readonly names: readonly string[]
-  /** True if the owner may sign other certificates. Undefined: it isn't said. */
+  /** True if the owner may sign other certificates. Undefined: not specified. */
   readonly isAuthority?: boolean
 }
 
@@ -80,7 +80,7 @@ export function certificateText(
   return toPem('CERTIFICATE', signed(info, bytesOfText(signedBy)))
 }
 
-/** The same certificate with another signature. Undefined: it is none. */
+/** The same certificate with another signature. Undefined: the text is not a certificate. */
 export function signedAgain(
   pem: string,
   sign: (info: Bytes, signature: Bytes) => Bytes | null,
@@ -98,14 +98,14 @@ const bytesOfKey = (privateKey: string): Bytes =>
 /** The signature that this private key makes. */
 export const signatureOf = (privateKey: string): string => encodeBytes(bytesOfKey(privateKey).slice(-24))
 
-/** The half of a key that everybody may see: of a private key's bytes, the first ones. */
+/** The public key, made from the first bytes of the private key. */
 export function publicKeyOf(privateKey: string): Bytes {
   const bytes = bytesOfKey(privateKey)
   const numbers = der(SEQUENCE, integer(bytes.slice(0, 256)), integer([1, 0, 1]))
   return der(SEQUENCE, algorithm(ENCRYPTION), der(BITS, [0], numbers))
 }
 
-/** Undefined: it is none. */
+/** Undefined: the text is not a certificate request. */
 export function parseRequest(pem: string): CertificateRequest | undefined {
   const [request] = partsOf(fromPem('CERTIFICATE REQUEST', pem) ?? [])
   const [info] = partsOf(request?.content ?? [])
@@ -116,7 +116,7 @@ export function parseRequest(pem: string): CertificateRequest | undefined {
   return { subject: nameIn(subject), publicKey: key.whole, ...extensionsIn(list) }
 }
 
-/** Undefined: it is none. */
+/** Undefined: the text is not a certificate. */
 export function parseCertificate(pem: string): Certificate | undefined {
   const [certificate] = partsOf(fromPem('CERTIFICATE', pem) ?? [])
   const [info, , signature] = partsOf(certificate?.content ?? [])
@@ -159,7 +159,7 @@ function fromPem(label: string, text: string): Bytes | undefined {
 const signed = (info: Bytes, signature: Iterable<number>): Bytes =>
   der(SEQUENCE, info, algorithm(WITH_SHA256), der(BITS, [0], [...signature]))
 
-/** @param id the last part of its number, after 2.5.29 */
+/** @param id the last part of the extension's OID, after 2.5.29 */
 export const extension = (id: number, value: Bytes, isCritical = false): Bytes =>
   der(SEQUENCE, der(OBJECT, [0x55, 0x1d, id]), isCritical ? TRUE : [], der(OCTETS, value))
 

@@ -19,7 +19,7 @@ export interface User {
 export interface Group {
   readonly name: string
   readonly gid: number
-  /** Users for whom it is no main group. */
+  /** The users who have this group as a supplementary group. */
   readonly members: readonly string[]
 }
 
@@ -48,7 +48,7 @@ export const userText = ({ name, uid, gid, comment, home, shell }: User): string
   `${name}:x:${uid}:${gid}:${comment}:${home}:${shell}\n`
 export const groupText = ({ name, gid, members }: Group): string => `${name}:x:${gid}:${members.join(',')}\n`
 
-/** A number where nobody has a name for it. */
+/** The user's name, or the uid if it has no name. */
 export const userName = (files: Files, uid: number, known: Identity): string =>
   uid === 0 || uid === known.uid
     ? nameOfId(uid, known)
@@ -68,7 +68,7 @@ export function identityOf(files: Files, name: string): Identity | null {
   return { uid: user.uid, gid: user.gid, groups: [user.gid, ...others], name }
 }
 
-/** `uid=1000(ann) gid=1000(ann) groups=1000(ann),27(sudo)`, as `id` tells it. */
+/** `uid=1000(ann) gid=1000(ann) groups=1000(ann),27(sudo)`, as `id` prints it. */
 export function identityText(files: Files, who: Identity): string {
   const shown = (id: number, name: string): string => (name === String(id) ? name : `${id}(${name})`)
   const groups = who.groups.map((id) => shown(id, groupName(files, id, who))).join(',')

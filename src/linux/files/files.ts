@@ -75,7 +75,7 @@ interface Place {
   readonly tree: FileTree
   readonly key: string
   readonly readOnly: boolean
-  /** Null: it is no part of a mount. */
+  /** Null: the path is not inside a mount. */
   readonly mount: Mount | null
 }
 
@@ -114,8 +114,8 @@ export class Files {
   }
 
   /**
-   * The same with another directory as the root.
-   * @param below other files there, as in an image
+   * A view of these files with another directory as the root.
+   * @param below further files under that root, as in an image
    */
   rootedAt(path: string, below: ReadonlyMap<string, FileEntry>): Files {
     const { tree, key, readOnly } = this.placeOf(path)
@@ -172,7 +172,7 @@ export class Files {
     this.put(real, { ...length, kind: 'file', text: before + text, mode: kept.mode, at: this.now })
   }
 
-  /** A file of zeros, whose length is all that is kept of it. Whether the disk has room for them, the caller knows. */
+  /** Creates a file of zeros and stores only its length. The caller checks whether the disk has room. */
   reserve(path: string, bytes: number, isSparse = false): void {
     const real = this.targetOf(path)
     if (real === SINK) return
@@ -224,8 +224,8 @@ export class Files {
   }
 
   /**
-   * Adds something that the image surely has, although nobody here knows the image. Returns false for places that programs fill
-   * while they run, and for volumes.
+   * Adds an entry that the image surely has, although the simulation doesn't know the image. Returns false for places that
+   * programs fill while they run, and for volumes.
    */
   assume(path: string, entry: FileEntry): boolean {
     const { tree, key, mount } = this.placeOf(path)
@@ -307,7 +307,7 @@ export class Files {
     return tree === this.own ? (this.below.get(belowKey(path, place)) ?? this.mountPoint(path)) : undefined
   }
 
-  /** The directories above a mount are there for it. */
+  /** The parent directories of a mount exist implicitly. */
   private mountPoint(path: string): FileEntry | undefined {
     return this.mounts.some((mount) => mount.path.startsWith(`${path}/`)) ? ROOT : undefined
   }

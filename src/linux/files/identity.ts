@@ -3,7 +3,7 @@
 export interface Identity {
   readonly uid: number
   readonly gid: number
-  /** The main group among them. */
+  /** Includes the main group. */
   readonly groups: readonly number[]
   /** The name of a user in /etc/passwd; absent: the user only has numbers. */
   readonly name?: string

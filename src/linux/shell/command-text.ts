@@ -16,7 +16,7 @@ class Printer {
     return this.text.slice(pos, end)
   }
 
-  /** @param end the sign after the last one */
+  /** @param end the terminator after the last statement */
   statements({ commands }: Pick<CompoundList, 'commands'>, indent: string, end = ''): string {
     const last = commands.length - 1
     return commands

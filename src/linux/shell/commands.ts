@@ -90,7 +90,7 @@ function* argument(
   return [start + LIST_MARK + JSON.stringify(yield* elementsFrom(shell, value.elements, isByKey))]
 }
 
-/** Runs a command that is written out, and leaves its exit code as the shell's status. */
+/** Runs a command from its expanded words, and leaves its exit code as the shell's status. */
 export function* runWords(shell: ShellContext, typed: readonly string[], streams: Streams): Task<void> {
   const own = shell.functions.get(typed[0] ?? '')
   // Only who types may leave out `kubectl`.
@@ -107,7 +107,7 @@ export function* runWords(shell: ShellContext, typed: readonly string[], streams
   }
 }
 
-/** The same as `command` does it. */
+/** Like `runWords`, but skips functions, as `command` does. */
 export function* runWithoutFunctions(
   shell: ShellContext,
   words: readonly string[],

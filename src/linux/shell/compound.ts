@@ -127,8 +127,8 @@ function* branch(
 }
 
 /**
- * @param here the shell as it stands before the loop, which is the same as between two rounds: the condition comes first.
- * Absent: the loop is part of something else, and stays in this task.
+ * @param here returns the shell's state before the loop. It also serves between two iterations, because the condition comes
+ * first. Absent: the loop is nested in another command, and stays in this task.
  */
 export function* runLoop(
   shell: ShellContext,

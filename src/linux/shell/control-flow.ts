@@ -1,4 +1,4 @@
-// The ways out of a running script that are not its end.
+// The exceptions that leave a running script before its end.
 
 /** `exit`, `return`, `break` and `continue`. */
 export class ControlFlow extends Error {
@@ -16,8 +16,8 @@ export class ControlFlow extends Error {
 /** A mistake that ends a shell which is not interactive. */
 export class ShellError extends Error {}
 
-/** A variable that has to be set is not: the shell ends with another exit code than after a syntax error. */
+/** A required variable is unset. The shell exits with a different code than after a syntax error. */
 export class FatalError extends ShellError {}
 
-/** A word that cannot be expanded: bash leaves the rest of the line out, and goes on after it. Other shells end. */
+/** A word cannot be expanded. bash skips the rest of the line and continues; other shells exit. */
 export class ExpansionError extends ShellError {}

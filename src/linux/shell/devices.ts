@@ -9,7 +9,7 @@ import { step } from './system.ts'
 /** The messages of the kernel, which `dmesg` shows. */
 export const KERNEL_LOG = '/dev/kmsg'
 
-/** The number of bytes for a program that names no number. */
+/** The number of bytes that a program gets if it doesn't ask for a count. */
 export const DEVICE_BYTES = 8_192
 
 export const isEndless = (path: string): boolean =>
@@ -29,7 +29,7 @@ export class DeviceInput extends TextInput {
     this.path = path
   }
 
-  /** Nobody waits for the end that never comes: a program that wants everything gets a lot. */
+  /** The input never ends, so a program that reads all of it gets a large, finite amount. */
   override rest(): Task<string> {
     return this.until((text) => text.length >= 8 * DEVICE_BYTES)
   }

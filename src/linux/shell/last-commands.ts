@@ -7,7 +7,7 @@ export function lastCommands(statements: readonly Statement[]): ReadonlySet<Comm
   return found
 }
 
-/** The same for one command, as a function's body is. */
+/** Like `lastCommands`, for a single command such as a function's body. */
 export function lastOf(node: CommandNode): ReadonlySet<CommandNode> {
   const found = new Set<CommandNode>()
   collectFrom(node, found)

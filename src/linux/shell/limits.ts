@@ -13,10 +13,10 @@ const COMMANDS_PER_WORK = 50
 /** For one task, which remembers all its commands. Only a loop at the top level goes on in another task. */
 const MAX_COMMANDS = 100_000
 
-/** Ends the whole process, and not only the subshell that came to the limit: it would go on with the next one. */
+/** Ends the whole process, not only the subshell that reached the limit. Otherwise the process would start the next subshell. */
 export class LimitReached extends ShellError {}
 
-/** The same text, unless it is too long. To be asked while a text grows, and not only when it is done. */
+/** Returns the text, unless it is too long. Call it while a text grows, not only at the end. */
 export function limited(text: string): string {
   if (text.length <= MAX_TEXT) return text
   throw new LimitReached(`out of memory: a text has at most ${MAX_TEXT} characters here`)
@@ -28,13 +28,14 @@ export class Effort {
   private all = 0
   private readonly outermost: number
   depth: number
-  /** The number of shells that were begun inside of this process. */
+  /** The number of shells that were started inside this process. */
   private shells = 0
-  /** Signals to those shells that their traps have still to handle. */
+  /** Signals to those shells that their traps have not handled yet. */
   private signals: readonly { readonly pid: number; readonly signal: Signal }[] = []
 
   /**
-   * @param depth the number of functions, subshells and processes around it: a process that keeps starting others ends, too
+   * @param depth the number of enclosing functions, subshells and processes, so that a process that keeps starting others also
+   * ends
    */
   constructor(depth = 0) {
     this.depth = depth

@@ -30,7 +30,7 @@ const SHARED: Readonly<Record<'ash' | 'dash', readonly string[]>> = {
   dash: ['PPID'],
 }
 
-/** The function that tells a variable's value. Undefined: the shell has no such variable. */
+/** The function that computes a variable's value. Undefined: the shell has no such variable. */
 export function liveVariable(name: string, dialect: ShellName): (typeof LIVE)[string] | undefined {
   const isKnown = Object.hasOwn(LIVE, name) && (dialect === 'bash' || SHARED[dialect].includes(name))
   return isKnown ? LIVE[name] : undefined
@@ -45,7 +45,7 @@ export const ABOUT_BASH: Readonly<Record<string, string>> = {
   OSTYPE: 'linux-gnu',
 }
 
-/** Arrays that the shell itself fills. Undefined: it is none of them. */
+/** Arrays that the shell itself fills. Undefined for any other name. */
 export function ownList(
   name: string,
   { statuses, calls, line, name: script }: Pick<ShellContext, 'statuses' | 'calls' | 'line' | 'name'>,

@@ -14,10 +14,10 @@ export interface Options {
 }
 
 /**
- * @param known letters as for getopt: `rn:i::` is `-r`, `-n` with a value, and `-i` with one that only counts right after it
- * @param long long names, each with the letter that it stands for. Without a letter, an option is found under a word of its own, such as
- *   `retry:`, whose colon says that the option has a value
- * @param onlyLong letters that stand for long names alone
+ * @param known letters as for getopt: `rn:i::` is `-r`, `-n` with a value, and `-i` with an optional attached value
+ * @param long long names, each with the letter that it stands for. An option without a letter has a word as its key, such as
+ * `retry:`; the colon means that it takes a value
+ * @param onlyLong letters that only stand for long names
  */
 export function readOptions(
   args: readonly string[],

@@ -8,7 +8,7 @@ import { MACHINE_CODE } from './program.ts'
 /** The directories that are searched for programs when `PATH` isn't set. */
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
-/** Programs here, but parts of real shells. So they run whatever `PATH` says. */
+/** These are programs here, but builtins in real shells. So they run regardless of `PATH`. */
 export const ALSO_BUILT_IN: ReadonlySet<string> = new Set(['echo', 'printf', 'pwd', 'true', 'false', 'kill'])
 
 export type Found =

@@ -14,7 +14,7 @@ export function matchingPaths(
   settings: ReadonlySet<string> = new Set(),
 ): readonly string[] {
   const pathOf = (written: string): string => joinPath(directory, written)
-  /** @param before what is written so far, with its slash */
+  /** @param before the path so far, with its trailing slash */
   const found = (before: string, parts: readonly string[]): readonly string[] => {
     const [part, ...rest] = parts
     if (part === undefined) return [before]

@@ -22,5 +22,5 @@ export function globPattern(glob: string, options: GlobOptions = {}): Pattern {
   return patternOf([place === 'start' ? [{ is: place }, ...nodes] : [...nodes, { is: place }]], false)
 }
 
-/** A text that means itself in an extended expression. */
+/** Escapes a text so that it matches literally in an extended regular expression. */
 export const literally = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')

@@ -58,7 +58,7 @@ class Pipe extends TextInput implements Output {
     while (!this.isOver) yield* this.goOn()
   }
 
-  /** The writer is left where it stands. */
+  /** Abandons the writer without running it further. */
   abandon(): void {
     this.writer.return(0)
   }

@@ -1,4 +1,4 @@
-// A process from its start to its end: the program that its command names, or a shell that somebody types into.
+// Runs a process from start to end: the program that its command names, or an interactive shell.
 import type { Task } from '../../kernel/task.ts'
 import { optionNamed } from './conditions/test-expression.ts'
 import { Effort } from './limits.ts'

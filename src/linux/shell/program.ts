@@ -70,7 +70,7 @@ export class Call {
     this.written = limited(text)
   }
 
-  /** Writes what there is so far, before anything else: most programs keep their output to the end, and only errors go at once. */
+  /** Flushes the output so far. Most programs buffer their output until they end, and write only errors at once. */
   passOn(): void {
     this.passed = [...this.passed, { out: this.out, err: this.err }]
     this.out = ''
@@ -101,7 +101,7 @@ export class Call {
     return this.isBusybox ? `'${text}'` : `‘${text}’`
   }
 
-  /** Says what is wrong with the arguments, and where help is. */
+  /** Reports a usage error, and says how to get help. */
   refuse(problem: string, exitCode = 1): number {
     this.err += `${this.name}: ${problem}\n`
     return this.advise(exitCode)
@@ -112,7 +112,7 @@ export class Call {
     return exitCode
   }
 
-  /** A file's text, or standard input for `-`; null: it cannot be read, and that has been said. */
+  /** A file's text, or standard input for `-`; null: it cannot be read, and the error has been reported. */
   text(written: string): string | null {
     if (written === '-' || descriptorAt(written) === 0) return this.stdin
     const given = this.given.get(written)
@@ -133,7 +133,7 @@ export class Call {
     }
   }
 
-  /** Some of what a device without an end gives: as much as the arguments ask for, or a usual amount. */
+  /** Reads from an endless device: as much as the arguments ask for, or a default amount. */
   private bytesFrom(device: string): string {
     const asked = this.args.flatMap((word) => word.match(/\d+/g) ?? []).map(Number)
     const length = Math.min(MAX_TEXT, Math.max(DEVICE_BYTES, ...asked))
@@ -159,7 +159,7 @@ export interface Place {
   readonly directory: string
   readonly streams: Streams
   readonly effort: Effort
-  /** The shell that runs it: `echo` is a part of it, and differs. */
+  /** The shell that runs the program. `echo` is a builtin, and differs between shells. */
   readonly dialect: ShellName
 }
 
@@ -170,12 +170,12 @@ export interface Run extends Place {
   readonly programs: Programs
   /** True if no command of the script comes after it. */
   readonly isLast: boolean
-  /** Runs another command in the same place, or in one that differs in something. */
+  /** Runs another command in the same surroundings, optionally with other streams or another environment. */
   run(
     command: readonly string[],
     other?: { readonly streams?: Streams; readonly environment?: ReadonlyMap<string, string> },
   ): Task<number>
-  /** Goes on as a program that is done at once. */
+  /** Continues as a program that takes no time. */
   quick(program: Program): Task<number>
 }
 
@@ -208,7 +208,7 @@ export function* failed({ name, streams }: Run, message: string, exitCode = 1): 
   return exitCode
 }
 
-/** The same, with where help is. */
+/** Like `failed`, and also says how to get help. */
 export function* refused(run: Run, message: string, exitCode = 1): Task<number> {
   const isBusybox = yield* step(({ installed }) => installed.flavour === 'busybox')
   const advice = isBusybox ? '' : `\nTry '${run.name} --help' for more information.`

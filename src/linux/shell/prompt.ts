@@ -1,4 +1,4 @@
-// A shell that somebody types into: it shows its prompt, reads a line, and goes on to read where a command is not complete.
+// An interactive shell: it shows its prompt, reads a line, and reads more lines while a command is incomplete.
 import type { SyntaxNode } from 'unbash'
 import { forEachChild, parse } from 'unbash'
 import type { Task } from '../../kernel/task.ts'
@@ -58,7 +58,7 @@ export class InteractiveShell extends Shell {
   }
 }
 
-/** A command with the lines that it still needs. */
+/** Reads more lines until the command is complete. */
 export function* completed(begun: string, typed: OpenInput): Task<string> {
   let text = begun
   while (isUnfinished(text)) {

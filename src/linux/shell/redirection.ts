@@ -28,7 +28,7 @@ const CONNECT_SECONDS = 127
 /** The first number that `{name}>` takes. */
 const FIRST_NAMED = 10
 
-/** Null: a file cannot be opened. That has been said, and is the shell's status. */
+/** Null: a file cannot be opened. The error has been reported, and the shell's status is set. */
 export function* redirected(shell: ShellContext, redirections: readonly Redirection[]): Task<Streams | null> {
   const { stdin, stdout, stderr, others = [] } = shell.streams
   const table: Table = new Map([[0, stdin], [1, stdout], [2, stderr], ...others])

@@ -1,4 +1,4 @@
-// Reads a script as shells do: command by command, so that what stands before a mistake is run.
+// Reads a script as shells do: command by command, so that the commands before a syntax error still run.
 import type { Statement, SyntaxNode } from 'unbash'
 import { forEachChild, parse } from 'unbash'
 import { ShellError } from './control-flow.ts'
@@ -6,7 +6,7 @@ import type { Source } from './source.ts'
 import { lineAt } from './source.ts'
 import type { ShellName } from './system.ts'
 
-/** A mistake in the text of a script. */
+/** A syntax error in a script. */
 export class SyntaxMistake extends ShellError {
   readonly line: number
   /** The text of the line, which bash shows after an unexpected word. */
@@ -21,7 +21,7 @@ export class SyntaxMistake extends ShellError {
 
 interface Script {
   readonly statements: readonly Statement[]
-  /** It comes to light after the statements have been run. */
+  /** The syntax error, which is reported after the statements have run. */
   readonly mistake: SyntaxMistake | null
 }
 
@@ -119,7 +119,7 @@ function inWordsOf(dialect: ShellName, found: string, expected: string): string 
 
 interface ForeignPart {
   readonly pos: number
-  /** As a message names it. */
+  /** The token as the error message names it. */
   readonly found: string
 }
 

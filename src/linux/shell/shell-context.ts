@@ -34,9 +34,9 @@ export interface ShellContext {
   /** The options that `shopt` has switched on. */
   readonly settings: Set<string>
   readonly traps: Map<string, string>
-  /** The traps of the shell around it, which a subshell still shows until it has some of its own. */
+  /** The traps of the parent shell, which a subshell still lists until it sets its own. */
   outerTraps: ReadonlyMap<string, string>
-  /** The values that the function's local variables had before it; null: no function runs. */
+  /** The values that the function's local variables had before the call; null: no function runs. */
   locals: Map<string, Variable | undefined> | null
   /** Functions and files that are running, the innermost first. */
   calls: readonly Call[]
@@ -51,7 +51,7 @@ export interface ShellContext {
   readonly effort: Effort
   /** True if the running command is the last one of the script. */
   readonly isLast: boolean
-  /** The number of texts around the running one: those of `eval`, `.`, traps and `$( )`. */
+  /** The nesting depth of the running script, from `eval`, `.`, traps and `$( )`. */
   readonly nested: number
   /** The number of nested loops that are running. */
   loops: number
@@ -65,17 +65,17 @@ export interface ShellContext {
   // ── values ────────────────────────────────────────────────────────────────────────────────────────────────────────
   /** Undefined: it is not set. Knows `?`, `#`, `!`, `0`, `1`… */
   get(name: string): string | undefined
-  /** The same, with variables that change by themselves: `$`, `RANDOM`, `SECONDS`. */
+  /** Like `get`, but includes variables that change by themselves: `$`, `RANDOM`, `SECONDS`. */
   current(name: string): Task<string | undefined>
   /** The value of a variable, or of an element such as `list[i+1]`. */
   valueAt(reference: string): Task<string | undefined>
   assignTo(reference: string, text: string): Task<void>
-  /** The elements of an array; those of a variable without any are its text. */
+  /** The elements of an array. A plain variable has its text as the only element. */
   elements(name: string): Elements
   substitute(script: ParsedScript): Task<string>
   /** The path of a file with a script's output, or of one that a script reads when the command is over: `<( )` and `>( )`. */
   fileFor(script: ParsedScript, isRead: boolean): Task<string>
-  /** The paths that a pattern fits. */
+  /** The paths that match a pattern. */
   match(pattern: string): Task<readonly string[]>
 
   // ── commands ──────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -83,9 +83,9 @@ export interface ShellContext {
   complain(message: string, line?: number): Task<void>
   /** Runs a text as `eval` and `.` do. */
   script(text: string, file?: string): Task<void>
-  /** Runs a command that is written out. */
+  /** Runs a command from its expanded words. */
   run(words: readonly string[]): Task<void>
-  /** The same without the script's functions, as `command` does it. */
+  /** Like `run`, but skips the script's functions, as `command` does. */
   runWithoutFunctions(words: readonly string[]): Task<void>
   command(node: CommandNode): Task<void>
   list(statements: readonly Statement[]): Task<void>

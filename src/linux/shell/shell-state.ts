@@ -80,7 +80,7 @@ export class ShellState {
   lastWord = ''
   /** True if the shell can go on in another task, with nothing but its own state. */
   protected readonly isMovable: boolean
-  /** The command because of which a trap runs. */
+  /** The command that triggered the running trap. */
   protected trapped: Place | null = null
 
   constructor(setup: ShellSetup) {

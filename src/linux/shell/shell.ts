@@ -1,5 +1,7 @@
-// A shell: walks the syntax tree of a script. Models bash, and dash and busybox's sh where they differ. Leaves out coprocesses. A
-// script takes no time except where a command waits; the system limits the number of commands that run at once.
+// A shell: walks the syntax tree of a script. Models bash, and dash and busybox's sh where they differ. Leaves out coprocesses.
+// A script takes no time except where a command waits; the system limits the number of commands that run at once.
+// `testdata/recorded/` has scripts with the exact output of the real shells; `src/tools/terminal/recorded-cases.test.ts` runs
+// them.
 import type { CommandNode, ParsedScript, Pipeline, PipelineNode, Statement } from 'unbash'
 import type { Task } from '../../kernel/task.ts'
 import { tryFiles } from '../files/files.ts'
@@ -85,18 +87,18 @@ export class Shell extends ShellState implements ShellContext {
 
   // ── scripts ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Runs a whole script as this process's own, from one of its commands on. The result is the exit code. */
+  /** Runs a script as this process's main script, starting at the command `from`. Returns the exit code. */
   *main(script: string, from = 0): Task<number> {
     return yield* this.guarded(() => this.outermost(script, from))
   }
 
-  /** Runs one program as this process's own. */
+  /** Runs one program as this process's main program. */
   *program(words: readonly string[]): Task<number> {
     this.isLast = true
     return yield* this.guarded(() => this.run(words))
   }
 
-  /** A loop that is no part of anything else may go on in another task. */
+  /** Runs the top-level commands. A top-level loop may continue in another task. */
   protected *outermost(text: string, from: number): Task<void> {
     this.source = { text, line: 1 }
     const { statements, mistake } = readScript(this.source, this.dialect)
@@ -151,7 +153,7 @@ export class Shell extends ShellState implements ShellContext {
     return runWithoutFunctions(this, words, this.streams)
   }
 
-  /** Runs something to its end, or to the point where the shell is left. The result is the exit code. */
+  /** Calls `run` until it ends or the shell exits. Returns the exit code. */
   private *guarded(run: () => Task<void>): Task<number> {
     try {
       yield* run()
@@ -184,7 +186,7 @@ export class Shell extends ShellState implements ShellContext {
     return status
   }
 
-  /** @param source the text that the positions in the statements count in, where it is another one */
+  /** @param source the text that the statements' positions refer to, if it isn't the current one */
   *list(statements: readonly Statement[], source = this.source): Task<void> {
     const outer = this.source
     this.source = source
@@ -264,7 +266,7 @@ export class Shell extends ShellState implements ShellContext {
     this.status = 0
   }
 
-  /** A short one may be over by now. */
+  /** Prints the job number and pid. A short job may have ended already. */
   private *tellJob(pid: number): Task<void> {
     const job = yield* step(({ processes }) => processes.find((one) => one.pid === pid)?.job ?? 1)
     yield* this.streams.stderr.write(`[${job}] ${pid}\n`)
@@ -284,7 +286,7 @@ export class Shell extends ShellState implements ShellContext {
       : this.runChecked(node)
   }
 
-  /** `!` turns the result around. */
+  /** `!` negates the result. */
   private *runChecked(node: Pipeline): Task<void> {
     const isNegated = node.prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
     yield* isNegated ? this.condition(() => this.pipe(node)) : this.pipe(node)

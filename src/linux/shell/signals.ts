@@ -18,7 +18,7 @@ export function signalName(written: string): string | undefined {
   return ALL.find((one) => one === name)
 }
 
-/** The same for signals that can be sent. */
+/** Like `signalName`, but only for signals that can be sent. */
 export function signalNamed(written: string): Signal | undefined {
   const name = signalName(written)
   return SENT.find((one) => one === name)

@@ -1,7 +1,7 @@
 // The text that a shell reads its commands from, and the lines that messages name.
 
 export interface Source {
-  /** The text that the positions of its commands count in. */
+  /** The text that the positions of the commands refer to. */
   readonly text: string
   /** The number of its first line. */
   readonly line: number

@@ -20,7 +20,7 @@ export const CAPACITY = 65_536
 export interface Input {
   /** The next line, with its line feed if it has one; null: the input has ended. */
   line(): Task<string | null>
-  /** The text up to a character, and with it; or as much as is wanted, or as there is. Null: the input has ended. */
+  /** The text up to and including the delimiter, limited to `most` characters or the end of the input. Null: the input has ended. */
   upTo(delimiter: string, most: number): Task<string | null>
   /**
    * The complete lines so far, at least one; at the end, also a last line without a line feed. Empty: the input has ended.
@@ -71,7 +71,7 @@ export function descriptorAt(path: string): number | undefined {
 /** Nobody reads the pipe any more: the writing command ends, as by SIGPIPE. */
 export class BrokenPipe extends Error {}
 
-/** A file takes no more: a command ends, and its shell goes on. The message is errno's. */
+/** A write to a file failed: the command ends, and its shell continues. The message is errno's. */
 export class WriteFailure extends BrokenPipe {}
 
 /** The process's own standard output or error. */
@@ -104,7 +104,7 @@ export class Captured implements Output {
   }
 }
 
-/** A text that is there already: a file, a here-document. Others of its kind get more while they are read. */
+/** Input from a text that already exists: a file, a here-document. Subclasses get more text while they are read. */
 export class TextInput implements Input {
   protected left: string
 

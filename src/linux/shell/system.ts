@@ -70,9 +70,9 @@ export interface System {
   write(descriptor: 1 | 2, text: string): void
   /** False: there is no such process. */
   signal(pid: number, signal: Signal): boolean
-  /** From now on the process is told of these signals instead of ended by them. */
+  /** From now on, these signals notify the process instead of ending it. */
   handle(signals: readonly Signal[]): void
-  /** The handled signals that have come since it was asked. */
+  /** The handled signals that have arrived since the last call. */
   takeSignals(): readonly Signal[]
 }
 
@@ -85,7 +85,7 @@ export interface ProcessStart {
   readonly input: string | null | 'open'
   /** True for a process at a terminal: a shell shows its prompt. */
   readonly terminal: boolean
-  /** A shell that goes on where another task's left off. */
+  /** The state of a shell that continues from another task. */
   readonly shell?: ShellSnapshot
 }
 
@@ -126,23 +126,23 @@ export type Offer =
   | { readonly kind: 'reviews'; readonly responses: Readonly<Record<string, object>> }
 
 export type ProgramEffect =
-  /** `user`: somebody else than the process's own user acts, by his name. */
+  /** `user`: the name of the user who runs the step, if it isn't the process's own. */
   | { readonly effect: 'program-step'; readonly run: (system: System) => unknown; readonly user?: string }
   /** Work that takes no time by itself, in commands. The system makes a busy process wait. */
   | { readonly effect: 'program-work'; readonly commands: number }
   | { readonly effect: 'program-sleep'; readonly micros: Micros }
   /** The next text that somebody types or sends; null: there will be none. */
   | { readonly effect: 'program-input'; readonly prompt: string }
-  /** Begins another process beside this one; 0: there are too many. */
+  /** Starts another process beside this one. Returns 0 if there are too many. */
   | { readonly effect: 'program-start'; readonly process: ProcessStart }
   /**
-   * Its exit code; of a process that is gone 127. 0 waits for all that this one has begun, -1 for nobody. Ends early, with -1,
-   * when a handled signal comes or the time is over.
+   * Waits for a process and returns its exit code; 127 if it is gone. Pid 0 waits for all children, -1 for none. Returns -1
+   * early when a handled signal arrives or the time is over.
    */
   | { readonly effect: 'program-wait'; readonly pid: number; readonly most: Micros | null }
   | { readonly effect: 'program-request'; readonly request: NetworkRequest }
   | { readonly effect: 'program-resolve'; readonly question: DnsQuestion }
-  /** Begins to serve on a port. False: somebody else does. */
+  /** Starts to listen on a port. False: the port is in use. */
   | { readonly effect: 'program-listen'; readonly port: number; readonly offer: Offer | null }
 
 const ask = <R>(effect: ProgramEffect): Task<R> => perform<R>(effect satisfies Effect)

@@ -1,4 +1,4 @@
-// A shell that goes on in a new task, so that no task's record grows for ever.
+// Moves a shell to a new task, so that no task's transcript grows for ever.
 import type { ShellSnapshot } from './system.ts'
 
 export class Moved extends Error {

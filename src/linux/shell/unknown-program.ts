@@ -1,15 +1,15 @@
-// Stands in for a program that only its author knows. As the main process of a server it serves; anywhere else it
-// succeeds and ends.
+// Stands in for a program that the simulation doesn't know. As the main process of a server it serves; anywhere else it succeeds
+// and ends.
 import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
 import { listen, sleep, step, waitFor } from './system.ts'
 
-/** Stands for every port: which ones it opens is not known. */
+/** Stands for every port, because the program's ports are unknown. */
 export const ANY_PORT = 0
 /** The time to install, migrate or build something. */
 const WORK = seconds(2)
 
-/** @param isLast nothing of the script comes after it */
+/** @param isLast true if it is the last command of the script */
 export function* runUnknown(isLast: boolean): Task<number> {
   const { purpose, pid } = yield* step((system) => ({ purpose: system.purpose, pid: system.pid }))
   if (purpose !== 'serve' || !isLast) {

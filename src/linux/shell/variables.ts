@@ -1,5 +1,5 @@
-// The variables of a shell with their attributes, and which of them its commands are given. An array is a variable whose value is
-// a list.
+// The variables of a shell with their attributes, and the environment that its commands get. An array is a variable whose value
+// is a list.
 import { ExpansionError } from './control-flow.ts'
 
 /** The elements of an array by their keys: for a plain array in the order of its numbers, for others as they were added. */
@@ -33,7 +33,7 @@ export class Variables {
     return new Variables([...environment].map(([name, value]) => [name, exported(value)] as const))
   }
 
-  /** The name that a name stands for: `local -n list=$1` makes it stand for another. */
+  /** Resolves a name reference, as made by `local -n list=$1`. */
   nameOf(name: string): string {
     const variable = this.known.get(name)
     const isReference = variable?.attributes.includes('n') === true && typeof variable.value === 'string'
@@ -44,13 +44,13 @@ export class Variables {
     return this.known.get(this.nameOf(name))
   }
 
-  /** The text of a variable; of an array its element 0. */
+  /** The text of a variable; for an array, its element 0. */
   get(name: string): string | undefined {
     const value = this.find(name)?.value
     return typeof value === 'string' ? value : value?.find(([key]) => key === '0')?.[1]
   }
 
-  /** The variable itself, and not the one that it stands for. */
+  /** The variable itself, without resolving a name reference. */
   saved(name: string): Variable | undefined {
     return this.known.get(name)
   }

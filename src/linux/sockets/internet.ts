@@ -1,5 +1,5 @@
-// The internet as the cluster reaches it: a few websites whose names people type to try a connection, and public DNS servers. Their pages
-// say no more than who answers.
+// The internet as the cluster reaches it: a few websites whose names people type to test a connection, and public DNS servers.
+// Each page only names its site.
 import type { NetworkAnswer, NetworkRequest } from './requests.ts'
 
 const FIRST_WEBSITE = `<html><head></head><body><header>
@@ -38,7 +38,7 @@ const SECOND_ADDRESSES = ['8.8.4.4', '1.0.0.1']
 /** True for an IPv4 address, false for a name. */
 export const isAddress = (host: string): boolean => /^\d{1,3}(\.\d{1,3}){3}$/.test(host)
 
-/** The address of a public name. Undefined: nobody here knows it. */
+/** The address of a public name. Undefined: the simulation doesn't know the name. */
 export function publicAddress(name: string): string | undefined {
   const plain = name.toLowerCase().replace(/^www\./, '')
   if (Object.hasOwn(WEBSITES, plain)) return WEBSITES[plain]

@@ -26,7 +26,10 @@ export interface NetworkRequest {
   readonly timeoutSeconds: number
 }
 
-/** The same for an address that somebody knows the name's to be. The name stands in a header, as in every request. */
+/**
+ * The request, sent to the address that its host name is known to have. The name stays in the `host` header, as in every
+ * request.
+ */
 export const goingTo = (address: string, asked: NetworkRequest): NetworkRequest => ({
   ...asked,
   host: address,

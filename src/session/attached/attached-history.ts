@@ -1,12 +1,13 @@
-// The history of a cluster that runs elsewhere, as far as it is known here. An attached session repeats it command by command, so it has
-// the same events and the same digest, and it never simulates beyond what is known.
+// The known part of a remote cluster's history. An attached session replays it command by command, so it has the same events and
+// the same digest. It never simulates beyond the known part. Each page replays on its own, so each reader can go back in time
+// independently.
 import type { StampedCommand } from '../commands/commands.ts'
 
 /** The cluster sends this to its attached pages, many times a second. */
 export interface HistoryNews {
-  /** Everything before this moment has happened there, in microseconds of virtual time. */
+  /** The remote cluster has simulated everything before this moment, in microseconds of virtual time. */
   readonly until: number
-  /** Its virtual time divided by wall clock time. */
+  /** The remote cluster's virtual time divided by wall clock time. */
   readonly speed: number
   readonly commands: readonly StampedCommand[]
 }
@@ -55,7 +56,7 @@ export class AttachedHistory {
     }
   }
 
-  /** Resolves when the command that was answered can be simulated here. Its call is then repeated, and takes the answer. */
+  /** Resolves when the answered command can be simulated here. The host then repeats the call, which uses the answer. */
   answered(answer: RemoteAnswer): Promise<void> {
     this.answer = answer
     if (answer.at <= this.end) return Promise.resolve()
@@ -68,7 +69,10 @@ export class AttachedHistory {
     return answer
   }
 
-  /** The least rate at this moment, in microseconds a millisecond of the screen. The further behind, the faster. */
+  /**
+   * The minimum rate at this moment, in microseconds per screen millisecond. The further behind the page is, the higher the
+   * rate.
+   */
   leastRate(at: number): number {
     return this.pace * ((this.end - at) / (this.pace * MAX_BEHIND_MILLIS)) ** 2
   }
@@ -78,7 +82,7 @@ export class AttachedHistory {
     return this.end - at > this.pace * LOST_MILLIS
   }
 
-  /** The cluster's pace in microseconds a millisecond. A page also catches up with a clock that is slow or stands. */
+  /** The cluster's pace in microseconds per millisecond. A page also catches up with a slow or stopped clock. */
   private get pace(): number {
     return 1_000 * Math.max(1, this.speed)
   }

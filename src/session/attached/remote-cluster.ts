@@ -1,4 +1,4 @@
-// The way to a cluster that runs elsewhere. The host of an attached session has it, and knows no wire.
+// The interface to a remote cluster. The host of an attached session uses it, and doesn't know the transport.
 
 import type { SessionCommand } from '../commands/commands.ts'
 import type { OpenOptions } from '../protocol/calls.ts'
@@ -14,7 +14,7 @@ export interface RemoteCluster {
   perform(command: SessionCommand): Promise<RemoteAnswer>
 }
 
-/** Thrown by an act of an attached session. The host sends the command to the cluster, and repeats the call with its result. */
+/** Thrown by an action in an attached session. The host sends the command to the cluster, and repeats the call with its result. */
 export class RemoteActionError extends Error {
   readonly command: SessionCommand
   constructor(command: SessionCommand) {

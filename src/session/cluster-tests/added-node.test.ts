@@ -81,7 +81,7 @@ describe('a node is added', () => {
   })
 
   test('and joins another future of the same cluster under the same name', () => {
-    // An act at a moment takes effect right after it.
+    // An action takes effect right after its moment.
     session.seek({ at: before - 1 })
     session.kubectl('delete deployment web', {})
     wait(session, 5)

@@ -1,11 +1,12 @@
-// Visitors from outside come in by a balancer. It sends them to each machine in turn, and leaves out those that do not answer.
+// External clients come in through a load balancer. It sends them to each machine in turn, and skips machines that do not
+// answer.
 import { expect, test } from 'vitest'
 import type { Topology } from '../../cluster/world.ts'
 import { Programs } from '../testing/programs.ts'
 
 const SHOP = 'default/web'
 
-/** Three Pods on three nodes, a Service that can be reached from outside, and its visitors, five a second. */
+/** Three Pods on three nodes, a Service that can be reached from outside, and five requests a second to it. */
 function openShop(more: Partial<Topology> = {}, policy = 'Cluster', replicas = 3): Programs {
   const cluster = new Programs(3, more)
   cluster.kubectl(`create deployment web --image=nginx:1.27 --replicas=${replicas}`, {}, 10)
@@ -19,7 +20,7 @@ function openShop(more: Partial<Topology> = {}, policy = 'Cluster', replicas = 3
 const shareOf = ({ serviceRequests }: Programs): number | null | undefined =>
   serviceRequests.services[SHOP]?.share
 
-/** The machines that receive visitors during the next two seconds. */
+/** The machines that receive requests during the next two seconds. */
 function entrances(cluster: Programs): readonly string[] {
   const since = cluster.kernel.now
   cluster.run(2)
@@ -40,7 +41,7 @@ test.each(['node-1', 'node-3'])(
     const others = ['node-1', 'node-2', 'node-3'].filter((name) => name !== node)
     expect(entrances(cluster)).toEqual(['node-1', 'node-2', 'node-3'])
     const id = strike(cluster, 'host-down', node)
-    // The dead machine answers no visitor. The other two machines answer two visitors in three.
+    // The dead machine answers no request. The other two machines answer two requests in three.
     cluster.run(6)
     expect(shareOf(cluster)).toBe(44)
     // The balancer has dropped the machine by now, and the share follows at once.
@@ -105,7 +106,7 @@ test('where DNS leads clients to all machines, one without a Pod drops them', ()
   expect(new Set(ends)).toEqual(new Set(['200', 'timed-out']))
 })
 
-/** The same Service without access from outside. Programs on the nodes visit it. */
+/** The same Service without access from outside. Programs on the nodes send requests to it. */
 function openWithin(): Programs {
   const cluster = new Programs(3)
   cluster.kubectl('create deployment web --image=nginx:1.27 --replicas=3', {}, 10)

@@ -1,4 +1,4 @@
-// The flagship story with something killed at many of its moments, under all checks.
+// Kills a component at many moments of the flagship story, and runs all checks.
 import { describe, expect, test } from 'vitest'
 import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { isMessage } from '../../kernel/trace.ts'

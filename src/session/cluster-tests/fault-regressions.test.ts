@@ -1,4 +1,5 @@
-// Former mistakes of faults, where the simulation differed from a real cluster. Each was found by trying to break the catalogue.
+// Regression tests for faults whose simulation differed from a real cluster. Each bug was found by trying to break the
+// catalogue.
 import { expect, test } from 'vitest'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import type { ClusterHarness } from '../testing/cluster-harness.ts'

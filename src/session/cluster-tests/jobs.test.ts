@@ -1,4 +1,4 @@
-// Jobs and CronJobs in a whole cluster, as the official documentation tells of them.
+// Jobs and CronJobs in a whole cluster, as the official documentation describes them.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { openPage } from '../testing/page.ts'

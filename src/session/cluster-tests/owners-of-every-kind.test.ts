@@ -1,4 +1,4 @@
-// Kinds that few clusters look at have owners and dependents as all others do.
+// Rarely used kinds have owners and dependents like all other kinds.
 import { expect, test } from 'vitest'
 import { openPage } from '../testing/page.ts'
 

@@ -1,4 +1,4 @@
-// A full quota and a ReplicaSet that wants more: each Pod that goes makes room for exactly one.
+// A full quota and a ReplicaSet that wants more: each deleted Pod makes room for exactly one new Pod.
 import { expect, test } from 'vitest'
 import { Lab } from '../testing/lab.ts'
 

@@ -8,7 +8,7 @@ const PAUSE = 'lifecycle: {preStop: {sleep: {seconds: 5}}}, '
 
 const A_SECOND = 10
 
-/** A Service with visitors on node-1 and three Pods. Their server takes three seconds to start. */
+/** A Service with three Pods, and clients on node-1. The Pods' server takes three seconds to start. */
 function openShop(container = PROBE + PAUSE): Programs {
   const cluster = new Programs()
   const web = `apiVersion: apps/v1
@@ -83,7 +83,7 @@ test('packets follow the links as they are, and the rules that kube-proxy has le
     return counts
   }
   const partition = during({ fault: 'partition', target: 'node-1~node-2' })
-  // The visitors and one Pod are on node-1, and two Pods on node-2. Iptables chooses at random.
+  // The clients and one Pod are on node-1, and two Pods on node-2. Iptables chooses at random.
   const hosts = cluster.events.flatMap(({ step, process }) => (step === 'container-started' ? [process] : []))
   expect(hosts.sort()).toEqual(['node-1/containerd', 'node-2/containerd', 'node-2/containerd'])
   const share = partition.ok / (partition.ok + partition.lost)

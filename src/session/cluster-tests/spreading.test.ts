@@ -1,4 +1,4 @@
-// Copies of a workload that says nothing about it are spread over machines and zones.
+// By default, the replicas of a workload are spread over machines and zones.
 import { expect, test } from 'vitest'
 import { Terminal } from '../../tools/terminal/testing/terminal.ts'
 

@@ -1,4 +1,4 @@
-// StatefulSets in a whole cluster: one Pod after the other, each with its name; updates from the last; a dead node.
+// StatefulSets in a whole cluster: ordered creation with stable names; updates in reverse order; a dead node.
 import { expect, test } from 'vitest'
 import { openPage } from '../testing/page.ts'
 

@@ -1,5 +1,5 @@
 // The cluster survives single failures at any moment of a Pod's creation. Neighbouring messages give nearly the same history, so
-// the tests strike at moments that are spread over the whole creation.
+// the tests inject faults at moments that are spread over the whole creation.
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'

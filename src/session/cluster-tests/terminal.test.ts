@@ -1,4 +1,4 @@
-// The terminal belongs to the moment at the cursor: a command's line when it is given, its output when it is printed.
+// The terminal shows the moment at the cursor: a command's line once it is entered, and its output once it is printed.
 import { expect, test } from 'vitest'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import type { CommandView } from '../projections/stage-view.ts'

@@ -1,4 +1,4 @@
-// Images that nobody here knows do what their authors rely on, or what `images.yaml` says.
+// Unknown images do what their authors rely on, or what `images.yaml` says.
 import { expect, test } from 'vitest'
 import { ScenarioError } from '../scenarios/scenario-error.ts'
 import { parseImages } from '../scenarios/scenario-file.ts'
@@ -50,7 +50,7 @@ test('what the author of an unknown image copies from it is there', async () => 
   expect(page.type('kubectl get pod tools --no-headers')).toMatch(/1\/1 +Running +0 /)
   expect(page.type('kubectl exec tools -c main -- ls /shared')).toBe('plugins\ntool\n')
   expect(page.type('kubectl exec tools -c main -- /scripts/probe.sh')).toBe('well\n')
-  // Somebody who looks for a file himself is told the truth.
+  // A user who looks for a file by hand gets the true answer.
   page.type('kubectl run own --image=ghcr.io/acme/own')
   page.wait(10)
   expect(page.type('kubectl exec own -- cp /app/nothing /tmp')).toContain('No such file or directory')

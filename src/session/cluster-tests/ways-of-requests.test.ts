@@ -9,7 +9,7 @@ beforeAll(() => loadScenarios(['service-requests', 'everybody-knows']))
 test('while a kube-proxy is down, its rules lead to a Pod that is not on the list any more', () => {
   const { session } = played('service-requests')
   session.seek({ step: 'lost' })
-  // The first visitor is lost before the new Pod is ready.
+  // The first request is lost before the new Pod is ready.
   session.seek({ at: session.cursor + 4_000_000 })
   const service = inspect(session, { kind: 'object', key: 'services/default/shop' })
   if (service.kind !== 'object' || service.backends === null) throw new Error('the Service has no backends')

@@ -5,7 +5,7 @@ import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 export class CommandError extends Error {
   override readonly name = 'CommandError'
   readonly code: string
-  /** The message in the languages of the page, where it has them. */
+  /** The message in the page's languages, if it has translations. */
   readonly texts: LocalizedText | undefined
 
   constructor(code: string, message: string | LocalizedText) {

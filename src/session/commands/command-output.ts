@@ -4,7 +4,7 @@ import type { Recording } from '../history/recording.ts'
 export class CommandOutput {
   stdout = ''
   stderr = ''
-  /** Null: it still runs. */
+  /** Null while the command runs. */
   exitCode: number | null = null
   /** True if the command has ended, or if it waits for something from outside. */
   isOver = false
@@ -24,7 +24,7 @@ export class CommandOutput {
     return this.recording === recording
   }
 
-  /** Reads what is new. Returns `isOver`. */
+  /** Reads the new events. Returns `isOver`. */
   update(): boolean {
     const { recording, command } = this
     for (; this.read < recording.length && !this.isOver; this.read++) {

@@ -50,7 +50,7 @@ export type SessionCommand =
   | ({ readonly do: 'answer-call' } & ProgramAnswer)
   /** Adds a node to the cluster. */
   | { readonly do: 'add-node'; readonly isOld?: boolean }
-  /** Starts visits to a Service, until `stop-requests`. */
+  /** Starts a request stream to a Service. It runs until `stop-requests`. */
   | ({ readonly do: 'send-requests' } & RequestStreamSpec)
   | { readonly do: 'stop-requests'; readonly service: string }
   /** The story continues with a chapter that has operations. */
@@ -64,7 +64,7 @@ export interface StampedCommand {
   /** The number of deliveries before the command. */
   readonly delivered: number
   readonly command: SessionCommand
-  /** True for an operation of the running chapter, false for an act of the user. */
+  /** True for an operation of the running chapter, false for a user action. */
   readonly scripted: boolean
 }
 

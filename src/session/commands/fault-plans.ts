@@ -1,4 +1,4 @@
-// Faults of the catalogue, checked and injected.
+// Validates and injects faults from the catalogue.
 
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
 import { faults } from '../../cluster/faults/index.ts'

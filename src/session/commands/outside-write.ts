@@ -6,7 +6,7 @@ const CHORES: ReadonlySet<string> = new Set(['leases', 'events'])
 const OWN_REPORTS: ReadonlySet<string> = new Set(['status', 'token', 'exec', 'attach', 'portforward'])
 const READING: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS'])
 
-/** Null if the request changes nothing that a user would call an act. */
+/** Null if the request makes no change that counts as a user action. */
 export function outsideWrite(method: string, path: string): ReturnType<typeof parseApiPath> | null {
   if (READING.has(method)) return null
   const place = parseApiPath(path)

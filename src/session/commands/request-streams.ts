@@ -1,4 +1,4 @@
-// Visits to a Service: their origin and rate are checked against the current cluster, and then the visitors are sent.
+// Request streams to a Service. Validates their origin and rate against the current cluster, and then starts them.
 
 import { addressOfMachine, DOCKER_HOST } from '../../cluster/api/machine-names.ts'
 import type { Service } from '../../cluster/api/objects.ts'
@@ -29,7 +29,7 @@ const ALL_NODES = 'nodes'
 /** A Pod on each node that has one. */
 const ALL_PODS = 'pods'
 const USUAL_RATE = 5
-/** A visitor gives up after this time. */
+/** A client gives up after this time. */
 const PATIENCE_SECONDS = 1
 
 /** Returns the `seq` of the command. */
@@ -37,7 +37,7 @@ export function sendRequests(kernel: Kernel, spec: RequestStreamSpec): number {
   const { perSecond = USUAL_RATE, path = '/', https } = spec
   const { from, entry } = wayTo(kernel, spec)
   const isPod = from.includes('/')
-  // Visitors on nodes are controlled by the user's computer. It tells each node when to send its next request.
+  // The user's computer controls the clients on nodes. It tells each node when to send its next request.
   const process = isPod ? runtimeOf(kernel, from) : LAPTOP
   const message: SendRequestsMessage = {
     type: 'send-requests',
@@ -71,7 +71,7 @@ function browsing(
 
 const isOfDocker = ({ service }: RequestStreamSpec): boolean => service.startsWith(`${DOCKER_HOST}/`)
 
-/** The load balancer in front of the cluster, with the health of the machines before the first visitor. */
+/** The load balancer in front of the cluster, with the health of the machines before the first request. */
 function balancerFor(kernel: Kernel, { service, doors: entryNodes }: RequestStreamSpec): BalancerSpec {
   if (entryNodes !== undefined) return { machines: entryNodes, silent: [], isBlind: true }
   const { entrances = [] } = kernel.slotOf(LAPTOP).config as TerminalConfig
@@ -113,7 +113,7 @@ function publishedPort(kernel: Kernel, name: string): number {
   })
 }
 
-/** Ends all visits to a Service. */
+/** Ends all request streams to a Service. */
 export function stopRequests(kernel: Kernel, service: string): number {
   let last = 0
   for (const slot of kernel.slots()) {
@@ -150,7 +150,7 @@ function findService(kernel: Kernel, name: string): Service {
 }
 
 /**
- * The default origin of visits: outside the cluster if the Service can be reached from there, else the nodes. A headless
+ * The default origin of requests: outside the cluster if the Service can be reached from there, else the nodes. A headless
  * Service has no address, so only Pods can reach it by name.
  */
 function usualPlace({ spec }: Service): string {

@@ -252,7 +252,7 @@ const reserves: Check = (cluster) => {
   ]
 }
 
-/** The faults in force that no symptom has led to. Those that a root's fix would end are part of that root. */
+/** The active faults that no symptom has led to. A fault that a root's fix would end is part of that root. */
 export function otherFaults(cluster: Cluster, healed: ReadonlySet<string>): Findings {
   const isWithoutQuorum = whyNoQuorum(cluster).length > 0
   const others = cluster.view.stage.faults
@@ -266,10 +266,10 @@ export function otherFaults(cluster: Cluster, healed: ReadonlySet<string>): Find
   ).map((one) => ({ ...one, subject: one.causes[0]?.subject ?? '' }))
 }
 
-/** What a user notices. Each is shown, even if an earlier one has named its roots. */
+/** Symptoms that a user notices. Each is shown, even if an earlier one has named its roots. */
 export const USER_CHECKS: readonly Check[] = [lostRequests, workloads((object) => !isSystem(object)), kubectl]
 
-/** What a user would notice next. Each is shown only if it leads to a root that hasn't been named. */
+/** Symptoms that a user would notice next. Each is shown only if it leads to a root that hasn't been named. */
 export const EXTRA_CHECKS: readonly Check[] = [
   services,
   clients,

@@ -1,5 +1,6 @@
 // The present state of the cluster: all that a check or a log rule may read. It has no list of the user's actions and no earlier
-// sentences, so no rule can name an action as a cause.
+// sentences, so no rule can name an action as a cause. This is deliberate: Kubernetes acts on state, so an effect often follows
+// from several actions together.
 
 import type { KubeObject } from '../../cluster/api/objects.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -23,13 +24,13 @@ import type { Table } from '../projections/tables.ts'
 export interface ClusterView {
   /** Microseconds of virtual time. */
   readonly now: number
-  /** Machines, processes, etcd members, the real state of Pods, and the faults in force. */
+  /** Machines, processes, etcd members, the real state of Pods, and the active faults. */
   readonly stage: Omit<StageState, 'terminal'>
   /** The newest write to each object, by etcd's key. */
   readonly objects: Table<StorageEvent>
   /** The endpoints of each Service, and each node's rules. */
   readonly services: ServicesState
-  /** The results of the visitors' requests by second, and the paths of the last ones. */
+  /** The results of the clients' requests by second, and the paths of the latest requests. */
   readonly serviceRequests: ServiceRequests
   readonly paths: RequestPaths
   readonly errors: ApiErrors

@@ -30,7 +30,10 @@ function groupBy<T>(
 export class Cluster {
   readonly view: ClusterView
   readonly faults: readonly FaultView[]
-  /** A Pod may need a Service, which needs Pods. This closes that circle, so that the files of `causes/` need none. */
+  /**
+   * A Pod may need a Service, which needs Pods. This callback closes that cycle, so the files of `causes/` need no circular
+   * import.
+   */
   readonly whyServiceFails: (service: Service) => Findings
   readonly pods: SortedPods
   private readonly indexes = new Map<string, ReadonlyMap<string, readonly unknown[]>>()
@@ -137,7 +140,7 @@ export class Cluster {
     )
   }
 
-  /** Microseconds since a time of an object. Infinite if it has none. */
+  /** Microseconds since a timestamp of an object. Infinite if the timestamp is missing. */
   since(time: string | null | undefined): number {
     return this.view.now - (parseTime(time ?? '') ?? Number.NEGATIVE_INFINITY)
   }
@@ -202,7 +205,7 @@ export const conditionOf = (object: KubeObject, type: string): Condition | undef
 
 export const isReady = (object: KubeObject): boolean => conditionOf(object, 'Ready')?.status === 'True'
 
-/** As kubectl takes them: `app=web,tier=front`. */
+/** Labels in kubectl's format: `app=web,tier=front`. */
 export const labelsText = (labels: Readonly<Record<string, string>> = {}): string =>
   Object.entries(labels)
     .map(([key, value]) => `${key}=${value}`)
@@ -210,7 +213,7 @@ export const labelsText = (labels: Readonly<Record<string, string>> = {}): strin
 
 const MAX_MESSAGE_LENGTH = 110
 
-/** The end of a component's message, where Go's chains of errors have the reason. */
+/** The end of a component's message, where a chain of Go errors puts the reason. */
 export function briefly(message = ''): string {
   const parts = (message.trim().split('\n')[0] ?? '').split(': ')
   while (parts.length > 1 && parts.join(': ').length > MAX_MESSAGE_LENGTH) parts.shift()

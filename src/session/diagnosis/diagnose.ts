@@ -1,5 +1,5 @@
-// The diagnosis: a pure function from the present to trees of problems. The checks find symptoms and causes. This file merges what is
-// equal, leaves out what says nothing new, numbers the roots, and adds the words.
+// The diagnosis: a pure function from the present state to trees of problems. The checks find symptoms and causes. This file
+// merges equal findings, drops redundant ones, numbers the roots, and adds the texts.
 import { allOf } from '../texts/diagnosis/fixes.ts'
 import { wordsOf } from '../texts/diagnosis/index.ts'
 import { whoOf } from '../texts/who.ts'

@@ -10,9 +10,9 @@ export interface Finding {
   /** Empty: this is a root cause. */
   readonly causes: Findings
   readonly notes: readonly ProblemNote[]
-  /** Any one of them removes the root cause. */
+  /** Any one of these fixes removes the root cause. */
   readonly fixes: readonly Fix[]
-  /** The things on the picture that stand for the subject. */
+  /** The things on the stage that stand for the subject. */
   readonly pins: readonly string[]
 }
 
@@ -27,7 +27,7 @@ export function root<Kind extends RootKind>(
   return { kind, subject, args, causes: [], notes: [], fixes: fixes.filter((fix) => fix !== undefined), pins }
 }
 
-/** A symptom, or a line on the way to a root. Without causes the thing is only on its way, and there is no finding. */
+/** A symptom, or a line between a symptom and a root. Without causes the work is merely in progress, so there is no finding. */
 export function effect<Kind extends Exclude<ProblemKind, RootKind>>(
   kind: Kind,
   subject: string,

@@ -7,7 +7,7 @@ import type { ClusterView } from './cluster-view.ts'
 
 /** The group of the Events of type Warning. Other Events are in no group. */
 export const WARNINGS = 'warnings'
-/** The group of deleted objects, as they were last. */
+/** The group of deleted objects, in their last state. */
 export const DELETED = 'deleted'
 
 interface Group {

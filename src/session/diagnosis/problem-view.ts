@@ -12,7 +12,7 @@ export interface Fix {
   readonly does: { readonly heal: readonly string[] } | { readonly line: string }
 }
 
-/** A timer or a default that belongs to a problem, and is nothing to fix. */
+/** A timer or a default that relates to a problem but needs no fix. */
 export interface ProblemNote {
   readonly kind: string
   readonly text: LocalizedText
@@ -38,10 +38,13 @@ export interface Problem {
   readonly notes: readonly ProblemNote[]
   /** Root causes are numbered from 1. One that several symptoms share has the same number in each tree. */
   readonly number?: number
-  /** The things that get the root's pin on the picture: as `subject`, but Pods in place of a workload. */
+  /** The things that get the root's pin on the stage: like `subject`, but with Pods in place of a workload. */
   readonly pins?: readonly string[]
   readonly fix?: Fix
-  /** The numbers of the roots that keep kubectl from working. This root's fix is a command, so it is offered only after theirs. */
+  /**
+   * The numbers of the roots that keep kubectl from working. This root's fix is a command, so it is offered only after those are
+   * fixed.
+   */
   readonly fixedAfter?: readonly number[]
   /** Other fixes that would do as well. */
   readonly otherFixes?: readonly Fix[]

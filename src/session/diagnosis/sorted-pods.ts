@@ -6,9 +6,9 @@ import type { StageState } from '../projections/stage-state.ts'
 export interface SortedPods {
   /** The Pods that have not ended, by the uid of their controller. */
   readonly byOwner: ReadonlyMap<string, readonly Pod[]>
-  /** Those without a controller that have not succeeded. */
+  /** The Pods without a controller that have not succeeded. */
   readonly bare: readonly Pod[]
-  /** All but those that are ready, run, stay, and have been restarted at most once. */
+  /** All Pods except those that are ready, running, not terminating, and restarted at most once. */
   readonly doubtful: ReadonlySet<Pod>
 }
 

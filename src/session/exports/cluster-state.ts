@@ -61,7 +61,7 @@ export function clusterState(session: Session, lesson: LessonView | null): Clust
   }
 }
 
-/** Every check; those that hold only once everything has settled are not judged before, and count as fine. */
+/** All checks. A check that holds only in a settled cluster is not evaluated earlier, and counts as passed. */
 function checksOf(session: Session): ClusterState['checks'] {
   const view = checksAt(session.branch, session.length)
   if (view === null) return []

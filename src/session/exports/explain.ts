@@ -1,4 +1,4 @@
-// Tells in sentences what happened to an object and why it is as it is: for the message of a failed test.
+// Explains in sentences what happened to an object and why it has its state. Failed tests use this for their message.
 
 import type { Event, KubeObject, Pod } from '../../cluster/api/objects.ts'
 import { formatTime } from '../../linux/encodings/time.ts'
@@ -14,7 +14,7 @@ import { faultPhrase } from '../texts/fault-words.ts'
 
 const MAX_WRITES = 20
 const MAX_EVENTS = 10
-/** How many things that an object owns are told of, too. */
+/** The maximum number of owned objects that the explanation also covers. */
 const MAX_OWNED = 3
 
 export interface ObjectName {

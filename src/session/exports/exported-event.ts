@@ -1,4 +1,4 @@
-// An event as it leaves the program. Tools that read traces know a controller's line as `summary`.
+// An event in its exported form. Tools that read traces expect a controller's line in `summary`.
 
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { sentenceOf } from '../projections/phrases/index.ts'

@@ -1,6 +1,6 @@
-// The story of a session as text, for golden traces: the milestones with their times, and the acts between them. A line changes
-// only if behaviour changes. So the text leaves out details that any new component would change: the order of simultaneous
-// events, exact times, generated names, reads, watches, and the number of status updates.
+// The story of a session as text, for golden traces: the milestones with their times, and the actions between them. A line
+// changes only if behaviour changes. So the text leaves out details that any new component would change: the order of
+// simultaneous events, exact times, generated names, reads, watches, and the number of status updates.
 
 import { milestonesBySeq } from '../inspector/milestone-names.ts'
 import { rowAt } from '../inspector/row-at.ts'

@@ -1,4 +1,4 @@
-// Short labels for the user's acts on the timeline, which has no room for sentences.
+// Short labels for the user's actions on the timeline, which has no room for sentences.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
@@ -50,7 +50,7 @@ export function actionLabel(
   }
 }
 
-/** A word or two for the time bar; undefined: the label has to do. */
+/** A word or two for the time bar. Undefined: the time bar uses the label. */
 export function shortLabel(
   command: SessionCommand,
   { commands }: Pick<Branch, 'commands'>,
@@ -87,7 +87,7 @@ function requestLabel({
   return { en: `${how.en} ${thing}`, 'zh-CN': `${how['zh-CN']} ${thing}` }
 }
 
-/** The name of a branch: the title of its task, the act that it leaves out, or the first act on it. */
+/** The name of a branch: the title of its task, the action that it leaves out, or the first action on it. */
 export function branchLabel(branch: Branch, { challenges }: Pick<Scenario, 'challenges'>): LocalizedText {
   const challenge = challenges.find(({ id }) => id === branch.label)
   if (challenge !== undefined) return challenge.title
@@ -97,7 +97,7 @@ export function branchLabel(branch: Branch, { challenges }: Pick<Scenario, 'chal
   return (first === undefined ? null : actionLabel(first.command, branch)) ?? same(branch.label)
 }
 
-/** The thing that a fault hits, or that is restored; undefined: the act is no fault. */
+/** The thing that a fault hits, or that is restored. Undefined: the action is not a fault. */
 export function targetOf(
   command: SessionCommand,
   { commands }: Pick<Branch, 'commands'>,

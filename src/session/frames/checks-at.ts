@@ -10,7 +10,7 @@ export { checkEntries } from '../history/branch-checker.ts'
 const isWhole = ({ recording }: Branch): boolean =>
   recording.segments.every(({ body, isRemade }) => body !== null && !isRemade)
 
-/** After the first `length` events; null where the cluster is too large for them. */
+/** The checks after the first `length` events. Null if the cluster is too large for checks. */
 export function checksAt(branch: Branch, length: number): ChecksView | null {
   if (!branch.world.scale.checked || (branch.checker === null && !isWhole(branch))) return null
   branch.checker ??= new BranchChecker(branch.recording)

@@ -7,7 +7,7 @@ import type { PodView } from '../projections/stage-view.ts'
 import type { Table } from '../projections/tables.ts'
 import type { StagePatch, TablePatch } from '../protocol/frame.ts'
 
-/** The most waiting Pods in a frame. The shelf has no room for more. */
+/** The maximum number of waiting Pods in a frame. Their row has no room for more. */
 const WAITING_SHOWN = 60
 
 const READY = ['True', 'False', 'Unknown'] as const

@@ -1,4 +1,4 @@
-// One line of history: a kernel, its recording, and checkpoints for the way back. An act in the past makes a new branch from
+// One line of history: a kernel, its recording, and checkpoints for going back. An action in the past makes a new branch from
 // the nearest checkpoint. The old branch stays unchanged.
 
 import { assert } from '../../kernel/assert.ts'
@@ -87,14 +87,14 @@ export class Branch {
   label: string
   readonly recording: Recording
   readonly commands: StampedCommand[]
-  /** Each registered fold over the recording, by name. */
+  /** Each registered projection of the recording, by name. */
   readonly projections: Timelines
   readonly teaching: TeachingTime
   /** The latest moment that the user has seen. Later events were only simulated ahead. */
   seen = 0
   /** The moment at which the reader left the script, or null. After it the scenario runs no operations on this branch. */
   freeSince: number | null = null
-  /** The command that this branch leaves out of its parent's history. Null: it is no such replay. */
+  /** The command that this branch leaves out of its parent's history. Null: the branch is not such a replay. */
   without: SessionCommand | null = null
   /** Checks the invariants up to the cursor. Null until the checks are loaded. */
   checker: BranchChecker | null = null
@@ -256,7 +256,7 @@ export class Branch {
 
   /**
    * True if an event after the first `length` may change the result of an expectation.
-   * @param withRequests true to count each visit of a steady visitor, too
+   * @param withRequests true to also count each request of a request stream
    */
   changedSince(length: number, withRequests: boolean): boolean {
     const { recording } = this
@@ -289,7 +289,7 @@ export class Branch {
 
   private keepCheckpoint(): void {
     const { recording, kernel } = this
-    // All folds, the judge and the teaching time must read these events before they may be dropped.
+    // All projections, the checker and the teaching time must read these events before they may be dropped.
     for (const timeline of this.timelines) timeline.keep(recording.length)
     this.checker?.at(recording.length)
     this.teach()

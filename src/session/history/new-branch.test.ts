@@ -1,4 +1,5 @@
-// A user goes back and acts. He stays at that moment, and his earlier acts after it belong to the old branch.
+// A user goes back and performs an action. The cursor stays at that moment, and the actions that had followed it belong to the
+// old branch.
 import { expect, test } from 'vitest'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { openPage } from '../testing/page.ts'

@@ -1,8 +1,8 @@
-// A fold over a recording, with its state at any length. States are immutable, so a keyframe is just a reference. A jump folds
-// at most the events between two keyframes.
+// A projection of a recording, with its state at any length. States are immutable, so a keyframe is just a reference. A jump
+// reduces at most the events between two keyframes.
 import type { TraceEvent } from '../../kernel/trace.ts'
 
-/** Events between keyframes: a seek folds at most this many. */
+/** Events between keyframes: a seek reduces at most this many. */
 const KEYFRAME_EVENTS = 512
 
 /** The source of the events. */
@@ -13,7 +13,7 @@ export interface EventSource {
 export interface Timeline<S> {
   /** The state after the first `length` events. */
   at(length: number): S
-  /** Folds up to `length`. Doesn't disturb readers at other positions. */
+  /** Reduces the events up to `length`. Doesn't disturb readers at other positions. */
   advance(length: number): void
   /** Makes a keyframe at `length`. */
   keep(length: number): void
@@ -23,10 +23,10 @@ export interface Timeline<S> {
   upTo(length: number, events: EventSource, reduce: (state: S, event: TraceEvent) => S): Timeline<S>
 }
 
-/** Each timeline folds this many events in turn. Then the events are still in the processor's cache for the next timeline. */
+/** Each timeline reduces this many events in turn. Then the events are still in the processor's cache for the next timeline. */
 export const PROJECTION_BATCH = 256
 
-/** Folds all timelines up to `to`. Their states at `from` must be known. */
+/** Advances all timelines up to `to`. Their states at `from` must be known. */
 export function reduceTogether(timelines: readonly Timeline<unknown>[], from: number, to: number): void {
   for (let length = from; length < to; ) {
     length = Math.min(to, length + PROJECTION_BATCH)

@@ -1,7 +1,7 @@
 // Finds out if the story has come to rest.
 import type { Branch } from './branch.ts'
 
-/** True if no consequence of the user's acts is pending. */
+/** True if no consequence of the user's actions is pending. */
 export function isQuiet(branch: Branch): boolean {
   const { recording } = branch
   return !branch.kernel.pending().some((delivery) => {

@@ -39,7 +39,7 @@ export class Recording implements CauseLookup {
   remake: (segment: Segment) => void = () => {}
   private readonly segmentCache: SegmentCache
   private current: Segment
-  /** The segment of the last question. */
+  /** The segment of the last lookup. */
   private asked: Segment
   private readonly open: CowMap<number>
   private newest: Before['newest']

@@ -1,5 +1,5 @@
 // Finds the end of a moment. An event and the records that follow from it are some milliseconds apart, such as a Pod's readiness
-// and the status of its Deployment. Who skips to the event wants to see all of them.
+// and the status of its Deployment. A user who skips to the event wants to see all of them.
 import { isMessage } from '../../kernel/trace.ts'
 import type { Branch } from './branch.ts'
 
@@ -10,7 +10,7 @@ export const MOMENT_MICROS = 1_000_000
 
 /** @param branch is simulated up to the end of the moment */
 export function restAfter(branch: Branch, at: number): number {
-  // The next act belongs to another moment.
+  // The next action belongs to another moment.
   const next = branch.commands.find((command) => command.at > at)?.at ?? Number.POSITIVE_INFINITY
   const until = branch.lengthAt(Math.min(at + MOMENT_MICROS, next - 1))
   let rest = at

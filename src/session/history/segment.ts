@@ -50,7 +50,7 @@ export class Segment {
   body: Body | null = emptyBody()
   /** True if the events were simulated again. They are equal to the first ones, but not the same objects. */
   isRemade = false
-  /** The number of the last look at this segment. The shelf counts all looks. */
+  /** The number of the last access to this segment. The segment cache counts all accesses. */
   looked = 0
   /** The number of events by type. Counted when the body is dropped for the first time. */
   types: Readonly<Record<string, number>> | null = null

@@ -18,7 +18,7 @@ function linesOf(branch: Origin, all: ReadonlyMap<string, Origin>): ReadonlyMap<
   return lines
 }
 
-/** The last moment that both have in common. */
+/** The last moment that both branches have in common. */
 export function sharedUntil(one: Origin, other: Origin, all: ReadonlyMap<string, Origin>): number {
   const lines = linesOf(other, all)
   let shared = 0

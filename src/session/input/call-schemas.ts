@@ -24,7 +24,7 @@ const position = z.union(
 
 const list = (most: number) => z.array(upTo(LIMITS.name)).check(z.maxLength(most))
 
-/** Its reader judges the files. */
+/** The code that reads the folder validates the files. */
 const folder = z.record(upTo(LIMITS.name), z.union([z.string(), z.instanceof(Uint8Array)]))
 
 const incidentRequest = {
@@ -153,7 +153,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   export: z.tuple([z.enum(['ndjson', 'chrome-trace', 'mermaid', 'scenario'])]),
 }
 
-/** Throws `CommandError` when the arguments are not of the call's shape. */
+/** Throws `CommandError` if the arguments don't match the call's schema. */
 export function checkCall(name: string, args: readonly unknown[]): void {
   const schema = Object.hasOwn(schemas, name) ? schemas[name as CallName] : undefined
   if (schema === undefined)

@@ -1,4 +1,4 @@
-// A request that came to a port of the user's computer which a real `kubectl port-forward` has opened, as a session records it.
+// A request to a port that a real `kubectl port-forward` has opened on the user's computer, as a session records it.
 import * as z from 'zod/mini'
 import { upTo, within } from './basic-schemas.ts'
 import { LIMITS } from './limits.ts'
@@ -10,7 +10,7 @@ export const forwardedRequest = z.strictObject({
   /** `namespace/name` */
   pod: upTo(2 * LIMITS.name),
   node: name,
-  /** The Pod's. */
+  /** The Pod's address. */
   address: name,
   port: within(1, 65_535),
   method: name,

@@ -71,7 +71,7 @@ test('whatever a thing is called, it runs, and runs again the same', { timeout: 
   const after = host.call('state', [])
   expect(after.pods.filter(({ ready, namespace }) => ready && namespace !== 'kube-system')).toHaveLength(3)
 
-  // An act in the past restores a checkpoint and replays the commands. The old branch must stay unchanged.
+  // An action in the past restores a checkpoint and replays the commands. The old branch must stay unchanged.
   host.call('seek', [{ at: start + 1_500_000 }])
   host.call('kubectl', [{ line: 'get pods' }])
   host.call('switchBranch', ['main'])

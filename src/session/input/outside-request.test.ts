@@ -1,4 +1,4 @@
-// Requests of programs outside the cluster are commands of the session: a link does them again, and going back undoes them.
+// Requests from programs outside the cluster are commands of the session: a link replays them, and going back undoes them.
 import { expect, test } from 'vitest'
 import type { HttpMethod, HttpResponse } from '../../cluster/api/http.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'

@@ -27,7 +27,7 @@ const hasOnly = (value: unknown, members: Readonly<Record<string, (member: unkno
 
 const isPlace = (value: unknown): boolean => hasOnly(value, { step: isName })
 
-/** True if a call certainly fits its schema. `checkCall` must judge all others. */
+/** True if a call certainly fits its schema. `checkCall` must validate all others. */
 export function isPlain(name: string, args: readonly unknown[]): boolean {
   const [options] = args
   if (args.length === 0) return WITHOUT_ARGUMENTS.has(name)

@@ -1,4 +1,4 @@
-// The schema for visits to a Service, for calls, links and scenario files.
+// The schema for request streams to a Service, for calls, links and scenario files.
 import * as z from 'zod/mini'
 import { upTo } from './basic-schemas.ts'
 import { LIMITS } from './limits.ts'

@@ -1,4 +1,4 @@
-// The lines of unanswered requests on the stage are gone once there is nothing to wait for.
+// The stage removes the line of an unanswered request once there is nothing to wait for.
 import { expect, test } from 'vitest'
 import { openPage } from '../testing/page.ts'
 

@@ -1,4 +1,4 @@
-// The user's actions as the log has them.
+// The user's actions as the log records them.
 
 /** A change that the apiserver has accepted from the user. */
 interface Write {

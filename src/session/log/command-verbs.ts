@@ -1,4 +1,4 @@
-// Reads from a typed line whether it is meant to change something.
+// Decides whether a typed line is meant to change something.
 
 import { commandsIn, firstCommand } from '../../tools/shared/first-command.ts'
 import { firstWord, GLOBAL_FLAGS } from '../../tools/shared/flags.ts'

@@ -67,7 +67,7 @@ function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonl
   ]
 }
 
-/** Visitors are offered once every machine has rules for the Service, so that a quick click loses no request. */
+/** Offers requests only once every machine has rules for the Service, so that a quick click loses no request. */
 function serviceRequests({ services, serviceRequests: requested }: ClusterSnapshot): readonly Experiment[] {
   const machines = Object.values(services.rules)
   const service = Object.keys(services.types).findLast(

@@ -1,4 +1,5 @@
-// Finds the user's actions in the trace: commands that change something, faults and their repairs, new nodes, and visitors.
+// Finds the user's actions in the trace: commands that change something, faults and their repairs, new nodes, and request
+// streams.
 
 import { isAddedNode } from '../../cluster/api/added-node.ts'
 import type { ResponseMessage } from '../../cluster/api/messages.ts'

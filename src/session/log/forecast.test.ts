@@ -1,4 +1,4 @@
-// The forecast is the later log, as long as nobody acts.
+// The forecast equals the later log, as long as the user does nothing.
 import { expect, test } from 'vitest'
 import { Lab } from '../testing/lab.ts'
 import { forecast, log, logView } from './index.ts'

@@ -25,13 +25,13 @@ export interface LogLine extends LogEntry {
   readonly tone: 'plain' | 'trouble' | 'good'
   /** The rule of Kubernetes behind it, in a sentence or two. Null: it needs none. */
   readonly why: LocalizedText | null
-  /** A name for the moment, for the time bar and the button that skips: "NotReady". Null: it is no landmark. */
+  /** A name for the moment, for the time bar and the skip button: "NotReady". Null: the line is not a landmark. */
   readonly short: LocalizedText | null
-  /** Null: the line is no action. `isRefused`: the command failed, and changed nothing. */
+  /** Null: the line is not an action. `isRefused`: the command failed, and changed nothing. */
   readonly action: { readonly isFault: boolean; readonly isRefused: boolean } | null
 }
 
-/** Something to try, when nothing is wrong and nothing is to come. */
+/** Something to try when nothing is wrong and the forecast is empty. */
 export interface Experiment {
   readonly id: string
   /** The label of its button: "Power off node-1". */
@@ -40,7 +40,7 @@ export interface Experiment {
     | { readonly line: string }
     | { readonly fault: FaultSpec }
     | { readonly adds: 'node' }
-    /** The Service to visit, as `namespace/name`. */
+    /** The Service to send requests to, as `namespace/name`. */
     | { readonly serviceRequests: string }
 }
 

@@ -7,7 +7,7 @@ import { lateFailureIn } from './find-actions.ts'
 import { factsIn } from './rules/index.ts'
 
 export class LogWriter {
-  /** Only grows. */
+  /** The list is append-only. */
   readonly entries: Entry[]
   cluster: ClusterSnapshot
 

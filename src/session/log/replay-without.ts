@@ -13,7 +13,7 @@ const ONE_HISTORY = text(
   '连接的集群和练习只有一份历史，不能去掉某个操作重放',
 )
 
-/** @param seq of one of the action's log entries */
+/** @param seq the `seq` of one of the action's log entries */
 export function replayWithout(session: Session, seq: number, isExercise: boolean): void {
   if (session.attached !== null || isExercise) throw new CommandError('NoReplay', ONE_HISTORY)
   const { branch, cursor } = session

@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 
 /**
- * The last moment of an event. A message ends two microseconds before it arrives: its consequences haven't begun, and an act of
- * the reader, which comes a microsecond later, still finds it on its way.
+ * The last moment of an event. A message ends two microseconds before it arrives. Its consequences haven't begun then, and a
+ * user action, which comes a microsecond later, still finds it in flight.
  */
 export const endOf = (event: TraceEvent): number => (isMessage(event) ? event.deliveredAt - 2 : event.at)

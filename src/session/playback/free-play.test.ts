@@ -1,5 +1,5 @@
-// In free play, the page shows the end of an act within half a minute, even if the act causes thousands of messages. Waits
-// never pass too fast for a reader.
+// In free play, the page shows the outcome of an action within half a minute, even if the action causes thousands of messages.
+// Waits never pass too fast for a reader.
 import { expect, test } from 'vitest'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
 

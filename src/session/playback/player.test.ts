@@ -1,4 +1,4 @@
-// Playing stops at the same moments for any length of ticks, and never passes one.
+// Playback stops at the same moments for any tick length, and never overshoots a stop.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'

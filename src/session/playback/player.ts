@@ -31,16 +31,16 @@ const QUIET_END_MICROS = 900_000_000
 const TASK_IDLE_RATE = 10_000
 /** A task with a time limit lasts at least this long, in screen milliseconds. */
 const ALLOWED_MILLIS = 60_000
-/** Messages move this much faster than in a lesson, because the user wants to see how his act ends. */
+/** Messages move this much faster than in a lesson, because the user wants to see the outcome of the action. */
 const FREE_PACE = 3
 /** The pace of a real cluster, in microseconds a millisecond of the screen. */
 const REAL_RATE = 1_000
 /**
- * An act in free play can cause thousands of messages. After this many screen milliseconds, time begins to pass faster. After twice as
- * many it passes at `REAL_RATE` at least.
+ * An action in free play can cause thousands of messages. After this many screen milliseconds, time begins to pass faster. After
+ * twice as many it passes at `REAL_RATE` at least.
  */
 const PATIENCE_MILLIS = 8_000
-/** If the cluster does nothing for so long, the consequences of an act are over. */
+/** If the cluster does nothing for this long, the consequences of an action are over. */
 const REST_MICROS = 10_000_000
 /** The simulation runs at most this far ahead of the cursor in free play. */
 const IDLE_LEAD_MICROS = 20_000_000
@@ -61,7 +61,7 @@ interface Replay {
 export class Player {
   playing = false
   private held = false
-  /** True while the user looks at the past, if time ran when he left the newest moment. */
+  /** True while the user looks at the past, if the clock was running when the cursor left the newest moment. */
   private ranBefore = false
   mode: ClockMode = 'teaching'
   speed = 1
@@ -78,7 +78,7 @@ export class Player {
   }
   /** The cursor with its fraction of a microsecond. */
   private position: number
-  /** The number of acts, and the screen milliseconds since the last act or since the cluster came to rest. */
+  /** The number of actions, and the screen milliseconds since the last action or since the cluster came to rest. */
   private sinceAction = { actionCount: 0, millis: 0 }
 
   private replay: Replay | null = null
@@ -99,7 +99,7 @@ export class Player {
     this.held = false
     this.ranBefore = false
     this.stopped = null
-    // The clock doesn't stop before the consequences of the reader's own acts, even if they take minutes.
+    // The clock doesn't stop before the consequences of the reader's own actions, even if they take minutes.
     if (!this.isFree && this.session.isChapterOver() && this.isAtEndOfStory()) this.session.runChapter()
     this.jumped()
   }
@@ -177,7 +177,7 @@ export class Player {
     this.position = this.session.cursor
   }
 
-  /** The cluster that the session repeats has ended. */
+  /** Call it when the remote cluster of an attached session has ended. */
   end(): void {
     this.halt('gone')
   }
@@ -187,7 +187,7 @@ export class Player {
     if (!this.playing || this.held) return false
     const { session } = this
     if (this.chased?.isLost(this.position) === true) this.position = session.branch.head
-    // An act moves the cursor on by a microsecond.
+    // An action moves the cursor on by a microsecond.
     this.position = Math.max(this.position, session.cursor)
     this.countSinceAction(millis)
     this.simulateAhead(this.nextStop())
@@ -257,7 +257,7 @@ export class Player {
     this.halt('quiet')
   }
 
-  /** The cluster elsewhere that the cursor has to keep up with. A replay may fall behind it. */
+  /** The remote cluster that the cursor has to keep up with. A replay may fall behind it. */
   private get chased(): Session['attached'] {
     return this.replay === null ? this.session.attached : null
   }
@@ -336,7 +336,7 @@ export class Player {
     this.sinceAction = { actionCount, millis: isNew ? 0 : this.sinceAction.millis + millis }
   }
 
-  /** The slowest pace that is allowed now, in microseconds a millisecond of the screen. */
+  /** The slowest pace that is allowed now, in microseconds per screen millisecond. */
   private get leastRate(): number {
     const { chased } = this
     if (chased !== null) return chased.leastRate(this.position)

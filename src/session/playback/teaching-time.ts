@@ -1,5 +1,6 @@
-// Teaching time: how virtual time is stretched and shortened on the screen. A pure function of the trace: every followed
-// message is on screen for about 0.9 s until its kind is familiar, and a wait in which nothing followed travels becomes a short skip.
+// Teaching time: how virtual time is stretched and shortened on the screen. It is a pure function of the trace. Every followed
+// message is on screen for about 0.9 s until its kind is familiar. A wait without a followed message in flight becomes a short
+// skip.
 import type { Delivery } from '../../kernel/process.ts'
 
 /** Screen milliseconds of a followed message at speed 1. */
@@ -181,7 +182,7 @@ export class TeachingTime {
       const next = this.points[index + 1]
       if (point === undefined || point.at >= head) break
       const screen = point.screen - origin
-      // Skip points that are too close together to be told apart on the screen.
+      // Skip points that are too close together to distinguish on the screen.
       if (next !== undefined && next.at < head && next.screen - origin - from < length / AXIS_POINTS) continue
       axis.push([point.at, screen])
       from = screen

@@ -1,5 +1,5 @@
-// An index of one branch's trace by object: for each Pod and workload, the events that can be steps of a Pod's creation. It reads
-// as far as the simulation has run, so its readers leave out what lies after their moment.
+// An index of one branch's trace by object: for each Pod and workload, the events that can be steps of a Pod's creation. It
+// reads as far as the simulation has run, so callers must ignore the events after their moment.
 
 import type { RequestMessage, ResponseMessage, WatchMessage } from '../../cluster/api/messages.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
@@ -49,17 +49,17 @@ export interface TrackedObject {
   /** Writes from the apiserver to etcd, and Raft's copies of them. */
   readonly puts: Delivery[]
   readonly copies: Delivery[]
-  /** Each stored version of a Pod. Of a workload, only the versions that ask for new Pods. */
+  /** Each stored version of a Pod. For a workload, only the versions that ask for new Pods. */
   readonly versions: StorageEvent[]
   /** Watch events and answers to lists that carried the object, with the revision that they had. */
   readonly notices: { readonly message: Delivery; readonly revision: number }[]
-  /** What controllers, the scheduler and the node did for it. */
+  /** The work that controllers, the scheduler and the node did for the object. */
   readonly work: RecordedEvent[]
   /** Calls to the container runtime and to CNI. */
   readonly calls: Delivery[]
 }
 
-/** A moment at which the way to a new Pod can begin. */
+/** A moment at which the creation of a Pod can begin. */
 export interface Origin {
   readonly at: number
   readonly object: TrackedObject

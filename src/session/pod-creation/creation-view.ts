@@ -32,22 +32,22 @@ export interface Ticket extends MessageLabel {
 /** A step that has begun. */
 export interface CreationStep extends MessageLabel {
   readonly id: StepId
-  /** The trace event that is the step. Null: only the messages that lead to it were sent so far. */
+  /** The trace event that is the step. Null: so far, only the messages that lead to it have been sent. */
   readonly seq: number | null
   /** The sender and the receiver. For a component's own work both are the same. */
   readonly from: string
   readonly to: string
   readonly beginsAt: number
-  /** The moment that shows its result. Null while `seq` is. */
+  /** The moment that shows the step's result. Null while `seq` is null. */
   readonly endsAt: number | null
   /** The finding of a controller. */
   readonly finding: LocalizedText | null
 }
 
-/** What a step lacks. */
+/** The reason why a step can't happen. */
 export type Blocker =
   | { readonly kind: 'power'; readonly host: string }
-  /** `member` is one of those that don't run. */
+  /** `member` is one of the members that don't run. */
   | {
       readonly kind: 'majority'
       readonly running: number
@@ -57,16 +57,16 @@ export type Blocker =
     }
   /** A fault has stopped a process, or cut it off. */
   | { readonly kind: 'fault'; readonly process: string; readonly fault: string }
-  /** The command that sent the write has given up, and nothing is in its way any more. */
+  /** The command that sent the write has given up, and nothing blocks it any more. */
   | { readonly kind: 'command'; readonly line: string; readonly files: Readonly<Record<string, string>> }
-  /** The apiserver, the scheduler or the registry said no, with this message. */
+  /** The apiserver, the scheduler or the registry refused, with this message. */
   | { readonly kind: 'refused' | 'unschedulable' | 'image'; readonly message: string }
 
 export interface Stop {
   /** Null: all steps were done, and then the Pod's node failed. */
   readonly step: StepId | null
   readonly blocker: Blocker
-  /** True if a controller replaces the Pod, should the blocker last. */
+  /** True if a controller will replace the Pod if the blocker lasts. */
   readonly isReplaceable: boolean
 }
 
@@ -85,7 +85,7 @@ export interface CreationObject {
 export interface CreationView {
   /** The owner of the workload, such as a Deployment. */
   readonly owner: CreationObject | null
-  /** What owns the Pod, such as a ReplicaSet. Null for a bare Pod. */
+  /** The owner of the Pod, such as a ReplicaSet. Null for a bare Pod. */
   readonly workload: CreationObject | null
   readonly pod: CreationObject | null
   readonly uid: string | null
@@ -103,7 +103,7 @@ export interface CreationView {
   readonly isOver: boolean
 }
 
-/** Step 0 of one client: how it came to its watch of Pods. Each message is given by its `seq`. */
+/** Step 0 of one client: how it opened its watch of Pods. Each message is given by its `seq`. */
 export interface ListWatch {
   readonly client: string
   readonly server: string
@@ -112,13 +112,13 @@ export interface ListWatch {
   readonly watch: number
   /** The version from which the watch goes on. */
   readonly resourceVersion: string
-  /** True if it went on from the last version that it had seen, without a new list. */
+  /** True if the client resumed from the last version that it had seen, without a new list. */
   readonly isResumed: boolean
-  /** True if it was opened in the last seconds. */
+  /** True if the watch was opened in the last few seconds. */
   readonly isRecent: boolean
 }
 
-/** What the Architecture view needs beside the stage. */
+/** The data that the Architecture view needs in addition to the stage. */
 export interface ArchitectureView {
   /** Null: no Pod is followed. */
   readonly creation: CreationView | null

@@ -134,11 +134,11 @@ function writeSteps(
 interface Receiver {
   /** The kind of the component that acts on the change, or the id of its process. */
   readonly actor: string
-  /** Its act, if that has happened. */
+  /** The actor's work, if it has happened. */
   readonly work: RecordedEvent | undefined
 }
 
-/** The message that told the actor: its watch event, or the answer to a list if it had to start again. */
+/** The message that notified the actor: its watch event, or the answer to a list if it had to start again. */
 function notifyStep(
   id: StepId,
   object: TrackedObject,

@@ -16,7 +16,7 @@ export const statusOf = ({ response }: TrackedObject, now: number): number =>
 
 export const isRefusal = (status: number): boolean => status >= 400 && status < 500
 
-/** @param start the beginning of the story; what prepared the cluster is not followed */
+/** @param start the beginning of the story; the cluster's preparation is not followed */
 export function newestChange(log: CreationLog, start: number, now: number): Followed | null {
   let first: Origin | undefined
   for (let index = log.origins.length - 1; index >= 0; index--) {

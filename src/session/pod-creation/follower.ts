@@ -49,7 +49,7 @@ export interface CreationAt {
 }
 
 export class Follower {
-  /** Null: nobody looks, so nothing is followed. */
+  /** Null: no view needs the steps, so no Pod is followed. */
   options: FollowOptions | null = null
   private readonly session: Session
   private indexed: {
@@ -129,7 +129,7 @@ export class Follower {
     return { view, tickets, idleMicros }
   }
 
-  /** Where no script runs, the id of a step names that step of the followed Pod. Other positions stay as they are. */
+  /** If no script runs, a step id refers to that step of the followed Pod. Other positions stay unchanged. */
   resolve(position: Position): Position {
     const { branch, scenario } = this.session
     const isFree = scenario.chapters.length === 0 || (branch.isFree && this.options?.restMillis != null)
@@ -217,7 +217,7 @@ function objectView(object: TrackedObject | undefined, now: number): CreationObj
   return { kind, namespace, name, key: `${resourceOf(object)}/${namespace}/${name}` }
 }
 
-/** A finding stays in the figure after the controller has acted on it, so counts are told in the past. */
+/** A finding stays in the figure after the controller has acted on it, so counts use the past tense. */
 function findingOf(fact: Parameters<typeof glanceOf>[0]): LocalizedText {
   if (fact.did !== 'create-pods' || !('want' in fact && 'have' in fact)) return glanceOf(fact)
   return { en: `wanted ${fact.want}, had ${fact.have}`, 'zh-CN': `要 ${fact.want} 个，当时 ${fact.have} 个` }

@@ -1,4 +1,4 @@
-// Reads the parts of messages that the steps of a Pod's creation are found by. Every field is optional, because a client can send
+// Reads the message fields that identify the steps of a Pod's creation. Every field is optional, because a client can send
 // anything.
 import type { WatchEvent } from '../../cluster/api/http.ts'
 import type { WatchMessage } from '../../cluster/api/messages.ts'

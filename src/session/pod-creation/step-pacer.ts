@@ -38,7 +38,7 @@ interface Cue {
 export interface Pace {
   /** The new position of the cursor, in microseconds with a fraction. */
   readonly position: number
-  /** Microseconds a millisecond of the screen from there, at most up to `until`. */
+  /** The rate from that position, in microseconds per screen millisecond, at most up to `until`. */
   readonly rate: number
   readonly until: number
 }
@@ -46,9 +46,9 @@ export interface Pace {
 export class StepPacer {
   private readonly session: Session
   private readonly follower: Follower
-  /** The rest that has begun last, and how much of it has passed. */
+  /** The most recent rest, and how much of it has passed. */
   private rest = { at: -1, millis: 0 }
-  /** The screen time since the last cue or act. */
+  /** The screen time since the last cue or action. */
   private waited = { actionCount: 0, millis: 0 }
   /** True from `skipRest` until the next action or step: the reader has asked for what comes next, so no wait begins in real time. */
   private isHurried = false
@@ -97,7 +97,7 @@ export class StepPacer {
     return { position: Math.min(position + millis * rate, until), rate, until }
   }
 
-  /** Ends the present rest, and lets a wait for a dark node speed up at once. */
+  /** Ends the present rest. A wait for a powered-off node speeds up at once. */
   skipRest(): void {
     this.rest.millis = Number.POSITIVE_INFINITY
     this.waited = { actionCount: this.session.branch.commands.length, millis: 0 }

@@ -1,4 +1,4 @@
-// Throws each power switch of the start page at each step of a Pod's creation. `npm test` tries three of the steps.
+// Flips each power switch of the start page at each step of a Pod's creation. `npm test` covers three of the steps.
 import { describe, expect, test } from 'vitest'
 import { ROUNDS } from '../protocol/creation-steps.ts'
 import { sampled } from '../testing/sample.ts'

@@ -21,7 +21,7 @@ const TYPES: Readonly<Record<string, Ticket['type']>> = {
   watch: 'watch',
 }
 
-/** A ticket, and the step while which it rests at its receiver. */
+/** A ticket, and the step during which it rests at its receiver. */
 export type PlacedTicket = Ticket & { readonly restsIn: StepId | null }
 
 const revisionOf = ({ notices }: TrackedObject, message: Delivery): number | undefined =>

@@ -14,7 +14,7 @@ export interface Conversation {
   /** Its newest request is a watch. */
   readonly isWatching: boolean
   readonly askedAt: readonly number[]
-  /** When a watch brought news. */
+  /** The moments at which watch events arrived. */
   readonly eventsAt: readonly number[]
   /** The number of its newest request, which answers and watch events repeat. */
   readonly request: number | null

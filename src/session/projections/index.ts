@@ -1,5 +1,5 @@
-// All folds over the trace, by name. To add one: its file, and its line here; each branch then has a timeline of it. A fold that depends
-// on others keeps their states in its own and folds them first.
+// All projections of the trace, by name. To add one, write its file and add a line here; each branch then has a timeline of it.
+// A projection that depends on others keeps their states in its own state, and runs their reducers first.
 import { apiErrors } from './api-errors.ts'
 import { conversationsView } from './conversations.ts'
 import type { CauseLookup } from './lookup.ts'
@@ -15,7 +15,10 @@ import { emptyStage, reduceStage } from './stage.ts'
 import { trafficView } from './traffic.ts'
 import type { View } from './view.ts'
 
-/** The folds that panels show beside the stage: frames carry their states under their names, and the page's types follow. */
+/**
+ * The projections that panels show beside the stage. Frames carry their states by name, and the page's types derive from this
+ * list.
+ */
 export const views = {
   conversations: conversationsView,
   permissions: permissionsView,

@@ -18,7 +18,7 @@ export type Subject =
 export interface DiskView {
   readonly bytes: number
   readonly free: number
-  /** The usage from which on the kubelet frees space. */
+  /** The usage at which the kubelet starts to free space. */
   readonly crowdedPercent: number
   readonly parts: readonly DiskPartView[]
 }
@@ -115,7 +115,7 @@ export type Inspection =
       readonly refused: RefusedCommand | null
       /** From this event back to the user's command, newest first. */
       readonly why: readonly Row[]
-      /** True: the oldest of them also had a cause, but the trace no longer has it. */
+      /** True: the oldest of these events also had a cause, but the trace no longer has it. */
       readonly whyIsCut: boolean
       /** The direct consequences. */
       readonly led: readonly Row[]
@@ -158,10 +158,10 @@ export type Inspection =
       readonly kind: 'host'
       readonly host: StageView['hosts'][string]
       readonly processes: readonly StageView['processes'][string][]
-      /** Null: no event has told of its disk. */
+      /** Null: no event has reported the node's disk. */
       readonly disk: DiskView | null
     }
   | { readonly kind: 'link'; readonly from: string; readonly to: string; readonly recent: readonly Row[] }
   | { readonly kind: 'absent' }
-  /** The event is so old that making it again would take too long. */
+  /** The event is so old that simulating it again would take too long. */
   | { readonly kind: 'dropped' }

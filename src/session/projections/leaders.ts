@@ -1,5 +1,5 @@
-// The leaders of components of which only one works at a time. The members of etcd elect one for a term, the others compete for a
-// Lease. A leader that is lost stays in the picture until the next one takes over.
+// The leaders of components that have only one active replica. The members of etcd elect a leader for a term; the others compete
+// for a Lease. A lost leader stays in the stage state until the next one takes over.
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import type { Leader, StageState } from './stage-state.ts'
 import { change } from './stage-state.ts'
@@ -7,7 +7,7 @@ import type { MemberView } from './stage-view.ts'
 
 type Recorded<Type extends RecordedEvent['type']> = RecordedEvent & { readonly type: Type }
 
-/** The member of etcd that leads now. While one is cut off, there may be two: the first of them. */
+/** The etcd member that leads now. While one is cut off, there may be two leaders; this returns the first. */
 export const leadingMember = ({ members }: StageState): MemberView | undefined =>
   members.values().find(({ up, role }) => up && role === 'leader')
 

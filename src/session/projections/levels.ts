@@ -12,7 +12,7 @@ import type { Level } from './rows.ts'
 export interface Standing {
   readonly level: Level
   readonly inherited: Level
-  /** True: the event follows from an act of the user, from a fault, or from a discovery of a component. */
+  /** True: the event follows from a user action, from a fault, or from a component's discovery. */
   readonly followed: boolean
 }
 
@@ -110,7 +110,7 @@ function messageStanding(event: Delivery): Level {
   return 'story'
 }
 
-/** Visitors send requests all the time. No single request is worth a stop. */
+/** Clients send requests all the time. No single request is worth a stop. */
 const isOneOfMany = (event: Delivery): boolean =>
   (event.message as Message & { readonly stream?: number }).stream !== 0
 

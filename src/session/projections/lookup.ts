@@ -1,4 +1,4 @@
-// The index of the trace, through which a fold reads earlier events. The session keeps it.
+// The index of the trace, through which a reducer reads earlier events. The session keeps it.
 import type { TraceEvent } from '../../kernel/trace.ts'
 
 export interface TraceLookup {

@@ -1,5 +1,5 @@
-// The fold behind the story: it finds the milestones of a scenario in the trace. A milestone is a pattern over the facts of an
-// event. It may require that another milestone's event caused this one.
+// The projection behind the story: it finds the milestones of a scenario in the trace. A milestone is a pattern over the facts
+// of an event. It may require that another milestone's event caused this one.
 
 import type { Delivery } from '../../kernel/process.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -85,7 +85,7 @@ function compiled(pattern: string): RegExp {
 /** Finds the request that an answer or a watch event is for. */
 export type RequestOf = (event: Delivery) => Delivery | undefined
 
-/** A fold for one list of milestones. */
+/** A reducer for one list of milestones. */
 export function milestoneReducer(
   patterns: readonly MilestonePattern[],
   lookup: CauseLookup,

@@ -1,5 +1,5 @@
-// The parts that the control plane can't work without. Every change needs an apiserver and a majority of etcd. Of the elected
-// components only the leader works, and for a while after its loss none does.
+// The parts that the control plane can't work without. Every change needs an apiserver and a majority of etcd. Among the
+// replicas of an elected component only the leader works, and none works for a while after the leader is lost.
 import type { StageState } from './stage-state.ts'
 import { change } from './stage-state.ts'
 import type { ProcessView } from './stage-view.ts'

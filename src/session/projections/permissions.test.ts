@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import type { PermissionView } from './permissions.ts'
 import { permissionsView } from './permissions.ts'
 
-/** An event has many fields, and the fold reads few. */
+/** An event has many fields, and the reducer reads few. */
 const event = (fields: object): TraceEvent => fields as TraceEvent
 const said = (message: object): TraceEvent => event({ deliveredAt: 1, message })
 

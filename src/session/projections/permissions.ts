@@ -1,5 +1,5 @@
-// kube-apiserver's judgement of requests in somebody's name (`kubectl --as`): the Role that would allow it, the RoleBinding that gives
-// a Role to that person, and the answer. Roles of the whole cluster are left out.
+// How kube-apiserver authorizes impersonated requests (`kubectl --as`): the Role that would allow a request, the RoleBinding
+// that gives a Role to that user, and the answer. ClusterRoles are left out.
 import type { ApiMessage } from '../../cluster/api/messages.ts'
 import type { KubeObject } from '../../cluster/api/objects.ts'
 import type { Delivery } from '../../kernel/process.ts'
@@ -35,13 +35,13 @@ export interface PermissionsState {
 }
 
 export interface PermissionView extends Omit<Asked, 'id'> {
-  /** A Role of this namespace that allows it. */
+  /** A Role of this namespace that allows the request. */
   readonly role: { readonly name: string; readonly verbs: readonly string[] } | null
   /** A RoleBinding of this namespace that names the user. */
   readonly binding: string | null
 }
 
-/** Null: nobody has asked for anything in somebody's name. */
+/** Null: there has been no impersonated request. */
 export const permissionsView: View<PermissionsState, PermissionView | null> = {
   initial: { roles: {}, bindings: {}, asked: null },
   reduce,
@@ -73,7 +73,7 @@ function reduceMessage(state: PermissionsState, { message }: Delivery): Permissi
     if (user === undefined) return state
     const { namespace, resource, name } = parseApiPath(path)
     const verb = (method === 'GET' && name === '' ? 'list' : VERBS[method]) ?? method.toLowerCase()
-    // `kubectl auth can-i` asks for a judgement alone.
+    // `kubectl auth can-i` asks only for the authorization decision.
     const meant = (body as Review | undefined)?.spec?.resourceAttributes ?? { namespace, resource, verb }
     const { id } = said
     return {

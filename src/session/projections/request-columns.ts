@@ -1,16 +1,16 @@
-// All visitors of a Service since the first one, in columns of equal time. Columns get longer with the story, so that their
-// number stays small however long it lasts.
+// All requests to a Service since the first one, in columns of equal duration. Columns get longer with the story, so that their
+// number stays small however long the story lasts.
 
-/** The visitors that came within one column's time, by how their requests ended. */
+/** The requests within one column's time, by outcome. */
 export interface RequestColumn {
   readonly ok: number
   readonly lost: number
-  /** Answered visitors by Pod, `namespace/name`. */
+  /** Answered requests by Pod, `namespace/name`. */
   readonly pods: Readonly<Record<string, number>>
 }
 
 export interface RequestColumns {
-  /** Second since the simulation began at which the first column starts. */
+  /** The start of the first column, in seconds since the simulation began. */
   readonly from: number
   /** Seconds per column: 1, 2, 4, … */
   readonly length: number
@@ -23,7 +23,7 @@ const nobody: RequestColumn = { ok: 0, lost: 0, pods: {} }
 
 export const noColumns: RequestColumns = { from: 0, length: 1, columns: [] }
 
-/** @param pod `namespace/name` of the Pod that answered; null: the visitor was lost */
+/** @param pod `namespace/name` of the Pod that answered; null: the request was lost */
 export function countClient(known: RequestColumns, second: number, pod: string | null): RequestColumns {
   let all = known.columns.length === 0 ? { ...known, from: second } : known
   // A request may end after a later one has opened the first column.
@@ -36,7 +36,7 @@ export function countClient(known: RequestColumns, second: number, pod: string |
   return { ...all, columns }
 }
 
-/** @param pod `namespace/name` of the Pod that answered; null: the visitor was lost */
+/** @param pod `namespace/name` of the Pod that answered; null: the request was lost */
 export const withClient = ({ ok, lost, pods }: RequestColumn, pod: string | null): RequestColumn =>
   pod === null
     ? { ok, lost: lost + 1, pods }

@@ -1,5 +1,5 @@
-// The paths of the last requests of visitors: each hop from a machine to a Pod, and the result. The diagnosis reads from them where
-// requests are lost.
+// The paths of the clients' latest requests: each hop from a machine to a Pod, and the result. The diagnosis uses them to find
+// where requests are lost.
 
 import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
@@ -11,7 +11,7 @@ import type { View } from './view.ts'
 export interface Hop {
   /** The machine whose rules chose the target. */
   readonly machine: string
-  /** The Pod that asked, as `namespace/name`; empty: it was none. */
+  /** The Pod that sent the request, as `namespace/name`. Empty: the sender was not a Pod. */
   readonly client: string
   readonly target: Target
 }
@@ -19,7 +19,7 @@ export interface Hop {
 export interface RequestPath {
   /** The `seq` of its first message. */
   readonly seq: number
-  /** The number of its stream of visitors. */
+  /** The number of its request stream. */
   readonly stream: number
   /** The first machine, and what it was asked for. */
   readonly entrance: string
@@ -29,9 +29,9 @@ export interface RequestPath {
   readonly client: TrafficRequest['asker']
   /** Empty: the first machine found no target. A proxy adds a second hop. */
   readonly hops: readonly Hop[]
-  /** A fault has ended or a Service has changed since it began, so the same request might fare better now. */
+  /** A fault has ended or a Service has changed since the request began, so the same request might succeed now. */
   readonly isOutdated?: true
-  /** Null: it is on its way. */
+  /** Null while the request is in flight. */
   readonly end: (Pick<RequestResult, 'kind' | 'status' | 'distrust'> & { readonly at: number }) | null
 }
 

@@ -2,7 +2,7 @@
 // words of a language.
 
 /**
- * The importance of an event for the story. `story`: a consequence of an act or a fault, or a change that a component made by
+ * The importance of an event for the story. `story`: a consequence of an action or a fault, or a change that a component made by
  * itself. `detail`: a part of it inside a component. `noise`: heartbeats, lease renewals, periodic status, and their
  * consequences.
  */

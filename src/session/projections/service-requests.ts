@@ -1,5 +1,6 @@
-// Requests to Services, for the stage and the chart: requests on their way or just over, the results of each second by Pod, and
-// the recent share of answered visitors. The source are messages and `packet` events of the trace.
+// Requests to Services, for the stage and the chart: requests in flight or just ended, the results of each second by Pod, and
+// the recent share of answered requests. The data comes from the trace's messages and `packet` events. Only this file computes
+// the share. It weighs each Pod equally, so the figure stays steady while nothing changes.
 
 import type { SendRequestsMessage, StopRequestsMessage } from '../../cluster/network/request-streams.ts'
 import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
@@ -24,9 +25,12 @@ export interface RequestStreamSpec {
   /** Default: 5. */
   readonly perSecond?: number | undefined
   readonly path?: string | undefined
-  /** DNS leads visitors from outside to these machines in turn, whether they answer or not. Absent: a balancer stands before all. */
+  /**
+   * DNS leads external clients to these machines in turn, whether they answer or not. Absent: a balancer is in front of all
+   * machines.
+   */
   readonly doors?: readonly string[]
-  /** They ask for `host` by https, and trust the authority in this file of the control plane's machine. */
+  /** The clients request `host` by https, and trust the certificate authority in this file on the control plane's machine. */
   readonly https?: { readonly host: string; readonly authority: string }
 }
 
@@ -35,18 +39,18 @@ export interface JourneyView {
   /** The `seq` of its first message. */
   readonly seq: number
   readonly at: number
-  /** The process that sent it, and its Pod as `namespace/name`; empty: the process is in no Pod. */
+  /** The process that sent the request, and its Pod as `namespace/name`. Empty: the process is not in a Pod. */
   readonly from: string
   readonly pod: string
   /** The machine at which the request entered the cluster or started. */
   readonly entrance: string
-  /** Empty: neither the visitors nor a forwarding rule named a Service. */
+  /** Empty: neither the request stream nor a forwarding rule named a Service. */
   readonly service: string
   /** The target that the forwarding rules chose, with `ip:port`; null: none yet. */
   readonly to: { readonly pod: string; readonly node: string; readonly address: string } | null
-  /** Its machine has new rules, by which a request would go another way now. */
+  /** The request's machine has new rules, which would route a request differently now. */
   readonly isOutdated?: true
-  /** Null: it is on its way. */
+  /** Null while the request is in flight. */
   readonly end: { readonly at: number; readonly ok: boolean; readonly how: string } | null
 }
 
@@ -57,33 +61,33 @@ export interface RequestSecond extends RequestColumn {
 }
 
 export interface ServiceTraffic {
-  /** The number of visitors a second; 0: they have left. */
+  /** The number of requests a second; 0: the stream has stopped. */
   readonly perSecond: number
   /** The process that sends the requests, or tells machines to send them; null: none so far. */
   readonly from: string | null
-  /** The machines whose programs send them in turn; empty: all nodes. Null: the visitors are not on machines. */
+  /** The machines whose programs send the requests in turn; empty: all nodes. Null: the clients are not on machines. */
   readonly machines: readonly string[] | null
   /**
-   * The percentage of recent visitors with an answer. Any loss keeps it below 100. Null: there are no visitors, or none has a
-   * result yet.
+   * The percentage of recent requests that were answered. Any loss keeps it below 100. Null: there are no requests, or none has
+   * a result yet.
    */
   readonly share: number | null
-  /** The number of lost visitors since the start of the simulation. */
+  /** The number of lost requests since the start of the simulation. */
   readonly lost: number
   /** The last minute, oldest first; seconds without requests are left out. */
   readonly seconds: readonly RequestSecond[]
-  /** All visitors since the first one. */
+  /** All requests since the first one. */
   readonly whole: RequestColumns
 }
 
 export interface ServiceRequests {
-  /** The Service of each stream of visitors, by the stream's number. */
+  /** The Service of each request stream, by the stream's number. */
   readonly streams: Readonly<Record<number, string>>
   readonly services: Readonly<Record<string, ServiceTraffic>>
   readonly journeys: readonly JourneyView[]
 }
 
-/** A visitor and the result; null: still waiting. */
+/** A client's request and its result; null: still waiting. */
 interface ClientRequest {
   readonly seq: number
   readonly at: number
@@ -93,14 +97,14 @@ interface ClientRequest {
   readonly node: string | null
   readonly ok: boolean | null
   readonly isOutdated?: true
-  /** He was answered, but his way leads through a machine that has lost its power since. */
+  /** The request was answered, but its path leads through a machine that has lost its power since. */
   readonly isCutOff?: true
 }
 
 export interface ServiceRequestsState extends ServiceRequests {
-  /** The last visitors of each Service, in the order of their arrival. */
+  /** The latest requests to each Service, in the order of their arrival. */
   readonly clients: Readonly<Record<string, readonly ClientRequest[]>>
-  /** The visited Services that have been deleted. New rules don't mention them. */
+  /** The requested Services that have been deleted. New rules don't mention them. */
   readonly deleted: readonly string[]
   /** The number of addresses in the newest rules for each Service. */
   readonly targets: Readonly<Record<string, number>>
@@ -116,12 +120,12 @@ const nobody: ServiceTraffic = {
   seconds: [],
   whole: noColumns,
 }
-/** The least and the most visitors that a share counts. */
+/** The minimum and maximum number of requests that a share counts. */
 const SHARED_BY = { least: 18, most: 36 }
-/** With more Pods a share counts more visitors, so that each of three machines has sent one to every Pod. */
+/** With more Pods a share counts more requests, so that each of three machines has sent one to every Pod. */
 const sharedBy = (targets = 0): number =>
   Math.min(SHARED_BY.most, Math.max(SHARED_BY.least, 3 * (targets + 1)))
-/** A loss counts this much longer if no visitor has been sent to its address since. */
+/** A loss counts this much longer if no request has been sent to its address since. */
 const UNREFUTED_MICROS = 5_000_000
 /** The most finished requests that are kept for the stage. */
 const MAX_ENDED = 48
@@ -165,7 +169,7 @@ function travel(requests: ServiceRequestsState, event: Delivery): ServiceRequest
   const { asker, visit: firstSeq, target, stream, by } = event.message as Message & TrafficRequest
   if (firstSeq === 0) {
     const { seq, sentAt: at, from, to, cause } = event
-    // The first visitor is caused by the command, whose `seq` is the number of the stream.
+    // The first request is caused by the command, whose `seq` is the number of the stream.
     const service = requests.streams[stream === 0 ? cause : stream] ?? ''
     const entrance = machineOf(to)
     const journey: JourneyView = { seq, at, from, pod: asker.pod, entrance, service, to: null, end: null }
@@ -176,7 +180,8 @@ function travel(requests: ServiceRequestsState, event: Delivery): ServiceRequest
   if (target === null) return requests
   const { service, pod, node } = target
   const address = addressOf(target)
-  // The rules of a machine that only runs Docker name no Service. Visitors of a proxy count for the Service that they asked.
+  // The rules of a machine that only runs Docker name no Service. Requests through a proxy count for the Service that the client
+  // asked for.
   const isAsked = service !== '' && by === undefined
   const next = changeJourney(requests, firstSeq, {
     to: { pod, node, address },
@@ -228,7 +233,7 @@ function followRules(
   return now
 }
 
-/** The balancer has dropped a machine. The percentage now counts only the visitors who entered through other machines. */
+/** The balancer has dropped a machine. The percentage now counts only the requests that entered through other machines. */
 function leaveOut(requests: ServiceRequestsState, machine: string | undefined): ServiceRequestsState {
   const journeys = requests.journeys.map(
     (one): JourneyView => (one.entrance === machine ? { ...one, isOutdated: true } : one),
@@ -244,7 +249,7 @@ function leaveOut(requests: ServiceRequestsState, machine: string | undefined): 
   )
 }
 
-/** A machine has lost its power. Marks the visitors that its Pods have answered, and those from outside who entered there. */
+/** A machine has lost its power. Marks the requests that its Pods have answered, and the external requests that entered there. */
 function losePower(requests: ServiceRequestsState, machine: string): ServiceRequestsState {
   let now = requests
   for (const [name, clients] of Object.entries(requests.clients)) {
@@ -279,7 +284,7 @@ function arrive(
   const { visit: firstSeq, status, service: named, pod, distrust } = event.packet as RequestResult
   const journey = requests.journeys.find(({ seq }) => seq === firstSeq)
   if (journey === undefined) return requests
-  // Somebody who reads "403 Forbidden" hasn't got what he came for.
+  // A client that gets "403 Forbidden" has not been served.
   const ok = event.step === 'answered' && status < 400
   const service = journey.service === '' ? named : journey.service
   const how = event.step === 'answered' && status !== 0 ? String(status) : (distrust ?? event.step)
@@ -293,8 +298,8 @@ function arrive(
 }
 
 /**
- * The share of a Service counts the newest visitors up to the first one who still waits. An answer is known at once and a loss only a
- * second later, so later visitors would make the share look too good.
+ * The share of a Service counts the newest requests up to the first one that still waits. An answer is known at once and a loss
+ * only a second later, so later requests would make the share look too good.
  */
 function queue(
   requests: ServiceRequestsState,
@@ -314,7 +319,7 @@ function queue(
     clients.findIndex(({ at }) => at > oldest),
   )
   const recent = clients.slice(first, decided)
-  // New rules change the order of the Pods, so the recent visitors may have missed a dead one by luck. Its last loss still counts.
+  // New rules change the order of the Pods, so recent requests may have missed a dead Pod by luck. Its last loss still counts.
   const unrefuted = clients
     .slice(0, first)
     .filter(
@@ -335,8 +340,8 @@ function queue(
 }
 
 /**
- * Forgets the earlier outcome if all visitors have the other one now, and none of the earlier ones could fare so again. Otherwise the
- * share would lag behind the chart by seconds. In all other cases every visitor counts: leaving out some would distort the share.
+ * Drops the outdated requests if all current requests have the opposite outcome. Otherwise the share would lag behind the chart
+ * by seconds. In all other cases every request counts: leaving out some would distort the share.
  */
 function afterChange(clients: readonly ClientRequest[]): readonly ClientRequest[] {
   const present = clients.filter(({ isOutdated }) => !isOutdated)
@@ -349,8 +354,8 @@ function shareOf(clients: readonly ClientRequest[]): number | null {
   if (clients.length === 0) return null
   const answered = clients.filter(({ ok }) => ok).length
   if (answered === clients.length) return 100
-  // From the first loss on, the visitors before a power cut count as they would fare now. So the share doesn't sink by degrees.
-  // A machine takes its Pods in turn. If the visitors end within a round, some Pods have had one more, and must not count more.
+  // After the first loss, requests from before a power cut count as they would end now. So the share doesn't sink gradually. A
+  // machine takes its Pods in turn. If the requests end within a round, some Pods got one more, and must not weigh more.
   const weighted = groupsOf(clients, 'entrance').map(
     (entered) =>
       entered.length *
@@ -407,14 +412,14 @@ function noteClients(
   return come({ ...requests, streams }, service, { perSecond, from: to, machines: sent?.machines ?? null })
 }
 
-/** Replaces the visitors of a Service, or removes them. */
+/** Replaces the request stream of a Service, or removes it. */
 const come = (
   requests: ServiceRequestsState,
   name: string,
   who: Pick<ServiceTraffic, 'perSecond' | 'from' | 'machines'>,
 ): ServiceRequestsState => ({
   ...requests,
-  // The requests of earlier visitors say nothing about the new ones.
+  // The requests of an earlier stream say nothing about the new one.
   journeys: requests.journeys.map(
     (one): JourneyView => (one.service === name ? { ...one, isOutdated: true } : one),
   ),
@@ -422,7 +427,7 @@ const come = (
   services: { ...requests.services, [name]: { ...(requests.services[name] ?? nobody), ...who, share: null } },
 })
 
-/** Visitors in a Pod disappear with its machine. Programs on a machine come back with it, but their open requests are dropped. */
+/** Clients in a Pod disappear with its machine. Programs on a machine come back with it, but their open requests are dropped. */
 function takeAlong(requests: ServiceRequestsState, process: string): ServiceRequestsState {
   let left = requests
   for (const [name, { from, perSecond }] of Object.entries(requests.services))

@@ -1,5 +1,5 @@
-// Services with their two lists of Pods: the recorded one in the EndpointSlices, and the one that each machine's rules lead to.
-// The two differ until a kube-proxy has followed.
+// Services with their two lists of Pods: the list recorded in the EndpointSlices, and the list in each machine's rules. The two
+// differ until a kube-proxy has caught up.
 
 import { SERVICE_NAME_LABEL } from '../../cluster/api/labels.ts'
 import type { EndpointSlice, Service } from '../../cluster/api/objects.ts'

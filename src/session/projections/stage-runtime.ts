@@ -1,5 +1,5 @@
-// The fold of the real cluster: containers and Pod networks on the machines. A power cut removes all of them at once, though the
-// record in etcd does not know yet.
+// The reducer of the real cluster: containers and Pod networks on the machines. A power cut removes all of them at once, though
+// the record in etcd does not show that yet.
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import type { StageState } from './stage-state.ts'
 import { change } from './stage-state.ts'

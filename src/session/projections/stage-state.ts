@@ -1,5 +1,5 @@
-// The cluster at one moment: the tables of `StageView`, and a few that only other folds read. Tables share all rows that did not
-// change, so that a fold costs the same in a cluster of any size.
+// The cluster at one moment: the tables of `StageView`, and a few that only other projections read. Tables share all rows that
+// did not change, so that a reducer costs the same in a cluster of any size.
 import type { StageView } from './stage-view.ts'
 import type { Table } from './tables.ts'
 
@@ -8,7 +8,7 @@ export interface Leader {
   readonly id: string
   /** The term of an etcd leader; 0 for a leader by Lease. */
   readonly term: number
-  /** The moment since which it does nothing; null: it works. */
+  /** The moment at which the leader stopped working; null: it works. */
   readonly lostAt: number | null
 }
 
@@ -21,7 +21,7 @@ export type StageState = {
   readonly leaders: Table<Leader>
 }
 
-/** Replaces one table, keeping the picture's identity where nothing changed. */
+/** Replaces one table. Returns the same state object if nothing changed. */
 export const change = <Name extends keyof StageState>(
   state: StageState,
   name: Name,

@@ -1,4 +1,4 @@
-// The fold of the recorded cluster: it reads only the objects that etcd stores.
+// The reducer of the recorded cluster: it reads only the objects that etcd stores.
 
 import { milliValue, unitValue } from '../../cluster/api/formats/quantity.ts'
 import type { Event, KubeObject, Lease, Node, Pod } from '../../cluster/api/objects.ts'
@@ -80,7 +80,7 @@ const waits = (stage: StageState, uid: string, is: boolean): StageState =>
 /** The cluster's own Pods have places of their own, so that they do not move the reader's. */
 const isOfCluster = ({ namespace }: PodView): boolean => namespace.startsWith('kube-')
 
-/** A Pod comes to a machine and gets the lowest place that is free there. */
+/** Gives a Pod the lowest free slot on its machine. */
 export function takeSlot(stage: StageState, node: string, uid: string): StageState {
   const others = stage.podSlots.get(node) ?? []
   const next = change(stage, 'podSlots', stage.podSlots.put(node, [...others, uid]))
@@ -96,7 +96,7 @@ export function takeSlot(stage: StageState, node: string, uid: string): StageSta
   return change(next, 'pods', next.pods.put(uid, { ...pod, seat }))
 }
 
-/** Removes a Pod of which nothing is left. */
+/** Removes a Pod that is completely gone. */
 export function leaveSlot(stage: StageState, { uid, node }: PodView): StageState {
   const next = waits(change(stage, 'pods', stage.pods.remove(uid)), uid, false)
   if (node === null) return next

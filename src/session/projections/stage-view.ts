@@ -1,5 +1,5 @@
-// The data of the stage: the recorded cluster (API objects) and the real one (processes and containers), apart. `stage.ts` has
-// the fold that fills it. Every table has ids as keys, so that hosts can send differences.
+// The data of the stage. It keeps the recorded cluster (API objects) apart from the real one (processes and containers).
+// `stage.ts` has the reducer that fills it. Every table has ids as keys, so that hosts can send differences.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 
@@ -16,7 +16,7 @@ export interface ProcessView {
   readonly host: string
   readonly up: boolean
   readonly frozen: boolean
-  /** Its last end: `stopped` by its unit or container, `crashed`, or the words with which it exited. Absent: it never ended. */
+  /** How the process last ended: `stopped` by its unit or container, `crashed`, or its exit message. Absent: it never ended. */
   readonly lastEnd?: { readonly reason: string; readonly at: number }
   /** For components that elect a leader by Lease: true if this one leads. Null for all others. */
   readonly leader: boolean | null
@@ -52,7 +52,7 @@ export interface NodeView {
   /** `key:effect` or `key=value:effect`. */
   readonly taints: readonly string[]
   readonly podCIDR: string | null
-  /** The time of the Lease's last renewal. Null: the node has no Lease yet. Controllers judge it, not kube-apiserver. */
+  /** The time of the Lease's last renewal. Null: the node has no Lease yet. Controllers check it, not kube-apiserver. */
   readonly renewedAt: number | null
   /** Milli-CPU and bytes. `requested` adds up the Pods on the node. */
   readonly cpu: { readonly requested: number; readonly allocatable: number }
@@ -74,7 +74,7 @@ export interface ContainerView {
   readonly mounts?: readonly { readonly name: string; readonly path: string }[]
 }
 
-/** The newest starts and ends in turn, in microseconds. The last one is a start while it runs. */
+/** The newest start and end times, alternating, in microseconds. The last one is a start while it runs. */
 export type Lives = readonly number[]
 
 export interface PodView {
@@ -83,10 +83,10 @@ export interface PodView {
   readonly name: string
   /** False: etcd no longer has the Pod, and only its remains are on the node. */
   readonly recorded: boolean
-  /** This is a container of Docker beside the cluster, and no Pod. */
+  /** True for a Docker container beside the cluster, which is not a Pod. */
   readonly isDocker?: true
   readonly node: string | null
-  /** Its place on the machine, from 0: the lowest that was free when it came. A Pod keeps it. Null: it has no machine. */
+  /** The Pod's slot on its machine, from 0: the lowest that was free when it came. A Pod keeps its slot. Null: it has no machine. */
   readonly seat: number | null
   /** `status.phase` as recorded. */
   readonly phase: string
@@ -113,7 +113,7 @@ export interface PodView {
   readonly seq: number
 }
 
-/** Objects of users beside Pods, one line each: workloads, Services, and small records such as ConfigMaps. */
+/** Users' objects other than Pods, one line each: workloads, Services, and small records such as ConfigMaps. */
 export interface WorkloadView {
   /** `kind/namespace/name`. */
   readonly key: string
@@ -159,7 +159,7 @@ export interface OpenRequestView {
 
 /** The copy of a write on one member's disk. */
 export interface CopyView {
-  /** The moment since which the disk works on it, or since which it waits for a disk that is busy. */
+  /** The moment at which the disk began the write, or at which the write began to wait for a busy disk. */
   readonly since: number
   /** Null: it is not on the disk yet. */
   readonly savedAt: number | null
@@ -170,7 +170,7 @@ export interface ProposalView {
   readonly index: number
   readonly term: number
   readonly leader: string
-  /** The record, such as `ConfigMap` and `default/web`. Null: no member has passed it on yet, or it is a note of etcd's own. */
+  /** The record, such as `ConfigMap` and `default/web`. Null: no member has passed it on yet, or the write is internal to etcd. */
   readonly record: { readonly kind: string; readonly object: string } | null
   /** The moment at which the leader took it. */
   readonly at: number

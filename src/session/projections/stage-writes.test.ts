@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { emptyStage, reduceStage } from './stage.ts'
 
-/** An event has many fields, and the fold reads few. */
+/** An event has many fields, and the reducer reads few. */
 const event = (fields: object): TraceEvent => fields as TraceEvent
 
 const entry = (at: number, process: string, step: string, more: object = {}): TraceEvent =>

@@ -1,4 +1,5 @@
-// The fold of etcd's newest writes: which member has a write on its disk, how long the disk took, and when the answer could go out.
+// The reducer of etcd's newest writes: which member has a write on its disk, how long the disk took, and when the answer could
+// go out.
 
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'

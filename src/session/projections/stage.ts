@@ -1,5 +1,5 @@
-// The fold behind the stage: it makes the next picture from an event. Pictures are immutable and share all unchanged parts. So a
-// keyframe costs nothing, and two pictures are compared by identity.
+// The reducer behind the stage: it computes the next stage state from an event. States are immutable and share all unchanged
+// parts. So a keyframe costs nothing, and two states are compared by identity.
 
 import type { AddedNode } from '../../cluster/api/added-node.ts'
 import { isAddedNode } from '../../cluster/api/added-node.ts'
@@ -30,7 +30,7 @@ export interface StageSeed {
 /** Work on the cluster's own Pods is not interesting to a user who has just opened it. */
 const isSystem = (key: string): boolean => key.startsWith('kube-system/')
 
-/** The picture before the first event: every host and process of the topology, and no records. */
+/** The stage state before the first event: every host and process of the topology, and no records. */
 export function emptyStage(seed: StageSeed): StageState {
   const byId = <T extends { readonly id: string }>(items: readonly T[]): Table<T> =>
     Table.of(items.map((item) => [item.id, item]))

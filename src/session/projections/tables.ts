@@ -20,7 +20,7 @@ const MASK = (1 << BITS) - 1
 const NONE: readonly undefined[] = []
 
 export interface TableChanges<T> {
-  /** New or other values, by key. */
+  /** New or changed values, by key. */
   readonly set: readonly (readonly [key: string, value: T])[]
   readonly gone: readonly string[]
 }

@@ -1,4 +1,4 @@
-// A view is a fold over the events of the trace. Its states are immutable and share all unchanged parts.
+// A view is a projection of the trace's events. Its states are immutable and share all unchanged parts.
 import type { TraceEvent } from '../../kernel/trace.ts'
 
 export interface View<S, Shown = S> {

@@ -140,14 +140,17 @@ export interface OpenOptions {
   readonly etcd?: 1 | 3 | 5 | 7
   /** The number of machines of the control plane. Default: as in the scenario. */
   readonly masters?: 1 | 2 | 3
-  /** The moment at which the story starts by the cluster's clock, as in RFC 3339. Default: soon after the first of 2026. */
+  /** The moment at which the story starts by the cluster's clock, as in RFC 3339. Default: soon after the start of 2026. */
   readonly startTime?: string
   /** The text of an `images.yaml`, which says what unknown images do. Default: as in the scenario. */
   readonly images?: string
   readonly position?: Position
   /** True to open the scenario's cluster without its lesson. */
   readonly free?: true
-  /** A shared session, from the fragment of an address. With `exercise`, what somebody did in it, up to `position`. */
+  /**
+   * A shared session, from the fragment of an address. With `exercise`, it holds the user's actions in the exercise, up to
+   * `position`.
+   */
   readonly shared?: string
   /** The user's own scenario file, in YAML. */
   readonly file?: string
@@ -172,17 +175,17 @@ export interface Calls {
    * newest moment, and the clock to its earlier state.
    */
   replaySlowly(at: number | null): null
-  /** Stops time while the user is about to press a button. Any act ends this. */
+  /** Stops time while the user is about to press a button. Any action ends this. */
   hold(isHeld: boolean): null
   step(options: { readonly size: StepSize; readonly direction: Direction }): null
   seek(position: Position): null
-  /** Continues the lesson like its button: ends a motion, shows an answer, or plays the next beat. */
+  /** Continues the lesson like its button: ends a motion, shows an answer, or plays the next step. */
   next(): null
   /** Returns to the previous words, without motion. */
   back(): null
   /** Starts one of the lesson's tasks on a branch of its own. */
   challenge(id: string): null
-  /** Goes to a beat of the lesson, counted from 1, and shows its words. */
+  /** Goes to a step of the lesson, counted from 1, and shows its words. */
   goToStep(number: number): null
   /** Runs the chapter's prepared command. */
   runChapter(): null
@@ -215,7 +218,7 @@ export interface Calls {
    * `dryRun`, it runs on a copy of the cluster and leaves nothing behind.
    */
   check(options: { readonly dryRun?: boolean }): OutputView
-  /** A fault of the reader's repair, such as that the next release undoes it. Null: it has none. */
+  /** A flaw in the reader's fix, for example that the next release undoes it. Null: the fix has none. */
   objection(): LocalizedText | null
   /** The hint for the newest line, if it was mistyped. In an exercise it corrects only the wording. */
   hint(): LineHint | null
@@ -225,7 +228,7 @@ export interface Calls {
   heal(id: string): null
   /** Adds a node to the running cluster. Returns its name. */
   addNode(): { readonly name: string }
-  /** Starts visits to a Service. `stopRequests` ends them, and takes the Service as `namespace/name`. */
+  /** Starts a request stream to a Service. `stopRequests` ends it, and takes the Service as `namespace/name`. */
   sendRequests(spec: RequestStreamSpec): null
   stopRequests(service: string): null
   state(): ClusterState
@@ -247,13 +250,13 @@ export interface Calls {
   replayWithout(seq: number): null
   /** What is wrong at the cursor: each symptom with its causes. Empty when all is well. */
   diagnose(): readonly Problem[]
-  /** The current results of the lesson's trials. Each call continues them. */
+  /** The current results of the lesson's benchmarks. Each call continues them. */
   benchmarks(): readonly BenchmarkView[]
   /** The history up to the cursor, as messages between lanes. */
   sequence(): SequenceView
   digest(): string
   switchBranch(id: string): null
-  /** The session as text for the address's fragment. Of an exercise, it holds the reader's acts alone. */
+  /** The session as text for the address's fragment. For an exercise, it holds only the reader's actions. */
   share(): string
   /** `scenario`: the commands so far as a scenario file. */
   export(format: 'ndjson' | 'chrome-trace' | 'mermaid' | 'scenario'): string
@@ -284,5 +287,5 @@ export type FromHost =
   | { readonly type: 'answer'; readonly id: number; readonly answer: unknown }
   | { readonly type: 'error'; readonly id: number; readonly error: CallError }
   | { readonly type: 'frame'; readonly frame: Frame }
-  /** Progress towards the first picture, from 0 to 1. A large cluster takes a while. */
+  /** Progress towards the first frame, from 0 to 1. A large cluster takes a while. */
   | { readonly type: 'opening'; readonly share: number }

@@ -7,9 +7,9 @@ import type { Block } from './markdown-document.ts'
 export interface ExerciseFacts {
   readonly title: LocalizedText
   readonly description: LocalizedText
-  /** In the author's words, such as `beginner`. Empty: he does not say. */
+  /** In the author's words, such as `beginner`. Empty: the author gives none. */
   readonly difficulty: string
-  /** In the author's words, such as `15 minutes`. Empty: he does not say. */
+  /** In the author's words, such as `15 minutes`. Empty: the author gives none. */
   readonly time: string
   readonly machines: Machines
   readonly layout: Layout
@@ -20,11 +20,11 @@ export interface ExerciseFacts {
 }
 
 /**
- * Something breaks while visitors come, and the reader sees symptoms only. The scripts of the first step break it. It's over when
- * everybody has been served for a minute.
+ * Something breaks while clients send requests, and the reader sees only symptoms. The scripts of the first step break it. The
+ * incident is over when all requests have been served for a minute.
  */
 export interface Incident {
-  /** The visited Service, `namespace/name`. */
+  /** The Service that gets the requests, `namespace/name`. */
   readonly service: string
   readonly clients: IncidentClients
   /** The memory that the programs of some images use over time, by image: `60Mi,200Mi@20s`. */
@@ -38,11 +38,14 @@ export interface Incident {
 export interface IncidentClients {
   /** Default: 4. */
   readonly perSecond?: number | undefined
-  /** So many come each second once the scripts of the first step have ended. Absent: as many as before. */
+  /** The number of requests a second once the scripts of the first step have ended. Absent: as many as before. */
   readonly crowd?: number | undefined
-  /** DNS leads them to these machines in turn. Absent: they come through a balancer. */
+  /** DNS leads the clients to these machines in turn. Absent: they come through a balancer. */
   readonly doors?: readonly string[] | undefined
-  /** They ask for `host` by https, and trust the authority in this file of `controlplane`. Absent: they don't encrypt. */
+  /**
+   * The clients request `host` by https, and trust the certificate authority in this file on `controlplane`. Absent: they don't
+   * encrypt.
+   */
   readonly https?: { readonly host: string; readonly authority: string } | undefined
 }
 
@@ -54,7 +57,7 @@ export interface Cause {
   readonly because: LocalizedText
   /** The command whose output shows the cause. */
   readonly look: string
-  /** A part of the lines that show it. */
+  /** A part of the output lines that show the cause. */
   readonly shows: string
   /** The meaning of these lines. */
   readonly clue: LocalizedText
@@ -76,7 +79,7 @@ export interface CourseItem {
   readonly path: string
   readonly title: LocalizedText
   readonly description: LocalizedText
-  /** In the author's words, such as `15 minutes`. Empty for a course, or if he does not say. */
+  /** In the author's words, such as `15 minutes`. Empty for a course, or if the author gives none. */
   readonly time: string
   /** Null for an exercise. */
   readonly items: readonly CourseItem[] | null
@@ -91,7 +94,7 @@ export interface PageView {
   readonly title: LocalizedText
   readonly blocks: Readonly<Record<Language, readonly Block[]>>
   readonly hasCheck: boolean
-  /** The author's own way, as lines for the terminal. */
+  /** The author's solution, as lines for the terminal. */
   readonly solution: string | null
 }
 
@@ -111,15 +114,15 @@ export interface PracticeView {
   readonly incident: IncidentView | null
 }
 
-/** A night after its alarm. Moments are microseconds of virtual time. */
+/** An incident after its alarm. Moments are microseconds of virtual time. */
 export interface IncidentView {
   readonly brokenAt: number
   readonly alarmAt: number
-  /** The number of visitors lost since then. */
+  /** The number of requests lost since then. */
   readonly lost: number
-  /** The seconds for which everybody has been served, up to 60. */
+  /** The seconds for which all requests have been served, up to 60. */
   readonly served: number
-  /** Null: it goes on. */
+  /** Null: the incident is not over yet. */
   readonly over: {
     readonly at: number
     /** The moment of the last loss. */
@@ -128,7 +131,7 @@ export interface IncidentView {
   } | null
 }
 
-/** Something that others had and the reader's commands have taken away. */
+/** Something that belonged to others, and that the reader's commands have taken away. */
 export interface Harm {
   readonly kind: string
   readonly name: string
@@ -152,7 +155,7 @@ export interface CheckView {
   /** The part of the step that is done, from 0 to 1. */
   readonly share: number
   readonly output: LocalizedText
-  /** The command that said no. Null: the step is done, or no command can be named. */
+  /** The command that failed the check. Null: the step is done, or no command can be named. */
   readonly reason: CheckReason | null
 }
 

@@ -1,4 +1,4 @@
-// Which files of a folder belong to its exercises.
+// Decides which files of a folder belong to its exercises.
 import type { FolderFiles } from './calls.ts'
 
 /** Files that tools leave in a folder. Other hidden ones, such as `.bashrc`, may belong to an exercise. */
@@ -16,7 +16,7 @@ export const isOfTools = (path: string): boolean => path.split('/').some((part) 
 
 const LINK = /^\.\.?\/[^\n]{1,200}$/
 
-/** Archives of a repository keep a link as a file with the path that it leads to. Puts the other file in its place. */
+/** A repository's archive stores a symbolic link as a file that holds the target's path. This replaces each link with its target. */
 export function withLinks(files: FolderFiles): FolderFiles {
   const linked = (path: string, file: FolderFiles[string]): FolderFiles[string] => {
     const text = typeof file === 'string' ? file : file.length > 200 ? '' : new TextDecoder().decode(file)

@@ -60,7 +60,7 @@ export interface Flight {
  */
 export interface ClockView {
   readonly now: number
-  /** The part of a microsecond by which the picture is beyond `now`. A watch event travels for only some 50 of them. */
+  /** The fraction of a microsecond by which the display is ahead of `now`. A watch event travels for only about 50 microseconds. */
   readonly fraction?: number
   readonly rate: number
   readonly until: number
@@ -79,7 +79,7 @@ export interface ClockView {
   readonly stopped: 'end' | 'quiet' | 'failure' | 'gone' | null
   /** True from the call `replaySlowly` until the return to the present. */
   readonly isReplay: boolean
-  /** Progress of the motion of the lesson's beat, in screen milliseconds. */
+  /** Progress of the motion of the lesson's step, in screen milliseconds. */
   readonly stepMillis: number
 }
 
@@ -88,9 +88,9 @@ export interface TimelineMark {
   readonly kind: 'chapter' | 'milestone' | 'fault' | 'heal' | 'command'
   readonly id: string
   readonly seq: number
-  /** The words for somebody's act. */
+  /** The label of an action. */
   readonly label: LocalizedText
-  /** A word or two for the time bar: "node-1 off". Absent: the label has to do. */
+  /** A word or two for the time bar: "node-1 off". Absent: the time bar uses the label. */
   readonly short?: LocalizedText
   /** The thing that a fault hits, or that is restored. */
   readonly target?: string
@@ -102,7 +102,7 @@ export interface BranchView {
   readonly id: string
   readonly parent: string | null
   readonly forkedAt: number
-  /** The first act on this branch. */
+  /** The first action on this branch. */
   readonly label: LocalizedText
   readonly head: number
   readonly current: boolean

@@ -3,22 +3,25 @@
 /** From easy to hard. */
 export const LEVELS = [1, 2, 3, 4] as const
 
-/** A night as `nights/structure.json` lists it. */
+/** An incident as `nights/structure.json` lists it. */
 export interface IncidentItem {
   readonly path: string
   /** From 1. */
   readonly level: number
-  /** The error of those who are lost, on a night on which only some are. Such nights can come together. */
+  /** The error that failed requests get, in an incident in which only some requests fail. Such incidents can be combined. */
   readonly loses?: string
 }
 
-/** The words of a night that can change, each with as many others. The first ones belong together, and so do the second ones. */
+/**
+ * The words of an incident that can vary, each with the same number of alternatives. Alternatives at the same index belong
+ * together.
+ */
 export type Varies = Readonly<Record<string, readonly string[]>>
 
 /** The file `nights/structure.json`. */
 export interface Order {
   readonly items: readonly IncidentItem[]
-  /** For all nights. */
+  /** Applies to all incidents. */
   readonly varies: Varies
 }
 

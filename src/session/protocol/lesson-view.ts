@@ -1,11 +1,11 @@
-// The data of a lesson for the page: the texts of its beats are sent once, the current position with each frame.
+// The data of a lesson for the page: the texts of its steps are sent once, the current position with each frame.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { MessageLabel } from '../pod-creation/creation-view.ts'
 import type { DecisionView } from '../projections/inspection.ts'
 import type { OwnerView } from './owner-view.ts'
 
-/** The proof of a beat, shown under its words. */
+/** The proof of a step, shown under its words. */
 export type Proof =
   /** The scheduler's table: nodes, whether they fit, and their scores. */
   | { readonly kind: 'decision' }
@@ -32,7 +32,7 @@ export type Proof =
   | { readonly kind: 'none' }
 
 export interface LessonStepText {
-  /** The id of its first milestone; `opening` for the first beat. */
+  /** The id of its first milestone; `opening` for the first step. */
   readonly id: string
   readonly chapter: string | null
   /** The milestones that it shows. */
@@ -42,13 +42,13 @@ export interface LessonStepText {
   readonly words: LocalizedText
   /** The text behind "More". Empty: no such button. */
   readonly more: LocalizedText
-  /** True if an earlier lesson has taught this beat. */
+  /** True if an earlier lesson has taught this step. */
   readonly known: boolean
   /** The view that shows it, unless the reader has chosen another. */
   readonly view: 'architecture' | 'map'
 }
 
-/** One step of a beat's motion: messages that travel together, or something that a component does by itself. */
+/** One hop of a step's motion: messages that travel together, or something that a component does by itself. */
 export interface Hop {
   /** Screen milliseconds since the motion began. */
   readonly from: number
@@ -56,7 +56,7 @@ export interface Hop {
   readonly label: LocalizedText
   /**
    * Senders and receivers. For a component's own work both are the same. Requests end at a Pod, `pods/namespace/name`, and may
-   * come from `visitors`. `command` is the `seq` of your command, where that sends or gets the message.
+   * come from `clients`. `command` is the `seq` of the user's command, if that command sends or gets the message.
    */
   readonly ways: readonly {
     readonly from: string
@@ -67,11 +67,11 @@ export interface Hop {
     /** True for the request that opens a watch. */
     readonly opensWatch?: true
   }[]
-  /** The number of messages of one kind that this leg stands for. */
+  /** The number of messages of one kind that this hop stands for. */
   readonly count: number
-  /** `traffic`: messages between Pods and their visitors. `message`: messages of the cluster's components. */
+  /** `traffic`: messages between Pods and their clients. `message`: messages of the cluster's components. */
   readonly kind: 'message' | 'traffic' | 'work' | 'wait'
-  /** The id of the milestone that this leg reaches. */
+  /** The id of the milestone that this hop reaches. */
   readonly milestone: string | null
   /** True if the message is lost. */
   readonly lost: boolean
@@ -93,10 +93,10 @@ export interface LessonAction {
   readonly label: LocalizedText
 }
 
-/** The current result of a trial. */
+/** The current result of a benchmark. */
 export interface BenchmarkView {
   readonly label: LocalizedText
-  /** Virtual microseconds from the command to the newest write, or to the end of a finished trial. */
+  /** Virtual microseconds from the command to the newest write, or to the end of a finished benchmark. */
   readonly micros: number
   /** Writes to etcd since the command. */
   readonly writes: number
@@ -114,7 +114,7 @@ export interface AdviceText {
   readonly answers: readonly { readonly least: number; readonly text: LocalizedText }[]
 }
 
-/** A task after the lesson, judged by the cluster's state. */
+/** A task after the lesson, graded by the cluster's state. */
 export interface ChallengeText {
   readonly id: string
   readonly title: LocalizedText
@@ -133,7 +133,7 @@ export interface ChallengeView {
   readonly id: string
   /** A hint with the current names of this cluster, so its commands can be run unchanged. */
   readonly hint: LocalizedText
-  /** The moment at which the reader took the task. What came before is the lesson's. */
+  /** The moment at which the reader took the task. Earlier events belong to the lesson. */
   readonly takenAt: number
   /** The start of the task's clock. Null: a command starts it. */
   readonly begunAt: number | null
@@ -148,33 +148,33 @@ export interface ChallengeView {
 }
 
 export interface LessonView {
-  /** The number of the beat, from 1. */
+  /** The number of the step, from 1. */
   readonly step: number
   readonly steps: number
   /**
    * `words`: the words are shown, and nothing moves. `question`: the question waits for a guess. `answer`: the answer is shown.
-   * `end`: the reader has finished the last beat.
+   * `end`: the reader has finished the last step.
    */
   readonly phase: 'moving' | 'words' | 'question' | 'answer' | 'end'
   readonly motion: Motion
   /** Things that the reader should look at: processes, nodes, `etcd`, `pods/NAMESPACE/NAME`. */
   readonly look: readonly string[]
-  /** By beat, what its script names. Empty: a beat names nothing. */
+  /** For each step, the things that its script names. Empty: the step names nothing. */
   readonly looks: readonly (readonly string[])[]
-  /** Places that the fullest machine needs in this beat. The stage makes room for them before anything moves. */
+  /** The number of slots that the fullest machine needs in this step. The stage makes room for them before anything moves. */
   readonly seats: number
-  /** The owners with their Pods, if the beat is about them. Otherwise empty. */
+  /** The owners with their Pods, if the step is about them. Otherwise empty. */
   readonly owners: readonly OwnerView[]
   /** The Pod that the stage shows from inside, `namespace/name`, and its machine. */
   readonly opened: { readonly pod: string; readonly node: string } | null
   readonly proof: Proof
-  /** True if the beat explains the output of the last command. */
+  /** True if the step explains the output of the last command. */
   readonly readsOutput: boolean
   /** The current question, and the chosen option. Null: no question is open. */
   readonly question: { readonly id: string; readonly option: string | null } | null
   /**
-   * The question that this beat's experiment has answered, and the reader's guess. Null: there was no question. An option of null:
-   * nobody chose one, as in a class that raised its hands.
+   * The question that this step's experiment has answered, and the reader's guess. Null: there was no question. The option is
+   * null if nobody chose one, as in a class that voted by show of hands.
    */
   readonly guess: { readonly question: string; readonly option: string | null } | null
   readonly action: LessonAction | null
@@ -188,11 +188,11 @@ export interface LessonView {
 export interface LessonPlace {
   /** The number of the step, from 1. Links store it under this name. */
   readonly beat: number
-  /** The reader was at the end of the lesson, or returns there after his own acts. */
+  /** The reader was at the end of the lesson, or returns there after acting outside the script. */
   readonly over: boolean
   /** The reader has left the script. */
   readonly away: boolean
-  /** The moment at which the reader's branch left the script, in microseconds of virtual time. Null: he has no such branch. */
+  /** The moment at which the reader's branch left the script, in microseconds of virtual time. Null: there is no such branch. */
   readonly left: number | null
   /** The id of the reader's current task. */
   readonly challenge: string | null

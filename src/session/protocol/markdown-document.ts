@@ -1,4 +1,4 @@
-// A text as data. A page shows each kind of block in its own way, so no text of a stranger becomes markup.
+// A text as data. A page renders each kind of block itself, so untrusted text never becomes markup.
 
 export interface Heading {
   readonly kind: 'heading'
@@ -14,11 +14,11 @@ export interface List {
   readonly items: readonly (readonly Block[])[]
 }
 
-/** A text with a click to run it in the terminal, or to copy it. */
+/** A text that the reader can click to run it in the terminal, or to copy it. */
 export interface Code {
   readonly kind: 'code'
   readonly text: string
-  /** `interrupt`: a Ctrl+C comes first. Null: it is only to read. */
+  /** `interrupt`: a Ctrl+C comes first. Null: the text is only for reading. */
   readonly use: 'exec' | 'interrupt' | 'copy' | null
 }
 

@@ -1,4 +1,4 @@
-// Names of things as sentences have them, in both languages. The page and its host call a thing the same.
+// The names of things in sentences, in both languages. The page and its host use the same name for a thing.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 

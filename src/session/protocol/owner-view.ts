@@ -1,14 +1,14 @@
-// The owners of a beat with their Pods, as data for the page: see `owners.ts`.
+// The owners in a lesson step with their Pods, as data for the page: see `features/lessons/model/owners.ts`.
 
-/** A Pod that was there at some moment of a beat. */
+/** A Pod that existed at some moment of a step. */
 export interface OwnedPod {
   readonly uid: string
   readonly name: string
-  /** Null: it found no machine in this beat. */
+  /** Null: the Pod got no machine in this step. */
   readonly node: string | null
-  /** It came in this beat, or found its machine. */
+  /** True if the Pod was created in this step, or got its machine. */
   readonly isNew: boolean
-  /** It is gone at the end of the beat. */
+  /** True if the Pod is gone at the end of the step. */
   readonly goes: boolean
 }
 
@@ -23,10 +23,10 @@ export interface OwnedDisk {
 /** An object that somebody created, with all Pods that belong to it. */
 export interface OwnerView {
   readonly namespace: string
-  /** Empty, like the name: Pods that people created by hand. */
+  /** Empty, like the name, for Pods that people created by hand. */
   readonly kind: string
   readonly name: string
-  /** It came in this beat. */
+  /** True if the object was created in this step. */
   readonly isNew: boolean
   readonly pods: readonly OwnedPod[]
   readonly disks: readonly OwnedDisk[]

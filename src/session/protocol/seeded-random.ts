@@ -1,4 +1,4 @@
-// Random numbers for what a whole class shall get alike.
+// Seeded random numbers, so that all students of a class get the same choices.
 
 /** Numbers from 0 to 1 that follow from the seed (mulberry32). */
 export function randomFrom(seed: number): () => number {

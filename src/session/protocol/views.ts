@@ -1,4 +1,4 @@
-// The pictures and texts that a host makes, by the names that the page uses.
+// Re-exports the types of the view states and texts that a host makes, for the page.
 
 export type * from '../commands/fault-spec.ts'
 export type * from '../diagnosis/problem-view.ts'

@@ -15,7 +15,7 @@ import type { Expectation } from './scenario.ts'
 
 type OutputEvent = RecordedEvent & { readonly type: 'output' }
 
-/** The data that an expectation can check, besides the picture. */
+/** The data that an expectation can check, besides the stage state. */
 export interface Situation {
   readonly branch: Branch
   readonly stage: StageState
@@ -42,10 +42,10 @@ export function holds(expectation: Expectation, situation: Situation): boolean {
   return isQuiet(branch)
 }
 
-// cache: the lost visitors of each Service before a chapter, by branch.
+// cache: the lost requests of each Service before a chapter, by branch.
 const losses = new WeakMap<Branch, Map<string, number>>()
 
-/** The number of lost visitors of a Service in this chapter, as in the chart. */
+/** The number of lost requests to a Service in this chapter, as in the chart. */
 function lostIn(service: string, { branch, chapterLength }: Situation): number {
   const lostUntil = (length: number): number =>
     branch.projections.serviceRequests.at(length).services[service]?.lost ?? 0

@@ -1,5 +1,5 @@
-// A scenario played without anybody watching: every chapter that has operations, one after the other, each as soon as
-// the one before has its result. A page that seeks through the same story makes the same history and the same digest.
+// Plays a scenario without a page. Each chapter that has operations runs as soon as the previous one has its result. A page that
+// seeks through the same story makes the same history and the same digest.
 
 import type { LazyCode } from '../../kernel/lazy-code.ts'
 import { SimulationFailure } from '../../kernel/simulation-failure.ts'
@@ -34,7 +34,7 @@ export interface HeadlessRun {
 export interface HeadlessOptions {
   /** Default: the scenario's own. */
   readonly seed?: number
-  /** The run ends at this virtual time: a chapter that has no result by then has failed. Default: with the story. */
+  /** The run ends at this virtual time: a chapter that has no result by then has failed. Default: the end of the story. */
   readonly until?: number
   /** Called now and then with the head of the run, in microseconds of virtual time. */
   readonly onProgress?: (head: number) => void
@@ -53,7 +53,7 @@ export function playScenario(
 ): HeadlessRun {
   const seed = options.seed ?? scenario.seed
   const world = worldFor(scenario, seed, lazyCode)
-  // The whole trace is read afterwards: it is judged, exported and compared.
+  // The whole trace is read afterwards: it is checked, exported and compared.
   const scale = { ...world.scale, events: Number.MAX_SAFE_INTEGER }
   const session = new Session({ scenario, seed, world: { ...world, scale } })
   const failures = playChapters(session, options)

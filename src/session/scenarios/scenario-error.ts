@@ -1,4 +1,4 @@
-// A scenario file that was refused. It stands apart from the parser, so that an error is known without loading it.
+// The error for a refused scenario file. It has its own file, so that callers can recognize it without loading the parser.
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError'
 }

@@ -1,4 +1,4 @@
-// Runs a scenario's operations on a branch and judges its chapters. The current position is derived from the branch's commands,
+// Runs a scenario's operations on a branch and checks its chapters. The current position is derived from the branch's commands,
 // so the script goes back together with the cursor.
 
 import type { SessionCommand, StampedCommand } from '../commands/commands.ts'
@@ -87,8 +87,8 @@ export class Script {
   }
 
   /**
-   * Runs the operations that are due. Call it after each event that may have changed the picture. Returns true if the running
-   * chapter ended just now.
+   * Runs the operations that are due. Call it after each event that may have changed the stage state. Returns true if the
+   * running chapter ended just now.
    */
   advance(branch: Branch): boolean {
     for (;;) {
@@ -102,7 +102,7 @@ export class Script {
     }
   }
 
-  /** Ends the running chapter if that is due, but runs no operation. A link brings those with it. */
+  /** Ends the running chapter if that is due, but runs no operation. A link carries the operations itself. */
   check(branch: Branch): void {
     const standing = this.standing(branch)
     if (standing === undefined || this.resultOf(branch, standing.chapter.id) !== undefined) return

@@ -1,4 +1,4 @@
-// The scenario as the options of `open` want it: in another size, with other images, or as a cluster for other people's programs.
+// Adapts a scenario to the options of `open`: another size, other images, or a cluster for other people's programs.
 import type { OpenOptions } from '../protocol/calls.ts'
 import type { Scenario } from './scenario-file.ts'
 

@@ -15,7 +15,7 @@ export interface Change {
    * shown in the row of the request that reports it. `count`: bookkeeping.
    */
   readonly weight: 'action' | 'state' | 'count'
-  /** The label of the write for a deed, and of the report for anything else. */
+  /** The label of the write for an `action`, and of the report for anything else. */
   readonly label: Label
   /** The label for a kubelet's report about its own Pod. */
   readonly reported?: Label

@@ -1,4 +1,4 @@
-// The groups of the sequence view: the chapters of a lesson, and the user's acts between them.
+// The groups of the sequence view: the chapters of a lesson, and the user's actions between them.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'

@@ -4,7 +4,7 @@
 import { processKind } from '../projections/facts.ts'
 import type { LaneKind, SequenceLane } from './view.ts'
 
-/** A lane as a row names it: a component, and of a node's components whose. */
+/** A lane as a row names it: a component, and its node if it runs on one. */
 export interface Place {
   readonly kind: LaneKind
   /** Empty for a component without a node. `ANY_NODE`: the node isn't known yet. */
@@ -33,7 +33,7 @@ const ORDER: readonly LaneKind[] = ['kubectl', 'apiserver', 'etcd', 'controllers
 
 const isOfNode = (kind: LaneKind): boolean => kind === 'kubelet' || kind === 'runtime'
 
-/** Undefined for processes without a lane, as kube-proxy. */
+/** Undefined for processes without a lane, such as kube-proxy. */
 export function placeOf(process: string): Place | undefined {
   const kind = KINDS[processKind(process)]
   if (kind === undefined) return undefined

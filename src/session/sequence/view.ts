@@ -50,7 +50,7 @@ export interface SequenceRow {
   readonly state: 'past' | 'now' | 'coming'
 }
 
-/** A chapter of the lesson, or an act of the user. */
+/** A chapter of the lesson, or a user action. */
 export interface SequenceGroup {
   readonly id: string
   readonly title: LocalizedText

@@ -1,4 +1,4 @@
-// Links that would be too long as they are. They are packed by code that few links need.
+// Packs links that would otherwise be too long. Few links need this code.
 import { deflateSync, inflateSync } from 'fflate'
 import { CommandError } from '../commands/command-error.ts'
 import { LIMITS } from '../input/limits.ts'

@@ -10,7 +10,7 @@ import { requestStreamSpec } from '../input/request-stream-spec.ts'
 import type { SharedSession } from './write-link.ts'
 import { fromBase64 } from './write-link.ts'
 
-/** The acts of a reader with the page's buttons and in its terminal. */
+/** A reader's actions with the page's buttons and in its terminal. */
 export const readersCommand = z.discriminatedUnion('do', [
   z.strictObject({
     do: z.literal('kubectl'),

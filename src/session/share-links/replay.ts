@@ -40,7 +40,7 @@ function isDeliveryDueBefore({ branch: { kernel } }: Session, { at, delivered }:
   return next !== undefined && (next < at || (next === at && kernel.delivered < delivered))
 }
 
-/** Also lets the script and the judge of a task see the repeated events. */
+/** Also lets the script and a task's grader see the repeated events. */
 function step({ branch, watcher, script }: Session): void {
   const before = branch.recording.length
   branch.step()

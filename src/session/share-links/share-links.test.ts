@@ -1,4 +1,4 @@
-// A link restores the user's position: a step of a lesson, a task with his commands, or his own scenario.
+// A link restores the user's position: a step of a lesson, a task with the user's commands, or the user's own scenario.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { lessonNames } from '../../features/lessons/model/testing/lesson-names.ts'

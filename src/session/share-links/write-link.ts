@@ -7,7 +7,7 @@ import { LIMITS } from '../input/limits.ts'
 import type { LessonPlace } from '../protocol/lesson-view.ts'
 import type { Session } from '../session.ts'
 
-/** Stands before links that are packed; see `packed-link.ts`. */
+/** The prefix of packed links; see `packed-link.ts`. */
 export const PACKED = '~'
 
 export interface SharedSession {
@@ -44,7 +44,7 @@ export function hasPacked(options: unknown): boolean {
 export const isShort = ({ actions, cursor, began }: Session, link: string): boolean =>
   link.length <= LIMITS.link && actions.length <= LIMITS.linkCommands && cursor - began <= LIMITS.linkMicros
 
-/** A link counts from the cluster's first moment, whatever its clock says then. This moves all its times. */
+/** A link counts time from the cluster's first moment, whatever its clock says then. This shifts all times of a link. */
 export function movedBy<L extends Pick<SharedSession, 'cursor' | 'commands' | 'lesson'>>(
   link: L,
   micros: number,
@@ -96,6 +96,6 @@ export function toBase64(bytes: Uint8Array): string {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 }
 
-/** Throws if the text is something else. */
+/** Throws if the text is not base64url. */
 export const fromBase64 = (text: string): Uint8Array =>
   Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (unit) => unit.charCodeAt(0))

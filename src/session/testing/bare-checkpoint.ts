@@ -1,4 +1,4 @@
-// A checkpoint of nothing, for tests about checkpoints themselves.
+// An empty checkpoint, for tests about checkpoints themselves.
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
 import type { Micros } from '../../kernel/micros.ts'
 

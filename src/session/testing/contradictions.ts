@@ -1,4 +1,4 @@
-// Finds contradictions between the column, the chart and the picture of a moment. It reads only the page's data and the state of
+// Finds contradictions between the column, the chart and the stage at one moment. It reads only the page's data and the state of
 // the machines, and shares no code with the components.
 
 import { diagnoseAtCursor } from '../diagnosis/index.ts'
@@ -77,7 +77,7 @@ function ofClients(stage: StageState, { services, journeys }: ServiceRequests): 
   return found
 }
 
-/** The log's last word about a node or a Service must fit the picture. */
+/** The log's last entry about a node or a Service must agree with the stage. */
 function ofLog(
   session: Session,
   { nodes }: StageState,

@@ -1,4 +1,4 @@
-// A small cluster for tests: a Deployment with three Pods behind a Service. Each trial starts at the same moment.
+// A small cluster for tests: a Deployment with three Pods behind a Service. Each attempt starts at the same moment.
 
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { encodeBase64 } from '../../linux/encodings/base64.ts'
@@ -60,7 +60,7 @@ export type Step = string | FaultSpec | { readonly heal: string } | number | ((l
 
 export class Lab {
   readonly session: Session
-  /** The moment at which the current trial began. */
+  /** The moment at which the current attempt began. */
   base: number
 
   /** @param prepare operations before the start of the story */

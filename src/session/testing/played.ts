@@ -1,4 +1,4 @@
-// Stories that several files of tests look at: each is played once for a thread (vitest.config.ts lets files share modules).
+// Stories that several test files use. Each is played once per thread (vitest.config.ts lets files share modules).
 
 import { findScenario } from '../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'

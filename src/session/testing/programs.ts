@@ -66,7 +66,7 @@ export class Programs {
   readonly kernel: Kernel
   /** Events of containers and results of requests, in order. */
   readonly events: (RuntimeEvent | PacketEvent)[] = []
-  /** The page's view of the steady visitors. */
+  /** The page's view of the request streams. */
   serviceRequests: ServiceRequests = serviceRequestsView.initial
   private reported = 0
 

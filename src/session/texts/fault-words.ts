@@ -10,10 +10,10 @@ interface Hit {
   readonly target: string
 }
 
-/** An act without its subject: "cut the power to node-2". */
+/** An action without its subject: "cut the power to node-2". */
 interface FaultPhrase {
   readonly did: LocalizedText
-  /** Words for its end: the button, and the sentence afterwards. Absent: it is over at once. */
+  /** The texts for healing the fault: the button, and the sentence afterwards. Absent: the fault ends at once. */
   readonly heal?: { readonly do: LocalizedText; readonly did: LocalizedText }
 }
 

@@ -1,4 +1,4 @@
-// `crictl` on a node: the tables of cri-tools, told by the simulated containerd.
+// `crictl` on a node prints the tables of cri-tools, with data from the simulated containerd.
 import { beforeAll, expect, test } from 'vitest'
 import { Terminal } from '../terminal/testing/terminal.ts'
 

@@ -1,5 +1,6 @@
-// Pages of the web that the user's computer can read: the manifests of the official documentation, whose kinds, names, images and numbers
-// they have, and add-ons. The paths in `documentation/` are those of the documentation's examples.
+// Web pages that the user's computer can read: add-ons, and the manifests of the official documentation. The manifests have the
+// same kinds, names, images and numbers as the originals. The paths in `documentation/` are those of the documentation's
+// examples.
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { RELEASE } from '../../cluster/api/release.ts'

@@ -1,4 +1,4 @@
-// Pages of the documentation about storage, followed to their ends.
+// Follows the documentation's pages about storage from start to end.
 import { expect, test } from 'vitest'
 import { Terminal } from '../terminal/testing/terminal.ts'
 

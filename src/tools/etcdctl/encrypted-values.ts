@@ -33,7 +33,7 @@ function prefixesIn(configuration: string): Prefixes {
   return found
 }
 
-/** By the flags of the apiserver on this machine. */
+/** Finds the encrypted resources from the flags of the apiserver on this machine. */
 export function* encryptedResources(): Task<Prefixes> {
   const { processes } = yield* answerOf(HERE, { method: 'Look' })
   const command = processes.find((one) => one.command[0] === 'kube-apiserver')?.command ?? []

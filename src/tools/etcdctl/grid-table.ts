@@ -1,4 +1,4 @@
-// A table with lines around its cells, as etcdctl draws it: titles in the middle, numbers to the right.
+// A table with lines around its cells, as etcdctl draws it: titles are centered, and numbers are aligned right.
 
 /** @param rows the first one has the titles */
 export function gridTable(rows: readonly (readonly string[])[]): string {

@@ -1,5 +1,5 @@
-// `etcdctl` and `etcdutl` show etcd's members and keys, and save backups. Models the v3 commands that Kubernetes administrators use.
-// A snapshot is restored into a directory, and etcd starts from it where its manifest says so.
+// `etcdctl` and `etcdutl` show etcd's members and keys, and save backups. Models the v3 commands that Kubernetes administrators
+// use. A snapshot is restored into a directory, and etcd starts from that directory if its manifest names it.
 
 import type { Contents } from '../../cluster/api/etcd-data-file.ts'
 import { dataFileText, readDataFile } from '../../cluster/api/etcd-data-file.ts'

@@ -33,7 +33,7 @@ const MAX_DEPTH = 300
 /** The name of a template without a file. */
 const ROOT = 'gotpl'
 
-/** Templates that know each other by name. */
+/** A set of templates that can call each other by name. */
 export class Templates {
   private readonly byName: Map<string, Template>
   private readonly options: Options
@@ -72,7 +72,7 @@ export class Templates {
     return execution.run(dot)
   }
 
-  /** The templates that the text defines are only known inside. */
+  /** Templates that the text defines are visible only inside that text. */
   private runText(text: string, dot: GoValue, room: Room, depth: number): string {
     const inner = new Templates(this.options, this.byName)
     const explained = <T>(what: string, action: () => T): T => {

@@ -10,7 +10,7 @@ export interface Surroundings {
   readonly has: (template: string) => boolean
   /** Runs a template by its name. */
   readonly run: (name: string, dot: GoValue) => string
-  /** Runs a text as a template that knows all others. */
+  /** Runs a text as a template that can call all other templates. */
   readonly runText: (text: string, dot: GoValue) => string
 }
 
@@ -36,7 +36,7 @@ export const nameOfType = (type: ArgumentType): string => TYPE_NAMES[type] ?? ty
 
 export interface GoFunction {
   readonly takes: readonly ArgumentType[]
-  /** The type of all further arguments. Null: there are none. */
+  /** The type of all remaining arguments. Null: there are none. */
   readonly rest: ArgumentType | null
   call(args: readonly GoValue[], surroundings: Surroundings): GoValue
 }

@@ -53,7 +53,7 @@ export function split(text: string): readonly Action[] {
   return actions
 }
 
-/** Without the spaces at its end. A pattern would begin anew at each space. */
+/** Removes trailing spaces. A regular expression would restart at each space. */
 function trimmedEnd(text: string): string {
   let end = text.length
   while (end > 0 && ' \t\r\n'.includes(text.charAt(end - 1))) end--

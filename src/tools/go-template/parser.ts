@@ -144,7 +144,7 @@ function define(reader: Reader, name: string, tokens: Tokens, clause: string): v
   if (isNew || !isEmpty(nodes)) reader.defined.set(name, { name, file, text, nodes })
 }
 
-/** True if there is nothing but spaces. Such a template never replaces another one. */
+/** True if the template contains only spaces. Such a template never replaces another one. */
 export const isEmpty = (nodes: readonly Node[]): boolean =>
   nodes.every((node) => node.type === 'text' && node.text.trim() === '')
 

@@ -35,7 +35,7 @@ export const quoted = (text: string): string =>
     return code > 0xffff ? `\\U${hex.padStart(8, '0')}` : `\\u${hex.padStart(4, '0')}`
   })}"`
 
-/** `fmt.Sprint`: spaces stand between operands when neither is a string. */
+/** `fmt.Sprint`: puts a space between two operands if neither is a string. */
 export const sprint = (args: readonly GoValue[], room: Room): string =>
   args
     .map((arg, i) => {

@@ -1,4 +1,4 @@
-// The values of Go templates. JSON numbers are Go's `float64`. Go tells its types of numbers apart: `eq 80.0 80` is an error, and
+// The values of Go templates. JSON numbers are Go's `float64`. Go distinguishes its number types: `eq 80.0 80` is an error, and
 // large floats are printed with an exponent.
 
 import { TemplateError } from '../../cluster/api/json-path/template-error.ts'
@@ -37,7 +37,7 @@ export interface GoMap {
 }
 export type GoList = readonly GoValue[]
 
-/** Null is a nil that is stored somewhere. Undefined is no value at all: its fields have no value either, and are no error. */
+/** Null is a stored nil. Undefined is no value at all: reading one of its fields gives no value and no error. */
 export type GoValue = undefined | null | boolean | number | bigint | string | GoObject | GoList | GoMap
 
 export const isGoList = (value: GoValue): value is GoList => Array.isArray(value)
@@ -67,7 +67,7 @@ export function typeName(value: GoValue): string {
   return { number: 'float64', bigint: 'int64', boolean: 'bool' }[typeof value as string] ?? 'string'
 }
 
-/** Objects of the API have whole numbers as `int64`. Those in values of charts are floats, and need no conversion. */
+/** Converts whole numbers to `int64`, as API objects have them. Numbers in a chart's values are floats, and need no conversion. */
 export function withIntegers(value: Json): GoValue {
   if (typeof value === 'number') return Number.isSafeInteger(value) ? BigInt(value) : value
   if (typeof value !== 'object' || value === null) return value
@@ -79,13 +79,13 @@ export function withIntegers(value: Json): GoValue {
 
 const DEEPEST = 100
 
-/** Counts a value that somebody walks through. A map can contain itself, or the same list a thousand times. */
+/** Counts one value of a traversal. A map can contain itself, or the same list a thousand times. */
 export function enter(room: Room, depth: number): void {
   spend(room, STEP)
   if (depth > DEEPEST) throw new TemplateError(`the value is nested deeper than ${DEEPEST} levels`)
 }
 
-/** The value as JSON. What has no value becomes null. */
+/** Converts a value to JSON. A missing value becomes null. */
 export function jsonOf(value: GoValue, room = newRoom(), depth = 0): Json {
   enter(room, depth)
   if (value === undefined || value === null) return null

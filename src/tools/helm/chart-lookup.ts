@@ -19,7 +19,7 @@ export function* locatedChart(invocation: Invocation, reference: string): Task<C
   return yield* chartInRepository(invocation, reference)
 }
 
-/** The same, for a chart that can be installed as it is. */
+/** Like `locatedChart`, for a chart that can be installed as it is. */
 export function* installableChart(invocation: Invocation, reference: string): Task<Chart> {
   const chart = yield* locatedChart(invocation, reference)
   if (chart.metadata.type === 'library') throw new HelmError('library charts are not installable')
@@ -31,7 +31,7 @@ export function* installableChart(invocation: Invocation, reference: string): Ta
   return chart
 }
 
-/** The dependencies of which no chart is there. */
+/** The dependencies whose charts are missing. */
 export const missingIn = (chart: Chart): readonly string[] =>
   items(chart.metadata, 'dependencies')
     .map((one) => text(one, 'name'))
@@ -40,7 +40,7 @@ export const missingIn = (chart: Chart): readonly string[] =>
 export const missingText = (names: readonly string[]): string =>
   `found in Chart.yaml, but missing in charts/ directory: ${names.join(', ')}`
 
-/** Null: the path leads nowhere. */
+/** Null if the path doesn't exist. */
 export function* chartAt(path: string): Task<Chart | null> {
   const found = yield* step(({ files }): readonly ChartFile[] | string | null => {
     const entry = files.find(path)

@@ -1,4 +1,4 @@
-// The commands of Helm, and the errors with which it refuses a line. Models the parts of cobra that one sees.
+// The commands of Helm, and its errors for a wrong command line. Models the parts of cobra that users see.
 
 import type { Task } from '../../kernel/task.ts'
 import { print } from '../shared/effects.ts'
@@ -116,7 +116,7 @@ function helpText({ summary, usage = '', flags = [], subcommands = [] }: Command
   ].join('')
 }
 
-/** The message after `Error: `. Undefined: the error isn't one of the command. */
+/** The message after `Error: `. Undefined: the error doesn't come from the command. */
 export function messageOf(error: unknown): string | undefined {
   if (error instanceof HelmError) return error.message
   if (!(error instanceof CommandFailure)) return undefined

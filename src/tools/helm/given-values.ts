@@ -1,4 +1,4 @@
-// The values that a line gives: files with `-f`, then `--set` and its relatives. Models pkg/cli/values/options.go.
+// The values from a command line: files with `-f`, then `--set` and its variants. Models pkg/cli/values/options.go.
 
 import type { Task } from '../../kernel/task.ts'
 import { own, parseJson, setMember } from '../../linux/encodings/json.ts'

@@ -1,5 +1,5 @@
-// `helm` on the user's computer: installs charts in the cluster, and helps with charts of one's own. Models Helm 3.17. Left out: plugins,
-// registries, signatures and post-renderers.
+// `helm` on the user's computer: installs charts in the cluster, and helps users write their own. Models Helm 3.17. Left out:
+// plugins, registries, signatures and post-renderers.
 
 import type { Task } from '../../kernel/task.ts'
 import { joinPath } from '../../linux/files/files.ts'

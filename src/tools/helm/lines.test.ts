@@ -1,4 +1,4 @@
-// Runs lines of which the real helm was recorded, in a folder with charts: what it prints, its errors and its exit code.
+// Runs command lines in a folder with charts, and compares the output, errors and exit code with recordings of the real helm.
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, test } from 'vitest'
 import { Terminal } from '../terminal/testing/terminal.ts'

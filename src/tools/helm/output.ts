@@ -19,7 +19,7 @@ export function printedAs(flags: Flags, value: Json): string | null {
   )
 }
 
-/** A table as Helm prints it: each cell is filled up with spaces, and a tab comes before the next one. A cell may have several lines. */
+/** A table as Helm prints it: cells are padded with spaces and separated by tabs. A cell may have several lines. */
 export function table(rows: readonly (readonly string[])[]): string {
   const lines = rows.flatMap((row) => {
     const cells = row.map((cell) => cell.split('\n'))

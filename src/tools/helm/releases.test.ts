@@ -1,4 +1,4 @@
-// Releases in a cluster: what `helm` changes there, and what it leaves to others.
+// Tests what `helm` changes in a cluster for its releases, and what it leaves unchanged.
 import { beforeAll, expect, test } from 'vitest'
 import type { Output } from '../terminal/testing/terminal.ts'
 import { Terminal } from '../terminal/testing/terminal.ts'

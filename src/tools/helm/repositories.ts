@@ -1,4 +1,4 @@
-// Repositories of charts that a user has added. Their list is a file, as the real one is.
+// The chart repositories that a user has added. The list is stored in a file, as in the real Helm.
 
 import type { Task } from '../../kernel/task.ts'
 import { joinPath, makePath, parentOf } from '../../linux/files/files.ts'
@@ -132,7 +132,7 @@ function chartAtAddress(address: string, version: string): Chart {
   throw new HelmError(`Get "${address}": dial tcp: lookup ${place.split('/')[0]}: no such host`)
 }
 
-/** A chart that another one needs, from the address of a repository or from `@name`. */
+/** Finds a dependency of a chart, by the address of a repository or by `@name`. */
 export function* chartNamed(
   invocation: Invocation,
   repository: string,

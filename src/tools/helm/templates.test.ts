@@ -1,5 +1,5 @@
-// Renders templates of which the real helm was recorded: its text or its error, to the letter. Each template is a file that another
-// one includes, so that an error has two places.
+// Renders templates, and compares the exact text or error with recordings of the real helm. Each template is a file that another
+// one includes, so that an error has two locations.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { isFullRun } from '../../session/testing/sample.ts'

@@ -1,4 +1,4 @@
-// The code of jq, as the package has it. It's larger than all other programs together, and arrives on its own.
+// The code of jq from its package. It is larger than all other programs together, so it is loaded separately.
 import glue from 'jq-wasm/dist/build/jq.js?raw'
 import { isJqLoaded, setJqModule } from './index.ts'
 import { metered } from './metering.ts'

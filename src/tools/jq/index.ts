@@ -1,4 +1,5 @@
-// jq itself, compiled to WebAssembly. Its code comes from the package, whose own functions answer later than a program here may.
+// jq itself, compiled to WebAssembly. The code comes from the package, but the package's own functions are asynchronous, and a
+// program here must answer at once.
 import { VIRTUAL_EPOCH_SECONDS } from '../../linux/encodings/time.ts'
 import { FileFailure } from '../../linux/files/files.ts'
 import type { Program } from '../../linux/shell/program.ts'
@@ -34,7 +35,7 @@ function readsInput(args: readonly string[]): boolean {
 
 export const jq: Program = (call) => {
   if (compiled === null) throw new Error('the host has not compiled jq')
-  // It begins anew once its input is there, so it had better ask for that first.
+  // The program is restarted once its input is available, so it asks for the input first.
   if (readsInput(call.args)) call.stdin
   const { files, now } = call.system
   const { out, err, exitCode } = runJq(compiled, {

@@ -1,7 +1,7 @@
-// Gives a WebAssembly program a supply of rounds: each round of any of its loops takes one, and without any left the program stops.
-// Nothing else could end it, since it runs in one step of the simulation. The count is the same in every engine.
+// Meters a WebAssembly program: each iteration of any loop uses one round from a supply, and the program stops when the supply
+// is empty. Nothing else could stop it, since it runs in one step of the simulation. The count is the same in every engine.
 
-/** The name under which the program shows its supply, a mutable number. */
+/** The name under which the program exports its supply, a mutable number. */
 export const SUPPLY = 'rounds left'
 
 /** The parts of a module that change, by the numbers of the format. */
@@ -25,7 +25,7 @@ class Bytes {
     return this.bytes[this.at++] ?? 0
   }
 
-  /** A number in seven bits a byte. */
+  /** Reads a LEB128 number, which has seven bits in each byte. */
   number(): number {
     let [value, size] = [0, 1]
     for (;;) {

@@ -1,5 +1,5 @@
-// Runs jq's own code, compiled to WebAssembly, as one call: with its arguments, its input, the files that it reads and a clock. Stands in
-// for the system below it. The names of its functions are those that the compiler gave them.
+// Runs jq's WebAssembly code as one call, with its arguments, its input, the files that it reads and a clock. This file stands
+// in for the operating system. The function names are those that the compiler has generated.
 import { bytesOfText, textOfBytes } from '../../linux/encodings/byte-text.ts'
 import { SUPPLY } from './metering.ts'
 import type { BrokenTime } from './times.ts'
@@ -48,7 +48,7 @@ interface Instance {
   readonly main: (argc: number, argv: number) => number
   /** Sets the upper half of a result of 64 bits. */
   readonly setUpperHalf: (value: number) => void
-  /** Room for arguments. */
+  /** Allocates memory for arguments. */
   readonly room: (bytes: number) => number
 }
 

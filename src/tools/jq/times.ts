@@ -1,4 +1,4 @@
-// The functions for dates that jq's code asks of its surroundings: C's `gmtime`, `timegm` and `strptime`, in UTC.
+// The date functions that jq's code imports: C's `gmtime`, `timegm` and `strptime`, in UTC.
 
 import type { Micros } from '../../kernel/micros.ts'
 import { micros } from '../../kernel/micros.ts'
@@ -37,7 +37,7 @@ export function brokenTime(seconds: number): BrokenTime {
   return [secondOfDay % 60, minute, hour, day, month - 1, year - 1900, weekday, dayOfYear]
 }
 
-/** Seconds since 1970. Fields beyond their ends go on in the next ones. */
+/** Seconds since 1970. A field that is out of range carries over into the next larger one. */
 export function secondsOf([second, minute, hour, day, month, year]: BrokenTime): number {
   const months = year * 12 + month
   const days = daysFromCivil(1900 + Math.floor(months / 12), (((months % 12) + 12) % 12) + 1, 1) + day - 1
@@ -53,7 +53,7 @@ const DIGITS: Readonly<Record<string, RegExp>> = {
   ...{ M: /^\d{1,2}/, S: /^\d{1,2}/, y: /^\d{2}/, j: /^\d{1,3}/, s: /^\d+/, u: /^\d/, w: /^\d/ },
 }
 
-/** Reads a time by its format. Null: the text is another one; `length` is what was read of it. */
+/** Parses a time by its format. `length` is the number of characters read. Null if the text doesn't match. */
 export function readTime(
   text: string,
   format: string,

@@ -1,4 +1,4 @@
-// `kubeadm certs`: how long the certificates of a control plane are valid, and new ones for another year.
+// `kubeadm certs`: shows when the certificates of a control plane expire, and renews them for a year.
 
 import { micros } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'

@@ -46,7 +46,7 @@ export function checkAll(args: readonly string[], errors: Readonly<Record<string
   )
 }
 
-/** @param release of the components; undefined: that of the cluster's own */
+/** @param release the release of the components; undefined: the cluster's release */
 export function* writeFiles(files: Entries, release?: string): Task<void> {
   yield* step((system) => {
     for (const [path, entry] of files) {
@@ -73,7 +73,7 @@ export function* startKubelet(): Task<void> {
   yield* answerOf(HERE, { method: 'Manage', unit: 'kubelet', order: 'restart' })
 }
 
-/** Asks once a second. Returns false after four minutes. */
+/** Polls once a second. Returns false after four minutes. */
 export function* until(isSo: () => Task<boolean>): Task<boolean> {
   for (let attempts = 0; attempts < MAX_SECONDS; attempts++) {
     if (yield* isSo()) return true

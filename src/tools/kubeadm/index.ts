@@ -1,4 +1,4 @@
-// `kubeadm` on a machine of the cluster. Leaves out configuration files and further control planes.
+// `kubeadm` on a machine of the cluster. Leaves out configuration files and additional control planes.
 
 import { clusterProfile } from '../../cluster/api/profile.ts'
 import { componentImage, ETCD_RELEASE } from '../../cluster/api/release.ts'

@@ -1,5 +1,5 @@
-// `kubeadm init` makes a cluster on this machine, and `kubeadm join` takes this machine into one. The network of the Pods comes from an
-// add-on. Leaves out configuration files, and further control planes.
+// `kubeadm init` creates a cluster on this machine, and `kubeadm join` adds this machine to a cluster. The Pod network comes
+// from an add-on. Leaves out configuration files and additional control planes.
 
 import { NODES, SECRETS } from '../../cluster/api/resources.ts'
 import { api } from '../../cluster/client/index.ts'

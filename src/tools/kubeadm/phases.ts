@@ -1,4 +1,5 @@
-// `kubeadm init phase`: a part of the installation again, such as a lost manifest. Certificates and kubeconfigs that are there stay.
+// `kubeadm init phase`: repeats a part of the installation, for example to restore a lost manifest. Existing certificates and
+// kubeconfigs are kept.
 
 import type { Task } from '../../kernel/task.ts'
 import type { Run } from '../../linux/shell/program.ts'
@@ -18,7 +19,7 @@ interface Phase {
   /** The files that it writes. */
   readonly paths: readonly string[]
   readonly says: string
-  /** Said instead if the first file is there; absent: files are written anew. */
+  /** The message to print instead if the first file exists. Absent: the files are overwritten. */
   readonly keeps?: string
 }
 

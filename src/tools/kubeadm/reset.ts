@@ -1,4 +1,4 @@
-// `kubeadm reset` takes a machine out of its cluster. What it leaves, it names.
+// `kubeadm reset` removes a machine from its cluster, and lists what it leaves behind.
 import type { Task } from '../../kernel/task.ts'
 import type { Run } from '../../linux/shell/program.ts'
 import { step } from '../../linux/shell/system.ts'

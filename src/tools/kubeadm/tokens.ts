@@ -34,7 +34,7 @@ const randomText = (length: number): Task<string> =>
     Array.from({ length }, () => LETTERS[Math.floor(system.random() * LETTERS.length)] ?? '').join(''),
   )
 
-/** A new one, which no cluster knows yet. */
+/** Generates a token that no cluster knows yet. */
 export const generateToken = function* (): Task<string> {
   return `${yield* randomText(6)}.${yield* randomText(16)}`
 }
@@ -117,7 +117,7 @@ export function* listTokens(): Task<string> {
   })
 }
 
-/** @param names with or without their secrets */
+/** @param names the tokens, with or without their secrets */
 export function* deleteTokens(names: readonly string[]): Task<string> {
   let said = ''
   for (const name of names) {

@@ -1,4 +1,5 @@
-// `kubeadm upgrade`: another release for the control plane, by its manifests. The kubelets follow with their packages.
+// `kubeadm upgrade`: moves the control plane to another release by changing its manifests. The kubelets are upgraded by their
+// packages.
 
 import { KUBELET_CONFIG_PATH } from '../../cluster/api/kubelet-config.ts'
 import type { KubeObject } from '../../cluster/api/objects.ts'
@@ -64,7 +65,7 @@ export function* plan({ streams }: Run, own: string): Task<number> {
 
 interface Problems {
   readonly fatal: readonly string[]
-  /** `--force` goes on in spite of them. */
+  /** Problems that `--force` overrides. */
   readonly forcible: readonly string[]
 }
 

@@ -1,4 +1,4 @@
-// Policies and webhooks that a user sets decide about requests, also about those of controllers.
+// A user's policies and webhooks admit or refuse requests, including those of controllers.
 import { expect, test } from 'vitest'
 import { Terminal } from '../terminal/testing/terminal.ts'
 

@@ -9,7 +9,7 @@ import type { Json, JsonObject } from '../../linux/encodings/json.ts'
 import { deepEqual, isJsonArray, isJsonObject, own, setMember } from '../../linux/encodings/json.ts'
 import { json } from '../shared/fields.ts'
 
-/** An empty object: there is nothing to do. `typeName` is the Go name of the kind. */
+/** Returns an empty object if there is nothing to change. `typeName` is the Go name of the kind. */
 export function threeWayPatch(
   typeName: string,
   original: JsonObject,
@@ -110,7 +110,7 @@ function diffList(
 
 const keyOf = (item: JsonObject, mergeKey: string): string => JSON.stringify(item[mergeKey])
 
-/** Elements with the same key, such as a port for TCP and for UDP, are told apart by their order. */
+/** Elements with the same key, such as a port for TCP and for UDP, are distinguished by their order. */
 function byKey(items: readonly JsonObject[], mergeKey: string): ReadonlyMap<string, JsonObject[]> {
   const lists = new Map<string, JsonObject[]>()
   for (const item of items) {

@@ -1,4 +1,4 @@
-// Certificates for users, as the documentation's page on CertificateSigningRequests has them made: from a key to a context that works.
+// Follows the documentation's page on CertificateSigningRequests, from a user's key to a working context.
 import { describe, expect, test } from 'vitest'
 import { Terminal } from '../terminal/testing/terminal.ts'
 

@@ -5,7 +5,7 @@ import type { Json, JsonObject } from '../../linux/encodings/json.ts'
 import type { FlagSpec, Flags } from '../shared/flags.ts'
 import type { Files } from './manifests/files.ts'
 
-/** Parts of kubectl whose code is loaded after it. They are passed in from outside. */
+/** The lazy parts of kubectl. They are passed in from outside. */
 export interface LazyParts {
   /** Builds the kustomization of a folder. */
   readonly buildFolder: (files: Files, folder: string) => readonly JsonObject[]
@@ -17,7 +17,7 @@ export interface LazyParts {
   readonly ruleRows: (rules: readonly Json[]) => readonly string[]
   /** Runs `kubectl debug`. */
   readonly debug: NonNullable<Command['run']>
-  /** Finds what a subcommand of `kubectl config` does. */
+  /** Finds the implementation of a `kubectl config` subcommand. */
   readonly configRun: (subcommand: string) => NonNullable<Command['run']>
   /** The examples in the help of a command, such as `kubectl run`. Empty if there are none. */
   readonly examplesText: (command: string) => string

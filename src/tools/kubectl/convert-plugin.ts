@@ -1,5 +1,5 @@
-// `kubectl convert`, a plugin that people download: it writes manifests of retired versions anew. Models the changes of the kinds that old
-// manifests have; leaves out the defaults that the real one adds.
+// `kubectl convert`, a plugin that people download: it converts manifests of removed API versions. Models the changes for the
+// kinds that are found in old manifests; leaves out the defaults that the real plugin adds.
 
 import type { Json, JsonObject } from '../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'

@@ -1,4 +1,4 @@
-// kubeconfig files: made, changed and used as the documentation's page on several clusters does it.
+// Creates, changes and uses kubeconfig files, following the documentation's page on several clusters.
 import { describe, expect, test } from 'vitest'
 import { failed, Terminal } from '../terminal/testing/terminal.ts'
 

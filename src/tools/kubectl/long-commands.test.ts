@@ -1,4 +1,4 @@
-// Commands that last, that are interrupted, or that look into containers.
+// Tests commands that run for long, are interrupted, or look into containers.
 import { beforeAll, describe, expect, test } from 'vitest'
 import { Kernel } from '../../kernel/kernel.ts'
 import { seconds } from '../../kernel/micros.ts'

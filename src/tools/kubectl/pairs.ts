@@ -41,7 +41,7 @@ export function parsePairs(words: readonly string[], type: string, removes = tru
   return { set, removed }
 }
 
-/** The server takes more; kubectl itself has kept the older rule. */
+/** The server accepts more names, but kubectl itself has kept the older rule. */
 export function checkVariableName(name: string): void {
   if (!/^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(name))
     throw failure(

@@ -1,4 +1,4 @@
-// Priorities and preemption, as the documentation's page "Pod Priority and Preemption" tells them.
+// Priorities and preemption, following the documentation's page "Pod Priority and Preemption".
 import { expect, test } from 'vitest'
 import { ok, Terminal } from '../terminal/testing/terminal.ts'
 

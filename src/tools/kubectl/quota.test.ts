@@ -1,4 +1,4 @@
-// Quotas and limits of a namespace, as the documentation's pages under "manage-resources" go through them.
+// Quotas and limits of a namespace, following the documentation's pages under "manage-resources".
 import { beforeAll, describe, expect, test } from 'vitest'
 import { ok, Terminal } from '../terminal/testing/terminal.ts'
 

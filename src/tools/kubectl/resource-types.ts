@@ -77,7 +77,10 @@ export function* typeOfKind(apiVersion: string, kind: string): Task<ResourceType
   return (yield* resourcesOf(`/apis/${apiVersion}`, group, version)).find(isIt)
 }
 
-/** Asks the server for all its resource types, group by group. One that the preferred version lacks comes from another version. */
+/**
+ * Asks the server for all its resource types, group by group. A type that the preferred version lacks comes from another
+ * version.
+ */
 export function* discover(): Task<readonly ResourceType[]> {
   const core = yield* resourcesOf('/api/v1', '', 'v1')
   const groups = yield* get('/apis')

@@ -1,4 +1,4 @@
-// Small mistakes of learners, and small things done right beside them. Each Pod ends up as it does in a real cluster.
+// Small mistakes of learners, each beside its correct form. Each Pod ends up as it does in a real cluster.
 import { describe, expect, test } from 'vitest'
 import { Terminal } from '../terminal/testing/terminal.ts'
 

@@ -14,7 +14,7 @@ import { imagesToLoad, loadImages } from './load-image.ts'
 /** Addons that are always enabled. */
 const ADDONS = new Set(['metrics-server', 'storage-provisioner', 'default-storageclass'])
 
-/** The objects of the addon `ingress`: a controller on the machine whose address `minikube ip` tells. */
+/** The objects of the addon `ingress`: a controller on the machine whose address `minikube ip` prints. */
 export function* ingressAddon(): Task<string> {
   const [first] = yield* nodes()
   const name = first === undefined ? '' : nameOf(first)

@@ -1,5 +1,5 @@
-// `useradd`, `usermod`, `groupadd` and their like on a machine: they write `/etc/passwd`, `/etc/group` and `/etc/shadow`, and say what
-// the programs of shadow-utils say. Leaves out questions at the terminal, and rules for passwords.
+// `useradd`, `usermod`, `groupadd` and related programs on a machine. They write `/etc/passwd`, `/etc/group` and `/etc/shadow`,
+// and print the messages of shadow-utils. Leaves out interactive prompts and password rules.
 import { encodeBytes } from '../../linux/encodings/base64.ts'
 import { formatTime, VIRTUAL_EPOCH_SECONDS } from '../../linux/encodings/time.ts'
 import type { Group, User } from '../../linux/files/accounts.ts'

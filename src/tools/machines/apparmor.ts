@@ -1,4 +1,5 @@
-// `apparmor_parser` and `aa-status` on a machine: they load profiles into the kernel and list them. Leaves out what the profiles forbid.
+// `apparmor_parser` and `aa-status` on a machine: they load profiles into the kernel and list them. The profiles are not
+// enforced.
 import { makePath } from '../../linux/files/files.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import type { Call, Program } from '../../linux/shell/program.ts'

@@ -178,7 +178,7 @@ const crontab: LongProgram = function* (run) {
 
 export const CRON_PROGRAMS: Readonly<Record<string, LongProgram>> = { cron, crontab }
 
-/** The files by which systemd knows cron, and that it runs. */
+/** The files that tell systemd that cron exists and is running. */
 export const CRON_FILES: Readonly<Record<string, string>> = {
   '/usr/lib/systemd/system/cron.service':
     '[Unit]\nDescription=Regular background program processing daemon\n[Service]\nExecStart=/usr/bin/cron -f\n[Install]\nWantedBy=multi-user.target\n',

@@ -1,4 +1,4 @@
-// `file`: says what is in a file, by its first bytes. Knows the files of a machine of Kubernetes.
+// `file`: identifies a file's type by its first bytes. It knows the files that a Kubernetes machine has.
 import type { FileEntry } from '../../linux/files/files.ts'
 import { readOptions } from '../../linux/shell/options.ts'
 import type { Program } from '../../linux/shell/program.ts'

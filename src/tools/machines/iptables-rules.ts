@@ -23,7 +23,7 @@ interface Rule {
   /** The address and the port of a request. Absent: the rule is for all requests. */
   readonly address?: string
   readonly port?: number
-  /** The share of the requests that the rule is for. Absent: all. */
+  /** The probability that the rule matches a request. Absent: it always matches. */
   readonly chance?: number
   /** The options of the target. */
   readonly options?: string

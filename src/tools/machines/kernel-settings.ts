@@ -1,5 +1,5 @@
-// The settings and modules of a machine's kernel: `sysctl`, `modprobe`, `lsmod` and `swapoff`, with their files in `/proc`. Leaves out what
-// the settings do, and that a reboot takes back what no file in `/etc` says.
+// The settings and modules of a machine's kernel: `sysctl`, `modprobe`, `lsmod` and `swapoff`, with their files in `/proc`.
+// Leaves out the effects of the settings. Unlike on a real machine, a reboot keeps settings that are not saved in `/etc`.
 import type { Files } from '../../linux/files/files.ts'
 import { baseName, FileFailure } from '../../linux/files/files.ts'
 import { readOptions } from '../../linux/shell/options.ts'

@@ -1,5 +1,6 @@
-// Services that packages and people bring: a unit file describes each. systemd's record of those that run is a folder of files here, as their
-// programs are no processes. A service runs if its program is there. Leaves out dependencies, and that a reboot ends them.
+// Services that packages and users install, each with a unit file. Their programs are not processes here, so systemd's record of
+// running services is a folder of files. A service runs if its program exists. Leaves out dependencies, and a reboot does not
+// stop the services.
 
 import type { Unit, UnitOrder } from '../../cluster/node/machine/machine-calls.ts'
 import type { Micros } from '../../kernel/micros.ts'
@@ -66,7 +67,7 @@ function unitIn(files: Files, name: string, place: number): Unit | undefined {
   }
 }
 
-/** @param known the services that the machine has anyway */
+/** @param known the machine's built-in services */
 export const ownUnits = (known: readonly Unit[]): Task<readonly Unit[]> =>
   step(({ files }) => {
     const names = FOLDERS.flatMap((folder) => (files.isDirectory(folder) ? files.list(folder) : []))
@@ -114,7 +115,7 @@ function start(files: Files, unit: Unit): string {
   files.write(`${RECORD}/${name}`, problem)
   files.write(`${PORTS}/${name}`, daemon?.ports.join(' ') ?? '')
   makeSocket(files, unitText(files, name))
-  // Docker's daemon requires its socket unit. It makes the socket anew only if it is told to listen there by itself.
+  // Docker's daemon requires its socket unit. It recreates the socket only if it is configured to listen there by itself.
   if (
     daemon !== undefined &&
     problem === '' &&

@@ -84,7 +84,7 @@ interface Circumstances {
   readonly hostname: string
   /** `enable --now` starts the unit, too. */
   readonly isNow: boolean
-  /** A unit file describes the unit, and the machine knows nothing else of it. */
+  /** True if the machine knows the unit only from its unit file. */
   readonly isOwn: boolean
 }
 

@@ -1,5 +1,5 @@
-// `openssl req`, `openssl x509` and `openssl verify`: requests for certificates, and certificates that they sign, show and check. Left out: questions,
-// so that a subject has to be given, and extensions other than names and authority.
+// `openssl req`, `openssl x509` and `openssl verify`: create certificate requests, and sign, show and verify certificates. Left
+// out: interactive prompts (so a subject must be given), and extensions other than names and authority.
 import { sha1 } from '@noble/hashes/legacy.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
@@ -146,7 +146,7 @@ function show(call: Call, words: Words, title: string, parse: (text: string) => 
   return words.has('noout') ? 0 : save(call, words.get('out'), text)
 }
 
-/** The same for a key and for its certificate, so people compare it. */
+/** The modulus is the same for a key and its certificate, so people compare the two. */
 export const modulusText = (publicKey: readonly number[]): string =>
   `Modulus=${bytesToHex(Uint8Array.from(publicKey.slice(-262, -5))).toUpperCase()}\n`
 

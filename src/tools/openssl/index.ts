@@ -1,4 +1,4 @@
-// `openssl`, as far as exercises need it: keys, certificates, sums and random bytes. Nothing here is secret.
+// `openssl`, as far as exercises need it: keys, certificates, checksums and random bytes. Nothing here is secret.
 import { decodeBase64, encodeBase64, encodeBytes } from '../../linux/encodings/base64.ts'
 import { publicKeyOf, toPem } from '../../linux/encodings/x509.ts'
 import type { Call, Program } from '../../linux/shell/program.ts'

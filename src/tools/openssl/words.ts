@@ -32,7 +32,7 @@ export const wordsAfter = (args: readonly string[]): Words =>
     ),
   )
 
-/** The file that an option names, or the input. Null: it cannot be read, and that has been said. */
+/** Reads the file that an option names, or the input. Returns null after printing an error if the file cannot be read. */
 export const given = (call: Call, words: Words, option: string): string | null =>
   call.text(words.get(option) ?? '-')
 

@@ -1,5 +1,5 @@
-// `apt`, `apt-get`, `apt-cache` and `apt-mark` on a machine, for the packages of Kubernetes with their versions. Other packages come as
-// they do in containers.
+// `apt`, `apt-get`, `apt-cache` and `apt-mark` on a machine, for the packages of Kubernetes with their versions. Other packages
+// are installed as in containers.
 import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
 import type { LongProgram, Run } from '../../linux/shell/program.ts'

@@ -1,4 +1,4 @@
-// Packages that instructions download as a file: the adapter through which a kubelet uses Docker. Its program does nothing here but say its
+// Packages that guides download as a file: the adapter through which a kubelet uses Docker. Here its program only prints its
 // version, and its services run.
 
 import type { Task } from '../../kernel/task.ts'
@@ -23,7 +23,7 @@ interface PackageFile {
   readonly version: string
 }
 
-/** Reads a package from a file's text; the file's name doesn't matter. Null: the text is no package from here. */
+/** Reads a package from a file's text; the file's name doesn't matter. Null if the text is not one of these packages. */
 export function packageIn(text: string): PackageFile | null {
   const [, name, version] = /^Package: (.*)\nVersion: (.*)$/m.exec(text) ?? []
   return !text.startsWith(MARK) || name === undefined || version === undefined ? null : { name, version }
@@ -64,7 +64,7 @@ WantedBy=sockets.target
 
 const UNITS = '/usr/lib/systemd/system'
 
-/** Brings the files of the package, and starts its services, as Debian's packages do. */
+/** Installs the files of the package, and starts its services, as Debian's packages do. */
 export function* unpackFile({ version }: PackageFile, run: Run['run']): Task<void> {
   const release = /^\d+(?:\.\d+){0,2}/.exec(version)?.[0] ?? version
   const program = `#!/bin/sh\necho "cri-dockerd ${release} (HEAD)"\n`

@@ -1,4 +1,4 @@
-// Reads and changes dpkg's record, and brings or removes the programs of a package.
+// Reads and changes dpkg's record, and installs or removes the programs of a package.
 import type { Package } from '../../cluster/api/packages.ts'
 import { PACKAGES_PATH, packagesIn, packagesText } from '../../cluster/api/packages.ts'
 import type { Task } from '../../kernel/task.ts'
@@ -22,7 +22,7 @@ export function writeRecord({ files }: System, packages: readonly Package[]): vo
 
 const programOf = (name: string): string => `/usr/bin/${name}`
 
-/** Writes the package down, and brings no files. */
+/** Adds the package to the record without installing files. */
 export const note = ({ name, version }: Pick<Package, 'name' | 'version'>): Task<void> =>
   step((system) => {
     const all = installedOn(system)
@@ -35,7 +35,7 @@ export function* put(one: Pick<Package, 'name' | 'version'>): Task<void> {
   yield* step(({ files }) => files.write(programOf(one.name), MACHINE_CODE, { mode: 0o755 }))
 }
 
-/** The service of a removed kubelet goes with it. */
+/** Removing the kubelet also removes its service. */
 export function* remove(name: string): Task<void> {
   yield* step((system) => {
     writeRecord(

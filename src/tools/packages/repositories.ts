@@ -1,7 +1,7 @@
-// The repositories of Kubernetes' packages. Each has one minor release, and a machine names those that it uses in files of apt.
+// The repositories of Kubernetes' packages. Each has one minor release. A machine lists its repositories in apt's files.
 import type { Files } from '../../linux/files/files.ts'
 
-/** The names of all packages there. */
+/** The names of all packages in these repositories. */
 export const KUBERNETES: readonly string[] = ['kubeadm', 'kubectl', 'kubelet']
 
 const SOURCES = '/etc/apt/sources.list.d'

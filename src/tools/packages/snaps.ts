@@ -1,4 +1,4 @@
-// `snap`, and MicroK8s, which people install with it. The cluster of the machine then answers as MicroK8s' own.
+// `snap`, and MicroK8s, which people install with it. The machine's cluster then stands in for the cluster of MicroK8s.
 import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
 import { makePath, tryFiles } from '../../linux/files/files.ts'

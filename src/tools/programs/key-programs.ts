@@ -1,4 +1,4 @@
-// The programs that make keys and certificates, which the user's computer and the cluster's machines have.
+// The programs that make keys and certificates. The user's computer and the cluster's machines have them.
 import type { Program } from '../../linux/shell/program.ts'
 import { openssl } from '../openssl/index.ts'
 import { sshKeygen } from '../ssh/ssh-keygen.ts'

@@ -1,4 +1,4 @@
-// kubectl and editors as programs of a shell, on the user's computer and on machines that he has logged in to.
+// kubectl and editors as programs of a shell, on the user's computer and on machines that the user has logged in to.
 
 import { machineName, machineNamed } from '../../cluster/api/machine-names.ts'
 import { clusterProfile } from '../../cluster/api/profile.ts'

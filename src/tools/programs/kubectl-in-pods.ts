@@ -1,5 +1,5 @@
-// kubectl as a program in containers: it asks the apiserver over the Pod's network, with the rights of the Pod's ServiceAccount.
-// Leaves out commands that need a connection for long, such as exec.
+// kubectl as a program in containers: it calls the apiserver over the Pod's network, with the rights of the Pod's
+// ServiceAccount. Leaves out commands that need a long-lived connection, such as exec.
 
 import type { HttpResponse } from '../../cluster/api/http.ts'
 import type { ApiResult, RequestEffect, SleepEffect, TransportReason } from '../../cluster/client/index.ts'

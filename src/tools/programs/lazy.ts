@@ -17,8 +17,8 @@ export interface Tools {
   readonly quick: Readonly<Record<(typeof QUICK)[number], Program>>
   readonly long: Readonly<Record<(typeof LONG)[number], LongProgram>>
   /**
-   * Runs a task on a machine of a login.
-   * @param lost makes the result if the connection breaks, from the exit code
+   * Runs a task on a machine that the user has logged in to.
+   * @param lost builds the result from the exit code if the connection breaks
    */
   runOn<R>(machine: string, run: (programs: Programs) => Task<R>, lost: (exitCode: number) => R): Task<R>
   readonly kubectl: LazyParts
@@ -45,7 +45,7 @@ const NAMES: ReadonlySet<string> = new Set([
 const HAS_EXAMPLES =
   /^(?:https?:\/\/)?(?:(?:[^/]+\.)?(?:k8s\.io|kubernetes\.io|github\.com|githubusercontent\.com)\/|[\w.-]+\/\S*(?:\.key|\.asc|\/gpg|\/gpgkey|\/GPG-KEY[\w-]*)$)/
 
-/** A page of the web. Null: it cannot be reached. Undefined: it is not found there. */
+/** A web page. Null: the network can't reach it. Undefined: the page doesn't exist. */
 export const pageAt = (code: LazyCode, address: string): string | undefined | null =>
   HAS_EXAMPLES.test(address) ? code.get(LAZY_TOOLS).exampleAt(address) : null
 

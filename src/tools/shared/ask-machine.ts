@@ -1,4 +1,4 @@
-// Programs on a machine send their questions to its systemd through this file.
+// Programs on a machine send their requests to its systemd through this file.
 
 import type { MachineCall, MachineMethod, MachineResult } from '../../cluster/node/machine/machine-calls.ts'
 import type { Task } from '../../kernel/task.ts'

@@ -12,7 +12,7 @@ export const YAML_LIMITS = {
   depth: 64,
   documents: 5_000,
   aliases: 100,
-  /** Directives and tags, such as `%YAML` and `!tag`. The parser makes a slow warning for each unknown one. */
+  /** Directives and tags, such as `%YAML` and `!tag`. The parser creates a warning for each unknown one, which is slow. */
   marks: 1_000,
 } as const
 
@@ -52,7 +52,7 @@ const NOT_PLAIN = /:(timestamp|binary|omap|pairs|set)$/
 /** The same options as kubectl. */
 const AS_KUBECTL: Options = { version: '1.1', customTags: plainTags }
 
-/** A document as the library holds it, with its comments and its ways to write a text. */
+/** A document in the library's own form, with its comments and string styles. */
 export type YamlTree = Document.Parsed
 
 interface CheckedTree {

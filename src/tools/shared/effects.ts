@@ -127,7 +127,7 @@ export interface ReadLineEffect extends Effect {
   readonly prompt: string
 }
 
-/** Opens an editor for the user, and waits until he closes it. */
+/** Opens an editor, and waits until the user closes it. */
 export interface EditTextEffect extends Effect {
   readonly effect: 'edit-text'
   /** The editor's own name, such as `vi`. */
@@ -253,7 +253,7 @@ export const logIn = (machine: string, shell: ShellSnapshot, user?: string): Tas
 export const openStream = (stream: Omit<OpenStreamEffect, 'effect'>): Task<number> =>
   ask({ effect: 'open-stream', ...stream })
 
-/** Names the request that goes to Docker's daemon if the user presses ^C. Null: none. */
+/** Sets the request that goes to Docker's daemon if the user presses ^C. Null: none. */
 export const onInterrupt = (call: DockerCall | null): Task<void> => ask({ effect: 'on-interrupt', call })
 
 export const openDockerStream = (container: string, command: readonly string[]): Task<number> =>

@@ -1,4 +1,4 @@
-// Reading JSON by paths: a field that is not there, or of another type than asked for, is empty.
+// Reads JSON by paths. A field that is missing or has another type counts as empty.
 import type { Json, JsonObject } from '../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
 
@@ -36,7 +36,7 @@ export const members = (value: Json | undefined, ...path: readonly (string | num
   return found !== undefined && isJsonObject(found) ? found : {}
 }
 
-/** The labels that a Service or a workload chooses its Pods by, as far as they are named one by one. */
+/** The labels in the selector of a Service or a workload, without `matchExpressions`. */
 export const chosenLabels = (object: JsonObject): JsonObject =>
   ['Service', 'ReplicationController'].includes(text(object, 'kind'))
     ? members(object, 'spec', 'selector')

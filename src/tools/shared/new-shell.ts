@@ -1,4 +1,4 @@
-// A shell in which nothing has been typed yet.
+// The initial state of a shell.
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import type { ShellSnapshot } from '../../linux/shell/system.ts'
 import { Variables } from '../../linux/shell/variables.ts'

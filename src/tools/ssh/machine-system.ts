@@ -1,4 +1,5 @@
-// The files, processes and clock that programs of a login shell see. The machine sent them; the programs' own writes lie on top.
+// The files, processes and clock that programs of a login shell see. The machine sends them, and the programs' own writes form a
+// layer on top.
 
 import type { FileChanges, MachineView } from '../../cluster/node/machine/machine-calls.ts'
 import type { Micros } from '../../kernel/micros.ts'
@@ -81,7 +82,7 @@ export class MachineSystem implements System {
 
   /**
    * @param terminal the system at the other end of the login. It gets the output, and runs the jobs.
-   * @param user the name of the user who acts
+   * @param user the name of the user who runs the programs
    */
   constructor(
     view: MachineView,
@@ -134,7 +135,7 @@ export class MachineSystem implements System {
   }
 
   handle(): void {
-    // A login shell is told of no signals.
+    // A login shell receives no signals.
   }
 
   takeSignals(): readonly Signal[] {

@@ -1,4 +1,4 @@
-// `ssh-keygen`: makes files that have the form of a pair of keys.
+// `ssh-keygen`: creates files that look like a key pair.
 import { readOptions } from '../../linux/shell/options.ts'
 import type { Program } from '../../linux/shell/program.ts'
 import { randomPem, save } from '../openssl/words.ts'

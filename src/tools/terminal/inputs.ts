@@ -1,4 +1,4 @@
-// Commands that wait for input: a program for a line, an editor for the changed text.
+// Commands that wait for input: a program waits for a line, and an editor waits for the changed text.
 import type { Context } from '../../kernel/process.ts'
 import type { Outcome, Token } from '../../kernel/task.ts'
 import type { EditTextEffect } from '../shared/effects.ts'
@@ -36,7 +36,7 @@ export function waitForText(
   return 'pending'
 }
 
-/** The text that the user has saved. Null: he has closed the editor without saving. */
+/** The text that the user has saved. Null: the user closed the editor without saving. */
 function textFrom({ name, text }: OpenText, { line, files }: LineMessage): string | null {
   const isSaved = /^:?(?:wq?a?|x)!?$/.test(line.trim())
   return isSaved ? (files[name] ?? text) : null

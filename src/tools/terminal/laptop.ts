@@ -179,7 +179,7 @@ export function performProgram(
   }
 }
 
-/** The user. `sudo` needs no password on his own computer. */
+/** The user. `sudo` needs no password on the user's own computer. */
 const LEARNER: Identity = Object.freeze({
   uid: 1000,
   gid: 1000,

@@ -22,14 +22,14 @@ import { LAZY_TOOLS } from '../programs/lazy.ts'
 interface Job {
   /** The number in `kill %1`. */
   readonly number: number
-  /** The task id of the job that started it. 0: the user did, at the terminal. */
+  /** The task id of the job that started this one. 0: the user started it at the terminal. */
   readonly parent: number
   readonly startedAt: Micros
 }
 
 /** A file that comes with a line. */
 export interface GivenFile {
-  /** From the home directory, or absolute. */
+  /** The path, either absolute or relative to the home directory. */
   readonly path: string
   readonly text: string
   /** The argument for `chmod`. Empty: the file has the usual mode. */
@@ -38,7 +38,7 @@ export interface GivenFile {
 
 export interface CommandLine {
   readonly stdin: string | null
-  /** True if a user typed the line. If it is incomplete, the shell asks him for the rest. */
+  /** True if a user typed the line. If the line is incomplete, the shell asks for the rest. */
   readonly isTyped?: boolean
   /** The state of the shell, with the line as its script. */
   readonly shell: ShellSnapshot
@@ -47,11 +47,11 @@ export interface CommandLine {
   readonly job?: Job
   /** The machine to run on. Default: the user's computer. */
   readonly machine?: string
-  /** The user who acts there. Default: root. */
+  /** The user to run as on that machine. Default: root. */
   readonly user?: string
   /** Files to write first. */
   readonly files?: readonly GivenFile[]
-  /** True for a line that runs beside what the user types. It doesn't change his shell for the next line. */
+  /** True for a line that runs beside the user's own lines. It doesn't change the user's shell for the next line. */
   readonly isBeside?: boolean
 }
 

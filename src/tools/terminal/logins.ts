@@ -48,7 +48,7 @@ export function placeOf({ laptop }: TerminalState): Place {
   return { shell, machine, ...(user === undefined ? {} : { user }) }
 }
 
-/** The place for lines that nobody types: the machine where the user sits, or his own computer. */
+/** The place for lines that nobody types: the machine where the user sits, or the user's own computer. */
 export function placeBeside({ laptop }: TerminalState): Place {
   const seat = laptop.logins.find(({ waiter }) => waiter === null)
   return seat === undefined

@@ -1,5 +1,6 @@
-// Runs what real shells and tools were recorded to do: each case is a script in a directory of its own, with its output and
-// exit code. `bash` and `dash` run on the user's computer, and `busybox` as in a container with its tools.
+// Compares the shell with recordings of real shells and tools. Each case is a script in its own directory, with its output and
+// exit code. `bash` and `dash` run on the user's computer, and `busybox` runs as in a container with its tools. Known
+// differences are in `testing/known-failures.ts`.
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { Computer } from '../../linux/shell/testing/computer.ts'

@@ -1,6 +1,6 @@
 // The user's terminal as a process of the simulation. Each command line is a task. Its output is recorded as `output` events
 // under the `seq` of the command. Models kubectl 1.35. Several commands may run at once. `runLine` is passed in, so a host can
-// load the commands later.
+// load the commands lazily.
 
 import { ASK_PROFILE } from '../../cluster/api/profile.ts'
 import { Client } from '../../cluster/client/index.ts'

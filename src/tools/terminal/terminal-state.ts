@@ -15,7 +15,7 @@ import type { GivenFile } from './line.ts'
 export interface TerminalConfig {
   readonly apiserver: Address
   readonly user: string
-  /** Machines that receive visitors from this computer. Default: all nodes. */
+  /** Machines that receive client requests from this computer. Default: all nodes. */
   readonly entrances?: readonly string[] | undefined
   readonly profile: ClusterProfile
 }
@@ -32,7 +32,7 @@ export interface LineMessage {
   readonly typed?: boolean
 }
 
-/** A script that runs beside what the user types, in a shell of its own. */
+/** A script that runs beside the user's own lines, in a separate shell. */
 export interface ScriptMessage {
   readonly type: 'script'
   readonly name: string
@@ -60,7 +60,7 @@ export interface OpenWatch {
   readonly events: NextEvent[]
 }
 
-/** A request of a program outside the cluster that has no answer yet, or its watch. */
+/** An unanswered request or an open watch of a program outside the cluster. */
 export interface ProxiedRequest {
   /** The `seq` of the command that brought the request. */
   readonly command: number

@@ -75,7 +75,7 @@ export function jqProgram(expression: string, surroundings: Surroundings): strin
 export const isUpdate = (expression: string): boolean =>
   /(?<![=!<>])=(?!=)|\bdel\(|\*/.test(expression.replace(/"(?:[^"\\]|\\.)*"/g, ''))
 
-/** Words the error output of jq for a user of yq, who has never seen the translated program. */
+/** Rewords jq's error output for a user of yq, who has never seen the translated program. */
 export function errorOf(stderr: string): YqError {
   const [, name] = /(\w+)\/\d+ is not defined/.exec(stderr) ?? []
   if (name !== undefined) return unsupported(`"${name}"`)

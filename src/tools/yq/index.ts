@@ -1,6 +1,6 @@
-// `yq`, the one of Mike Farah, which reads and changes YAML: `yq '.spec.replicas' web.yaml`, `yq -i '.spec.replicas = 3' web.yaml`.
-// It is a thin layer: the package `yaml` reads and writes the documents, and jq runs the expression.
-// Left out: `eval-all`, formats other than YAML and JSON, and the operators for comments, styles and anchors.
+// Mike Farah's `yq`, which reads and changes YAML: `yq '.spec.replicas' web.yaml`, `yq -i '.spec.replicas = 3' web.yaml`. It is
+// a thin layer: the package `yaml` reads and writes the documents, and jq runs the expression. Left out: `eval-all`, formats
+// other than YAML and JSON, and the operators for comments, styles and anchors.
 import { isNode, isScalar } from 'yaml'
 import type { Json } from '../../linux/encodings/json.ts'
 import { FileFailure } from '../../linux/files/files.ts'
@@ -45,7 +45,7 @@ interface Input extends Source {
 interface Result {
   readonly value: Json
   readonly input: Input
-  /** Where the value lies in the input. Undefined: the expression has computed it. */
+  /** The value's path in the input. Undefined: the expression has computed the value. */
   readonly path: readonly Json[] | undefined
 }
 

@@ -1,5 +1,5 @@
-// The Architecture view: the cluster's components, and the messages between them. It is laid out for its room, and drawn from the
-// view alone.
+// The Architecture view: the cluster's components, and the messages between them. It is laid out for the available space, and
+// drawn from the view store alone.
 
 import '@xyflow/react/dist/base.css'
 import '../diagram/diagram-item.css'

@@ -47,7 +47,7 @@ export function CreationPanel() {
   )
 }
 
-/** What a clicker does after a switch: each press plays one step. When nothing more will come, it returns to the lesson. */
+/** Handles the clicker after a power switch was pressed: each press plays one step. After the last step it returns to the lesson. */
 export function ClickerButton() {
   const { app, lesson } = useTexts()
   const creation = useCreation()

@@ -1,4 +1,4 @@
-// Chooses words that fit their box. The figure never cuts or shrinks a text; it takes a shorter one.
+// Chooses a text that fits its box. The figure never cuts or shrinks a text; it takes a shorter one.
 import { textWidth } from '../design/text-width.ts'
 import { FONT } from './layout/geometry.ts'
 
@@ -11,7 +11,7 @@ export const widthOf = (text: string): number => textWidth(text, FONT) * BOLDNES
 export const firstFitting = (room: number, ...texts: readonly string[]): string =>
   texts.find((text) => widthOf(text) <= room) ?? ''
 
-/** A name, and then the generated end by which it differs from its siblings: `web-7d9d8b6bf7-xrsp2`, `xrsp2`. */
+/** The full name, and then its generated suffix: `web-7d9d8b6bf7-xrsp2`, `xrsp2`. */
 export const nameForms = (name: string): readonly string[] => [name, name.slice(name.lastIndexOf('-') + 1)]
 
 /** The kind with as much of the name as fits. */

@@ -18,7 +18,7 @@ export function creationOf({ lesson, scenario, architecture }: View): CreationVi
 
 export const useCreation = (): CreationView | null => useView(creationOf)
 
-/** True while the scheduler's table is the newest thing, also if no node fits. */
+/** True while the scheduler's decision table is the newest event, even if no node fits. */
 export const isDeciding = (creation: CreationView | null): boolean =>
   creation?.steps.at(-1)?.id === '8' && (creation.stop?.step ?? '8') === '8'
 
@@ -35,13 +35,16 @@ export const LOOK_BACK_PARTS = ['list', 'answer', 'watch'] as const
 export const LOOK_BACK_MILLIS = 1_500
 
 interface LookBack {
-  /** The value of `performance.now()` at which the look began. Null: the view shows the present. */
+  /** The value of `performance.now()` at which the look back began. Null: the view shows the present. */
   readonly since: number | null
   /** True until the watches have been opened. */
   readonly isWatchAhead: boolean
 }
 
-/** Step 0 happened when each component started, so outside the lesson the view looks back at it while the clock stands. */
+/**
+ * Step 0 happened when each component started. Outside the lesson, the view therefore looks back at it while the clock is
+ * paused.
+ */
 export const useLookBack = create<LookBack>(() => ({ since: null, isWatchAhead: false }))
 
 /** Resolves when the three parts have been shown. The last one stays until the clock moves. */

@@ -1,4 +1,5 @@
-// The rail: a row for each round of the loop and a column for each verb. It shows where the followed Pod is, and its numbers jump.
+// The rail has a row for each round of the loop and a column for each verb. It shows the followed Pod's progress. A click on a
+// number jumps to that step.
 
 import './rail.css'
 import type { Round, StepId } from '../../session/protocol/creation-steps.ts'
@@ -15,7 +16,7 @@ import { stateOfStep, stepName } from './step-numbers.tsx'
 const USUAL_PLAN: readonly StepId[] = [...ROUNDS.workload, ...ROUNDS.pod, ...ROUNDS.binding, ...ROUNDS.node]
 const ROWS: readonly Round[] = ['owner', 'workload', 'pod', 'binding', 'node']
 
-/** In the lesson, a number leads to its words. Elsewhere it leads to its moment. */
+/** In the lesson, a number jumps to the step's text. Elsewhere it jumps to the step's moment. */
 export function jumpTo(step: StepId | '0'): void {
   const view = useView.getState()
   const lessonStep = view.scenario?.steps.findIndex(({ milestones }) => milestones.includes(step)) ?? -1

@@ -1,4 +1,4 @@
-// One line about the followed Pod: the present step, what it waits for, or what the loop lacks, with the switch that brings it back.
+// One line about the followed Pod: the current step, what the Pod waits for, or the missing component with its power switch.
 
 import './rail.css'
 import { useShallow } from 'zustand/react/shallow'
@@ -28,7 +28,7 @@ interface Words {
 interface Surroundings {
   /** True while the record of the Pod's node says Ready. */
   readonly isNodeReady: boolean
-  /** The dark node from which an older Pod of the same workload was evicted. Empty: there is none. */
+  /** The powered-off node from which an older Pod of the same workload was evicted. Empty: there is none. */
   readonly evictedFrom: string
 }
 
@@ -147,7 +147,7 @@ export function StepLine({ idle, ending = '' }: StepLineProps) {
   )
 }
 
-/** Sends a command once more, and plays what follows from its first message on. */
+/** Sends a command again, and plays its effects from its first message on. */
 export async function sendCommand(line: string, files: Readonly<Record<string, string>>): Promise<void> {
   request('play', {})
   await playAfter(call('kubectl', { line, files }))

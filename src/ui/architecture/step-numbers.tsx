@@ -28,7 +28,7 @@ export function stateOfStep(creation: CreationView, id: StepId): StepState {
   return id === upcomingStep(creation) ? 'next' : 'later'
 }
 
-/** The name of a step for screen readers. Those without a number are named by their place in the loop. */
+/** The name of a step for screen readers. A step without a number is named after its position in the loop. */
 export function stepName(id: StepId, texts: Catalogue['architecture']): string {
   const verb = verbOf(id)
   if (isNumbered(id) || verb === 'run') return texts.stepName(id)

@@ -1,5 +1,5 @@
-// In front of a class the figure takes the whole width, and the column becomes a band below it. That holds only while the column
-// has a few lines to say.
+// In a presentation the figure takes the whole width, and the column becomes a band below it. This applies only while the column
+// has just a few lines.
 
 import { useMode } from '../store/mode.ts'
 import { useSelection } from '../store/selection.ts'

@@ -11,6 +11,6 @@ export const lacksMajority = (stage: StageView): boolean =>
 export const leaderOf = ({ members }: StageView): string | undefined =>
   Object.values(members).find(({ up, role }) => up && role === 'leader')?.id
 
-/** True if a majority runs, and has no leader yet. */
+/** True if a majority of the members is running but has no leader yet. */
 export const isElecting = (stage: StageView): boolean =>
   !lacksMajority(stage) && leaderOf(stage) === undefined

@@ -9,16 +9,16 @@ export interface PodState {
   readonly reality: Reality
   /** Bound to a node; otherwise it exists in etcd only. */
   readonly bound: boolean
-  /** The record claims more than there is: it says Running, or its node is dead, and nothing runs. */
+  /** True if the record is ahead of reality: nothing runs, although the record says Running or the node is dead. */
   readonly gap: boolean
   readonly terminating: boolean
   /** The object is gone from etcd, and its remains are still on the node. */
   readonly remains: boolean
-  /** It ran, and will not run again: nothing of it is there any more, as opposed to not yet. */
+  /** True if the Pod has run and will not run again. This distinguishes it from a Pod that hasn't started yet. */
   readonly ended: boolean
   /** Its containers do not start, and `word` says why: `ImagePullBackOff`. */
   readonly stuck: boolean
-  /** Something about it is wrong, and stays so until somebody acts. Work that is over, and what goes by wish, is well. */
+  /** True if the Pod has a problem that lasts until somebody acts. Completed work and an intended deletion are not problems. */
   readonly isWrong: boolean
   /** The number of running containers after another one failed. Null: no container failed. */
   readonly partly: { readonly run: number; readonly of: number } | null
@@ -26,14 +26,14 @@ export interface PodState {
   readonly isUnreported: boolean
   /** Its record says Running, but it isn't ready: the record says so, or one of its containers has just failed. */
   readonly isUnready: boolean
-  /** It is no Pod, but a container that Docker runs. */
+  /** True for a plain Docker container, which is not a Pod. */
   readonly isDocker: boolean
   /** The status that `kubectl get pods` prints. */
   readonly word: string
   readonly ip: string | null
 }
 
-/** @param isCaredFor whether its kubelet runs, which starts its containers again and reports how they are */
+/** @param isCaredFor whether the Pod's kubelet is running. The kubelet restarts the containers and reports their status. */
 export function podState(pod: PodView, hostUp: boolean, isCaredFor = hostUp): PodState {
   const reality = hostUp ? realityOf(pod) : 'nothing'
   const over = pod.phase === 'Succeeded' || pod.phase === 'Failed'
@@ -74,7 +74,7 @@ const isUnreported = ({ status, phase, containers }: PodView): boolean =>
   (phase !== 'Failed' && HAS_ENDED.test(status) && containers.every(({ state }) => state === 'running'))
 
 const ON_ITS_WAY = /^(ContainerCreating|PodInitializing|Pending|Init:\d+\/\d+)$/
-/** The record says that it has not started yet. */
+/** True if the status says that the Pod has not started yet. */
 export const isOnItsWay = (status: string): boolean => ON_ITS_WAY.test(status)
 
 function realityOf(pod: PodView): Reality {
@@ -100,8 +100,8 @@ const letterWidth = 7.4
 const SHORTEST = 9
 
 /**
- * Pods of one workload differ in their last letters, so a name that is too long for `room` is cut in its middle, or keeps only
- * these.
+ * Shortens a name that is too long for `room`. Pods of one workload differ in their suffix, so this cuts the middle or keeps
+ * only the suffix.
  */
 export function shortPodName(name: string, room: number): string {
   const longest = Math.floor(room / letterWidth)

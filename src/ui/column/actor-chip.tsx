@@ -1,4 +1,4 @@
-// The component at the start of a line, in its colour on the picture.
+// The component's name at the start of a line, in the colour that it has in the diagram.
 
 import type { LogEntry } from '../../session/protocol/views.ts'
 import { useTexts } from '../i18n/use-texts.ts'

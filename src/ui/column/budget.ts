@@ -1,5 +1,5 @@
-// A column that says too much isn't read. The diagnosis says what it must, and the log and the forecast get the remaining words.
-// English words are counted, and the Chinese column shows the same lines.
+// Limits the column's words, because nobody reads a long column. The diagnosis takes the words that it needs, and the log and
+// the forecast get the rest. English words are counted, and the Chinese column shows the same lines.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { LogLine, Problem } from '../../session/protocol/views.ts'
@@ -49,7 +49,7 @@ export function logRowsFor(
   lines: readonly LogLine[],
   coming: readonly LogLine[],
 ): number {
-  // A healthy forecast lasts for seconds, and the log shouldn't fold and unfold for it.
+  // A healthy forecast lasts only seconds, and the log shouldn't collapse and expand for it.
   const room =
     problems.length === 0
       ? HEALTHY_WORDS

@@ -9,7 +9,7 @@ import type { IconName } from './icon.tsx'
 import { Icon } from './icon.tsx'
 import { perform } from './perform.ts'
 
-/** A fix that gives a machine its power back has the sign of the machine's switch. */
+/** A fix that powers a machine on has the icon of the machine's switch. */
 export const useFixIcon = ({ does }: Fix): IconName | null =>
   useView(({ stage }) =>
     'heal' in does &&

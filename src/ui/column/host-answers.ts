@@ -1,4 +1,4 @@
-// The column's two questions to the host. The answers are shared with the picture and the time bar while the column shows them.
+// The column's two queries to the host. The diagram and the time bar share the answers while the column shows them.
 
 import { useEffect, useMemo, useState } from 'react'
 import type { LogView, Problem } from '../../session/protocol/views.ts'
@@ -34,7 +34,7 @@ export function useProblems(isShown: boolean): readonly Problem[] | null {
   return problems
 }
 
-/** In the past, the user's later actions still lie ahead. This is the time of the next one. */
+/** The time of the user's next action. There is one only while the cursor is in the past. */
 export const useNextActionAt = (): number | undefined =>
   useView(
     ({ timeline, clock }) =>

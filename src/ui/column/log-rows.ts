@@ -1,5 +1,5 @@
-// Folds the log to a few rows. The lines after an action fold into it as "+2", and older actions into "3 earlier actions". A fold
-// groups lines by time only: it doesn't say that the action caused them.
+// Collapses the log to a few rows. The lines after an action collapse into it as "+2", and older actions into "3 earlier
+// actions". Lines are grouped by time only: a group doesn't mean that the action caused them.
 
 import type { LogLine } from '../../session/protocol/views.ts'
 

@@ -20,7 +20,7 @@ import type { LogRow } from './log-rows.ts'
 import { collapseLog, lineKey } from './log-rows.ts'
 import { FADING } from './motion.tsx'
 
-/** A folded row leaves at once, or the log would be too long for a moment. */
+/** A collapsed row disappears at once, or the log would be too long for a moment. */
 const { exit: _, ...APPEARING } = FADING
 
 export function Log({ lines, maxRows }: { readonly lines: readonly LogLine[]; readonly maxRows: number }) {

@@ -1,4 +1,4 @@
-// How the lines of the column come and go.
+// The enter and exit animations of the column's lines.
 
 import { domAnimation, LazyMotion, MotionConfig } from 'framer-motion'
 import type { ReactNode } from 'react'

@@ -1,4 +1,5 @@
-// Next: what will happen if nobody acts, and the button that skips to it. With nothing to come, it offers a fix or an experiment.
+// Next: what will happen if nobody acts, and the button that skips to it. If the forecast is empty, it offers a fix or an
+// experiment.
 
 import './next.css'
 import * as m from 'framer-motion/m'
@@ -91,7 +92,7 @@ function Offer({ view: { experiments, isComplete }, problems, isUntouched }: Nex
   const [experiment] = experiments
   const hasExperiment =
     problems?.length === 0 && !hasTask && experiment !== undefined && nextActionAt === undefined
-  // Ten minutes with visitors take seconds to simulate. An experiment needn't wait for that.
+  // Ten minutes with client traffic take seconds to simulate. An experiment needn't wait for that.
   if (!isComplete && !hasExperiment) return <p aria-busy="true">{texts.lookingAhead}</p>
   if (nextActionAt !== undefined) return <p>{texts.untilYourAction(clock(nextActionAt))}</p>
   if (problems !== null && problems.length > 0) {

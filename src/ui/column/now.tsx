@@ -50,7 +50,7 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
   )
 }
 
-/** Stands in the place of Now in a task or an exercise, until the reader asks for the hint. */
+/** Replaces Now in a task or an exercise, until the reader asks for the hint. */
 export function AskNow({ show }: { readonly show: () => void }) {
   const texts = useTexts().column
   return (
@@ -86,7 +86,7 @@ const STARTING = /^(?:Pending|ContainerCreating|PodInitializing|Init:\d)/
 /** A request that was lost this long ago belongs to the present. */
 const RECENT_MICROS = 2_000_000
 
-/** What is only on its way is no problem, but "All is well" would contradict the picture. */
+/** A change in progress is not a problem, but "All is well" would contradict the diagram. */
 function changeIn({ stage, views, clock }: View): 'losing' | 'resuming' | 'starting' | 'stopping' | null {
   const isLosing = (views.serviceRequests?.journeys ?? []).some(
     ({ service, end }) =>

@@ -1,5 +1,5 @@
-// Chooses the target of the Skip button. When its moment has come by itself, the button names the next one, and for a while
-// a press does nothing. Otherwise a reader who looked a second ago could skip minutes by mistake.
+// Chooses the target of the Skip button. When the clock reaches the target, the button names the next one and ignores presses
+// for a while. Otherwise a reader who looked a second ago could skip minutes by mistake.
 
 import { tenthsOf } from '../store/log-moments.ts'
 
@@ -7,13 +7,13 @@ export interface Offer<Moment> {
   /** Undefined if there is nothing to skip to. */
   readonly to: Moment | undefined
   /**
-   * `appearing`: the first offer after an act, or after a step back. `entering`: it has replaced another one, for which a press may
-   * have been meant. `following`: the same, without any act of the user, so he may not have noticed.
+   * `appearing`: the first offer after an action, or after a step back. `entering`: it has replaced another offer, for which a
+   * press may have been meant. `following`: the same, but without a user action, so the user may not have noticed.
    */
   readonly phase: 'appearing' | 'entering' | 'following' | 'open' | 'sought'
-  /** The id of the newest act. After another act, its next moment is offered at once. */
+  /** The id of the newest action. After another action, its next moment is offered at once. */
   readonly actionSeq: number | undefined
-  /** The virtual time at which it was made. */
+  /** The virtual time at which the offer was made. */
   readonly since: number
 }
 
@@ -41,7 +41,7 @@ export function offerNow<Moment extends { readonly at: number; readonly comesAt:
   const isReached = to !== undefined && now >= tenthsOf(to.comesAt)
   const another: Offer<Moment> = { to: next, phase: 'entering', actionSeq, since: now }
   if (offer.actionSeq !== actionSeq || now < offer.since) return { ...another, phase: 'appearing' }
-  // The future of a new act is known a moment after the act.
+  // The forecast for a new action is known only a moment after the action.
   if (to === undefined)
     return next === undefined
       ? offer

@@ -1,4 +1,4 @@
-// What the buttons of the column do to the cluster.
+// The actions that the column's buttons perform on the cluster.
 
 import type { Experiment, Fix } from '../../session/protocol/views.ts'
 import { runLine } from '../panels/kubectl/terminal.ts'
@@ -47,7 +47,7 @@ async function setUp(starter: Starter): Promise<void> {
   if (target !== undefined) await call('fault', { fault: 'host-down', target })
 }
 
-/** Fills an empty lab with an app that has visitors, and breaks it if the starter says so. */
+/** Fills an empty lab with an app that has client traffic, and breaks the app if the starter says so. */
 export function start(starter: Starter): void {
   // Each seek of the set-up stops the clock, so it is started again afterwards.
   setUp(starter).then(

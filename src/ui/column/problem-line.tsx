@@ -1,5 +1,5 @@
-// A line of the diagnosis. Under the pointer or with the focus, it marks its subject on the picture, and offers its rule and the
-// command that would reveal it.
+// A line of the diagnosis. On hover or focus it highlights its subject in the diagram, and offers its rule and the command that
+// would reveal the problem.
 
 import type { ReactNode } from 'react'
 import { useEffect, useState } from 'react'

@@ -1,5 +1,5 @@
-// Skips to the next event. If the target has changed since the user put his finger on the button, or within the last second, it
-// does nothing. The arrow key on its label presses it.
+// Skips to the next event. It ignores a press if the target has changed since the user pointed at the button, or within the last
+// second. The arrow key on its label presses it.
 
 import { useEffect, useRef, useState } from 'react'
 import type { LogView } from '../../session/protocol/views.ts'
@@ -31,10 +31,10 @@ function useWaitForClass(isWorthIt: boolean): void {
   }, [isHeld])
 }
 
-/** In front of a class a skip goes this much further, so the still picture shows rules that have followed the endpoints. */
+/** In a presentation a skip goes this much further, so that the paused view shows rules that have caught up with the endpoints. */
 const RULES_MICROS = 1_100_000
 
-/** Resolves when time is there. Minutes with visitors take seconds. */
+/** Resolves when the clock has reached the target. Minutes with client traffic take seconds to simulate. */
 function skip({ at }: Moment, next: LogView['next']): Promise<unknown> {
   // A stopped clock would look like a cluster that never gets further. A teacher needs the pause to talk.
   const playsOn = !useMode.getState().present

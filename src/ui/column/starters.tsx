@@ -1,4 +1,4 @@
-// Three ways into an empty lab, each with a small picture of the cluster that it makes.
+// Three starters for an empty lab, each with a thumbnail of the cluster that it creates.
 
 import { useTexts } from '../i18n/use-texts.ts'
 import type { Starter } from './perform.ts'

@@ -16,7 +16,7 @@ export interface Tree extends TreeNode {
   readonly collapse: 'open' | 'closed' | null
 }
 
-/** Later symptoms fold to their headlines and roots. */
+/** Further symptoms collapse to their headlines and roots. */
 const MAX_OPEN = 2
 /** From this many roots on, only the first tree is open. */
 const MANY_ROOTS = 3
@@ -33,7 +33,7 @@ export function rootsOf(problems: readonly Problem[]): readonly Problem[] {
 
 export const isCrowded = (problems: readonly Problem[]): boolean => rootsOf(problems).length >= MANY_ROOTS
 
-/** @param opened the keys of the folded symptoms that the reader has opened */
+/** @param opened the keys of the collapsed symptoms that the reader has expanded */
 export function layOutTrees(problems: readonly Problem[], opened: ReadonlySet<string>): readonly Tree[] {
   const drawn = new Set<number | undefined>()
   const isDrawn = ({ number }: Problem): boolean => number !== undefined && drawn.has(number)

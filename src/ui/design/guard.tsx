@@ -1,4 +1,5 @@
-// Catches an error while its children are drawn, such as code that could not be fetched. React would otherwise empty the whole page.
+// An error boundary. It catches errors while its children render, such as code that could not be fetched. React would otherwise
+// empty the whole page.
 
 import type { ErrorInfo, ReactNode } from 'react'
 import { Component } from 'react'

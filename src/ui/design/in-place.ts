@@ -1,4 +1,4 @@
-// Renders parts that never move among their neighbours. React keeps such children apart by their places, so they need no keys.
+// Renders children whose order never changes. React identifies such children by position, so they need no keys.
 import type { ReactNode } from 'react'
 import { createElement, Fragment } from 'react'
 

@@ -1,5 +1,5 @@
-// A component whose code comes later, as with `lazy`, and can be asked for ahead. React keeps a fallback on the screen for 300 ms
-// once it has shown it, even if the code was there already.
+// Like `lazy`, but the component's code can be preloaded. React keeps a fallback on the screen for 300 ms once it has shown it,
+// even if the code was already loaded.
 
 import type { ComponentType } from 'react'
 import { lazy, useState } from 'react'

@@ -1,4 +1,4 @@
-// Times as components write them: moments on the clock of this session's story, and lengths in the page's language.
+// Hooks that format times: moments on the clock of this session's story, and durations in the page's language.
 
 import { useTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'

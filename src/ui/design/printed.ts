@@ -1,5 +1,5 @@
-// Shows the output of a command in a narrow space. A table loses the columns that the lesson needs least, and dots at the end of its
-// head say so. Other text wraps, and of a long output the reader sees the end, as in a terminal.
+// Shows a command's output in a narrow space. A table drops the columns that the lesson needs least, and dots at the end of its
+// header show this. Other text wraps. Long output shows its end, as in a terminal.
 
 const FIRST_TO_GO = ['READINESS GATES', 'NOMINATED NODE', 'AGE', 'RESTARTS', 'READY', 'IP']
 /** The columns that a list of events loses first. */

@@ -12,5 +12,5 @@ const words = (text: string): ReactNode => <WholeWords>{text}</WholeWords>
 export const Sentence = ({ text }: { readonly text: string }): ReactNode =>
   inPlace(text.split(CODE).map((part, index) => (index % 2 === 1 ? code(part) : words(part))))
 
-/** For what has no marks, such as the name of a button. */
+/** Removes the backticks for plain text, such as the name of a button. */
 export const withoutMarks = (text: string): string => text.replaceAll('`', '')

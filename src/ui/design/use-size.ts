@@ -1,4 +1,4 @@
-// The size of an element, for a picture that is laid out for its room.
+// Measures an element, for a diagram that is laid out for the available space.
 
 import { useLayoutEffect, useState } from 'react'
 

@@ -1,5 +1,5 @@
-// Shows plain data as lines of YAML, each with its path, so a view can fold, mark and click them. For reading only: a text with
-// several lines appears as a block, and values without a JSON form appear as text.
+// Shows plain data as lines of YAML, each with its path, so a view can collapse, mark and click them. For reading only: a text
+// with several lines appears as a block, and values without a JSON form appear as text.
 
 export interface ValueLine {
   /** The path as a JSON pointer. It identifies the line. */
@@ -15,7 +15,7 @@ export interface ValueLine {
   readonly scalar: 'string' | 'number' | 'boolean' | 'null' | 'empty' | null
   /** Pointers of the surrounding lists and mappings, outermost first. */
   readonly inside: readonly string[]
-  /** The number of entries that folding hides; 0 if the line can't be folded. */
+  /** The number of entries that collapsing hides; 0 if the line can't be collapsed. */
   readonly entries: number
 }
 
@@ -160,7 +160,7 @@ export function dottedPath(pointer: string): string {
     )
 }
 
-/** True if a path in `changed` is this line or something around it. For a folded line, paths below it count, too. */
+/** True if a path in `changed` is this line or one of its ancestors. For a collapsed line, paths below it count, too. */
 export function isChanged(line: ValueLine, changed: ReadonlySet<string>, collapsed: boolean): boolean {
   const forms = (pointer: string): boolean => changed.has(pointer) || changed.has(dottedPath(pointer))
   if (forms(line.pointer) || line.inside.some(forms)) return true

@@ -1,4 +1,5 @@
-// Shows plain data as foldable YAML. Changed lines have a mark with the author of the change. A click on a mark calls the panel's handler.
+// Shows plain data as collapsible YAML. Changed lines have a mark with the author of the change. A click on a mark calls the
+// panel's handler.
 
 import { useState } from 'react'
 import { useTexts } from '../i18n/use-texts.ts'
@@ -11,7 +12,7 @@ interface ValueTreeProps {
   readonly label: string
   /** Paths of changed fields, as pointers or dotted. */
   readonly changed?: ReadonlySet<string>
-  /** Pointers that are folded at first. */
+  /** Pointers that are collapsed at first. */
   readonly collapsed?: readonly string[]
   readonly onChangedClick?: () => void
   readonly changedTitle?: string

@@ -1,4 +1,4 @@
-// Lines that end between words: Chinese has no spaces, and a component's name has hyphens that belong to it.
+// Breaks lines only between words. Chinese has no spaces, and the hyphens in a component's name must not break.
 import type { ReactNode } from 'react'
 import { useMemo } from 'react'
 import { inPlace } from './in-place.ts'

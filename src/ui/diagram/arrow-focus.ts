@@ -1,4 +1,4 @@
-// Arrow keys inside the stage: from the focused thing to the nearest one in that direction.
+// Arrow keys on the stage move the focus to the nearest item in their direction.
 
 const directions: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowLeft: [-1, 0],
@@ -12,7 +12,7 @@ export interface Spot {
   readonly y: number
 }
 
-/** The index of the nearest spot that lies in the direction; going sideways counts double. Null: none does. */
+/** The index of the nearest spot in the direction, or null if there is none. Sideways distance counts double. */
 export function nearest(
   from: Spot,
   spots: readonly Spot[],

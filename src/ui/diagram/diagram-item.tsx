@@ -20,14 +20,14 @@ export interface DiagramItemProps {
   /** The text for screen readers: the name and the state. */
   readonly name: string
   readonly className: string
-  /** For what stands for an API object: its key, by which events know it. */
+  /** The key of the API object that the item represents. Events refer to the object by this key. */
   readonly object?: string
   readonly now?: boolean
   /** False if the box around it has the pin. */
   readonly hasPin?: boolean
   readonly style?: CSSProperties
   readonly title?: string
-  /** For keys that mean more here than elsewhere on the stage. */
+  /** Handles keys that have a special meaning on this item. */
   readonly onKeyDown?: (event: KeyboardEvent<HTMLElement>) => void
   readonly children: ReactNode
 }
@@ -36,7 +36,7 @@ export interface DiagramItemProps {
 const idOf = (subject: Subject): string =>
   'id' in subject ? subject.id : 'name' in subject ? subject.name : 'key' in subject ? subject.key : ''
 
-/** The faults that hit this thing now, in the page's language, without and with the time of their end. */
+/** The names of the faults that affect this item now, in the page's language, with and without their end time. */
 export function useFaultNames(subject: Subject): {
   readonly names: string
   readonly title: string

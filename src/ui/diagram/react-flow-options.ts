@@ -1,4 +1,4 @@
-// The options of React Flow for a picture that nobody edits. Its things are buttons of their own, so the library selects nothing.
+// React Flow's options for a read-only diagram. The items are buttons themselves, so the library selects nothing.
 
 export const READ_ONLY_FLOW = {
   nodesDraggable: false,

@@ -1,4 +1,4 @@
-// Finds the things on the stage that belong to an event: its ends, its process, its object. So a row in the list of events
+// Finds the items on the stage that belong to an event: its ends, its process, its object. So a row in the list of events
 // highlights its sender and its receiver.
 
 import type { Row, Subject } from '../../session/protocol/views.ts'
@@ -10,7 +10,7 @@ import { useView } from '../store/view.ts'
 
 export interface Concern {
   readonly processes: readonly string[]
-  /** `pods/namespace/name` and the like; null when the event is about none. */
+  /** A key such as `pods/namespace/name`. Null if the event is about no object. */
   readonly object: string | null
 }
 
@@ -37,7 +37,7 @@ const concern = rememberLast(
   ): Concern | null => concernOf(subject, { recent, current, flights }),
 )
 
-/** @param id of the process, or the key of the object, that a thing of the stage stands for */
+/** @param id the id of the process, or the key of the object, that an item on the stage represents */
 export function useItemEmphasis(id: string): Emphasis {
   const subject = useSelection(({ hovered, selected }) => (hovered?.kind === 'event' ? hovered : selected))
   const emphasis = useView(({ recent, current, flights }) => {

@@ -1,5 +1,5 @@
-// The stage is one stop of the Tab key: the thing that had the focus last, or the first component. From there the arrow
-// keys go on, so that nobody has to Tab through a whole cluster.
+// The stage is a single Tab stop: the item that had the focus last, or the first component. The arrow keys move on from there,
+// so that nobody has to Tab through a whole cluster.
 
 import { useEffect } from 'react'
 import { create } from 'zustand'
@@ -19,7 +19,7 @@ const firstOf = rememberLast((processes: StageView['processes']): string => {
 
 export const makeTabStop = (key: string): void => useTabStop.setState({ key })
 
-/** @param key the `subjectKey` of a thing on the stage */
+/** @param key the `subjectKey` of an item on the stage */
 export function useIsTabStop(key: string): boolean {
   const stop = useTabStop((state) => state.key)
   const isFirst = useView(({ stage }) => firstOf(stage.processes) === key)

@@ -1,4 +1,4 @@
-// Saves the figure as it stands, for a slide.
+// Saves the current figure, for a slide.
 
 import { useTexts } from '../i18n/use-texts.ts'
 import { notify } from '../store/notices.ts'

@@ -1,6 +1,5 @@
-// Every text of the page, by language and section. A section is one file a language; a missing key does not compile. The
-// page itself loads one language at a time, the large sections after its first picture (load-texts.ts); tests compare
-// them all.
+// Every text of the page, by language and section. A section has one file for each language; a missing key does not compile. The
+// page loads one language at a time, and the large sections after the first paint (load-texts.ts). Tests compare all texts.
 
 import type { Language } from '../../cluster/api/localized-text.ts'
 import { en } from './en/index.ts'

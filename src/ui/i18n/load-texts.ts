@@ -18,7 +18,7 @@ export async function loadTexts(language: Language): Promise<Catalogue> {
   return texts
 }
 
-/** A language is shown only after its texts are there, so that components have them at once. */
+/** A language is shown only after its texts have loaded, so components can read them synchronously. */
 export function loadedTexts(language: Language): Catalogue {
   const texts = loaded.get(language)
   if (texts === undefined) throw new Error(`The texts in ${language} are not loaded.`)

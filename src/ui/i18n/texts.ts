@@ -1,4 +1,4 @@
-// The shape that both languages share: English says which texts exist, Chinese has to have each of them.
+// The type that both languages share. English defines which texts exist, and Chinese must have each of them.
 
 /** The type of a section in any language: the same keys, and the same arguments where a text has some. */
 export type Texts<Section> = {

@@ -52,7 +52,7 @@ export function setClockMode(mode: ClockMode): void {
   if (useView.getState().clock.playing) play()
 }
 
-/** Moves between the moments of the reader's own acts. At their end it returns to the lesson. */
+/** Moves between the moments of the reader's own actions. After the last one it returns to the lesson. */
 async function alongActions(direction: Direction): Promise<void> {
   const wasAway = isAway()
   // In front of a class the key returns to the lesson when the column says so, and not before.
@@ -63,7 +63,7 @@ async function alongActions(direction: Direction): Promise<void> {
   const at = () => momentInDetour(view, useView.getState().clock.now, direction)
   const isWorthIt = (moment: number | null): boolean =>
     moment !== null && (direction === -1 || !isAtOnce(moment - useView.getState().clock.now))
-  // Each call simulates more of the future. Only the reader's own acts have a future that he may see.
+  // Each call simulates more of the future. The reader may see only the future of their own actions.
   while (!isWorthIt(at()) && !view.isComplete && hasOwnFuture(view.lines)) view = await call('logView')
   const moment = at()
   // An earlier press may have returned to the lesson already.
@@ -86,7 +86,7 @@ function toMilestone(direction: Direction): void {
   else step(direction, 'chapter')
 }
 
-/** Clicks the button that shows this key. Without such a button, moves between the reader's own acts. */
+/** Clicks the button that shows this key. Without such a button, moves between the reader's own actions. */
 function pressPrinted(key: 'ArrowRight' | 'ArrowLeft'): void {
   const button = document.querySelector<HTMLButtonElement>(`button[aria-keyshortcuts="${key}"]`)
   const isAgain = key === 'ArrowRight' && hasJustSkipped()

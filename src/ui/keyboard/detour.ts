@@ -12,8 +12,8 @@ export const hasOwnFuture = (lines: readonly LogLine[]): boolean =>
   lines.some((line) => isOwnAction(line) && line.action?.isRefused === false)
 
 /**
- * Forward, the moment that the Skip button names. Back, the previous moment since the reader's last action, or just before that
- * action. Null if there is none.
+ * Forward, returns the moment that the Skip button names. Backward, returns the previous moment since the reader's last action,
+ * or the moment just before that action. Null if there is none.
  */
 export function momentInDetour(
   { lines, next }: Pick<LogView, 'lines' | 'next'>,

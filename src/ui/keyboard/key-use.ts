@@ -1,13 +1,14 @@
-// Decides if a key belongs to the page, the terminal or the focused element. Pure, so the test can list every case.
+// Decides if a key belongs to the page, the terminal or the focused element. Typing is safe: letters, digits and signs go to the
+// terminal, and not to shortcuts. Pure, so the test can list every case.
 
 import type { KeyCommand, KeyPress } from './keys.ts'
 import { keyCommandOf } from './keys.ts'
 
 export interface Place {
   /**
-   * The focused element. `item`: a thing on the stage or a mark of the lesson's progress, which leave Space to the page.
-   * `list`: the arrow keys move in it. `over`: a dialog or menu, which uses all keys that write no text.
-   * `closed`: a part of it that uses all keys.
+   * The focused element. `item`: an item on the stage or a mark of the lesson's progress, which leave Space to the page. `list`:
+   * the arrow keys move in it. `over`: a dialog or menu, which uses all keys that write no text. `closed`: a part of a dialog or
+   * menu that uses all keys.
    */
   readonly focus: 'page' | 'button' | 'item' | 'list' | 'terminal' | 'field' | 'over' | 'closed'
   /** True if the focus came from a click. Space and Enter then don't press the element again. */

@@ -71,7 +71,7 @@ function onKeyAbove(event: KeyboardEvent): void {
   typeInTerminal(textOf(event))
 }
 
-/** Nobody sees what a key does on a blank screen, so it only brings the picture back. The browser keeps its own shortcuts. */
+/** On a blank screen nobody would see a key's effect, so a key only ends the blanking. The browser keeps its own shortcuts. */
 function onKeyWhileBlank(event: KeyboardEvent): void {
   if (!useMode.getState().blank) return
   if (!event.ctrlKey && !event.metaKey && !/^F\d/.test(event.key)) event.preventDefault()

@@ -1,5 +1,5 @@
-// The component that has the attention now, the only one in the colour of the present. In a lesson it holds the message that the beat follows.
-// Otherwise it is the place of the newest event at the cursor.
+// The active component, the only one drawn in the `--now` colour. In a lesson it holds the message that the step follows.
+// Otherwise it is where the newest event at the cursor happened.
 
 import { create } from 'zustand'
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
@@ -9,7 +9,7 @@ import { followed, useView } from '../store/view.ts'
 
 interface Holders {
   readonly ids: readonly string[]
-  /** The number of finished legs of the motion. */
+  /** The number of finished hops of the motion. */
   readonly hops: number
 }
 
@@ -34,7 +34,7 @@ export function useIsNow(id: string): boolean {
   return isTaught ? isHolder : isNewest
 }
 
-/** The few words of the motion for a component that works alone in this beat. */
+/** The motion's short label for a component that works alone in this step. */
 export function useWorkSaid(id: string): LocalizedText | null {
   const over = useHolders(({ hops }) => hops)
   const isOwn = ({ kind, ways }: Hop): boolean => kind === 'work' && ways.some(({ from }) => from === id)

@@ -1,4 +1,4 @@
-// The things that a lesson's present beat looks at. What it does not speak of has no colour.
+// The items that the current lesson step focuses on. All other items lose their colour.
 
 import type { StageView } from '../../session/protocol/views.ts'
 import { useMode } from '../store/mode.ts'

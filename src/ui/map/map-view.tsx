@@ -1,5 +1,5 @@
-// The Map view: the cluster as a picture between two lines, drawn from the view alone. It is laid out for the space that it has; zoom and pan
-// are the reader's. Arrow keys go from thing to thing.
+// The Map view draws the cluster between two lines, from the view store alone. It is laid out for the available space, and the
+// reader controls zoom and pan. Arrow keys move from item to item.
 
 import '@xyflow/react/dist/base.css'
 import '../diagram/diagram-item.css'
@@ -32,13 +32,13 @@ import { edgeTypes, linkHandlers, useLinks } from './messages/watch-and-request-
 import { PodLayer } from './pods/pods.tsx'
 import { ZoomButtons } from './zoom-buttons.tsx'
 
-// Only a Service, or a container with a port, has visitors.
+// Only a Service, or a container with a port, has clients.
 const ServiceRequestLayer = lazy(() =>
   import('./service-requests/service-request-layer.tsx').then((module) => ({
     default: module.ServiceRequestLayer,
   })),
 )
-// Only a few beats are about owners.
+// Only a few steps are about owners.
 const OwnerLayer = lazy(() =>
   import('./pods/owner-layer.tsx').then((module) => ({ default: module.OwnerLayer })),
 )
@@ -78,7 +78,7 @@ function StageCanvas({ width, height }: Size) {
   const step = useView(({ lesson }) => lesson?.step)
   const isPractising = useView(({ practice }) => practice !== null)
   const zoom = layout.lab?.zoom ?? 1
-  // The picture is laid out for its space. The reader's own zoom lasts until something else is laid out.
+  // The Map is laid out for its space. The reader's own zoom lasts until the layout changes.
   useEffect(() => {
     flow.setViewport({ x: 0, y: 0, zoom })
   }, [flow, width, height, step, zoom])
@@ -155,7 +155,7 @@ function etcdLookOf({ processes }: Layout, frame: Rect): string {
 const timingOf = ({ isMemory, opened }: Layout): string =>
   isMemory ? 'writes' : opened === null ? 'requests' : 'lives'
 
-/** It keeps its colours in every beat, and lets the pointer through. */
+/** Such a node keeps its colours in every step, and ignores the pointer. */
 const still = (node: Node): Node => ({ ...node, className: '', style: { pointerEvents: 'none' } })
 
 /** In the line there is one row of records. */

@@ -4,7 +4,7 @@ import { currentTexts } from '../i18n/use-texts.ts'
 import { setPresent } from '../store/mode.ts'
 import { notify } from '../store/notices.ts'
 
-/** Opens the notes in a window of their own, and presents. */
+/** Opens the notes in a window of their own, and starts the presentation. */
 export function openNotes(): void {
   const address = new URL('./?notes=1', window.location.href)
   const language = new URLSearchParams(window.location.search).get('lang')

@@ -13,9 +13,9 @@ export interface PageAddress {
   readonly scenario: string | null
   /** The path of an exercise: below `exercises`, or else below the page. */
   readonly exercise: string | null
-  /** A night on which something breaks, by its number from 1. */
+  /** The number of an incident, from 1. */
   readonly incident: number | null
-  /** The level of that night, from 1. */
+  /** The level of that incident, from 1. */
   readonly level: Level | null
   /** An exam, by the certificate that it prepares for. */
   readonly exam: string | null

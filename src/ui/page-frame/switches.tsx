@@ -6,7 +6,7 @@ import { useLanguage, useTexts } from '../i18n/use-texts.ts'
 import type { Theme } from '../store/settings.ts'
 import { changeSettings, useSettings } from '../store/settings.ts'
 
-/** The other language, named in itself. */
+/** Shows the name of the other language, in that language. */
 export function LanguageSwitch() {
   const texts = useTexts().app
   const current = useLanguage()

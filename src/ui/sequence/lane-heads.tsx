@@ -1,5 +1,5 @@
-// The names of the lanes, which stay in sight while the rows run past. Where there is little room a name breaks at its
-// hyphens, and neighbours stand on two levels. A click looks inside the component, as on the map.
+// The names of the lanes, which stay visible while the rows scroll. If space is short, a name breaks at its hyphens, and
+// neighbours use two levels. A click inspects the component, as on the Map.
 
 import type { SequenceLane } from '../../session/protocol/views.ts'
 import { textWidth, wrapped } from '../design/text-width.ts'

@@ -3,7 +3,7 @@ import type { SequenceView } from '../../session/protocol/views.ts'
 import { call } from '../store/host.ts'
 import { useAnswer } from '../store/use-answer.ts'
 
-// A host that is gone is told of elsewhere.
+// Other code reports a lost host.
 const ask = (): Promise<SequenceView | null> => call('sequence').catch(() => null)
 
 /** Null until the first answer. */

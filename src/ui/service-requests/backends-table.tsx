@@ -54,7 +54,7 @@ export function BackendsTable({ backends: { listed, rules } }: { readonly backen
 
 interface MarkProps {
   readonly yes: boolean
-  /** It leads to a Pod that is not on the list. */
+  /** True if the rule leads to a Pod that is not on the list. */
   readonly wrong: boolean
 }
 

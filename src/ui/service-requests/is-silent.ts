@@ -1,4 +1,4 @@
-// True if a Service has no visitors now because their machines have no power.
+// True if a Service gets no requests now because its clients' machines have no power.
 
 import type { ServiceTraffic, StageView } from '../../session/protocol/views.ts'
 import { useView } from '../store/view.ts'

@@ -1,4 +1,4 @@
-// The requests of the present seconds. The street shows them, and a Service's colour follows from them.
+// The requests of the last seconds. The traffic lane shows them, and they determine a Service's colour.
 
 import type { JourneyView } from '../../session/protocol/views.ts'
 
@@ -39,8 +39,8 @@ export function recentRequests({ views, stage }: Seen, name: string): readonly J
 }
 
 /**
- * The street repeats these requests. If Pods take turns, it needs one round only: a part of a round would break the rhythm, and so
- * would the newest rounds, whose lost requests haven't timed out yet.
+ * The traffic lane repeats these requests. If Pods take turns, it needs one round only: a part of a round would break the
+ * rhythm, and so would the newest rounds, whose lost requests haven't timed out yet.
  */
 function oneRound(serviceRequests: readonly JourneyView[]): readonly JourneyView[] {
   const fates = serviceRequests.map(({ to, end }) => `${to?.pod} ${end?.how}`)
@@ -52,9 +52,9 @@ function oneRound(serviceRequests: readonly JourneyView[]): readonly JourneyView
 }
 
 /**
- * The request that the visitor with this number stands for. The newest requests are too few to show the Service's percentage, so
- * that decides which visitors are lost, and spreads them evenly.
- * @param index negative for those who were there before the page
+ * The request that the client with this number represents. The newest requests are too few to show the Service's percentage. So
+ * the percentage decides which clients are lost, and spreads them evenly.
+ * @param index negative for clients that entered before the page opened
  */
 export function requestAt(seen: Seen, name: string, index: number): JourneyView | undefined {
   const present = recentRequests(seen, name)

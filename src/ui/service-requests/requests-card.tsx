@@ -16,7 +16,10 @@ const HEIGHT = 44
 interface RequestsCardProps {
   /** `namespace/name`. */
   readonly name: string
-  /** It stands beside another one: what runs it tells them apart, and who answered does not matter. */
+  /**
+   * True if the card is shown beside another one. What runs each Service then distinguishes the cards, and the answering Pods
+   * don't matter.
+   */
   readonly isCompared?: boolean
 }
 

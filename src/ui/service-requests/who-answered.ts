@@ -1,4 +1,4 @@
-// Finds the Pods that answered a Service's visitors in the last seconds.
+// Finds the Pods that answered a Service's requests in the last seconds.
 
 import type { ServiceTraffic } from '../../session/protocol/views.ts'
 

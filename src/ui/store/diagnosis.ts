@@ -1,5 +1,5 @@
-// What the column shows, for the rest of the page: the picture draws pins and rings from it, and the time bar its marks. The
-// column fills the store while it is shown, so a hidden diagnosis gives nothing away.
+// Shares the column's content with the rest of the page: the diagram draws pins and rings from it, and the time bar its marks.
+// The column fills the store only while it is shown, so a hidden diagnosis gives nothing away.
 
 import { create } from 'zustand'
 import type { LogLine, Problem } from '../../session/protocol/views.ts'

@@ -1,4 +1,4 @@
-// The texts of the open exercise. They are there before its cluster.
+// The texts of the open exercise. They are available before its cluster is.
 
 import { create } from 'zustand'
 import type { ExerciseView, PracticeView } from '../../session/protocol/views.ts'
@@ -10,13 +10,13 @@ const begun: PracticeView = {
   ...{ page: 0, readyAt: 0, setUp: { micros: 0, says: '' }, checks: {}, answers: [], incident: null },
 }
 
-/** True if the open exercise is a night on which something breaks, also when it is over. */
+/** True if the open exercise is an incident, even one that is over. */
 export const useHasIncident = (): boolean =>
   useExerciseText(({ text }) => text !== null && text.incident !== null)
 
 const ASKS_FOR_INCIDENT = new URLSearchParams(globalThis.location?.search).has('night')
 
-/** True on a night on which something breaks, until it is over. */
+/** True during an incident, until it is over. */
 export const useIsIncident = (): boolean => {
   // The address says so before the texts are there.
   const isIncident = useExerciseText(({ text }) =>

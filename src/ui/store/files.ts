@@ -4,7 +4,7 @@ import { create } from 'zustand'
 import { useView } from './view.ts'
 
 interface Files {
-  /** The user's files, by name; these go before the chapter's. */
+  /** The user's files, by name. They take precedence over the chapter's files. */
   readonly own: Readonly<Record<string, string>>
 }
 

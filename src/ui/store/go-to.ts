@@ -1,4 +1,4 @@
-// Going to a moment: the one thing that a click on an event, a milestone or a changed field does everywhere.
+// Moves the cursor to a moment. Every click on an event, a milestone or a changed field does this.
 
 import type { Subject } from '../../session/protocol/views.ts'
 import { request } from './host.ts'
@@ -10,7 +10,7 @@ export function goToEvent(seq: number): void {
   request('seek', { seq })
 }
 
-/** Shows the moment of an event, and keeps looking at `subject`. */
+/** Shows the moment of an event, and keeps `subject` selected. */
 export function goToMoment(seq: number, subject: Subject): void {
   select(subject)
   request('seek', { seq })

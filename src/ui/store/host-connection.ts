@@ -13,7 +13,7 @@ import type { Frame } from '../../session/protocol/frame.ts'
 export interface HostConnection {
   call<Name extends CallName>(name: Name, ...args: CallArguments<Name>): Promise<CallAnswer<Name>>
   onFrame(listener: (frame: Frame) => void): void
-  /** Reports the progress towards the first picture, from 0 to 1. */
+  /** Reports the progress towards the first frame, from 0 to 1. */
   onOpening(listener: (share: number) => void): void
   /** Called if the host could not start, or has crashed. */
   onLost(listener: (reason: string) => void): void

@@ -30,14 +30,17 @@ export function call<Name extends CallName>(
   return connection.call(name, ...args)
 }
 
-/** Plays when the host has accepted the act, unless the user or a script has stopped the clock since. Rejects if the act does. */
+/**
+ * Plays when the host has accepted the action, unless the user or a script has stopped the clock since. Rejects if the action
+ * does.
+ */
 export async function playAfter(action: Promise<unknown>): Promise<void> {
   const before = stops
   await action
   if (stops === before) request('play', {})
 }
 
-/** For calls from buttons and keys, which have no place of their own for an error: it goes to the notices. */
+/** For calls from buttons and keys, which have no place to show an error. Errors go to the notices. */
 export function request<Name extends CallName>(name: Name, ...args: CallArguments<Name>): void {
   call(name, ...args).catch((error: unknown) => {
     if (useView.getState().lost !== null) return

@@ -1,4 +1,4 @@
-// An act starts the clock when the host has answered. On a busy machine the user may have done something else by then.
+// An action starts the clock when the host has answered. On a busy machine the user may have done something else by then.
 import { expect, test } from 'vitest'
 import { connect, request } from './host.ts'
 import type { HostConnection } from './host-connection.ts'

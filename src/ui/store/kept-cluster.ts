@@ -1,5 +1,5 @@
-// Keeps what was done in a cluster as text, while it goes on. The lab's link stays while this tab is open, and a user who visits the start
-// page finds the cluster again. An exam keeps its tasks itself.
+// Saves the actions in a running cluster as text. The lab's link is kept while this tab is open, so a user who goes to the start
+// page finds the cluster again. An exam saves its tasks itself.
 
 import { call } from './host.ts'
 import { useMode } from './mode.ts'
@@ -40,7 +40,7 @@ export function whileItGoesOn(isWanted: (view: View) => boolean, action: () => v
   })
 }
 
-/** Starts to save the acts in a cluster without a lesson. */
+/** Starts to save the actions in a cluster without a lesson. */
 export const keepCluster = (): void =>
   whileItGoesOn(
     // An exercise has a cluster of its own, which no link of the lab can open.

@@ -13,14 +13,14 @@ export const useFollowed = (): LessonView | null => useView(followed)
 
 const isCalm = (): boolean => window.matchMedia('(prefers-reduced-motion: reduce)').matches
 
-/** Shows the end of a motion, reveals an answer, or plays the next beat. Who wants no motion sees its end at once. */
+/** Shows the end of a motion, reveals an answer, or plays the next step. With reduced motion, the end is shown at once. */
 export async function goOn(...given: CallArguments<'next'>): Promise<void> {
   await call('next', ...given)
   select(null)
   if (useView.getState().lesson?.phase === 'moving' && isCalm()) await call('next')
 }
 
-/** Resolves when the words stand. */
+/** Resolves when the motion has ended and the step's text is shown. */
 export async function goOnAndWait(...given: CallArguments<'next'>): Promise<void> {
   await goOn(...given)
   await isShown(({ lesson }) => lesson?.phase !== 'moving')
@@ -31,7 +31,7 @@ export function goBack(): void {
   request('back')
 }
 
-/** Returns to the lesson after the user's own acts. */
+/** Returns to the lesson after the user's own actions. */
 export function comeBack(): void {
   setLab(false)
   closeTerminal()

@@ -22,7 +22,7 @@ export function momentsOf<Line extends { readonly at: number }>(
   })
 }
 
-/** Distance to a moment just before an act, where the user can do something else instead. */
+/** Distance to a moment just before an action, where the user can do something else instead. */
 export const BEFORE_MICROS = 2
 
 /** The time at which a line has happened. One that repeats may go on for minutes, and then only its start counts. */

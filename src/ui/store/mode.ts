@@ -6,7 +6,7 @@ import { showPane } from './pane.ts'
 import { showTools, useSettings } from './settings.ts'
 import { teaches, useView } from './view.ts'
 
-/** `architecture`: components and their messages. `map`: Pods and their visitors. `sequence`: messages over time. */
+/** `architecture`: components and their messages. `map`: Pods and their clients. `sequence`: messages over time. */
 export const VIEWS = ['architecture', 'map', 'sequence'] as const
 export type ViewName = (typeof VIEWS)[number]
 
@@ -17,7 +17,7 @@ export interface Mode {
   readonly attached: boolean
   /** True on pages that have no cluster to act on, such as the teacher's notes. */
   readonly course: boolean
-  /** True in the lab, which shows the clock, the terminal and the door to all other tools. */
+  /** True in the lab, which shows the clock, the terminal and the button for all other tools. */
   readonly lab: boolean
   /** True if the terminal is open where it is closed at first: in a lesson, and in a presentation. */
   readonly typing: boolean

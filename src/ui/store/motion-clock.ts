@@ -1,4 +1,4 @@
-// The second of a beat's motion that the screen shows: the host's last report, and the time since then.
+// The time of a step's motion on the screen: the host's last report plus the time since then.
 
 import { useEffect, useState } from 'react'
 import type { Hop } from '../../session/protocol/views.ts'
@@ -32,6 +32,6 @@ function readNow<T>(read: (millis: number, view: View) => T): T {
   return read(motionMillis(view, performance.now()), view)
 }
 
-/** The step that happens now, or happened last. */
+/** The current hop, or else the last one. */
 export const hopAt = (millis: number, { lesson }: View): Hop | null =>
   lesson?.motion.hops.findLast(({ from }) => from <= millis) ?? null

@@ -13,7 +13,7 @@ const longCommand = 5_000_000
 const stepMillis = 3000
 
 export interface PassedTime {
-  /** Microseconds of virtual time; null when there is nothing to tell. */
+  /** Microseconds of virtual time. Null if there is no wait to show. */
   readonly wait: number | null
 }
 
@@ -37,7 +37,7 @@ export function expectJump(by: Jumper, answer: Promise<unknown> = Promise.resolv
   answer.then(expire, expire)
 }
 
-/** The wait to tell of when one clock follows another; null: none. */
+/** The skipped wait between two consecutive clock states, or null. */
 export function waitBetween(before: ClockView, after: ClockView, expected: Jumper | null): number | null {
   const { skipping } = after
   const jump = after.now - before.now

@@ -6,7 +6,7 @@ import { keep, readKept } from './storage.ts'
 import { useView } from './view.ts'
 
 export interface LessonProgress {
-  /** The id of the reader's last beat. */
+  /** The id of the reader's last step. */
   readonly at: string
   /** True if the reader has ever finished the lesson. */
   readonly done: boolean
@@ -75,7 +75,7 @@ const reach = (name: string, at: string, isEnd: boolean): void =>
     last: name,
   }))
 
-/** Starts to save the reader's current beat and each solved task. After the end, a lesson starts at its first beat again. */
+/** Starts to save the reader's current step and each solved task. After the end, a lesson starts at its first step again. */
 export function recordProgress(): void {
   useView.subscribe(({ lesson, scenario }, before) => {
     const challenge = lesson?.challenge

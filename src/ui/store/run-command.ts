@@ -4,11 +4,11 @@ import type { OutputView } from '../../session/protocol/calls.ts'
 import { call } from './host.ts'
 import { expectJump } from './passed-time.ts'
 
-/** People run such commands for their output, and not for a change in the picture. */
+/** People run such commands for their output, and not for a change in the diagram. */
 const OUTPUT_ONLY =
   /^(?:kubectl )?(?:get|describe|logs|top|explain|events|exec|auth|version|api-resources|rollout (?:status|history))\b|^(?:kubectl )?run\b.* (?:--rm|-it?|--attach)\b|^(?:curl|wget|nslookup|docker (?:ps|logs))\b/
 
-/** True if the output of a line is all that it is for. */
+/** True if a line is run only for its output. */
 export const isOutputOnly = (line: string): boolean => OUTPUT_ONLY.test(line)
 
 /** Rejects if the host refuses the line. An error of kubectl itself is a normal answer with an exit code. */

@@ -90,7 +90,7 @@ export const useSettings = create<Settings>(() =>
   parseSettings(readKept(storageKey), globalThis.navigator?.languages ?? []),
 )
 
-/** Changes settings permanently. `overrideSettings` changes them only for this visit, for example for ?lang=. */
+/** Changes settings permanently. `overrideSettings` changes them only for this page load, for example for ?lang=. */
 export function changeSettings(change: Partial<Settings>): void {
   useSettings.setState(change)
   keep(storageKey, useSettings.getState())

@@ -9,7 +9,7 @@ const PHONE_WIDTH = 760
 
 /** A task keeps the view of the step that it starts from. Without a lesson it is the Map. */
 function namedView({ scenario, lesson }: View): ViewName {
-  // A phone has no room for the figure and a command's output together. The Map folds to any size.
+  // A phone has no room for the figure and a command's output together. The Map collapses to any size.
   const showsOutput = lesson?.readsOutput === true && lesson.phase !== 'end' && !lesson.away
   if (showsOutput && window.innerWidth <= PHONE_WIDTH) return 'map'
   return scenario?.steps[(lesson?.step ?? 0) - 1]?.view ?? 'map'

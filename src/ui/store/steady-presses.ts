@@ -58,7 +58,7 @@ function tellHost(): void {
   if (covered || looking || taught) return request('hold', true)
   // Send `false` even if no frame has confirmed the stop yet: the pointer may only have passed by.
   if (!(on || typing)) request('hold', false)
-  // The motion of a lesson's beat is short, and ends by itself.
+  // The motion of a lesson step is short, and ends by itself.
   else if (useView.getState().clock.playing && followed(useView.getState())?.phase !== 'moving')
     request('hold', true)
 }
@@ -153,7 +153,7 @@ function onClick(event: MouseEvent): void {
   letGo()
 }
 
-/** Nothing happens behind a blank screen, or behind the dialog that shares this moment. */
+/** Holds the clock while the screen is blank, or while the dialog that shares this moment is open. */
 export function waitBehind(covered: boolean): void {
   useHeld.setState({ covered })
   tellHost()

@@ -7,9 +7,9 @@ interface Held {
   readonly on: boolean
   /** True while the user types a command. Time waits then, because the command is about the visible moment. Buttons may still change. */
   readonly typing: boolean
-  /** True behind a blank screen, and behind the link to this moment. */
+  /** True while the screen is blank, or while the link to this moment is shown. */
   readonly covered: boolean
-  /** True while the user looks into a thing that he selected during a lesson's motion. */
+  /** True while the user inspects an item that they selected during a lesson's motion. */
   readonly looking: boolean
   /** True while a class reads a moment of a detour. Only the Skip button or the play button goes on. */
   readonly taught: boolean

@@ -1,4 +1,4 @@
-// localStorage. A browser may refuse it, or have no room: then what is kept is lost when the page closes.
+// Wraps localStorage. If the browser refuses it or has no space, the values are lost when the page closes.
 
 export function readKept(key: string): string | null {
   try {

@@ -33,8 +33,8 @@ export const isBusy = ({ exitCode, prompt, editor, rests }: CommandView): boolea
   exitCode === null && prompt === null && editor === null && !rests
 
 /**
- * In an exercise the next line waits until the machines are prepared and the last command has ended, as in a real terminal. While
- * time stands, nothing would end.
+ * In an exercise the next line waits until the machines are prepared and the last command has ended, as in a real terminal. It
+ * doesn't wait while the clock is stopped, because nothing would end.
  */
 export function takesLine({ practice, stage, clock }: View): boolean {
   if (useExerciseText.getState().text === null) return true

@@ -1,5 +1,5 @@
-// Asks the host a question about the cursor, and repeats it whenever the picture has changed. Sends one request at a time, with
-// a pause in between, so that the host has time for other work.
+// Asks the host a question about the cursor, and repeats it whenever the stage state has changed. Sends one request at a time,
+// with a pause in between, so that the host has time for other work.
 
 import { useEffect, useEffectEvent, useState } from 'react'
 import { useView } from './view.ts'

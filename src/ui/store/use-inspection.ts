@@ -7,7 +7,7 @@ import { subjectKey } from './selection.ts'
 import { useAnswer } from './use-answer.ts'
 
 export interface Asked {
-  /** The subject that the answer is for: an old answer stays until the new one is there. */
+  /** The subject of the answer. An old answer stays until the new one arrives. */
   readonly key: string
   readonly inspection: Inspection | null
   readonly error: string | null

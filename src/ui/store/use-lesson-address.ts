@@ -1,5 +1,4 @@
-// The addresses that lead from lesson to lesson, and to the start page. What was asked of the page stays: its language, and
-// that it presents.
+// The addresses that lead from lesson to lesson, and to the start page. They keep the page's language and presentation mode.
 
 import type { Language } from '../../cluster/api/localized-text.ts'
 import { useMode } from './mode.ts'

@@ -66,7 +66,7 @@ export interface View {
   readonly checks: ChecksView | null
   /** The states of the registered views, for panels. */
   readonly views: Partial<ViewStates>
-  /** Progress towards the first picture, from 0 to 1. */
+  /** Progress towards the first frame, from 0 to 1. */
   readonly opening: number
   /** The reason why the host has ended. Null while it works. */
   readonly lost: string | null
@@ -129,14 +129,17 @@ export const useView = create<View>(() => emptyView)
 /** True if there is a lesson, or if the scenario is still opening and may have one. */
 export const teaches = ({ opened, lesson }: View): boolean => !opened || lesson !== null
 
-/** The lesson as long as the reader follows it. Null in the lab, and while he goes his own way. */
+/** The lesson as long as the reader follows it. Null in the lab, and during the reader's own detour. */
 export const followed = ({ lesson }: Pick<View, 'lesson'>): LessonView | null =>
   lesson === null || lesson.away ? null : lesson
 
-/** True if the clock stands in the lab or in a task. A lesson stops it by itself at each beat. */
+/** True if the clock is stopped in the lab or in a task. A lesson stops the clock by itself at each step. */
 export const isPausedByUser = (view: View): boolean => followed(view) === null && !view.clock.playing
 
-/** True if the user looks at an earlier moment than the newest that he has seen. Always false in a lesson, which has its own way back. */
+/**
+ * True if the user looks at an earlier moment than the newest one seen so far. Always false in a lesson, which has its own way
+ * back.
+ */
 export const isInPast = (view: View): boolean =>
   followed(view) === null && (view.clock.now < view.timeline.head || view.clock.isReplay)
 

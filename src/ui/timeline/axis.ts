@@ -1,5 +1,5 @@
-// The scrubber's axis is screen time: a short exchange and a wait of minutes are as long as they are to watch. The host
-// gives pairs [virtual microseconds, screen milliseconds]; between them the axis is linear.
+// The scrubber's axis is screen time: a short exchange and a wait of minutes each take the length that they take to watch. The
+// host gives pairs [virtual microseconds, screen milliseconds]; between them the axis is linear.
 
 import type { TimelineView } from '../../session/protocol/frame.ts'
 

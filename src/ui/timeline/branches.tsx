@@ -1,4 +1,4 @@
-// The other futures of this session: each act in the past leaves the old future as a branch to go back to.
+// The other futures of this session. Each action in the past leaves the old future as a branch that the user can return to.
 
 import { useClock } from '../design/moment.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'

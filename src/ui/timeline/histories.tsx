@@ -12,7 +12,7 @@ import { shareOf } from './axis.ts'
 /** The settings list all of them. */
 const MAX = 2
 
-/** To the end of that history, where he left it. */
+/** Goes to the end of that history, where the user left it. */
 export function backTo(branch: string): void {
   call('switchBranch', branch).then(
     () => request('seek', { end: 'head' }),

@@ -1,4 +1,5 @@
-// The places of the marks above the rail. Each stands at its own moment, crowded marks become one, and names need room. Pure.
+// Places the marks above the rail. Each mark is at its own moment, crowded marks merge, and a name is shown only if it fits.
+// Pure.
 
 import { textWidth } from '../design/text-width.ts'
 
@@ -9,7 +10,7 @@ export interface Placed {
   readonly isAhead: boolean
 }
 
-/** One mark, or several that could not be told apart or hit. */
+/** One mark, or several that are too close to distinguish or click. */
 export interface Crowd<Mark> {
   /** In the order of time. */
   readonly marks: readonly Mark[]

@@ -15,5 +15,5 @@ export interface NamedMark {
 export const goToMark = ({ kind, id, at }: TimelineMark): void =>
   request('seek', kind === 'milestone' ? { step: id } : { at })
 
-/** Acts of people have no event of their own, so `seq` does not identify their marks. */
+/** User actions have no event of their own, so `seq` does not identify their marks. */
 export const keyOf = ({ mark: { kind, id } }: NamedMark): string => `${kind} ${id}`

@@ -1,4 +1,4 @@
-// Tells the length of a wait that the page skipped, in letters that the back row can read.
+// Shows the length of a wait that the page skipped, in letters that the back row can read.
 
 import { useEffect } from 'react'
 import { useDuration } from '../design/moment.ts'

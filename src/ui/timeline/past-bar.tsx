@@ -32,7 +32,7 @@ export function PastBar() {
   )
 }
 
-/** The way back stays in sight for somebody who went to the past and only looked at things there. */
+/** Keeps the button for going back visible for a user who went to the past and only ran queries there. */
 export function LookedBackBar() {
   const texts = useLateTexts().past
   const left = useView((view) => (view.lesson !== null || isInPast(view) ? null : leftToLook(view.timeline)))

@@ -1,4 +1,4 @@
-// Scrubbing asks for many moments; the host gets one at a time, and after it only the newest that was asked meanwhile.
+// Throttles seeks while scrubbing. The host gets one seek at a time, and then only the newest one that was requested meanwhile.
 
 export interface SeekThrottle {
   to(at: number): void

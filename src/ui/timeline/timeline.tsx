@@ -62,7 +62,7 @@ function Playback() {
 
 interface TimeButtonProps {
   readonly name: string
-  /** The keys that do the same, as people read them. */
+  /** The keyboard shortcut, as displayed text. */
   readonly keys: string
   readonly className?: string
   readonly press: () => void

@@ -5,7 +5,7 @@ import { memoize } from '../../../kernel/collections/memoize.ts'
 /** The engine would take longer to read a pattern of any length than the rule may take. */
 const MAX_CHARACTERS = 10_000
 
-// cache: patterns by their texts, at most 256, since a schema's patterns judge each object.
+// cache: compiled patterns by their text, at most 256, because every object is validated against its schema's patterns.
 const compiled = memoize(256, (text: string): RE2JS | string => {
   if (text.length > MAX_CHARACTERS) return 'error parsing regexp: expression too large'
   try {

@@ -41,7 +41,7 @@ function joined(ordered: IndexRanges): IndexRanges {
   return result
 }
 
-/** Two neighbours are told one by one. */
+/** A range of two indexes is written as two numbers with a comma. */
 export const formatRanges = (ranges: IndexRanges): string =>
   ranges
     .map(({ first, last }) =>

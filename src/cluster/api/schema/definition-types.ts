@@ -1,5 +1,5 @@
-// The fields of a CustomResourceDefinition, in the notation of `api/schema/schema.ts`, so that it is decoded like other kinds. Models
-// the types of apiextensions/v1. A schema is taken as it is, and judged by `validation/`.
+// The fields of a CustomResourceDefinition, in the notation of `api/schema/schema.ts`, so that it is decoded like other kinds.
+// Models the types of apiextensions/v1. Decoding takes a schema as it is; `apiserver/custom/validation/` validates it.
 export const DEFINITION_TYPES = `
 CustomResourceDefinition apiVersion:s kind:s metadata:ObjectMeta spec:CustomResourceDefinitionSpec status:a
 CustomResourceDefinitionSpec conversion:CustomResourceConversion group:s names:CustomResourceDefinitionNames preserveUnknownFields:b scope:s versions:[CustomResourceDefinitionVersion]

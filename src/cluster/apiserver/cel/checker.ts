@@ -138,7 +138,7 @@ export class Checker {
     return this.resolve(at, name, target !== null, given)
   }
 
-  /** Patterns and times that are written out are judged at once. */
+  /** Literal patterns and times are validated at once. */
   private checkConstants({ name, given }: Expression & { readonly is: 'call' }): void {
     const last = given.at(-1)
     const isWrong = Object.hasOwn(CONSTANTS, name) ? CONSTANTS[name] : undefined

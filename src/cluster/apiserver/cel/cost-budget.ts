@@ -4,7 +4,7 @@ import { CostError } from './errors.ts'
 
 /** For one expression. */
 export const MAX_PER_CALL = 1_000_000
-/** For all expressions that judge one object. */
+/** The limit for all expressions that validate one object. */
 export const MAX_PER_OBJECT = 10_000_000
 
 export class Spending {

@@ -85,7 +85,7 @@ class Estimate {
     return this.types.get(expression) ?? { kind: 'dyn' }
   }
 
-  /** Upstream drops the first name of a path, which is that of a variable. Without one, the path begins anew at the root. */
+  /** Upstream drops the first name of a path, which is a variable's. Without one, the path starts again at the root. */
   private inside(place: Found['place'], find: (extent: Extent) => Extent | undefined): Extent | 'lost' {
     if (place === null) return this.root
     return place === 'lost' ? 'lost' : (find(place) ?? 'lost')

@@ -11,7 +11,7 @@ const PLAIN = {
   null: { kind: 'null' },
   timestamp: { kind: 'timestamp' },
   duration: { kind: 'duration' },
-  /** The type of what has an error already: it fits everything, so that one mistake is told once. */
+  /** The type of an expression that already has an error. It fits every type, so that each mistake is reported once. */
   error: { kind: 'error' },
 } as const
 

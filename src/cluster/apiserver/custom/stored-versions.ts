@@ -1,5 +1,5 @@
-// etcd holds a custom object in the version that was the one for storage when it was written. Requests and watches see the version that
-// they ask for. As upstream's codec does, this converts at the door of etcd, so the verbs know only one version.
+// etcd holds a custom object in the version that was the storage version when it was written. Requests and watches see the
+// version that they ask for. Like upstream's codec, this converts at the boundary to etcd, so the verbs know only one version.
 
 import type { Task } from '../../../kernel/task.ts'
 import { perform } from '../../../kernel/task.ts'

@@ -1,6 +1,6 @@
-// The objects of the further kinds that the cluster itself keeps. They are written when somebody first asks for their kind, so a
-// cluster that nobody asks has none of them in etcd. Models kube-apiserver's bootstrap of flow control and of ServiceCIDRs,
-// the IPAddresses of its allocator, the kubelet's CSINode, and the endpoints controller.
+// The objects of the extra kinds that the cluster itself maintains. They are written when a client first asks for their kind;
+// until then, etcd has none of them. Models kube-apiserver's bootstrap of flow control and of ServiceCIDRs, the IPAddresses of
+// its allocator, the kubelet's CSINode, and the endpoints controller.
 
 import { prefixEnd } from '../../../kernel/collections/cow-map.ts'
 import type { Context } from '../../../kernel/process.ts'

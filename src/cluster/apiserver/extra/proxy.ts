@@ -1,5 +1,5 @@
 // Requests that the apiserver passes on to a Pod or a Service: `…/services/web:80/proxy/path`. Models ResourceLocation of
-// registry/core/service and registry/core/pod. Leaves out that links in pages are written anew.
+// registry/core/service and registry/core/pod. Leaves out the rewriting of links in pages.
 
 import type { Task } from '../../../kernel/task.ts'
 import type { NetworkRequest } from '../../../linux/sockets/requests.ts'

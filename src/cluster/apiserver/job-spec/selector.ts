@@ -64,6 +64,6 @@ export function validateGeneratedSelector(job: Job): FieldError[] {
   return errors
 }
 
-/** A selector that is wrong in itself misses nothing: it is told of elsewhere. */
+/** An invalid selector doesn't count as a mismatch: its error is reported elsewhere. */
 export const misses = (selector: LabelSelector, labels: Labels): boolean =>
   validateLabelSelector(selector, SPEC).length === 0 && !selectorMatches(selectorFromObject(selector), labels)

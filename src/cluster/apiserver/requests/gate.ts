@@ -10,7 +10,7 @@ import { tooManyRequests, unauthorized } from '../../api/status.ts'
 import { certificateIn, ownerShown } from '../authorization/users.ts'
 import { routeRequest } from './router.ts'
 
-/** The server says it in plain text; clients are told in the words that client-go makes of that. */
+/** The real server sends this as plain text; clients here get the message that client-go makes of it. */
 const SAID = 'Too many requests, please try again later.'
 
 /** The response to a request for which there is no room. */

@@ -77,7 +77,7 @@ const notReached = (call: HookCall, why: string): string =>
 
 const PASSED: HookVerdict = { refusal: null, warnings: [], object: null }
 
-/** @param object null: the webhook only judges, or there is nothing left to change */
+/** @param object null: the webhook only validates, or there is nothing left to change */
 export function verdictOf(
   call: HookCall,
   answer: Called,

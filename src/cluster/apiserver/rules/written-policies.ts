@@ -1,4 +1,4 @@
-// Judges policies, bindings and webhooks as they are written. Models kubernetes/pkg/apis/admissionregistration/validation.
+// Validates policies, bindings and webhooks when they are written. Models kubernetes/pkg/apis/admissionregistration/validation.
 
 import { isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
 import type { KubeObject } from '../../api/objects.ts'

@@ -43,7 +43,7 @@ export interface LostMember {
   readonly member: ProcessId
   /** The number of a message. */
   readonly upTo: number
-  /** The member may still run, so it is told that the watches have ended. */
+  /** The member may still run, so it is notified that the watches have ended. */
   readonly silent: boolean
 }
 

@@ -192,7 +192,7 @@ export interface ObjectPlace {
 }
 
 interface Ruled {
-  /** The object that policies have to judge first. */
+  /** The object that policies have to validate first. */
   readonly ruled?: KubeObject
 }
 
@@ -246,9 +246,9 @@ export interface Tried {
 }
 
 /**
- * Reads, changes and writes until nobody else wrote in between. It begins with `known` or else the cached object, which
- * saves a read; when that turns out to be stale, or leads to a failure, the attempt is made again on the newest state.
- * @param attempted told of each object that an attempt came to
+ * Reads, changes and writes until no other write came in between. It begins with `known` or else the cached object, which saves
+ * a read. If that object is stale or leads to a failure, the attempt is repeated on the newest state.
+ * @param attempted called with the object that each attempt produced
  */
 export function* guaranteedUpdate(
   place: ObjectPlace,

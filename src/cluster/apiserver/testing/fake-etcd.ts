@@ -1,5 +1,5 @@
 // A single etcd member without Raft, for the apiserver's own tests: revisions, transactions, watches from a revision and
-// compaction, and levers to make it fail. It answers from memory; its disk survives a crash.
+// compaction, and ways to make it fail. It answers from memory; its disk survives a crash.
 
 import type { CowMap } from '../../../kernel/collections/cow-map.ts'
 import { cowMap } from '../../../kernel/collections/cow-map.ts'

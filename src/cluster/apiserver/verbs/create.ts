@@ -144,7 +144,7 @@ export interface Draft {
   readonly lease: number
   /** Objects that must change before this one is stored. */
   readonly claims: readonly Claim[]
-  /** True if policies have to judge it first. */
+  /** True if policies have to validate the object first. */
   readonly isRuled: boolean
 }
 

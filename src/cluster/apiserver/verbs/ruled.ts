@@ -1,5 +1,5 @@
-// Rules that users have set for requests. Webhooks change what the apiserver itself has completed; ValidatingAdmissionPolicies
-// and other webhooks judge what it has accepted.
+// The admission rules that users have set for requests. Mutating webhooks change the object after the apiserver has completed
+// it; ValidatingAdmissionPolicies and validating webhooks check it after the apiserver has accepted it.
 
 import type { Task } from '../../../kernel/task.ts'
 import { loadedCode } from '../../../kernel/task.ts'
@@ -35,7 +35,7 @@ const GROUP = 'admissionregistration.k8s.io'
 const has = (state: ServerState, resource: string): boolean =>
   cacheOf(state, `${resource}.${GROUP}`).objects.size > 0
 
-/** True if policies or webhooks may have to judge. Nearly always there are none, and then nothing here runs. */
+/** True if policies or webhooks may apply. Nearly always there are none, and then nothing here runs. */
 export const isRuled = (state: ServerState): boolean =>
   has(state, 'validatingadmissionpolicybindings') || has(state, 'validatingwebhookconfigurations')
 
@@ -55,7 +55,7 @@ type Read = ReadonlyMap<string, readonly KubeObject[]>
 /** The most objects of one kind that can be parameters. */
 const MAX_PARAMETERS = 500
 
-/** Lets policies and webhooks judge a request, whose phase of admission ends here. Returns the error if it is refused. */
+/** Lets policies and webhooks validate a request. This ends its admission phase. Returns the error if the request is refused. */
 export function* validateByRules(call: ResourceCall, subject: Subject): Task<Status | null> {
   const refusal = (yield* validateByPolicies(call, subject)) ?? (yield* validateByWebhooks(call, subject))
   if (refusal === null) yield* step((_state, context) => recordPhase(context, call, 'validating-admission'))

@@ -1,6 +1,6 @@
-// The newest events of one kind, in the order of their revisions, in the form that etcd sent. etcd keeps the same objects,
-// so they cost nothing here; events for clients are made anew for the few that come later. They are kept in chunks: a full
-// one is frozen, so that checkpoints share it, and finding a revision or forgetting the oldest event touches one chunk.
+// The newest events of one kind, in the order of their revisions, in the form that etcd sent. etcd keeps the same objects, so
+// they cost nothing here; events are built again for the few clients that come later. The events are kept in chunks: a full one
+// is frozen, so that checkpoints share it, and finding a revision or dropping the oldest event touches one chunk.
 
 import type { Micros } from '../../../kernel/micros.ts'
 import type { KubeObject } from '../../api/objects.ts'

@@ -75,7 +75,7 @@ export class EventViews {
   readonly event: CachedEvent
   readonly served: ServedKind
   private readonly now: Micros
-  /** The whole object as the last watcher was told of it: nearly always the next one is told the same. */
+  /** The last event with the whole object that a watcher received. The next watcher nearly always gets the same one. */
   private whole: WatchEvent | undefined = undefined
   private written: Map<string, WatchEvent> | undefined = undefined
 

@@ -71,7 +71,7 @@ export function sendRequest(
   ask(callsOf(state, context), askerOn(context), network, direct, waiter, context)
 }
 
-/** As a Pod's request, it is judged by NetworkPolicies. */
+/** NetworkPolicies apply to this request, as to any request of a Pod. */
 const askerOn = ({ host }: Context): Asker => ({
   address: addressOfMachine(host),
   pod: `kube-system/kube-apiserver-${host}`,

@@ -37,7 +37,7 @@ export interface Placement {
 
 const AWAY: Placement = Object.freeze({ shouldRun: false, mayStay: false })
 
-/** Judges nodes for one DaemonSet. */
+/** Returns a function that checks nodes for one DaemonSet. */
 export function placementOf({ spec: { template } }: DaemonSet): (node: Node) => Placement {
   const spec: PodSpec = template.spec ?? { containers: [] }
   const required = requiredAffinity(spec)

@@ -51,7 +51,7 @@ export function planSlices(
       return { create, update, delete: [] }
     create.push({ ports: [], endpoints: [] })
   }
-  // To write a slice anew takes one request, and to replace it two.
+  // Rewriting a slice takes one request; replacing it takes two.
   const renewed = remove.splice(0, create.length).map((slice) => ({ ...slice, ...create.pop() }))
   return { create, update: [...update, ...renewed], delete: remove }
 }

@@ -155,7 +155,7 @@ export function setSuspension(
     { reason: `Job${state}`, message: `Job ${state.toLowerCase()}` },
     now,
   )
-  // The deadline begins anew.
+  // The deadline restarts.
   if (!wants) status.startTime = formatTime(now)
   return state
 }

@@ -161,7 +161,10 @@ export class Cluster {
     else this.ask('POST', path, { metadata: { name, namespace: 'kube-node-lease' }, spec })
   }
 
-  /** Runs on while kubelets beat, Pods are bound to the first node with a kubelet, become ready, and end when told to. */
+  /**
+   * Runs the simulation. Meanwhile kubelets send heartbeats, and Pods are bound to the first node with a kubelet, become ready,
+   * and end on request.
+   */
   live(howLong: number): void {
     const until = this.now + seconds(howLong)
     let heartbeatAt = this.now

@@ -31,7 +31,7 @@ function read(store: Store, query: Partial<RangeOp>) {
 const show = (kv: KeyValue): string =>
   `${kv.key}=${String(kv.value)}@${kv.createRevision}/${kv.modRevision}v${kv.version}`
 
-/** Revision 2: a. 3: b. 4: c and a anew. 5: b deleted. 6: b again. */
+/** Revision 2: a. 3: b. 4: c, and a again. 5: b deleted. 6: b again. */
 function story(): Store {
   const store = newStore()
   apply(store, putOp('k/a', 'a1'))

@@ -183,7 +183,7 @@ function keyValue(
     made.version === version
   )
     return made
-  // Each request writes its key anew; one text is enough to keep.
+  // Each request brings its own copy of the key; keeping one string is enough.
   const kept = previous === null ? key : previous.key
   const kv = Object.freeze(new Put(kept, value, createRevision, revision, version, lease))
   latest[place] = kv

@@ -123,7 +123,7 @@ export function deliverNew(hub: WatchHub, store: Store): readonly WatchBatch[] {
   if (hub.watchers.size === 0) return NO_BATCHES
   const only = onlyChangeAfter(store.history, since)
   if (only === null) return batchesOf(hub, eventsSince(store.history, since), revision)
-  // Nearly always there is one change, and one watcher to be told of it, or none.
+  // Nearly always there is one change, and at most one watcher to notify.
   const due = watchersOf(hub, only)
   const first = due[0]
   if (first === undefined) return NO_BATCHES

@@ -11,7 +11,7 @@ export interface RaftDisk {
   offset: LogIndex
   offsetTerm: Term
   entries: Entry[]
-  /** An earlier disk was lost, and the member has not joined again: it does not vote. The number tells its tries apart. */
+  /** An earlier disk was lost, and the member has not joined again: it does not vote. The number identifies the attempt to join. */
   joining?: number
 }
 

@@ -1,4 +1,4 @@
-// Golden conversations: each file of testdata/ is played, and must read as it did. `UPDATE_GOLDEN=1` writes them anew;
+// Golden conversations: each file of testdata/ is played, and its output must not change. `UPDATE_GOLDEN=1` rewrites the files;
 // do that only when every changed line is understood.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

@@ -16,7 +16,7 @@ export interface Progress {
   match: LogIndex
   /** The first entry to send next. */
   next: LogIndex
-  /** The highest commit index sent, so that the same news is not told twice. */
+  /** The highest commit index sent, so that the same index is not sent twice. */
   sentCommit: LogIndex
   /** The snapshot under way in state `snapshot`, else 0. */
   pendingSnapshot: LogIndex
@@ -27,7 +27,7 @@ export interface Progress {
   due: AppendDue
   /** The last index of each append that is not answered yet, ascending. */
   inflight: LogIndex[]
-  /** The member lost its disk and is not counted until it has joined again; the number tells its tries apart. */
+  /** The member lost its disk and is not counted until it has joined again; the number identifies the attempt to join. */
   joining: number | null
 }
 
@@ -115,7 +115,7 @@ export function maybeDecrement(pr: Progress, rejected: LogIndex, hint: LogIndex)
   return true
 }
 
-/** True when telling `commit` now could move the member's commit index. */
+/** True if sending `commit` now could advance the member's commit index. */
 export const canBumpCommit = (pr: Progress, commit: LogIndex): boolean =>
   commit > pr.sentCommit && pr.sentCommit < pr.next - 1
 

@@ -63,7 +63,7 @@ export class RaftChecker {
     ]
   }
 
-  /** A restarted member may have forgotten data that wasn't on its disk: terms that it told nobody of, and commits. */
+  /** A restarted member may have forgotten data that wasn't on its disk: terms that it never announced, and commits. */
   restarted(id: string): void {
     this.#terms.delete(id)
     this.#commits.delete(id)

@@ -1,4 +1,4 @@
-// The parts of a fault: a name, the targets and parameters it takes, the levers it pulls, and its text in both languages.
+// The parts of a fault: a name, the targets and parameters it takes, the primitives it applies, and its text in both languages.
 import type { FaultPrimitive } from '../../../kernel/fault-primitives.ts'
 import type { HostName, ProcessId } from '../../../kernel/process.ts'
 import { hostName, processId } from '../../../kernel/process.ts'
@@ -74,7 +74,7 @@ export type FaultPlan =
     }
   | Refusal
 
-/** Words for the act, with `…` for the target. */
+/** The wording of the action, with `…` for the target. */
 export interface FaultWords {
   /** The text in the target's menu: "Cut the power". Absent: the title. */
   readonly action?: LocalizedText

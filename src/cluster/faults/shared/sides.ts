@@ -63,7 +63,7 @@ export function onPeerLink(
 
 type Link = Selection & { readonly id: string }
 
-/** Pulls a lever on the link each way, or one way. */
+/** Applies a fault primitive to the link, in both directions or in one. */
 export function onLink(
   machines: Machines,
   target: string,

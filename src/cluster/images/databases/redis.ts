@@ -94,7 +94,7 @@ function keysLike(glob: string, stored: Stored): Reply {
   }
 }
 
-/** `maxmemory 2mb`: sizes are told in bytes. */
+/** `maxmemory 2mb`: sizes are reported in bytes. */
 export function settingsIn(text: string): ReadonlyMap<string, string> {
   const units: Readonly<Record<string, number>> = { kb: 1024, mb: 1_048_576, gb: 1_073_741_824 }
   const lines = text.split('\n').map((line) =>

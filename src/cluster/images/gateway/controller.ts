@@ -23,7 +23,7 @@ interface OwnService extends Named {
   readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string }[] } }
 }
 
-/** The address at which visitors come: that of the server's balancer, or else the Pod's own. */
+/** The address that clients connect to: that of the server's balancer, or else the Pod's own. */
 function* addressOf(services: readonly OwnService[], hasGateways: boolean, token: string): Task<string> {
   const read = yield* readAt(`${ACCOUNT}/namespace`)
   const own = services.filter(({ metadata }) => 'text' in read && metadata.namespace === read.text.trim())

@@ -41,7 +41,7 @@ export function openStream(
   openAtRuntime(state, state.nextCall++, call, client, context)
 }
 
-/** containerd has answered a request with an error. If the request was for a stream, its client is told. */
+/** containerd has answered a request with an error. If the request was for a stream, its client is notified. */
 export function streamRefused(state: StreamState, id: number, error: string, context: Context): void {
   const stream = takeStream(state, { peer: state.runtime, id })
   if (stream !== undefined) refuse(stream.client, error, context)

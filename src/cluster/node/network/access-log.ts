@@ -1,5 +1,5 @@
-// The access logs of web servers. They are kept here, where requests arrive, and read with the container's log; if somebody
-// follows that log, the runtime is told at once.
+// The access logs of web servers. They are kept here, where requests arrive, and read with the container's log. If a client
+// follows that log, the runtime is notified at once.
 import type { Context, Message } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
 import type { LogEntry, LogPieces } from '../../images/index.ts'

@@ -1,5 +1,6 @@
-// Chooses the certificate that an ingress controller shows, and judges it as the client does. Models the choice of ingress-nginx, which
-// shows a self-signed certificate of its own where a host has no usable one. Leaves out intermediate authorities and revocation.
+// Chooses the certificate that an ingress controller shows, and validates it as the client does. Models the choice of
+// ingress-nginx, which shows a self-signed certificate of its own where a host has no usable one. Leaves out intermediate
+// authorities and revocation.
 import { decodeBase64 } from '../../../linux/encodings/base64.ts'
 import type { Certificate } from '../../../linux/encodings/x509.ts'
 import { attributesOf, parseCertificate, publicKeyOf } from '../../../linux/encodings/x509.ts'

@@ -50,7 +50,7 @@ export interface NetworkState extends Pick<NetworkConfig, 'node' | 'dns'> {
   readonly lookups: Record<number, Lookup>
   held: readonly Held[]
   readonly memory: RoutingMemory
-  /** The state of NetworkPolicies on this node. Judging begins with the first connection that a Pod tries. */
+  /** The state of NetworkPolicies on this node. Enforcement begins with a Pod's first attempt to connect. */
   policyState: 'nothing' | 'soon' | 'all'
   /** The number of lookups of names with several addresses. Each lookup begins with the next address. */
   turn: number

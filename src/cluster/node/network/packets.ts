@@ -248,7 +248,7 @@ function passTo(
   const { port } = target
   if ((isPublic || target.node !== '') && !mayConnect(state, message.asker, target.address, port, protocol)) {
     const again: ConnectAgainMessage = { type: 'connect-again', held, request: message, address, wait }
-    // Visitors come so often that the next one finds out.
+    // Request streams don't retry: their next request follows soon enough.
     if (message.stream === 0 && protocol === 'TCP' && context.now + wait < message.until)
       context.timer(wait, again, { continues: true })
     return
@@ -300,7 +300,7 @@ function enterGateway(
   else pass(state, held, { ...message, request: next, by: 'HTTPRoute' }, context)
 }
 
-/** A proxy asks one of the servers behind it, for its visitor. */
+/** A proxy sends its client's request to one of its backends. */
 function sendAsProxy(
   state: NetworkState,
   held: Held,
@@ -317,7 +317,7 @@ function sendAsProxy(
   pass(state, { ...held, message: next }, next, context)
 }
 
-/** A proxy tells its visitor that a server behind it has refused the request. */
+/** A proxy's answer to its client when a backend has refused the request. */
 const refusedTo = ({ by }: TrafficRequest, address: string): NetworkAnswer =>
   by === undefined ? { kind: 'refused', address } : refused(502, 'Bad Gateway', address)
 
@@ -413,7 +413,7 @@ function sendOn(
   forgetLate(state, context.now)
   const id = state.nextId++
   state.passed[id] = { to: from, id: message.id, until: message.until, target }
-  // Many that follow each other are told of once they have ended.
+  // The requests of a stream are recorded only once they have ended.
   if (message.stream === 0 && target.service !== '') {
     const { request } = message
     const summary = `${target.service}: ${request.host}:${request.port} → ${target.address}:${target.port} (${target.pod})`

@@ -31,7 +31,7 @@ export interface Served {
   readonly onward: { readonly to: Onward; readonly asker: Asker } | null
 }
 
-/** Ingress controllers by their images, with the ports at which visitors come. */
+/** Ingress controllers by their images, with the ports that clients connect to. */
 const INGRESS_CONTROLLERS: readonly (readonly [image: RegExp, ports: readonly number[]])[] = [
   [/(?:^|\/)(?:ingress-nginx\/controller|nginx\/nginx-ingress)(?:[:@]|$)/, [80, 443]],
   [/(?:^|\/)traefik(?:[:@]|$)/, [80, 443, 8000, 8443]],
@@ -168,7 +168,7 @@ interface Listener {
   readonly offer: Offer | null
 }
 
-/** The running container that has opened the port. One that was told to end takes nothing new, unless it lingers. */
+/** The running container that has opened the port. A terminating container accepts no new connections, unless it lingers. */
 function findListener(
   disk: ContainerdDisk,
   sandboxes: readonly SandboxRecord[],

@@ -1,5 +1,5 @@
 // Enforces NetworkPolicies on the node where a connection begins; a forbidden connection is dropped. A node watches policies,
-// Pods and namespaces from the first connection of a Pod on; visitors' steady requests alone do not make it watch.
+// Pods and namespaces from the first connection of a Pod on; request streams alone do not start these watches.
 import { seconds } from '../../../kernel/micros.ts'
 import type { Context, Message } from '../../../kernel/process.ts'
 import type { Asker, TrafficRequest } from '../../network/traffic.ts'
@@ -8,21 +8,21 @@ import type { Held, NetworkState } from './network-state.ts'
 import type { Party } from './policy-rules.ts'
 import { isAllowed } from './policy-rules.ts'
 
-/** Sent when the apiserver doesn't answer in time: connections are then judged by the known policies. */
+/** Sent when the apiserver doesn't answer in time: connections are then checked against the known policies. */
 export interface PoliciesLateMessage extends Message {
   readonly type: 'policies-late'
 }
 
 const PATIENCE = seconds(1)
 
-/** True if a connection can be judged. Otherwise the message waits a moment. */
+/** True if a connection can be checked against the policies. Otherwise the message waits a moment. */
 export function knowsPolicies(
   state: NetworkState,
   held: Held,
   { asker, stream }: Pick<TrafficRequest, 'asker' | 'stream'>,
   context: Context,
 ): boolean {
-  // Requests from outside the cluster, and the steady ones of visitors, do not make a node watch.
+  // Requests from outside the cluster and request streams do not start a node's watches.
   const isOutside = asker.pod === '' && !state.dns
   if (state.policyState === 'nothing' && (stream !== 0 || isOutside)) return true
   if (state.policyState === 'nothing') {

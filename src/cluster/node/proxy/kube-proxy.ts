@@ -105,9 +105,7 @@ export const kubeProxy: ProcessDefinition<KubeProxyState, KubeProxyConfig, Messa
   },
 }
 
-/**
- * True if this node accepts visitors for a Service: its rules are up to date, and lead to a Pod if there is one anywhere.
- */
+/** True if this node accepts requests for a Service: its rules are up to date, and lead to a Pod if there is one anywhere. */
 export function acceptsRequests({ lastSyncAt, disk }: KubeProxyState, service: string): boolean {
   const leads = (isOutside: boolean): boolean =>
     (disk.rules.get(service) ?? []).some(

@@ -28,7 +28,7 @@ export type RouteDecision =
   | { readonly kind: 'direct' }
   /** The Service has no endpoints: the packet is rejected. */
   | { readonly kind: 'rejected'; readonly rule: VirtualServer }
-  /** The Service keeps visitors on their machine, and has endpoints on others only: nobody answers. */
+  /** The Service keeps requests on the machine where they arrive, and has endpoints only on others: no answer comes. */
   | { readonly kind: 'dropped'; readonly rule: VirtualServer }
   | { readonly kind: 'forwarded'; readonly rule: VirtualServer; readonly server: RealServer }
 
@@ -94,7 +94,10 @@ function remembered(
   return rule.realServers.find((server) => serverKey(server) === entry.server)
 }
 
-/** Among many Pods each machine begins its turns at another one, so that a few visitors of a large cluster meet them all. */
+/**
+ * With many Pods, each machine starts its round robin at a different one, so that a few requests in a large cluster reach them
+ * all.
+ */
 function firstTurn({ machine = '' }: Packet, servers: number): number {
   return servers <= FEW_SERVERS ? 0 : hashString(machine) % servers
 }

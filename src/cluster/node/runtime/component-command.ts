@@ -1,4 +1,5 @@
-// Judges the command of a component's container by the machine that it runs on: its files, its addresses, and the etcd that it finds.
+// Checks the command of a component's container against the machine that it runs on: its files, its addresses, and the etcd that
+// it finds.
 
 import type { Context } from '../../../kernel/process.ts'
 import { addressOfMachine, machineNameAt, machineNamed } from '../../api/machine-names.ts'

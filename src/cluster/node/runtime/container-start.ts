@@ -113,7 +113,7 @@ export function startContainer(state: ContainerdState, id: string, caller: Calle
 }
 
 /**
- * Starts the container's process, unless the caller has gone. A restarted kubelet starts the container anew, if its policy
+ * Starts the container's process, unless the caller has gone. A restarted kubelet starts the container again, if its policy
  * allows it.
  */
 export function containerReady(

@@ -14,7 +14,7 @@ const KILLED_EXIT_CODE = 137
 /** Tasks that wait for a process to end, by its container. */
 export type StopWaiters = Record<string, Token[]>
 
-/** A process is due to end. Void when the record says another time: then it was told to end sooner. */
+/** A process is due to end. The message is void if the record has another time: then the process was asked to end sooner. */
 export interface ExitMessage extends Message {
   readonly type: 'exit'
   readonly container: string
@@ -74,7 +74,7 @@ export function rearmShims(state: ShimState, context: Context): void {
   }
 }
 
-/** The first process of a container ends, now or soon: its program has come to its end, or was told to. */
+/** The first process of a container ends, now or soon: its program has finished, or was asked to stop. */
 export function endsBy(
   state: ShimState,
   id: string,

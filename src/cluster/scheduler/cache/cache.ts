@@ -209,7 +209,7 @@ function countsTheSame(a: Pod, b: Pod): boolean {
   )
 }
 
-/** @param known the Pod as the watch had it last; undefined: it never told of it */
+/** @param known the Pod as the watch last reported it; undefined: the watch never reported it */
 export function removePod(cache: Cache, uid: string, known: Pod | undefined): void {
   if (!forgetPod(cache, uid) && known !== undefined && isAssigned(known)) count(cache, known, -1)
 }

@@ -19,7 +19,7 @@ export interface AffinityTerm {
 }
 
 interface AffinityTerms {
-  /** Wishes that have to be fulfilled, and others that would be nice. */
+  /** The required affinity terms (`must`) and the preferred ones (`should`). */
   readonly must: readonly AffinityTerm[]
   readonly should: readonly AffinityTerm[]
 }
@@ -71,7 +71,7 @@ function compile(affinity: PodAffinity | undefined, pod: Pod): AffinityTerms {
   }
 }
 
-/** True where the wish is about this Pod. */
+/** True if the affinity term matches this Pod. */
 export const isAbout = (
   { namespaces, namespaceSelector, selector }: AffinityTerm,
   { metadata: { namespace, labels } }: Pod,

@@ -1,5 +1,5 @@
-// The lab's cluster: another node joins it while it runs, or another cluster is opened, with as many nodes, masters and
-// members of etcd as one likes.
+// Controls for the size of the lab's cluster. The user can add a node to the running cluster, or open a new cluster with a
+// chosen number of nodes, masters and etcd members.
 
 import './cluster-size.css'
 import { Popover } from '@base-ui/react/popover'

@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 
-/** The button's text if the same act affects several machines. */
+/** The button's text if the same action affects several machines. */
 export const forMore = (label: LocalizedText, target: string, others: readonly string[]): LocalizedText =>
   others.length === 1
     ? {

@@ -1,4 +1,4 @@
-// The clusters that a lesson compares beside its own: each runs the command to its end, and the same again gives the same.
+// The clusters that a lesson compares beside its own. Each runs the command to its end, and a second run gives the same result.
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'

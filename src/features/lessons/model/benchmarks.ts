@@ -15,7 +15,7 @@ import { worldFor } from '../../../session/world.ts'
 
 /** Deliveries per call: about 30 ms of work. */
 const PIECE = 4_000
-/** The time limit of a trial, in microseconds of virtual time. */
+/** The time limit of a benchmark, in microseconds of virtual time. */
 const MAX_MICROS = 600_000_000
 
 type Benchmarks = NonNullable<Scenario['benchmarks']>
@@ -80,10 +80,10 @@ class Benchmark {
   }
 }
 
-// cache: the trials of a session. Each call continues them.
+// cache: the benchmarks of a session. Each call continues them.
 const known = new WeakMap<Session, readonly Benchmark[]>()
 
-/** The current results of the scenario's trials. Each call does a part of the work. Empty if the scenario has none. */
+/** The current results of the scenario's benchmarks. Each call does a part of the work. Empty if the scenario has none. */
 export function benchmarksOf(session: Session): readonly BenchmarkView[] {
   const { benchmarks } = session.scenario
   if (benchmarks === undefined) return []

@@ -1,4 +1,4 @@
-// A challenge is judged on the branch that the reader makes, also where the simulation had run ahead of him.
+// A challenge is graded on the branch that the reader makes, even if the simulation had run ahead of the cursor.
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
@@ -25,7 +25,7 @@ test('each action replaces what was simulated ahead, and the verdicts on it', ()
     session.simulate(session.cursor + ahead)
     expect(outcome()).toBe('open')
   }
-  // In the future that was simulated web stands on another node; nobody gets there, since somebody acts before.
+  // In the simulated future, web runs on another node. That future never happens, because this action comes first.
   session.kubectl('delete replicaset web', {})
   session.goTo(session.cursor + ahead)
   expect(outcome()).toBe('open')

@@ -1,4 +1,4 @@
-// A task after a lesson, judged by the cluster's state. The goal is checked after each event, so moments that the user never
+// A task after a lesson, graded by the cluster's state. The goal is checked after each event, so moments that the user never
 // sees count, too.
 import type { Branch } from '../../../session/history/branch.ts'
 import type { ChallengeView } from '../../../session/protocol/lesson-view.ts'
@@ -11,7 +11,7 @@ type Given = Scenario['challenges'][number]
 
 interface Progress {
   readonly at: number
-  /** For each part of the goal, the time since which it has been so. Null: it isn't. */
+  /** For each part of the goal, the time since which it has held. Null: it doesn't hold. */
   readonly since: readonly (number | null)[]
   /** The parts that are reached. */
   readonly reached: readonly boolean[]
@@ -47,9 +47,9 @@ export class Challenge {
     return this.text.id
   }
 
-  /** Checks the goal. Call it after each event that may have changed the picture. */
+  /** Checks the goal. Call it after each event that may have changed the stage state. */
   grade(branch: Branch): void {
-    // This verdict is from a future that an act of the user has replaced.
+    // This verdict is from a future that a user action has replaced.
     if ((this.verdicts.get(branch.id)?.at ?? 0) > branch.head) this.verdicts.delete(branch.id)
     const verdict = this.verdictOn(branch)
     // After a success, the ticks stay. After a failure, they go on showing the present.
@@ -125,13 +125,13 @@ export class Challenge {
       return begun !== null && at - begun >= lastsMicros(one)
     })
     if (before?.reached.join() === reached.join() && before.since.join() === since.join()) return reached
-    // An act in the past replaces the future, so what happened in that future does not count.
+    // An action in the past replaces the future, so events in that future don't count.
     const known = (this.progress.get(branch.id) ?? []).filter((one) => one.at <= at)
     this.progress.set(branch.id, [...known, { at, since, reached }])
     return reached
   }
 
-  /** The latest progress up to a moment. What was so before the fork is so on the new branch, too. */
+  /** The latest progress up to a moment. Progress from before the fork counts on the new branch, too. */
   private progressOn(branch: Branch, until: number): Progress | undefined {
     const own = this.progress.get(branch.id)?.findLast(({ at }) => at <= until)
     const parent = branch.parent === null ? undefined : this.session.branches.get(branch.parent)

@@ -1,4 +1,4 @@
-// The importance of a step to the reader, from 0 (nobody would miss it) to 6 (the subject of the story).
+// The importance of a hop to the reader, from 0 (nobody would miss it) to 6 (the subject of the story).
 import type { Facts } from '../../../session/projections/facts.ts'
 
 export function weightOf(facts: Facts): number {

@@ -1,5 +1,6 @@
-// Finds the steps of a beat: the chain of causes from the reader's position to the beat's milestones, and related messages such
-// as Raft's copies and the other watchers' news. Messages of one kind that travel together form one step.
+// Finds the hops of a lesson step: the chain of causes from the reader's position to the step's milestones, and related messages
+// such as Raft's replication and other watchers' events. Messages of one kind that travel together form one group, which is
+// shown as one hop.
 
 import { assert } from '../../../kernel/assert.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
@@ -25,12 +26,12 @@ export interface Span {
 export interface EventGroup {
   readonly events: readonly TraceEvent[]
   readonly label: Hop['label']
-  /** Start of the step, in microseconds of virtual time. */
+  /** Start of the group, in microseconds of virtual time. */
   readonly from: number
   readonly until: number
-  /** The number of messages or things. It is 1 where the number has no meaning, such as the same news for several watchers. */
+  /** The number of messages or things. It is 1 where the number has no meaning, such as one event for several watchers. */
   readonly count: number
-  /** The importance of the step. If there are too many steps, the least important are left out. See `weightOf`. */
+  /** The importance of the group. If there are too many groups, the least important are left out. See `weightOf`. */
   readonly weight: number
 }
 
@@ -61,8 +62,8 @@ export function groupsTo(
 }
 
 /**
- * Finds the steps that a scenario names by patterns. Each pattern prefers events after the previous step. A pattern that occurs
- * several times stands for several rounds, and each round but the last takes one event.
+ * Finds the groups that a scenario names by patterns. Each pattern prefers events after the previous group. A pattern that
+ * occurs several times stands for several rounds, and each round but the last takes one event.
  */
 export function groupsBy(
   recording: Recording,

@@ -1,4 +1,4 @@
-// A lesson's beats, from its scenario: an opening, then one for each milestone, or for several that are shown together.
+// A lesson's steps, from its scenario: an opening, then one step for each milestone, or for several that are shown together.
 import type { LessonStepText } from '../../../session/protocol/lesson-view.ts'
 import { OPENING } from '../../../session/scenarios/opening.ts'
 import type { Chapter, Milestone, Scenario } from '../../../session/scenarios/scenario.ts'
@@ -7,7 +7,7 @@ export interface LessonStep {
   /** Null for the opening. */
   readonly chapter: Chapter | null
   readonly milestones: readonly Milestone[]
-  /** The view that the beat names, or else the view of the beat before it. */
+  /** The view that the step names, or else the view of the previous step. */
   readonly view: LessonStepText['view']
 }
 
@@ -31,7 +31,7 @@ export function lessonStepsOf({
   return steps
 }
 
-/** The texts of a beat are those of its last milestone. The first beat describes the lesson. */
+/** The texts of a step are those of its last milestone. The first step describes the lesson. */
 export function lessonStepText(
   { title, about }: Pick<Scenario, 'title' | 'about'>,
   step: LessonStep,
@@ -56,7 +56,7 @@ function partsOf(text: string): readonly [words: string, more: string] {
   return end < 0 ? [text, ''] : [text.slice(0, end), text.slice(end + 2)]
 }
 
-/** By beat, the things that the reader should look at. Empty: the script names none. */
+/** For each step, the things that the reader should look at. Empty: the script names none. */
 export const looksOf = (
   { look }: Pick<Scenario, 'look'>,
   steps: readonly LessonStep[],
@@ -66,7 +66,7 @@ export const looksOf = (
       (index === 0 ? look : milestones.findLast((milestone) => milestone.look !== undefined)?.look) ?? [],
   )
 
-/** The questions between a beat and the next one. */
+/** The questions between a step and the next one. */
 export function questionsAfter(
   { chapters }: Pick<Scenario, 'chapters'>,
   steps: readonly LessonStep[],
@@ -76,10 +76,10 @@ export function questionsAfter(
   return chapters.flatMap(({ questions }) => questions).filter(({ after }) => ids?.includes(after))
 }
 
-/** True if a chapter with operations begins with this beat. The previous chapter is over by then. */
+/** True if a chapter with operations begins with this step. The previous chapter is over by then. */
 export const beginsChapter = ({ chapter, milestones }: LessonStep): boolean =>
   chapter !== null && chapter.do.length > 0 && chapter.milestones[0] === milestones[0]
 
-/** True if the beat begins with a command or a fault, and not only with a wait. */
+/** True if the step begins with a command or a fault, and not only with a wait. */
 export const beginsWithAction = (step: LessonStep): boolean =>
   beginsChapter(step) && step.chapter?.do.some((one) => !('wait' in one || 'until' in one)) === true

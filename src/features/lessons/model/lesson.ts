@@ -1,5 +1,6 @@
-// The reader's place in a lesson: the present beat, and whether it moves, asks or waits. The lesson moves the session's cursor
-// along the beat's score. The reader's own experiments happen on a separate branch, and the lesson keeps its place.
+// The reader's place in a lesson: the current step, and whether it moves, asks or waits. A lesson is simulated live, not
+// recorded: it moves the session's cursor along the step's timing (its `Score`). The reader's own experiments happen on a
+// separate branch, and the lesson keeps its place.
 
 import { CommandError } from '../../../session/commands/command-error.ts'
 import { endOf } from '../../../session/playback/event-end.ts'
@@ -23,7 +24,7 @@ import { proofOf } from './step-proof.ts'
 /** A milestone that isn't reached within this time is never reached. */
 const MAX_AHEAD_MICROS = 900_000_000
 
-/** While the reader reads, the cluster gets at most this long to come to rest and to show the effect on its visitors. */
+/** While the reader reads, the cluster gets at most this long to settle and to show the effect on its clients. */
 const SETTLE_MICROS = 13_000_000
 
 type Phase = LessonView['phase']
@@ -41,16 +42,16 @@ export class Lesson {
   private score: Score = STILL
   /** Screen milliseconds of the motion that have passed. */
   millis = 0
-  /** The motion stops for a while, as behind a blank screen. */
+  /** True while the motion is paused, for example behind a blank screen. */
   isHeld = false
   private readonly answers = new Map<string, string | null>()
-  /** The moment that the words of the current beat describe. */
+  /** The moment that the text of the current step describes. */
   private end: number
-  /** The reader has left the script without a branch of his own. */
+  /** The reader has left the script without making a branch. */
   private left = false
   private shown: LessonView | null = null
   private challenge: Challenge | null = null
-  /** The lesson was at its end when the reader began his own acts. He returns there. */
+  /** The lesson was at its end when the reader's own actions began. The reader returns to that end. */
   private wasOver = false
 
   constructor(session: Session) {
@@ -70,7 +71,7 @@ export class Lesson {
     return this.left || this.session.branch.id !== this.home
   }
 
-  // ── the reader's acts ─────────────────────────────────────────────────────────────────────────────────────────
+  // ── the reader's actions ──────────────────────────────────────────────────────────────────────────────────────
 
   /** Continue: each press does one thing. */
   next(): void {
@@ -120,7 +121,7 @@ export class Lesson {
     return this.answers.has(question)
   }
 
-  /** Goes to a beat and shows its words, without motion. */
+  /** Goes to a step and shows its text, without motion. */
   goTo(step: number): void {
     if (!Number.isInteger(step) || step < 1 || step > this.steps.length)
       throw new CommandError('NoSuchStep', `there are steps 1 to ${this.steps.length}`)
@@ -128,7 +129,10 @@ export class Lesson {
     this.standAt(step - 1)
   }
 
-  /** Starts at the beat that ends with this step, for a reader who reached it without the lesson. Returns false if there is none. */
+  /**
+   * Starts at the step that ends with this milestone, for a reader who reached it without the lesson. Returns false if there is
+   * none.
+   */
   enter(milestone: string): boolean {
     const index = this.steps.findIndex(({ milestones }) => (milestones.at(-1)?.id ?? OPENING) === milestone)
     if (index < 0) return false
@@ -136,7 +140,7 @@ export class Lesson {
     return true
   }
 
-  /** Follows the cursor to the beat that shows this milestone or chapter. Returns false if there is none. */
+  /** Follows the cursor to the step that shows this milestone or chapter. Returns false if there is none. */
   follow(milestone: string): boolean {
     const index = this.stepWith(milestone)
     if (index < 0 || this.session.branch.id !== this.home) return false
@@ -145,7 +149,7 @@ export class Lesson {
     return true
   }
 
-  /** The index of the beat that shows a milestone, or begins a chapter; -1: there is none. */
+  /** The index of the step that shows a milestone, or begins a chapter; -1: there is none. */
   private stepWith(milestone: string): number {
     return this.steps.findIndex(
       ({ chapter, milestones }) => chapter?.id === milestone || milestones.some(({ id }) => id === milestone),
@@ -160,7 +164,7 @@ export class Lesson {
     this.shown = null
   }
 
-  /** Starts a task on a branch of its own, at the lesson's beat that the task builds on. */
+  /** Starts a task on a branch of its own, at the lesson step that the task builds on. */
   take(id: string): void {
     const { session } = this
     const text = session.scenario.challenges.find((one) => one.id === id)
@@ -213,7 +217,7 @@ export class Lesson {
   private comeBack(): void {
     const { session } = this
     this.challenge = null
-    // The button that held the clock is gone with the reader's own acts.
+    // The button that paused the clock disappears together with the reader's own actions.
     this.isHeld = false
     session.watcher = null
     session.allowed = null
@@ -237,7 +241,7 @@ export class Lesson {
   }
 
   /**
-   * Simulates the next beat while the reader reads, so that it starts at once. Does nothing if the beat begins with a command.
+   * Simulates the next step while the reader reads, so that it starts at once. Does nothing if the step begins with a command.
    * Returns true when nothing is left to do.
    */
   rehearse(isTired: () => boolean): boolean {
@@ -289,7 +293,10 @@ export class Lesson {
     this.shown = null
   }
 
-  /** The end of the previous beat. Simulates all earlier beats in order, because a chapter begins at the end of the beat before it. */
+  /**
+   * The end of the previous step. Simulates all earlier steps in order, because a chapter begins at the end of the step before
+   * it.
+   */
   private startOf(index: number): number {
     let { start } = this.session
     for (const [before, step] of this.steps.slice(0, index).entries()) {
@@ -300,7 +307,7 @@ export class Lesson {
     return start
   }
 
-  /** Simulates a beat and computes its motion. */
+  /** Simulates a step and computes its motion. */
   private perform(index: number, from: number): void {
     const step = this.steps[index]
     const { session } = this
@@ -357,7 +364,10 @@ export class Lesson {
     return at !== undefined && at > until && at <= limit ? at : until
   }
 
-  /** Simulates until all milestones of a beat have had their effect. Returns that moment, and the events that reached them by `seq`. */
+  /**
+   * Simulates until all milestones of a step have had their effect. Returns that moment, and the events that reached them by
+   * `seq`.
+   */
   private reach({ milestones }: LessonStep): {
     readonly until: number
     readonly targets: ReadonlyMap<number, string>
@@ -383,19 +393,19 @@ export class Lesson {
     )?.at
   }
 
-  /** The question that stands between this beat and the next. */
+  /** The question between this step and the next. */
   private question(): Chapter['questions'][number] | undefined {
     return questionsAfter(this.session.scenario, this.steps, this.index).find(
       ({ id }) => this.phase !== 'words' || !this.answers.has(id),
     )
   }
 
-  /** The next beat begins with an act, so the experiment answers the question, and not the page. */
+  /** True if the next step begins with an action. Then the experiment answers the question, not the page. */
   private isTried(): boolean {
     return this.steps.slice(this.index + 1, this.index + 2).some(beginsWithAction)
   }
 
-  /** The question that the present beat has answered, with the reader's guess. */
+  /** The question that the current step has answered, with the reader's guess. */
   private guess(): LessonView['guess'] {
     const step = this.steps[this.index]
     if (step === undefined || !beginsWithAction(step)) return null
@@ -428,7 +438,7 @@ export class Lesson {
     const { index, phase, score } = this
     const asked = phase === 'question' || phase === 'answer' ? this.question() : undefined
     const proof = this.proof(index)
-    // A lesson that begins inside a Pod opens with that picture.
+    // A lesson that begins inside a Pod opens with that view.
     const pictured = index === 0 ? this.proof(1) : proof
     return {
       step: index + 1,
@@ -448,7 +458,7 @@ export class Lesson {
     }
   }
 
-  /** True if the next press starts the act. Otherwise it asks a question or shows the answer. */
+  /** True if the next press starts the action. Otherwise it asks a question or shows the answer. */
   private isNextAction(): boolean {
     return (
       this.phase === 'answer' ||
@@ -457,7 +467,7 @@ export class Lesson {
     )
   }
 
-  /** The command or fault with which the next beat begins. */
+  /** The command or fault with which the next step begins. */
   private nextAction(): LessonAction | null {
     return nextAction(this.session, this.steps[this.index + 1], (text, gone) => this.resolve(text, gone))
   }

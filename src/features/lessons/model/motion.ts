@@ -1,5 +1,5 @@
-// The timing of a beat: each step's time on the screen, and the virtual time for each millisecond. Only one thing moves at a
-// time. A beat takes 2 to 8 seconds, or at most 3 if an earlier lesson has taught it.
+// The timing of a lesson step: each hop's time on the screen, and the virtual time for each millisecond. Only one thing moves at
+// a time. A step takes 2 to 8 seconds, or at most 3 if an earlier lesson has taught it.
 
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { isRequest } from '../../../cluster/api/messages.ts'
@@ -171,12 +171,12 @@ function commandOf(recording: Recording, message: TraceEvent): { readonly comman
   return link?.type === 'command' ? { command: link.seq } : {}
 }
 
-/** The visitors' name. They have no process of their own: the user's computer sends their requests. */
+/** The name for the clients. They have no process of their own: the user's computer sends their requests. */
 const CLIENTS = 'clients'
 
 const isTraffic = ({ type }: TraceEvent): boolean => type === 'traffic-request' || type === 'traffic-answer'
 
-/** The sender and the receiver of a message. A node passes visitors' requests on to its Pods, so the arrow leads to the Pod itself. */
+/** The sender and the receiver of a message. A node forwards client requests to its Pods, so the arrow leads to the Pod itself. */
 function endsOf(recording: Recording, event: Delivery): readonly [string, string] {
   if (!isTraffic(event)) return [event.from, event.to]
   const first = firstRequestOf(recording, event)
@@ -213,7 +213,7 @@ const isFirstRequest = (event: TraceEvent): event is FirstRequest =>
   isMessage(event) &&
   (event.message as Message & TrafficRequest).visit === 0
 
-/** True if visitors sent the request. A command on the same computer can send one, too. */
+/** True if the simulated clients sent the request. A command on the same computer can send one, too. */
 function isClientRequest(recording: Recording, first: FirstRequest | undefined): boolean {
   if (first === undefined) return false
   const asked = recording.find(first.cause)

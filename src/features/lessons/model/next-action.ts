@@ -1,4 +1,4 @@
-// Finds the command or fault that begins the next beat of a lesson. The black button shows its name.
+// Finds the command or fault that begins the next step of a lesson. The black button shows its name.
 
 import { asTyped } from '../../../session/commands/typed-line.ts'
 import { same } from '../../../session/projections/phrases/phrase.ts'
@@ -18,13 +18,13 @@ interface Hit {
   readonly target: string
 }
 
-/** The first command or fault of the chapter that begins with the beat. */
+/** The first command or fault of the chapter that begins with the step. */
 const firstAction = ({ chapter, milestones }: LessonStep): Operation | undefined =>
   chapter !== null && chapter.milestones[0] === milestones[0]
     ? chapter.do.find((operation) => !('wait' in operation) && !('until' in operation))
     : undefined
 
-/** Null if the next beat begins without an act, or if there is none. */
+/** Null if the next step begins without an action, or if there is no next step. */
 export function nextAction(
   session: Session,
   next: LessonStep | undefined,

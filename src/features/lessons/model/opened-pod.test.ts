@@ -1,4 +1,4 @@
-// The Pod that a lesson shows from inside: where it is, what its containers share, and who lived when.
+// The Pod that a lesson shows from inside: where it is, what its containers share, and their lifetimes.
 import { beforeAll, expect, test } from 'vitest'
 import { loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { played } from '../../../session/testing/played.ts'

@@ -1,5 +1,5 @@
-// The owners of a beat with their Pods, read ahead for the whole beat: so each Pod has a place of its own before anything moves, those that go
-// as well as those that come.
+// The owners in a lesson step with their Pods, read ahead for the whole step. So each Pod has its own slot before anything
+// moves, including the Pods that will be created or deleted.
 
 import type { Pod } from '../../../cluster/api/objects.ts'
 import { registryKeyOf } from '../../../session/projections/facts.ts'
@@ -17,7 +17,7 @@ const ORDER = ['', 'Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job'
 const rankOf = ({ kind }: Pick<OwnerView, 'kind'>): number =>
   ORDER.includes(kind) ? ORDER.indexOf(kind) : ORDER.length
 
-/** @param moments the times that the beat shows, in microseconds, the first one first */
+/** @param moments the times that the step shows, in microseconds, starting with the first */
 export function ownersIn({ branch }: Session, moments: readonly number[]): readonly OwnerView[] {
   const drafts = new Map<string, Draft>()
   let isNew = false

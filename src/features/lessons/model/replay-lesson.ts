@@ -44,7 +44,7 @@ function replayRecordedLesson(
   place: LessonPlace,
 ): ReplayLog | null {
   const { left, away } = place
-  // The reader's first act is at the very moment at which his branch leaves the lesson.
+  // The reader's first action happens at the very moment at which the reader's branch leaves the lesson.
   const isTaught = ({ at, scripted }: StampedCommand): boolean =>
     left === null || at < left || (at === left && scripted)
   const log = replay(session, commands.filter(isTaught), left ?? cursor)

@@ -1,4 +1,4 @@
-// Places for Pods on each machine, read ahead for a whole beat, so that the stage makes room once and before anything moves.
+// Slots for Pods on each machine, read ahead for a whole step, so that the stage makes room once, before anything moves.
 import { MAX_CARDS } from '../../../session/history/scale.ts'
 import type { LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
 import type { Session } from '../../../session/session.ts'
@@ -7,7 +7,7 @@ import { ownersIn } from './owners.ts'
 /** In a lesson's `look`: its Pods stand beside those that own them. */
 const OWNERS = 'owners'
 
-/** @param moments the times that the beat shows, in microseconds */
+/** @param moments the times that the step shows, in microseconds */
 export const roomNeeded = (
   session: Session,
   look: readonly string[],
@@ -20,7 +20,7 @@ export const roomNeeded = (
   opened: proof.kind === 'pod' ? openedIn(session, proof.pod, moments) : null,
 })
 
-/** The Pod may come or go in the beat. */
+/** The Pod may be created or deleted during the step. */
 function openedIn({ branch }: Session, pod: string, moments: readonly number[]): LessonView['opened'] {
   for (const at of new Set(moments))
     for (const { namespace, name, node } of branch.stage.at(branch.lengthAt(at)).pods.values())

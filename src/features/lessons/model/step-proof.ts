@@ -1,4 +1,4 @@
-// The proof of a beat: what its script names, or else the scheduler's choice if the beat shows one.
+// The proof of a step: what its script names, or else the scheduler's choice if the step shows one.
 import type { Hop, Proof } from '../../../session/protocol/lesson-view.ts'
 
 /** @param resolve fills in names that only the running cluster knows */

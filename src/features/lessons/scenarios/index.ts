@@ -1,5 +1,5 @@
-// The scenarios that come with Vitrine: one data file each, and one line here, in the order of the course. All but the
-// flagship are loaded when they are asked for, so that the first screen need not wait for them.
+// The scenarios that come with Vitrine: one data file each, and one line here, in the order of the course. All but the flagship
+// are loaded lazily, so that the first screen need not wait for them.
 import * as podCreation from './pod-creation.yaml'
 
 type Source = () => Promise<{ readonly default: typeof podCreation.default }>

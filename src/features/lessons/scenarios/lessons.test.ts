@@ -1,4 +1,4 @@
-// Plays every lesson like a reader who only presses Continue. Each beat moves for a few seconds, looks at something on the
+// Plays every lesson like a reader who only presses Continue. Each step moves for a few seconds, focuses on something on the
 // stage, and describes it in a few words.
 import { describe, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
@@ -18,7 +18,7 @@ await loadScenarios()
 
 const LANGUAGES = ['en', 'zh-CN'] as const
 const LIMITS = { steps: 17, words: { en: 45, 'zh-CN': 90 } } as const
-/** pod-creation has a beat for each numbered step, and shares its column with the rail. */
+/** pod-creation has a lesson step for each creation step, and shares its column with the rail. */
 const RAIL_LIMITS = { steps: 20, words: { en: 38, 'zh-CN': 75 } } as const
 const KEEPS_RUNNING = /^watch |--watch/
 /** One frame of the screen. */
@@ -26,7 +26,7 @@ const FRAME_MILLIS = 16
 
 interface Seen {
   readonly text: LessonStepText
-  /** The lesson's data while the words of the beat are shown. */
+  /** The lesson's data while the text of the step is shown. */
   readonly view: LessonView
   /** Names in `look` without a thing on the stage. */
   readonly strangers: readonly string[]
@@ -39,7 +39,7 @@ interface Seen {
   /** The cursor, in microseconds: the first time, and after the reader has come back from the end of the lesson. */
   readonly at: number
   readonly again: number
-  /** True if the chapter ends here: the next step is an act of the reader, or the lesson is over. */
+  /** True if the chapter ends here: the next step is an action of the reader, or the lesson is over. */
   readonly isLast: boolean
 }
 
@@ -139,7 +139,7 @@ function halfDone({ branch, cursor, start }: Session): readonly string[] {
 }
 
 /**
- * True if the motion shows the milestone. Only messages and a component's work have a leg of their own. A write is shown by its
+ * True if the motion shows the milestone. Only messages and a component's work have a hop of their own. A write is shown by its
  * message to etcd.
  */
 function isSeen(session: Session, { motion }: LessonView, id: string): boolean {
@@ -315,7 +315,7 @@ describe('the lessons about the control plane', () => {
   })
 })
 
-/** The seconds on the clock between the words of two beats. */
+/** The seconds on the clock between the texts of two steps. */
 function secondsBetween(name: string, from: string, to: string): number {
   const at = (id: string): number => readings.get(name)?.steps.find(({ text }) => text.id === id)?.at ?? NaN
   return Math.round((at(to) - at(from)) / 1_000_000)

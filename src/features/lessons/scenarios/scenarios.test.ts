@@ -22,9 +22,9 @@ const golden = (name: string): string => `${import.meta.dirname}/golden/${name}.
 /** Milestones without a cause in the user's messages: events from before the story, and the effects of silence. */
 const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
   'pod-creation': ['0'],
-  // Visitors come by themselves, and clocks detect the missing heartbeats.
+  // Client requests need no cause, and timers detect the missing heartbeats.
   'why-kubernetes': ['dark', 'silent', 'off-the-list', 'three-again', 'open-again'],
-  // Heartbeats, and visitors who come by themselves. A new leader starts when the old one's Lease has expired.
+  // Heartbeats and client requests need no cause. A new leader starts when the old one's Lease has expired.
   'who-is-who': ['machines', 'made-up', 'still-sells'],
   // The controller's clock detects the missing heartbeats. All later steps follow from that.
   'node-down': [
@@ -50,7 +50,7 @@ const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
   // The other machines detect the dead leader when its Lease expires, and kubectl gives up by its own clock.
   'masters-down': ['takes-over', 'third', 'runs', 'blind', 'leads-again'],
   'rolling-update': [],
-  // Visitors come by themselves.
+  // Client requests need no cause.
   'service-requests': ['lost', 'refused', 'open'],
   // The controller's clock detects the missing heartbeats.
   'hundred-nodes': ['unknown'],
@@ -58,7 +58,7 @@ const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
   'who-keeps-it': ['rings'],
   // The eviction manager checks every ten seconds.
   'inside-a-node': ['images-go'],
-  // Visitors come by themselves.
+  // Client requests need no cause.
   broken: ['open'],
 }
 
@@ -82,7 +82,7 @@ function milestonesByClock(scenario: Scenario): readonly string[] {
   return idsOf(branch.milestones.at(branch.recording.length).reached)
 }
 
-/** True if the chain of causes begins with an act of the user or with a fault. */
+/** True if the chain of causes begins with a user action or with a fault. */
 function hasCause({ session }: HeadlessRun, seq: number): boolean {
   const { recording } = session.branch
   const event = recording.find(seq)
@@ -122,7 +122,7 @@ describe.each(lessonNames())('%s', (name) => {
     expect(nodes.filter(({ ready }) => ready !== 'True')).toEqual([])
   })
 
-  // The checks cost as much as the story itself, so `npm test` judges every sixth lesson.
+  // The checks cost as much as the story itself, so `npm test` checks every sixth lesson.
   if (sampled(lessonNames(), 6).includes(name))
     test('nothing is violated', () => {
       const { branch } = first.session

@@ -1,5 +1,5 @@
-// A cluster that nobody watches: it runs commands at full speed, and keeps their outputs. Its start is a checkpoint, which it doesn't
-// change. So it serves for trying something, and for exercises without a page.
+// A headless cluster: it runs commands at full speed, and keeps their outputs. It starts from a checkpoint, which it doesn't
+// change. So it serves for dry runs, and for exercises without a page.
 import type { Checkpoint } from '../../../kernel/checkpoint.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
 import type { Micros } from '../../../kernel/micros.ts'
@@ -87,7 +87,7 @@ export class Bench {
     return { stdout, stderr, exitCode: isOver ? exitCode : TOO_LATE }
   }
 
-  /** The time after which this check says yes, tried on copies of the cluster. Undefined: it goes on saying no. */
+  /** The time after which this check passes, found by dry runs on copies of the cluster. Undefined: it keeps failing. */
   timeUntilYes(check: SessionCommand): Micros | undefined {
     return SOON.find((time) => {
       const copy = this.copy()

@@ -1,4 +1,4 @@
-// Exercises break a manifest of the control plane. The reader finds out what is wrong, and mends it.
+// Exercises break a manifest of the control plane. The reader finds out what is wrong, and fixes it.
 import { expect, test } from 'vitest'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { readExercise } from './format/read-exercise.ts'
@@ -16,7 +16,7 @@ interface Break {
   /** The reader's command, and its expected output. */
   readonly look: string
   readonly sees: string
-  /** Fails until the manifest is mended. */
+  /** Fails until the manifest is fixed. */
   readonly check: string
 }
 

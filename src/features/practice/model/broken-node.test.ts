@@ -1,4 +1,4 @@
-// A node is not ready, for one of the usual reasons. The reader finds it from the terminal, and mends it.
+// A node is not ready, for one of the usual reasons. The reader finds the reason from the terminal, and fixes it.
 import { expect, test } from 'vitest'
 import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
 

@@ -1,5 +1,5 @@
-// Finds the command of a check that said no. The script runs once more, on a copy of the cluster that is dropped, and its shell says
-// which commands it runs.
+// Finds the command that made a check fail. The script runs again on a throwaway copy of the cluster, and its shell traces the
+// commands that it runs (`set -x`).
 
 import type { Branch } from '../../../session/history/branch.ts'
 import type { CheckReason } from '../../../session/protocol/exercise-view.ts'

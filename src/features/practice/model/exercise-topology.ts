@@ -3,7 +3,7 @@
 import type { ScenarioTopology } from '../../../session/cluster-profiles.ts'
 import type { Exercise } from './format/exercise.ts'
 
-/** As practice platforms set it up: one control plane with etcd on it, where the reader is root. */
+/** The usual set-up of practice platforms: one control plane node with etcd on it, where the reader is root. */
 export function topologyFor({
   machines: { cluster, nodes },
   incident,

@@ -29,7 +29,7 @@ export function gradeStep(
   }
 }
 
-/** The time after which a failed check passes if nobody acts. Undefined: waiting doesn't help. */
+/** The time after which a failed check passes without any user action. Undefined: waiting doesn't help. */
 export function microsUntilCheckPasses({ branch }: Session, verify: Script): number | undefined {
   const { world, kernel } = branch
   return new Bench({ world, checkpoint: kernel.checkpoint() }).timeUntilYes(scriptCommand(verify))
@@ -44,7 +44,7 @@ export function dryRunCheck({ branch, cursor }: Session, { incident }: Exercise,
   return bench.wait(bench.start(scriptCommand(verify)))
 }
 
-/** What an incident's check says against a fix that helps only for now. Null: the check passes. */
+/** The objection of an incident's check to a fix that helps only temporarily. Null: the check passes. */
 export function findObjection(session: Session, exercise: Exercise): LocalizedText | null {
   const [step] = exercise.steps
   if (step === undefined || step.verify === null) return null

@@ -1,4 +1,4 @@
-// Finds the harm that commands have done to others: deleted objects, lost data, and programs that stand still.
+// Finds the harm that commands have done to others: deleted objects, lost data, and stopped programs.
 
 import type { KubeObject } from '../../../cluster/api/objects.ts'
 import { PROVISIONED_BY } from '../../../cluster/api/volumes/objects.ts'
@@ -12,7 +12,7 @@ export type MadeObjects = ReadonlyMap<string, KubeObject>
 /** They come and go by themselves. */
 const PASSING = new Set(['Event', 'Lease', 'Endpoints', 'EndpointSlice', 'Node', 'CSINode', 'IPAddress'])
 
-/** Leaves out objects that controllers made: they make them again. */
+/** Leaves out objects that controllers created, because controllers recreate them. */
 export function objectsMadeByPeople(writes: Table<StorageEvent>): MadeObjects {
   const found = new Map<string, KubeObject>()
   for (const [key, { op, object }] of writes.entries()) {

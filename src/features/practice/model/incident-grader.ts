@@ -1,5 +1,6 @@
-// A night on which something breaks while visitors come. It opens when the alarm rings, a minute after the first loss, and is over when
-// everybody has been served for a minute. The losses are counted by the visits themselves.
+// Runs an incident: something breaks while clients send requests. The incident opens when the alarm rings, a minute after the
+// first lost request. It is over when no request has been lost for a minute, no matter how the reader achieved that. Losses are
+// counted from the requests themselves.
 
 import type { Branch } from '../../../session/history/branch.ts'
 import type { ServiceTraffic } from '../../../session/projections/service-requests.ts'
@@ -11,11 +12,11 @@ import { objectsMadeByPeople } from './harm.ts'
 
 const SECOND = 1_000_000
 const PER_SECOND = 4
-/** The visitors that come before it breaks. */
+/** The time during which clients send requests before anything breaks. */
 const QUIET = 40 * SECOND
 /** From the first loss to the alarm. */
 const ALARM = 60 * SECOND
-/** A night that costs nobody anything rings after this time. */
+/** If the incident loses no requests, the alarm rings after this time. */
 const PATIENCE = 600 * SECOND
 const LOSING = 10 * SECOND
 /** A second accident needs this time to show its effect. */
@@ -30,7 +31,7 @@ export class IncidentGrader {
   private readonly session: Session
   private readonly incident: Incident
   private readonly breakIt: () => void
-  /** The time from the first thing that breaks until everything has. */
+  /** The time from the first fault to the last. */
   private readonly breaking: number
   private phase: Phase = 'closed'
   private brokenAt = 0
@@ -55,8 +56,8 @@ export class IncidentGrader {
   }
 
   /**
-   * Goes on towards the alarm, after the scripts so far have ended.
-   * @param isTired true when the page wants its next picture
+   * Simulates towards the alarm, once the scripts so far have ended.
+   * @param isTired true when the page wants its next frame
    */
   advance(isTired: () => boolean): void {
     const { session } = this
@@ -125,7 +126,7 @@ export class IncidentGrader {
     return { brokenAt, alarmAt, lost, served, over: this.over }
   }
 
-  /** Waits until it's over, or until the next loss. While visitors are lost, it waits for ten seconds. */
+  /** Waits until the incident is over, or until the next lost request. While requests are being lost, it waits for ten seconds. */
   skipWait(): void {
     const { session } = this
     const { branch, cursor } = session
@@ -162,7 +163,7 @@ export class IncidentGrader {
     return this.session.branch.projections.objects.at(this.session.length)
   }
 
-  /** Null: nobody was lost since it broke. */
+  /** Null: no request has been lost since the fault. */
   private get newestLoss(): number | null {
     return this.trafficAtHead.lost > this.lostBefore ? this.session.branch.head : null
   }

@@ -1,4 +1,4 @@
-// Tests the parts of a practice cluster that nights break: certificates, and etcd's quota.
+// Tests the parts of a practice cluster that incidents break: certificates, and etcd's quota.
 import { expect, test } from 'vitest'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { readExercise } from './format/read-exercise.ts'

@@ -1,4 +1,5 @@
-// Finds out which programs and kinds an exercise has asked for that do not exist here, from what the shell and kubectl say.
+// Finds the programs and kinds that an exercise has asked for and that don't exist here. It reads the output of the shell and
+// kubectl.
 
 const COMPLAINTS = [
   /^(?:\S+: )?(?:line \d+: )?(?:\d+: )?([\w./-]+): (?:command )?not found$/gm,

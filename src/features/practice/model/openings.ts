@@ -35,7 +35,7 @@ function expectsGateways({ intro, steps, assets }: Exercise): boolean {
   )
 }
 
-/** The first page also brings the files. */
+/** The first page also copies the exercise's files. */
 export function openingOf(exercise: Exercise): readonly SessionCommand[] {
   const { intro, assets } = exercise
   if (!expectsGateways(exercise)) return commandsFor(intro, assets)

@@ -1,5 +1,5 @@
-// An exercise in an open session: its pages, their set-up, and their checks. The session records each as a command, so this file keeps
-// nothing that the reader could not go back from.
+// An exercise in an open session: its pages, their set-up, and their checks. The session records each as a command, so the
+// reader can go back to before any of them.
 
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { CommandOutput } from '../../../session/commands/command-output.ts'
@@ -20,7 +20,7 @@ import { IncidentGrader } from './incident-grader.ts'
 import { commandsFor, openingOf, scriptCommand } from './openings.ts'
 import type { PracticeAction, PracticeRecord } from './record.ts'
 
-/** The most deliveries between two pictures while a page is set up: about 20 ms of work. */
+/** The maximum number of deliveries between two frames while a page is set up: about 20 ms of work. */
 const PIECE = 1_000
 
 /** The session's scenario for an exercise: a cluster in which everything is allowed. */
@@ -44,7 +44,7 @@ export class Practice {
     SessionCommand,
     { readonly page: number; readonly result: CheckView }
   >()
-  /** The reader's acts that run scripts, by their first command. Null: the command belongs to another one's act. */
+  /** The reader's actions that run scripts, keyed by their first command. Null: the command is part of another command's action. */
   private readonly actions = new WeakMap<SessionCommand, { open: number } | { check: number } | null>()
 
   constructor(session: Session, exercise: Exercise) {
@@ -55,7 +55,10 @@ export class Practice {
     this.run(openingOf(exercise), null)
   }
 
-  /** True while the scripts of a page run, and on a night before its alarm. Lines that the reader types have to wait until then. */
+  /**
+   * True while the scripts of a page run, and in an incident before its alarm. Lines that the reader types have to wait until
+   * then.
+   */
   get isSettingUp(): boolean {
     return this.isRunning || this.incident?.isOpening === true
   }
@@ -82,7 +85,7 @@ export class Practice {
       const known = this.checked.get(command)
       return known === undefined || known.result.at > cursor ? [] : [[known.page, known.result] as const]
     })
-    // On a night, the output of the scripts would give the cause away.
+    // In an incident, the output of the scripts would give the cause away.
     const says =
       this.incident !== null ? '' : (this.setUp.map(lastLine).findLast((line) => line !== '') ?? '')
     return {
@@ -168,12 +171,15 @@ export class Practice {
     return { stdout: heard.stdout, stderr: heard.stderr, exitCode: result.exitCode }
   }
 
-  /** The objection of the night's check to a way that has helped for now. Null: it has none. */
+  /** The objection of the incident's check to a fix that helps only temporarily. Null: it has none. */
   objection(): LocalizedText | null {
     return findObjection(this.session, this.exercise)
   }
 
-  /** Goes to the end of the command that runs in the terminal. On a night without one, a minute on, or to the next loss. */
+  /**
+   * Goes to the end of the command that runs in the terminal. If none runs in an incident, skips a minute, or to the next lost
+   * request.
+   */
   skipWait(): void {
     const { branch, length } = this.session
     const running = [...branch.stage.at(length).terminal.entries()].findLast(
@@ -183,7 +189,7 @@ export class Practice {
     else this.incident?.skipWait()
   }
 
-  /** The reader's own acts up to the cursor, or to the end of the night. */
+  /** The reader's own actions up to the cursor, or to the end of the incident. */
   get record(): PracticeRecord {
     const { branch, seed } = this.session
     const incident = this.incident?.view ?? null

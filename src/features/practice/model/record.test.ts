@@ -1,4 +1,4 @@
-// A student's record contains only acts. The teacher's page replays them and finds the outcome itself.
+// A student's record contains only actions. The teacher's page replays them and finds the outcome itself.
 
 import { readFileSync } from 'node:fs'
 import { deflateSync, strToU8 } from 'fflate'

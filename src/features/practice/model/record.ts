@@ -1,5 +1,5 @@
-// A record contains a reader's acts in an exercise, as text for a link. It contains no outcomes. The page that opens the link replays
-// the acts, so nobody has to believe a result.
+// A record contains a reader's actions in an exercise, as text for a link. It contains no outcomes. The page that opens the link
+// replays the actions, so nobody has to trust a claimed result.
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 import * as z from 'zod/mini'
@@ -10,7 +10,7 @@ import { LIMITS } from '../../../session/input/limits.ts'
 import { originFields, readersCommand } from '../../../session/share-links/read-link.ts'
 import { fromBase64, toBase64 } from '../../../session/share-links/write-link.ts'
 
-/** An act at a moment of virtual time, in microseconds. `open` and `check` have the number of a page. */
+/** An action at a moment of virtual time, in microseconds. `open` and `check` have the number of a page. */
 export type PracticeAction = { readonly at: number } & (
   | { readonly command: SessionCommand }
   | { readonly open: number }
@@ -55,7 +55,7 @@ export const writeRecord = (record: PracticeRecord): string =>
 /** Throws `CommandError` for a text that is damaged. */
 export const readRecord = (text: string): PracticeRecord => parse(text) as PracticeRecord
 
-/** The lines that were typed. One can read them also where they can't be played again. */
+/** The lines that were typed. They can be read even if the record can't be replayed. */
 export const linesIn = (text: string): readonly { readonly at: number; readonly line: string }[] =>
   parse(text).acts.flatMap((action) =>
     'command' in action && action.command.do === 'kubectl'

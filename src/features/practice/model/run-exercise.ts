@@ -1,5 +1,5 @@
-// Runs an exercise without anybody watching: its set-up, and for each step the check, the solution as a person would type it, and the
-// check again. Everything is a command of the session, so it does the same as in a page.
+// Runs an exercise headless: its set-up, and for each step the check, the solution as a person would type it, and the check
+// again. Everything is a command of the session, so the exercise behaves as it does in a page.
 
 import { Kernel } from '../../../kernel/kernel.ts'
 import type { LazyCode } from '../../../kernel/lazy-code.ts'
@@ -26,14 +26,14 @@ export interface StepResult {
 }
 
 export interface ExerciseResult {
-  /** The set-up and all solutions have ended, and all checks say yes. */
+  /** True if the set-up and all solutions have ended, and all checks pass. */
   readonly ok: boolean
   readonly steps: readonly StepResult[]
   /** The exit code of the set-up: the first one that is not 0. */
   readonly setup: number
   /** Programs and kinds that somebody has asked for, and that do not exist here. */
   readonly missing: readonly string[]
-  /** Everything that ran, to read. */
+  /** A transcript of everything that ran. */
   readonly transcript: readonly Spoken[]
 }
 
@@ -88,8 +88,8 @@ class Run {
   }
 
   /**
-   * Runs the scripts of a page. One that still holds the terminal when time is up is interrupted, so that the reader can type. One in
-   * the background goes on beside the reader, and some are made for that: they send requests.
+   * Runs the scripts of a page. A script that still holds the terminal at the time limit is interrupted, so that the reader can
+   * type. Background scripts keep running; some are meant to, because they send requests.
    */
   open(commands: readonly SessionCommand[]): readonly number[] {
     const codes = this.run(commands)
@@ -102,7 +102,7 @@ class Run {
     })
   }
 
-  /** On a copy of the cluster, because checks of strangers may create things. */
+  /** Runs the check on a copy of the cluster, because third-party checks may create objects. */
   checkBefore({ verify }: Step): number | null {
     return verify === null ? null : this.runOne(scriptCommand(verify), this.bench.copy())
   }

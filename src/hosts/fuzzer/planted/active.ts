@@ -1,2 +1,2 @@
-// The bug that was put into this build on purpose: none, as a rule. The build replaces the value (scripts/build/planted-bug.ts).
+// The bug that is planted in this build, usually none. The build replaces the value (scripts/build/planted-bug.ts).
 export const plantedBug: string | null = null

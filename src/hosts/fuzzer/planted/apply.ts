@@ -1,7 +1,8 @@
-// Puts a planted bug into a source text. What does not fit exactly once is refused: a bug that is not there is never found.
+// Puts a planted bug into a source text. A change that does not match exactly once is refused, because the fuzzer can never find
+// a bug that is not there.
 import type { PlantedBug } from './planted-bug.ts'
 
-/** @param file from the root of the project, with `/` */
+/** @param file the path from the root of the project, with `/` as the separator */
 export function applyBug({ name, changes }: PlantedBug, file: string, source: string): string {
   let text = source
   for (const change of changes) {

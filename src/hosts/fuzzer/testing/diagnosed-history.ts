@@ -1,5 +1,5 @@
-// Plays random histories, and tests the promises of the diagnosis in them. What is missing or failing is read from the stage alone, with
-// no code of the diagnosis.
+// Plays random histories, and tests the guarantees of the diagnosis in them. It reads symptoms from the stage state alone, and
+// uses no code of the diagnosis for that.
 import { isDeepStrictEqual } from 'node:util'
 import { CommandError } from '../../../session/commands/commands.ts'
 import type { ClusterView } from '../../../session/diagnosis/cluster-view.ts'
@@ -28,7 +28,7 @@ const RECOVERY_SECONDS = 20
 /** A rollback has to stop the broken Pods, which takes their grace period. */
 const FIX_SECONDS = 45
 
-/** How often each promise was put to the test, and what was wrong. */
+/** The number of times each guarantee was tested, and the failures. */
 export interface Outcome {
   readonly tested: Record<'equal' | 'lasting' | 'named' | 'healthy' | 'fixed', number>
   readonly faults: string[]
@@ -66,7 +66,7 @@ function shortOfPods({ workloads, pods }: StageState): readonly string[] {
 class History {
   readonly session: Session
   private readonly outcome: Outcome
-  /** Since when each symptom has lasted without a break. */
+  /** The time at which each current symptom began. */
   private symptoms = new Map<string, number>()
   private lost = 0
 
@@ -108,7 +108,7 @@ class History {
     this.session.goTo(this.session.cursor + Math.round(seconds * SECOND))
   }
 
-  /** A symptom that has lasted for two minutes needs a root. */
+  /** A symptom that has lasted for two minutes must have a root cause. */
   look(): void {
     const { view } = this
     const lost = Object.values(view.serviceRequests.services).reduce((sum, service) => sum + service.lost, 0)
@@ -140,7 +140,7 @@ class History {
     )
   }
 
-  /** Applies the fix of a root, and looks for that root again. */
+  /** Applies the fix for a root cause, and looks for that cause again. */
   checkFix({ kind, subject, text }: Problem, { does }: Fix): void {
     if ('line' in does) this.session.kubectl(does.line, {})
     else for (const id of does.heal) this.session.perform({ do: 'heal', id })
@@ -200,7 +200,7 @@ function playStory(story: Story, outcome: Outcome): void {
   if (root?.fix !== undefined) history.checkFix(root, root.fix)
 }
 
-/** One lasting fault in a cluster that serves visitors, and is asked for more Pods. */
+/** Plays one lasting fault in a cluster that serves requests and is asked for more Pods. */
 function playOneFault(story: Story, outcome: Outcome): void {
   const history = new History(story, outcome)
   const random = new Random(story.seed, 'one fault')

@@ -1,5 +1,5 @@
-// The page without a network. The first visit stores all files of this version. The newest page is always requested first, so
-// users never stay on an old version. The previous version's files are kept, because a tab may still use them.
+// Makes the page work offline. The first page load stores all files of this version. The newest page is always requested first,
+// so users never stay on an old version. The previous version's files are kept, because a tab may still use them.
 
 declare const self: ServiceWorkerGlobalScope & {
   /** All files of the build, inserted by the build. A file without a revision has a hash in its name. */

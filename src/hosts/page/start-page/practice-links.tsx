@@ -1,4 +1,4 @@
-// The doors to practice on the start page: a night on which something breaks, the exercises, an exam, and the lab.
+// The entry links to practice on the start page: an incident, the exercises, an exam, and the lab.
 
 import type { ReactNode } from 'react'
 import { lab } from '../../../features/lessons/ui/course/lessons.ts'

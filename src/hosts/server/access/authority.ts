@@ -23,7 +23,7 @@ export interface Identity {
   readonly key: string
 }
 
-/** Another thread makes them, in some tenths of a second. */
+/** Generates the keys on another thread, which takes some tenths of a second. */
 export const newKeys = (): Promise<KeyPairKeyObjectResult> =>
   promisify(generateKeyPair)('rsa', { modulusLength: KEY_BITS })
 
@@ -36,7 +36,7 @@ export class Authority {
   private readonly publicKey: KeyObject
   private readonly privateKey: KeyObject
   private serial = 1
-  /** The simulated authority's certificate and the real one, in both forms that objects have. */
+  /** The simulated authority's certificate and the real one, in both forms in which API objects contain them. */
   private readonly pairs: readonly (readonly [simulated: string, real: string])[]
 
   private constructor(publicKey: KeyObject, privateKey: KeyObject) {
@@ -66,7 +66,7 @@ export class Authority {
     )
   }
 
-  /** Puts real certificates in the place of simulated ones. */
+  /** Replaces simulated certificates with real ones. */
   forClients(json: string): string {
     let text = json
     for (const [simulated, real] of this.pairs) text = text.replaceAll(simulated, real)
@@ -83,7 +83,10 @@ export class Authority {
     return text
   }
 
-  /** A client's certificate as the simulated apiserver knows it. It stays as it is if another authority has signed it. */
+  /**
+   * Converts a client's certificate to the form that the simulated apiserver knows. A certificate that another authority has
+   * signed stays unchanged.
+   */
   markedForCluster(pem: string): string {
     const marked = signedAgain(pem, (info, signature) =>
       verify('sha256', Buffer.from(info), this.publicKey, Buffer.from(signature))

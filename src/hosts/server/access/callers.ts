@@ -1,4 +1,4 @@
-// Says who sends a request, so that the simulated apiserver can judge his credentials.
+// Identifies the sender of a request, so that the simulated apiserver can validate the credentials.
 import type { IncomingMessage } from 'node:http'
 import type { TLSSocket } from 'node:tls'
 import { ownerIn } from '../../../cluster/api/account-token.ts'

@@ -20,7 +20,7 @@ const USUAL_NAMES = [
 export interface TlsOptions {
   /** The address at which the server listens. */
   readonly address: string
-  /** Further names and addresses in its certificate. */
+  /** Additional names and addresses for the server's certificate. */
   readonly names: readonly string[]
 }
 
@@ -55,7 +55,7 @@ export async function secure({ names }: TlsOptions): Promise<Secured> {
   ])
   const { certificate } = authority
   return {
-    // The simulated apiserver judges the certificates of clients, so that it can say what is wrong.
+    // The simulated apiserver validates client certificates, so that it can say what is wrong.
     options: {
       ...{ key: server.key, cert: server.certificate, ca: certificate },
       ...{ requestCert: true, rejectUnauthorized: false },

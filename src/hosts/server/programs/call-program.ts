@@ -1,5 +1,5 @@
-// Calls a program on this computer for the simulated cluster, over TLS. Errors have the words of Go's HTTP client, which a real
-// apiserver uses.
+// Calls a program on this computer for the simulated cluster, over TLS. Errors use the wording of Go's HTTP client, like those
+// of a real apiserver.
 import type { ClientRequest, IncomingMessage } from 'node:http'
 import { request as httpRequest } from 'node:http'
 import { isIP } from 'node:net'
@@ -17,7 +17,7 @@ type Answer = ProgramAnswer['answer']
 type Answered = Extract<Answer, { readonly kind: 'answered' }>
 
 const LOOPBACK = '127.0.0.1'
-/** Further names of this computer in a cluster whose machines are Docker's containers. The address is the gateway of their network. */
+/** Other names of this computer in a cluster whose machines are Docker's containers. The address is the gateway of their network. */
 const LOCAL_NAMES: ReadonlySet<string> = new Set(['localhost', 'host.docker.internal', '172.18.0.1'])
 
 /** The host to dial. Null: it isn't this computer, and the cluster reaches no other. */
@@ -29,8 +29,8 @@ function ownHost(host: string): string | null {
 
 /**
  * Returns the program's answer, or the reason why there is none. Never rejects.
- * @param authority puts real certificates in the place of simulated ones
- * @param signal ends the call when nobody waits for it any more
+ * @param authority replaces simulated certificates with real ones
+ * @param signal aborts the call when nobody waits for it any more
  */
 export async function callProgram(
   request: NetworkRequest,
@@ -73,7 +73,7 @@ const forPrograms = ({ body = '', authorities, ...rest }: NetworkRequest, author
 
 function dial({ port, authorities }: NetworkRequest, host: string, own: string): TLSSocket {
   const ca = authorities === undefined ? [...rootCertificates] : Buffer.from(authorities, 'base64').toString()
-  // The certificate is judged afterwards, in the order in which Go judges it.
+  // The certificate is validated afterwards, in the same order as in Go.
   const tlsOptions = { rejectUnauthorized: false, allowPartialTrustChain: true }
   const options = { host: own, port, ca, ...tlsOptions, ALPNProtocols: ['http/1.1'] }
   return connect(isIP(host) === 0 ? { ...options, servername: host } : options)

@@ -1,4 +1,5 @@
-// Judges the certificate of a server as Go's crypto/x509 does, in its order and words: first its dates, then its names, then who has signed it.
+// Validates a server's certificate with the order and the messages of Go's crypto/x509: first its dates, then its names, then
+// its signer.
 import type { X509Certificate } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { TLSSocket } from 'node:tls'

@@ -1,11 +1,11 @@
-// OpenAPI 2 as protobuf, which is the only form that Go clients ask for. They learn from it which kinds there are, and that the
-// server checks fields itself. Leaves out the schemas of kinds, which the same clients read in version 3.
+// Encodes OpenAPI 2 as protobuf, the only form that Go clients request. It tells them which kinds exist, and that the server
+// validates fields itself. Leaves out the schemas of kinds, which the same clients read from OpenAPI 3.
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
 
 export const CONTENT_OPENAPI_2 = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf'
 
-/** The type of the answer. An `@` is allowed in what clients ask for, but not in a content type. */
+/** The content type of the answer. An `@` is allowed in the type that clients request, but not in a content type. */
 export const OPENAPI_2_SENT = CONTENT_OPENAPI_2.replace('@', '.')
 
 const LENGTH_DELIMITED = 2
@@ -31,7 +31,7 @@ const text = (value: Json | undefined): string => (typeof value === 'string' ? v
 const OPERATIONS: Readonly<Record<string, number>> = { get: 2, put: 3, post: 4, delete: 5, patch: 8 }
 const EXTENSION = 'x-kubernetes-group-version-kind'
 
-/** @param document as JSON has it */
+/** @param document the OpenAPI document as JSON */
 export function encodeOpenapi2(document: JsonObject): Buffer {
   const info = members(document.info)
   const paths = Object.entries(members(document.paths)).map(([path, item]) =>

@@ -18,7 +18,7 @@ export interface Client {
 
 const NUMBERS = { stdin: 0, stdout: 1, stderr: 2, error: 3, closed: 255 } as const
 
-/** `v5` can close the input; before it only the connection as a whole could be closed. */
+/** `v5` can close the input alone. Older versions can only close the whole connection. */
 export const WEBSOCKET_PROTOCOLS: readonly string[] = ['v5.channel.k8s.io', 'v4.channel.k8s.io']
 
 export function overWebSocket(socket: WebSocket, client: Client): Channels {
@@ -41,7 +41,7 @@ export function overWebSocket(socket: WebSocket, client: Client): Channels {
 
 export const SPDY_PROTOCOL = 'v4.channel.k8s.io'
 
-/** @param streams by their `streamtype` */
+/** @param streams the streams by their `streamtype` header */
 export function overSpdy(streams: ReadonlyMap<string, SpdyStream>, client: Client): Channels {
   const stdin = streams.get('stdin')
   stdin?.on('data', (bytes: Buffer) => client.typed(bytes))

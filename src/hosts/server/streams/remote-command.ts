@@ -60,7 +60,10 @@ export class RemoteCommand implements Listener, Client {
     else if (error !== undefined) this.end(internalServerError(error))
   }
 
-  /** Called if no stream was opened. If only the program could not be started, the client gets this as the end of the command. */
+  /**
+   * Called if no stream was opened. If the only problem is that the program could not start, the client gets this as the
+   * command's result.
+   */
   answered({ status, body }: HttpResponse): void {
     const refusal = isStatus(body) ? body : internalServerError(`the server answered ${status}`)
     if (refusal.code === 500) this.end(refusal)

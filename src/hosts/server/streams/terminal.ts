@@ -29,7 +29,7 @@ export class Terminal {
     this.sides.show(text.replace(/\r?\n/g, '\r\n'))
   }
 
-  /** Shows the prompt, and behind it the text that the user has already typed. */
+  /** Shows the prompt, followed by the text that the user has already typed. */
   prompt(text: string): void {
     this.print(text + this.line)
   }

@@ -1,8 +1,6 @@
-// The text in which requests of a real kubectl are kept. Each command has its line, its requests, and what it had to print:
-//
-//   $ LINE · after TIME · STATUS METHOD URL ACCEPT, with indented details · ~ PATTERN
-//
-// `{name}` stands for a value that differs from run to run. A line `NAME=$(…)` gives one its name.
+// The text format for recorded requests of a real kubectl. Each command has its line (`$ LINE`), its requests (`after TIME`, and
+// `STATUS METHOD URL ACCEPT` with indented details), and its expected output (`~ PATTERN`). `{name}` stands for a value that
+// differs from run to run. A line `NAME=$(…)` names such a value.
 
 export interface Sent {
   /** The virtual time to wait before the request. */
@@ -12,9 +10,9 @@ export interface Sent {
   readonly url: string
   readonly accept: string
   readonly contentType?: string | undefined
-  /** Bytes are written in base64, behind `base64:`. */
+  /** Binary data is written as base64 after the prefix `base64:`. */
   readonly body?: string | undefined
-  /** The header `Authorization` of somebody without the administrator's certificate, or `nobody`. */
+  /** The `Authorization` header of a caller without the administrator's certificate, or `nobody`. */
   readonly from?: string | undefined
   /** The message of a failure, and the header with warnings. */
   readonly says?: string | undefined
@@ -84,7 +82,10 @@ export function assignmentIn(line: string): readonly [name: string, command: str
   return name === undefined ? undefined : [name, command]
 }
 
-/** How kubectl makes its output of the last answer: by a JSONPath template, or not at all. Undefined: in a way of its own. */
+/**
+ * Says how kubectl turns the last answer into its output: by a JSONPath template, or unchanged (null). Undefined: kubectl uses
+ * its own format.
+ */
 export function outputOf(line: string): { readonly template: string | null } | undefined {
   if (/ (?:--raw|logs) /.test(line)) return { template: null }
   const template = line.includes(' create token ') ? '{.status.token}' : /jsonpath='([^']*)'/.exec(line)?.[1]

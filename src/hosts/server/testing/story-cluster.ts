@@ -4,7 +4,7 @@ import { ask } from './client.ts'
 import type { WebhookProgram } from './webhook-program.ts'
 import { startProgram } from './webhook-program.ts'
 
-/** Time stands, so a story is the same on a busy machine. */
+/** The clock is paused, so a story runs the same on a busy machine. */
 export const STORY_CLUSTER = {
   nodes: 2,
   etcd: 1,
@@ -15,7 +15,7 @@ export const STORY_CLUSTER = {
 
 export const STORY_IMAGES = fileURLToPath(new URL('./images.yaml', import.meta.url))
 
-/** The administrator's way in. All are PEM. */
+/** The administrator's credentials. All are PEM. */
 export interface Administrator {
   readonly ca: string
   readonly cert: string

@@ -1,4 +1,5 @@
-// Webhooks as an operator's developer runs them beside the cluster: a real HTTPS server, and configurations that name it by `url`.
+// Runs webhooks beside the cluster, as the developer of an operator does: a real HTTPS server, and configurations that name it
+// by `url`.
 import { createServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { Authority } from '../access/authority.ts'
@@ -11,7 +12,7 @@ interface Asked {
   readonly operation: string
   readonly dryRun: boolean
   readonly name: string
-  /** These two are in questions to convert. */
+  /** Conversion requests have these two fields. */
   readonly desiredAPIVersion: string
   readonly objects: readonly { readonly spec: Readonly<Record<string, unknown>> }[]
 }
@@ -19,12 +20,12 @@ interface Asked {
 export interface WebhookProgram {
   readonly url: string
   readonly caBundle: string
-  /** All questions so far. */
+  /** All requests so far. */
   readonly asked: readonly Asked[]
   close(): void
 }
 
-/** @param answers the answers to all questions, by the path of the webhook */
+/** @param answers the answers to all requests, by the path of the webhook */
 export async function startProgram(
   answers: Readonly<Record<string, (asked: Asked) => Promise<object>>>,
 ): Promise<WebhookProgram> {
@@ -52,7 +53,7 @@ export async function startProgram(
   }
 }
 
-/** Has a webhook judge or change all ConfigMaps. Returns a function that ends this. */
+/** Makes a webhook validate or mutate all ConfigMaps. Returns a function that undoes this. */
 export async function configure(
   { url, control }: RunningServer,
   kind: 'validating' | 'mutating',

@@ -1,4 +1,4 @@
-// The page's worker on the thread of its test. A message is copied on its way, as it is between two threads.
+// Runs the page's worker on the test's thread. Each message is copied, as it is between two threads.
 import { vi } from 'vitest'
 import type { MessageEnd } from '../../../ui/store/host-connection.ts'
 

@@ -106,7 +106,7 @@ function* alias(shell: ShellContext, args: readonly string[]): Task<number> {
 const aliased = (shell: ShellContext, name: string): string =>
   /\{ (.*) "\$@"; \}$/s.exec(shell.functions.get(name)?.text ?? '')?.[1] ?? ''
 
-/** @param all the table that these are a part of */
+/** @param all the table of all builtins, including these */
 export const findingWith = (all: () => Builtins): Builtins => ({
   type: type(all),
   command: command(all),

@@ -1,4 +1,4 @@
-// The commands that a shell carries out itself, since they change it. `echo` and its like are programs here, too.
+// The builtins: commands that a shell runs itself because they change its state. `echo` and similar commands are programs here.
 import type { Micros } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { FileEntry } from '../../files/files.ts'

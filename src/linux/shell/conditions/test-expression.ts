@@ -1,4 +1,4 @@
-// bash's `[[ ]]`, by the tree that the parser made of it.
+// Evaluates bash's `[[ ]]` from its syntax tree.
 import type { TestExpression, Word } from 'unbash'
 import type { Task } from '../../../kernel/task.ts'
 import { ExpansionError } from '../control-flow.ts'
@@ -38,7 +38,7 @@ export function* testExpression(node: TestExpression, shell: ShellContext): Task
   }
 }
 
-/** `-v name` and `-o option` ask the shell. Null: the operator is another one. */
+/** Evaluates `-v name` and `-o option`, which query the shell. Null for any other operator. */
 export function ofShell(shell: ShellContext, operator: string, operand: string): boolean | null {
   if (operator === '-o') return shell.options.has(optionNamed(operand))
   if (operator !== '-v') return null

@@ -1,4 +1,4 @@
-// `test` and `[ ]` by their words: up to four are read as POSIX says, more by the rules for `!`, `-a`, `-o` and brackets.
+// Evaluates the arguments of `test` and `[ ]`: up to four as POSIX says, more by the rules for `!`, `-a`, `-o` and brackets.
 import { ShellError } from '../control-flow.ts'
 import type { System } from '../system.ts'
 import { compare, isSo, UNARY } from './operators.ts'
@@ -73,7 +73,7 @@ class TestReader {
   }
 }
 
-/** @throws {ShellError} where the words are no expression */
+/** @throws {ShellError} if the words are not a valid expression */
 export function isTrue(
   words: readonly string[],
   directory: string,

@@ -1,4 +1,4 @@
-// `[a-z]`, `[^[:space:]]` and their like, which all kinds of patterns share.
+// Bracket expressions such as `[a-z]` and `[^[:space:]]`, which all kinds of patterns share.
 import { PatternError } from './node.ts'
 
 const LETTERS = 'A-Za-zÀ-ÖØ-öø-ɏ'
@@ -30,8 +30,8 @@ export interface Bracket {
 export interface BracketOptions {
   readonly ignoresCase: boolean
   /**
-   * The meaning of a backslash before a character. Undefined: it is a character like others, and so is the next one. Absent: it
-   * always is.
+   * The meaning of a backslash before a character. Undefined: the backslash and the next character are both literal. Absent:
+   * backslashes are always literal.
    */
   readonly escaped?: (character: string) => string | ((character: string) => boolean) | undefined
   /** True: `!` negates like `^`. */

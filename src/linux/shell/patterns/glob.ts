@@ -10,9 +10,9 @@ const repeated = (node: Node, least: number, most: number): Node => ({
 
 export interface GlobOptions {
   readonly ignoresCase?: boolean
-  /** True: `@(a|b)` and its relatives mean something. */
+  /** True: `@(a|b)` and the other extglob forms are enabled. */
   readonly isExtended?: boolean
-  /** It only fits at one end of a text. */
+  /** Anchors the pattern to one end of the text. */
   readonly place?: 'start' | 'end'
 }
 
@@ -28,7 +28,7 @@ export class GlobReader {
     this.isExtended = isExtended
   }
 
-  /** @param isInner it ends at `|` or `)` */
+  /** @param isInner true: the pattern ends at `|` or `)` */
   read(isInner = false): Node[] {
     const nodes: Node[] = []
     for (; this.at < this.text.length; ) {
@@ -63,7 +63,7 @@ export class GlobReader {
     }
   }
 
-  /** Null: it is never closed, and only a character. */
+  /** Null: the bracket is never closed, so it is a literal character. */
   private bracket(): Node | null {
     try {
       const { ignoresCase } = this

@@ -6,7 +6,7 @@ export type Ways = readonly (readonly Node[])[]
 
 export type Node =
   | { readonly is: 'one'; readonly fits: (character: string) => boolean }
-  /** Places between characters. Those of a line also count around line feeds. */
+  /** Anchors. The line anchors also match next to line feeds. */
   | { readonly is: 'start' | 'end' | 'line-start' | 'line-end' }
   | { readonly is: 'word-edge' | 'no-word-edge' | 'word-start' | 'word-end' }
   /** Perl's `\K`: the match begins here. */
@@ -22,7 +22,7 @@ export type Node =
       /** True: as few rounds as possible. */
       readonly isLazy: boolean
     }
-  /** A text around this place that is no part of the match. */
+  /** A lookahead or lookbehind. */
   | { readonly is: 'look'; readonly isBehind: boolean; readonly isNegated: boolean; readonly ways: Ways }
   /** Any text but these: the shell's `!(a|b)`. */
   | { readonly is: 'other'; readonly ways: Ways }

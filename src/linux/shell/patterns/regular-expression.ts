@@ -5,12 +5,12 @@ import type { Node, Ways } from './node.ts'
 import { isWordCharacter, PatternError } from './node.ts'
 
 export interface PatternOptions {
-  /** `+ ? | ( ) { }` mean something without a backslash. */
+  /** True: `+ ? | ( ) { }` are operators without a backslash. */
   readonly extended?: boolean
   readonly ignoresCase?: boolean
   /** The program whose rules for backslashes count; absent: grep's. */
   readonly by?: 'sed' | 'awk' | 'perl'
-  /** `^` and `$` also fit around line feeds. */
+  /** True: `^` and `$` also match next to line feeds. */
   readonly hasLines?: boolean
 }
 
@@ -207,7 +207,7 @@ export class ExpressionReader {
     }
   }
 
-  /** Null: the brace is a character. */
+  /** Null: the brace is a literal character. */
   private counted(): readonly [least: number, most: number] | null {
     const rest = this.text.slice(this.at, this.at + 20)
     const written = (this.extended ? /^\{(\d*)(,?)(\d*)\}/ : /^\\\{(\d*)(,?)(\d*)\\\}/).exec(rest)

@@ -1,6 +1,6 @@
-// Finds a pattern in a text. An own search and not the engine's: it counts its steps, so that no pattern can keep the simulation
-// busy, and it is the same in every engine. It goes back; where a pattern has alternatives, it then looks for the longest match,
-// as POSIX wants it.
+// Finds a pattern in a text. It doesn't use the engine's RegExp: this search counts its steps, so that no pattern can keep the
+// simulation busy, and it is the same in every engine. It backtracks; if a pattern has alternatives, it looks for the longest
+// match, as POSIX requires.
 import type { Node, Ways } from './node.ts'
 import { isWordCharacter, PatternError } from './node.ts'
 
@@ -209,7 +209,7 @@ export interface Pattern {
   fitsWhole(text: string): boolean
 }
 
-/** @param wantsLongest of several matches at one place the longest counts, and not the first that is found */
+/** @param wantsLongest true: the longest match at a position wins, not the first one found */
 export function patternOf(ways: Ways, wantsLongest: boolean): Pattern {
   const budget = new Budget(MAX_STEPS)
   const whole: Node = { is: 'group', number: 0, ways }

@@ -1,4 +1,4 @@
-// `curl`: sends requests, and prints the answers in its own words. It accepts all options of the real one that exercises use.
+// `curl`: sends requests, and prints the answers in curl's format. It accepts all options of the real one that exercises use.
 import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { joinPath } from '../../files/files.ts'

@@ -16,7 +16,7 @@ import { idsOf, inodeOf, modeOf, modeText, roomFor, sizeOf, timeOf } from './fil
 import { changedMode } from './files/modes.ts'
 
 interface Visited {
-  /** As it is written, from the place where the search began. */
+  /** The path as it is printed, beginning with the search's starting point. */
   readonly name: string
   readonly path: string
   readonly entry: FileEntry
@@ -191,7 +191,7 @@ class ExpressionReader {
     return { is: 'run', words, isTogether: this.words[end] === '+' }
   }
 
-  /** Options that are written among the tests, and always fit. */
+  /** Options that are written among the tests, and are always true. */
   private setting(word: string): Test | null {
     if (word === '-maxdepth') this.deepest = Number(this.value(word))
     else if (word === '-mindepth') this.least = Number(this.value(word))

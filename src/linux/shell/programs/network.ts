@@ -1,5 +1,5 @@
-// Programs that send network requests: `wget`, `nslookup`, `dig`, `host`, `getent`, `nc`, `ping`, `traceroute`. Each prints the answers in its own
-// words. `curl` has a file of its own.
+// Programs that send network requests: `wget`, `nslookup`, `dig`, `host`, `getent`, `nc`, `ping`, `traceroute`. Each prints the
+// answers in its own format. `curl` has its own file.
 
 import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'

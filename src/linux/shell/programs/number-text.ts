@@ -3,7 +3,7 @@
 export interface Directive {
   readonly flags: string
   readonly width: number
-  /** Undefined: the usual one. */
+  /** Undefined: the default precision. */
   readonly precision: number | undefined
   readonly kind: string
 }

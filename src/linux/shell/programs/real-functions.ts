@@ -1,5 +1,5 @@
-// Exponents, logarithms and angles in whole numbers, to as many digits as one wants: engines round theirs each in its own way.
-// A number stands here as its product with a power of ten, the unit.
+// Exponentials, logarithms and trigonometry in integer arithmetic, to any precision, because engines round their own
+// differently. Numbers are fixed-point: each is multiplied by a power of ten, the unit.
 
 /** Digits beyond the wanted ones, so that the errors of many steps stay there. */
 const SPARE = 12
@@ -83,7 +83,7 @@ const cosine = (x: bigint, unit: bigint): bigint => sine(x + 2n * arcTangent(uni
 const FUNCTIONS = { exp: exponential, ln: logarithm, atan: arcTangent, sin: sine, cos: cosine } as const
 export type RealFunction = keyof typeof FUNCTIONS
 
-/** @param x the argument times ten to the power of `digits`, and so is the result */
+/** @param x the argument times ten to the power of `digits`; the result has the same scale */
 export const realFunction = (name: RealFunction, x: bigint, digits: number): bigint =>
   FUNCTIONS[name](x * tenTo(SPARE), tenTo(digits + SPARE)) / tenTo(SPARE)
 
@@ -97,7 +97,7 @@ function scaled(x: number, digits: number): bigint {
 const decimalSize = (x: number): number => Math.abs(Number(x.toExponential().split('e')[1]))
 const numberOf = (x: bigint, digits: number): number => Number(`${x}e-${digits}`)
 
-/** The same for numbers of JavaScript. */
+/** Like `realFunction`, for JavaScript numbers. */
 export function calculateReal(name: RealFunction, x: number): number {
   if (Number.isNaN(x) || (name === 'ln' && x < 0)) return Number.NaN
   if (name === 'ln' && x === 0) return -Infinity

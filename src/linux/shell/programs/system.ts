@@ -1,4 +1,4 @@
-// Programs that tell of the computer, its processes and its environment.
+// Programs that report on the computer, its processes and its environment.
 import { groupName, identityOf, identityText, userName } from '../../files/accounts.ts'
 import { readOptions } from '../options.ts'
 import { readPattern } from '../pattern.ts'

@@ -69,7 +69,7 @@ function written(name: string, entry: FileEntry): string | null {
   return filled(`${first}${octal(sum, SUM.length - 1)} ${last}`, BLOCK) + filled(content, BLOCK)
 }
 
-/** Throws `FileFailure` where it is no archive. */
+/** Throws `FileFailure` if the text is not an archive. */
 export function* membersOf(text: string): Generator<Member, void> {
   const archive = bytesOfText(text)
   const textAt = (from: number, length: number): string =>
@@ -106,7 +106,7 @@ export function* membersOf(text: string): Generator<Member, void> {
 const sumOf = (header: Uint8Array): number =>
   header.reduce((all, byte, i) => all + (i >= SUM.at && i < SUM.at + SUM.length ? 32 : byte), 0)
 
-/** The header and content of an entry; of a directory its own alone. Null: the name is too long for the format. */
+/** The header and content of an entry; a directory's children are not included. Null: the name is too long for the format. */
 export const packed = (name: string, entry: FileEntry): string | null =>
   written(entry.kind === 'directory' ? `${name.replace(/\/$/, '')}/` : name, entry)
 

@@ -6,7 +6,7 @@ import { HTTP_REASONS } from '../../sockets/http-reasons.ts'
 import type { Run } from '../program.ts'
 import { attemptAt } from '../program.ts'
 
-/** Some minutes, after which a connection that nobody answers is given up. */
+/** The time after which an unanswered connection attempt fails. */
 export const CONNECT_SECONDS = 130
 
 export interface Address {

@@ -1,4 +1,4 @@
-// Programs that run another one: with other variables, for each word of a list, with a limit of time, or as somebody else.
+// Programs that run another one: with other variables, for each word of a list, with a time limit, or as another user.
 import type { Task } from '../../../kernel/task.ts'
 import { readOptions } from '../options.ts'
 import { DEFAULT_PATH, findProgram } from '../path-lookup.ts'
@@ -194,7 +194,7 @@ const without = (withValues: string): LongProgram =>
 /** The options of sudo itself, and the command that it runs. */
 export const sudoParts = (args: readonly string[]) => partsOf(args, 'ugpChT', '--user')
 
-/** `sudo -u postgres A=b command`: nobody is asked for a password, and everybody may do everything. */
+/** `sudo -u postgres A=b command`: it asks for no password, and allows every user everything. */
 export const sudo: LongProgram = function* (run) {
   const [, rest] = sudoParts(run.args)
   const words = [...rest]

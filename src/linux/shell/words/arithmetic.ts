@@ -1,4 +1,4 @@
-// `$(( ))`: whole numbers of 64 bits, as the shell counts. Works on the tree that the parser made of the expression.
+// `$(( ))`: the shell's 64-bit integer arithmetic. Works on the syntax tree of the expression.
 import type { ArithmeticExpression } from 'unbash'
 import { parse } from 'unbash'
 import type { Task } from '../../../kernel/task.ts'
@@ -24,7 +24,7 @@ const DIGITS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_
 const whole = (value: bigint): bigint => BigInt.asIntN(64, value)
 const truth = (value: boolean): bigint => (value ? 1n : 0n)
 
-/** An expression as a text: the index of an array, the end of `${x:1:n}`, the value of an integer variable. */
+/** Evaluates an expression that is given as text: the index of an array, the end of `${x:1:n}`, the value of an integer variable. */
 export function* calculateText(text: string, numbers: Numbers, depth = 0): Task<bigint> {
   if (text.trim() === '') return 0n
   if (depth > MAX_DEPTH) throw new ExpansionError(`${text}: expression recursion level exceeded`)

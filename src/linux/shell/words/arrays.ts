@@ -23,7 +23,7 @@ export function ordered(elements: Elements, isAssociative: boolean): Elements {
 export const listOf = (values: readonly string[], first = 0): Elements =>
   values.map((value, i) => [String(first + i), value] as const)
 
-/** The same elements with one more, or with another value. */
+/** The elements with one added or replaced. */
 export function withElement(
   elements: Elements,
   key: string,

@@ -2,7 +2,7 @@
 
 const MAX_WORDS = 10_000
 
-/** The texts that a word's text stands for, each still to be read as a word. */
+/** The results of a word's brace expansion. Each still has to be parsed as a word. */
 export function withBraces(text: string): readonly string[] {
   for (let at = 0; at < text.length; at = afterOne(text, at)) {
     if (text.charAt(at) !== '{') continue

@@ -22,7 +22,7 @@ function valueText({ value, attributes }: Variable): string {
 export const declared = (name: string, variable: Variable): string =>
   `declare -${variable.attributes === '' ? '-' : variable.attributes} ${name}${valueText(variable)}`
 
-/** The same for `${x@A}`, which is shorter for a plain text. */
+/** Like `declared`, for `${x@A}`, which is shorter for a plain text. */
 export function declaration(name: string, variable: Variable | undefined, isWhole: boolean): string {
   if (variable?.value === undefined) return ''
   if (isWhole || typeof variable.value !== 'string') return declared(name, variable)

@@ -25,7 +25,7 @@ interface Surroundings {
   readonly isValue?: boolean
 }
 
-/** The arguments that words become. */
+/** Expands words into arguments. */
 export function* expandWords(words: readonly Word[], shell: ShellContext): Task<string[]> {
   const result: string[] = []
   for (const whole of words) {
@@ -61,7 +61,7 @@ export function* expandText(word: Word | undefined, shell: ShellContext, isValue
   return fields.map(({ text }) => text).join(' ')
 }
 
-/** The same as a pattern, in which quoted characters stand for themselves. */
+/** Expands a word to a glob pattern, in which quoted characters are literal. */
 export function* expandPattern(word: Word | undefined, shell: ShellContext): Task<string> {
   const fields = yield* whole(word, shell, false)
   return fields.map(({ glob }) => glob).join(' ')
@@ -75,7 +75,7 @@ function* whole(word: Word | undefined, shell: ShellContext, isValue: boolean): 
   return fields.done
 }
 
-/** The same as a regular expression, in which quoted characters stand for themselves. */
+/** Expands a word to a regular expression, in which quoted characters are literal. */
 export function* expandExpression(word: Word, shell: ShellContext): Task<string> {
   if (word.parts === undefined) return word.text === word.value ? word.text : unquoted(word)
   let text = ''

@@ -19,13 +19,13 @@ export class Fields {
     return this.current
   }
 
-  /** Adds text that means itself. Also an empty one makes a word. */
+  /** Adds literal text. Even an empty text makes a word. */
   literal(text: string): void {
     this.open.text = limited(this.open.text + text)
     this.open.glob += asItself(text)
   }
 
-  /** @param text what is left of it where it fits no file */
+  /** @param text the result if the pattern matches no file */
   pattern(glob: string, text = glob): void {
     this.open.text = limited(this.open.text + text)
     this.open.glob += glob

@@ -1,4 +1,4 @@
-// `$name`, `${name…}` and all that can be done to a value on its way: defaults, parts, replacements, lists, `@Q`.
+// Parameter expansion: `$name` and `${name…}` with defaults, substrings, replacements, lists and `@Q`.
 import type { ParameterExpansionPart, ParameterOperation, SimpleExpansionPart, Word } from 'unbash'
 import type { Task } from '../../../kernel/task.ts'
 import { ExpansionError, FatalError } from '../control-flow.ts'

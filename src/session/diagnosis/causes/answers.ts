@@ -127,7 +127,10 @@ function whyRefuses(cluster: Cluster, service: Service, pod: Pod, port: number):
   )
 }
 
-/** If a Pod that fails isn't of the workload that the Service is named after, it probably shouldn't be selected at all. That comes first. */
+/**
+ * A failing Pod outside the workload that the Service is named after probably shouldn't be selected at all. That cause comes
+ * first.
+ */
 export function whyForeign(cluster: Cluster, service: Service, pod: Pod, causes: Findings): Findings {
   if (causes.length === 0) return []
   const workload = cluster.workloadOf(pod)

@@ -139,7 +139,7 @@ function whySandboxFails(cluster: Cluster, pod: Pod, { message = '' }: Event): F
       ])
 }
 
-/** The exit codes of a program that was told to stop. Events are rate-limited, so its last probe may have left none. */
+/** The exit codes of a program that was asked to stop. Events are rate-limited, so its last probe may have left no Event. */
 const STOPPED_CODES = [0, 137, 143]
 
 function whyEnds(

@@ -13,7 +13,7 @@ import { cutsBetween, faultsOn, handicapsOf } from './faults.ts'
 const RESTART_MICROS = 15 * SECOND
 /** The takeover of a Lease is over sooner. */
 const ELECTION_MICROS = 45 * SECOND
-/** Work that nothing blocks is done within this time. After it, the work is no longer just on its way. */
+/** Unblocked work finishes within this time. After that, it counts as overdue. */
 export const PATIENCE_MICROS = 60 * SECOND
 
 const UNITS = ['kubelet', 'containerd']
@@ -179,6 +179,6 @@ export function whyLate(cluster: Cluster, process: ProcessView | undefined, wait
   )
 }
 
-/** The replica that leads, or would. */
+/** The replica that leads, or would lead. */
 export const leaderOf = (cluster: Cluster, kind: string): ProcessView | undefined =>
   cluster.processes(kind).find(({ leader }) => leader === true) ?? cluster.processes(kind)[0]

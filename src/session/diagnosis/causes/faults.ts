@@ -1,4 +1,4 @@
-// The faults in force as root causes, and which hosts and processes each of them touches.
+// Reports active faults as root causes, and finds the hosts and processes that each fault affects.
 
 import type { FaultView, ProcessView } from '../../projections/stage-view.ts'
 import { fixes } from '../../texts/diagnosis/fixes.ts'

@@ -15,7 +15,7 @@ const isPublished = (image: string): boolean => askRegistry(image) === 'found' &
 const pullFailure = (cluster: Cluster, pod: Pod, image = ''): Event | undefined =>
   cluster.warning(pod, ({ message = '' }) => message.startsWith(`Failed to pull image "${image}"`))
 
-/** A container that has run before waits in CrashLoopBackOff, even if its image is what it lacks now. */
+/** A container that has run before waits in CrashLoopBackOff, even if the problem is now a missing image. */
 export function lacksImage(
   cluster: Cluster,
   pod: Pod,
@@ -30,7 +30,7 @@ export function lacksImage(
   )
 }
 
-/** @param message of the container's status */
+/** @param message the message in the container's status */
 export function whyNoImage(cluster: Cluster, pod: Pod, container: Container, message: string): Findings {
   const { image = '' } = container
   const node = pod.spec.nodeName ?? ''

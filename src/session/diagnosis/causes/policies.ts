@@ -1,4 +1,4 @@
-// The NetworkPolicies that forbid a connection. The verdict is the simulation's own.
+// Finds the NetworkPolicies that forbid a connection. The verdict comes from the simulation's own code.
 import type { Pod, ServicePort } from '../../../cluster/api/objects.ts'
 import type { NetworkPolicy } from '../../../cluster/apiserver/kinds/index.ts'
 import type { Party } from '../../../cluster/node/network/policy-rules.ts'

@@ -1,4 +1,5 @@
-// Why one request was lost. It follows the request's real path as far as it got, and asks the present state about the place where it ended.
+// Why one request was lost. This follows the request's real path as far as it got, and examines the present state of the place
+// where it ended.
 
 import type { KubeObject, Node, Pod, Service, ServicePort } from '../../../cluster/api/objects.ts'
 import type { Hop, RequestPath } from '../../projections/request-paths.ts'
@@ -39,7 +40,7 @@ export function whyLost(cluster: Cluster, path: RequestPath, requested: string):
   const entry = (find: typeof cutsBetween): Findings =>
     isOutside && sender !== undefined ? find(cluster, sender.host, path.entrance) : []
   const dead = [...whyNoPower(cluster, path.entrance), ...entry(cutsBetween)]
-  // A machine that has lost its power sends no further requests, so only visitors from outside still come there.
+  // A machine without power sends no more requests, so only external clients still arrive there.
   if (dead.length > 0) return isOutside ? effect('entrance-down', path.entrance, {}, dead) : []
   return firstOf(
     () => (hop === undefined ? whyNoHop(cluster, path, service) : whyHopFails(cluster, path, hop, service)),

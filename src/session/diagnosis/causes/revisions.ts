@@ -1,4 +1,4 @@
-// Root causes that lie in a Pod's template, and the way back to a template without them.
+// Root causes in a Pod's template, and the rollback to a template without them.
 import type { Container, KubeObject, Pod, PodSpec, ReplicaSet } from '../../../cluster/api/objects.ts'
 import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { ProblemArgs, RootKind } from '../../texts/diagnosis/index.ts'
@@ -30,7 +30,7 @@ const revisionOf = ({ metadata }: ReplicaSet): number =>
 const differ = (one: PodSpec | undefined, other: PodSpec | undefined, aspect: Aspect): boolean =>
   one !== undefined && other !== undefined && JSON.stringify(aspect(one)) !== JSON.stringify(aspect(other))
 
-/** Rolls back to the newest revision that differs in this aspect. One whose Pods are ready comes first. */
+/** Rolls back to the newest revision that differs in this aspect. Prefers a revision whose Pods are ready. */
 export function rollBack(cluster: Cluster, workload: Templated, aspect: Aspect): Fix | undefined {
   if (workload.kind !== 'Deployment') return undefined
   const all = cluster

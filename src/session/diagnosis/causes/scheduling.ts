@@ -1,4 +1,5 @@
-// Why a Pod has no node. The scheduler's message counts nodes; this names each node and what would open it.
+// Why a Pod has no node. The scheduler's message only counts nodes. This names each node, and the change that would let it take
+// the Pod.
 import type { Node, Pod, PodSpec, Taint } from '../../../cluster/api/objects.ts'
 import { affinityMatches, requiredAffinity } from '../../../cluster/api/selectors/node-affinity.ts'
 import { taintText, tolerationFor } from '../../../cluster/api/selectors/tolerations.ts'

@@ -101,7 +101,8 @@ const usualPorts = ({ containers }: PodSpec) => containers.map(portsOf)
 
 /**
  * Why none of these Pods can answer on a port of the Service.
- * @param isRefused true if a request was refused there. Only then do settings count, because a program may not have read them yet
+ * @param isRefused true if a request was refused there. Settings count only in that case, because a program may not have read
+ * them yet
  */
 export function whyWrongPort(
   cluster: Cluster,

@@ -1,4 +1,4 @@
-// Why a workload has fewer working Pods than it asks for: Pods that fail, and Pods that are never created or never go.
+// Why a workload has fewer working Pods than it asks for: Pods that fail, and Pods that are never created or never removed.
 import type { KubeObject, Pod, PodTemplateSpec, Service } from '../../../cluster/api/objects.ts'
 import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'

@@ -1,4 +1,4 @@
-// A write to an object, in the form for rules.
+// A write to an object, in the form that rules read.
 import type { KubeObject } from '../../../cluster/api/objects.ts'
 import type { RecordedEvent } from '../../../kernel/trace.ts'
 

@@ -1,4 +1,4 @@
-// Rules for the way of a request: a Service's endpoints, each machine's forwarding rules, the balancer, and lost requests.
+// Rules for the path of a request: a Service's endpoints, each machine's forwarding rules, the balancer, and lost requests.
 import { SERVICE_NAME_LABEL } from '../../../cluster/api/labels.ts'
 import type { EndpointSlice } from '../../../cluster/api/objects.ts'
 import type { LogRule } from '../entry.ts'
@@ -36,7 +36,10 @@ export const forwarding: LogRule<Recorded<'network'>> = ({ step, machine, proces
   )
 }
 
-/** A Service's share stays below 100 until a whole round of visitors has been answered, so these two don't alternate with each request. */
+/**
+ * A Service's share stays below 100 until a whole round of requests has been answered, so these two don't alternate with each
+ * request.
+ */
 export const losses: LogRule = (_event, before, after) => {
   if (after.serviceRequests.services === before.serviceRequests.services) return []
   return Object.entries(after.serviceRequests.services).flatMap(([service, { share }]) => {

@@ -85,7 +85,7 @@ export class FollowedCluster {
     return this.playUntil(({ steps }) => steps.some((step) => step.id === id))
   }
 
-  /** Plays until the followed Pod runs and has been reported. Sends a command again that has given up, as a user would. */
+  /** Plays until the followed Pod runs and has been reported. Resends a command that has given up, as a user would. */
   playToEnd(): CreationView {
     for (;;) {
       const creation = this.playUntil(({ isOver, stop }) =>

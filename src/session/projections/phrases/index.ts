@@ -1,5 +1,5 @@
-// The phrase book: words for the facts that controllers record. Each fact has one entry, and all views read it. The labels of the
-// sequence view are in `labels.ts`, because that view is loaded later.
+// The phrase book: words for the facts that controllers record. Each fact has one entry, and all views read it. The labels of
+// the sequence view are in `labels.ts`, because that view is loaded lazily.
 
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'

@@ -1,4 +1,4 @@
-// A workload kind for a test, as it would be a file of sim/apiserver/kinds/.
+// A workload kind for a test, written like a file of src/cluster/apiserver/kinds/.
 import type {
   KubeObject,
   LabelSelector,

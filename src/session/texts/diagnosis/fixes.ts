@@ -125,7 +125,7 @@ export const fixes = {
     command(text(`Use ${value}`, `改为 ${value}`), service, patchLine(service, { spec: { [field]: value } })),
 }
 
-/** One fix that does all of these, for roots that were merged. Undefined: they are of different sorts. */
+/** One fix that combines all of these, for roots that were merged. Undefined: the fixes are of different kinds. */
 export function allOf(all: readonly Fix[]): Fix | undefined {
   const [first] = all
   if (first === undefined) return undefined

@@ -1,4 +1,4 @@
-// Timers and defaults that stand beside the causes of a problem. They are nothing to fix.
+// Timers and defaults that are shown beside the causes of a problem. They need no fix.
 
 import type { ProblemNote } from '../../diagnosis/problem-view.ts'
 import { text } from '../../projections/phrases/phrase.ts'

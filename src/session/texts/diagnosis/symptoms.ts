@@ -1,4 +1,4 @@
-// Symptoms: what a user or a visitor notices. Each is the heading of a tree.
+// Symptoms: what a user or a client notices. Each is the heading of a tree.
 
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'

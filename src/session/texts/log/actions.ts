@@ -14,7 +14,7 @@ import { thingsOf } from './things.ts'
 
 type WriteEntry = ActionEntry & { readonly kind: 'write' }
 
-/** @param entries those of one action, oldest first */
+/** @param entries the entries of one action, oldest first */
 export function actionLine(entries: readonly [ActionEntry, ...ActionEntry[]]): LogLine {
   const [first] = entries
   const { seq, at, actor, kind } = first

@@ -1,4 +1,4 @@
-// The log's sentences about Services and their visitors.
+// The log's sentences about Services and their requests.
 
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'

@@ -35,7 +35,7 @@ export interface Wording {
   readonly tone?: LogLine['tone']
   /** The sentence without its actor. */
   readonly say: (merged: Merged) => LocalizedText
-  /** Only a landmark has one. */
+  /** Only a landmark has a short name. */
   readonly short?: Words
   readonly why?: Words
   /** An entry joins a line whose last entry is at most this old. Default: 10. */

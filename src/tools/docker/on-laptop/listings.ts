@@ -19,8 +19,8 @@ const aligned = (lines: readonly string[]): string =>
   alignTabs(lines.map((line) => `${line}\n`).join(''), TABS)
 
 /**
- * @param titles of the columns, by their names in templates
- * @param format of `--format`, such as `table {{.Names}}\t{{.Status}}`; empty: all columns
+ * @param titles the titles of the columns, by their names in templates
+ * @param format the value of `--format`, such as `table {{.Names}}\t{{.Status}}`; empty: all columns
  */
 export function table(
   titles: Readonly<Record<string, string>>,

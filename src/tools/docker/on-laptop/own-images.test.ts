@@ -1,4 +1,4 @@
-// Manifests from people's work run, although the catalogue does not know their images, commands and probes.
+// Real-world manifests run, although the catalogue does not know their images, commands and probes.
 import { expect, test } from 'vitest'
 import { Terminal } from '../../terminal/testing/terminal.ts'
 

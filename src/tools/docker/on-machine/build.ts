@@ -1,6 +1,5 @@
-// `podman build` and `docker build`: each instruction changes the files in the new image's folder, or its configuration. Leaves out caches
-// and platforms. The files and users of the base are not there while a RUN works, so
-// its failures don't count.
+// `podman build` and `docker build`: each instruction changes the files in the new image's folder, or its configuration. Leaves
+// out caches and platforms. A RUN instruction doesn't see the files and users of the base image, so its failures are ignored.
 
 import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
@@ -46,7 +45,7 @@ interface Build {
   readonly values: Map<string, string>
 }
 
-/** Returns the image, which has its names already. */
+/** Returns the image, already tagged. */
 export function* build(run: Run, [place = '.']: readonly string[], flags: Flags): Task<LocalImage> {
   const context = joinPath(run.directory, place)
   const instructions = instructionsIn(yield* dockerfileAt(run, context, flags.text('file')))

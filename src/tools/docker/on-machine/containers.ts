@@ -1,4 +1,5 @@
-// `podman run` and what one does with containers. The machine's container runtime runs them, each in a network namespace of its own.
+// `podman run` and the other commands for containers. The machine's container runtime runs each container in its own network
+// namespace. The containers are in no namespace of Kubernetes, so the kubelet leaves them alone.
 
 import type {
   ContainerMount,

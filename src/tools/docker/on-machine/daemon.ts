@@ -1,5 +1,5 @@
-// Docker's daemon on a machine, as far as administrators touch it: its units, its socket, and where it listens. Models the way in which
-// dockerd merges its flags with `daemon.json`; other settings have no effect.
+// Docker's daemon on a machine, as far as administrators touch it: its units, its socket, and the addresses where it listens.
+// Models how dockerd merges its flags with `daemon.json`; other settings have no effect.
 
 import { DOCKER_GROUP } from '../../../cluster/api/docker-engine.ts'
 import type { Micros } from '../../../kernel/micros.ts'
@@ -57,11 +57,11 @@ export const DAEMON_FILES: FileTree = new Map([
 ])
 
 interface DaemonStart {
-  /** Empty: it runs. */
+  /** Empty if the daemon runs. */
   readonly problem: string
-  /** Negative for those that only the machine itself reaches. */
+  /** A port that only the machine itself can reach is negative. */
   readonly ports: readonly number[]
-  /** The group of the socket that it makes. Undefined: it takes the socket of systemd as it is. */
+  /** The group of the socket that the daemon creates. Undefined: the daemon uses systemd's socket unchanged. */
   readonly group?: string | undefined
 }
 

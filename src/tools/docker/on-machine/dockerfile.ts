@@ -17,7 +17,7 @@ const KNOWN: ReadonlySet<string> = new Set(
   ),
 )
 
-/** @throws {CommandFailure} if there is an instruction that nobody knows, or none */
+/** @throws {CommandFailure} if an instruction is unknown, or if there is no instruction */
 export function instructionsIn(text: string): readonly Instruction[] {
   const found: Instruction[] = []
   const lines = text.split(/\r?\n/)
@@ -70,7 +70,7 @@ export function pairsIn(text: string): readonly (readonly [name: string, value: 
   )
 }
 
-/** Puts the values of `$NAME`, `${NAME}` and `${NAME:-other}` in. */
+/** Substitutes the values of `$NAME`, `${NAME}` and `${NAME:-other}`. */
 export const withValues = (text: string, values: ReadonlyMap<string, string>): string =>
   text.replace(
     /\\\$|\$(?:\{(\w+)(?::-([^}]*))?\}|(\w+))/g,

@@ -25,7 +25,7 @@ interface Command {
   readonly flags: readonly FlagSpec[]
   /** True if the words after the first argument belong to a program in a container. */
   readonly isRunner?: true
-  /** Returns the exit code, or anything else for 0. */
+  /** Returns the exit code. Any result that is not a number means 0. */
   readonly action: (run: Run, words: readonly string[], flags: Flags) => Task<unknown>
 }
 

@@ -21,7 +21,7 @@ export const LIST_FLAGS = [
   ...[flag('no-trunc', 'bool'), flag('latest', 'bool', 'l'), flag('noheading', 'bool', 'n')],
 ]
 
-/** podman shows the registry of each image, and docker leaves out its own. */
+/** podman shows the registry of each image, and docker leaves out its default registry. */
 export function shownName(program: string, name: string, isOwn: boolean): string {
   if (program !== 'podman' || /^[^/]+[.:][^/]*\//.test(name)) return name
   return isOwn ? `localhost/${name}` : `docker.io/${name.includes('/') ? '' : 'library/'}${name}`

@@ -1,4 +1,4 @@
-// A request to a port of the machine that a container of `podman run -p` has goes to that container.
+// Routes a request for a port of the machine to the container that has published the port with `podman run -p`.
 
 import type { MachineView } from '../../../cluster/node/machine/machine-calls.ts'
 import type { NetworkRequest } from '../../../linux/sockets/requests.ts'

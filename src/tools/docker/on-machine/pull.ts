@@ -1,4 +1,4 @@
-// Brings published images to a machine. Its container runtime has the real ones.
+// Pulls published images to a machine. The machine's container runtime holds the actual images.
 
 import type { PodSandboxConfig } from '../../../cluster/node/runtime/cri.ts'
 import type { Task } from '../../../kernel/task.ts'

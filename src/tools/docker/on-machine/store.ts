@@ -1,5 +1,5 @@
-// The images and containers of `podman` and `docker` on a machine. Both programs share them here, and keep them in files, since podman has no
-// daemon. What a build has added to its base lies in a folder for each image.
+// The images and containers of `podman` and `docker` on a machine. Both programs share them here, and keep them in files, since
+// podman has no daemon. Each image has a folder with the files that its build has added to the base image.
 
 import type { Task } from '../../../kernel/task.ts'
 import type { Json } from '../../../linux/encodings/json.ts'
@@ -14,7 +14,7 @@ const STORAGE = '/var/lib/containers/storage'
 const ID_DIGITS = 64
 export const SHOWN_DIGITS = 12
 
-/** The settings that an image has for its programs. The OCI's format gives the names. */
+/** The settings that an image has for its programs. The field names come from the OCI format. */
 export interface ImageConfig {
   readonly Entrypoint?: readonly string[]
   readonly Cmd?: readonly string[]
@@ -29,12 +29,12 @@ export interface LocalImage {
   /** Without `localhost/` and `docker.io/`, with a tag. */
   readonly names: readonly string[]
   readonly id: string
-  /** The published image that it is made of. */
+  /** The published image that this image is based on. */
   readonly base: string
   readonly createdAt: number
   readonly sizeBytes: number
   readonly config: ImageConfig
-  /** True if it was built or loaded here, and pulled from nowhere. */
+  /** True if the image was built or loaded here, and not pulled. */
   readonly isOwn: boolean
   /** The instructions that made it. */
   readonly history: readonly string[]
@@ -74,7 +74,7 @@ function configIn(value: Json | undefined): ImageConfig {
   }
 }
 
-/** Anybody may write the file or make an archive, so each field is read by itself. */
+/** Anybody may write the file or make an archive, so each field is validated separately. */
 export const imageIn = (value: Json | undefined): LocalImage => ({
   ...{ names: texts(value, 'names'), id: text(value, 'id'), base: text(value, 'base') || 'busybox' },
   ...{ createdAt: integer(value, 'createdAt'), sizeBytes: integer(value, 'sizeBytes') },

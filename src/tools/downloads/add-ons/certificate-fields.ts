@@ -1,4 +1,4 @@
-// The fields of cert-manager's Certificate that people look up with `kubectl explain`, with its words for them.
+// The fields of cert-manager's Certificate that people look up with `kubectl explain`, with cert-manager's descriptions.
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 
 const TYPES: Readonly<Record<string, JsonObject>> = {

@@ -46,7 +46,7 @@ interface Installed {
   /** The version of the images, without a `v`. */
   readonly tag: string
   readonly serviceType: string
-  /** The type that the Service takes with the first Gateway. Absent: it stays as it is. */
+  /** The type that the Service gets with the first Gateway. Absent: the type doesn't change. */
   readonly laterType?: string
 }
 

@@ -1,5 +1,5 @@
-// Add-ons that instructions install by a web address. Their containers run; functions that need their own programs are left out. The kinds of
-// an add-on accept any fields.
+// Add-ons that guides install from a web address. Their containers run, but features that need the add-on's real programs are
+// left out. The kinds of an add-on accept any fields.
 
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { text } from '../../shared/fields.ts'
@@ -9,7 +9,7 @@ import { GATEWAY_KINDS, nginxGateway } from './gateway.ts'
 import { definitions, namespace, program, service } from './objects.ts'
 
 interface AddOn {
-  /** Its first group, if any, is the version. */
+  /** The first capture group, if any, is the version. */
   readonly places: RegExp
   readonly version: string
   make(version: string): readonly JsonObject[]

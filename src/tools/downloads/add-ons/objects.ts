@@ -12,7 +12,7 @@ interface Program {
   readonly namespace?: string
   readonly name: string
   readonly image: string
-  /** The name of its container. Default: its own. */
+  /** The name of the container. Default: the program's name. */
   readonly container?: string
   readonly labels?: JsonObject
   readonly port?: number
@@ -57,7 +57,7 @@ export function program(one: Program): readonly JsonObject[] {
   ]
 }
 
-/** The Service before a program's port. */
+/** The Service in front of a program's port. */
 export function service(
   name: string,
   port: number,
@@ -84,20 +84,20 @@ const APPROVED: JsonObject = {
 /** The simulation acts on the kinds of these groups. */
 const AT_WORK = ['gateway.networking.k8s.io', 'metallb.io', 'operator.tigera.io']
 
-/** Tells that an add-on's Pods run, but that nobody acts on its objects. Empty: somebody does. */
+/** A notice that no controller acts on the objects of this group. Empty if a controller does. */
 export const noticeFor = (group: string, kind: string): string =>
   AT_WORK.includes(group)
     ? ''
     : `this ${kind} is stored, but ${HAS_NO_EFFECT}: no controller acts on ${group}`
 
-/** `Kind plural`, and `*` at its end for a kind without namespaces. */
+/** Builds CustomResourceDefinitions. Each kind is written as `Kind plural`, with a final `*` if it is cluster-scoped. */
 export function definitions(
   group: string,
   version: string,
   kinds: readonly string[],
-  /** By the plural. */
+  /** Printer columns, by the kind's plural. */
   columns: Readonly<Record<string, readonly JsonObject[]>> = {},
-  /** The fields of `spec` that are described, by the plural. */
+  /** The described fields of `spec`, by the kind's plural. */
   fields: Readonly<Record<string, JsonObject>> = {},
 ): readonly JsonObject[] {
   return kinds.map((written) => {

@@ -30,7 +30,7 @@ export interface Chart {
   /** Files that templates can read. */
   readonly files: readonly ChartFile[]
   readonly dependencies: readonly Chart[]
-  /** All files, also those of other charts in it. */
+  /** All files, including those of subcharts. */
   readonly raw: readonly ChartFile[]
 }
 

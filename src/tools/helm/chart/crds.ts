@@ -1,4 +1,4 @@
-// The definitions of custom resources that a chart brings along. They are installed before everything else, and never rendered.
+// The CustomResourceDefinitions that a chart includes. They are installed before everything else, and never rendered.
 import type { Chart } from './chart.ts'
 import type { Manifest } from './manifests.ts'
 

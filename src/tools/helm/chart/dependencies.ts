@@ -1,5 +1,4 @@
-// Chooses the charts in a chart that are rendered, by their conditions and tags, and takes values over from them. Models
-// chartutil/dependencies.go.
+// Selects the subcharts to render by their conditions and tags, and imports values from them. Models chartutil/dependencies.go.
 
 import type { Json } from '../../../linux/encodings/json.ts'
 import { own, setMember } from '../../../linux/encodings/json.ts'
@@ -11,10 +10,10 @@ import type { Chart } from './chart.ts'
 import { chartVersion } from './chart.ts'
 import { addMissing, copied, joinedValues, valueAt } from './values.ts'
 
-/** Leaves out the charts that are switched off. */
+/** Leaves out the disabled subcharts. */
 export const withDependencies = (chart: Chart, given: GoMap): Chart => withImports(enabled(chart, given, ''))
 
-/** @param range a condition; empty: every version fits */
+/** @param range a version constraint; empty: every version fits */
 export function fitsVersion(range: string, version: string): boolean {
   const found = versionOf(version)
   return range === '' || (found !== undefined && conditionOf(range)?.(found) === true)

@@ -60,8 +60,8 @@ const EVENTS = [
 const NOTES = /(?:^|\/)NOTES\.txt$/
 
 /**
- * @param chartName the notes of other charts in it are left out
- * @throws {HelmError} if a file is no YAML
+ * @param chartName the top chart; the notes of its subcharts are left out
+ * @throws {HelmError} if a file is not valid YAML
  */
 export function manifestsIn(files: ReadonlyMap<string, string>, chartName: string): Manifests {
   const objects: Manifest[] = []

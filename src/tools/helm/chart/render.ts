@@ -1,4 +1,4 @@
-// Renders the templates of a chart and of the charts in it. Models pkg/engine/engine.go.
+// Renders the templates of a chart and of its subcharts. Models pkg/engine/engine.go.
 
 import { TemplateError } from '../../../cluster/api/json-path/template-error.ts'
 import { own, setMember } from '../../../linux/encodings/json.ts'
@@ -27,7 +27,7 @@ export interface ReleaseFacts {
 export interface Rendered {
   /** The results by the paths of the templates, such as `web/templates/service.yaml`. */
   readonly files: ReadonlyMap<string, string>
-  /** The chart without those that are switched off. */
+  /** The chart without its disabled subcharts. */
   readonly chart: Chart
 }
 

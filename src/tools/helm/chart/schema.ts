@@ -1,4 +1,5 @@
-// Checks values by the chart's `values.schema.json`. It knows the common words of JSON Schema, and words errors like gojsonschema.
+// Validates values against the chart's `values.schema.json`. It supports the common keywords of JSON Schema, and words errors
+// like gojsonschema.
 
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { deepEqual, isJsonArray, isJsonObject, own, parseJson } from '../../../linux/encodings/json.ts'
@@ -9,7 +10,7 @@ import { at, items, members } from '../../shared/fields.ts'
 import { HelmError } from '../errors.ts'
 import type { Chart } from './chart.ts'
 
-/** @throws {HelmError} if the values of a chart, or of one in it, don't fit */
+/** @throws {HelmError} if the values of a chart or a subchart don't match its schema */
 export function refuseBySchema(chart: Chart, values: GoMap): void {
   const problems = problemsOf(chart, values)
   if (problems !== '')

@@ -1,5 +1,5 @@
-// The chart that `helm create` makes: a web server with a Service, and an Ingress and an autoscaler that can be switched on. It has
-// the names, values and results of the real one, so that instructions for it fit.
+// The chart that `helm create` makes: a web server with a Service, an optional Ingress and an optional autoscaler. It has the
+// names, values and results of the real chart, so that guides for the real one work.
 import type { ChartFile } from './chart.ts'
 
 /** A part of a manifest that is only there if its value is set. */

@@ -1,4 +1,4 @@
-// Joins the values of a chart with those that a user sets. Models chartutil/coalesce.go. A null removes a value.
+// Merges the values of a chart with those that a user sets. Models chartutil/coalesce.go. A null removes a value.
 
 import { own, setMember } from '../../../linux/encodings/json.ts'
 import type { GoMap } from '../../go-template/value.ts'
@@ -17,7 +17,7 @@ export function valueAt(values: GoMap, path: string): ReturnType<typeof copyOf> 
 }
 
 /**
- * Adds what is missing in a map from another one.
+ * Copies the entries that `target` lacks from `source`.
  * @param keepsNull true: a null stays, so that it can remove a value later
  */
 export function addMissing(target: GoMap, source: GoMap, keepsNull: boolean): GoMap {
@@ -31,7 +31,7 @@ export function addMissing(target: GoMap, source: GoMap, keepsNull: boolean): Go
   return target
 }
 
-/** The values with which a chart and the charts in it are rendered. */
+/** The values for rendering a chart and its subcharts. */
 export function joinedValues(chart: Chart, given: GoMap, keepsNull = false): GoMap {
   return join(chart, copied(given), keepsNull)
 }

@@ -1,4 +1,4 @@
-// The commands for charts of one's own: create, package, show and dependency.
+// The commands for the user's own charts: create, package, show and dependency.
 
 import type { Task } from '../../../kernel/task.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
@@ -192,7 +192,7 @@ const list: Command = {
   },
 }
 
-/** The lines about the repositories' lists: first those that the user has not added, then his own. */
+/** The lines about the repositories' lists: first those that the user has not added, then the user's own. */
 function* refreshText(invocation: Invocation, urls: readonly string[]): Task<string> {
   const known = yield* savedRepositories(invocation)
   const others = urls.filter((url) => !known.some((one) => one.url === url))

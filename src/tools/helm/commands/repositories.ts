@@ -1,4 +1,4 @@
-// `helm repo`, `helm search` and `helm pull`: charts of other people.
+// `helm repo`, `helm search` and `helm pull`: the commands for published charts.
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { bytesOfText } from '../../../linux/encodings/byte-text.ts'

@@ -31,7 +31,7 @@ export function yamlIn(text: string): Json {
 /** Errors that go-yaml finds while it reads characters. It counts the lines of others from 0. */
 const EARLY = /mapping values|cannot start|could not find|end of stream/
 
-/** An error as sigs.k8s.io/yaml words it. The first line has no number. */
+/** An error in the wording of sigs.k8s.io/yaml. An error on the first line has no line number. */
 export function yamlProblem({ line, message }: YamlRefusal): string {
   const isLater = message.startsWith('could not find')
   const shown = EARLY.test(message) && line > 1 ? line + Number(isLater) : line - 1

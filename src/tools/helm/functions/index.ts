@@ -28,7 +28,7 @@ export interface World {
 /** An error whose text the chart's author has written. Its place in the template is the only thing that Helm adds. */
 const OWN_WORDS = { start: '\u0002', end: '\u0003' }
 
-/** The author's words in an error message. Undefined: it has none. */
+/** The chart author's own text in an error message. Undefined if there is none. */
 export const ownWordsIn = (message: string): string | undefined =>
   new RegExp(`${OWN_WORDS.start}(.*)${OWN_WORDS.end}`, 's').exec(message)?.[1]
 

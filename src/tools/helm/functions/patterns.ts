@@ -24,7 +24,7 @@ function searching<T>(regex: string, search: (pattern: Pattern) => T): T {
   }
 }
 
-/** The errors of Go's library for the most frequent slips. */
+/** The messages of Go's library for the most frequent mistakes. */
 const wordingOf = (message: string): string => {
   const [, open] = /^Unmatched (\[|\()/.exec(message) ?? []
   return open === undefined ? message : `missing closing ${open === '[' ? ']' : ')'}`

@@ -1,4 +1,4 @@
-// Texts in Helm's templates. Models sprig's strings.go. Go counts bytes; texts of plain letters have one for each character.
+// Strings in Helm's templates. Models sprig's strings.go. Go counts bytes, and ASCII text has one byte for each character.
 
 import { TemplateError } from '../../../cluster/api/json-path/template-error.ts'
 import { decodeBase64, encodeBase64 } from '../../../linux/encodings/base64.ts'

@@ -37,7 +37,7 @@ export interface Options {
   /** True: undo everything if it fails. */
   readonly isAtomic: boolean
   readonly runsHooks: boolean
-  /** `client` renders without the cluster's objects, `server` with them. Null: do it. */
+  /** `client` renders without the cluster's objects, and `server` with them. Null: this is no dry run. */
   readonly dryRun: 'client' | 'server' | null
   readonly description: string
 }
@@ -173,7 +173,7 @@ function* installDefinitions(chart: Chart, owner: Pick<Release, 'name' | 'namesp
 }
 
 export interface UpgradeOptions extends Options {
-  /** The old values that stay: none, all, or those that the user has set on top of the new chart's. */
+  /** The old values to keep: none, all, or the user's own values on top of the new chart's. */
   readonly reuses: 'all' | 'none' | 'own' | 'if-none-given'
   readonly maxRevisions: number
 }
@@ -254,7 +254,7 @@ function* forgetOldest(all: readonly Release[], most: number): Task<void> {
   for (const release of spare.slice(0, Math.max(0, all.length - most + 1))) yield* deleteRelease(release)
 }
 
-/** @param version 0: the one before the last */
+/** @param version 0: the previous revision */
 export function* rollback(name: string, version: number, options: Options): Task<void> {
   const all = yield* storedReleases(options.namespace, name)
   const last = all.at(-1)

@@ -1,4 +1,4 @@
-// Runs the hooks of a release: objects that are created before or after an action, and have to end well. Models pkg/action/hooks.go.
+// Runs the hooks of a release: objects that are created before or after an action, and must succeed. Models pkg/action/hooks.go.
 import type { Task } from '../../../kernel/task.ts'
 import { byBytes } from '../../../linux/files/files.ts'
 import { now } from '../../shared/effects.ts'

@@ -108,7 +108,7 @@ export function* refuseForeign(resources: readonly Resource[], { name, namespace
   }
 }
 
-/** Several errors in the form of Go's library for them. */
+/** Joins several errors in the format of the Go library that Helm uses. */
 export const errorList = (errors: readonly string[]): HelmError =>
   new HelmError(
     `${errors.length} error${errors.length === 1 ? '' : 's'} occurred:\n${errors.map((one) => `\t* ${one}\n`).join('')}\n`,
@@ -157,7 +157,7 @@ function* changed(resource: Resource, before: JsonObject, current: JsonObject) {
   return yield* write('PATCH', pathOf(resource), patch, MANAGER, content)
 }
 
-/** The object stays when the release goes. */
+/** True if the object stays when the release is uninstalled. */
 export const isKept = ({ object }: Resource): boolean =>
   text(object, 'metadata', 'annotations', 'helm.sh/resource-policy') === 'keep'
 

@@ -1,5 +1,5 @@
-// A release: a chart that is installed in a cluster, with its history. Releases are stored as the real ones are, as Secrets of the type
-// `helm.sh/release.v1`, so others can find them.
+// A release: a chart that is installed in a cluster, with its history. Releases are stored like real ones, as Secrets of the
+// type `helm.sh/release.v1`. So other programs can find them, and the real `helm` can continue with them over `vitrine serve`.
 
 import { resourcePath } from '../../../cluster/api/resources.ts'
 import type { ApiResult } from '../../../cluster/client/index.ts'
@@ -190,7 +190,7 @@ export function* deleteRelease(release: Release): Task<void> {
 }
 
 /**
- * All revisions of a release, or of all releases without a name. The oldest comes first.
+ * All revisions of a release, oldest first. An empty name selects all releases.
  * @param namespace null: all namespaces
  */
 export function* storedReleases(namespace: string | null, name = ''): Task<readonly Release[]> {

@@ -14,9 +14,9 @@ export const shortTime = (at: number): string => goTime('Mon Jan _2 15:04:05 200
 export const longTime = (at: number): string => goTime('2006-01-02 15:04:05.999999 -0700 MST', micros(at))
 
 interface Shown {
-  /** True: it comes from the cluster, where values that are not set have no place. */
+  /** True: the release was read from the cluster, which doesn't store unset values. */
   readonly isStored?: boolean
-  /** True: also the values, the hooks and the manifest. */
+  /** True: also print the values, the hooks and the manifest. */
   readonly isWhole?: boolean
   readonly hasChart?: boolean
   readonly hasNotes?: boolean

@@ -49,7 +49,7 @@ export interface Patience {
   readonly waitsForJobs: boolean
 }
 
-/** @throws {HelmError} if the time is over before */
+/** @throws {HelmError} if the timeout expires first */
 export function* untilReady(resources: readonly Resource[], { timeout, waitsForJobs }: Patience): Task<void> {
   const deadline = yield* deadlineOf(timeout, '5m0s')
   for (const resource of resources) {
@@ -59,7 +59,7 @@ export function* untilReady(resources: readonly Resource[], { timeout, waitsForJ
   }
 }
 
-/** Waits until each hook's Job or Pod has ended well. Other kinds only have to exist. */
+/** Waits until each hook's Job or Pod has succeeded. Other kinds only have to exist. */
 export function* untilEnded(resources: readonly Resource[], timeout: string): Task<void> {
   const deadline = yield* deadlineOf(timeout, '5m0s')
   for (const resource of resources) {

@@ -1,4 +1,4 @@
-// Recorded templates and lines with another result here, by reason. One that begins to pass has to leave the list.
+// Recorded templates and command lines that give another result here, grouped by reason. Remove an entry when it begins to pass.
 
 export const KNOWN_FAILURES: Readonly<Record<string, readonly string[]>> = {
   'lists of texts or numbers have the same type as all others': [

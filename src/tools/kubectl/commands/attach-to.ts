@@ -1,5 +1,5 @@
-// The second half of `kubectl run -it`: it waits for the new Pod, connects to it, and with `--rm` deletes it. Models handleAttachPod
-// of kubectl/pkg/cmd/run. If the Pod has ended before the connection stands, kubectl prints the Pod's log.
+// The second half of `kubectl run -it`: it waits for the new Pod, connects to it, and with `--rm` deletes it. Models
+// handleAttachPod of kubectl/pkg/cmd/run. If the Pod ends before the connection is established, kubectl prints the Pod's log.
 
 import { PODS } from '../../../cluster/api/resources.ts'
 import { api } from '../../../cluster/client/index.ts'

@@ -1,4 +1,4 @@
-// kubectl config: its subcommands and their flags. `config-runs.ts` has what they do; its code arrives later.
+// kubectl config: its subcommands and their flags. The implementation is in `config-runs.ts`, which is loaded lazily.
 
 import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'

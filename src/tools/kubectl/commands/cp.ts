@@ -1,5 +1,5 @@
-// kubectl cp: files between the user's computer and a container. Models kubectl/pkg/cmd/cp: tar does the work in the container, so that
-// one is needed there.
+// kubectl cp: copies files between the user's computer and a container. Models kubectl/pkg/cmd/cp: tar does the work in the
+// container, so the container must have tar.
 import { PODS } from '../../../cluster/api/resources.ts'
 import { api } from '../../../cluster/client/index.ts'
 import type { Task } from '../../../kernel/task.ts'

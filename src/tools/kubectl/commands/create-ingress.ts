@@ -11,7 +11,7 @@ const RULE =
 interface Rule {
   readonly host: string
   readonly path: JsonObject
-  /** The Secret with its certificate; empty: the controller's own. Null: without TLS. */
+  /** The Secret with the certificate. Empty: the controller's own certificate. Null: no TLS. */
   readonly secret: string | null
 }
 

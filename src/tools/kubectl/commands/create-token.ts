@@ -1,4 +1,4 @@
-// kubectl create token: a token with which one may speak as a service account. Models kubectl/pkg/cmd/create/create_token.go.
+// kubectl create token: creates a token that authenticates as a service account. Models kubectl/pkg/cmd/create/create_token.go.
 
 import { parseDuration } from '../../../cluster/api/formats/duration.ts'
 import { resourcePath, SERVICE_ACCOUNTS } from '../../../cluster/api/resources.ts'

@@ -1,4 +1,4 @@
-// kubectl create: from a file, or of the words of the command line. Models kubectl/pkg/cmd/create.
+// kubectl create: creates objects from a file or from the arguments. Models kubectl/pkg/cmd/create.
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { failure } from '../../shared/failure.ts'
 import { flag } from '../../shared/flags.ts'

@@ -1,4 +1,4 @@
-// kubectl debug: its flags. `debug-runs.ts` has what it does; its code arrives later.
+// kubectl debug: its flags. The implementation is in `debug-runs.ts`, which is loaded lazily.
 
 import { flag } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'

@@ -1,4 +1,5 @@
-// kubectl describe: prints the details of an object, and its Events. The code for that arrives later, from `describe/index.ts`.
+// kubectl describe: prints the details of an object, and its Events. The implementation is in `describe/index.ts`, which is
+// loaded lazily.
 
 import { FILENAME, flag, SELECTOR } from '../../shared/flags.ts'
 import type { Command } from '../command.ts'

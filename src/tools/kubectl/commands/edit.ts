@@ -1,4 +1,4 @@
-// kubectl edit: opens objects in the user's editor one after the other, and sends his changes as patches. If a change is
+// kubectl edit: opens objects in the user's editor one after the other, and sends the changes as patches. If a change is
 // refused, the editor opens again with the reason at the top. Models kubectl/pkg/cmd/util/editor.
 
 import { CONTENT_MERGE_PATCH, CONTENT_STRATEGIC_MERGE_PATCH } from '../../../cluster/api/http.ts'

@@ -1,5 +1,5 @@
-// Evicts Pods one after the other, for `kubectl drain`. If a disruption budget forbids an eviction, tries again every 5 s. At
-// the end it waits until the Pods are gone. Models evictPods and waitForDelete of kubectl/pkg/drain.
+// Evicts Pods one after the other, for `kubectl drain`. If a disruption budget forbids an eviction, it retries every 5 s. At the
+// end it waits until the Pods are gone. Models evictPods and waitForDelete of kubectl/pkg/drain.
 
 import { PODS, resourcePath } from '../../../cluster/api/resources.ts'
 import { api, sleep } from '../../../cluster/client/index.ts'

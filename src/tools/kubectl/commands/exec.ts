@@ -1,4 +1,5 @@
-// kubectl exec and attach: a command in a container that runs, and the one that it began with. Models kubectl/pkg/cmd/exec and attach.
+// kubectl exec runs a command in a running container, and kubectl attach connects to the container's main process. Models
+// kubectl/pkg/cmd/exec and attach.
 
 import type { Task } from '../../../kernel/task.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'

@@ -37,7 +37,7 @@ export function* explainCustom(
 
 const WIDTH = 76
 
-/** Each line of a description, in lines that fit a terminal. */
+/** Wraps each line of a description to fit a terminal. */
 export function wrapped(description: string): string {
   const lines = description.split('\n').flatMap((written) => {
     const found = ['']

@@ -72,7 +72,7 @@ const shortType = (field: FieldType): string =>
     .replace(/\bint(?:32|64)?\b/, 'integer')
     .replace(/\bbool\b/, 'boolean')
 
-/** @param within the types around it, none of which is told again; null: its own fields alone */
+/** @param within the enclosing types, which are not expanded again; null: print only the type's own fields */
 function fieldLines(struct: string, within: readonly string[] | null): string {
   const indent = '  '.repeat(Math.max(within?.length ?? 1, 1))
   return [...(structFields(struct) ?? [])]

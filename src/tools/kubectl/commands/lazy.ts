@@ -7,7 +7,7 @@ import type { Command } from '../command.ts'
 import { createFromFiles } from './create-from-files.ts'
 import { get } from './get.ts'
 
-/** With aliases. */
+/** Includes aliases. */
 export const NAMES: ReadonlySet<string> = new Set(
   [
     'create expose run set explain get edit delete rollout scale autoscale certificate cluster-info top cordon uncordon drain',
@@ -28,7 +28,7 @@ export const isFirst = (words: readonly string[]): boolean =>
   words[0] === 'get' || (words[0] === 'create' && words[1] === '-f' && words.length === 3)
 
 /**
- * The commands among which a line finds its own.
+ * The commands in which to look up this line.
  * @param words without `kubectl`
  * @throws if the code is not loaded
  */

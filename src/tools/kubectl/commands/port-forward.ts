@@ -1,4 +1,4 @@
-// kubectl port-forward: ports of the user's own computer lead to a Pod, until the command is interrupted. Models
+// kubectl port-forward: forwards ports of the user's computer to a Pod, until the command is interrupted. Models
 // kubectl/pkg/cmd/portforward.
 
 import { PODS } from '../../../cluster/api/resources.ts'

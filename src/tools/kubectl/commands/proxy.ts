@@ -1,5 +1,5 @@
-// kubectl proxy: the API at a port of the user's own computer, without a password, and by it the Pods and Services behind. Models
-// kubectl/pkg/cmd/proxy.
+// kubectl proxy: serves the API without authentication at a port of the user's computer. Pods and Services can be reached
+// through it. Models kubectl/pkg/cmd/proxy.
 
 import { PODS } from '../../../cluster/api/resources.ts'
 import { api } from '../../../cluster/client/index.ts'

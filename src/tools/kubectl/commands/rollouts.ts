@@ -23,7 +23,7 @@ export const MANAGER = 'kubectl-rollout'
 const rolloutOf = ({ group, version, kind }: ResourceType): Rollout<KubeObject> | undefined =>
   KINDS.byKind(group, version, kind)?.rollout
 
-/** Visits each selected object with a rollout, if it `can` do the requested action. For all others, throws the text of `refusal`. */
+/** Runs the action for each selected object whose rollout `can` do it. For all others, throws the text of `refusal`. */
 export function* eachRollout(
   invocation: Invocation,
   refusal: (found: Found) => string,

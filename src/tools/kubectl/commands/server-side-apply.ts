@@ -1,5 +1,5 @@
-// `kubectl apply --server-side`: the server knows the fields of each client. What was applied without that flag before is handed
-// over. Models kubectl/pkg/cmd/apply (applyOneObject) and client-go/util/csaupgrade.
+// `kubectl apply --server-side`: the server tracks the fields of each client. Fields from an earlier client-side apply move to
+// the new field manager. Models kubectl/pkg/cmd/apply (applyOneObject) and client-go/util/csaupgrade.
 import { CONTENT_APPLY_PATCH, CONTENT_JSON_PATCH } from '../../../cluster/api/http.ts'
 import { union } from '../../../cluster/api/managed-fields/field-set.ts'
 import type { ManagedFieldsEntry, Managers } from '../../../cluster/api/managed-fields/managers.ts'
@@ -32,7 +32,7 @@ are the ways you can resolve this warning:
   stop managing the field (remove it from their configuration).
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`
 
-/** @param former the manager of what was applied without `--server-side` */
+/** @param former the field manager of an earlier client-side apply */
 export function* applyAtServer(
   invocation: Invocation,
   target: Target,

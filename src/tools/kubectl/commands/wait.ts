@@ -1,4 +1,4 @@
-// kubectl wait: until a condition holds, a field has a value, or an object is gone. Models kubectl/pkg/cmd/wait.
+// kubectl wait: waits until a condition holds, a field has a value, or an object is gone. Models kubectl/pkg/cmd/wait.
 
 import { goText } from '../../../cluster/api/formats/go-value.ts'
 import type { Task } from '../../../kernel/task.ts'

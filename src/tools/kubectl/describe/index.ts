@@ -1,4 +1,4 @@
-// `kubectl describe` prints the details of an object of any type. Its code is large, so it arrives after kubectl.
+// `kubectl describe` prints the details of an object of any type. Its code is large, so it is loaded after kubectl.
 
 import { goText } from '../../../cluster/api/formats/go-value.ts'
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
@@ -154,7 +154,7 @@ function valueLines(title: string, value: Json, level: number): string {
 
 const ACRONYMS = ['API', 'URL', 'UID', 'OSB', 'GUID']
 
-/** `leaseDurationSeconds` is told as `Lease Duration Seconds`. */
+/** `leaseDurationSeconds` is printed as `Lease Duration Seconds`. */
 function titleOf(key: string): string {
   if (!/^[\p{L}-]*$/u.test(key)) return key
   return key

@@ -1,4 +1,4 @@
-// kubectl describe of volumes, the claims for them, and the classes of which they are made. Models the describers of these names.
+// kubectl describe of PersistentVolumes, PersistentVolumeClaims and StorageClasses. Models the describers of these names.
 
 import { keyOf } from '../../../cluster/api/objects.ts'
 import { PODS } from '../../../cluster/api/resources.ts'

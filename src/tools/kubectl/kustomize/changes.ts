@@ -64,7 +64,7 @@ export function withAnnotations(resource: Resource, annotations: JsonObject): Re
   return { ...resource, object: inTemplates(object, 'annotations', annotations) }
 }
 
-/** `nginx:1.27` with another name, tag or digest, wherever a container has it. */
+/** Replaces the name, tag or digest of an image such as `nginx:1.27` in every container that uses it. */
 export function withImages(value: Json, images: readonly Json[]): Json {
   if (isJsonArray(value)) return value.map((item) => withImages(item, images))
   if (!isJsonObject(value)) return value

@@ -10,7 +10,7 @@ import { at, items, members, nameOf, text } from '../../shared/fields.ts'
 import type { Resource } from './resource.ts'
 import { isNamed, kindOf } from './resource.ts'
 
-/** @param read the text of a file beside the kustomization */
+/** @param read returns the text of a file beside the kustomization */
 export function generated(
   resources: readonly Resource[],
   kind: 'ConfigMap' | 'Secret',

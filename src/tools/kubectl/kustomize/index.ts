@@ -1,5 +1,5 @@
-// Builds the objects of a folder with a kustomization.yaml. Models the common parts of kustomize's build; leaves out
-// components, replacements, Helm charts and plugins. A remote base has no kustomization: its address is that of its finished objects.
+// Builds the objects of a folder with a kustomization.yaml. Models the common parts of kustomize's build; leaves out components,
+// replacements, Helm charts and plugins. A remote base has no kustomization here: its address returns the finished objects.
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonObject, own } from '../../../linux/encodings/json.ts'
 import { joinPath } from '../../../linux/files/files.ts'

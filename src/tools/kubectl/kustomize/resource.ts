@@ -4,7 +4,7 @@ import { members, nameOf, text } from '../../shared/fields.ts'
 
 export interface Resource {
   readonly object: JsonObject
-  /** Other names by which patches may know it: those that it had in the layers below. */
+  /** The object's names in lower layers. Patches may use them, too. */
   readonly formerly: readonly string[]
   /** True if the name gets a hash of the content as a suffix. */
   readonly hashed: boolean

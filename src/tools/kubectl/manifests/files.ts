@@ -33,7 +33,10 @@ export function filesIn(
     .sort(([a], [b]) => (a < b ? -1 : 1))
 }
 
-/** The files and folders that a pattern such as `/tmp/*.yaml` names. A quoted pattern reaches kubectl, which reads it by itself. */
+/**
+ * The files and folders that match a pattern such as `/tmp/*.yaml`. The shell passes a quoted pattern on, and kubectl expands
+ * it.
+ */
 export function pathsFitting({ directory, texts }: Files, pattern: string): readonly string[] {
   const wanted = joinPath(directory, pattern)
     .split('/')

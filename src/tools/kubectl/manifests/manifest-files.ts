@@ -16,7 +16,7 @@ export interface Manifest {
   readonly object: JsonObject
 }
 
-/** The objects of every `-f`; a folder is every file under its name. */
+/** The objects of every `-f`. A folder stands for all files in it. */
 export function readManifests(invocation: Invocation): readonly Manifest[] {
   const { flags } = invocation
   const names = flags.list('filename')

@@ -5,17 +5,17 @@ import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
 import { readYaml, YamlRefusal } from '../../shared/bounded-yaml.ts'
 
 export interface ManifestError {
-  /** `syntax`: the text is no valid YAML. `object`: a document is no Kubernetes object. */
+  /** `syntax`: the text is not valid YAML. `object`: a document is not a Kubernetes object. */
   readonly type: 'syntax' | 'object'
   readonly message: string
-  /** From 1; 0 if the error has no place. */
+  /** Counts from 1. It is 0 if the error has no location. */
   readonly line: number
   readonly column: number
 }
 
 export type Manifests = { readonly objects: readonly JsonObject[] } | { readonly error: ManifestError }
 
-/** The most objects in a file, including the items of a `List`. */
+/** The maximum number of objects in a file, including the items of a `List`. */
 export const MAX_OBJECTS = 5_000
 
 export function parseManifests(text: string): Manifests {

@@ -27,7 +27,7 @@ export function* replicaSetsOf(deployment: JsonObject): Task<ApiResult<readonly 
   return { ok: true, object: own }
 }
 
-/** The template as the Deployment had it: the controller added the hash. */
+/** The Deployment's original template, without the hash that the controller has added. */
 export function templateOf(replicaSet: JsonObject): JsonObject {
   const template = members(replicaSet, 'spec', 'template')
   const metadata = members(template, 'metadata')

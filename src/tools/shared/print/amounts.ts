@@ -1,6 +1,6 @@
 // Ages and sizes, as docker and crictl write them.
 
-/** @param micros of virtual time */
+/** @param micros the age in microseconds of virtual time */
 export function ageOf(micros: number): string {
   const seconds = Math.floor(micros / 1_000_000)
   if (seconds < 1) return 'Less than a second'

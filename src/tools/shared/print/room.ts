@@ -7,7 +7,7 @@ import { failure } from '../failure.ts'
 /** The longest output. A table of 150,000 Pods has half as many characters. */
 const MAX_CHARACTERS = 64 * 1024 * 1024
 
-/** The cost of a visited value, in characters. */
+/** The cost of one traversed value, in characters. */
 export const STEP = 16
 
 export interface Room {

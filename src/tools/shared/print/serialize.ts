@@ -22,7 +22,7 @@ export const toJsonText = (value: Json): string => `${toJsonLines(value, 4)}\n`
 export const toJsonLines = (value: Json, indent: number): string =>
   escapeHtml(JSON.stringify(sortKeys(value), null, indent))
 
-/** The same as `toCompactJson`, without escapes for pages. */
+/** The same as `toCompactJson`, without HTML escapes. */
 export const toRawJson = (value: Json): string => JSON.stringify(sortKeys(value))
 
 /** JSON on one line with sorted keys, for the last-applied annotation. */

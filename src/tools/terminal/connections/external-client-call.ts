@@ -1,4 +1,5 @@
-// Visitors come from outside the cluster, by a balancer or to one machine, and ask from the user's computer.
+// Handles requests from external clients. They start at the user's computer, and enter the cluster through a balancer or at one
+// machine.
 
 import { nextMachine } from '../../../cluster/network/balancer.ts'
 import { askFromOutside, askThrough } from '../../../cluster/network/pending-requests.ts'

@@ -25,7 +25,7 @@ export function openPorts(state: TerminalState, { ports }: OpenPortsEffect, task
   return { value: 0 }
 }
 
-/** @param command the `seq` of the line. It is reported as resting until a program connects. */
+/** @param command the `seq` of the line. The line is reported as resting until a program connects. */
 export function takeConnection(
   state: TerminalState,
   token: Token,

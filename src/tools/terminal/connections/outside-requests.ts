@@ -1,5 +1,5 @@
-// `kubectl proxy`: passes the requests of programs outside the cluster on to the apiserver. The process records each answer as
-// `passed-on` under the `seq` of the command that brought the request; a host reads it there and gives it to the program.
+// `kubectl proxy`: forwards the requests of external programs to the apiserver. The process records each answer as `passed-on`
+// under the `seq` of the command that brought the request. A host reads the answer there and gives it to the program.
 import type { HttpRequest, HttpResponse } from '../../../cluster/api/http.ts'
 import type {
   ApiMessage,
@@ -11,10 +11,10 @@ import type { Context, Delivery, KernelMessage, Message } from '../../../kernel/
 import type { TerminalState } from '../terminal-state.ts'
 import { readBody } from './request-body.ts'
 
-/** A request of a program outside. */
+/** A request from an external program. */
 export interface ProxyMessage extends Omit<HttpRequest, 'body'> {
   readonly type: 'proxy'
-  /** Whom the apiserver takes the program for. */
+  /** The user name that the apiserver sees. */
   readonly user: string
   /** The unchanged body. Null if there is none. */
   readonly body: string | null
@@ -27,7 +27,7 @@ export interface HangUpMessage {
   readonly command: number
 }
 
-/** The program has something for the command that it runs in a container. */
+/** Input from the program for the command that it runs in a container. */
 export interface PassInputMessage {
   readonly type: 'pass-input'
   /** The `seq` of the command that brought the request. */

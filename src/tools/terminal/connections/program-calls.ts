@@ -1,5 +1,5 @@
-// Requests of the cluster to real programs on this computer, such as a webhook that somebody develops. The process records each as
-// `program-call`. A host that can reach the program reads it there, and a command brings the answer.
+// Requests of the cluster to real programs on this computer, such as a webhook under development. The process records each
+// request as `program-call`. A host that can reach the program reads the request there, and a command brings the answer.
 
 import type { TrafficAnswer, TrafficRequest } from '../../../cluster/network/traffic.ts'
 import type { Context, Delivery, Message } from '../../../kernel/process.ts'

@@ -1,4 +1,4 @@
-// The body of a request that a program outside sent, as the simulated apiserver takes it: decoded, and within bounds.
+// Decodes the body of an external program's request for the simulated apiserver, within the size limits.
 
 import {
   CONTENT_APPLY_PATCH,
@@ -20,7 +20,7 @@ const JSON_TYPES: readonly string[] = [
   CONTENT_STRATEGIC_MERGE_PATCH,
 ]
 
-/** A status says why the text cannot be read. */
+/** Returns a status with the reason if the text cannot be read. */
 export function readBody(text: string, contentType: string): { readonly value: unknown } | Status {
   const type = contentType.split(';')[0]?.trim().toLowerCase() ?? ''
   const isYaml = type === CONTENT_YAML || type === CONTENT_APPLY_PATCH

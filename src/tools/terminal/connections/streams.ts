@@ -72,7 +72,7 @@ export function sendInput(
   context.send(stream.server, message as Message)
 }
 
-/** Ends the streams of a command. Those that are over are forgotten. */
+/** Closes the streams of a command. Streams that have already ended are only removed. */
 export function closeStreamsOf(state: TerminalState, task: number, context: Context): void {
   for (const { id, server, task: owner, isOver } of Object.values(state.connections)) {
     if (owner !== task) continue

@@ -1,4 +1,4 @@
-// Recorded cases that this shell answers in another way, by reason. A case that begins to pass has to leave the list.
+// Recorded cases in which this shell gives another result, grouped by reason. Remove a case when it begins to pass.
 
 export const KNOWN_FAILURES: Readonly<Record<string, readonly string[]>> = {
   'a second name of a file is a copy': ['files/ln-and-readlink'],

@@ -1,4 +1,4 @@
-// A cluster that has come up, and a terminal at it, for tests of whole command lines.
+// A started cluster with a terminal, for tests of whole command lines.
 
 import { clusterNetwork } from '../../../cluster/network/network.ts'
 import { buildCluster, definitions } from '../../../cluster/world.ts'
@@ -24,7 +24,7 @@ export interface Output {
 
 export const KUBECTL = processId('kubectl')
 
-/** A cluster that has come up, and a terminal at it. */
+/** A started cluster with a terminal. */
 export class Terminal {
   readonly outputs = new Map<number, { stdout: string; stderr: string; exitCode: number | undefined }>()
   /** The file that was opened last for the user to edit. */

@@ -13,7 +13,7 @@ import { Apiserver, Chip, Client } from './processes.tsx'
 
 export type BoxNode = Node<{ readonly box: Box }>
 
-/** The layers from the back. Wires lie above the cards and below the programs. */
+/** The layers, from back to front. Wires lie above the cards and below the programs. */
 export const WIRE_LAYER = 3
 
 const BOXES: Readonly<Record<BoxType, readonly [ComponentType<BoxProps>, layer: number]>> = {

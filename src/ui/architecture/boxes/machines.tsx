@@ -30,7 +30,7 @@ export function Label({ box: { id, rect } }: BoxProps) {
   )
 }
 
-/** The card itself. Its name is the button that stands for it. */
+/** The card of a machine. Its name is the button that selects the machine. */
 export const Machine = ({ box }: BoxProps) => (
   <div className="figure-machine" data-dark={!useHasPower(box.host)}>
     {box.host === undefined ? null : <Pin subject={box.host} />}

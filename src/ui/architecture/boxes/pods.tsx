@@ -1,4 +1,4 @@
-// The Pods on a node as capsules, and the followed Pod opened: pause, its address and its container.
+// Draws a node's Pods as capsules. The followed Pod is opened, and shows its pause container, its address and its container.
 
 import type { PodView } from '../../../session/protocol/views.ts'
 import { podState } from '../../cluster-state/pod-state.ts'

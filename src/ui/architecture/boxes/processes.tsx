@@ -94,7 +94,7 @@ export function Chip({ box }: BoxProps) {
 }
 
 interface Line {
-  /** The first of them that fits is shown. */
+  /** Alternative texts. The first one that fits is shown. */
   readonly texts: readonly string[]
   readonly tone: 'watch' | 'plain' | 'bad' | 'now' | 'quiet'
   /** True for the notice that the component acts on an event. */
@@ -275,11 +275,11 @@ export function Client({ box }: BoxProps) {
 
 interface Lines {
   readonly watch: Line
-  /** What the component is for, or that it leads. */
+  /** The component's purpose, or a note that it is the leader. */
   readonly role: Line
   readonly notice: Line | null
   readonly trouble: Line | null
-  /** What it has done, or will do next. */
+  /** The component's last or next action. */
   readonly work: Line | null
 }
 

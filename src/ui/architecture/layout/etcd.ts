@@ -5,7 +5,7 @@ import type { Rect } from './geometry.ts'
 import { bottom, clamp, columns, rect } from './geometry.ts'
 
 const RECORDS = 46
-/** A member that is narrower has its switch below its name. */
+/** A narrower member has its switch below its name. */
 export const MIN_MEMBER_WIDTH = 104
 const TITLE = 44
 

@@ -1,4 +1,4 @@
-// What the layout gets and what it returns. The figure is flat data: boxes and wires with their places, and no state of the cluster.
+// The input and output of the layout. The figure is flat data: boxes and wires with their positions, and no cluster state.
 import type { Point, Rect } from './geometry.ts'
 
 export interface MasterScene {
@@ -9,7 +9,7 @@ export interface MasterScene {
 }
 
 export interface Scene {
-  /** The room, in units of the figure. */
+  /** The available space, in units of the figure. */
   readonly width: number
   readonly height: number
   readonly members: readonly string[]
@@ -19,7 +19,7 @@ export interface Scene {
   readonly moreNodes: number
   /** The node that shows the steps 12 to 13.3. */
   readonly opened: string | null
-  /** What gets the spare room. */
+  /** The part that gets the spare space. */
   readonly subject: 'etcd' | 'scheduler' | null
 }
 
@@ -45,13 +45,13 @@ export interface Box {
   readonly id: string
   readonly type: BoxType
   readonly rect: Rect
-  /** The group that it lies in. Groups come before their content. */
+  /** The group that contains the box. Groups come before their content. */
   readonly parent?: string
-  /** The machine that it stands for or belongs to. */
+  /** The machine that the box represents or belongs to. */
   readonly host?: string
 }
 
-/** A place for something that is centred on a point, with the room that it may take. */
+/** The centre of an item, and the space that the item may take. */
 export interface Slot extends Point {
   readonly width: number
   /** True if there is room for two lines. */
@@ -71,7 +71,7 @@ export interface Wire {
   readonly mark: Point
   readonly caption?: Slot
   readonly ticket: Slot
-  /** The word that names the wire while nothing else stands on it. */
+  /** The wire's label, shown while nothing else is on the wire. */
   readonly title?: Point & { readonly word: 'store' | 'watch' }
   /** The place of older numbers while a ticket rests here. Absent: the ticket hides them. */
   readonly aside?: Point
@@ -108,7 +108,7 @@ export const joined = (...parts: readonly Part[]): Part => ({
 
 export const slot = ({ x, y }: Point, width: number, isTall = false): Slot => ({ x, y, width, isTall })
 
-/** The side of a step's number. */
+/** The side length of a step number's badge. */
 export const MARK = 20
-/** A lower component has its number beside its name, and not before its last line. */
+/** A component box below this height shows its step number beside its name, and not before its last line. */
 export const MIN_NUMBERED_HEIGHT = 42

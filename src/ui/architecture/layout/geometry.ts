@@ -51,7 +51,7 @@ export function pointAlong(points: readonly Point[], share: number): Point {
   return points.at(-1) ?? point(0, 0)
 }
 
-/** The share of the way at which a path comes nearest to a spot. */
+/** The fraction of a path's length at which the path is nearest to a point. */
 export function shareNear(points: readonly Point[], spot: Point): number {
   const shares = Array.from({ length: 41 }, (_, index) => index / 40)
   const away = (share: number): number => distance(pointAlong(points, share), spot)

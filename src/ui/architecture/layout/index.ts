@@ -1,4 +1,5 @@
-// Turns a scene into a figure. The same scene always gives the same figure, so the picture depends on the moment alone.
+// Turns a scene (machines, space, subject) into a figure of boxes and wires. One master with up to three nodes is drawn as a
+// hub, and everything else as bars. The same scene always gives the same figure, so the drawing depends only on the moment.
 import { barsFigure, MIN_BARS_WIDTH } from './bars.ts'
 import type { Figure, Scene } from './figure.ts'
 import { hubFigure, MIN_HUB_WIDTH } from './hub.ts'

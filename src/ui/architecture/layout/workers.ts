@@ -33,7 +33,7 @@ const isCollapsing = (scene: Scene, width: number): boolean =>
   scene.opened !== null &&
   width - stackWidth(scene) - (scene.nodes.length - 1) * (MIN_NODE_WIDTH + GAP) < MIN_OPENED_WIDTH
 
-/** The height that the folded nodes add to the frame. */
+/** The height that the collapsed nodes add to the frame. */
 export const collapsedHeight = (scene: Scene, width: number): number =>
   isCollapsing(scene, width) ? COLLAPSED + 4 : 0
 

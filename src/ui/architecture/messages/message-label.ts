@@ -1,4 +1,4 @@
-// The words and the place of a ticket: as much of its message as fits the room on its wire.
+// The text and position of a ticket. It shows as much of its message as fits on its wire.
 
 import type { Language } from '../../../cluster/api/localized-text.ts'
 import { isNumbered } from '../../../session/protocol/creation-steps.ts'

@@ -1,5 +1,5 @@
-// Everything that travels or rests on the wires at one moment of the screen. It has four sources: the followed Pod's tickets, a
-// lesson's motion, the other messages in flight, and the look back at step 0.
+// Lists the messages that travel or rest on the wires at one moment of screen time. They have four sources: the followed Pod's
+// tickets, a lesson's motion, the other messages in flight, and the look back at step 0.
 
 import { useCallback } from 'react'
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'

@@ -1,4 +1,4 @@
-// The way of a message through the figure: along its client's wire, and through the balancer where there is one.
+// The route of a message through the figure: along its client's wire, and through the balancer if there is one.
 import type { Figure, Slot, Wire } from '../layout/figure.ts'
 import { BALANCER, requestWire, slot, watchWire } from '../layout/figure.ts'
 import type { Point } from '../layout/geometry.ts'
@@ -15,7 +15,7 @@ export interface Route {
 export interface Ends {
   readonly from: string
   readonly to: string
-  /** True for a watch event. Everything else takes the wire of requests, there or back. */
+  /** True for a watch event. All other messages take the request wire, in either direction. */
   readonly isEvent: boolean
   /** The step that it belongs to. The opened node has a wire for each. */
   readonly step?: string | null

@@ -1,4 +1,4 @@
-// The first actions of the chosen thing's menu, as buttons in the column.
+// The first actions of the selected item's menu, as buttons in the column.
 
 import { restore } from '../../store/inject-fault.ts'
 import { useSelection } from '../../store/selection.ts'

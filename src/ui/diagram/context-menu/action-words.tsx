@@ -1,4 +1,4 @@
-// "Cut the power", "Delete the Pod": what a natural act is called.
+// The label of a suggested action: "Cut the power", "Delete the Pod".
 
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import type { SuggestedAction } from './suggested-actions.ts'

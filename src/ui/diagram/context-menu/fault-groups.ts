@@ -1,4 +1,4 @@
-// The rest of what can be done to a thing, by what it breaks.
+// Groups an item's remaining faults by what they break.
 
 import type { PossibleFault } from './menu-state.ts'
 
@@ -35,7 +35,7 @@ const groupOf = (fault: string): GroupName =>
     (GROUPS[name] as readonly string[]).includes(fault),
   ) ?? 'others'
 
-/** In the order of the groups, without those that would be empty. */
+/** Returns the groups in their order, without empty ones. */
 export function groupFaults(
   faults: readonly PossibleFault[],
 ): readonly (readonly [GroupName, readonly PossibleFault[]])[] {

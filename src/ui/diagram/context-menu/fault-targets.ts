@@ -1,13 +1,13 @@
-// Finds the fault targets of a thing on the stage, and the active faults that hit it.
+// Finds the fault targets of an item on the stage, and the active faults that affect it.
 
 import type { FaultEntry } from '../../../session/protocol/calls.ts'
 import type { FaultView, StageView, Subject } from '../../../session/protocol/views.ts'
 
 export interface Target {
   readonly kinds: readonly FaultEntry['targets'][number][]
-  /** The targets of the faults that can hit the thing. */
+  /** The target name for faults that can affect the item. */
   readonly target: string
-  /** The kind of the process that it is. */
+  /** The kind of process, if the item is one. */
   readonly process?: string | undefined
 }
 
@@ -65,7 +65,7 @@ function joins({ fault, target }: FaultView, from: string, to: string, stage: St
   return (isOn(left, from) && isOn(right, to)) || (isOn(left, to) && isOn(right, from))
 }
 
-/** Faults of this thing itself: what befell the host of a process is shown on the host, or on the member that is it. */
+/** The item's own faults. A fault of a process's host is shown on the host, or on the etcd member that represents the host. */
 export function faultsOn(subject: Subject, stage: StageView): readonly FaultView[] {
   const faults = Object.values(stage.faults)
   if (subject.kind === 'link') return faults.filter((fault) => joins(fault, subject.from, subject.to, stage))
@@ -73,7 +73,7 @@ export function faultsOn(subject: Subject, stage: StageView): readonly FaultView
   return faults.filter((fault) => own.some((target) => names(fault, target)))
 }
 
-/** The faults that the reader can restore at a thing: its own, and those of the process's host. */
+/** The faults that the reader can heal at an item: its own, and those of the process's host. */
 export function activeFaults(subject: Subject, stage: StageView): readonly FaultView[] {
   const host = subject.kind === 'process' ? stage.processes[subject.id]?.host : undefined
   const own = faultsOn(subject, stage)

@@ -9,11 +9,11 @@ interface FaultWords {
   readonly act: string
   /** "Cut the power to node-2" */
   readonly does: (target: string) => string
-  /** "Turn node-2 back on"; null: it is over at once. */
+  /** "Turn node-2 back on". Null: the fault ends at once. */
   readonly heals: (target: string) => string | null
 }
 
-/** Undefined until the catalogue is there, which is a moment after the page has opened. */
+/** Undefined until the catalogue has loaded, a moment after the page opens. */
 export function useFaultWords(fault: string): FaultWords | undefined {
   const translated = useTranslated()
   const entry = useCatalogue(({ faults }) => faults.find(({ name }) => name === fault))

@@ -1,4 +1,4 @@
-// The context menu's state, and what can be done to a thing: faults of the catalogue by target, and restoring.
+// The context menu's state, and the actions on an item: the catalogue's faults by target, and healing.
 
 import { create } from 'zustand'
 import type { FaultEntry } from '../../../session/protocol/calls.ts'
@@ -63,7 +63,7 @@ export function faultsFor(
   return possible
 }
 
-/** The other ends of the lines at a thing, as subjects: lines are reached from what they join. */
+/** The connections of an item, as subjects. The user reaches a connection through the items that it joins. */
 export function linksAt(
   subject: Subject,
   { watches, requests, members, processes }: StageView,

@@ -1,4 +1,4 @@
-// Tests the first entry of a thing's menu, and the order of the others.
+// Tests the first entry of an item's menu, and the order of the others.
 import { expect, test } from 'vitest'
 import { faultCatalogue } from '../../../session/commands/fault-plans.ts'
 import type { StageView, Subject } from '../../../session/protocol/views.ts'

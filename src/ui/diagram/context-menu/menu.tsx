@@ -1,4 +1,4 @@
-// The context menu of a thing on the stage. It looks inside the thing, works with it, mends it, or breaks it.
+// The context menu of an item on the stage. Its entries inspect, use, heal or break the item.
 
 import './menu.css'
 import { Menu } from '@base-ui/react/menu'

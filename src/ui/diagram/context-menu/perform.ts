@@ -1,4 +1,4 @@
-// Does one of a thing's natural acts, and lets time go on.
+// Performs one of an item's suggested actions, and resumes the clock.
 
 import { injectFault, sendRequests, stopRequests } from '../../store/inject-fault.ts'
 import { notify } from '../../store/notices.ts'

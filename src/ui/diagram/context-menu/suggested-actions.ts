@@ -1,4 +1,4 @@
-// The two or three acts that are natural for a thing: what somebody would try who has never read the list of faults.
+// The two or three suggested actions for an item: those that a user would try without having read the list of faults.
 
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { ServiceRequests, StageView, Subject } from '../../../session/protocol/views.ts'
@@ -18,7 +18,7 @@ export interface SuggestedAction {
   readonly does:
     | { readonly fault: { readonly fault: string; readonly target: string } }
     | { readonly line: string }
-    /** To a Service, as `namespace/name`. */
+    /** Requests to a Service, given as `namespace/name`. */
     | { readonly serviceRequests: string; readonly stop: boolean }
 }
 
@@ -32,7 +32,7 @@ const FAULTS: Readonly<Partial<Record<Subject['kind'], readonly string[]>>> = {
   event: ['message-dropped'],
 }
 
-/** @param possible what the catalogue allows to be done to it now */
+/** @param possible the faults that the catalogue allows on the item now */
 export function suggestedActions(
   subject: Subject,
   stage: StageView,

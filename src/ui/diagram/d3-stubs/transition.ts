@@ -1,8 +1,8 @@
-// Stands in for d3-transition, which comes with zooming: the stage moves at once, and nothing else here is drawn by D3.
-// The library and what it needs would cost the first load five kilobytes. See `resolve.alias` in vite.config.ts.
+// A stub for d3-transition, a dependency of zooming. The stage moves without transitions, and D3 draws nothing else here. The
+// library and its dependencies would add five kilobytes to the first load. See `resolve.alias` in vite.config.ts.
 import { selection } from 'd3-selection'
 
-/** Nothing is ever under way. */
+/** Does nothing, because no transition ever runs. */
 export const interrupt = (): void => undefined
 
 selection.prototype.interrupt = function interruptNothing() {

@@ -1,5 +1,5 @@
-// Finds the things of the picture that get the pins of the diagnosis. A thing goes by the name of its machine or process, by
-// `etcd`, or by its object's key (`pods/default/web`). Pure.
+// Finds the items of the diagram that get the pins of the diagnosis. An item is identified by the name of its machine or
+// process, by `etcd`, or by its object's key (`pods/default/web`). Pure.
 
 import type { PodView, Problem, ProcessView } from '../../../session/protocol/views.ts'
 
@@ -18,7 +18,7 @@ interface Things {
   readonly members: Readonly<Record<string, unknown>>
 }
 
-/** The drawn thing that stands for a subject of the diagnosis: the subject itself, or else its machine. */
+/** The drawn item that represents a subject of the diagnosis: the subject itself, or else its machine. */
 export function findDrawn(
   subject: string,
   things: Things,
@@ -34,7 +34,7 @@ export function findDrawn(
 const rootsOf = (problem: Problem): readonly Problem[] =>
   problem.causes.length === 0 ? [problem] : problem.causes.flatMap(rootsOf)
 
-/** The numbers of the root causes on each drawn thing, in ascending order. */
+/** The numbers of the root causes on each drawn item, in ascending order. */
 export function placePins(
   problems: readonly Problem[],
   find: (subject: string) => string | undefined,

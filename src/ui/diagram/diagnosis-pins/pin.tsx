@@ -1,5 +1,5 @@
-// The diagnosis on the picture: a root cause's number on the corner of its thing, and a ring around the things of the hovered line.
-// Each drawn thing has a `Pin`, so the pins know what the present view shows.
+// Shows the diagnosis in the diagram: a root cause's number on the corner of its item, and a ring around the items of the
+// hovered line. Each drawn item has a `Pin`, so the pins know what the current view shows.
 
 import './pin.css'
 import { useEffect, useId } from 'react'
@@ -21,7 +21,7 @@ const marksOf = rememberLast(({ problems, hovered }: Diagnosis, drawn: Drawn) =>
   return { pins: placePins(problems, find), rings: new Set(hovered?.subjects.map(find)) }
 })
 
-/** @param subject the thing's name, as in `pin-places.ts`. The parent element is the thing's box. */
+/** @param subject the item's name, as in `pin-places.ts`. The parent element is the item's box. */
 export function Pin({ subject }: { readonly subject: string }) {
   const hasMarks = useDiagnosis(({ problems, hovered }) => problems.length > 0 || hovered !== null)
   return hasMarks ? <Marks name={subject} /> : null

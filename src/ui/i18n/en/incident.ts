@@ -1,4 +1,4 @@
-// Nights on which something breaks, in English.
+// Texts of incidents, in English.
 export const incident = {
   title: 'Something is broken',
   place: ({ level, number }: { readonly level: number; readonly number: number }) =>

@@ -1,4 +1,4 @@
-// The lesson: its beats, questions, and its end.
+// Texts of a lesson: its steps, its questions and its end.
 
 export const lesson = {
   progress: 'Lesson progress',

@@ -1,4 +1,4 @@
-// The menu of a thing on the stage.
+// The context menu of an item on the stage.
 
 export const menu = {
   lookInside: 'Look inside',

@@ -1,4 +1,4 @@
-// Texts of the stage: names and states of the things in the picture.
+// Texts of the stage: the names and states of its items.
 
 export const stage = {
   stage: 'Cluster',

@@ -1,4 +1,4 @@
-// Nights on which something breaks, in Chinese.
+// Texts of incidents, in Chinese.
 import type { incident as english } from '../en/incident.ts'
 import type { Texts } from '../texts.ts'
 

@@ -1,4 +1,4 @@
-// The menu of a thing on the stage.
+// The context menu of an item on the stage.
 
 import type { menu as english } from '../en/menu.ts'
 import type { Texts } from '../texts.ts'

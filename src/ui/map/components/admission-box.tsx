@@ -1,5 +1,5 @@
-// kube-apiserver's judgement of a request: who asks for what, whether a Role allows that, whether a RoleBinding gives a Role to
-// them, and the answer.
+// Shows how kube-apiserver authorizes a request: who asks for what, whether a Role allows it, whether a RoleBinding gives them a
+// Role, and the answer.
 
 import './admission-box.css'
 import type { NodeProps } from '@xyflow/react'
@@ -8,9 +8,9 @@ import { useView } from '../../store/view.ts'
 
 interface StepProps {
   readonly asks: string
-  /** The kind of the record that may say yes. */
+  /** The kind of the object that may allow the request. */
   readonly kind: string
-  /** Its name, and what it says. Null: there is none. */
+  /** The object's name and content. Null: there is no such object. */
   readonly found: readonly [name: string, says: string] | null
   readonly missing: string
 }

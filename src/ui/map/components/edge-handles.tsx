@@ -1,4 +1,4 @@
-// The ends of edges on a node of the flow graph. Edges need them; the page draws its own paths, so they are never seen.
+// React Flow's handles on a node. Edges need them, but they are invisible, because the page draws its own paths.
 
 import type { Node } from '@xyflow/react'
 import { Handle, Position } from '@xyflow/react'
@@ -7,9 +7,9 @@ import { Handle, Position } from '@xyflow/react'
 export type ProcessNode = Node<{
   readonly id: string
   /**
-   * The amount of detail: `open` or `tab` for the things on the line, `subject` for etcd's members when the beat is about them,
-   * `whole`, `records` or `piece` for the line, `open` or `thin` for a Service, `stacked` for a program inside its machine.
-   * In the lab, `lab` has room for a subtitle and `low` hasn't.
+   * The amount of detail: `open` or `tab` for the boxes on the line, `subject` for etcd's members when the step is about them,
+   * `whole`, `records` or `piece` for the line, `open` or `thin` for a Service, `stacked` for a program inside its machine. In
+   * the lab, `lab` has room for a subtitle and `low` hasn't.
    */
   readonly look:
     | 'open'

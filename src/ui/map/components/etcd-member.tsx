@@ -1,4 +1,4 @@
-// A member of etcd where it is the subject: a disk with the newest write on it, and the time that the disk took for its last one.
+// An etcd member when etcd is the subject: a disk with the newest write on it, and the duration of the disk's last write.
 
 import './etcd-disks.css'
 import type { MemberView, ProposalView } from '../../../session/protocol/views.ts'

@@ -36,7 +36,7 @@ export function EtcdFrame() {
   )
 }
 
-/** A disk with its records: filled, once it holds the newest one. */
+/** A disk with its records. It is filled once it holds the newest record. */
 export function Member({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const member = useView(({ stage }) => stage.members[id])

@@ -1,5 +1,5 @@
-// The nodes of the flow graph: kube-apiserver's line, those who stand on it, the machines under it, and the Services' lines. Each reads
-// its own entry of the view.
+// The nodes of the flow graph: kube-apiserver's line, the boxes on it, the machines under it, and the Services' lines. Each
+// reads its own entry of the view.
 
 import type { NodeProps, NodeTypes } from '@xyflow/react'
 import type { ComponentType } from 'react'
@@ -136,7 +136,7 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
   )
 }
 
-// Only a few beats are about them.
+// These load lazily, because only a few steps show them.
 const AdmissionBox = lazy(() =>
   import('./admission-box.tsx').then((module) => ({ default: module.AdmissionBox })),
 )

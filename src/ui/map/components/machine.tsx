@@ -1,5 +1,5 @@
-// A machine: what the record says about it, and whether it has power. A machine without power is dark. Its programs stand on its upper
-// edge, its Pods hang inside as things of their own.
+// A machine with its recorded state and its power. A machine without power is dark. Its programs sit on its upper edge. Its Pods
+// are separate items inside it.
 
 import './stacked-programs.css'
 import type { NodeProps } from '@xyflow/react'
@@ -61,7 +61,7 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
   )
 }
 
-/** A machine of the control plane, in the lab or where there are several. Its components stand in it. */
+/** A control plane machine with its components inside. It is drawn in the lab, or if there are several. */
 export function Master({ data: { id } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const words = useNodeWords(id)

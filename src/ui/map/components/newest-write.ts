@@ -1,4 +1,4 @@
-// etcd's newest write, and how far each member is with it.
+// etcd's newest write, and each member's progress with it.
 
 import type { MemberView, ProposalView } from '../../../session/protocol/views.ts'
 import { useView } from '../../store/view.ts'

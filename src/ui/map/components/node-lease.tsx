@@ -1,5 +1,5 @@
-// The silence of a machine: its Lease, a record that it should renew, hangs from kube-apiserver's line and gets older. The line itself
-// judges nothing; a controller does.
+// Shows a silent machine's Lease, which hangs from kube-apiserver's line and ages because the machine doesn't renew it.
+// kube-apiserver doesn't check the age; a controller does.
 
 import { lacksMajority } from '../../cluster-state/etcd-state.ts'
 import { useHowLong } from '../../design/moment.ts'

@@ -1,5 +1,5 @@
-// A paper in kube-apiserver's line shows the records of a machine and its Pods, straight above that machine. A sign between
-// the two says where the record is wrong, or admits that it doesn't know.
+// A card in kube-apiserver's line shows the records of a machine and its Pods, directly above that machine. A sign between the
+// two shows that the record is wrong, or that its state is unknown.
 
 import './node-record.css'
 import type { NodeProps } from '@xyflow/react'

@@ -9,11 +9,11 @@ export interface NodeWords {
   readonly node: StageView['nodes'][string] | undefined
   readonly ready: string | null
   /**
-   * What its card says beside its name. Of a node that is well: cordoned, and the keys of its taints. Of another one: its state, and
-   * whether a taint will end its Pods.
+   * The notes beside the name on the node's card. A healthy node shows whether it is cordoned, and the keys of its taints. Any
+   * other node shows its state, and whether a taint will evict its Pods.
    */
   readonly notes: readonly string[]
-  /** All of it, as a screen reader says it. */
+  /** The complete text for screen readers. */
   readonly said: string
 }
 

@@ -1,5 +1,5 @@
-// The records that people can read: workloads and other things that they wrote, and Pods that have no machine yet. They stand in etcd, or
-// on kube-apiserver's line where etcd is folded.
+// The row of user-facing records: workloads, other objects that users wrote, and unscheduled Pods. They are drawn in etcd, or on
+// kube-apiserver's line if etcd is collapsed.
 
 import type { PodView, StageView, WorkloadView } from '../../../session/protocol/views.ts'
 import { lacksMajority } from '../../cluster-state/etcd-state.ts'
@@ -39,7 +39,7 @@ interface RecordRowProps {
     readonly rows: number
     readonly columns: number
     readonly width: number
-    /** etcd is folded: on the line, only what people asked for has room. */
+    /** True if etcd is collapsed. The line has room only for the objects that users asked for. */
     readonly isOnLine: boolean
     /** In the lab each record is as wide as its words. */
     readonly isLab: boolean
@@ -105,14 +105,14 @@ export function RecordRow({
   const owners = new Set(written.map(({ namespace, kind, name }) => `${namespace}/${kind}/${name}`))
   const owned = placed.filter(({ namespace, owner }) => owners.has(`${namespace}/${owner}`))
   const records = fits(placed, WITH_KIND) ? placed : fits(owned, WITH_NODE) ? owned : []
-  // If the records of the Pods don't fit, the shelf shows the number of Pods.
+  // If the records of the Pods don't fit, the row shows the number of Pods.
   const hasSum = placed.length > records.length && count + records.length < rows * most && count > 0
   const areOthers = owned.length === 0 || waiting.length + records.length > 0
   const columns = columnsFor(count + records.length + Number(hasSum))
   const room = rows * columns
   // The last place tells the number of the others, unless it is the only one.
   const shown = count > room ? Math.max(1, room - 1) : room
-  /** A cut name would say nothing. So the long state goes first, and then the kind. */
+  /** A truncated name would be useless. So the long state is dropped first, and then the kind. */
   const hasRoomFor = ({ kind, name, progress }: WorkloadView, state: string): boolean => {
     const wanted = isOnLine ? Math.min(progress?.wanted ?? 0, MAX_SQUARES) : 0
     return textWidth(`${kind} ${name}${state}`, letter) + wanted * SQUARE + PAPER_FRAME <= width / columns
@@ -192,7 +192,7 @@ function PodRecord({ pod, width }: { readonly pod: PodView; readonly width: numb
   )
 }
 
-/** More are told by their number alone. */
+/** More replicas than this are shown only as a number. */
 const MAX_SQUARES = 8
 
 /** The Pods on record that get a square beside their workload. Null: the workload has no squares. */

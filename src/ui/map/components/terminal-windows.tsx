@@ -1,5 +1,5 @@
-// Your terminal windows where they are the subject: each has a running command, the Pods that it has printed, and its requests of the
-// last minute. The floor has a row for each, with a stroke for a request and a dot for news.
+// The user's terminal windows as the subject of a step. Each shows a running command, the Pods that it has printed, and its
+// requests of the last minute. The chart has a row for each window, with a stroke for a request and a dot for a change.
 
 import './terminal-windows.css'
 import type { CommandView, Conversation } from '../../../session/protocol/views.ts'
@@ -12,7 +12,7 @@ import { printedRows } from './printed-rows.ts'
 /** The strokes of requests within this time would cover each other. */
 const AT_ONCE = 300_000
 const MINUTE = 60_000_000
-/** The floor spans the quiet minute and what follows it. */
+/** The chart spans the quiet minute and the time after it. */
 const MIN_SPAN = 66_000_000
 
 interface Window extends Conversation {

@@ -1,5 +1,5 @@
-// The floor where etcd is the subject: a row for each member with the time that its disk took for the newest write. A line stands
-// where a majority had it.
+// The chart for steps about etcd. Each member has a row with the time that its disk took for the newest write. A line marks when
+// a majority had the write.
 
 import type { NodeProps } from '@xyflow/react'
 import type { CopyView } from '../../../session/protocol/views.ts'

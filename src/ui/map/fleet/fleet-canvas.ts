@@ -1,5 +1,4 @@
-// The canvas of a fleet: painted when something changed, the picture was moved or the colours are others, at most once
-// for each frame of the screen.
+// The canvas of a fleet. It is repainted when the data, the viewport or the colours change, at most once per animation frame.
 
 import { useStoreApi } from '@xyflow/react'
 import { useEffect } from 'react'

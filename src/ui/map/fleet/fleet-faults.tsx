@@ -1,5 +1,5 @@
-// Marks on the tiles of a fleet whose nodes were hit: as large at every zoom, so that they are found in a field of
-// thousands. What each one is, the tile's button says.
+// Marks the tiles of a fleet's nodes that have faults. The marks keep their size at every zoom, so they stand out among
+// thousands of tiles. The tile's button names the fault.
 
 import { useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
@@ -11,7 +11,7 @@ import { tileOf } from './fleet-places.ts'
 /** The most marks that a reader would count. */
 const MAX_MARKS = 500
 
-/** The names in a fault's target as hosts: a process is named after its node. */
+/** The hosts in a fault's target. A process is named after its node. */
 export const hostsIn = ({ target }: FaultView): readonly string[] =>
   target.split(/[~,]/).map((name) => name.split('/')[0] ?? '')
 

@@ -1,5 +1,5 @@
-// Tells the host the nodes and Pods of a fleet that the reader looks at: those under the pointer, the focus or the selection, and
-// those that are large enough to read. The page gets details of these alone.
+// Reports to the host which nodes and Pods of a fleet the reader looks at: those that are hovered, focused, selected, or large
+// enough to read. The page gets details only for these.
 
 import { useStore } from '@xyflow/react'
 import { useEffect } from 'react'

@@ -1,5 +1,5 @@
-// A large cluster's nodes and Pods: painted on one canvas, pointed at by arithmetic. What the pointer or the arrow keys
-// stand on becomes a button for as long as they do, so that a fleet can be asked and acted on like anything else.
+// A large cluster's nodes and Pods, painted on one canvas and hit-tested by arithmetic. The item under the pointer or the
+// keyboard cursor temporarily becomes a button, so the user can inspect it and act on it like any other item.
 
 import './fleet.css'
 import { useReactFlow, useStore, ViewportPortal } from '@xyflow/react'

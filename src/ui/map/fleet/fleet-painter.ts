@@ -1,6 +1,6 @@
-// Paints a fleet: a tile for each node, and a square for each Pod. A small tile is a field of colour, a larger one has squares, and
-// the largest have names. Shapes as well as colours tell the states. It needs no GPU: while the picture rests, it paints only the
-// changed tiles again.
+// Paints a fleet: a tile for each node, and a square for each Pod. A small tile is a plain colour, a larger one has squares, and
+// the largest have names. Both shapes and colours show the states. It needs no GPU: while the viewport is still, it repaints
+// only the changed tiles.
 
 import type { PodView, StageView } from '../../../session/protocol/views.ts'
 import type { FleetView } from '../../store/view.ts'
@@ -13,14 +13,14 @@ import { paintInside, paintPod } from './fleet-pod.ts'
 export interface FleetScene {
   readonly fleet: Fleet
   readonly view: FleetView
-  /** Has the Pods of the nodes that are looked at. */
+  /** Contains the Pods of the nodes that the reader looks at. */
   readonly stage: StageView
-  /** For how many Pods each tile has room. */
+  /** The number of Pods that fit in each tile. */
   readonly capacity: number
-  /** From the picture's units to the screen's pixels. */
+  /** Converts the diagram's units to screen pixels. */
   readonly lens: Lens
   readonly size: { readonly width: number; readonly height: number }
-  /** The hosts where something happens now, and the chosen one. */
+  /** The hosts that are active now, and the selected one. */
   readonly now: ReadonlySet<string>
   readonly chosen: { readonly host: string | null; readonly pod: string | null }
   readonly palette: Palette
@@ -32,7 +32,7 @@ interface Lens {
   readonly zoom: number
 }
 
-/** On screen, in pixels: of smaller squares nothing could be told; from so wide on a tile has a name, a Pod another. */
+/** Minimum sizes in screen pixels: for a square to be drawn, for a tile to show its name, and for a Pod to show its name. */
 const leastSquare = 2.2
 const namesFrom = 34
 export const podNamesFrom = 62

@@ -20,7 +20,7 @@ const headShare = 0.36
 /** Between tiles, as a share of a tile's width. */
 const gapShare = 0.07
 
-/** @param space the largest that the grid may become; it is filled with tiles as large as fit */
+/** @param space the maximum area of the grid. The tiles are as large as fits in it. */
 export function fleetIn(hosts: readonly string[], space: Rect): Fleet {
   let columns = 0
   let width = widestTile
@@ -53,7 +53,7 @@ export const tileOf = ({ rect, columns, tile, gap }: Fleet, index: number): Rect
   ...tile,
 })
 
-/** The index of the tile that covers the point; null: none does. */
+/** The index of the tile that covers the point, or null. */
 export function tileAt({ rect, columns, tile, gap, hosts }: Fleet, { x, y }: Point): number | null {
   const [across, down] = [x - rect.x, y - rect.y]
   if (across < 0 || down < 0 || across >= rect.width || down >= rect.height) return null
@@ -69,14 +69,14 @@ export interface PodGrid {
   readonly x: number
   readonly y: number
   readonly columns: number
-  /** From one square to the next, and how much of that is the square. */
+  /** The distance from one square to the next, and the size of a square. */
   readonly step: number
   readonly size: number
 }
 
 const capacities = [6, 15, 30, 60, 110, 256] as const
 
-/** For how many Pods each tile has room: one number for all, so that squares are equal and fullness can be compared. */
+/** The number of Pods that fit in each tile. All tiles share it, so that squares are equal and the load of nodes can be compared. */
 export const capacityFor = (maxPods: number): number =>
   capacities.find((capacity) => capacity >= maxPods) ?? maxPods
 
@@ -98,7 +98,7 @@ export const podSquare = ({ x, y, columns, step, size }: PodGrid, index: number)
   height: size,
 })
 
-/** The index of the square that covers the point; null: none does. */
+/** The index of the square that covers the point, or null. */
 export function squareAt(grid: PodGrid, { x, y }: Point): number | null {
   const column = Math.floor((x - grid.x) / grid.step)
   const row = Math.floor((y - grid.y) / grid.step)

@@ -1,4 +1,4 @@
-// One Pod of a fleet as it is painted: a square that tells its state by its shape, and what is inside it when it is large.
+// Paints one Pod of a fleet: a square whose shape shows its state. A large square also shows the Pod's contents.
 
 import type { PodLook, PodView } from '../../../session/protocol/views.ts'
 import { shortPodName } from '../../cluster-state/pod-state.ts'
@@ -79,7 +79,7 @@ export function paintPod(
   context.strokeRect(x - 2, y - 2, width + 4, height + 4)
 }
 
-/** A Pod that is large enough to look into: its name, its address, and a bar for each container, the pause first. */
+/** Paints the inside of a large Pod: its name, its address, and a bar for each container, with the pause container first. */
 export function paintInside(
   context: CanvasRenderingContext2D,
   { x, y, width, height }: Rect,

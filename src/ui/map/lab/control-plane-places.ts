@@ -1,4 +1,5 @@
-// The upper part of the lab's Map: you, etcd's members and the masters, each machine with room for its switch. Pure.
+// Lays out the upper part of the lab's Map: the user, etcd's members and the masters. Each machine has room for its switch.
+// Pure.
 
 import { mastersOf } from '../layout/control-plane-places.ts'
 import type { Rect } from '../layout/geometry.ts'

@@ -1,4 +1,4 @@
-// The control plane as the lab's Map draws it: each thing with its name and its state, and each machine with its switch.
+// The control plane on the lab's Map: each component with its name and its state, and each machine with its switch.
 
 import './lab.css'
 import type { NodeProps } from '@xyflow/react'

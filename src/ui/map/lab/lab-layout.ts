@@ -1,4 +1,4 @@
-// The places of the lab's Map. It shows everything at once, and nothing moves when a Pod or the first Service comes. A low picture
+// Lays out the lab's Map. It shows everything at once, and nothing moves when a Pod or the first Service appears. A low Map
 // drops subtitles and programs, and a large one is magnified. Pure.
 
 import { textWidth } from '../../design/text-width.ts'
@@ -11,7 +11,7 @@ import { columnsOf, FIRST_TO_GO, fleetHead, machineGrid, PROGRAMS } from '../lay
 import type { Layout, Scene, TrafficLane } from '../layout/scene.ts'
 import { placeControlPlane } from './control-plane-places.ts'
 
-/** The room in which the picture is complete at its own size. */
+/** The space that the complete Map needs without scaling. */
 const FULL = { width: 954, height: 440 }
 const MAX_ZOOM = 1.7
 /** In front of a class, the smallest words have 16 pixels. */
@@ -85,7 +85,7 @@ const bandAt = (first: Rect, index: number): Rect =>
 /** The room of a Service's count of endpoints, and that of its name without the name itself. */
 const BAND_WORDS = { count: 110, kind: 90 }
 
-/** Visitors, also those from inside the cluster, walk in the open Service's line, between its words. */
+/** Clients, including those inside the cluster, move within the open Service's line, between its labels. */
 function trafficLanesOf(
   { services: [open], hasRequests }: Scene,
   band: Rect,

@@ -1,5 +1,5 @@
-// Places in machines that are looked at closely: they get nearly all of the width, and the others become strips. Their programs stand
-// in a column, in the order in which they call each other. Pure.
+// Lays out machines in close-up. They get nearly all of the width, and the other machines become strips. Their programs form a
+// column, in the order in which they call each other. Pure.
 
 import type { Rect } from './geometry.ts'
 import { PHONE } from './geometry.ts'
@@ -13,7 +13,7 @@ const HIGHEST_PROGRAM = 66
 const ROW_GAP = 10
 const LOWEST_MACHINE = { pod: 140, programs: 130 }
 
-/** The machines that have room to be looked at closely. A phone has room for one at most. */
+/** The machines that have room for a close-up. A phone has room for one at most. */
 export function fittingCloseUp({ closeUp, opened, width }: Scene, machineHeight: number): Scene['closeUp'] {
   if (machineHeight < LOWEST_MACHINE[opened === null ? 'programs' : 'pod']) return []
   return width < PHONE ? closeUp.slice(-1) : closeUp
@@ -39,7 +39,7 @@ export interface Stack {
   readonly slot: Rect
 }
 
-/** Machines beside each other have the same rows, so a program that one of them lacks is a gap. */
+/** Neighbouring machines have the same rows, so a missing program leaves a gap. */
 export function stackIn(host: string, slot: Rect, { topology, closeUp }: Scene): Stack {
   const shown = topology.processes.filter((one) => closeUp.includes(one.host) && CALLS.includes(one.kind))
   const rows = CALLS.filter((kind) => shown.some((one) => one.kind === kind))

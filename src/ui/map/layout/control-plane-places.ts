@@ -1,5 +1,5 @@
-// Places of those who stand on kube-apiserver's line: you, etcd with its records, the controllers and the scheduler. Where there are
-// several apiservers, each machine of the control plane is a column that ends in its piece of the line. Pure.
+// Lays out the boxes on kube-apiserver's line: the user, etcd with its records, the controllers and the scheduler. With several
+// apiservers, each control plane machine is a column that ends in its piece of the line. Pure.
 
 import type { Rect } from './geometry.ts'
 import { PHONE } from './geometry.ts'
@@ -34,7 +34,7 @@ const LARGE: Weights = [0.17, 0.33, 0.25, 0.25]
 /** Your windows need the room of etcd. On a phone they need all. */
 const BESIDE_WINDOWS: Weights = [0.66, 0, 0.175, 0.165]
 const WINDOWS_ALONE: Weights = [1, 0, 0, 0]
-/** One that asks, and one that watches. */
+/** One window polls, and one watches. */
 export const WINDOWS = 2
 const WINDOW_GAP = 10
 /** The line's own name takes so much of it. */

@@ -1,6 +1,6 @@
-// Rectangles and paths of the stage, as pure arithmetic: packets find their place without asking the DOM.
+// Rectangles and paths of the stage, as pure arithmetic, so packets are positioned without reading the DOM.
 
-/** Up to this width in pixels the stage is a phone's. Its words are smaller than in front of a class. */
+/** Up to this width in pixels the stage uses the phone layout. Its text is smaller than in a presentation. */
 export const PHONE = 560
 
 export interface Point {
@@ -21,7 +21,7 @@ export interface Curve {
   readonly to: Point
 }
 
-/** Curves joined end to end, each with the share of the whole length that it has gone at its end. */
+/** Curves joined end to end. Each has the fraction of the total length that is covered at its end. */
 export interface Path {
   readonly curves: readonly { readonly curve: Curve; readonly end: number }[]
   /** For SVG's `d`. */

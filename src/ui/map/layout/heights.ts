@@ -1,4 +1,4 @@
-// The heights of the stage's parts, from top to bottom. The subject gets the room, and what does not fit folds. Pure.
+// The heights of the stage's parts, from top to bottom. The subject gets the space, and parts that don't fit collapse. Pure.
 
 import { mastersOf } from './control-plane-places.ts'
 import type { ClientBoxes, Scene } from './scene.ts'
@@ -8,7 +8,7 @@ export interface Sizes {
   readonly gap: number
   readonly tab: number
   readonly open: number
-  /** etcd, where it is the subject beside machines with Pods. */
+  /** The height of etcd when it is the subject and machines with Pods are shown too. */
   readonly memory: number
   /** Several machines of the control plane. */
   readonly masters: number
@@ -39,7 +39,7 @@ const LOW: Sizes = {
   ...USUAL,
   ...{ pad: 10, line: 36, hang: 14, head: 34, foot: 14, band: 34, lane: 22 },
 }
-/** A phone's low picture, where no program stands between the line and the machines. */
+/** The sizes for a phone's low Map, which has no programs between the line and the machines. */
 const SMALLEST: Sizes = { ...LARGE, pad: 10, line: 42, hang: 16 }
 const MIN_MACHINE = 118
 const SMALL = 400
@@ -59,7 +59,7 @@ const MAX_IN_A_ROW = 10
 const LIST = 108
 const MIN_WITH_LIST = 240
 const MAX_WITH_LIST = 400
-/** kube-apiserver's line while it judges a request. */
+/** The height of kube-apiserver's line while it shows the admission box. */
 const ADMISSION_BOX = { least: 120, most: 280 }
 /** The line is so much higher while it holds a paper for each machine. */
 const RECORDS = 72
@@ -73,14 +73,14 @@ const MIN_FOR_TIMING = 500
 /** A window's command, seven rows and its count. */
 const MAX_WINDOW = 300
 const MORE_FOR_CHART = 90
-/** Side by side; more stand in two rows. */
+/** This many machines fit side by side; more take two rows. */
 export const MAX_COLUMNS = 6
 /** In pixels; 0: the part is not there. */
 export interface Heights {
   readonly clientBoxes: ClientBoxes
-  /** Those who stand on kube-apiserver's line. */
+  /** The boxes on kube-apiserver's line. */
   readonly above: number
-  /** kube-apiserver's. */
+  /** kube-apiserver's line. */
   readonly line: number
   readonly machine: number
   readonly bands: number
@@ -90,16 +90,16 @@ export interface Heights {
   readonly list: number
   /** Between the machines and the Services' lines. */
   readonly lane: number
-  /** The floor that times the subject. */
+  /** The timing chart of the subject. */
   readonly timing: number
-  /** Above everything: the picture begins here. */
+  /** The margin above the diagram. */
   readonly top: number
 }
 
 export const sizesOf = ({ large, isLow, height, programs }: Scene): Sizes =>
   large ? (height < SMALL && programs.length === 0 ? SMALLEST : LARGE) : isLow ? LOW : USUAL
 
-/** Parts that don't fit are folded, the floor first. */
+/** Parts that don't fit are collapsed, the chart first. */
 export function heightsOf(scene: Scene, sizes: Sizes): Heights {
   if (!scene.hasLists || scene.services.length === 0) return usualHeights(scene, sizes)
   // The lists are the Service's line in pieces, one in each machine.
@@ -113,7 +113,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   const rows = Math.ceil(machinesOf(scene).length / MAX_COLUMNS) || 1
   let bands =
     scene.services.length === 0 ? 0 : sizes.band + (scene.services.length - 1) * (sizes.thinBand + 6)
-  // Without visitors there is room for two records in etcd, however large the letters are.
+  // Without client traffic there is room for two records in etcd, at any font size.
   const open = scene.hasRequests || scene.height < ROOMY ? sizes.open : USUAL.open
   const full = {
     open: several ? sizes.masters : scene.isMemory ? sizes.memory : open,
@@ -140,7 +140,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
     bands -
     trafficLane -
     chart
-  // In a low picture, visitors matter more than the insides of Pods.
+  // On a low Map, client traffic matters more than the insides of Pods.
   const usual = scene.height < SMALL ? MIN_IN_SMALL : MIN_MACHINE
   const most = maxMachine(scene, usual)
   const least = Math.min(
@@ -151,13 +151,13 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   const collapse = (): void => {
     if (isTight() && clientBoxes === 'open') clientBoxes = 'tabs'
   }
-  // Guests that the reader has met stay, unless the subject needs their room.
+  // Client boxes that the reader has seen stay, unless the subject needs their space.
   if (scene.introduced === 'already' && isPlain(scene)) {
     const wanted = clientBoxes
     clientBoxes = 'open'
     if (rest() / rows < most) clientBoxes = wanted
   }
-  // The subject folds last.
+  // The subject collapses last.
   if (!scene.isMemory) collapse()
   if (isTight()) chart = 0
   if (isTight()) trafficLane = 0
@@ -185,7 +185,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   const own =
     (above > 0 ? above + CLIENT_STEM : 0) + line + sizes.hang + machine * rows + ROW_GAP * (rows - 1)
   const below = lane + bands + trafficLane + chart + timing
-  // Guests come and go between two beats. The machines' lower edge stands still, because their room is kept.
+  // Client boxes come and go between two steps. Their space is reserved, so the machines' lower edge doesn't move.
   const withClientBoxes = full.open + CLIENT_STEM + sizes.line + sizes.hang + MAX_MACHINE
   const kept = scene.introduced === 'never' ? own : Math.max(own, withClientBoxes)
   // The tiles of a large cluster fill the room.

@@ -46,7 +46,7 @@ function expectApart({ processes, nodes }: Layout, all: Topology['processes']): 
   }
 }
 
-/** Scenes that a beat may ask for. */
+/** Scenes that a lesson step may ask for. */
 const variants: readonly Partial<Scene>[] = [
   ...clientBoxes.map((who) => ({ clientBoxes: who })),
   { isMemory: true },

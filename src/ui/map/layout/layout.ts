@@ -1,6 +1,7 @@
-// Places of everything on the stage, in pixels. A Pod hangs between two lines: from kube-apiserver's line above comes what should be, from
-// the Services' lines below come those who use it. You, etcd, the controllers and the scheduler stand on the upper line, machines hang
-// under it. So every connection is short and vertical. Order never changes; a beat's subject gets the room. Pure.
+// Lays out the stage, in pixels. A Pod hangs between two lines: its desired state comes from kube-apiserver's line above, and
+// its clients come from the Services' lines below. The user, etcd, the controllers and the scheduler sit on the upper line, and
+// machines hang under it. So every connection is short and vertical. The order never changes; a step's subject gets the space.
+// The layout depends only on the moment, and not on how the reader got there. Pure.
 
 import { fleetIn, tileOf } from '../fleet/fleet-places.ts'
 import { closeUpWidths, fittingCloseUp, stackIn } from './close-up.ts'
@@ -12,7 +13,7 @@ import { CLIENT_STEM, heightsOf, MAX_COLUMNS, machinesOf, ROW_GAP, sizesOf } fro
 import { placeOwners } from './owner-places.ts'
 import type { Layout, Scene, TrafficLane } from './scene.ts'
 
-/** Between the machines and the floor that times the subject. */
+/** Between the machines and the timing chart. */
 const TIMING_GAP = 20
 const DOCKER_SHARE = 0.21
 
@@ -222,7 +223,7 @@ const MIN_POD = 130
 /** The subject is so much wider than the others where its Pods would be too narrow. */
 const SUBJECT_WIDTH = 1.7
 
-/** Machines are equally wide, so that their Pods can be compared. A single subject gets more room where there is little. */
+/** Machines are equally wide, so that their Pods can be compared. If space is short, a single subject gets more of it. */
 export function machineGrid(scene: Scene, { x, width }: Column, row: Row): Record<string, Rect> {
   const { seats, subject } = scene
   const names = machinesOf(scene)
@@ -331,11 +332,11 @@ interface Below {
   readonly low: number
   readonly heights: Heights
   readonly sizes: Sizes
-  /** The machine at which all visitors come in, where machines have lists. */
+  /** The machine at which all requests enter, if machines show their lists. */
   readonly entrance: Rect | undefined
 }
 
-/** The lower lines, the street under them, and the floor. */
+/** Places the Services' lines, the traffic lane under them, and the chart. */
 function placeBelow(
   { services }: Scene,
   { cluster, beside, docker, low, heights, sizes, entrance }: Below,
@@ -371,7 +372,7 @@ function placeBelow(
   return { bands, trafficLanes, charts }
 }
 
-/** Above the tiles, for the line that sums them up. */
+/** The space above the tiles for their summary line. */
 export const fleetHead = 34
 
 /** The place of a process. A fleet draws a node and its processes as one tile. */

@@ -1,14 +1,14 @@
-// Places of Pods beside their owners: a row for each owner, a column for each machine. Each Pod that takes part in a beat has a place of its
-// own in it, so that what goes and what comes can be seen side by side. Disks have a row under the Pods that use them. Pure.
+// Lays out Pods beside their owners: a row for each owner, a column for each machine. Each Pod that takes part in a step has its
+// own position, so that old and new Pods are seen side by side. Disks have a row under the Pods that use them. Pure.
 
 import type { OwnedPod, OwnerView } from '../../../session/protocol/views.ts'
 import type { Rect } from './geometry.ts'
 
 export interface OwnerRow {
   readonly owner: OwnerView
-  /** The first of its namespace, where there are several. */
+  /** True for the first row of a namespace, if there are several namespaces. */
   readonly opensNamespace: boolean
-  /** Its name, left of the machines. */
+  /** The place of the owner's name, left of the machines. */
   readonly head: Rect
   /** The band through all machines. */
   readonly band: Rect
@@ -16,7 +16,7 @@ export interface OwnerRow {
 
 export interface PlacedPod extends OwnedPod {
   readonly rect: Rect
-  /** The part of its name that it shares with its owner's other Pods, and its own part. */
+  /** The name's prefix, which all Pods of the owner share, and the Pod's own suffix. */
   readonly names: readonly [name: string, own: string]
 }
 
@@ -128,7 +128,7 @@ const namesUnder = ({ kind, name }: OwnerView, pod: OwnedPod): PlacedPod['names'
     ? [pod.name, '']
     : [name, pod.name.slice(pod.name.lastIndexOf('-') + 1)]
 
-/** The most Pods that an owner has on one machine in the beat. */
+/** The maximum number of Pods that an owner has on one machine during the step. */
 function mostTogether({ pods }: OwnerView): number {
   const counts = new Map<string | null, number>()
   for (const { node } of pods) if (node !== null) counts.set(node, (counts.get(node) ?? 0) + 1)

@@ -1,5 +1,5 @@
-// Ways between two things of the stage. All messages of the control plane pass kube-apiserver's line, so their ways are vertical:
-// down from those who stand on it, up from the machines that hang under it. Calls inside a machine arch over its programs.
+// Routes between two items of the stage. All control plane messages pass kube-apiserver's line, so their routes are vertical:
+// down from the boxes on the line, and up from the machines under it. Calls inside a machine arch over its programs.
 
 import type { Curve, Path, Point, Rect } from './geometry.ts'
 import { bottomOf, centre, contains, line, pathOf, reversed, topOf } from './geometry.ts'
@@ -7,8 +7,8 @@ import { placeOf } from './layout.ts'
 import type { Layout } from './scene.ts'
 
 /**
- * Null when one of them is not on the stage. Both directions follow the same way.
- * @param turn the place on kube-apiserver's line to which a message goes on, where its story continues there
+ * Null if one end is not on the stage. Both directions follow the same route.
+ * @param turn the position on kube-apiserver's line to which the message continues, if its story goes on there
  */
 export function routeBetween(layout: Layout, from: string, to: string, turn?: number): Path | null {
   const a = placeOf(layout, from)

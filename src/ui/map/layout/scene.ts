@@ -1,4 +1,4 @@
-// The stage as data: the scene has everything that decides about places, the layout has the places. See `layout.ts`.
+// The stage as data. The scene is the input that determines all positions, and the layout has the positions. See `layout.ts`.
 
 import type { OwnerView } from '../../../session/protocol/views.ts'
 import type { Fleet } from '../fleet/fleet-places.ts'
@@ -12,13 +12,16 @@ export interface Topology {
   readonly fleet?: readonly string[]
 }
 
-/** `open`: boxes with words; `tabs`: their names; `folded`: only the line itself is there. */
+/** `open`: boxes with text; `tabs`: only their names; `collapsed`: only the line itself. */
 export type ClientBoxes = 'open' | 'tabs' | 'collapsed'
 
-/** `already`: the lesson has shown the guests, so they stay where there is room. `later`: it will, so their room is kept. */
+/**
+ * `already`: the lesson has shown the client boxes, so they stay if there is room. `later`: it will show them, so their space is
+ * reserved.
+ */
 export type Introduced = 'never' | 'later' | 'already'
 
-/** Everything that decides about places. */
+/** Everything that determines the layout. */
 export interface Scene {
   readonly topology: Topology
   /** The space, in pixels. */
@@ -28,7 +31,7 @@ export interface Scene {
   readonly large: boolean
   readonly clientBoxes: ClientBoxes
   readonly introduced: Introduced
-  /** The picture is a low map above a terminal. */
+  /** True for a low Map above a terminal. */
   readonly isLow: boolean
   /** etcd's members are the subject, and get more room. */
   readonly isMemory: boolean
@@ -36,29 +39,29 @@ export interface Scene {
   readonly programs: readonly string[]
   /** Places for Pods on each machine. */
   readonly seats: number
-  /** The only machine that the beat is about. Null: there are several, or none. */
+  /** The only machine that the step is about. Null: there are several, or none. */
   readonly subject: string | null
   /** Services with a line, by `namespace/name`; the first one is open. */
   readonly services: readonly string[]
-  /** Somebody asks for a Service, so the floor counts. */
+  /** True if a Service gets requests, so the chart counts them. */
   readonly hasRequests: boolean
-  /** Visitors come from outside, and walk below the lines. */
+  /** True if clients come from outside. They move below the lines. */
   readonly hasTrafficLane: boolean
-  /** Machines without Pods fold to their names. */
+  /** Machines without Pods collapse to their names. */
   readonly areMachinesCollapsed: boolean
-  /** The owners with their Pods, which stand in the rows of their owners. Empty: no beat is about owners. */
+  /** The owners with their Pods. Each owner has a row. Empty: no step is about owners. */
   readonly owners: readonly OwnerView[]
-  /** Each machine shows the list by which it sends visitors on. */
+  /** Each machine shows the list by which it forwards requests. */
   readonly hasLists: boolean
-  /** The machine at which all visitors come in. Null: they come in at different ones. */
+  /** The machine at which all requests enter. Null: they enter at different machines. */
   readonly entrance: string | null
-  /** kube-apiserver's line opens, and shows how it judges a request, or what the records say about each machine. */
+  /** The content of kube-apiserver's expanded line: the admission box, or the records about each machine. */
   readonly inLine: 'admission' | 'records' | null
-  /** Machines that are looked at closely: they show their programs in a column, or the opened Pod. */
+  /** Machines in close-up. They show their programs in a column, or the opened Pod. */
   readonly closeUp: readonly string[]
   /** The Pod that is shown from inside, `namespace/name`. */
   readonly opened: string | null
-  /** Your terminal windows are the subject, and stand on the line side by side. */
+  /** True if the user's terminal windows are the subject. They sit side by side on the line. */
   readonly hasWindows: boolean
   /** Only Docker's machine is there: the cluster comes later. */
   readonly isDockerAlone: boolean
@@ -66,7 +69,7 @@ export interface Scene {
   readonly isToScale: boolean
 }
 
-/** The way of visitors: in from the right, up through a Service's line at `entryX`, and out to the left. */
+/** The path of clients: in from the right, up through a Service's line at `entryX`, and out to the left. */
 export interface TrafficLane {
   readonly from: number
   readonly to: number
@@ -74,18 +77,18 @@ export interface TrafficLane {
   readonly y: number
 }
 
-/** What only the lab's Map has. */
+/** The parts that only the lab's Map has. */
 export interface LabPlaces {
-  /** The places are in the picture's own pixels. The window shows them this much larger. */
+  /** Positions are in the Map's own pixels. The window magnifies them by this factor. */
   readonly zoom: number
-  /** The picture has no room for subtitles. */
+  /** True if the Map has no room for subtitles. */
   readonly isLow: boolean
   /** The part of a single master that surrounds kube-apiserver's line; null: the master is a plain box. */
   readonly hull: Rect | null
 }
 
 export interface Layout {
-  /** Null: the picture of a lesson or an exercise. */
+  /** Null for the Map of a lesson or an exercise. */
   readonly lab: LabPlaces | null
   readonly width: number
   readonly height: number
@@ -96,42 +99,48 @@ export interface Layout {
   readonly line: Rect
   /** The balancer in front of several apiservers; null: there is one. */
   readonly balancer: Rect | null
-  /** The frame around etcd's members; null: they stand in the machines of the control plane, or are folded away. */
+  /** The frame around etcd's members. Null: they are inside the control plane machines, or collapsed. */
   readonly etcd: Rect | null
-  /** The records that people can read: workloads, and Pods that have no machine yet. */
+  /** The row of user-facing records: workloads, and unscheduled Pods. */
   readonly recordRow: Rect
   /** Machines of the control plane by host, where there are several. */
   readonly masters: Readonly<Record<string, Rect>>
   /** Machines by host. A fleet has none: see `placeOf`. */
   readonly nodes: Readonly<Record<string, Rect>>
-  /** More machines than could be read as cards: they are painted as tiles. Null: there are cards. */
+  /** The tiles of a cluster with too many machines for cards. Null: there are cards. */
   readonly fleet: Fleet | null
   /** The room for Pods inside each machine. Their ports are on its lower edge. */
   readonly podSlots: Readonly<Record<string, Rect>>
-  /** By machine, where each shows its own list of the open Service's Pods. The Service's line is as high as they are, and not drawn. */
+  /**
+   * Each machine's own list of the open Service's Pods, by machine. The Service's line has the height of the lists, and is not
+   * drawn.
+   */
   readonly lists: Readonly<Record<string, Rect>> | null
-  /** Inside kube-apiserver's line, where it shows how it judges a request. */
+  /** The admission box inside kube-apiserver's line. */
   readonly admission: Rect | null
-  /** By machine, the paper about it inside kube-apiserver's line. */
+  /** Each machine's record card inside kube-apiserver's line, by machine. */
   readonly records: Readonly<Record<string, Rect>>
-  /** By machine, the hull of its programs where they stand in a column. */
+  /** The bounding box of each machine's programs if they form a column, by machine. */
   readonly stacks: Readonly<Record<string, Rect>>
   readonly closeUp: Scene['closeUp']
   readonly opened: Scene['opened']
-  /** The rows of those who own Pods; null: each Pod has a place on its machine. */
+  /** The rows of the Pods' owners. Null: each Pod has a place on its machine. */
   readonly owners: OwnerPlaces | null
-  /** The floor that times the subject: etcd's newest write, your windows' requests, or the lives in a Pod. Null: there is none. */
+  /**
+   * The timing chart of the subject: etcd's newest write, the terminal windows' requests, or the lifetimes in a Pod. Null: there
+   * is none.
+   */
   readonly timing: Rect | null
-  /** Your terminal windows. Empty: they are not the subject. */
+  /** The user's terminal windows. Empty: they are not the subject. */
   readonly windows: readonly Rect[]
   readonly seats: number
   readonly isToScale: boolean
-  /** Processes by id. For a fleet's see `placeOf`. */
+  /** Processes by id. For a fleet's processes, see `placeOf`. */
   readonly processes: Readonly<Record<string, Rect>>
   /** Services' lines, by `namespace/name`. */
   readonly bands: Readonly<Record<string, Rect>>
-  /** Keyed by the visited Service, or by the machine of Docker. */
+  /** Keyed by the requested Service, or by Docker's machine. */
   readonly trafficLanes: Readonly<Record<string, TrafficLane>>
-  /** The columns that count visitors, likewise. */
+  /** The request charts, with the same keys as `trafficLanes`. */
   readonly charts: Readonly<Record<string, Rect>>
 }

@@ -1,5 +1,5 @@
-// The scene that the stage lays out, from the view: who is there, what the present beat needs, and how much room there is. Its identity
-// changes only when something stands elsewhere.
+// Derives the scene from the view: which components exist, what the current step needs, and how much space there is. The scene's
+// identity changes only when a position changes.
 
 import { useMemo } from 'react'
 import type { LessonView, StageView } from '../../../session/protocol/views.ts'
@@ -74,7 +74,7 @@ function parseKey(key: string): Topology {
   }
 }
 
-// ── what the present beat needs ─────────────────────────────────────────────────────────────────────────────────────
+// ── what the current step needs ─────────────────────────────────────────────────────────────────────────────────────
 
 type Needs = Pick<
   Scene,
@@ -123,7 +123,7 @@ function introducedIn({ step, looks }: LessonView): Introduced {
   return first < 0 ? 'never' : first < step ? 'already' : 'later'
 }
 
-/** Everybody of whom a beat speaks, and everybody who sends or gets a message in it. */
+/** The participants that a step mentions, and those that send or receive a message in it. */
 const partakersOf = ({ look, motion }: LessonView): readonly string[] => [
   ...look,
   ...motion.hops.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to])),
@@ -161,7 +161,7 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
   const isDockerAlone =
     lesson.look.some((id) => roleOf(id) === 'docker') &&
     !all.some((id) => id === 'nodes' || isApiClient(id) || roleOf(id.split('/')[0] ?? '') === 'node')
-  // A program is there to be seen when the beat names it, or when it sends or gets a message.
+  // A program is shown if the step names it, or if it sends or receives a message.
   const messages = lesson.motion.hops
     .filter(({ kind }) => kind === 'message')
     .flatMap(({ ways }) => ways.filter(({ from, to }) => from !== to))
@@ -210,10 +210,10 @@ const textOf = (needs: Needs): string => JSON.stringify(needs)
 
 /** More lines would cover the machines. */
 const MAX_BANDS = 3
-/** For so long after the last request a Service still counts as visited. */
+/** A Service counts as requested for this long after its last request. */
 const MEMORY_SECONDS = 30
 
-/** The Services that are visited, or were a moment ago; Docker's ports are named after their machine. */
+/** The Services that get requests now, or did a moment ago. Docker's ports are named after their machine. */
 function requestedNow({ views, clock }: Pick<View, 'views' | 'clock'>): readonly string[] {
   const second = clock.now / 1_000_000
   return Object.entries(views.serviceRequests?.services ?? {})
@@ -224,10 +224,10 @@ function requestedNow({ views, clock }: Pick<View, 'views' | 'clock'>): readonly
     .map(([name]) => name)
 }
 
-/** The one that is chosen or visited is open, and comes first. */
+/** The selected or requested Service is open, and comes first. */
 function servicesIn(view: View, chosen: string | null): readonly string[] {
   const requested = requestedNow(view)
-  // A deleted Service keeps its place while visitors come. Docker's ports are no Services.
+  // A deleted Service keeps its place while requests arrive. Docker's ports are not Services.
   const asked = requested.filter((name) => view.stage.hosts[name.split('/')[0] ?? '']?.role !== 'docker')
   const own = [...new Set([...Object.keys(view.views.services ?? {}), ...asked])].filter((name) =>
     isReaders({ key: `services/${name}`, namespace: name.split('/')[0] ?? '' }),
@@ -236,7 +236,7 @@ function servicesIn(view: View, chosen: string | null): readonly string[] {
   return own.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)).slice(0, MAX_BANDS)
 }
 
-/** The machine through which the present visitors come in. Null: there are none, or they come in everywhere. */
+/** The machine through which the current requests enter. Null: there are none, or they enter everywhere. */
 function entranceIn({ views }: View): string | null {
   const entrances = new Set((views.serviceRequests?.journeys ?? []).map(({ entrance }) => entrance))
   const [only = null] = entrances
@@ -288,7 +288,7 @@ export function usePlan(width: number, height: number): Plan {
       ...given,
       services: services === '' || given.isDockerAlone ? [] : services.split(' '),
       hasRequests,
-      // Who practises asks from a machine, and not from the street.
+      // In an exercise the user sends requests from a machine, and not from the traffic lane.
       hasTrafficLane: hasTrafficLane && !isPractising,
       isToScale,
       isLow: isPractising,

@@ -1,5 +1,5 @@
-// A beat's motion on the stage: what travels now with its few words, and faint traces of what did. A pure picture of the
-// lesson's score and its second, so that going back, stills and reduced motion need nothing of their own.
+// Draws a step's motion on the stage: the current hop with its label, and faint traces of earlier hops. It is a pure function of
+// the lesson's motion and its time, so going back, stills and reduced motion need no code of their own.
 
 import { useEffect, useMemo, useRef } from 'react'
 import type { Hop } from '../../../session/protocol/views.ts'
@@ -21,7 +21,7 @@ import { breaksAt } from './packets-in-flight.ts'
 interface Way {
   readonly key: string
   readonly path: Path | null
-  /** The thing that the words stand at when nothing travels. */
+  /** The position of the label when nothing travels. */
   readonly at: Point | null
 }
 
@@ -172,7 +172,7 @@ function draw({ svg, label }: Parts, drawn: readonly Drawn[], layout: Layout, mo
     drawn.filter(({ hop }) => hop.to <= millis).length,
   )
   spot ??= entry?.ways.find(({ at }) => at !== null)?.at ?? null
-  // The trial of each machine explains a choice, so it needs no label.
+  // The node verdicts explain a scheduling decision, so it needs no label.
   if (entry === undefined || spot === null || !isMoving || entry.hop.decision !== null) {
     label.classList.add('is-spare')
     return

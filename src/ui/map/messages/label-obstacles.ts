@@ -1,4 +1,4 @@
-// The parts of the picture that are there to be read. A message's label should not cover them.
+// The parts of the Map that hold text. A message's label should not cover them.
 
 import type { StageView } from '../../../session/protocol/views.ts'
 import { rememberLast } from '../../store/remember-last.ts'

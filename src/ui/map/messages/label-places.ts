@@ -9,7 +9,7 @@ export interface LabelPlace extends Rect {
 }
 
 export interface LabelSpace {
-  /** The whole picture. */
+  /** The size of the whole Map. */
   readonly width: number
   readonly height: number
   /** The boxes of the names that labels should not cover. */
@@ -42,7 +42,7 @@ const aboveAndBelow = (width: number, distance: number): readonly Point[] =>
 const preference = 36
 /** And this much to be worth a jump. */
 const inertia = 420
-/** Another label must not be covered, and the picture not be left. */
+/** The penalty for covering another label or leaving the Map. */
 const forbidden = 30
 
 const covered = (a: Rect, b: Rect): number => {

@@ -6,18 +6,18 @@ import type { Path, Point } from '../layout/geometry.ts'
 import { pointAlong } from '../layout/geometry.ts'
 
 export interface Packet {
-  /** The flight's `seq`, or of the first when several travel as one. */
+  /** The flight's `seq`. If several flights travel as one, it is that of the first. */
   readonly seq: number
   readonly at: Point
   readonly kind: 'followed' | 'story' | 'noise'
   /** The number of messages that travel as one packet. */
   readonly count: number
-  /** It breaks apart here, at this share of its way. */
+  /** True if the message is lost. The packet breaks apart at this point of its route. */
   readonly lost: boolean
   readonly flight: Flight
 }
 
-/** From here on a lost message is seen to break. */
+/** The fraction of the route at which a lost message starts to break apart. */
 export const breaksAt = 0.55
 /** More than these on one line, in one direction, travel as one with a count. */
 const aloneUpTo = 3
@@ -91,7 +91,10 @@ export interface Label {
   readonly at: Point
 }
 
-/** One label for messages that say the same (a leader's to each follower); at most `limit`, the newest messages'. */
+/**
+ * Returns at most `limit` labels, for the newest messages. Messages with the same text, such as a leader's to each follower,
+ * share one label.
+ */
 export function labelsOf(
   packets: readonly Packet[],
   limit: number,

@@ -1,5 +1,5 @@
-// Draws requests, responses and watch events once for each frame of the screen, straight into the DOM: React would be the slowest way
-// to move a dot. The elements are pooled; the labels are HTML, because only they know how wide their text is.
+// Draws requests, responses and watch events directly into the DOM on each animation frame, because React would be too slow. The
+// elements are pooled. The labels are HTML, because HTML elements size themselves to their text.
 
 import { useEffect, useRef } from 'react'
 import { openMenu } from '../../diagram/context-menu/menu-state.ts'
@@ -94,11 +94,11 @@ function makePainter(layout: Layout, svg: SVGSVGElement, pillBox: HTMLDivElement
       const { clock, receivedAt, flights, frames, stage, lesson } = useView.getState()
       const { showNoise, language } = useSettings.getState()
       const now = virtualNow(clock, receivedAt, screenNow)
-      // Nothing moves while paused: the last picture stands.
+      // Nothing moves while paused, so the last drawing stays.
       const drawKey = `${frames} ${now} ${showNoise} ${language} ${still.matches}`
       if (drawKey === painted) return
       painted = drawKey
-      // A class would take the frozen messages of the lesson for effects of the teacher's own act.
+      // A class would mistake the lesson's frozen messages for effects of the teacher's own action.
       const isHidden = useMode.getState().present && lesson?.away === true && (clock.held || !clock.playing)
       const packets = isHidden ? [] : packetsAt({ flights, now, showNoise, still: still.matches, pathOf })
       packets.forEach((packet, index) => {

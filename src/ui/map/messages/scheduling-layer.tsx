@@ -1,5 +1,5 @@
-// The scheduler's choice in the picture: its reasons hang over each machine, one after the other. Where machines are drawn to scale, the
-// Pod is tried in each of them: where it has no room it sticks out on the right. All of it is read from the recorded decision.
+// Shows a scheduling decision on the Map: a verdict appears over each machine in turn. If machines are drawn to scale, the Pod
+// is placed in each of them, and sticks out on the right where it doesn't fit. All data comes from the recorded decision.
 
 import { useCallback } from 'react'
 import type { DecisionView, Hop, NodeDecisionView, PodView } from '../../../session/protocol/views.ts'
@@ -42,7 +42,7 @@ function NodeVerdict({ hop, decision, pod, layout }: NodeVerdictProps) {
   const nodes = [...decision.nodes].sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }))
   const { from, to } = hop
   const count = nodes.length
-  /** -1 before the trial begins, then the index of the tried machine, and their number after the decision. */
+  /** -1 before the first verdict, then the index of the current machine, and the number of machines after the decision. */
   const step = useMotion(
     useCallback(
       (millis: number) =>

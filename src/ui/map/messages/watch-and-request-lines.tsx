@@ -44,7 +44,7 @@ const usePairs = (): string => useView(({ stage }) => pairsOf(stage.watches, sta
 /** The lines to a fleet are drawn as one. */
 const isInFleet = ({ fleet }: Layout, process: string): boolean => fleet !== null && process.includes('/')
 
-/** @param focus what a lesson looks at; null: everything */
+/** @param focus the items that a lesson focuses on; null: all items */
 export function useLinks(layout: Layout, focus: Focus | null): LinkEdge[] {
   const pairs = usePairs()
   const { linkName } = useTexts().stage

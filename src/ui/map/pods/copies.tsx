@@ -1,5 +1,5 @@
-// The copies that somebody asked for, as squares: those that are there, those that wait for a machine, and those that were refused. A quota
-// is a frame with so many places. If each copy runs, there is nothing to tell.
+// The desired replicas as squares: those that exist, those that wait for a machine, and those that were refused. A quota is a
+// frame with a fixed number of places. If all replicas run, no squares are drawn.
 
 import type { ReactNode } from 'react'
 import type { OwnerView } from '../../../session/protocol/views.ts'
@@ -11,7 +11,7 @@ const REASON = /forbidden: ([^,]+)/
 
 interface CopiesProps {
   readonly owner: OwnerView
-  /** The content if there is nothing to tell. */
+  /** The content to show if no squares are drawn. */
   readonly children: ReactNode
 }
 

@@ -1,5 +1,5 @@
-// A Pod from inside, where it is the subject: its containers with the volumes that they share, the one network that joins them, and
-// pause, which holds it. The floor has the lives of pause and of each container.
+// The inside of a Pod that is the subject of a step: its containers, their shared volumes, their one network, and the pause
+// container that holds the network. The chart shows the lifetimes of pause and of each container.
 
 import './open-pod.css'
 import type { NodeProps } from '@xyflow/react'
@@ -82,9 +82,9 @@ function Container({ container }: { readonly container: ContainerView }) {
   )
 }
 
-/** A young Pod's lives don't fill the floor. */
+/** A young Pod's lifetimes don't fill the chart. */
 const MIN_SPAN = 4_000_000
-/** A life that has just begun ends before the floor does. */
+/** A lifetime that has just begun ends before the chart's right edge. */
 const HEADROOM = 1.06
 
 /** Its node's id is the Pod's `namespace/name`. */

@@ -1,5 +1,5 @@
-// Those who own Pods: a row for each, with its name on the left and its Pods on the machines. Pods that went in this beat leave their
-// outline, and a disk stays where it is and is joined to the Pod that has it now.
+// Draws a row for each owner of Pods, with its name on the left and its Pods on the machines. Pods that went away in this step
+// leave an outline. A disk stays in place, and is joined to the Pod that uses it now.
 
 import './owner-layer.css'
 import type { OwnerView, StageView, WorkloadView } from '../../../session/protocol/views.ts'

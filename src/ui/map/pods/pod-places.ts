@@ -1,5 +1,5 @@
-// The places of Pods in their machines. A Pod keeps its place while it lives, and has its port on its lower edge. If the places get
-// too narrow, each Pod has a row. If there are too many rows, Pods are squares. Pods without a machine are records on the shelf.
+// Lays out Pods in their machines. A Pod keeps its place while it lives, and has its port on its lower edge. If the places get
+// too narrow, each Pod has a row. If there are too many rows, Pods are squares. Unscheduled Pods appear in the record row.
 
 import type { PodView, StageView } from '../../../session/protocol/views.ts'
 import { isSystem } from '../../cluster-state/system-pods.ts'
@@ -13,7 +13,7 @@ export type PodShape = 'open' | 'card' | 'chip' | 'row' | 'square'
 export interface PodPlace {
   readonly rect: Rect
   readonly shape: PodShape
-  /** The place of the port, where visitors come in. */
+  /** The position of the port, where requests enter. */
   readonly port: Point
 }
 
@@ -29,7 +29,7 @@ const WIDEST = 190
 const NARROWEST = { usual: 70, large: 80 } as const
 const ROW = { usual: 26, large: 27, lab: 24 } as const
 const SQUARE = 16
-/** However little CPU a Pod asks for, its name has to be read. */
+/** A Pod's name must stay readable, however little CPU the Pod requests. */
 export const MIN_TO_SCALE = 64
 
 /** The stage draws the reader's Pods that have a machine. Components have their own signs. */

@@ -1,4 +1,4 @@
-// Pods in their machines. A dashed Pod is only a record, a solid one runs, and a dotted one has no power. Visitors come in through
+// Pods in their machines. A dashed Pod is only a record, a solid one runs, and a dotted one has no power. Requests enter through
 // the port at its lower edge.
 
 import { lazy, Suspense, useMemo } from 'react'
@@ -20,7 +20,7 @@ import { placePods } from './pod-places.ts'
 import { podWords } from './pod-words.ts'
 import { useVersionOf } from './versions.ts'
 
-// Only a few beats look into a Pod.
+// Only a few steps show the inside of a Pod.
 const OpenPodFace = lazy(() => import('./open-pod.tsx').then((module) => ({ default: module.OpenPodFace })))
 
 export function PodLayer({ layout }: { readonly layout: Layout }) {
@@ -110,7 +110,7 @@ interface PodProps {
   readonly place: PodPlace
   readonly hasPort: boolean
   readonly names: readonly [name: string, own: string]
-  /** It came in this beat, and that is the subject. */
+  /** True if the Pod appeared in this step, and the step is about that. */
   readonly hasCome: boolean
   /** It belongs to another Service than the open one. */
   readonly isOther: boolean
@@ -156,7 +156,10 @@ function useOpenWorkloads({ bands }: Layout): ReadonlySet<string> | null {
   return own.length > 0 ? new Set(own.map(workloadOf)) : null
 }
 
-/** Beside their owners, Pods that come or go in this beat are drawn in full, and others in outline. Without any, all are alike. */
+/**
+ * In the owners' rows, Pods that come or go in this step are drawn in full, and others in outline. If none comes or goes, all
+ * look alike.
+ */
 function untouchedIn({ owners }: Layout): ReadonlySet<string> {
   const cast = Object.values(owners?.pods ?? {})
   const untouched = cast.filter(({ isNew, goes }) => !isNew && !goes)

@@ -1,5 +1,5 @@
-// The versions of a Deployment, one for each image of its ReplicaSets. A version keeps its colour for good: every second one is light, so
-// two that follow each other differ.
+// The versions of a Deployment, one for each image of its ReplicaSets. A version never changes its colour. Every second version
+// is light, so consecutive versions differ.
 
 import type { PodView, StageView } from '../../../session/protocol/views.ts'
 import { rememberLast } from '../../store/remember-last.ts'
@@ -48,7 +48,7 @@ const inOrder = (sets: readonly StageView['workloads'][string][]): readonly (str
   ...new Set([...sets].sort((a, b) => a.since - b.since).map(({ image }) => image)),
 ]
 
-/** The tag of the image, or all of it if the tag doesn't tell it from the others, as with `ngnix:1.29` and `nginx:1.29`. */
+/** The image's tag, or the whole image name if the tag is ambiguous, as with `ngnix:1.29` and `nginx:1.29`. */
 export function labelOf(image: string, all: readonly (string | null)[]): string {
   const [name = '', tag = ''] = image.split(':')
   const strangers = all.filter((other) => other?.split(':')[0] !== name)
@@ -58,12 +58,12 @@ export function labelOf(image: string, all: readonly (string | null)[]): string 
 export const useVersions = (): ReadonlyMap<string, Version> =>
   useView(({ stage }) => versionsIn(stage.workloads))
 
-/** Null: there is nothing to tell the Pod apart from. */
+/** Null: there is no other version to distinguish the Pod from. */
 export function useVersionOf({ namespace, owner }: Pick<PodView, 'namespace' | 'owner'>): Version | null {
   return useVersions().get(`${namespace}/${owner ?? ''}`) ?? null
 }
 
-/** Tells Pods of a light version by their names, `namespace/name`, also when they are gone. */
+/** Returns a test for whether a Pod (`namespace/name`) has a light version. It also works for Pods that are gone. */
 export function useLightPods(): (pod: string) => boolean {
   const versions = useVersions()
   return (pod) => {

@@ -22,7 +22,7 @@ export function Lanes({ layout }: { readonly layout: Layout }) {
     const isLed = (pod: string): boolean =>
       led.includes(pod) &&
       (layout.lists === null || behind[named.get(pod)?.node ?? '']?.includes(pod) !== false)
-    // The old rules of a machine that the cluster has given up lead no visitors.
+    // No requests follow the old rules of a machine that the cluster has given up.
     const isUsed = (pod: string): boolean =>
       layout.lists !== null ||
       Object.entries(behind).some(

@@ -1,5 +1,5 @@
-// The list by which each machine sends visitors on. They are the Service's line in pieces, joined by the network. A list that is behind names
-// a Pod that is gone.
+// The list by which each machine forwards requests. Together the lists form the Service's line, joined by the network. A stale
+// list names a Pod that is gone.
 
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'

@@ -1,4 +1,4 @@
-// Chooses the actions that get a name on the floor. Names stand in a row below it, or above it if that row is full.
+// Chooses the actions that get a name on the request chart. Names go in a row below the chart, or above it if that row is full.
 
 export interface Mark {
   /** Its place, and the width of its name, in pixels. */

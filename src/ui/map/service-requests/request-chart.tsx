@@ -1,5 +1,5 @@
-// The floor counts all visitors of a Service since the first one, also those of seconds that were skipped: answered ones above the axis,
-// lost ones below it. Columns stand for equal time.
+// The request chart counts all requests to a Service since the first one, including those of skipped seconds. Answered requests
+// are above the axis, and lost ones below it. Each column covers the same length of time.
 
 import { useShallow } from 'zustand/react/shallow'
 import type { RequestColumn, RequestColumns } from '../../../session/protocol/views.ts'
@@ -15,13 +15,13 @@ import { requestedName } from './ways.ts'
 
 /** The least number of columns. They leave room for the next seconds. */
 const MIN_COLUMNS = 40
-/** Narrower floors show the two numbers alone. */
+/** Narrower charts show only the two numbers. */
 const MIN_FOR_WORDS = 185
 const MIN_FOR_NOTE = 480
-/** Above the axis; the rest is for lost visitors. */
+/** The fraction of the height above the axis. The rest is for lost requests. */
 const ABOVE = 0.58
 const HEAD = 26
-/** For the names of acts. */
+/** The space for the names of actions. */
 const FOOT = 16
 /** The size of their letters, as in the style sheets. */
 const LETTER = { usual: 13, large: 16 }
@@ -52,7 +52,7 @@ function RequestChart({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' |
   const most = Math.max(1, ...columns.map(({ ok, lost: bad }) => ok + bad))
   const { x, width } = rect
   const isWide = width > MIN_FOR_WORDS
-  // Visitors walk on while a lesson or a button holds the clock, so a number that doesn't grow would look like a fault.
+  // Clients keep moving while a lesson or a button holds the clock, so a number that doesn't grow would look like a fault.
   const note = stands && service.perSecond > 0 && width > MIN_FOR_NOTE ? texts.notCounting : ''
   const room = rect.height - HEAD - FOOT
   const axis = rect.y + HEAD + room * ABOVE
@@ -105,7 +105,7 @@ function since({ from, length, columns }: RequestColumns, second: number): Reque
 }
 
 interface MarksProps {
-  /** The floor's Service, or Docker's machine. */
+  /** The chart's Service, or Docker's machine. */
   readonly name: string
   readonly rect: Rect
   /** The size of the letters in pixels. */

@@ -1,4 +1,4 @@
-// Services and those who use them: lanes to the Pods, the street with its visitors, and the floor that counts them.
+// Draws the traffic of Services: the lanes to the Pods, the traffic lane with its clients, and the request chart.
 
 import type { Layout } from '../layout/scene.ts'
 import { Lanes } from './lanes.tsx'

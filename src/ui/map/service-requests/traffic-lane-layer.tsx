@@ -1,4 +1,6 @@
-// The street below a Service's line, with its visitors. They are drawn straight into the DOM once for each frame of the screen.
+// The traffic lane below a Service's line, with its clients. They are drawn directly into the DOM on each animation frame. They
+// keep moving while the reader reads a lesson. A pause in the lab stops them, because readers took moving clients for a running
+// clock.
 
 import './service-requests.css'
 import { useEffect, useMemo, useRef } from 'react'
@@ -13,7 +15,7 @@ import { callersAt, walkersAt } from './walkers.ts'
 import { crossingOf, HALF_ENTRY, portsOf, requestedName, trafficRoute, wayToPort } from './ways.ts'
 
 const SVG = 'http://www.w3.org/2000/svg'
-/** The moment of the street that a still picture shows. */
+/** The time of the traffic lane that a still image shows. */
 const STILL_SECONDS = 10.3
 /** The cluster's clock runs on for less than this while a pause reaches it. */
 const SAME_MOMENT_MICROS = 500_000
@@ -73,7 +75,7 @@ interface ServiceLaneProps {
 /** The screen's time of the last frame, and how much of it was paused. Both are in milliseconds. */
 const screen = { last: 0, paused: 0 }
 
-/** The street's own clock. It runs while a reader reads a lesson, and stands if the user has paused the cluster. */
+/** The traffic lane's own clock. It runs while a reader reads a lesson, and stops if the user has paused the cluster. */
 function trafficLaneSeconds(now: number): number {
   if (isPausedByUser(useView.getState())) screen.paused += now - screen.last
   screen.last = now
@@ -81,8 +83,8 @@ function trafficLaneSeconds(now: number): number {
 }
 
 /**
- * Draws people or requests.
- * @param walkersAt those of a moment, in seconds of the screen. Another function starts a new picture.
+ * Draws clients or requests.
+ * @param walkersNow returns the walkers at a screen time in seconds. A new function starts a new drawing.
  */
 function usePainted(shape: 'lane-client' | 'request', walkersNow: (clock: number) => readonly Walker[]) {
   const box = useRef<SVGGElement>(null)
@@ -153,7 +155,7 @@ function isCalledFrom(name: string, place: 'inside' | 'outside', { lab, trafficL
 
 type Ways = readonly [there: Path | null, back: Path | null]
 
-/** A visitor keeps his errand from the moment at which he enters. */
+/** A client's errand is fixed at the moment when the client enters. */
 function makeErrands(name: string, layout: Layout): (index: number) => Errand | null {
   const known = new Map<number, Errand>()
   const ways = new Map<string, Ways>()
@@ -201,12 +203,12 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
       const [there, back] = wayFrom(entrance, to?.pod)
       return { ok, there, back }
     }
-    // Without a Pod on the list he turns round at the door; a machine without power lets him wait in front of it.
+    // If the list has no Pod, the client turns round at the entry. If the machine has no power, the client waits in front of it.
     const isDark = stage.hosts[to?.node ?? entrance]?.up === false
     const ways = (to && wayTo(to.pod)) ?? (to !== null || isDark ? wayToMachine(to?.node ?? entrance) : null)
     return { ok, there: ways?.[0] ?? null, back: ways?.[1] ?? null }
   }
-  /** The number of the host's frame at which the cluster's clock stands; null: it runs. */
+  /** The number of the host's frame at which the cluster's clock stopped. Null: the clock runs. */
   let stands: number | null = null
   let seen = 0
   return (index) => {
@@ -215,7 +217,7 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
     const standsNow = clock.rate === 0 ? frames : null
     // A pause leaves everybody where he is.
     const isFrozen = isPausedByUser(view) && Math.abs(clock.now - seen) < SAME_MOMENT_MICROS
-    // While the clock stands, the street shows the present seconds alone, not the errands of earlier ones.
+    // While the clock is stopped, the traffic lane shows only the current seconds, and not earlier errands.
     if (standsNow !== null && standsNow !== stands && !isFrozen) known.clear()
     stands = standsNow
     if (!isFrozen) seen = clock.now

@@ -7,7 +7,7 @@ const trafficLane = { from: 0, to: 900, entryX: 450, y: 500 }
 const port = { x: 200, y: 300 }
 const there = pathOf([line({ x: 472, y: 500 }, port)])
 const back = pathOf([line({ x: 428, y: 500 }, port)])
-/** Each third visitor is lost. */
+/** Every third request is lost. */
 const errandOf = (index: number): Errand => ({ ok: index % 3 !== 0, there, back })
 
 test('people wait on the right, go in one after the other, and leave on the left as they fared', () => {

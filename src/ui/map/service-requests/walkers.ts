@@ -1,17 +1,17 @@
-// People on the street: where each one is at a moment, and how he fared. Somebody turns up every 0.8 seconds of the screen's time and
-// stands for a request of the present seconds: he has its Pod and its outcome. So they go on while somebody reads a lesson and the
-// cluster's clock stands. Pure.
+// Computes the position and outcome of each client in the traffic lane. A client appears every 0.8 seconds of screen time. It
+// represents a recent request, and has that request's Pod and outcome. So clients keep moving while the user reads a lesson and
+// the cluster's clock is stopped. Pure.
 
 import type { Path, Point } from '../layout/geometry.ts'
 import { pointAlong } from '../layout/geometry.ts'
 import type { TrafficLane } from '../layout/scene.ts'
 import { HALF_ENTRY } from './ways.ts'
 
-/** Screen seconds between two visitors, and for one way between the street and a Pod. */
+/** Screen seconds between two clients, and for one trip between the traffic lane and a Pod. */
 const EVERY = 0.8
 const WAY = 1
 const STAY = 0.2
-/** Pixels between two of them on the street. */
+/** Pixels between two clients in the traffic lane. */
 const APART = 46
 
 export type Fate = 'walk' | 'in' | 'ok' | 'bad'
@@ -22,7 +22,7 @@ export interface Walker {
   readonly opacity: number
 }
 
-/** One visitor's request, and his ways to its Pod and back. Null: he finds nobody. */
+/** One client's request, and its paths to the Pod and back. A null path means that the request finds no Pod. */
 export interface Errand {
   readonly ok: boolean
   readonly there: Path | null
@@ -31,7 +31,7 @@ export interface Errand {
 
 /**
  * @param clock screen seconds
- * @param errandOf the errand of the visitor with this number; null: no request has ended yet, so nobody went in
+ * @param errandOf the errand of the client with this number; null: no request has ended yet, so no client has entered
  */
 export function walkersAt(
   trafficLane: TrafficLane,
@@ -68,7 +68,7 @@ const ease = (share: number): number => share * share * (3 - 2 * share)
 
 function onErrand({ entryX, y }: TrafficLane, since: number, { ok, there, back }: Errand): Walker | null {
   if (there === null || back === null) {
-    // Nobody is on the list: he turns round at the door.
+    // The list has no Pod, so the client turns round at the entry.
     const x = entryX + HALF_ENTRY - Math.min(1, since / (2 * WAY)) * 2 * HALF_ENTRY
     return { at: { x, y: y - 16 }, fate: ok ? 'ok' : 'bad', opacity: 1 }
   }

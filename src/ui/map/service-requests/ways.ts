@@ -1,5 +1,5 @@
-// Ways of visitors and of requests between Pods: along the upper edge of a Service's line, and up a lane to the port of a Pod. They have
-// nothing to do with the control plane, and never cross it.
+// Paths of clients and of requests between Pods: along the upper edge of a Service's line, and up a lane to a Pod's port. They
+// never cross the control plane, which takes no part in them.
 
 import type { StageView } from '../../../session/protocol/views.ts'
 import { rememberLast } from '../../store/remember-last.ts'
@@ -10,13 +10,13 @@ import { corners } from '../layout/routes.ts'
 import type { Layout } from '../layout/scene.ts'
 import { placePods } from '../pods/pod-places.ts'
 
-/** Half the distance between the requests and the answers, which pass each other at a door. */
+/** Half the distance between the requests and the answers, which pass each other at the entry. */
 export const HALF_ENTRY = 22
-/** Below the port, so that a visitor covers no name. */
+/** The offset below the port, so that a client covers no name. */
 const UNDER_PORT = 12
 
 /**
- * The name under which visits are counted. Docker's visitors ask its machine, and their Service is named after it.
+ * The name under which requests are counted. Docker's clients call its machine, and their Service is named after the machine.
  * @param name of a Service, or of Docker's machine
  */
 export function requestedName({ views, stage }: Pick<View, 'views' | 'stage'>, name: string): string {
@@ -50,9 +50,9 @@ export function crossingOf({ bands, nodes }: Layout, name: string | null = null)
 }
 
 /**
- * The way of one visitor from the street to a Pod's port.
- * @param name of what he visits: see `crossingOf`
- * @param side 1: on his way in; -1: on his way out
+ * The path of one client from the traffic lane to a Pod's port.
+ * @param name of the request's target: see `crossingOf`
+ * @param side 1: inbound; -1: outbound
  */
 export function wayToPort(layout: Layout, name: string, port: Point, side: 1 | -1): Path | null {
   const trafficLane = layout.trafficLanes[name]
@@ -69,7 +69,7 @@ export function wayToPort(layout: Layout, name: string, port: Point, side: 1 | -
   )
 }
 
-/** The way of a message of a lesson between visitors, machines and Pods. Null: one of them is not on the stage. */
+/** The route of a lesson's message between clients, machines and Pods. Null: one end is not on the stage. */
 export function trafficRoute(layout: Layout, stage: StageView, from: string, to: string): Path | null {
   const [a, b] = [endOf(layout, stage, from), endOf(layout, stage, to)]
   if (a === null || b === null) return null

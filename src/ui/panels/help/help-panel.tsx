@@ -1,4 +1,4 @@
-// Help: keys, the symbols of the picture, and a glossary.
+// Help: keys, the symbols of the diagram, and a glossary.
 
 import { Sentence } from '../../design/sentence.tsx'
 import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'

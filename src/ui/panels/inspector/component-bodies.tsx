@@ -1,4 +1,4 @@
-// Components from the inside: an etcd member, a process, a host or node, a connection.
+// The inspector's views of an etcd member, a process, a host or node, and a connection.
 
 import type { Inspection, ProcessView } from '../../../session/protocol/views.ts'
 import { DiskUse } from '../../disk/node-disk.tsx'

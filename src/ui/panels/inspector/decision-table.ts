@@ -1,4 +1,4 @@
-// A scheduling decision as a table: a row a plugin, a column a node.
+// A scheduling decision as a table, with a row for each plugin and a column for each node.
 
 import type { DecisionView, NodeDecisionView } from '../../../session/protocol/views.ts'
 
@@ -26,7 +26,7 @@ export interface DecisionTable {
 
 const notRun: FilterCell = { state: 'not-run', reason: '' }
 
-/** The scheduler looks at nodes from where it stopped the last time; a reader looks for them by name. */
+/** The scheduler starts at the node where it last stopped, but a reader looks for nodes by name. */
 export const sortedByNode = (decision: DecisionView): DecisionView => ({
   ...decision,
   nodes: decision.nodes.toSorted((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true })),

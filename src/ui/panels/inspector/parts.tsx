@@ -1,4 +1,4 @@
-// Parts for the inspector's views: sections that fold, facts in two columns, and rows that lead to their moment.
+// Parts for the inspector's views: collapsible sections, facts in two columns, and rows that lead to their moment.
 
 import type { ReactNode } from 'react'
 import type { Row } from '../../../session/protocol/views.ts'

@@ -20,7 +20,7 @@ export interface PhaseLine {
   readonly notes: readonly string[]
 }
 
-/** A read has no admission: a phase is only missed when one before it refused. */
+/** A read has no admission phase. So a phase counts as missed only if an earlier phase refused the request. */
 export function phaseLines(phases: readonly PhaseView[]): readonly PhaseLine[] {
   const reached = phases.map(
     ({ phase, ok, notes }): PhaseLine => ({ phase, state: ok ? 'passed' : 'refused', notes }),

@@ -1,4 +1,4 @@
-// A Pod twice: as it is recorded, and as it really is on its node. Most of Kubernetes is about closing the gap.
+// Shows a Pod's recorded state and its real state on its node. Most of Kubernetes is about closing the gap between them.
 
 import type { ContainerView, PodView } from '../../../session/protocol/views.ts'
 import { useLateTexts } from '../../i18n/use-texts.ts'

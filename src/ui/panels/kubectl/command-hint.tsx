@@ -1,4 +1,4 @@
-// Below a mistyped line: what was wrong, and the line that was meant.
+// The hint below a mistyped line: the mistake, and the corrected line.
 
 import './command-hint.css'
 import { useEffect, useState } from 'react'

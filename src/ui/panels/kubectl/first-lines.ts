@@ -1,4 +1,4 @@
-// Long output comes in parts: laying out all that a command may print would hold the page up for minutes.
+// Splits long output into parts. Laying out all that a command may print would block the page for minutes.
 
 const LINES = 2_000
 const CHARACTERS = 200_000

@@ -2,7 +2,7 @@
 
 export interface Search {
   readonly text: string
-  /** The index of the found line in the history. Its length: nothing is found yet. */
+  /** The index of the matching line in the history. It equals the history's length if nothing is found yet. */
   readonly at: number
   /** False if no line has the text. The line found before stays. */
   readonly isFound: boolean
@@ -21,7 +21,7 @@ export const beginSearch = ({ length }: readonly string[]): Search => ({
   isFound: true,
 })
 
-/** The next search after a key. Null: the key is not for the search, which ends with it. */
+/** The search state after a key. Null: the search doesn't use this key, and ends. */
 export function searchWith(
   key: string,
   isControl: boolean,
@@ -30,7 +30,7 @@ export function searchWith(
 ): Search | null {
   const { text, at } = before
   if (isControl) return key === 'r' ? search(history, text, at - 1, before) : null
-  // A shorter text is searched for anew, since a newer line may have it.
+  // A shorter text restarts the search, since a newer line may contain it.
   if (key === 'Backspace') return search(history, text.slice(0, -1), history.length, before)
   return [...key].length === 1 ? search(history, text + key, at, before) : null
 }

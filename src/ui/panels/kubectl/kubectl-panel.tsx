@@ -141,7 +141,7 @@ function Prompt() {
   /** Steps back in the history; 0 for the line being typed. */
   const [back, setBack] = useState(0)
   const typed = useRef('')
-  /** Null: nobody searches in the history. */
+  /** Null: no history search is active. */
   const [search, setSearch] = useState<Search | null>(null)
   const isOpened = useView((view) => view.opened)
   useEffect(() => {

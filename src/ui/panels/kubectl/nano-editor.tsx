@@ -1,4 +1,4 @@
-// nano: a plain text area, and nano's keys to write the file and to leave. Its questions stand in the last line, as there.
+// nano: a plain text area, with nano's keys to save and to exit. Its prompts appear in the last line, as in the real nano.
 
 import type { KeyboardEvent } from 'react'
 import { useEffect, useRef, useState } from 'react'

@@ -69,10 +69,10 @@ interface LineProps {
   readonly line: string
   readonly sign?: string
   readonly note: string | null
-  /** It stands at the right end of the line. */
+  /** Shown at the right end of the line. */
   readonly aside?: ReactNode
   readonly children?: ReactNode
-  /** It stands below the note. */
+  /** Shown below the note. */
   readonly hint?: ReactNode
 }
 

@@ -94,7 +94,7 @@ export function typeKeys(keys: string, ready: string | null): void {
   }
 }
 
-/** Takes the lines of an exercise that goes on into the history. They were typed on an earlier page. */
+/** Adds the lines of a resumed exercise to the history. They were typed before this page loaded. */
 export function recallLines(): void {
   const { practice, stage } = useView.getState()
   if (practice === null || useTyping.getState().history.length > 0) return
@@ -161,7 +161,7 @@ async function answer(
 /** Some commands never end, such as a loop. So many waits are skipped for the lines behind them. */
 const MAX_SKIPS = 20
 
-/** Lets the running command and the lines that wait behind it come to their ends at once. */
+/** Finishes the running command and the queued lines at once. */
 export async function finishLines(): Promise<void> {
   const runs = ({ stage }: View): boolean => Object.values(stage.terminal).some(isBusy)
   for (let skips = 0; skips < MAX_SKIPS; skips++) {

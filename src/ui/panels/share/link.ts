@@ -1,5 +1,5 @@
-// Makes the address to share. It has the session in its fragment, and a step for versions that can't read the session. A step
-// of a lesson without any acts of the user needs no session, so its address is short enough to read out to a class.
+// Makes the address to share. It has the session in its fragment, and a step for versions that can't read the session. A lesson
+// step without any user actions needs no session, so its address is short enough to read out to a class.
 
 import type { Language } from '../../../cluster/api/localized-text.ts'
 

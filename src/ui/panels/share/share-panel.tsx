@@ -66,7 +66,7 @@ function ShareLink() {
         if (scenario === null) return
         const { name, seed, steps } = scenario
         const lessonStep = lesson === null ? undefined : steps[lesson.step - 1]
-        // The last milestone of a beat is the moment at which the beat has shown everything.
+        // The last milestone of a step is the moment at which the step has shown everything.
         const step = lessonStep?.milestones.at(-1) ?? lessonStep?.id
         const { language } = useSettings.getState()
         const made = {

@@ -1,4 +1,4 @@
-// A panel in its place: it may still be loading, and it may fail without taking the page with it.
+// Wraps a panel, which may still be loading. A panel that fails doesn't break the page.
 
 import { Suspense, useEffect, useRef } from 'react'
 import { Guard } from '../../design/guard.tsx'
@@ -31,7 +31,7 @@ export function PanelBody({ panel }: { readonly panel: Panel }) {
   )
 }
 
-/** A lazy panel is not there yet when the wish comes: the focus follows as soon as its field appears. */
+/** A lazy panel may not have loaded when the focus is requested. Its field gets the focus as soon as it appears. */
 function useFocusRequest(id: string, box: { readonly current: HTMLElement | null }): void {
   const request = useMode((mode) => (mode.focusRequest?.panel === id ? mode.focusRequest.count : 0))
   useEffect(() => {

@@ -1,4 +1,4 @@
-// Buttons that start visits, one for each Service.
+// Buttons that start a request stream, one for each Service.
 
 import { isReaders } from '../../cluster-state/system-pods.ts'
 import { useLateTexts } from '../../i18n/use-texts.ts'

@@ -1,4 +1,4 @@
-// Manifests to begin from: one small thing each.
+// Example manifests to start from. Each shows one small thing.
 
 export const examples: Readonly<Record<string, string>> = {
   'pod.yaml': `apiVersion: v1

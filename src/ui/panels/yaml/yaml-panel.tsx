@@ -1,4 +1,4 @@
-// The YAML editor: the chapter's manifests, one's own and examples; applying them, and where an error lies.
+// The YAML editor. It lists the chapter's manifests, the user's own and examples, applies them, and shows where an error is.
 
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'

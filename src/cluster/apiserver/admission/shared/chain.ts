@@ -1,4 +1,4 @@
-// Runs the admission plugins in their order, first those that change, later those that only judge.
+// Runs the admission plugins in their order: first the mutating ones, later the validating ones.
 import type { KubeObject } from '../../../api/objects.ts'
 import type { Status } from '../../../api/status.ts'
 import type { AdmissionPlugin, AdmissionRequest, Found, ObjectName, Surroundings, Verdict } from './plugin.ts'

@@ -1,5 +1,5 @@
-// Judges CustomResourceDefinitions. Models apiextensions-apiserver's pkg/apis/apiextensions/validation. Its internal type has
-// what all versions share at the top, and errors name that place.
+// Validates CustomResourceDefinitions. Models apiextensions-apiserver's pkg/apis/apiextensions/validation. Upstream's internal
+// type keeps the fields that all versions share at the top level, and errors name that path.
 
 import { semanticEqual } from '../../../../linux/encodings/json.ts'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../../api/formats/name-formats.ts'

@@ -39,7 +39,7 @@ export function duplicates(value: Json, schema: Schema, path = FieldPath.WHOLE):
         const shown = kind === 'map' ? keyOf(item, keys) : item
         const text = JSON.stringify(shown)
         const count = seen.get(text) ?? 0
-        // Only its first repetition is told.
+        // Only the first repetition is reported.
         if (count === 1) errors.push(duplicate(path.index(i), shown))
         seen.set(text, count + 1)
       }

@@ -1,4 +1,4 @@
-// Judges a custom object as a whole. Models apiextensions-apiserver's registry/customresource/strategy.go.
+// Validates a custom object as a whole. Models apiextensions-apiserver's registry/customresource/strategy.go.
 import type { Json } from '../../../../linux/encodings/json.ts'
 import { asJson, own } from '../../../../linux/encodings/json.ts'
 import type { KubeObject } from '../../../api/objects.ts'

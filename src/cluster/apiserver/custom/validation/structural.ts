@@ -1,5 +1,5 @@
-// Judges a schema by itself: each field has its type in one place, and what is below `anyOf` and its like only restricts
-// values. Models apiextensions-apiserver's schema/validation.go and complete.go.
+// Validates that a schema is structural: each field has its type in one place, and schemas below `anyOf` and similar keywords
+// only restrict values. Models apiextensions-apiserver's schema/validation.go and complete.go.
 
 import { deepEqual, own } from '../../../../linux/encodings/json.ts'
 import { patternOf } from '../../../api/formats/go-patterns.ts'

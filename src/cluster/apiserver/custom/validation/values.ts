@@ -1,5 +1,5 @@
-// Judges the values of a custom object by the schema of its kind. Models kube-openapi's validation and its words, and the
-// ratcheting of apiextensions-apiserver: what an update leaves as it was is not judged again.
+// Validates the values of a custom object against the schema of its kind. Models kube-openapi's validation and its messages, and
+// the ratcheting of apiextensions-apiserver: values that an update leaves unchanged are not validated again.
 
 import type { Json, JsonObject } from '../../../../linux/encodings/json.ts'
 import { deepEqual, isJsonArray, isJsonObject, own } from '../../../../linux/encodings/json.ts'
@@ -175,7 +175,7 @@ export class ValueValidator {
     const old = isJsonObject(before) && schema['x-kubernetes-map-type'] !== 'atomic' ? before : {}
     for (const name of names.sort()) {
       const known = own(properties, name) ?? additionalProperties
-      // Every kind has metadata, which is judged elsewhere.
+      // Every kind has metadata, which is validated elsewhere.
       if (!isSchema(known) || (path === FieldPath.WHOLE && name === 'metadata')) continue
       addErrors(errors, this.errors(value[name] ?? null, known, path.child(name), own(old, name)))
     }

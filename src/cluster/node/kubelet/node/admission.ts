@@ -1,5 +1,5 @@
-// Decides if a node accepts a Pod that was bound to it. Pure. Models pkg/kubelet/lifecycle/predicate.go, which judges by the
-// Node object: resources, node selector and affinity, NoExecute taints. Left out: host ports, and room made by preemption.
+// Decides if a node accepts a Pod that was bound to it. Pure. Models pkg/kubelet/lifecycle/predicate.go, which checks against
+// the Node object: resources, node selector and affinity, NoExecute taints. Left out: host ports, and room made by preemption.
 
 import { unitValue } from '../../../api/formats/quantity.ts'
 import type { Node, Pod } from '../../../api/objects.ts'

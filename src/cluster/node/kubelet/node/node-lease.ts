@@ -1,6 +1,6 @@
-// The Lease by which a node shows that it lives. Models component-helpers' node lease controller: renewed every 10 s; where a
-// try fails, the Lease is read anew. Nearly every try succeeds, and in a large cluster at rest little else happens, so the
-// first one is a request without a task.
+// The Lease by which a node shows that it is alive. Models component-helpers' node lease controller: it renews every 10 s, and
+// reads the Lease again after a failed attempt. Nearly every attempt succeeds, and little else happens in a large cluster at
+// rest, so the first attempt is a request without a task.
 
 import { micros, seconds } from '../../../../kernel/micros.ts'
 import type { Context, Message } from '../../../../kernel/process.ts'

@@ -55,7 +55,7 @@ export function asReported(pod: Pod): Pod {
   return haveSameResources(pod.spec, reported.spec) ? pod : reported
 }
 
-/** True if a container has to start anew to get its new resources. */
+/** True if a container has to restart to get its new resources. */
 export function restartsToResize(
   { resizePolicy = [], resources = NO_RESOURCES }: Container,
   actual: ResourceRequirements,

@@ -76,7 +76,7 @@ export function environmentReferences(container: Container): readonly Reference[
   return references
 }
 
-/** @param isMounted errors are told in other words then */
+/** @param isMounted true: errors have the wording for mounts */
 export function* readReferences(
   namespace: string,
   references: readonly Reference[],

@@ -29,7 +29,7 @@ export interface ReportReconcileMessage extends Message {
   readonly uid: string
 }
 
-/** Computes the status anew, and sends it when it changed or (`force`) in any case. Returns the phase. */
+/** Recomputes the status, and sends it if it changed or `force` is set. Returns the phase. */
 export function updateStatus(
   state: KubeletState,
   worker: PodWorker,

@@ -309,7 +309,7 @@ function removeWorker(state: KubeletState, worker: PodWorker, context: Context):
 /** A tick of the relist: the cache is brought up to date, and Pods that changed are synced. */
 export function relist(state: KubeletState, context: Context, runner: KubeletRunner): void {
   state.relistAt = 0
-  // A runtime that is gone cannot be listed: the cache stays as old as it is until everything is listed anew.
+  // A runtime that is gone cannot be listed: the cache stays stale until the next full relist.
   if (state.runtimeLostAt !== null) return
   const { dirty } = state
   state.dirty = []

@@ -100,8 +100,8 @@ const limitMounts = new WeakMap<object, Mount>()
 const UNLIMITED = {}
 
 /**
- * The mounts of a container: what it writes into the files of its Pod is its own. The real files are shared, but the kubelet
- * writes /etc/hosts anew for each container that starts.
+ * The mounts of a container. Its writes to the files of its Pod are private to it. The real files are shared, but the kubelet
+ * rewrites /etc/hosts for each container that starts.
  */
 const mountsFrom = (sandbox: SandboxRecord, own: FileTree): readonly Mount[] =>
   mountsOfPod(sandbox).map((mount) => (mount.initial === undefined ? mount : { ...mount, tree: own }))

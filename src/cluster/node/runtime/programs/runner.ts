@@ -196,7 +196,7 @@ function takeStep(
   const system = new ContainerSystem(state, program, container, context)
   const value = deepFreeze(run(system))
   if (system.movedMuch) noteDiskUse(state, container.status.podUid, context)
-  // A program that ends itself is told when it waits next.
+  // A program that ends itself gets the signal at its next wait.
   for (const { pid, signal } of system.sent) sendSignal(state, program.container, pid, signal, context)
   return { value }
 }

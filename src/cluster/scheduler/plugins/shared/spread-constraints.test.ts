@@ -29,7 +29,7 @@ function podOf(app: string, topologySpreadConstraints: Constraint[] = [], more: 
   return new PodBuilder({ ...pod, metadata: { ...pod.metadata, labels: { app }, ...more } })
 }
 
-/** Nodes a, b, c, d with so many Pods of the app; two are in each zone, but the last in none if so told. */
+/** Nodes a, b, c, d with the given numbers of the app's Pods. Each zone has two nodes; optionally, the last node has no zone. */
 function nodesWith(
   counts: readonly number[],
   {

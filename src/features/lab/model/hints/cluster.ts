@@ -17,7 +17,7 @@ export interface Thing {
   /** `Deployment`: the word in a sentence. */
   readonly type: string
   readonly name: string
-  /** Empty: it belongs to the whole cluster. */
+  /** Empty for a cluster-scoped object. */
   readonly namespace: string
   readonly object: KubeObject
 }
@@ -41,7 +41,7 @@ export const resourceOf = (word: string): string | undefined =>
 
 const singularOf = (resource: string): string => KINDS.find(resource)?.singular ?? resource
 
-/** The kind closest to a misspelt word, in the same number. */
+/** The kind closest to a misspelt word. It is singular or plural, like the word. */
 export const nearestKind = (word: string): string | null =>
   nearest(
     word,
@@ -110,12 +110,12 @@ export class Cluster {
     return [...found.filter((one) => this.isAtHand(one)), ...found.filter((one) => !this.isAtHand(one))]
   }
 
-  /** The things that the name may mean: exactly that thing, one with a similar name, or a Pod by the name of its owner. */
+  /** The things that the name may mean: an exact match, a thing with a similar name, or a Pod whose owner has the name. */
   meant(name: string, resources: readonly string[] = USUAL): readonly Thing[] {
     const exact = this.named(name, resources)
     if (exact.length > 0) return exact
     const all = resources.flatMap((resource) => this.all(resource)).filter((one) => this.isOwn(one))
-    // The picture shows the end of a Pod's name, and leaves out its middle: `lqmrf`, `shop-lqmrf`, `shop-…lqmrf`.
+    // The stage shows the end of a Pod's name, and leaves out its middle: `lqmrf`, `shop-lqmrf`, `shop-…lqmrf`.
     const end = name.split(/[-….\s]/).at(-1) ?? ''
     const isShortened = (whole: string): boolean =>
       whole.endsWith(`-${name}`) || (end.length === GENERATED_LETTERS && whole.endsWith(`-${end}`))
@@ -200,7 +200,7 @@ export class Cluster {
     return this.all('services').find((one) => this.podsOf(one).some(({ object }) => object === pod?.object))
   }
 
-  /** True if the Service gets requests from visitors. */
+  /** True if the Service gets requests from clients. */
   hasRequests({ namespace, name }: Thing): boolean {
     return (this.now.serviceRequests.services[`${namespace}/${name}`]?.perSecond ?? 0) > 0
   }

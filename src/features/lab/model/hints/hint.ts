@@ -29,7 +29,7 @@ export interface CommandHint {
   readonly answer: RegExp
   /** True: the line may succeed and still be wrong. */
   readonly succeeds?: true
-  /** True: what the line asks for exists, which says more than other mistakes in it. */
+  /** True: the hint reports that the requested object already exists. This matters more than other mistakes in the line. */
   readonly exists?: true
   /**
    * Returns null if the line has another problem. It must decide by the line and the cluster alone, because offered lines are

@@ -1,4 +1,5 @@
-// Finds the hint for a mistyped line. In an exercise or an incident it corrects only the wording, and leaves the task to the reader.
+// Finds the hint for a mistyped line. In an exercise or an incident it corrects only the wording, and leaves the task to the
+// reader.
 
 import { isMessage } from '../../../../kernel/trace.ts'
 import { printedBy } from '../../../../session/commands/printed-by.ts'

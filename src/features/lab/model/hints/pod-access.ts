@@ -73,7 +73,7 @@ const INSIDE = text(
   'Pods and Services have addresses in a network of the cluster. Its nodes can use them, your computer can’t.',
   'Pod 和 Service 的地址属于集群自己的网络。节点在其中，你的电脑不在。',
 )
-/** For Services with visitors in the picture. */
+/** For Services whose clients are shown on the stage. */
 const SENT = text('The requests in the picture are sent there, too.', '图上的请求也是从里面发出的。')
 
 /** `curl web`: names and addresses of the cluster have no meaning outside. */

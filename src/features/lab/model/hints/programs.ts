@@ -194,7 +194,7 @@ const asksForHelp: CommandHint = {
       : null,
 }
 
-/** These hold on any computer that has kubectl. The others know the programs of the lab's computer. */
+/** These hints apply on any computer that has kubectl. The other hints depend on the programs of the lab's computer. */
 export const OF_KUBECTL: readonly CommandHint[] = [asksForHelp, misspeltKubectl, missingKubectl]
 
 export const PROGRAMS: readonly CommandHint[] = [

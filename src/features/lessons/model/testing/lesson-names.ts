@@ -1,6 +1,6 @@
 // The scenarios that teach something: all but the lab.
 import { findScenario, scenarioNames } from '../../../../hosts/session-host/built-in-scenarios.ts'
 
-/** Ask when they are loaded. */
+/** Call this after the scenarios are loaded. */
 export const lessonNames = (): readonly string[] =>
   scenarioNames().filter((name) => findScenario(name).chapters.length > 0)

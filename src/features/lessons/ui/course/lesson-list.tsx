@@ -1,4 +1,4 @@
-// A part of the course: its lessons in their order, with how long each takes, or how far one is.
+// A part of the course: its lessons in order, each with its duration or the reader's progress.
 
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'

@@ -7,9 +7,9 @@ export interface LessonSummary {
   /** The question that the lesson answers. */
   readonly title: LocalizedText
   readonly about: LocalizedText
-  /** The ids of the beats, in order. With fewer than two the scenario has no lesson, and is for free play. */
+  /** The ids of the steps, in order. With fewer than two the scenario has no lesson, and is for free play. */
   readonly steps: readonly string[]
-  /** The last milestone of each beat. A link with this step opens the beat at its end. */
+  /** The last milestone of each step. A link with this milestone opens the step at its end. */
   readonly ends: readonly string[]
   readonly minutes: Readonly<Record<Language, number>>
 }

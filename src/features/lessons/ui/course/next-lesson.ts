@@ -9,13 +9,13 @@ export interface Invitation {
   readonly kind: 'begin' | 'continue' | 'next' | 'again'
 }
 
-/** The beat to continue at, from 1. A lesson that is new, finished or has changed starts at 1. */
+/** The step to continue at, from 1. A lesson that is new, finished or has changed starts at 1. */
 export function stepReached({ name, steps }: LessonSummary, { lessons }: Progress): number {
   const { at = '', done = false } = lessons[name] ?? {}
   return done && at === steps.at(-1) ? 1 : Math.max(1, steps.indexOf(at) + 1)
 }
 
-/** The minutes that remain at this beat, at least 1. */
+/** The minutes that remain at this step, at least 1. */
 export const minutesLeft = (minutes: number, step: number, steps: number): number =>
   Math.max(1, Math.round((minutes * (steps - step + 1)) / steps))
 

@@ -1,4 +1,4 @@
-// The cluster of the start page: that of the lesson on a Pod's creation, without the lesson. It is the real simulation.
+// The start page runs the real simulation on the cluster of the pod-creation lesson, without the lesson.
 
 import { create } from 'zustand'
 import { creationOf, lookBack } from '../../../../ui/architecture/followed-pod.ts'
@@ -15,7 +15,7 @@ import freeFrame from '../../scenarios/pod-creation.yaml?free-frame'
 /** `sent`: the number of ReplicaSets so far. `isSending`: the button was pressed, and step 1 hasn't begun yet. */
 export const useStartCluster = create(() => ({ sent: 0, isSending: false }))
 
-/** The picture that the build has stored stands until the simulation has made the same one. */
+/** Shows the frame that the build has stored, until the simulation has produced the same one. */
 export function showStoredCluster(): void {
   if (!useView.getState().opened) showFrame(freeFrame, performance.now())
 }
@@ -63,7 +63,7 @@ export async function createPod(): Promise<void> {
 /** How long the line says that kubectl has given up. */
 const RESEND_MILLIS = 3_000
 
-/** Sends a command again that gave up while a switch was off, as its user would. Returns the function that ends this. */
+/** Resends a command that failed while a switch was off, as a user would. Returns a function that stops the resending. */
 export function resendFailedCommands(): () => void {
   let timer: number | undefined
   const failed = () => {

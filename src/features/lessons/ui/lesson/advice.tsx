@@ -5,7 +5,10 @@ import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
 
-/** @param chosen the index of the option for each question; absent: not answered yet. Null: something is missing. */
+/**
+ * Returns null while a question is unanswered.
+ * @param chosen the index of the chosen option for each answered question
+ */
 export function adviceFor(
   { questions, answers }: AdviceText,
   chosen: Readonly<Record<number, number>>,

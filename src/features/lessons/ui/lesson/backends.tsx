@@ -1,4 +1,4 @@
-// To which Pods requests to a Service go, under the words of a lesson.
+// Shows which Pods get the requests to a Service, below the text of a lesson.
 
 import { BackendsTable } from '../../../../ui/service-requests/backends-table.tsx'
 import { useInspection } from '../../../../ui/store/use-inspection.ts'

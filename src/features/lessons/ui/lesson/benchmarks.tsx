@@ -6,7 +6,7 @@ import { useLateTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { useAnswer } from '../../../../ui/store/use-answer.ts'
 
-// A host that is gone is told of elsewhere.
+// Other code reports a lost host.
 const ask = (): Promise<readonly BenchmarkView[] | null> => call('benchmarks').catch(() => null)
 const isPartial = (benchmarks: readonly BenchmarkView[] | null): boolean =>
   benchmarks?.some(({ isOver }) => !isOver) ?? false

@@ -29,7 +29,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
   const text = useView(({ scenario }) => scenario?.challenges.find(({ id }) => id === challenge.id))
   const now = useView(({ clock }) => clock.now)
   const lesson = useView(({ scenario }) => scenario?.name ?? '')
-  // The picture goes back to that beat, so the lesson's last acts are undone.
+  // The stage goes back to that step, so the lesson's last actions are undone.
   const step = useView(({ lesson: view }) => (view !== null && view.step < view.steps ? view.step : null))
   const isTyping = useMode(({ typing }) => typing)
   // A hint describes the way from the start, which the reader may have left.

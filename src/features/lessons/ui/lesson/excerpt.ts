@@ -1,4 +1,4 @@
-// Cuts a file down to the lines of the beat and a few around them, so that they stay in sight.
+// Cuts a file down to the lines that the step is about and a few around them, so that they stay in sight.
 
 export interface ExcerptLine {
   readonly text: string
@@ -15,8 +15,8 @@ const KIND = /^kind:/
 const indentOf = (line: string): number => line.length - line.trimStart().length
 
 /**
- * @param fields how the lines that matter begin; what stands below a field belongs to it
- * @param isBrief in front of a class
+ * @param fields the beginnings of the lines that matter; lines nested below a field belong to it
+ * @param isBrief true when presenting to a class
  */
 export function excerptOf(file: string, fields: readonly string[], isBrief = false): readonly ExcerptLine[] {
   const runs: ExcerptLine[][] = []

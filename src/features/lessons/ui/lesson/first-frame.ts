@@ -1,4 +1,5 @@
-// The first picture of a scenario, stored by the build. The page shows it until the simulation is loaded and has made the same picture.
+// The first frame of a scenario, stored by the build. The page shows it until the simulation has loaded and produced the same
+// frame.
 
 import { showFrame, useView } from '../../../../ui/store/view.ts'
 import firstFrames from '../../scenarios/index.ts?first-frames'
@@ -9,7 +10,7 @@ export function showFirstFrame(scenario: string): void {
     ({ default: frame }) => {
       if (!useView.getState().opened) showFrame(frame, performance.now())
     },
-    // Ignore the error. The simulation will send its own picture.
+    // Ignore the error. The simulation will send its own frame.
     () => {},
   )
 }

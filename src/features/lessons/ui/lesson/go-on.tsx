@@ -1,4 +1,4 @@
-// The one black button: the next thing to do, named as what it is. Below it the way back, and playing by itself.
+// The one black button, whose label names the next thing to do. Below it are the controls to go back and to autoplay.
 
 import type { LessonView } from '../../../../session/protocol/views.ts'
 import { CommandLine } from '../../../../ui/design/command-line.tsx'

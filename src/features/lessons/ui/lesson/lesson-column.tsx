@@ -1,5 +1,5 @@
-// The lesson beside the stage: where it stands, then the words of the beat with what proves them, and one button. While
-// something moves, the column says no more than who does what.
+// The lesson column beside the stage: the progress, the step's text with its proof, and one button. During a motion, the column
+// only says which component does what.
 
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import '../../../../ui/column/reading-column.css'
@@ -104,7 +104,7 @@ function Happening({
   )
 }
 
-/** The ends of a message. A request of visitors goes to a machine, and not to the plug-in that made its network. */
+/** The sender and the receiver of a message. A client request goes to a machine, not to the machine's network plug-in. */
 function wayOf({ kind, ways: [way, ...others] }: Hop, clients: string): string {
   if (way === undefined) return ''
   const more = others.length === 0 ? '' : ` +${others.length}`
@@ -117,7 +117,7 @@ function wayOf({ kind, ways: [way, ...others] }: Hop, clients: string): string {
 }
 
 interface WordsProps extends Omit<BodyProps, 'scenario'> {
-  /** The reader's guess that this beat has answered. */
+  /** The reader's guess that this step has answered. */
   readonly children: ReactNode
 }
 

@@ -1,4 +1,4 @@
-// The end of a lesson: what was seen in three sentences, things to try that the cluster judges, and the next lesson.
+// The end of a lesson: a recap in three sentences, challenges that are graded by the cluster's state, and the next lesson.
 
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { ChallengeText } from '../../../../session/protocol/views.ts'

@@ -1,4 +1,4 @@
-// The way on from a lesson: to the one after it; after the last, to all of them.
+// The link to the next lesson. After the last lesson, it leads to the list of all lessons.
 
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'

@@ -1,4 +1,4 @@
-// Shows the present beat and the number of beats, grouped by chapters. Each mark leads to the words of its beat.
+// Shows the current step and the number of steps, grouped by chapters. Each mark leads to the text of its step.
 
 import type { CSSProperties } from 'react'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
@@ -23,7 +23,7 @@ export function Progress({
   const chapterOf = (index: number): string | null => scenario.steps[index]?.chapter ?? null
   const chapter = scenario.chapters.find(({ id }) => id === chapterOf(lesson.step - 1))
   const step = scenario.steps[lesson.step - 1]?.milestones.find((id) => /^\d/.test(id))
-  // The steps have one numbering, so this lesson doesn't count its beats.
+  // The creation steps are already numbered, so this lesson doesn't number its lesson steps as well.
   if (scenario.teachesCreationSteps)
     return (
       <div className="progress has-rail">

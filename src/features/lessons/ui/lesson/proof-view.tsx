@@ -1,5 +1,5 @@
-// The proof under a beat's words: the scheduler's choice, lines of a record or a file, or the members with a copy. The output of
-// kubectl stands below the stage, where it has room.
+// The proof under a step's text: the scheduler's choice, lines of a record or a file, or the members with a copy. The output of
+// kubectl is shown below the stage, where it has room.
 
 import type { ReactNode } from 'react'
 import { lazy, Suspense } from 'react'

@@ -1,5 +1,5 @@
-// A guess before the answer: it stands where the words will. Nothing of the answer is in the page until one was given, or
-// the reader asked to see it.
+// Asks the reader to guess, in the place where the step's text will appear. The answer is not in the page until the reader has
+// guessed or has asked to see it.
 
 import { useState } from 'react'
 import type { QuestionText } from '../../../../session/protocol/scenario.ts'

@@ -1,10 +1,11 @@
-// Estimates the time that a reader needs for a beat. "Autoplay" waits so long, and the lengths of lessons are sums of it.
+// Estimates the time that a reader needs for a step. "Autoplay" waits that long, and a lesson's length is the sum over its
+// steps.
 
 import type { Language } from '../../../../cluster/api/localized-text.ts'
 
-/** The speed of a reader who wants to understand the text, and looks at the picture in between. */
+/** The speed of a reader who wants to understand the text, and looks at the stage in between. */
 const MILLIS_A_WORD: Readonly<Record<Language, number>> = { en: 400, 'zh-CN': 260 }
-/** To find the words after the motion, and to look back at the picture. */
+/** The time to find the text after the motion, and to look back at the stage. */
 const LOOK_MILLIS = 6_000
 const PROOF_MILLIS = 6_000
 const MIN_MILLIS = 8_000

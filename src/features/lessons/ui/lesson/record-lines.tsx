@@ -1,4 +1,4 @@
-// Lines of an object as it stands recorded at the cursor: the fields that a beat speaks of, or what its last write changed.
+// Lines of an object as it is stored at the cursor: the fields that a step mentions, or those that its last write changed.
 
 import { breakable } from '../../../../ui/design/breakable.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'

@@ -1,4 +1,4 @@
-// "Autoplay": goes on after the time that somebody needs to read what stands there.
+// "Autoplay": continues after the time that a reader needs for the current text.
 
 import { useEffect } from 'react'
 import type { LessonView } from '../../../../session/protocol/views.ts'
@@ -19,7 +19,7 @@ export function useReadingPause(lesson: LessonView): void {
   }, [on, phase, proof, words, language])
 }
 
-/** It ends with the lesson, and when the reader goes his own way. */
+/** Autoplay ends with the lesson, and when the reader leaves the script. */
 export function useAutoplayEnds(): void {
   const ends = useView((view) => (followed(view)?.phase ?? 'end') === 'end')
   useEffect(() => {

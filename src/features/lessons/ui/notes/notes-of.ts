@@ -1,4 +1,4 @@
-// The teacher's text for the current beat: its words, its question, and the next beat.
+// The teacher's notes for the current step: its text, its question, and the next step.
 
 import type { QuestionText } from '../../../../session/protocol/scenario.ts'
 import type { LessonStepText } from '../../../../session/protocol/views.ts'
@@ -6,7 +6,7 @@ import type { Shown } from './notes-channel.ts'
 
 export interface Notes {
   readonly step: LessonStepText
-  /** The question at this beat, asked or still to come. */
+  /** The question at this step, asked or still to come. */
   readonly question: QuestionText | null
   readonly next: LessonStepText | null
 }

@@ -5,12 +5,12 @@
 export type Answers = Readonly<Record<string, string>>
 
 /**
- * The parts of a step that are missing when a check prints a line, in percent of the step. They stand beside the script, in
+ * For each line that a check may print, the percentage of the step that is missing. The values are stored beside the script, in
  * `check.missing.json` for `check.sh`, with keys as in `Answers`.
  */
 export type Missing = Readonly<Record<string, number>>
 
-/** The part of a step that is done though its check said no, from 0 to 1. With a line that has no part of its own, nothing is done. */
+/** The partial credit for a step whose check failed, from 0 to 1. It is 0 if a printed line has no entry in `missing`. */
 export function shareDone(output: string, missing: Missing): number {
   const known = Object.entries(missing)
   const parts = output

@@ -19,15 +19,15 @@ interface Wanted {
 }
 
 /**
- * Empty if the folder has no such file: the platforms go on without it, and its scripts may make it. Some authors name the file from the
- * exercise's own folder.
+ * Empty if the folder has no such file: the platforms continue without it, and the exercise's scripts may create it. Some
+ * authors give the path relative to the exercise's own folder.
  */
 export function assetsFor(wanted: Wanted, folder: Folder): readonly Asset[] {
   const found = assetsBelow(SOURCE, wanted, folder)
   return found.length > 0 || wanted.file.startsWith('*') ? found : assetsBelow('', wanted, folder)
 }
 
-/** The files that its scripts fetch from its own repository. A folder has them by their addresses. */
+/** The files that the exercise's scripts fetch from its own repository. The folder stores them by their addresses. */
 export const publishedFiles = (folder: Folder): readonly Asset[] =>
   [...folder.keys()]
     .filter((path) => path.startsWith('https://'))

@@ -17,22 +17,22 @@ export interface Page {
   readonly title: LocalizedText
   /** Markdown; `markdown/read-markdown.ts` reads it. */
   readonly text: LocalizedText
-  /** The path of the text in the folder. Its links and pictures count from there. */
+  /** The path of the text in the folder. Its links and images are relative to this path. */
   readonly path: string
-  /** They run beside the reader's terminal, one after the other. */
+  /** These scripts run in the background, one after the other. */
   readonly background: readonly Script[]
-  /** It is typed into the reader's terminal. */
+  /** This script is typed into the reader's terminal. */
   readonly foreground: Script | null
 }
 
 export interface Step extends Page {
-  /** Its exit code says if the step is done: 0. Null: nobody checks. */
+  /** The check script. Exit code 0 means that the step is done. Null: the step has no check. */
   readonly verify: Script | null
-  /** The Chinese words for the lines that it prints. */
+  /** The Chinese translations of the lines that the check prints. */
   readonly answers: Answers
-  /** The parts that are missing with each of them. */
+  /** For each of those lines, the part of the step that is missing. */
   readonly missing: Missing
-  /** The author's own way, as lines for the terminal. */
+  /** The author's solution, as lines for the terminal. */
   readonly solution: string | null
 }
 

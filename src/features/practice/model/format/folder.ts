@@ -1,5 +1,5 @@
-// The files of a folder in memory, by their paths below it. A ZIP file, a dropped folder, a directory on a disk and an address all
-// give the same. This file reads the text and the JSON in it.
+// The files of a folder in memory, keyed by relative path. ZIP files, dropped folders, directories on disk and addresses are all
+// loaded into this form. This file reads text and JSON from it.
 import type { ZodMiniType } from 'zod/mini'
 import { hasProtoMember } from '../../../../session/input/basic-schemas.ts'
 import { LIMITS } from '../../../../session/input/limits.ts'
@@ -7,7 +7,7 @@ import { ExerciseError } from './exercise.ts'
 
 export type Folder = ReadonlyMap<string, string | Uint8Array>
 
-/** Bytes that are no text in UTF-8 become replacement characters. */
+/** Invalid UTF-8 bytes become replacement characters. */
 export function textAt(folder: Folder, path: string): string | null {
   const file = folder.get(path)
   if (file === undefined) return null
@@ -40,7 +40,7 @@ function parsed(path: string, text: string): unknown {
   }
 }
 
-/** A path as a file of the folder writes it, from the folder itself. Null if it leads out of the folder. */
+/** Resolves a path that is written in `file` to a path relative to the folder. Null if it leads out of the folder. */
 export function pathFrom(file: string, written: string): string | null {
   const parts = written.startsWith('/') ? [] : file.split('/').slice(0, -1)
   for (const part of written.split('/')) {

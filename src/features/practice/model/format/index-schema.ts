@@ -35,7 +35,7 @@ const cause = z.looseObject({
   'clue.zh-CN': description,
 })
 
-/** Not of the common format: see `Night`. */
+/** Not part of the common format: see `Incident`. */
 const incident = z.looseObject({
   ...cause.shape,
   service: line,

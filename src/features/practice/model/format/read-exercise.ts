@@ -1,5 +1,5 @@
-// Reads an exercise from its folder. The format is described in github.com/killercoda/scenario-examples. Everything in a folder comes
-// from strangers, so it is judged here, once.
+// Reads an exercise from its folder. The format is described in github.com/killercoda/scenario-examples. Everything in a folder
+// is untrusted, so it is validated here, once.
 import type * as z from 'zod/mini'
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { LIMITS } from '../../../../session/input/limits.ts'
@@ -128,7 +128,7 @@ class PageReader {
     }
   }
 
-  /** Scripts of authors who declare no assets still look for them beside themselves. */
+  /** Even if the author declares no assets, scripts may look for them in their own folder. */
   assets({ details }: Index): readonly Asset[] {
     const wanted = Object.values(details?.assets ?? { all: [{ file: '**', target: '~/assets' }] }).flat()
     return [...wanted.flatMap((one) => assetsFor(one, this.folder)), ...publishedFiles(this.folder)]
@@ -143,7 +143,7 @@ class PageReader {
     return { en, 'zh-CN': chinese }
   }
 
-  /** What the author tells of the lines that a script prints. Empty: there is no such file. */
+  /** Reads the author's file about the lines that a script prints. Empty: there is no such file. */
   private beside<T extends object>(
     script = '',
     ending: string,

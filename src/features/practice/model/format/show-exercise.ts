@@ -1,4 +1,4 @@
-// Makes what a page shows of an exercise.
+// Builds the page's view of an exercise.
 
 import type { ExerciseView, PageView } from '../../../../session/protocol/exercise-view.ts'
 import type { Exercise, Page } from './exercise.ts'

@@ -1,4 +1,5 @@
-// The exercise that a night's number stands for. Each level has nights of its own. After them all come again, in another order.
+// Chooses the exercise for an incident's number. Each level has its own incidents. After the last one they all repeat, in
+// another order.
 
 import type { IncidentItem, IncidentRequest } from '../../../../session/protocol/incident-request.ts'
 import { randomFrom } from '../../../../session/protocol/seeded-random.ts'

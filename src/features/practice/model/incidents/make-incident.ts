@@ -1,4 +1,4 @@
-// Makes the exercise that a number stands for. The same number gives the same night to a whole class.
+// Builds the exercise for an incident's number. The same number gives the same incident to a whole class.
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
 import type { IncidentRequest, Varies } from '../../../../session/protocol/incident-request.ts'

@@ -1,4 +1,4 @@
-// Makes one night of two: the second thing breaks two minutes after the first.
+// Combines two incidents into one: the second fault begins two minutes after the first.
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
 import { textOf } from './vary.ts'
@@ -8,7 +8,7 @@ const ACCIDENT = 'accident.sh'
 const SOLUTION = 'solution/1.sh'
 const SECONDS_BETWEEN = 120
 
-/** Both nights have the same set-up. */
+/** Both incidents have the same set-up. */
 export function twoAtOnce(first: FolderFiles, second: FolderFiles): FolderFiles {
   const index = JSON.parse(textOf(first[INDEX]))
   const { service: _service, ...also } = JSON.parse(textOf(second[INDEX])).night

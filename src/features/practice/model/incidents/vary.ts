@@ -1,4 +1,4 @@
-// A night that comes again is not the same: other numbers, names and versions stand in its files.
+// Varies the numbers, names and versions in an incident's files, so that a repeated incident is not the same.
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
 import type { Varies } from '../../../../session/protocol/incident-request.ts'

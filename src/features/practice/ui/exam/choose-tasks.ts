@@ -8,7 +8,7 @@ export interface Task {
   readonly exercise: string
   /** The index of its area. */
   readonly area: number
-  /** Of 100. */
+  /** The task's points, out of 100 for the exam. */
   readonly points: number
 }
 

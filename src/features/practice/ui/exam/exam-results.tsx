@@ -20,7 +20,10 @@ interface ResultsProps {
   readonly exercises: readonly CourseItem[]
 }
 
-/** @param shareOf the part of a task that is done, from 0 to 1. Returns points, of 100 */
+/**
+ * Returns the points, out of 100.
+ * @param shareOf the part of a task that is done, from 0 to 1
+ */
 export const pointsOf = (tasks: readonly Pick<Task, 'points'>[], shareOf: (task: number) => number): number =>
   Math.round(tasks.reduce((sum, { points }, index) => sum + shareOf(index) * points, 0))
 

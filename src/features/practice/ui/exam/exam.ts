@@ -1,5 +1,5 @@
-// The state of an exam: how far it is, which task is open, and what came out. It is kept as text all the time, and so are the tasks: only
-// the open one has a page with a cluster.
+// The state of an exam: its phase, the open task, and the results. The exam and its tasks are saved as text all the time, so a
+// reload loses nothing. Only the open task has a page with a cluster; the clusters of the other tasks don't run.
 
 import { create } from 'zustand'
 import type { Task } from './choose-tasks.ts'
@@ -16,7 +16,7 @@ const nothing: Exam = {
 
 export const useExam = create<Exam>(() => nothing)
 
-/** Keeps the exam from now on, and what its tasks tell. */
+/** From now on, saves the exam and the reports of its tasks. */
 export function keepExam(): () => void {
   const stop = useExam.subscribe(keepAsText)
   window.addEventListener('message', noteTask)
@@ -40,7 +40,7 @@ const openPage = (): Window | null => document.querySelector('iframe')?.contentW
 /** Sends typed keys to the terminal of the open task. */
 export const focusTask = (): void => openPage()?.focus()
 
-/** True once the page of the open task has told something, so that it can answer. */
+/** True once the page of the open task has sent a message, which shows that it can answer. */
 let canAnswer = false
 let onAnswer = (): void => undefined
 /** A second press during that wait must not close the page sooner. */
@@ -96,7 +96,7 @@ export function countSecond(tasks: readonly Task[]): void {
   if (Date.now() >= end) void finishExam(tasks)
 }
 
-/** Judges one task after the other, since each check needs the whole processor. */
+/** Grades one task after the other, since each check needs the whole processor. */
 export async function finishExam(tasks: readonly Task[]): Promise<void> {
   if (useExam.getState().phase !== 'running' || tasks.length === 0) return
   useExam.setState({ phase: 'judging' })

@@ -1,4 +1,4 @@
-// Judges a task of an exam: plays again what was done, in the cluster of the exam's own page, and runs the check there.
+// Grades a task of an exam: replays the student's actions in the cluster of the exam's own page, and runs the check there.
 
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { call } from '../../../../ui/store/host.ts'
@@ -11,7 +11,7 @@ interface GradedTask {
   /** The part of the task that is done, from 0 to 1. */
   readonly share: number
   readonly says: LocalizedText
-  /** What was done, with the check. */
+  /** The record of the student's actions, including the check. */
   readonly record: string
 }
 

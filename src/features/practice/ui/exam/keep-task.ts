@@ -1,4 +1,5 @@
-// The page of an exam's task tells the exam what was done. The exam keeps one such page at a time, and the others as text.
+// The page of an exam's task reports the student's actions to the exam. The exam has one such page open at a time, and keeps the
+// other tasks as text.
 
 import { call } from '../../../../ui/store/host.ts'
 import { whileItGoesOn } from '../../../../ui/store/kept-cluster.ts'
@@ -9,7 +10,10 @@ export const CLOSING = 'vitrine:task-closes'
 /** From the page of a task to the exam. */
 export interface KeptTask {
   readonly type: 'vitrine:task-kept'
-  /** What was done, for the address of the task's next page. Null: the cluster isn't there yet, or the record is too long. */
+  /**
+   * The student's actions, for the address of the task's next page. Null: the cluster isn't there yet, or the record is too
+   * long.
+   */
   readonly record: string | null
   /** True for the answer to `CLOSING`. */
   readonly isLast: boolean
@@ -27,7 +31,7 @@ async function close(): Promise<void> {
   await tell(true)
 }
 
-/** Tells the exam from now on what was done. */
+/** From now on, reports the student's actions to the exam. */
 export function keepTask(): void {
   void tell()
   whileItGoesOn(({ practice }) => practice !== null, tell)

@@ -1,5 +1,5 @@
-// An exam as text in localStorage. It goes on after a reload or in another tab, and its clock has gone on meanwhile. Storage may hold
-// invalid data, so each value is checked.
+// Saves an exam as text in localStorage. The exam continues after a reload or in another tab, and its clock keeps running
+// meanwhile. Storage may hold invalid data, so each value is checked.
 
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { keep, readKept } from '../../../../ui/store/storage.ts'
@@ -21,7 +21,7 @@ export interface TaskResult {
 }
 
 export interface Exam {
-  /** Null: none has begun. */
+  /** Null: no exam has begun. */
   readonly name: ExamName | null
   readonly phase: 'before' | 'running' | 'judging' | 'over'
   /** The index of the open task. Null: the results are open, or nothing has begun. */
@@ -33,7 +33,7 @@ export interface Exam {
   readonly end: number
   /** The seconds that each task was open. */
   readonly spent: Readonly<Record<number, number>>
-  /** What was done in each task, for its next page and for a teacher. */
+  /** The student's actions in each task, for the task's next page and for a teacher. */
   readonly records: Readonly<Record<number, string>>
   readonly results: Readonly<Record<number, TaskResult>>
 }
@@ -80,7 +80,7 @@ export function parseExam(text: string | null): Exam | null {
   const known = Array.isArray(begun) ? begun.filter(isNumber) : []
   return {
     name,
-    // A reload may have interrupted the judging. It begins again with the next second.
+    // A reload may have interrupted the grading. Grading restarts at the next second.
     ...(phase === 'over' ? { phase, end } : { phase: 'running', end: phase === 'judging' ? start : end }),
     open: isNumber(open) && known.includes(open) ? open : null,
     begun: known,
@@ -103,7 +103,7 @@ interface Asked extends Omit<ExamName, 'seed'> {
 
 /**
  * An address that names no tasks asks for the exam that still runs.
- * @param isReload true if the page was there before. Otherwise the next student wants to do the same exam, and not to see its results
+ * @param isReload true after a reload. Otherwise a new student wants to take the same exam, and not to see its results
  */
 export function isAsked({ name, phase }: Exam, { track, seed, isLong }: Asked, isReload: boolean): boolean {
   if (name?.track !== track || (phase === 'over' && !isReload)) return false

@@ -1,4 +1,4 @@
-// The certificates: their areas with their weights, and the exercises in `public/practice` that ask for them.
+// The certificates: their areas with their weights, and the exercises in `public/practice` that cover each area.
 
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 
@@ -19,7 +19,7 @@ const networking = [
   'networking/only-the-shop',
 ]
 
-/** Weights after the curricula for Kubernetes 1.35. */
+/** The weights follow the curricula for Kubernetes 1.35. */
 export const tracks = {
   developer: [
     {

@@ -1,4 +1,4 @@
-// The buttons at the right edge of a command in an exercise. They lead back to the moment before it, and past a wait.
+// The buttons at the right edge of a command in an exercise. They go back to the moment before the command, or skip a wait.
 
 import { useEffect, useState } from 'react'
 import type { CommandView } from '../../../../session/protocol/views.ts'

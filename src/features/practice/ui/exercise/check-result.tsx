@@ -34,7 +34,7 @@ export function CheckResult({ check }: { readonly check: CheckView }) {
   )
 }
 
-/** Folded where the script has words of its own. */
+/** Collapsed if the script has printed its own message. */
 function Reason({ reason, isOpen }: { readonly reason: CheckReason; readonly isOpen: boolean }) {
   const texts = usePracticeTexts().exercise
   return (

@@ -1,4 +1,4 @@
-// The text of an exercise, written by a stranger: each kind of block is drawn in its own way, and nothing of it becomes markup.
+// Renders the untrusted text of an exercise. Each kind of block is drawn in its own way, and no text becomes markup.
 
 import type { ReactNode } from 'react'
 import { useState } from 'react'
@@ -68,7 +68,7 @@ function OneBlock({ block }: { readonly block: Block }) {
   }
 }
 
-/** Folds have hints and solutions, so an exam shows none. */
+/** Details blocks contain hints and solutions, so an exam shows none. */
 function Details({ summary, blocks }: Pick<Extract<Block, { kind: 'details' }>, 'summary' | 'blocks'>) {
   if (isQuiet) return null
   return (
@@ -220,7 +220,7 @@ function Port({ link: { machine, port, path, content } }: { readonly link: PortL
   )
 }
 
-/** The kinds of pictures that browsers draw without running anything in them. */
+/** The image types that browsers draw without running any code in them. */
 const TYPES: Readonly<Record<string, string>> = {
   png: 'image/png',
   jpg: 'image/jpeg',

@@ -1,4 +1,4 @@
-// The reader's acts in an exercise besides typing: to open a page, and to have the work checked.
+// The reader's actions in an exercise besides typing: opening a page, and checking the work.
 
 import { create } from 'zustand'
 import { call } from '../../../../ui/store/host.ts'

@@ -1,4 +1,4 @@
-// An exercise beside the terminal: where it stands, the task, the result of its check, and one black button.
+// An exercise beside the terminal: the progress, the task, the result of its check, and one black button.
 
 import '../../../../ui/column/reading-column.css'
 import './exercise.css'

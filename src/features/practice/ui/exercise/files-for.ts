@@ -1,4 +1,4 @@
-// Finds the files of the exercise that an address names: one of a folder, or a night.
+// Finds the files of the exercise that an address names: an exercise in a folder, or an incident.
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
 import type { PageAddress } from '../../../../ui/page-frame/page-address.ts'

@@ -1,4 +1,4 @@
-// The hints and solutions that the reader has opened since the page began. His result tells a teacher.
+// The hints and solutions that the reader has opened since the page loaded. The handed-in result reports them to the teacher.
 
 const hints = new Set<string>()
 const solutions = new Set<string>()

@@ -1,4 +1,5 @@
-// Now beside an exercise or a night. While the reader still works on it, the diagnosis is a hint that a teacher gets to know of.
+// The diagnosis ("Now") beside an exercise or an incident. While the task is unsolved, opening the diagnosis counts as a hint,
+// which is reported to the teacher.
 
 import { useState } from 'react'
 import { useProblems } from '../../../../ui/column/host-answers.ts'

@@ -1,4 +1,5 @@
-// The door to practice on the start page: a folder or a ZIP file is chosen or dropped, and those opened before are there again.
+// The entry point to practice on the start page. The user chooses or drops a folder or a ZIP file, or returns to one that was
+// opened before.
 
 import './open-exercises.css'
 import { useEffect, useRef, useState } from 'react'

@@ -1,5 +1,5 @@
-// The log beside the result of a check. After a "no" it has the newest trouble, and the way back to before the reader's last
-// change. After a "yes" it lists all of the reader's changes.
+// The log beside the result of a check. After a failed check it shows the newest trouble, and a way to undo the reader's last
+// change. After a passed check it lists all of the reader's changes.
 
 import { useEffect, useState } from 'react'
 import type { LogLine } from '../../../../session/protocol/views.ts'
@@ -18,7 +18,7 @@ interface Past {
   readonly hasProblems: boolean
 }
 
-/** @param at the moment of the check, or of the end of a night */
+/** @param at the moment of the check, or of the end of an incident */
 function usePast(at: number, since = 0): Past {
   const [past, setPast] = useState<Past>({ lines: [], hasProblems: false })
   useEffect(() => {

@@ -1,4 +1,4 @@
-// The line between the map of the cluster and the terminal. It folds the map, and then still tells what runs.
+// The bar between the map of the cluster and the terminal. It collapses the map, and then still shows what runs.
 
 import { isSystem } from '../../../../ui/cluster-state/system-pods.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'

@@ -1,4 +1,4 @@
-// The header while somebody practises. The task and the terminal need the attention, so it has little.
+// The header in practice mode. It is minimal, because the task and the terminal need the attention.
 
 import type { ReactNode } from 'react'
 import { useState } from 'react'
@@ -44,7 +44,7 @@ export function PracticeHeader({ children }: { readonly children: ReactNode }) {
   )
 }
 
-/** For a teacher: the address that opens this exercise or night at its start. */
+/** For a teacher: the address that opens this exercise or incident at its start. */
 function CopyLink() {
   const texts = usePracticeTexts().results
   const [isCopied, setCopied] = useState(false)

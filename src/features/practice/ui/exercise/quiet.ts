@@ -1,4 +1,4 @@
-// An exercise that is a task of an exam. Its page is in a frame of the exam's page, and helps with nothing until the exam is over.
+// An exercise that is a task of an exam. Its page is in a frame of the exam's page, and offers no help until the exam is over.
 
 /** `1` while the exam lasts, and `0` afterwards. */
 const given = new URLSearchParams(window.location.search).get('quiet')

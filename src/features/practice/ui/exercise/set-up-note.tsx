@@ -1,4 +1,4 @@
-// Tells that scripts still prepare the machines. One can read and type meanwhile.
+// A note that scripts are still preparing the machines. The user can read and type meanwhile.
 
 import type { SetUpView } from '../../../../session/protocol/views.ts'
 import { useDuration } from '../../../../ui/design/moment.ts'

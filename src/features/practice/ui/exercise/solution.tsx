@@ -1,4 +1,4 @@
-// The author's own way, folded until the reader asks for it.
+// The author's solution, collapsed until the reader asks for it.
 
 import { CodeLines } from '../../../../ui/design/prose.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'

@@ -9,10 +9,10 @@ import { indexesIn } from './folders/folder.ts'
 import { findFolder, nameOf } from './folders/index.ts'
 import { placeOf, useSolved } from './solved.ts'
 
-/** The exercises of the folder, or the reason why there are none. Null: it is being read, or nobody asks. */
+/** The exercises of the folder, or the reason why there are none. Null: the folder is loading, or was not requested. */
 export type Found = { readonly course: CourseItem } | { readonly problem: string } | null
 
-/** @param exercises the place of the folder. Null: nobody asks yet */
+/** @param exercises the place of the folder. Null: don't load it yet */
 export function useCourse(exercises: string | null): Found {
   const texts = usePracticeTexts().exercise
   const [found, setFound] = useState<Found>(null)

@@ -1,4 +1,4 @@
-// Many authors begin a text with the title that stands above it already.
+// Removes a repeated title: many authors begin a text with the title that is already shown above it.
 
 import type { Block } from '../../../../session/protocol/views.ts'
 

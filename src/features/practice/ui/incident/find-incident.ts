@@ -1,4 +1,4 @@
-// Finds the night that the page's address names, among the exercises of the page.
+// Finds the incident that the page's address names, among the exercises of the page.
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
 import { call } from '../../../../ui/store/host.ts'
@@ -6,10 +6,10 @@ import { readBelow } from '../exercise/folders/folder.ts'
 import { findFolder, OWN } from '../exercise/folders/index.ts'
 
 const INCIDENTS = 'nights'
-/** It lists the nights from easy to hard. */
+/** This file lists the incidents from easy to hard. */
 const ORDER = `${INCIDENTS}/structure.json`
 
-/** Null: the page has no nights. */
+/** Null: the page has no incidents. */
 export async function findIncident(number: number, level: number): Promise<FolderFiles | null> {
   const folder = await findFolder(OWN)
   const order = (await folder?.read([ORDER]))?.[ORDER]

@@ -1,4 +1,4 @@
-// Beside the street and the terminal: the alarm, what seems to be well, and how long everybody has been served.
+// The column beside the shop scene and the terminal: the alarm, what seems healthy, and the time without a lost request.
 
 import '../../../../ui/column/reading-column.css'
 import '../exercise/exercise.css'
@@ -63,7 +63,7 @@ export function IncidentColumn() {
   )
 }
 
-/** When the night is over, the reader may go on in its cluster, with the lab's column. */
+/** When the incident is over, the reader may continue in its cluster, with the lab's column. */
 function Afterwards() {
   const texts = usePracticeTexts().incident
   return (

@@ -1,4 +1,4 @@
-// Beside the story of a night: its time and its cost, the reader's way, and a short one.
+// The column beside the story of an incident: its duration and its cost, the reader's fix, and a short fix.
 
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { LEVELS } from '../../../../session/protocol/incident-request.ts'
@@ -94,7 +94,7 @@ const lineOf = (line: string) => (
   </pre>
 )
 
-/** Some ways help for tonight only. A copy of the cluster tries that while one reads. */
+/** Some fixes help only temporarily. A dry run on a copy of the cluster tests for that while the user reads. */
 function useObjection(overAt: number | null): LocalizedText | null {
   const [objection, setObjection] = useState<LocalizedText | null>(null)
   useEffect(() => {

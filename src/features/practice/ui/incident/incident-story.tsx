@@ -1,4 +1,4 @@
-// When the night is over: what it was, what it cost, and the output in which one could have seen it.
+// Shown when the incident is over: its cause, its cost, and the output that would have revealed the cause.
 
 import './incident.css'
 import type { Cause, CommandView, RequestColumns } from '../../../../session/protocol/views.ts'
@@ -12,7 +12,7 @@ import { useTerminal } from '../../../../ui/store/terminal.ts'
 import { useIncident, useIncidentText, useServiceTraffic } from './incident.ts'
 
 const SECOND = 1_000_000
-/** Seconds before it breaks that the picture shows. */
+/** The number of seconds before the fault that the chart shows. */
 const BEFORE = 20
 const WIDTH = 900
 const HEIGHT = 54
@@ -63,7 +63,7 @@ export function IncidentStory() {
 
 interface ClueProps {
   readonly cause: Cause
-  /** The reader's command that showed it. */
+  /** The reader's command whose output showed the clue. */
   readonly shown: CommandView | undefined
 }
 
@@ -115,13 +115,13 @@ interface Column {
   readonly lost: number
 }
 
-/** Columns of the picture, in seconds of virtual time. */
+/** Columns of the chart, in seconds of virtual time. */
 const columnsFrom = ({ from, length, columns }: RequestColumns, start: number): readonly Column[] =>
   columns
     .map(({ ok, lost }, index) => ({ from: from + index * length, ok, lost }))
     .filter((column) => column.from >= start)
 
-/** Visitors over time: served above the line, lost below it. */
+/** Requests over time: served ones above the line, lost ones below it. */
 function Course({ clues }: { readonly clues: readonly (CommandView | undefined)[] }) {
   const texts = usePracticeTexts().incident
   const clock = useClock()

@@ -1,4 +1,4 @@
-// The open night: its texts, its state, and whether its reader wants to know what it was.
+// The open incident: its texts, its state, and whether the reader has asked for its cause.
 
 import { useEffect } from 'react'
 import { create } from 'zustand'
@@ -30,13 +30,13 @@ export function useServiceTraffic(): ServiceTraffic | null {
 /** A shorter time without a loss is luck where only some are lost. */
 const LUCK_SECONDS = 4
 
-/** The seconds for which everybody has been served. */
+/** The seconds without a lost request. */
 export const useServed = (): number => {
   const served = useIncident()?.served ?? 0
   return served < LUCK_SECONDS ? 0 : served
 }
 
-/** The share of visitors who are lost. Null: none are. */
+/** The share of requests that are lost. Null: none are. */
 export function useLosses(): Losses | null {
   const now = useView(({ clock }) => clock.now)
   const traffic = useServiceTraffic()
@@ -44,7 +44,7 @@ export function useLosses(): Losses | null {
   return traffic === null || isServed ? null : lossesNow(traffic, now)
 }
 
-/** True once everybody has been served for a minute, or after giving up. */
+/** True after a minute without a lost request, or after the reader has given up. */
 export function useIsStoryShown(): boolean {
   const { place } = usePlace()
   const isOver = (useIncident()?.over ?? null) !== null
@@ -59,12 +59,12 @@ export function showStory(): void {
 
 export function backToTerminal(): void {
   const isOver = (useView.getState().practice?.incident?.over ?? null) !== null
-  // Who gave up may still mend it, and then reads the story.
+  // A reader who gave up may still fix the incident, and then reads the story.
   usePlace.setState({ place: isOver ? 'terminal' : 'incident' })
   request('play', {})
 }
 
-/** The night in the address. The same one is the same for everybody. Number 0: somebody's own folder. */
+/** The incident in the address. An id gives everybody the same incident. Number 0: the user's own folder. */
 export function currentIncidentId(): IncidentId {
   const given = new URLSearchParams(window.location.search)
   return { level: Number(given.get('level') ?? 1), number: Number(given.get('night') ?? 0) }
@@ -73,7 +73,7 @@ export function currentIncidentId(): IncidentId {
 export const addressOfIncident = ({ level, number }: IncidentId): string =>
   addressWith({ incident: String(number), ...(level === 1 ? {} : { level: String(level) }) })
 
-/** Counts the night for the levels when it's over, unless the reader has read its story first. */
+/** Counts the incident for the levels when it's over, unless the reader has read its story first. */
 export function useNoteFixed(): void {
   const incident = useIncident()
   const over = incident?.over ?? null

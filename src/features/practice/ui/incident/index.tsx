@@ -1,4 +1,4 @@
-// The column of a night, and what takes the place of the map: the street, and at the end the story.
+// The column of an incident, and the views that replace the map: the shop scene, and at the end the story.
 
 import { useIsStoryShown } from './incident.ts'
 import { IncidentColumn } from './incident-column.tsx'

@@ -1,4 +1,5 @@
-// The levels of the nights. Three nights, each fixed within five minutes, open the next one. The browser keeps them.
+// The levels of the incidents. Three incidents, each fixed within five minutes, unlock the next level. The browser stores the
+// progress.
 
 import { create } from 'zustand'
 import { LEVELS } from '../../../../session/protocol/incident-request.ts'
@@ -9,7 +10,7 @@ const MAX = 2_000
 export const ENOUGH = 3
 const QUICK_MICROS = 5 * 60_000_000
 
-/** A night that the reader has fixed: its level, its number, and whether he was quick. */
+/** An incident that the reader has fixed: its level, its number, and whether the fix was quick. */
 type Fixed = readonly [level: number, number: number, isQuick: boolean]
 
 const isFixed = (one: unknown): one is Fixed =>
@@ -30,7 +31,7 @@ export function parseFixed(text: string | null): readonly Fixed[] {
 
 const useStore = create<{ readonly fixed: readonly Fixed[] }>(() => ({ fixed: parseFixed(readKept(KEY)) }))
 
-/** The number of nights that were fixed quickly on this level. */
+/** The number of incidents that were fixed quickly on this level. */
 export const quickOn = (level: number, fixed: readonly Fixed[]): number =>
   new Set(fixed.filter((one) => one[0] === level && one[2]).map(([, number]) => number)).size
 
@@ -43,7 +44,7 @@ export interface IncidentId {
   readonly number: number
 }
 
-/** The first night of the highest open level that isn't fixed. */
+/** The first incident of the highest open level that isn't fixed. */
 export function nextIncident(fixed: readonly Fixed[], level = openLevel(fixed)): IncidentId {
   const known = new Set(fixed.filter((one) => one[0] === level).map(([, number]) => number))
   let number = 1
@@ -53,7 +54,7 @@ export function nextIncident(fixed: readonly Fixed[], level = openLevel(fixed)):
 
 export const useFixed = (): readonly Fixed[] => useStore(({ fixed }) => fixed)
 
-/** Reads the stored nights first, because another tab may have added some. */
+/** Reads the stored incidents first, because another tab may have added some. */
 export function noteFixed({ level, number }: IncidentId, micros: number): void {
   const stored = parseFixed(readKept(KEY))
   const fixed = [

@@ -1,4 +1,4 @@
-// The share of visitors who are lost now, as one says it: "1 in 3".
+// The share of requests that are being lost, as a simple ratio: "1 in 3".
 
 import type { ServiceTraffic } from '../../../../session/protocol/views.ts'
 
@@ -18,14 +18,14 @@ const SHARES = [
   [1, 1],
 ] as const
 
-/** `some` of `of` visitors leave with nothing. */
+/** `some` out of `of` requests are lost. */
 export interface Losses {
   readonly some: number
   readonly of: number
 }
 
 /**
- * Null: everybody is served, or nobody has come.
+ * Null: all requests are served, or there are none.
  * @param now microseconds of virtual time
  */
 export function lossesNow({ seconds }: Pick<ServiceTraffic, 'seconds'>, now: number): Losses | null {

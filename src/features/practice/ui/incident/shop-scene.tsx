@@ -1,5 +1,5 @@
-// The street before the shop at night. Each person stands for a visitor of the present seconds: he leaves with what he came for, to the
-// right, or with nothing, towards the reader.
+// The shop scene of an incident. Each person stands for a request of the last seconds. If the request is served, the person
+// leaves to the right with a purchase. If it is lost, the person walks towards the reader with nothing.
 
 import './shop-scene.css'
 import { useEffect, useRef } from 'react'
@@ -17,7 +17,7 @@ const EVERY = 1.1
 const SPEED = 46
 const ENTRANCE = { served: 702, lost: 560 }
 const GROUND = 248
-/** The moment of the street that a still picture shows. */
+/** The moment that the scene shows when it isn't animated. */
 const STILL_SECONDS = 10.3
 
 export function ShopScene() {
@@ -56,7 +56,7 @@ const CERTIFICATE_ERRORS: ReadonlyMap<string, string> = new Map([
   ['other-name', 'ERR_CERT_COMMON_NAME_INVALID'],
 ])
 
-/** The error that a lost visitor reads in his browser. */
+/** The error that a client's browser shows for a lost request. */
 function BrowserError({ service }: { readonly service: string }) {
   const { browserError } = usePracticeTexts().incident
   const how = useView(
@@ -76,7 +76,7 @@ interface Person {
   readonly opacity: number
 }
 
-/** @param since screen seconds since he left the door */
+/** @param since screen seconds since the person left the shop */
 function personAt(isServed: boolean, since: number): Person | null {
   const walked = since * SPEED
   if (isServed) {
@@ -97,7 +97,7 @@ function People({ service }: { readonly service: string }) {
     const fates = new Map<number, boolean | null>()
     const marks: SVGUseElement[] = []
     let request = 0
-    /** Somebody keeps the outcome that he had at the door. Null: nobody came. */
+    /** A person keeps the outcome that they had when leaving the shop. Null: there was no request. */
     const fateOf = (index: number): boolean | null => {
       const known = fates.get(index)
       if (known !== undefined) return known

@@ -1,4 +1,4 @@
-// The shop at night, and the two people who may leave it: `#incident-served` with a bag, `#incident-lost` with nothing.
+// The drawing of the shop, and of the two people who may leave it: `#incident-served` with a bag, `#incident-lost` with nothing.
 
 import './shop.css'
 

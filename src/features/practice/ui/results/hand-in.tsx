@@ -1,4 +1,4 @@
-// "Copy your result": a student gets a short text for his teacher, and adds his name if he likes.
+// "Copy your result": a student gets a short text for the teacher, and may add a name.
 
 import './hand-in.css'
 import { useId, useState } from 'react'
@@ -30,7 +30,7 @@ interface HandInProps {
   readonly says: string
   /** In milliseconds since 1970. */
   readonly begun: number
-  /** What the student says of his own work. */
+  /** The student's own claims about the work. */
   readonly claims?: Partial<Pick<HandedIn, 'help' | 'sawSolution' | 'seconds'>>
   readonly records: () => Promise<readonly string[]>
 }

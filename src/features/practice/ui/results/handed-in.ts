@@ -1,19 +1,22 @@
-// A result that a student hands in. It's an address: what he did stands behind the `#`, which browsers send to no server.
+// A result that a student hands in. It's an address: the student's actions follow the `#`, which browsers send to no server.
 
 /** The part of an address that says what was done. */
 export interface HandedIn {
-  /** The part that names the exercise, the night or the exam. */
+  /** The part that names the exercise, the incident or the exam. */
   readonly search: string
   /** The name that the student gave. */
   readonly by: string
-  /** The time at which he began, by his own clock, in milliseconds since 1970. */
+  /** The time at which the student began, by the student's clock, in milliseconds since 1970. */
   readonly begun: number
-  /** The number of hints that he opened. */
+  /** The number of hints that the student opened. */
   readonly help: number
   readonly sawSolution: boolean
-  /** The seconds that he worked on an exam, by his own clock. 0 for everything else. */
+  /** The seconds spent on an exam, by the student's clock. 0 for everything else. */
   readonly seconds: number
-  /** His acts, as the host writes them. An exam has one text for each task. It's empty for a task that he did not open. */
+  /**
+   * The student's actions, as the host writes them. An exam has one text for each task, which is empty if the task was not
+   * opened.
+   */
   readonly records: readonly string[]
 }
 
@@ -44,7 +47,7 @@ export const addressOfResult = ({
   return `./?${search}#${fragment}`
 }
 
-/** The results in a text, whatever stands around them. One that was pasted twice counts once. */
+/** Finds the results in a text, and ignores the rest. A result that was pasted twice counts once. */
 export const readHandedIn = (text: string): readonly HandedIn[] =>
   [...new Map([...text.matchAll(ADDRESS)].map((found) => [found[0], found])).values()]
     .slice(0, MAX_RESULTS)
@@ -76,7 +79,7 @@ export const isReplay = new URLSearchParams(globalThis.location?.hash.slice(1)).
 /** Parameters that name what was done. The others say how it is shown. */
 const PLACE = ['exercises', 'exercise', 'night', 'level', 'exam', 'seed', 'tasks']
 
-/** The exercise, exam or night that the page's own address names. */
+/** The exercise, exam or incident that the page's own address names. */
 export function searchOfPage(): string {
   const given = new URLSearchParams(window.location.search)
   return String(new URLSearchParams([...given].filter(([name]) => PLACE.includes(name))))

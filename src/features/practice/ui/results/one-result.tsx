@@ -22,10 +22,10 @@ const addressAt = ({ search, record }: Done, at: number): string =>
 interface OneResultProps {
   /** The student's name. It may be empty. */
   readonly by: string
-  /** What this task of an exam is worth. Null: it is no exam. */
+  /** The points for this task of an exam. Null: the result is not from an exam. */
   readonly points: number | null
   readonly done: Done
-  /** Undefined: it isn't played yet. */
+  /** Undefined: the result hasn't been replayed yet. */
   readonly played: Played | undefined
 }
 
@@ -33,7 +33,7 @@ interface ActionEntry {
   readonly at: number
   readonly line: string
   readonly says: string
-  /** Null: it still ran, or nobody knows. */
+  /** Null: the command was still running, or its outcome is unknown. */
   readonly isDone: boolean | null
   readonly isCheck: boolean
 }

@@ -1,4 +1,4 @@
-// How an exercise or a night went, as the simulation has it.
+// The outcome of an exercise or an incident, according to the simulation.
 
 import type { ExerciseView, PracticeView } from '../../../../session/protocol/views.ts'
 
@@ -6,9 +6,9 @@ export interface Outcome {
   readonly isSolved: boolean
   /** The part that is done, from 0 to 1. */
   readonly share: number
-  /** The cluster's time that it took, in microseconds. If it isn't solved: the time that was spent. */
+  /** The cluster time until it was solved, in microseconds. If it isn't solved: the time that was spent. */
   readonly micros: number
-  /** The number of lost visitors. Null: there were no visitors. */
+  /** The number of lost requests. Null: there were no requests. */
   readonly lost: number | null
 }
 

@@ -1,4 +1,4 @@
-// Plays again what students did, one after the other, and keeps what came out.
+// Replays the students' records, one after the other, and keeps the outcomes.
 
 import { useEffect, useState } from 'react'
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
@@ -13,7 +13,7 @@ import { filesFor } from '../exercise/files-for.ts'
 import type { Outcome } from './outcome.ts'
 import { outcomeOf } from './outcome.ts'
 
-/** An exercise or a night, and what somebody did in it. */
+/** An exercise or an incident, and a student's actions in it. */
 export interface Done {
   /** The part of the address that names it. */
   readonly search: string
@@ -24,9 +24,9 @@ export type PlayedLine = Pick<CommandView, 'at' | 'line' | 'printed' | 'exitCode
 
 export interface Played {
   readonly title: LocalizedText
-  /** Null: it could not be played again. */
+  /** Null: the record could not be replayed. */
   readonly outcome: Outcome | null
-  /** The reason why not. */
+  /** The reason why the replay failed. */
   readonly problem: string
   /** How the replay compares with what the student saw. Null: it could not be replayed. */
   readonly replay: ReplayReport | null
@@ -35,11 +35,11 @@ export interface Played {
   readonly end: number
   readonly lines: readonly PlayedLine[]
   readonly checks: readonly CheckView[]
-  /** The cause of a night's trouble. */
+  /** The causes of an incident. */
   readonly causes: readonly Cause[]
-  /** The objects of others that the student's cure has harmed. */
+  /** The objects of others that the student's fix has harmed. */
   readonly harm: NonNullable<IncidentView['over']>['harm']
-  /** The objection of the night's check to that cure. Null: it has none. */
+  /** The objection of the incident's check to that fix. Null: it has none. */
   readonly objection: LocalizedText | null
 }
 
@@ -87,7 +87,10 @@ async function play({ search, record }: Done): Promise<Played> {
   }
 }
 
-/** The editor is left by a button. The command that opened it goes on then, so its outcome stands beside that command. */
+/**
+ * The user leaves the editor with a button. The command that opened the editor then continues, so the outcome is merged into
+ * that command's line.
+ */
 export function withEdits(
   commands: readonly Pick<CommandView, 'at' | 'line' | 'printed' | 'exitCode' | 'sign'>[],
 ): readonly PlayedLine[] {

@@ -1,4 +1,4 @@
-// For teachers: results of students, played again. One is read line by line, and several are a table.
+// For teachers: replays the results of students. A single result is shown line by line, and several are shown as a table.
 
 import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
@@ -27,7 +27,7 @@ import { OneResult } from './one-result.tsx'
 import type { AllPlayed, Done } from './replay.ts'
 import { keyOf, useReplays } from './replay.ts'
 
-/** A result with what it's made of: one exercise or night, or the tasks of an exam. */
+/** A result with its parts: one exercise or incident, or the tasks of an exam. */
 interface Result extends HandedIn {
   readonly parts: readonly (Done & { readonly points: number; readonly title: LocalizedText | undefined })[]
   readonly isExam: boolean
@@ -60,7 +60,7 @@ function useResults(text: string): readonly Result[] {
   })
 }
 
-/** The browser keeps the text with this page of its history, so a reload finds it and no other visitor does. */
+/** The browser keeps the text with this history entry, so a reload finds it and other users of the browser don't. */
 function pastedBefore(): string {
   const pasted: unknown = history.state?.pasted
   return typeof pasted === 'string' ? pasted : ''
@@ -110,7 +110,7 @@ export function ResultsPage() {
   )
 }
 
-/** The student's acts, and the tasks that he left alone. */
+/** The student's actions, and the tasks that the student didn't attempt. */
 function Parts({
   result: { parts, by, isExam },
   played,
@@ -179,7 +179,7 @@ interface RowProps {
   /** Another result with the same lines at the same microseconds. One of the two is a copy. */
   readonly twin: Result | undefined
   readonly isOpen: boolean
-  /** Null: it's the only one, and always open. */
+  /** Null: this is the only result, so it is always open. */
   readonly choose: (() => void) | null
 }
 

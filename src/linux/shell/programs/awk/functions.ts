@@ -1,4 +1,4 @@
-// The functions that awk has of its own.
+// The built-in functions of awk.
 
 import { micros } from '../../../../kernel/micros.ts'
 import { VIRTUAL_EPOCH_SECONDS } from '../../../encodings/time.ts'
@@ -36,7 +36,7 @@ export interface Machine {
 /** An input: a file, or an assignment between them. */
 export interface Input {
   readonly name: string
-  /** Null: it cannot be read, which has been said. */
+  /** Null: the input cannot be read, and the error has been reported. */
   readonly text: () => string | null
 }
 

@@ -1,4 +1,4 @@
-// awk: its options and files. A program without commands of its own is done at once; others wait for their commands.
+// awk: its options and files. An awk program that runs no commands finishes at once; others wait for their commands.
 import { readOptions } from '../../options.ts'
 import { PatternError } from '../../pattern.ts'
 import type { Call, LongProgram, Program } from '../../program.ts'
@@ -95,7 +95,7 @@ const atOnce: Program = (call) => run(call, [], null)
 
 const HAS_COMMANDS = /\|(?!\|)|\bsystem\b/
 
-/** A program that runs commands begins anew after each of them, with what they have printed. */
+/** A program that runs commands restarts after each of them, with their output so far. */
 export const awk: LongProgram = function* (runner) {
   const { args, streams } = runner
   const options = optionsOf(args)

@@ -47,7 +47,7 @@ export class AwkMachine implements Machine {
   private fields: string[] = ['']
   /** The fields to which the program has given a text: they don't count as numbers, whatever they look like. */
   private ownTexts: ReadonlySet<number> = new Set()
-  /** True while `$0` has still to be put together from its fields. */
+  /** True while `$0` has to be rebuilt from its fields. */
   private isChanged = false
   private steps = 0
   private calls = 0

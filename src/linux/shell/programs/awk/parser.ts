@@ -135,7 +135,7 @@ export class AwkParser {
     return { do: 'block', body }
   }
 
-  /** After a simple statement a line, a semicolon or the block ends. */
+  /** A simple statement must be followed by a line feed, a semicolon or the end of the block. */
   private ended(statement: Statement): Statement {
     if (!this.takes(';') && !this.takes('\n') && !this.is('}') && this.token.kind !== 'end')
       throw this.mistake()
@@ -348,7 +348,7 @@ export class AwkParser {
         : null
   }
 
-  /** Parses expressions side by side, which are joined to one text. */
+  /** Parses a concatenation: expressions side by side. */
   private joined(limits: Limits): Expression {
     let left = this.sum(limits)
     while (this.beginsValue()) left = { is: 'binary', operator: ' ', left, right: this.sum(limits) }

@@ -1,5 +1,5 @@
-// Files and commands of an awk program. It runs in one step: when it needs the output of a command, it is left, the command runs, and
-// the program begins anew with that output at hand. Its earlier output is not written again.
+// Files and commands of an awk program. The program runs in one step. When it needs the output of a command, it is aborted, the
+// command runs, and the program restarts with that output at hand. Its earlier output is not written again.
 import { limited } from '../../limits.ts'
 import { linesOf } from '../text/lines.ts'
 
@@ -11,7 +11,7 @@ export interface CommandResult {
 /** The program waits for a command. */
 export class CommandWanted extends Error {
   readonly command: string
-  /** The text for its input; null: its own is that of the program. */
+  /** The command's input; null: it inherits the program's input. */
   readonly input: string | null
   /** True if its output is read, and not shown. */
   readonly isRead: boolean

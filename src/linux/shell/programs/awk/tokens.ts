@@ -1,4 +1,4 @@
-// The words and signs of an awk program.
+// The tokenizer for awk programs.
 import { unescaped } from '../escapes.ts'
 import { AwkError } from './tree.ts'
 
@@ -22,7 +22,7 @@ export class Tokens {
     this.next()
   }
 
-  /** Goes on, and returns the token before. */
+  /** Advances by one token, and returns the previous one. */
   next(): Token {
     const before = this.current
     this.text = this.text.replace(/^(?:[ \t\r]|\\\r?\n|#[^\n]*)+/, '')
@@ -74,7 +74,7 @@ export class Tokens {
     return [name, match[1] ?? '']
   }
 
-  /** A slash where a value is due begins a regular expression. */
+  /** A slash where a value is expected begins a regular expression. */
   pattern(): string {
     const [written] = /^\/(?:[^/\\[\n]|\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\n])*\])*\//.exec(this.start) ?? []
     if (written === undefined) throw new AwkError('unterminated regular expression')

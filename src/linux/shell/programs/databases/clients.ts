@@ -88,7 +88,7 @@ interface SqlClient {
   readonly place: Place
   readonly user: string
   readonly password: string
-  /** A table in a frame, and for programs cells between tabs. */
+  /** True: tables have a frame, and output for programs is tab-separated. */
   readonly isMysql: boolean
   readonly isPlain: boolean
 }

@@ -7,7 +7,7 @@ export const FOREVER = seconds(1e9)
 
 const UNITS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 }
 
-/** `2.5`, `90s`, `5m`, `infinity`; undefined where it is none. */
+/** Parses `2.5`, `90s`, `5m`, `infinity`; undefined: the text is not a duration. */
 export function readDuration(text: string): Micros | undefined {
   if (/^inf(inity)?$/.test(text)) return FOREVER
   const [, amount, unit = ''] = /^(\d+(?:\.\d*)?|\.\d+)([smhd]?)$/.exec(text) ?? []

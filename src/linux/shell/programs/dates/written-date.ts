@@ -24,10 +24,10 @@ interface Reading {
   year: number
   month: number
   day: number
-  /** Seconds since midnight; null: that of the present time, or midnight where a date is named. */
+  /** Seconds since midnight; null: the current time of day, or midnight if a date is named. */
   time: number | null
   hasDate: boolean
-  /** Seconds to the east of Greenwich; null: none is named. */
+  /** The offset east of UTC in seconds; null: no zone is named. */
   zone: number | null
   /** The day that is to come next, from Sunday on, and how many times. */
   weekday: readonly [day: number, times: number] | null
@@ -132,7 +132,7 @@ const RULES: readonly Rule[] = [
   ],
 ]
 
-/** Undefined: it is no time. */
+/** Undefined: the text is not a valid time. */
 export function readWrittenDate(written: string, now: Micros): Micros | undefined {
   const text = written.trim().toLowerCase()
   const [, seconds] = /^@(-?\d+)(?:\.\d+)?$/.exec(text) ?? []

@@ -11,7 +11,7 @@ export interface Comparison {
 
 const CONTEXT = 3
 
-/** `-u`: with some lines around. Empty: they are the same. */
+/** `-u`: the differences with context lines. Empty: the texts are equal. */
 export function unifiedDiff(names: readonly [string, string], left: string, right: string): string {
   const [a, b] = [linesOf(left), linesOf(right)]
   return unified(names, { left: a, right: b, hunks: hunksOf(a, b) }, CONTEXT)

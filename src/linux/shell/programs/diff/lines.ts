@@ -21,8 +21,8 @@ export const linesOf = (text: string): string[] => {
 }
 
 /**
- * The longest common part stays, and the lines in between differ.
- * @param keyOf what has to be the same for two lines to be the same
+ * Keeps the longest common subsequence; the lines in between differ.
+ * @param keyOf two lines are equal if their keys are
  */
 export function hunksOf(
   left: readonly string[],

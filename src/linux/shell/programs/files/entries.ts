@@ -55,7 +55,7 @@ export function human(bytes: number, base = 1024): string {
   return `${shown}${' KMGTP'.charAt(unit)}`
 }
 
-/** A number that is always the same for a path, for lack of a real one. */
+/** A made-up inode number that is always the same for a path. */
 export function inodeOf(path: string): number {
   let sum = 7
   for (const character of path) sum = (sum * 31 + (character.codePointAt(0) ?? 0)) % 9_999_991

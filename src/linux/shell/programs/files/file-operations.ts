@@ -51,7 +51,7 @@ function copy(
 
 /**
  * The shared part of `cp`, `mv` and `install`: several files go into a directory, and a single one may get another name.
- * @param move gets the real paths, and the names as they are told
+ * @param move gets the real paths, and the names for messages
  */
 function transfer(
   call: Call,
@@ -277,7 +277,7 @@ export const touch: Program = (call) => {
   return exitCode
 }
 
-/** A second name for a file is a copy here. */
+/** A hard link is a copy here. */
 export const ln: Program = (call) => {
   const options = readOptions(call.args, 'sfnvTirt:', {
     symbolic: 's',

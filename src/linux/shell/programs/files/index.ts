@@ -1,4 +1,4 @@
-// Most programs whose matter is files and directories.
+// Most programs that work on files and directories.
 import { baseName, parentOf } from '../../../files/files.ts'
 import { readOptions } from '../../options.ts'
 import type { Program } from '../../program.ts'

@@ -10,7 +10,7 @@ const SHIFTS: Readonly<Record<string, number>> = { u: 6, g: 3, o: 0 }
 /** The bits that a new file doesn't get where nobody is named. */
 const MASK = 0o022
 
-/** `u+x,g=u`, `a-w`, `755`. Null: it is no mode. */
+/** Applies `u+x,g=u`, `a-w` or `755`. Null: the text is not a valid mode. */
 export function changedMode(mode: number, change: string, isDirectory = false): number | null {
   if (/^[0-7]{1,5}$/.test(change)) return Number.parseInt(change, 8)
   let result = mode

@@ -1,4 +1,4 @@
-// sed: its options, its files, and what it says of a script that it cannot read.
+// sed: its options, its files, and its error messages for invalid scripts.
 import { readOptions } from '../../options.ts'
 import { PatternError } from '../../pattern.ts'
 import type { Call, Program } from '../../program.ts'

@@ -19,7 +19,7 @@ export interface Surroundings {
   read(path: string): string | null
   write(path: string, text: string): void
   readonly isQuiet: boolean
-  /** Line feeds, or zeros with `-z`. */
+  /** A line feed, or NUL with `-z`. */
   readonly separator: string
 }
 
@@ -119,7 +119,7 @@ export class Editor {
     return 'next'
   }
 
-  /** The result is the next instruction where it isn't the following one, or the way out of the script. */
+  /** Returns the index of the next instruction after a jump, or the way in which the script is left. */
   private do(one: Instruction): Flow | number | undefined {
     switch (one.letter) {
       case 's':
@@ -261,7 +261,7 @@ export class Editor {
     return true
   }
 
-  /** The number of a range's last line; infinite where only the lines tell. */
+  /** The number of a range's last line; infinite if it depends on the input. */
   private endOf(to: Address, line: number): number {
     if (to.is === 'line') return to.number
     if (to.is === 'more') return line + to.lines

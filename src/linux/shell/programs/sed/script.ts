@@ -1,4 +1,4 @@
-// Reads sed's scripts: all of its addresses and commands, as GNU sed has them, but `e`.
+// Parses sed scripts: all addresses and commands of GNU sed except `e`.
 
 import { ShellError } from '../../control-flow.ts'
 import type { Pattern } from '../../pattern.ts'
@@ -182,7 +182,7 @@ export class ScriptReader {
     })
   }
 
-  /** The text up to a delimiter, which is only a character where it is escaped, or in brackets. Null: there is none. */
+  /** The text up to a delimiter. An escaped delimiter, or one in brackets, is literal. Null: there is no delimiter. */
   private until(delimiter: string, isPattern: boolean): string | null {
     let text = ''
     while (this.at < this.script.length) {

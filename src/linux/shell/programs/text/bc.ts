@@ -1,5 +1,5 @@
-// `bc`: numbers with as many digits as one asks for. Knows its expressions, variables, `scale`, `ibase`, `obase`, `if` and `while`;
-// leaves out functions of one's own, and of the library only what `-l` is used for: `scale=20`, `sqrt`, `e`, `l`, `s`, `c`, `a`.
+// `bc`: arbitrary-precision numbers. Supports expressions, variables, `scale`, `ibase`, `obase`, `if` and `while`. Leaves out
+// user-defined functions. Of the library, it has only what `-l` is used for: `scale=20`, `sqrt`, `e`, `l`, `s`, `c`, `a`.
 import { readOptions } from '../../options.ts'
 import type { Program } from '../../program.ts'
 import type { RealFunction } from '../real-functions.ts'

@@ -1,4 +1,4 @@
-// `gzip` and what reads its files.
+// `gzip`, and the programs that read its files.
 import { gunzipSync, gzipSync } from 'fflate'
 import { bytesOfText, textOfBytes } from '../../../encodings/byte-text.ts'
 import { readOptions } from '../../options.ts'
@@ -6,7 +6,7 @@ import type { Program } from '../../program.ts'
 import { attempt } from '../../program.ts'
 import { grepThrough } from '../grep.ts'
 
-/** Files of a fixed time, so that equal texts make equal files. */
+/** The timestamp is fixed, so that equal texts make equal files. */
 export const compressed = (text: string): string => textOfBytes(gzipSync(bytesOfText(text), { mtime: 0 }))
 
 /** Null: it isn't compressed. */

@@ -1,4 +1,4 @@
-// Most programs whose matter is text.
+// Most programs that work on text.
 import type { Program } from '../../program.ts'
 import { printfProgram } from '../printf.ts'
 import { bc } from './bc.ts'

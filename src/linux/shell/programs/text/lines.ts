@@ -23,7 +23,7 @@ export function transform(
   return texts.includes(null) ? 1 : 0
 }
 
-/** `1,3-5,7-` as a question about a position, which counts from 1. Null: it cannot be read. */
+/** Parses `1,3-5,7-` into a predicate on positions, which count from 1. Null: the list is invalid. */
 export function within(list: string): ((position: number) => boolean) | null {
   const ranges: (readonly [from: number, to: number])[] = []
   for (const part of list.split(/[, ]/)) {

@@ -134,7 +134,7 @@ function ends(
 const head: Program = (call) =>
   ends(call, (parts, count, sign) => parts.slice(0, sign === '-' ? Math.max(0, parts.length - count) : count))
 
-/** `tail`, where it does not follow. */
+/** `tail` without `-f`. */
 export const lastLines: Program = (call) =>
   ends(call, (parts, count, sign) =>
     parts.slice(sign === '+' ? Math.max(0, count - 1) : Math.max(0, parts.length - count)),

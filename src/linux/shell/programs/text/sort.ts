@@ -1,4 +1,4 @@
-// `sort`, with all that its keys can say.
+// `sort`, with all options of its keys.
 import { byBytes } from '../../../files/files.ts'
 import type { Options } from '../../options.ts'
 import { readOptions } from '../../options.ts'

@@ -12,7 +12,7 @@ const KNOWN = new Set(
 )
 const PIECE = /<!--[\s\S]*?-->|<(\/?)([a-z][a-z0-9-]*)((?:\s[^<>]*)?)>|[^<]+|</gi
 
-/** @param file the path of the text in its folder, from which pictures count */
+/** @param file the path of the text in its folder; image paths are relative to it */
 export function readHtml(html: string, file: string): readonly Inline[] {
   return [...html.matchAll(PIECE)].flatMap(
     ([piece, end = '', tag = '', attributes = '']): readonly Inline[] => {

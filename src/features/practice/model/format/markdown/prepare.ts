@@ -1,6 +1,6 @@
-// Practice platforms extend Markdown in two ways that its parsers do not know: a use behind the end of a block of code, as in
-// "```{{exec}}", and Markdown directly inside of `<details>`. This file rewrites both so that any parser reads them. It also flattens
-// lists and quotes that are so deep inside of each other that they would keep a parser busy.
+// Practice platforms extend Markdown in two ways that parsers don't know: a marker after the end of a code block, as in
+// "```{{exec}}", and Markdown directly inside `<details>`. This file rewrites both so that any parser reads them. It also
+// flattens lists and quotes that are nested deeply enough to keep a parser busy.
 
 /** The end of a block of code, with what the author wrote behind it. */
 const END_WITH_USE = /^(\s*)(`{3,}|~{3,})\s*(\{\{[^}]*\}\})\s*$/

@@ -1,5 +1,5 @@
-// Reads the texts of exercises: Markdown with tables, code to click, links to ports of the machines, and folded parts. The parser is
-// large, so a page loads this file when it opens an exercise.
+// Reads the texts of exercises: Markdown with tables, clickable code, links to ports of the machines, and details blocks. The
+// parser is large, so a page loads this file only when it opens an exercise.
 import type { Definition, PhrasingContent, RootContent, Table } from 'mdast'
 import { fromMarkdown } from 'mdast-util-from-markdown'
 import { gfmFromMarkdown } from 'mdast-util-gfm'
@@ -14,7 +14,7 @@ const MAX_DEPTH = 20
 
 /**
  * @param text at most `LIMITS.exerciseText` characters
- * @param file the path of the text in its folder, from which pictures count
+ * @param file the path of the text in its folder; image paths are relative to it
  */
 export function readMarkdown(text: string, file: string): readonly Block[] {
   const tree = fromMarkdown(prepared(text), {
@@ -69,7 +69,7 @@ class Reader {
     return blocks
   }
 
-  /** @param isBehindCode its first words may say what to do with the code */
+  /** @param isBehindCode true if the node follows a code block, so its first words may say what to do with the code */
   private block(node: RootContent, depth: number, isBehindCode: boolean): readonly Block[] {
     switch (node.type) {
       case 'heading':
@@ -168,7 +168,7 @@ const paragraph = (content: readonly Inline[]): readonly Block[] =>
     ? []
     : [{ kind: 'paragraph', content }]
 
-/** The number of nodes from `<details>` to its end. Folds may be inside of each other. */
+/** The number of nodes from `<details>` to its end. Details blocks may be nested. */
 function detailsLength(nodes: readonly RootContent[]): number {
   let open = 0
   for (const [index, node] of nodes.entries()) {

@@ -1,7 +1,7 @@
 // Folders of exercises for tests.
 import type { Folder } from '../folder.ts'
 
-/** A folder with an index of one step, changed as given, and with further files. */
+/** A folder with a one-step index, the given overrides for that index, and extra files. */
 export function exerciseFolder(index: object = {}, files: Readonly<Record<string, string>> = {}): Folder {
   const usual = {
     title: 'A Pod',

@@ -1,4 +1,4 @@
-// The type of a folder with exercises. Servers, opened folders and ZIP files all give it.
+// The type of a folder with exercises. Servers, opened folders and ZIP files all implement it.
 
 import type { FolderFiles } from '../../../../../session/protocol/calls.ts'
 import { fetchedIn } from '../../../../../session/protocol/folder-files.ts'
@@ -9,7 +9,7 @@ export interface ExerciseFolder {
   read(paths: readonly string[]): Promise<FolderFiles>
 }
 
-/** The most bytes of a folder that somebody opens, and the most files. */
+/** The limits on bytes and files for a folder that the user opens. */
 export const MAX_BYTES = 64 * 1024 * 1024
 export const MAX_FILES = 20_000
 

@@ -1,4 +1,5 @@
-// Folders and ZIP files that the reader has opened. The browser keeps them, so that a reload or another visit finds them again.
+// Folders and ZIP files that the reader has opened. The browser stores them, so that they are still there after a reload or on
+// another day.
 
 import { unzip } from 'fflate'
 import { del, get, keys, set } from 'idb-keyval'
@@ -60,7 +61,7 @@ class Basket {
   }
 }
 
-/** From a field that takes a whole folder. */
+/** Reads the files of a folder picker. */
 export async function fromPicker(list: FileList): Promise<Given> {
   const basket = new Basket()
   const [first] = list
@@ -97,7 +98,7 @@ export async function fromZip(file: File): Promise<Given> {
   return { name: file.name.replace(/\.zip$/i, ''), files: withLinks(files) }
 }
 
-/** From a folder or a ZIP file that was dropped. Null: it was something else. */
+/** Reads a dropped folder or ZIP file. Null: something else was dropped. */
 export async function fromDrop({ items }: DataTransfer): Promise<Given | null> {
   const [item] = items
   const entry = item?.webkitGetAsEntry() ?? null

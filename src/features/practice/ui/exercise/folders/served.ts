@@ -40,7 +40,7 @@ const INDEX = 'index.json'
 const CHINESE = 'zh-CN'
 const PICTURE = /!\[[^\]]*\]\(\s*([^)\s]+)/g
 
-/** An exercise on a server without a list: only the files that it names. Null: there is none. */
+/** Loads an exercise from a server without a file list: only the files that the exercise names. Null: there is no such exercise. */
 export async function servedExercise(address: string): Promise<FolderFiles | null> {
   const index = await load(`${address}/${INDEX}`)
   if (index === null) return null
