@@ -1,6 +1,5 @@
 // The kinds of the Gateway API, and NGINX Gateway Fabric: a controller with its server in one Pod, as up to version 1.6.
 
-import { LATER_TYPE } from '../../../cluster/api/add-ons.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { definitions, namespace } from './objects.ts'
 
@@ -46,19 +45,10 @@ interface Installed {
   /** The version of the images, without a `v`. */
   readonly tag: string
   readonly serviceType: string
-  /** The type that the Service gets with the first Gateway. Absent: the type doesn't change. */
-  readonly laterType?: string
 }
 
 /** The objects of NGINX Gateway Fabric, under any names. */
-export function gatewayFabric({
-  name,
-  namespace,
-  labels,
-  tag,
-  serviceType,
-  laterType,
-}: Installed): readonly JsonObject[] {
+function gatewayFabric({ name, namespace, labels, tag, serviceType }: Installed): readonly JsonObject[] {
   const image = 'ghcr.io/nginx/nginx-gateway-fabric'
   const volumeMounts = [{ name: 'nginx-conf', mountPath: '/etc/nginx/conf.d' }]
   const kinds = ['gatewayclasses', 'gateways', 'httproutes']
@@ -82,8 +72,7 @@ export function gatewayFabric({
     },
     {
       ...{ apiVersion: 'v1', kind: 'Service' },
-      metadata:
-        laterType === undefined ? metadata : { ...metadata, annotations: { [LATER_TYPE]: laterType } },
+      metadata,
       spec: {
         ...{ type: serviceType, selector: labels },
         ports: [
