@@ -127,7 +127,7 @@ test('acting in the past makes a branch, and the old future can be gone back to'
   expect(await vitrine.state()).toEqual({ ...old, lesson: expect.anything() })
 })
 
-test('the past says what it is, one press leads back, and who acts there begins another timeline', async ({
+test('the past says what it is, one press leads back, and an action there begins another timeline', async ({
   open,
 }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })

@@ -148,7 +148,7 @@ test('committing an older term’s entry by counting is found (figure 8)', () =>
   ])
 })
 
-test('committing an older term’s entries by being elected is found, told before or after the election', () => {
+test('committing an older term’s entries by being elected is found, reported before or after the election', () => {
   const elect = (reportedAt: 'before' | 'after', commit: number): History => {
     const history = state(new History(raftLeaderCompleteness), 'etcd-1', 'candidate', 4, 3, 1)
     if (reportedAt === 'before') entry(history, 'etcd-2', 'committed', 3, 2)

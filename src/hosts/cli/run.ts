@@ -25,7 +25,7 @@ SCENARIO is a name (${scenarioNames().join(', ')}) or the path of a YAML file.
 
   --seed N             the seed of the simulation; the scenario's own when absent
   --until DURATION     ends the run at this virtual time, such as 10m; chapters without a result by then have failed
-  --check EXTENT       also judges by all checks: "history", all that happens; "rest", also that it has come to rest
+  --check EXTENT       also runs all checks: "history", all that happens; "rest", also that it has come to rest
   --trace FILE.ndjson  writes the trace, one JSON object a line (for one scenario)
   --json               prints one line of JSON a scenario
 

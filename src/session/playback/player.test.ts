@@ -170,7 +170,7 @@ test('a paused player does not move, and a change of speed moves it nowhere', ()
   expect(player.clock().speed).toBe(4)
 })
 
-test('between two frames the clock runs at the rate that the first one told', () => {
+test('between two frames the clock runs at the rate that the first one reported', () => {
   const session = open()
   const player = new Player(session)
   player.play(1, 'teaching')

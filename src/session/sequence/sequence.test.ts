@@ -171,7 +171,7 @@ test('without a milestone, the causes tell who acts on a watch event', async () 
   ])
 })
 
-test('a fault that stops nothing is told at both ends of its connection', async () => {
+test('a fault that stops nothing is shown at both ends of its connection', async () => {
   const host = new SessionHost()
   await host.prepare('open', [{ scenario: 'rolling-update' }])
   await host.prepare('sequence', [])

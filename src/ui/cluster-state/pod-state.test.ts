@@ -68,8 +68,8 @@ const stopped: Partial<PodView> = { ...running, ...exited(0), sandbox: 'absent' 
 test.each<[string, Partial<PodView>]>([
   ['work that is done', { ...exited(0), phase: 'Succeeded', status: 'Completed', ended: true }],
   ['work that is done, and not reported yet', { ...stopped, phase: 'Running' }],
-  ['a Pod that stops by wish', { ...running, ...exited(137), deleting: true, status: 'Terminating' }],
-  ['a Pod that has stopped by wish', { ...stopped, deleting: true, status: 'Terminating' }],
+  ['a Pod that stops on request', { ...running, ...exited(137), deleting: true, status: 'Terminating' }],
+  ['a Pod that has stopped on request', { ...stopped, deleting: true, status: 'Terminating' }],
   ['a Pod that starts', { sandbox: 'networked', status: 'ContainerCreating' }],
   ['a Pod that waits for its turn', { node: null, accepted: false }],
   ['a container that its kubelet is starting again', { ...running, ...exited(1) }],

@@ -21,7 +21,7 @@ test.each([
   ['no JSON', '{', 0],
   ['another shape', '[1, 2]', 0],
   ['a name that no lesson has', JSON.stringify({ lessons: { '<b>': { at: 'x', done: true } } }), 0],
-  ['a beat that is no text', JSON.stringify({ lessons: { first: { at: 6 }, second: { at: 'x' } } }), 1],
+  ['a step that is no text', JSON.stringify({ lessons: { first: { at: 6 }, second: { at: 'x' } } }), 1],
 ])('%s in storage counts as not begun', (_name, text, lessons) => {
   const progress = parseProgress(text)
   expect(Object.keys(progress.lessons)).toHaveLength(lessons)

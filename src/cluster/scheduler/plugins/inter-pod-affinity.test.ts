@@ -74,7 +74,7 @@ test.each<[string, PodBuilder, Placed, (string | null)[]]>([
     [null, null, null, NOT_BESIDE],
   ],
   [
-    'one Pod has to fulfil all wishes',
+    'one Pod has to fulfil all terms',
     podOf('web', { podAffinity: must(others('cache', 'zone'), others('db', 'zone')) }),
     [
       ['a', podOf('cache')],

@@ -1,6 +1,6 @@
 # The flagship: thirteen steps of a Pod's creation, each reached through its causes from the user's command. Its nodes are
-# in use already, one of them too full, so that the scheduler's choice can be seen. Each numbered step is a beat of its
-# own. A beat about a message rests just before the message arrives.
+# in use already, one of them too full, so that the scheduler's choice can be seen. Each numbered step is a lesson step of its
+# own. A step about a message rests just before the message arrives.
 name: pod-creation
 title: { en: What happens when you create a Pod?, zh-CN: 创建一个 Pod，要经过哪些步骤？ }
 about:

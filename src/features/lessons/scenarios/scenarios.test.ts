@@ -126,7 +126,7 @@ describe.each(lessonNames())('%s', (name) => {
   if (sampled(lessonNames(), 6).includes(name))
     test('nothing is violated', () => {
       const { branch } = first.session
-      expect(findViolations(branch.fork('judged', branch.head, ''))).toEqual([])
+      expect(findViolations(branch.fork('checked', branch.head, ''))).toEqual([])
     })
 
   test('every milestone is an event of the simulation, and has its cause in what the user or a fault did', () => {

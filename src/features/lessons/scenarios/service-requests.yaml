@@ -1,4 +1,4 @@
-# A Service gets an address, endpoints and rules; visitors come; a Pod dies under load; a selector has a typo.
+# A Service gets an address, endpoints and rules; requests come; a Pod dies under load; a selector has a typo.
 name: service-requests
 title: { en: How do visitors reach your Pods?, zh-CN: 访客怎么找到你的 Pod？ }
 about:

@@ -14,7 +14,7 @@ topology:
   nodes: 3
   docker: true
   balancer: [node-3]
-  # A shop that closes at once would lose a visitor to one drain in ten. The lesson about Services teaches that.
+  # A shop that closes at once would lose a request to one drain in ten. The lesson about Services teaches that.
   images: { 'nginx:1.29': { lingers: 2s } }
 settle: 20s
 look: [docker-host]
@@ -202,7 +202,7 @@ chapters:
           - { type: network, step: rules-synced, process: node-3/kube-proxy }
           # The record of the Deployment counts two, too.
           - { type: storage, op: put, resource: deployments, object: default/shop }
-          # This comes 5 s later. By then the last lost visitor has left the street.
+          # This comes 5 s later. By then the last lost request has left the traffic lane.
           - { type: storage, op: put, resource: nodes, object: node-1, taints: '/unreachable:NoExecute/' }
         after: silent
   - id: replaced
@@ -360,7 +360,7 @@ challenges:
         when:
           - pods: { prefix: shop-, node: node-2, deleting: false, count: 0 }
           - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 3 }
-      # By then, a visitor who was still sent there has timed out.
+      # By then, a request that was still sent there has timed out.
       - says: { en: 'A minute without power, and no visitor lost', zh-CN: 断电满一分钟，访客一个没丢 }
         when:
           - host: { name: node-2, up: false }

@@ -165,7 +165,7 @@ test.each<Break>([
     {
       details: {
         intro: { text: 'intro.md', background: 'break.sh' },
-        steps: [{ title: 'Mend it', text: 'step1/text.md', verify: 'step1/verify.sh' }],
+        steps: [{ title: 'Fix it', text: 'step1/text.md', verify: 'step1/verify.sh' }],
       },
     },
     {

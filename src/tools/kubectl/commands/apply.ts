@@ -29,7 +29,7 @@ const PATCH_RETRIES = 5
 
 const NOT_HERE: Readonly<Record<string, string>> = {
   prune: '--prune is not supported here: delete by hand what is in no file any more',
-  force: '--force is not supported here: "kubectl replace --force" deletes an object and makes it anew',
+  force: '--force is not supported here: "kubectl replace --force" deletes an object and creates it again',
 }
 
 export const apply: Command = {

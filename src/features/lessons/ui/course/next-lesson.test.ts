@@ -37,7 +37,7 @@ test.each<[string, Omit<Progress, 'won'>, string, string]>([
     'one',
   ],
   [
-    'a beat that is no more counts as the first',
+    'a step that no longer exists counts as the first',
     { lessons: { one: { at: 'gone', done: false } }, last: 'one' },
     'begin',
     'one',
