@@ -183,7 +183,7 @@ const milestone = z.strictObject({
     .optional(list(name))
     .check(
       z.describe(
-        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `owners`: Pods stand beside what they belong to; `permissions`: how kube-apiserver judges a request; `rules`: the list by which each machine sends visitors on; `records`: what the records say, above each machine; `programs`: the programs inside the named machines. Absent: whoever takes part.',
+        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `owners`: Pods stand beside what they belong to; `permissions`: how kube-apiserver authorizes and admits a request; `rules`: the list by which each machine forwards requests; `records`: what the records say, above each machine; `programs`: the programs inside the named machines. Absent: whoever takes part.',
       ),
     ),
   view: z
@@ -353,7 +353,7 @@ const scenarioFile = z
     benchmarks: z
       .optional(benchmarks)
       .check(z.describe('Clusters that nobody sees, built in other ways, which do the same, to compare.')),
-    challenges: z._default(list(challenge), []).check(z.describe('Things to try. The cluster judges.')),
+    challenges: z._default(list(challenge), []).check(z.describe('Tasks after the lesson. The cluster grades them.')),
   })
   .check(z.describe('A Vitrine scenario.'))
 
