@@ -73,7 +73,7 @@ async function timeStartPage(browser: Browser, address: string, throwsSwitch: bo
     serviceWorkers: 'block',
   })
   const page = await context.newPage()
-  // A new window keeps both cores busy for a moment. A reader's window is open before he enters an address.
+  // A new window keeps both cores busy for a moment. A reader's window is already open when the address is entered.
   await page.waitForTimeout(1_000)
   await page.addInitScript((isThrown) => {
     const times: Record<string, number> = {}

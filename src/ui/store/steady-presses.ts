@@ -65,7 +65,7 @@ function tellHost(): void {
 
 function hold(): void {
   window.clearTimeout(timer)
-  // A teacher talks for longer, and his clicker skips the wait.
+  // A teacher talks for longer, and a clicker skips the wait.
   if (!useMode.getState().present) timer = window.setTimeout(letGo, LONGEST_MILLIS)
   if (useHeld.getState().on) return
   useHeld.setState({ on: true })
@@ -165,7 +165,7 @@ export function waitForClass(taught: boolean): void {
   tellHost()
 }
 
-/** A lesson's motion waits until the user has seen what he selected, so that he misses nothing of it. */
+/** A lesson's motion waits until the user has seen the selection, so that none of the motion is missed. */
 function waitForLook({ selected }: Selection): void {
   const looking =
     selected !== null && (useHeld.getState().looking || followed(useView.getState())?.phase === 'moving')

@@ -20,7 +20,7 @@ interface Standard {
 
 function standardOf(labels: Labels, mode: (typeof MODES)[number]): Standard {
   const level = labels[PREFIX + mode]
-  // Who enforces a level is warned of it, unless he says otherwise.
+  // A namespace that enforces a level also warns at that level, unless its labels say otherwise.
   if (level === undefined && mode === 'warn') return standardOf(labels, 'enforce')
   return { level: level ?? '', text: `"${level}:${labels[`${PREFIX}${mode}-version`] ?? 'latest'}"` }
 }

@@ -25,7 +25,7 @@ const SKIPPED = Object.freeze({ status: SKIP })
 const OUT_OF_REACH = "node(s) didn't match PersistentVolume's node affinity"
 const NONE_THERE = "node(s) didn't find available persistent volumes to bind"
 const GONE = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)'
-/** The class of who makes his volumes by hand. */
+/** The provisioner of a class whose volumes are created by hand. */
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner'
 
 interface Claims {

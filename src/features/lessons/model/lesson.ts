@@ -182,7 +182,7 @@ export class Lesson {
     const challenge = new Challenge(session, text)
     this.challenge = challenge
     session.watcher = (branch) => challenge.grade(branch)
-    // If a command starts the clock, the user can think before it as long as he likes.
+    // If a command starts the clock, the user can think for any length of time before it.
     const { within, since } = text
     session.allowed = within === undefined || since !== undefined ? null : durationMicros(within)
     this.left = true

@@ -215,7 +215,7 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
     const view = useView.getState()
     const { clock, frames } = view
     const standsNow = clock.rate === 0 ? frames : null
-    // A pause leaves everybody where he is.
+    // A pause leaves each figure in its place.
     const isFrozen = isPausedByUser(view) && Math.abs(clock.now - seen) < SAME_MOMENT_MICROS
     // While the clock is stopped, the traffic lane shows only the current seconds, and not earlier errands.
     if (standsNow !== null && standsNow !== stands && !isFrozen) known.clear()

@@ -48,7 +48,7 @@ let kept: Promise<void> = Promise.resolve()
 
 function noteTask({ source, origin, data }: MessageEvent<Partial<KeptTask>>): void {
   const { phase, open, records } = useExam.getState()
-  // After the exam the student may try more in a task. The result that he hands in doesn't change.
+  // After the exam the student may try more in a task. The result that is handed in doesn't change.
   if (phase === 'over') return
   if (open === null || source !== openPage() || origin !== window.location.origin) return
   if (data.type !== 'vitrine:task-kept') return
