@@ -51,8 +51,8 @@ export const keptSpellings: readonly KeptSpelling[] = [
   },
   {
     name: 'night',
-    in: ['src/features/practice/model/', 'src/hosts/cli/'],
-    why: "It is a key of an exercise's `index.json`.",
+    in: ['src/features/', 'src/hosts/'],
+    why: "It is a key of an exercise's `index.json`, a parameter of the page's address, and the id of a saved challenge.",
   },
   {
     name: 'visitors',

@@ -14,7 +14,7 @@ const order = {
 }
 
 const folderAt = (path: string) => ({
-  'index.json': JSON.stringify({ incident: { varies: { red: ['green', 'blue', 'white'] } } }),
+  'index.json': JSON.stringify({ night: { varies: { red: ['green', 'blue', 'white'] } } }),
   'solution/1.sh': `${path} three red;`,
 })
 

@@ -75,7 +75,7 @@ const WAYS: Readonly<Record<string, Readonly<Record<string, readonly AttemptActi
   },
   'who-keeps-it': {
     ring: ['create job now --from=cronjob/bell'],
-    incident: ['scale statefulset db --replicas=0'],
+    night: ['scale statefulset db --replicas=0'],
   },
   'inside-a-node': {
     elsewhere: ['cordon node-1', 'delete pod -l app=shop --wait=false'],

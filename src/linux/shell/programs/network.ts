@@ -20,7 +20,7 @@ const wget: LongProgram = function* (run) {
     ...{
       spider: 's',
       timeout: 'T',
-      attempts: 't',
+      tries: 't',
       quiet: 'q',
       'output-document': 'O',
       header: 'H',

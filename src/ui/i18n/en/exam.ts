@@ -15,7 +15,7 @@ export const exam = {
   left: 'Time left',
   finish: 'Finish',
   reallyFinish: 'Finish now?',
-  tlsOptions: (done: number, all: number) => `Checking task ${done} of ${all}…`,
+  grading: (done: number, all: number) => `Checking task ${done} of ${all}…`,
   passed: 'Passed',
   failed: 'Not passed',
   points: (points: number) => `${points} of 100 points. 66 are enough.`,

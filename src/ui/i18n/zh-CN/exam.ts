@@ -18,7 +18,7 @@ export const exam: Texts<typeof english> = {
   left: '剩余时间',
   finish: '交卷',
   reallyFinish: '现在交卷？',
-  tlsOptions: (done, all) => `正在检查第 ${done} / ${all} 题……`,
+  grading: (done, all) => `正在检查第 ${done} / ${all} 题……`,
   passed: '通过',
   failed: '未通过',
   points: (points) => `满分 100，得 ${points} 分，66 分通过。`,

@@ -37,7 +37,7 @@ export function ExamResults({ search, areas, tasks, exercises }: ResultsProps) {
   if (phase === 'judging')
     return (
       <main className="exam-results" aria-live="polite">
-        <p>{texts.tlsOptions(Math.min(Object.keys(results).length + 1, begun.length), begun.length)}</p>
+        <p>{texts.grading(Math.min(Object.keys(results).length + 1, begun.length), begun.length)}</p>
       </main>
     )
   const points = pointsOf(tasks, (task) => results[task]?.share ?? 0)

@@ -71,7 +71,7 @@ export function currentIncidentId(): IncidentId {
 }
 
 export const addressOfIncident = ({ level, number }: IncidentId): string =>
-  addressWith({ incident: String(number), ...(level === 1 ? {} : { level: String(level) }) })
+  addressWith({ night: String(number), ...(level === 1 ? {} : { level: String(level) }) })
 
 /** Counts the incident for the levels when it's over, unless the reader has read its story first. */
 export function useNoteFixed(): void {
