@@ -1,6 +1,6 @@
 // Plays every lesson like a reader who only presses Continue. Each step moves for a few seconds, focuses on something on the
 // stage, and describes it in a few words.
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import type { LessonStepText, LessonView } from '../../../session/protocol/lesson-view.ts'
@@ -150,12 +150,24 @@ function isSeen(session: Session, { motion }: LessonView, id: string): boolean {
   return motion.hops.some((hop) => hop.ways.some((way) => way.seq === seq) || hop.milestone === id)
 }
 
-const readings = new Map(lessonNames().map((name) => [name, play(findScenario(name))]))
+type Reading = ReturnType<typeof play>
+const readings = new Map<string, Reading>()
+
+/** Plays a lesson when a test first needs it, so `-t NAME` plays only that lesson. */
+function readingOf(name: string): Reading {
+  const reading = readings.get(name) ?? play(findScenario(name))
+  readings.set(name, reading)
+  return reading
+}
 
 describe.each(lessonNames())('%s', (name) => {
   const scenario = findScenario(name)
-  const { steps, questions, labels } = readings.get(name)!
-  const moving = steps.slice(1)
+  let steps: Reading['steps']
+  let moving: Reading['steps']
+  beforeAll(() => {
+    steps = readingOf(name).steps
+    moving = steps.slice(1)
+  })
   const limits = name === 'pod-creation' ? RAIL_LIMITS : LIMITS
 
   test('comes to its end, with a step for each idea', () => {
@@ -189,7 +201,7 @@ describe.each(lessonNames())('%s', (name) => {
   })
 
   test('a button names each machine once', () => {
-    for (const label of labels) {
+    for (const label of readingOf(name).labels) {
       const machines = label.match(/\b[a-z]+(?:-[a-z]+)*-\d+\b/g) ?? []
       expect(machines, label).toEqual([...new Set(machines)])
     }
@@ -225,7 +237,7 @@ describe.each(lessonNames())('%s', (name) => {
 
   test('asks what people guess wrongly, and each question has one right answer', () => {
     const asked = scenario.chapters.flatMap((chapter) => chapter.questions)
-    expect(questions).toEqual(asked.map(({ id }) => id))
+    expect(readingOf(name).questions).toEqual(asked.map(({ id }) => id))
     expect(asked.length).toBeGreaterThanOrEqual(1)
     expect(asked.length).toBeLessThanOrEqual(4)
     for (const { id, options } of asked)
@@ -245,12 +257,10 @@ describe.each(lessonNames())('%s', (name) => {
 test.each(LANGUAGES)('pod-creation takes a reader 8 to 12 minutes (%s)', (language) => {
   const scenario = findScenario('pod-creation')
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
-  const steps = readings
-    .get(scenario.name)!
-    .steps.map(
-      ({ text, view }) =>
-        view.motion.millis + readingMillis(text.words[language], language, view.proof.kind !== 'none'),
-    )
+  const steps = readingOf(scenario.name).steps.map(
+    ({ text, view }) =>
+      view.motion.millis + readingMillis(text.words[language], language, view.proof.kind !== 'none'),
+  )
   const guesses = questions.map(({ ask, options }) => {
     const right = options.find((option) => option.right)
     const choices = [ask, ...options.map(({ text }) => text)].map((text) => text[language]).join(' ')
@@ -265,14 +275,14 @@ test.each(LANGUAGES)('pod-creation takes a reader 8 to 12 minutes (%s)', (langua
 
 test('pod-creation: each numbered step is a step of its own', () => {
   const steps = Array.from({ length: 14 }, (_, step) => [String(step)])
-  expect(readings.get('pod-creation')!.steps.map(({ text }) => text.milestones)).toEqual([
+  expect(readingOf('pod-creation').steps.map(({ text }) => text.milestones)).toEqual([
     ...[[], ...steps, ['13.1'], ['13.2'], ['13.3']],
     ...[['reported', 'satisfied'], ['seen']],
   ])
 })
 
 test('pod-creation: kubectl says "created" in the step after the question about it', () => {
-  const { steps } = readings.get('pod-creation')!
+  const { steps } = readingOf('pod-creation')
   const question = findScenario('pod-creation')
     .chapters.flatMap(({ questions }) => questions)
     .find(({ id }) => id === 'what-does-created-mean')
@@ -281,7 +291,7 @@ test('pod-creation: kubectl says "created" in the step after the question about 
 })
 
 describe('the lessons about the control plane', () => {
-  const viewsOf = (name: string): readonly string[] => readings.get(name)!.steps.map(({ text }) => text.view)
+  const viewsOf = (name: string): readonly string[] => readingOf(name).steps.map(({ text }) => text.view)
   const mostlyArchitecture = [
     'who-is-who',
     'pod-creation',
@@ -311,13 +321,13 @@ describe('the lessons about the control plane', () => {
     ['etcd-speed', 'slow'],
     ['masters-down', 'none-left'],
   ])('%s shows %s on the Map, which alone draws clients, windows and disks', (name, id) => {
-    expect(readings.get(name)!.steps.find(({ text }) => text.id === id)?.text.view).toBe('map')
+    expect(readingOf(name).steps.find(({ text }) => text.id === id)?.text.view).toBe('map')
   })
 })
 
 /** The seconds on the clock between the texts of two steps. */
 function secondsBetween(name: string, from: string, to: string): number {
-  const at = (id: string): number => readings.get(name)?.steps.find(({ text }) => text.id === id)?.at ?? NaN
+  const at = (id: string): number => readingOf(name).steps.find(({ text }) => text.id === id)?.at ?? NaN
   return Math.round((at(to) - at(from)) / 1_000_000)
 }
 

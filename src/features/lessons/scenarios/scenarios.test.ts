@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { storyText } from '../../../session/exports/transcript.ts'
@@ -101,7 +101,10 @@ const waysOf = (lesson: string): readonly string[] =>
 describe.each(lessonNames())('%s', (name) => {
   const scenario = findScenario(name)
   const reported = scenario.chapters.flatMap(({ milestones }) => milestones.map(({ id }) => id))
-  const first = played(name)
+  let first: HeadlessRun
+  beforeAll(() => {
+    first = played(name)
+  })
   // Several controllers react to the same news in any order. The steps of the first lesson have a fixed order.
   const concurrentMicros = name === 'pod-creation' ? 0 : 100_000
 
