@@ -26,7 +26,7 @@ export const PRACTICE_PROFILE: ClusterProfile = {
   servesAtMachineAddress: true,
   hasKubeconfigsOnDisk: true,
   allowsKubeadmChanges: true,
-  etcdPodActionsOnMachine: true,
+  etcdPodUsesMachine: true,
   defaultStorageClass: 'local-path',
   needsMetricsServer: true,
   loadBalancers: 'address-pools',

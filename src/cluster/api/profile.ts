@@ -35,7 +35,7 @@ export interface ClusterProfile {
   /** True if kubeadm may change the cluster: `init`, `join`, `reset`, `upgrade` and `certs renew`. */
   readonly allowsKubeadmChanges: boolean
   /** True if `kubectl exec` and `kubectl cp` on the Pod of etcd act on its machine, whose directories the Pod mounts. */
-  readonly etcdPodActionsOnMachine: boolean
+  readonly etcdPodUsesMachine: boolean
   /** The name of the default StorageClass. */
   readonly defaultStorageClass: string
   /** True if the Metrics API answers only once somebody has installed metrics-server. */
@@ -64,7 +64,7 @@ export const DEFAULT_PROFILE: ClusterProfile = deepFreeze({
   servesAtMachineAddress: false,
   hasKubeconfigsOnDisk: false,
   allowsKubeadmChanges: false,
-  etcdPodActionsOnMachine: false,
+  etcdPodUsesMachine: false,
   defaultStorageClass: 'standard',
   needsMetricsServer: false,
   loadBalancers: 'cloud-provider',

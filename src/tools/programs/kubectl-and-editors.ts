@@ -103,8 +103,7 @@ const isInstalled = (program: string, path = ''): Task<boolean> =>
 export const kubectl: LongProgram = function* (run) {
   const { args, streams, directory, environment } = run
   const elsewhere = atEtcd(args)
-  if (elsewhere !== null && (yield* clusterProfile()).etcdPodActionsOnMachine)
-    return yield* run.run(elsewhere)
+  if (elsewhere !== null && (yield* clusterProfile()).etcdPodUsesMachine) return yield* run.run(elsewhere)
   const [verb = '', ...rest] = args
   const plugin = `kubectl-${verb.replaceAll('-', '_')}`
   if (/^\w/.test(verb) && !isCommand(verb) && (yield* isInstalled(plugin, environment.get('PATH'))))
