@@ -197,7 +197,6 @@ function responseFacts(event: Delivery, request: Delivery | undefined): Facts {
   return { ...asked, status: String(response.status), ...(named === '' ? {} : { object: named }) }
 }
 
-/** The facts of all other messages: their scalar fields, and those of the message inside. */
 /** The most characters that are kept of a stream's text. The text may have megabytes. */
 const MAX_TEXT = 60
 
@@ -210,6 +209,7 @@ function streamFacts({ stdin, stdout = '', stderr = '', exitCode }: StreamMessag
   }
 }
 
+/** The facts of all other messages: their scalar fields, and those of the message inside. */
 function plainFacts(message: object): Facts {
   const facts: Record<string, string> = {}
   const take = (record: object): void => {

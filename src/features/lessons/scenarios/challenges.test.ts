@@ -157,6 +157,7 @@ describe.each(sampled(lessonNames(), 9))('%s', (name) => {
   const scenario = findScenario(name)
 
   test.each(scenario.challenges.map(({ id }) => id))('%s can be reached', (id) => {
+    expect(Object.keys(WAYS[name] ?? {}), 'the table has a solution').toContain(id)
     expect(attempt(scenario, id, WAYS[name]?.[id] ?? [])).toMatchObject({ outcome: 'reached' })
   })
 
