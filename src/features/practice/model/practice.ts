@@ -16,9 +16,9 @@ import { PATIENCE } from './bench.ts'
 import { topologyFor } from './exercise-topology.ts'
 import type { Exercise } from './format/exercise.ts'
 import { dryRunCheck, findObjection, gradeStep, microsUntilCheckPasses } from './grade-exercise.ts'
-import { IncidentGrader } from './incident-grader.ts'
 import { commandsFor, openingOf, scriptCommand } from './openings.ts'
 import type { PracticeAction, PracticeRecord } from './record.ts'
+import { RunningIncident } from './running-incident.ts'
 
 /** The maximum number of deliveries between two frames while a page is set up: about 20 ms of work. */
 const PIECE = 1_000
@@ -34,7 +34,7 @@ export class Practice {
   /** The open page: 0 is the introduction, and the steps count from 1. */
   page = 0
   private readonly session: Session
-  private readonly incident: IncidentGrader | null
+  private readonly incident: RunningIncident | null
   private setUp: readonly CommandOutput[] = []
   private begun = 0
   private end = 0
@@ -51,7 +51,9 @@ export class Practice {
     this.session = session
     this.exercise = exercise
     this.incident =
-      exercise.incident === null ? null : new IncidentGrader(session, exercise.incident, () => this.turnTo(1))
+      exercise.incident === null
+        ? null
+        : new RunningIncident(session, exercise.incident, () => this.turnTo(1))
     this.run(openingOf(exercise), null)
   }
 

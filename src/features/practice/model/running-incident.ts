@@ -27,7 +27,7 @@ const REPLAY_GRACE_SECONDS = 10
 
 type Phase = 'closed' | 'quiet' | 'broken' | 'unnoticed' | 'open'
 
-export class IncidentGrader {
+export class RunningIncident {
   private readonly session: Session
   private readonly incident: Incident
   private readonly breakIt: () => void
