@@ -353,7 +353,9 @@ const scenarioFile = z
     benchmarks: z
       .optional(benchmarks)
       .check(z.describe('Clusters that nobody sees, built in other ways, which do the same, to compare.')),
-    challenges: z._default(list(challenge), []).check(z.describe('Tasks after the lesson. The cluster grades them.')),
+    challenges: z
+      ._default(list(challenge), [])
+      .check(z.describe('Tasks after the lesson. The cluster grades them.')),
   })
   .check(z.describe('A Vitrine scenario.'))
 
