@@ -95,12 +95,14 @@ export function barsFigure(scene: Scene): Figure {
       : [{ id: BALANCER, type: 'balancer', rect: balancer, parent: CONTROL_PLANE } as const]),
   ]
   const spot = point(GUTTER / 2 + 1, bottom(kubectl) + 32)
+  // The gutter is narrower than a ticket. So the ticket rests in a gap beside the bar, where it covers no name.
+  const gapY = hasBalancer ? bottom(entry) + 14 : entry.y - 16
   const command: Wire = {
     ...{ id: requestWire(KUBECTL), type: 'request', from: KUBECTL, to: entryId, mark: spot },
     points: [point(spot.x, bottom(kubectl)), point(spot.x, centre(entry).y), point(entry.x, centre(entry).y)],
     ...(isBeside
       ? { caption: slot(point(spot.x + 60, spot.y), 90, true), ticket: slot(point(70, spot.y), 126, true) }
-      : { ticket: slot(point(spot.x, spot.y), 0) }),
+      : { ticket: slot(point(spot.x, gapY), 0) }),
   }
   const wires = [command, ...workers.ports.flatMap((ports) => nodeWires(ports, entryId, entry))]
   const all = joined({ boxes, wires }, etcdPart(etcd, scene.members), ...parts, workers)
