@@ -40,9 +40,7 @@ export const firstFrames = (): Plugin => ({
       this.addWatchFile(file)
       const { parseScenario } = await scenarioReader()
       const { firstFrame } = await camera()
-      const scenario = parseScenario(source)
-      const shown = id.endsWith('?free-frame') ? { ...scenario, chapters: [], challenges: [] } : scenario
-      const text = JSON.stringify(asText(firstFrame(shown)))
+      const text = JSON.stringify(asText(firstFrame(parseScenario(source), id.endsWith('?free-frame'))))
       return { code: `export default JSON.parse(${text}, ${REVIVER})\n`, map: null, moduleType: 'js' }
     },
   },

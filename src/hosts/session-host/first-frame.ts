@@ -10,7 +10,7 @@ import { MACHINE_PARTS } from '../../cluster/node/machine/index.ts'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { LazyCode } from '../../kernel/lazy-code.ts'
 import { LAZY_SHELL_PROGRAMS } from '../../linux/shell/programs/lazy.ts'
-import { Player } from '../../session/playback/player.ts'
+import { firstModeOf, Player } from '../../session/playback/player.ts'
 import type { Frame } from '../../session/protocol/frame.ts'
 import type { Scenario } from '../../session/scenarios/scenario.ts'
 import { Session } from '../../session/session.ts'
@@ -32,11 +32,13 @@ const lazyCode = new LazyCode()
   .set(LAZY_SHELL_PROGRAMS, RARE)
   .set(LAZY_IMAGE_PROGRAMS, IMAGE_PROGRAMS)
 
-export function firstFrame(scenario: Scenario): Frame {
+/** @param isFree true for the start page, which shows the scenario's cluster without its lesson */
+export function firstFrame(own: Scenario, isFree: boolean): Frame {
+  const scenario = isFree ? { ...own, chapters: [], challenges: [] } : own
   const { seed } = scenario
   const session = new Session({ scenario, seed, world: worldFor(scenario, seed, lazyCode) })
-  const player = new Player(session)
+  const player = new Player(session, firstModeOf(own))
   // The start page looks back at step 0 before its simulation has started.
-  if (scenario.chapters.length === 0) player.follower.follow({ pod: null, restMillis: null })
+  if (isFree) player.follower.follow({ pod: null, restMillis: null })
   return new Screen(session, player, new Lesson(session)).frame()
 }

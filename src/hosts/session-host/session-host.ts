@@ -19,7 +19,7 @@ import { faultCatalogue } from '../../session/commands/fault-plans.ts'
 import type { Scale } from '../../session/history/scale.ts'
 import { isPlain } from '../../session/input/plain-calls.ts'
 import { queryRows } from '../../session/inspector/rows.ts'
-import { Player } from '../../session/playback/player.ts'
+import { firstModeOf, Player } from '../../session/playback/player.ts'
 import { runLine } from '../../session/playback/run-line.ts'
 import type {
   CallAnswer,
@@ -411,9 +411,9 @@ export class SessionHost {
     if (options.position !== undefined) beginAt(options.position, session, lesson)
     if (attached !== null) catchUp(session, attached.history, this.onOpening)
     const texts = { file, startTime, images: imageOverrides }
-    // The start page and an attached page are there to watch messages, so they begin in slow motion, like a lesson.
-    const isLab = own.chapters.length === 0 && attached === null
-    const view = this.show({ session, lesson, texts, practice: null }, isLab ? 'real' : 'teaching')
+    // An attached page is there to watch messages, so it begins in slow motion, like a lesson.
+    const mode = attached === null ? firstModeOf(own) : 'teaching'
+    const view = this.show({ session, lesson, texts, practice: null }, mode)
     if (attached !== null) this.opened.player.play(1, 'teaching')
     return { ...view, ...replayed }
   }

@@ -58,6 +58,10 @@ interface Replay {
   readonly before: { readonly mode: ClockMode; readonly speed: number; readonly playing: boolean }
 }
 
+/** The clock's mode at first: slow motion for the cluster of a lesson, and real time for a lab. */
+export const firstModeOf = ({ chapters }: { readonly chapters: readonly unknown[] }): ClockMode =>
+  chapters.length === 0 ? 'real' : 'teaching'
+
 export class Player {
   playing = false
   private held = false
