@@ -247,6 +247,12 @@ export const layers: readonly Layer[] = [
     why: 'The command line is the composition root of Node.js: it starts sessions.',
   },
   {
+    path: 'src/hosts/differential/',
+    imports: [...sessionHost, 'src/hosts/fuzzer/', 'src/hosts/server/'],
+    packages: ['*'],
+    why: 'The differential test starts a server beside the real control plane, and asks both over HTTP.',
+  },
+  {
     path: 'src/hosts/test-cluster/',
     imports: [],
     packages: ['node:child_process', 'node:events', 'node:readline', 'node:url', '@playwright/test'],

@@ -1,0 +1,16 @@
+// `npm run test:differential`: bundles the differential test like the command line, and runs it in the project's folder.
+
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { ensureInstalled, root } from './install.mjs'
+
+ensureInstalled()
+const { build } = await import('vite')
+const outDir = join(root, '.cache', 'differential')
+await build({
+  configFile: join(root, 'scripts', 'build', 'command-line.config.ts'),
+  build: { outDir, emptyOutDir: true, ssr: 'src/hosts/differential/main.ts' },
+})
+process.chdir(root)
+process.setSourceMapsEnabled(true)
+await import(pathToFileURL(join(outDir, 'main.js')).href)

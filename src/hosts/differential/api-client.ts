@@ -1,0 +1,74 @@
+// A client of the Kubernetes API that is the same for the real control plane and for `vitrine serve`.
+import { once } from 'node:events'
+import type { IncomingMessage } from 'node:http'
+import { request as plainRequest } from 'node:http'
+import { request as secureRequest } from 'node:https'
+
+export interface ApiAnswer<Body = unknown> {
+  readonly status: number
+  /** The parsed JSON, or the text if it is no JSON. */
+  readonly body: Body
+  /** The `Warning` headers. */
+  readonly warnings: readonly string[]
+}
+
+export interface RequestOptions {
+  /** A text is sent as it is, and anything else as JSON. */
+  readonly body?: unknown
+  /** Default: `application/json`. */
+  readonly contentType?: string
+}
+
+const PATIENCE_MILLIS = 90_000
+
+export class ApiClient {
+  readonly server: string
+  private readonly token: string | null
+
+  /** @param token null for a server that takes everybody for the administrator */
+  constructor(server: string, token: string | null = null) {
+    this.server = server
+    this.token = token
+  }
+
+  /** Resolves with any status. Rejects only if no answer comes. */
+  async request<Body = unknown>(
+    method: string,
+    path: string,
+    { body = '', contentType = 'application/json' }: RequestOptions = {},
+  ): Promise<ApiAnswer<Body>> {
+    const sent = typeof body === 'string' ? body : JSON.stringify(body)
+    const headers = {
+      'content-type': contentType,
+      'content-length': Buffer.byteLength(sent),
+      'user-agent': 'differential',
+      ...(this.token === null ? {} : { authorization: `Bearer ${this.token}` }),
+    }
+    const send = this.server.startsWith('https:') ? secureRequest : plainRequest
+    // The real apiserver runs on the loopback, with a certificate that it has signed itself.
+    const options = {
+      method,
+      headers,
+      rejectUnauthorized: false,
+      signal: AbortSignal.timeout(PATIENCE_MILLIS),
+    }
+    const [response] = (await once(send(this.server + path, options).end(sent), 'response')) as [
+      IncomingMessage,
+    ]
+    let text = ''
+    for await (const piece of response.setEncoding('utf8')) text += piece
+    const isJson = response.headers['content-type']?.includes('json') === true && text !== ''
+    return {
+      status: response.statusCode ?? 0,
+      body: isJson ? JSON.parse(text) : text,
+      warnings: response.headersDistinct.warning ?? [],
+    }
+  }
+
+  /** Returns the body of a successful answer. Rejects with the server's message otherwise. */
+  async succeed<Body = unknown>(method: string, path: string, options?: RequestOptions): Promise<Body> {
+    const { status, body } = await this.request<Body>(method, path, options)
+    if (status >= 300) throw new Error(`${method} ${path}: ${status} ${JSON.stringify(body)}`)
+    return body
+  }
+}

@@ -1,0 +1,22 @@
+// One part of the differential test: it plays the same cases on the real control plane and on the simulation.
+
+export interface ComparisonOptions {
+  readonly seed: number
+  /** Only cases whose names contain this text are played. */
+  readonly match: string
+  /** True to write the sample of real answers that `npm test` replays. */
+  readonly isRecording: boolean
+}
+
+export interface ComparisonResult {
+  /** The figures, in one sentence. */
+  readonly summary: string
+  /** A text for each difference that known-differences.ts doesn't list. */
+  readonly differences: readonly string[]
+  readonly hasPassed: boolean
+}
+
+export interface Comparison {
+  readonly name: string
+  run(options: ComparisonOptions): Promise<ComparisonResult>
+}

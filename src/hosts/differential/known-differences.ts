@@ -1,0 +1,18 @@
+// The differences from the real control plane that we know of, each with its reason. The differential test counts them as
+// differences, but doesn't fail for them.
+
+export interface KnownDifference {
+  /** Matches the text by which the test reports the difference. */
+  readonly pattern: RegExp
+  /** `version`: 1.34, which the test runs, differs from 1.35, which we model. `chosen`: we differ on purpose, or leave it out. */
+  readonly cause: 'version' | 'chosen'
+  readonly reason: string
+}
+
+export const KNOWN_IN_MANIFESTS: readonly KnownDifference[] = []
+
+// ── with controllers ────────────────────────────────────────────────────────────────────────────────────────────────
+
+export const KNOWN_IN_STORIES: readonly KnownDifference[] = []
+
+export const KNOWN_IN_WRITES: readonly KnownDifference[] = []

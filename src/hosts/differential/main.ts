@@ -1,0 +1,45 @@
+// `npm run test:differential`: plays the same cases on the real control plane and on the simulation, and compares them.
+import { parseArgs } from 'node:util'
+import type { Comparison } from './comparison.ts'
+import { findPrograms } from './real-programs.ts'
+
+const COMPARISONS: readonly Comparison[] = []
+
+const NAMES = COMPARISONS.map(({ name }) => name)
+const USAGE = `Usage: npm run test:differential -- [--only ${NAMES.join(',')}] [--seed N] [--match TEXT] [--record]`
+
+function readOptions() {
+  const { values } = parseArgs({
+    options: {
+      only: { type: 'string', default: NAMES.join(',') },
+      seed: { type: 'string', default: '1' },
+      match: { type: 'string', default: '' },
+      record: { type: 'boolean', default: false },
+    },
+  })
+  const only = values.only.split(',')
+  if (!only.every((name) => NAMES.includes(name))) throw new Error(`--only ${values.only}: no such part`)
+  if (!/^\d{1,9}$/.test(values.seed)) throw new Error(`--seed ${values.seed}: expected a whole number`)
+  return { only, seed: Number(values.seed), match: values.match, isRecording: values.record }
+}
+
+/** Ends the program with exit code 2 if `read` throws. */
+function orExit<T>(read: () => T, advice = ''): T {
+  try {
+    return read()
+  } catch (error) {
+    console.error(`${error instanceof Error ? error.message : error}\n${advice}`.trimEnd())
+    return process.exit(2)
+  }
+}
+
+const { only, ...options } = orExit(readOptions, USAGE)
+orExit(findPrograms)
+// The real programs are stopped at the exit.
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130))
+for (const { name, run } of COMPARISONS.filter((one) => only.includes(one.name))) {
+  const { summary, differences, hasPassed } = await run(options)
+  for (const difference of differences) console.log(`${difference}\n`)
+  console.log(`${hasPassed ? 'pass' : 'FAIL'}  ${name}: ${summary}`)
+  if (!hasPassed) process.exitCode = 1
+}

@@ -1,0 +1,189 @@
+// Starts etcd and the real kube-apiserver on the loopback, and on request the controller manager and the scheduler. Their
+// data and logs are in a temporary folder.
+import type { ChildProcess } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { generateKeyPairSync, randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import type { AddressInfo } from 'node:net'
+import { createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { ApiClient } from './api-client.ts'
+import type { ProgramName } from './real-programs.ts'
+import { findPrograms } from './real-programs.ts'
+
+export interface RealOptions {
+  /** True to run kube-controller-manager and kube-scheduler, too. */
+  readonly hasControllers: boolean
+  /** True to write an audit log of all writes. */
+  readonly isAudited?: boolean
+}
+
+export interface RealControlPlane {
+  /** A client with the rights of the administrator. */
+  readonly api: ApiClient
+  /** The path of the audit log, which has one JSON event a line. */
+  readonly auditLog: string
+  stop(): Promise<void>
+}
+
+const LOOPBACK = '127.0.0.1'
+const START_MILLIS = 300_000
+const USERS = {
+  administrator: 'admin',
+  controllers: 'system:kube-controller-manager',
+  scheduler: 'system:kube-scheduler',
+}
+const AUDIT_POLICY = {
+  apiVersion: 'audit.k8s.io/v1',
+  kind: 'Policy',
+  omitStages: ['RequestReceived'],
+  rules: [{ level: 'Metadata', verbs: ['create', 'update', 'patch', 'delete', 'deletecollection'] }],
+}
+
+async function freePort(): Promise<number> {
+  const probe = createServer().listen(0, LOOPBACK)
+  await once(probe, 'listening')
+  const { port } = probe.address() as AddressInfo
+  await once(probe.close(), 'close')
+  return port
+}
+
+/** The processes of one control plane, and their folder. */
+class Processes {
+  private readonly programs = findPrograms()
+  private readonly folder = mkdtempSync(join(tmpdir(), 'vitrine-differential-'))
+  private readonly children = new Map<ProgramName, ChildProcess>()
+
+  constructor() {
+    process.once('exit', this.remove)
+  }
+
+  path(name: string): string {
+    return join(this.folder, name)
+  }
+
+  /** Returns the file's path. */
+  write(name: string, text: string): string {
+    writeFileSync(this.path(name), text)
+    return this.path(name)
+  }
+
+  start(name: ProgramName, flags: Readonly<Record<string, string | number | boolean>>): void {
+    const log = openSync(this.path(`${name}.log`), 'w')
+    const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
+    this.children.set(name, spawn(this.programs.get(name) ?? name, args, { stdio: ['ignore', log, log] }))
+    closeSync(log)
+  }
+
+  /** Rejects with the end of a program's log if that program exits first. */
+  async until(api: ApiClient, path: string): Promise<void> {
+    for (const end = Date.now() + START_MILLIS; Date.now() < end; await sleep(250)) {
+      for (const [name, { exitCode }] of this.children)
+        if (exitCode !== null)
+          throw new Error(
+            `${name} has ended:\n${readFileSync(this.path(`${name}.log`), 'utf8').slice(-2_000)}`,
+          )
+      if ((await api.request('GET', path).catch(() => null))?.status === 200) return
+    }
+    throw new Error(`The real control plane has not answered ${path}.`)
+  }
+
+  async stop(): Promise<void> {
+    const running = [...this.children.values()].filter(
+      (child) => child.exitCode === null && child.kill('SIGKILL'),
+    )
+    await Promise.all(running.map((child) => once(child, 'exit')))
+    process.off('exit', this.remove)
+    this.remove()
+  }
+
+  private readonly remove = (): void => {
+    for (const child of this.children.values()) child.kill('SIGKILL')
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 })
+  }
+}
+
+const kubeconfig = (server: string, token: string): string =>
+  JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': 'real',
+    clusters: [{ name: 'real', cluster: { server, 'insecure-skip-tls-verify': true } }],
+    contexts: [{ name: 'real', context: { cluster: 'real', user: 'real' } }],
+    users: [{ name: 'real', user: { token } }],
+  })
+
+/** Rejects if a program is missing, or ends while it starts. */
+export async function startRealControlPlane(options: RealOptions): Promise<RealControlPlane> {
+  const processes = new Processes()
+  try {
+    const api = await startIn(processes, options)
+    return { api, auditLog: processes.path('audit.log'), stop: () => processes.stop() }
+  } catch (error) {
+    await processes.stop()
+    throw error
+  }
+}
+
+async function startIn(processes: Processes, { hasControllers, isAudited }: RealOptions): Promise<ApiClient> {
+  const [clientPort, peerPort, port] = await Promise.all([freePort(), freePort(), freePort()])
+  const [etcd, peer] = [`http://${LOOPBACK}:${clientPort}`, `http://${LOOPBACK}:${peerPort}`]
+  processes.start('etcd', {
+    'data-dir': processes.path('etcd'),
+    'listen-client-urls': etcd,
+    'advertise-client-urls': etcd,
+    'listen-peer-urls': peer,
+    'initial-advertise-peer-urls': peer,
+    'initial-cluster': `default=${peer}`,
+    'unsafe-no-fsync': true,
+  })
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
+  const key = processes.write('accounts.key', String(privateKey.export({ type: 'pkcs1', format: 'pem' })))
+  const secret = randomUUID()
+  const tokenOf = (user: string): string => `${secret}-${user.replace(':', '-')}`
+  const tokens = Object.values(USERS).map(
+    (user) => `${tokenOf(user)},${user},${user}${user === USERS.administrator ? ',system:masters' : ''}\n`,
+  )
+  const audit = {
+    'audit-log-path': processes.path('audit.log'),
+    'audit-policy-file': processes.write('audit.json', JSON.stringify(AUDIT_POLICY)),
+  }
+  processes.start('kube-apiserver', {
+    'etcd-servers': etcd,
+    'bind-address': LOOPBACK,
+    'secure-port': port,
+    // Nobody connects to the advertised address, but it must not be the loopback's.
+    'advertise-address': '192.0.2.1',
+    'cert-dir': processes.path('certificates'),
+    'token-auth-file': processes.write('tokens.csv', tokens.join('')),
+    'authorization-mode': 'Node,RBAC',
+    'allow-privileged': true,
+    'service-cluster-ip-range': '10.96.0.0/12',
+    'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
+    'service-account-key-file': key,
+    'service-account-signing-key-file': key,
+    ...(isAudited === true ? audit : {}),
+  })
+  const server = `https://${LOOPBACK}:${port}`
+  const api = new ApiClient(server, tokenOf(USERS.administrator))
+  await processes.until(api, '/readyz')
+  await processes.until(api, '/api/v1/namespaces/default/services/kubernetes')
+  if (!hasControllers) return api
+  const client = (name: string, user: string) => ({
+    kubeconfig: processes.write(`${name}.kubeconfig`, kubeconfig(server, tokenOf(user))),
+    'leader-elect': false,
+    'secure-port': 0,
+  })
+  processes.start('kube-controller-manager', {
+    ...client('controllers', USERS.controllers),
+    'use-service-account-credentials': true,
+    'service-account-private-key-file': key,
+    'root-ca-file': processes.path('certificates/apiserver.crt'),
+  })
+  processes.start('kube-scheduler', client('scheduler', USERS.scheduler))
+  await processes.until(api, '/api/v1/namespaces/default/serviceaccounts/default')
+  return api
+}

@@ -1,0 +1,33 @@
+// Starts the server of `vitrine serve` in this process. Its clock stands, but for answers and for `advance`.
+import { startServer } from '../server/server.ts'
+import { loadAllCode } from '../session-host/lazy-code.ts'
+import { ApiClient } from './api-client.ts'
+
+export interface SimulatedCluster {
+  readonly api: ApiClient
+  /** A client of the control API. */
+  readonly control: ApiClient
+  /** Lets time pass, such as `40s`. */
+  advance(duration: string): Promise<void>
+  /** Rejects if an exception has ended the simulation. */
+  stop(): Promise<void>
+}
+
+export async function startSimulatedCluster(nodes: number): Promise<SimulatedCluster> {
+  await loadAllCode()
+  const server = await startServer({ scenario: 'lab', nodes, etcd: 1, seed: 1, speed: 0, port: 0 })
+  // `stop` reports a failure.
+  server.closed.catch(() => {})
+  const control = new ApiClient(server.control)
+  return {
+    api: new ApiClient(server.url),
+    control,
+    async advance(duration) {
+      await control.succeed('POST', '/clock', { body: { advance: duration } })
+    },
+    stop() {
+      server.close()
+      return server.closed
+    },
+  }
+}
