@@ -101,7 +101,7 @@ test('unknown fields are dropped, and each is named by its path', () => {
 test('a value in order comes back as the same object, and one out of order is not changed in place', () => {
   const good: Json = {
     kind: 'Pod',
-    metadata: { name: 'a', labels: {} },
+    metadata: { name: 'a', labels: { app: 'a' } },
     spec: { containers: [{ name: 'c' }] },
   }
   expect(decode('Pod', good)).toEqual({ object: good, strictErrors: [] })
@@ -143,4 +143,33 @@ test('a key such as __proto__ is an unknown field or a map entry like any other'
   expect('object' in decoded && JSON.stringify(decoded.object)).toBe(
     '{"metadata":{"labels":{"__proto__":"x"}}}',
   )
+})
+
+test.each<[string, string, Json, Json]>([
+  [
+    'false, zero and an empty text',
+    'ContainerPort',
+    { containerPort: 80, hostPort: 0, name: '' },
+    { containerPort: 80 },
+  ],
+  ['empty lists and maps', 'PodSpec', { hostNetwork: false, tolerations: [], nodeSelector: {} }, {}],
+  ['fields of an inline struct', 'SecretKeySelector', { name: '', key: 'a' }, { key: 'a' }],
+  ['a port of Endpoints', 'EndpointSubset', { ports: [{ name: '', port: 80 }] }, { ports: [{ port: 80 }] }],
+])('omitempty drops %s', (_what, type, sent, stored) => {
+  expect(decode(type, sent)).toEqual({ object: stored, strictErrors: [] })
+})
+
+test.each<[string, string, Json]>([
+  [
+    'pointers',
+    'PodSpec',
+    { automountServiceAccountToken: false, terminationGracePeriodSeconds: 0, priority: 0 },
+  ],
+  ['a pointer to an empty text', 'PersistentVolumeClaimSpec', { storageClassName: '' }],
+  ['empty structs', 'Volume', { name: 'a', emptyDir: {} }],
+  ['fields that are always written', 'ContainerStatus', { ready: false, restartCount: 0 }],
+  ['items of lists and maps', 'Container', { args: [''], resources: { limits: { cpu: '0' } } }],
+  ['a port of an EndpointSlice', 'EndpointSlice', { endpoints: [], ports: [{ name: '', port: 80 }] }],
+])('omitempty keeps %s', (_what, type, sent) => {
+  expect(decode(type, sent)).toEqual({ object: sent, strictErrors: [] })
 })

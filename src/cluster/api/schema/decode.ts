@@ -1,13 +1,13 @@
 // Decodes a JSON value by the schema of its kind, once, at the apiserver's boundary. Models sigs.k8s.io/json and the
 // serializer: the first wrong type fails with Go's error text, unknown fields are dropped and reported, null means absent,
-// quantities and times become canonical. A value that is in order already comes back as the same object.
+// quantities and times become canonical, and empty values are dropped where Go's types can't tell them from absent ones. A value that is in order already comes back as the same object.
 
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { has, isJsonArray, isJsonObject, setMember, withoutMember } from '../../../linux/encodings/json.ts'
 import { formatMicroTime, formatTime, parseTime } from '../../../linux/encodings/time.ts'
 import { storedQuantity } from '../formats/quantity.ts'
 import type { FieldType, ScalarType } from './schema.ts'
-import { goTypeName, structFields } from './schema.ts'
+import { goTypeName, isEmptyValue, structFields } from './schema.ts'
 import { isWellFormed } from './well-formed.ts'
 
 export interface Decoded {
@@ -83,9 +83,11 @@ function decodeStruct(value: JsonObject, name: string, descent: Descent): JsonOb
     descent.parts.push(key)
     const decoded = decodeValue(member, type, name, descent)
     descent.parts.pop()
-    if (decoded === member) continue
-    copy ??= { ...value }
-    setMember(copy, key, decoded)
+    if (type.omitsEmpty && isEmptyValue(decoded)) copy = withoutMember(copy ?? value, key)
+    else if (decoded !== member) {
+      copy ??= { ...value }
+      setMember(copy, key, decoded)
+    }
   }
   return copy ?? value
 }

@@ -23,7 +23,20 @@ export type FieldType =
   | { readonly form: 'map'; readonly item: FieldType }
   | { readonly form: 'struct'; readonly name: string }
 
-export type StructFields = ReadonlyMap<string, FieldType>
+export type Field = FieldType & {
+  /** True for Go's `omitempty` on a field that is no pointer: an empty or zero value is the same as none. */
+  readonly omitsEmpty: boolean
+}
+
+export type StructFields = ReadonlyMap<string, Field>
+
+/** True for `""`, `false`, `0`, and a list or map without items. */
+export function isEmptyValue(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return !value
+  if (Array.isArray(value)) return value.length === 0
+  for (const _key in value) return false
+  return true
+}
 
 const SCALARS: Readonly<Record<string, ScalarType>> = {
   s: 'string',
@@ -49,9 +62,10 @@ function parseSchema(text: string): Map<string, StructFields> {
   return structs
 }
 
-function parseField(field: string): readonly [string, FieldType] {
-  const colon = field.indexOf(':')
-  return [field.slice(0, colon), parseType(field.slice(colon + 1))]
+function parseField(field: string): readonly [string, Field] {
+  const [name = '', code = ''] = field.split(':')
+  const omitsEmpty = code.endsWith('?')
+  return [name, { ...parseType(omitsEmpty ? code.slice(0, -1) : code), omitsEmpty }]
 }
 
 function parseType(code: string): FieldType {

@@ -1,12 +1,12 @@
 // Recognizes a JSON value that decoding wouldn't change, such as nearly everything that the cluster's own components send:
-// only known fields, right types, no null, canonical quantities and times. It needs no copy, no path and no text.
+// only known fields, right types, no null or omitted value, canonical quantities and times. It needs no copy, no path and no text.
 
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
 import { isCanonicalMicroTime, isCanonicalTime } from '../../../linux/encodings/time.ts'
 import { storedQuantity } from '../formats/quantity.ts'
-import type { FieldType, ScalarType, StructFields } from './schema.ts'
-import { structFields } from './schema.ts'
+import type { Field, FieldType, ScalarType, StructFields } from './schema.ts'
+import { isEmptyValue, structFields } from './schema.ts'
 
 /** @param trusted a value of the same type that was decoded before; parts shared with it aren't checked again */
 type Check = (value: unknown, trusted: unknown) => boolean
@@ -52,7 +52,7 @@ class FieldChecks {
   private readonly checks: Check[] = []
 
   constructor(types: StructFields) {
-    this.byName = new Map([...types].map(([field, type]) => [field, checkOf(type)]))
+    this.byName = new Map([...types].map(([field, type]) => [field, fieldCheck(type)]))
   }
 
   find(name: string, place: number): Check | undefined {
@@ -97,6 +97,12 @@ function remembering(check: Check): Check {
     if (trusted === undefined && Object.isFrozen(value)) known.add(value)
     return true
   }
+}
+
+function fieldCheck(field: Field): Check {
+  const check = checkOf(field)
+  if (!field.omitsEmpty) return check
+  return check === isText ? isSomeText : (value, trusted) => check(value, trusted) && !isEmptyValue(value)
 }
 
 function checkOf(type: FieldType): Check {
@@ -146,6 +152,8 @@ function mapCheck(item: FieldType): Check {
 }
 
 const isText: Check = (value) => typeof value === 'string'
+
+const isSomeText: Check = (value) => typeof value === 'string' && value !== ''
 
 const SCALAR_CHECKS: Readonly<Record<ScalarType, Check>> = {
   string: isText,

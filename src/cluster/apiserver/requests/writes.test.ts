@@ -290,3 +290,33 @@ test('a PUT creates what may be created so', () => {
   expect(lease.status).toBe(200)
   expect(harness.call('PUT', `${leases}/node-1`, { body }).status).toBe(422)
 })
+
+test.each([
+  ['apps/v1', 'Deployment', 'Always', { selector: { matchLabels: { app: 'web' } } }],
+  ['batch/v1', 'Job', 'Never', {}],
+])(
+  'a patch of zero values changes nothing in the template of a %s %s',
+  (apiVersion, kind, restartPolicy, more) => {
+    const harness = new ApiserverHarness()
+    const path = `/apis/${apiVersion}/namespaces/default/${kind.toLowerCase()}s`
+    const containers = [{ name: 'web', image: 'nginx' }]
+    const template = { metadata: { labels: { app: 'web' } }, spec: { restartPolicy, containers } }
+    const created = harness.call('POST', path, {
+      body: { metadata: { name: 'web' }, spec: { ...more, template } },
+    })
+    const body = { spec: { template: { spec: { hostNetwork: false, hostname: '', volumes: [] } } } }
+    expect(harness.call('PATCH', `${path}/web`, { headers: STRATEGIC, body })).toMatchObject({ status: 200 })
+    expect(harness.call('GET', `${path}/web`).body).toEqual(created.body)
+  },
+)
+
+test('an empty list is not stored, so a JSON patch cannot append to it', () => {
+  const harness = new ApiserverHarness()
+  const path = '/apis/apps/v1/namespaces/default/replicasets'
+  const tolerations = '/spec/template/spec/tolerations'
+  const add = (at: string, value: Json) =>
+    harness.call('PATCH', `${path}/web`, { headers: JSON_PATCH, body: [{ op: 'add', path: at, value }] })
+      .status
+  harness.call('POST', path, { body: makeReplicaSet(1) })
+  expect([add(tolerations, []), add(`${tolerations}/-`, { operator: 'Exists' })]).toEqual([200, 422])
+})

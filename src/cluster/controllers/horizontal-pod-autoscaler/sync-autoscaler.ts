@@ -71,7 +71,9 @@ function* evaluate(autoscaler: HorizontalPodAutoscaler, key: string): Task<Autos
     "the HPA controller was able to get the target's current scale",
   )
   const present = target.scale.spec.replicas
-  draft.status = { ...draft.status, currentReplicas: present }
+  // The stored status has no zero, and this one is compared with it.
+  const { currentReplicas: _before, ...others } = draft.status
+  draft.status = present === 0 ? others : { ...draft.status, currentReplicas: present }
   const { minReplicas = 1, maxReplicas } = autoscaler.spec
   if (present === 0) {
     const message = 'scaling is disabled since the replica count of the target is zero'
