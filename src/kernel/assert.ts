@@ -1,4 +1,4 @@
-// Invariants of the program. A failed one stops the simulation at that delivery and is shown, never swallowed.
+// Invariants of the program. A failed one is a panic (`panic.ts`), which is always shown and never swallowed.
 
 class AssertionFailure extends Error {
   override readonly name = 'AssertionFailure'

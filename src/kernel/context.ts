@@ -2,9 +2,11 @@
 // `handle`.
 
 import type { Address } from './address.ts'
+import type { KernelOptions } from './kernel-options.ts'
 import type { LazyCode } from './lazy-code.ts'
 import type { Micros } from './micros.ts'
-import type { Context, Delivery, HostName, Message, ProcessId } from './process.ts'
+import { BrokenKernel, PANIC_RESTART_MICROS, panicText } from './panic.ts'
+import type { Context, Delivery, HostName, Message, ProcessDefinition, ProcessId } from './process.ts'
 import type { ImpairmentValue, Neighbour, Slot } from './slot.ts'
 import { draw, impairmentOf } from './slot.ts'
 import type { LocalEvent } from './trace.ts'
@@ -21,6 +23,7 @@ export interface Supervision {
 
 /** The kernel's side of a context. */
 export interface ContextServices extends Supervision {
+  readonly onPanic: KernelOptions['onPanic']
   send(from: Slot, to: ProcessId, message: Message, cause: number): number
   timer(from: Slot, after: Micros, message: Message, cause: number): number
   dial(from: Slot, address: Address): ProcessId
@@ -41,12 +44,27 @@ export class DeliveryContext implements Context {
     this.services = services
   }
 
-  begin(slot: Slot, delivery: Delivery): void {
+  handle(definition: ProcessDefinition | undefined, slot: Slot, delivery: Delivery): void {
     this.slot = slot
     this.now = delivery.deliveredAt
     // Messages of the kernel and timers are no events of the trace, so they pass on the cause that they carry.
     const silent = delivery.from === delivery.to || delivery.from === 'kernel'
     this.cause = silent ? delivery.cause : delivery.seq
+    try {
+      definition?.handle(slot.state, delivery, this)
+    } catch (error) {
+      if (definition?.isPanicFatal === true) throw error
+      this.recover(error, delivery.type)
+      // The state may be half changed, so the process must not go on with it.
+      this.exit('panic', PANIC_RESTART_MICROS)
+    }
+  }
+
+  recover(error: unknown, during: string): void {
+    const { onPanic } = this.services
+    if (onPanic === undefined || error instanceof BrokenKernel) throw error
+    onPanic({ process: this.self, during, error })
+    this.cause = this.trace({ type: 'panic', during, message: panicText(error) })
   }
 
   get clock(): Micros {

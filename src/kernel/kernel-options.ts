@@ -2,6 +2,7 @@
 
 import type { Network } from './fault-primitives.ts'
 import type { LazyCode } from './lazy-code.ts'
+import type { Panic } from './panic.ts'
 import type { ProcessDefinition } from './process.ts'
 import type { LocalEvent, TraceEvent } from './trace.ts'
 import { TraceRecorder } from './trace-recorder.ts'
@@ -16,6 +17,8 @@ export interface KernelOptions {
   readonly onEvent?: (event: TraceEvent, digest: number) => void
   /** Types of events that processes record about themselves and `onEvent` doesn't need. This changes nothing else. */
   readonly unread?: ReadonlySet<LocalEvent['type']>
+  /** Called for each exception that the simulation survives, also in a replay. Default: it survives none. */
+  readonly onPanic?: ((panic: Panic) => void) | undefined
   /** False if the caller doesn't need the digest; it then stays 0. */
   readonly digests?: boolean
 }

@@ -66,6 +66,7 @@ export class Kernel implements FaultContext {
       timer: (from, after, message, cause) => this.timer(from, after, message, cause),
       dial: (from, address) => dial(this, from, address),
       diskOf: (id) => this.slotTable.diskOf(id),
+      onPanic: options.onPanic,
       ...supervision(this),
     })
   }
@@ -126,8 +127,7 @@ export class Kernel implements FaultContext {
     }
     if (mine.impairments.length > 0) this.occupy(mine)
     const delivered = delivery.type === 'reset' ? this.endConnection(mine, delivery) : delivery
-    this.context.begin(mine, delivered)
-    this.served[place]?.handle(mine.state, delivered, this.context)
+    this.context.handle(this.served[place], mine, delivered)
   }
 
   /** A slow process needs time for each delivery; later ones wait meanwhile. */

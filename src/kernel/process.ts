@@ -60,6 +60,8 @@ export interface Context {
   traceUnread(count: number): number
   /** Ends this process once the delivery is handled; its supervisor starts it again, from its disk alone. */
   exit(reason: string, restartAfter: Micros): void
+  /** Records a caught exception, so that the process can go on. Throws it again if the simulation has to stop. */
+  recover(error: unknown, during: string): void
   /**
    * Starts a process that waits for its first connection, like systemd's socket activation, unless it exists already. False:
    * there is no such host.
@@ -98,6 +100,8 @@ export interface ProcessDefinition<S = unknown, C = unknown, M extends Message =
   readonly echoes?: readonly string[]
   /** Kinds of servers that this one pings on its connections, to find out when they hang (HTTP/2 health checks). */
   readonly pings?: readonly string[]
+  /** True if the simulation must not go on after an exception in this process. */
+  readonly isPanicFatal?: boolean
   init(id: ProcessId, config: C, start: StartConditions): S
   /** Handles `start` (sent by the kernel once after `init`), timers and messages. */
   handle(state: S, delivery: Delivery<M>, context: Context): void

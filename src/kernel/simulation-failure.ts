@@ -1,4 +1,5 @@
 // The error that ends the simulation when a process violates an invariant. It holds what a developer needs to reproduce the bug.
+import { panicText } from './panic.ts'
 import type { ProcessId } from './process.ts'
 
 /** A bug in a process, with the seed and the place in the trace. */
@@ -9,7 +10,7 @@ export class SimulationFailure extends Error {
   readonly process: ProcessId
 
   constructor(seed: number, seq: number, process: ProcessId, cause: unknown) {
-    super(cause instanceof Error ? cause.message : String(cause), { cause })
+    super(panicText(cause), { cause })
     this.seed = seed
     this.seq = seq
     this.process = process

@@ -4,6 +4,7 @@
 import { assert } from './assert.ts'
 import { IdMap } from './collections/id-map.ts'
 import type { LazyCode } from './lazy-code.ts'
+import { BrokenKernel } from './panic.ts'
 import type { Context } from './process.ts'
 
 /** A request to the runtime, as data. */
@@ -94,7 +95,19 @@ export interface TaskHost<S> {
   table(state: S): TaskTable
   perform(state: S, effect: Effect, token: Token, context: Context, task: TaskState): Outcome
   finished(state: S, task: TaskState, result: unknown, context: Context): void
+  /** What to do about an exception in this task or in one of its effects. Undefined: the exception is the process's. */
+  recovery?(task: TaskState): Recovery | undefined
 }
+
+export interface Recovery {
+  /** The task's work in a few words, for the trace. */
+  readonly during: string
+  /** The task finishes with this result. */
+  readonly result: unknown
+}
+
+/** Stands for the answer to a task that has asked for nothing yet. */
+const BEGINNING = Symbol('beginning')
 
 /**
  * The member that holds a task's generator. Copies, hashes and freezing pass over symbols, as they follow names alone; a
@@ -144,8 +157,7 @@ export class TaskRunner<S> {
     const id = table.nextId++
     const task: TaskState = new StartedTask(id, name, args, [], null, context.cause)
     table.running.set(id, task)
-    const generator = this.create(task)
-    this.drive(state, task, generator, generator.next(), context)
+    this.drive(state, task, BEGINNING, context)
     return id
   }
 
@@ -155,14 +167,13 @@ export class TaskRunner<S> {
     if (task === undefined || task.waiting === null) return
     const { joint } = task
     if (joint !== null) {
-      if (token.part in joint.results) assert(false, `task ${task.name} got part ${token.part} twice`)
+      if (token.part in joint.results)
+        throw new BrokenKernel(`task ${task.name} got part ${token.part} twice`)
       joint.results[token.part] = value
       if (--joint.missing > 0) return
       task.joint = null
     }
-    const generator = this.generatorOf(task, context)
-    const step = this.answer(task, generator, joint === null ? value : joint.results)
-    this.drive(state, task, generator, step, context)
+    this.drive(state, task, joint === null ? value : joint.results, context)
   }
 
   /** Cancels a task; results that are still to come are ignored. */
@@ -170,17 +181,28 @@ export class TaskRunner<S> {
     this.host.table(state).running.delete(id)
   }
 
-  private drive(state: S, task: TaskState, generator: Task<unknown>, first: Step, context: Context): void {
+  private drive(state: S, task: TaskState, answer: unknown, context: Context): void {
     const { running } = this.host.table(state)
-    let step = withCode(generator, first, context)
-    while (!step.done) {
-      const outcome = this.begin(state, task, step.value, context)
-      if (outcome === 'pending') return
-      if (running.get(task.id) !== task) return // cancelled by its own effect
-      step = withCode(generator, this.answer(task, generator, outcome.value), context)
+    let result: unknown
+    try {
+      const generator = answer === BEGINNING ? this.create(task) : this.generatorOf(task, context)
+      const first = answer === BEGINNING ? generator.next() : this.answer(task, generator, answer)
+      let step = withCode(generator, first, context)
+      while (!step.done) {
+        const outcome = this.begin(state, task, step.value, context)
+        if (outcome === 'pending') return
+        if (running.get(task.id) !== task) return // cancelled by its own effect
+        step = withCode(generator, this.answer(task, generator, outcome.value), context)
+      }
+      result = step.value
+    } catch (error) {
+      const recovery = running.get(task.id) === task ? this.host.recovery?.(task) : undefined
+      if (recovery === undefined) throw error
+      context.recover(error, recovery.during)
+      result = recovery.result
     }
     running.delete(task.id)
-    this.host.finished(state, task, step.value, context)
+    this.host.finished(state, task, result, context)
   }
 
   private begin(state: S, task: TaskState, effect: Effect, context: Context): Outcome {

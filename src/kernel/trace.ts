@@ -166,6 +166,8 @@ export type LocalEvent =
     }
   /** The cluster asks a real program on the user's computer. `call` is the `seq` of the `NetworkRequest` on its way. */
   | { readonly type: 'program-call'; readonly call: number; readonly request: unknown }
+  /** An exception ended one piece of a process's work. See `panic.ts`. */
+  | { readonly type: 'panic'; readonly during: string; readonly message: string }
   /** Free text for the reader: a decision worth seeing that has no type of its own. */
   | { readonly type: 'note'; readonly text: string }
 

@@ -99,7 +99,7 @@ function whenReady(state: ServerState, kind: string, token: Token): Outcome {
 }
 
 /** Admission looks into other kinds, so at the start a request waits for all of them, one after the other. */
-export function firstUnready(state: ServerState): WatchCache | undefined {
+function firstUnready(state: ServerState): WatchCache | undefined {
   if (state.cachesToFill === 0) return undefined
   for (const id in state.caches) {
     const cache = state.caches[id]
@@ -107,6 +107,8 @@ export function firstUnready(state: ServerState): WatchCache | undefined {
   }
   return undefined
 }
+
+export const isReady = (state: ServerState): boolean => firstUnready(state) === undefined
 
 function listOf(cache: WatchCache, selection: Selection, limit: number): ListedObjects {
   const items: KubeObject[] = []

@@ -17,24 +17,22 @@ import type { EtcdEvent, EtcdResponse, EtcdWatchResponse } from '../etcd/message
 import { heard, isAnswer } from '../network/pending-requests.ts'
 import type { AgendaTimer } from './agenda.ts'
 import { runAgenda } from './agenda.ts'
-import { identify, refusalOfPath } from './authorization/authorize.ts'
-import { answerReview } from './authorization/reviews.ts'
-import { isAdministrator } from './authorization/users.ts'
-import { customKinds, routeIn } from './custom/custom-routes.ts'
+import { routeIn } from './custom/custom-routes.ts'
 import type { KubeletSilenceTimer } from './kubelets/kubelet-client.ts'
 import { kubeletAnswered, kubeletLost, kubeletSilent } from './kubelets/kubelet-client.ts'
 import { connectionOfStreamsLost, streamIsSilent, streamRefused } from './kubelets/kubelet-streams.ts'
-import { extraHandlers, LAZY_HANDLERS } from './lazy-handlers.ts'
+import { extraHandlers } from './lazy-handlers.ts'
 import type { WakeMessage } from './perform.ts'
-import { firstUnready, performEffect } from './perform.ts'
+import { isReady, performEffect } from './perform.ts'
 import { answer, respondTo } from './requests/answer.ts'
-import { servePlainPath } from './requests/discovery.ts'
 import { requestTimedOut } from './requests/failures.ts'
-import { overloaded, turnedAway } from './requests/gate.ts'
+import { overloaded } from './requests/gate.ts'
+import { recovered, recoveryOf } from './requests/panic.ts'
 import { levelOf } from './requests/priority-levels.ts'
 import { Rejection } from './requests/rejection.ts'
 import type { Call, ResourceCall } from './requests/request.ts'
 import { respondStatus } from './requests/request.ts'
+import { routeOrAnswer } from './requests/route-or-answer.ts'
 import type { ResourceRoute, Route } from './requests/router.ts'
 import type { Arrival, SeatTimer } from './requests/seats.ts'
 import { joinLine, leaveLines, leaveSeat, nextInLine, takeSeat, timedOut } from './requests/seats.ts'
@@ -44,13 +42,7 @@ import type { ServerConfig, ServerState } from './server-state.ts'
 import { answeredKey, cacheOf, serverState, watchPlaceKey } from './server-state.ts'
 import { RECONCILE_MICROS, reconcileApiservers } from './services/living-apiservers.ts'
 import type { EtcdAnswer, EtcdSilenceTimer, LostMember } from './storage/etcd-client.ts'
-import {
-  etcdAnswered,
-  etcdMemberLost,
-  isEtcdSilent,
-  isSameCluster,
-  silentMember,
-} from './storage/etcd-client.ts'
+import { etcdAnswered, etcdMemberLost, isSameCluster, silentMember } from './storage/etcd-client.ts'
 import type { CompactionResult } from './storage/upkeep.ts'
 import { bootstrap, compact, restoreKubernetesService, syncKind } from './storage/upkeep.ts'
 import type { SyncTimer } from './watches/cache-sync.ts'
@@ -107,6 +99,10 @@ const runner = new TaskRunner<ServerState>({
   perform: (state, effect, token, context) =>
     performEffect(state, effect, token, context, (waiting, value) => resume(state, waiting, value, context)),
   finished,
+  recovery(task) {
+    const call = callOf(task)
+    return call && recoveryOf(call.request)
+  },
 })
 
 export const apiserver: ProcessDefinition<ServerState, ServerConfig, ServerMessage> = {
@@ -292,13 +288,8 @@ function accept(
   message: RequestMessage,
   context: Context,
 ): void {
-  const { id, request } = message
-  const routed = routeIn(state, request)
-  if (routed.type === 'plain') return answer(client, id, plainAnswer(state, message, context), context)
-  const refusal = turnedAway(message, seq, context)
-  if (refusal !== null) return answer(client, id, respondStatus(refusal), context)
-  const review = routed.type === 'not-found' ? answerReview(state, message, context.clock) : undefined
-  if (review !== undefined) return answer(client, id, review, context)
+  const routed = routeOrAnswer(state, message, seq, context)
+  if ('status' in routed) return answer(client, message.id, routed, context)
   const level = levelOf(message)
   if (level === null || takeSeat(state.seats, level)) {
     begin(state, callOn(seq, client, message, level, context), routed, context)
@@ -306,20 +297,6 @@ function accept(
   }
   const arrival: Arrival = { seq, client, message, receivedAt: context.now, level }
   if (!joinLine(state.seats, arrival, context)) turnAway(arrival, context)
-}
-
-function plainAnswer(state: ServerState, message: RequestMessage, context: Context): HttpResponse {
-  const { request } = message
-  const known = isAdministrator(message) ? null : identify(state, message)
-  if (known !== null) {
-    const refusal =
-      'refusal' in known ? known.refusal : refusalOfPath(state, known.user, request.method, request.path)
-    if (refusal !== null) return respondStatus(refusal)
-  }
-  if (request.path === '/metrics') return context.lazyCode.get(LAZY_HANDLERS).metrics(state)
-  const problems = problemsOf(state, context)
-  const health = { release: state.release, problems }
-  return servePlainPath(request, health, () => customKinds(state), context.lazyCode)
 }
 
 /** Goes on with requests that waited, as far as others have made room. */
@@ -370,22 +347,11 @@ function admitted(state: ServerState, call: Call, routed: Route, context: Contex
   try {
     return admitCall(state, call, routed, context)
   } catch (error) {
-    if (!(error instanceof Rejection)) throw error
-    conclude(state, call, respondStatus(error.status), context)
+    const response =
+      error instanceof Rejection ? respondStatus(error.status) : recovered(error, call.request, context)
+    conclude(state, call, response, context)
     return null
   }
-}
-
-/** The names of the health checks that fail. */
-function problemsOf(state: ServerState, context: Context): readonly string[] {
-  return [
-    ...(isEtcdSilent(state.etcd, context.now) ? ['etcd'] : []),
-    ...(isReady(state) ? [] : ['informer-sync']),
-  ]
-}
-
-function isReady(state: ServerState): boolean {
-  return firstUnready(state) === undefined
 }
 
 function finished(state: ServerState, task: TaskState, result: unknown, context: Context): void {

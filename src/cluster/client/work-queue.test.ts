@@ -32,6 +32,7 @@ class Timers implements Context {
   reads = () => true
   traceUnread = () => 0
   exit = (): void => undefined
+  recover = (error: unknown): void => expect.fail(String(error))
   activate = () => false
   neighbours = () => []
   manage = (): void => undefined

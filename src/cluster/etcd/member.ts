@@ -31,6 +31,8 @@ type MemberMessage = EtcdMessage | KernelMessage | OwnMessage
 
 export const etcdMember: ProcessDefinition<MemberState, MemberConfig, MemberMessage> = {
   kind: 'etcd',
+  // No history is worth anything after Raft has broken an invariant.
+  isPanicFatal: true,
   echoes: ['raft', 'etcd-response', 'etcd-watch'],
   init: (_id, config, start) => createMember(config, start),
   handle(state, delivery, context) {

@@ -73,6 +73,7 @@ function harness(plugin: Omit<Plugin, 'name'>) {
     reads: () => true,
     traceUnread: () => 0,
     exit: () => {},
+    recover: (error) => expect.fail(String(error)),
     activate: () => false,
     neighbours: () => [],
     manage: () => {},

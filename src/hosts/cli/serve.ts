@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
+import { inspect } from 'node:util'
 import { CommandError } from '../../session/commands/command-error.ts'
 import { ETCD_SIZES, LIMITS } from '../../session/input/limits.ts'
 import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
@@ -43,7 +44,7 @@ line of JSON: {"ready":true,"server":URL,"kubeconfig":FILE,"ui":URL,"control":UR
   --insecure-http      serves the API over plain HTTP. Who sends no token is the administrator then
   --kubeconfig FILE    where to write the kubeconfig; default: a temporary file
 
-Exit code: 0 it was interrupted, 1 the simulation failed, 2 the command line is wrong.`,
+Exit code: 0 it was interrupted, 1 the simulation failed or survived a bug, 2 the command line is wrong.`,
   async run(args, terminal) {
     const { values, positionals } = readArguments(args, {
       scenario: { type: 'string' },
@@ -74,7 +75,14 @@ Exit code: 0 it was interrupted, 1 the simulation failed, 2 the command line is 
     const etcd = ETCD_SIZES.find((size) => String(size) === values.etcd)
     if (values.etcd !== undefined && etcd === undefined)
       throw new UsageError(`--etcd ${values.etcd}: expected ${ETCD_SIZES.join(', ')}`)
+    let hasPanicked = false
     const server = await started(terminal, {
+      onPanic({ process: id, during, error }) {
+        hasPanicked = true
+        terminal.complain(
+          `vitrine serve: a bug in ${id} at ${during}; the cluster goes on.\n${inspect(error)}`,
+        )
+      },
       scenario: values.scenario ?? 'lab',
       port: number('port', 0, 65_535) ?? 0,
       speed: readSpeed(values.speed ?? '1'),
@@ -87,7 +95,7 @@ Exit code: 0 it was interrupted, 1 the simulation failed, 2 the command line is 
       ...(seed === undefined ? {} : { seed }),
     })
     await serveUntilInterrupted(server, kubeconfig, terminal)
-    return 0
+    return hasPanicked ? 1 : 0
   },
 }
 

@@ -347,7 +347,7 @@ const make = (name: string): Promise<unknown> =>
   ask(shared.url + maps, 'POST', { body: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } } })
 
 async function attach(): Promise<SessionHost> {
-  const host = new SessionHost(() => {}, {}, new ServedCluster())
+  const host = new SessionHost({ remote: new ServedCluster() })
   const options = [{ scenario: 'lab', attached: shared.control }] as const
   await host.prepare('open', options)
   host.call('open', [...options])

@@ -5,6 +5,7 @@ import { createServer } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import { badRequest, internalServerError, pathNotFound } from '../../cluster/api/status.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
+import type { HostOptions } from '../session-host/host-options.ts'
 import { SessionHost } from '../session-host/session-host.ts'
 import { overHttp } from './access/callers.ts'
 import type { Credentials, TlsOptions } from './access/secure.ts'
@@ -25,7 +26,7 @@ const CONTROL = '/vitrine'
 const KEPT = { events: 50_000, deliveries: 8_000, checkpoints: 3 }
 const LOOPBACK = '127.0.0.1'
 
-export interface ServerOptions extends OpenOptions {
+export interface ServerOptions extends OpenOptions, Pick<HostOptions, 'onPanic'> {
   /** 0 selects a free port. */
   readonly port: number
   /** Virtual time divided by wall clock time. 0 stops the clock. */
@@ -51,9 +52,9 @@ export interface RunningServer {
 
 /** Rejects if the options are invalid, or if the port is in use. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const { port, speed, page = null, tls, onOpening, ...asked } = options
+  const { port, speed, page = null, tls, onOpening, onPanic, ...asked } = options
   const securing = tls === undefined ? null : secure(tls)
-  const host = new SessionHost(onOpening, KEPT)
+  const host = new SessionHost({ onOpening, onPanic, scale: KEPT })
   const begun = Date.now()
   const opened = { startTime: new Date(begun).toISOString(), ...asked }
   await host.prepare('open', [opened])

@@ -16,7 +16,6 @@ import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
 import { RemoteActionError } from '../../session/attached/remote-cluster.ts'
 import { CommandError } from '../../session/commands/commands.ts'
 import { faultCatalogue } from '../../session/commands/fault-plans.ts'
-import type { Scale } from '../../session/history/scale.ts'
 import { isPlain } from '../../session/input/plain-calls.ts'
 import { queryRows } from '../../session/inspector/rows.ts'
 import { firstModeOf, Player } from '../../session/playback/player.ts'
@@ -45,6 +44,8 @@ import {
   ownOperations,
   scenarioSummaries,
 } from './built-in-scenarios.ts'
+import type { HostOptions, WorldSettings } from './host-options.ts'
+import { withSettings } from './host-options.ts'
 import { lazyCode, loadCodeFor } from './lazy-code.ts'
 import type { LazyParts } from './lazy-parts.ts'
 import { loadLazyParts } from './lazy-parts.ts'
@@ -76,7 +77,7 @@ type Handlers = { readonly [Name in CallName]: (...args: CallArguments<Name>) =>
 
 export class SessionHost {
   private readonly onOpening: (share: number) => void
-  private readonly scale: Partial<Scale>
+  private readonly world: WorldSettings
   private readonly remote: RemoteCluster | null
   private attached: Attached | null = null
   private current: Opened | null = null
@@ -146,19 +147,10 @@ export class SessionHost {
     export: (format) => this.lazy.exportAs(this.opened.session, format),
   }
 
-  /**
-   * @param onOpening called with the progress towards the first frame, from 0 to 1
-   * @param scale memory limits that replace those of a page
-   * @param remote the connection to remote clusters; null: `open` refuses `attached`
-   */
-  constructor(
-    onOpening: (share: number) => void = () => {},
-    scale: Partial<Scale> = {},
-    remote: RemoteCluster | null = null,
-  ) {
+  constructor({ onOpening = () => {}, remote, ...world }: HostOptions = {}) {
     this.onOpening = onOpening
-    this.scale = scale
-    this.remote = remote
+    this.remote = remote ?? null
+    this.world = world
   }
 
   /** Loads the code and the scenarios for a call. Await it before `call`. The arguments are not checked yet. */
@@ -396,11 +388,10 @@ export class SessionHost {
     const begin = startsAt === undefined ? undefined : beginFor(scenario, topology.nodes, startsAt)
     const start = (): LessonSession => {
       forgetClusters()
-      const world = worldFor(scenario, seed, lazyCode, begin)
       const session = new Session({
         scenario,
         seed,
-        world: { ...world, scale: { ...world.scale, ...this.scale } },
+        world: withSettings(worldFor(scenario, seed, lazyCode, begin), this.world),
         own: topology,
         ...(startsAt === undefined ? {} : { startsAt }),
         onOpening: this.onOpening,
@@ -428,7 +419,7 @@ export class SessionHost {
     const session = new Session({
       scenario,
       seed: chosen,
-      world: worldFor(scenario, chosen, lazyCode),
+      world: withSettings(worldFor(scenario, chosen, lazyCode), this.world),
       onOpening: this.onOpening,
     })
     const practice = new this.exercises.Practice(session, exercise)

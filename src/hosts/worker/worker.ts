@@ -12,7 +12,12 @@ const TICK_MILLIS = 16
 const MAX_TICK_MILLIS = 100
 
 const post = (message: FromHost): void => postMessage(message)
-const host = new SessionHost((share) => post({ type: 'opening', share }), {}, new ServedCluster())
+const host = new SessionHost({
+  onOpening: (share) => post({ type: 'opening', share }),
+  remote: new ServedCluster(),
+  // The browser tests fail for each error in the console.
+  onPanic: ({ process, during, error }) => console.error(`${process} panicked at ${during}:`, error),
+})
 
 let timer: ReturnType<typeof setTimeout> | undefined
 let lastTick = 0

@@ -115,6 +115,8 @@ export interface ProcessEnd {
   readonly exitCode: number
   /** Set if the process isn't over: a new task continues it, so that no transcript grows for ever. */
   readonly next: ProcessStart | null
+  /** The last words of a process that couldn't print them itself. */
+  readonly stderr?: string
 }
 
 /** The answer of a program to everybody who connects: the pages in a directory, a text, or the verdicts of webhooks. */
@@ -195,3 +197,9 @@ export const resolveName = (question: DnsQuestion): Task<DnsAnswer> =>
 /** @param offer null: the answer is that of the container's image */
 export const listen = (port: number, offer: Offer | null = null): Task<boolean> =>
   ask({ effect: 'program-listen', port, offer })
+
+/** The end of a command that has caused an exception. Go programs exit with 2 after a panic. */
+export const PANICKED = Object.freeze({
+  exitCode: 2,
+  stderr: 'panic: this command has met a bug in Vitrine. The cluster goes on.\n',
+})

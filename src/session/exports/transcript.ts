@@ -58,6 +58,7 @@ function lineOf({ type, process, from, ok, label, detail, object }: Row): string
     case 'host':
     case 'process':
     case 'leadership':
+    case 'panic':
     case 'packet':
       return named(`${process}: ${label} ${detail}`)
     case 'schedule':

@@ -237,7 +237,7 @@ test('a large cluster has only the actions', async () => {
 
 test('the log is the same after old events were dropped', async () => {
   const logWith = async (events: number) => {
-    const host = new SessionHost(undefined, { events })
+    const host = new SessionHost({ scale: { events } })
     await host.prepare('open', [{ scenario: 'lab', seed: 5 }])
     host.call('open', [{ scenario: 'lab', seed: 5 }])
     host.call('kubectl', [{ line: 'create deployment web --image=nginx:1.29' }])

@@ -223,6 +223,8 @@ function recordedWords(event: RecordedEvent, facts: Facts): Words {
       return say('passed on', event.part, event.part !== 'broken')
     case 'program-call':
       return say('program called', `${facts.method} ${facts.path}`)
+    case 'panic':
+      return say('panic', `${event.during}: ${event.message}`, false)
     case 'note':
       return say('note', event.text)
     case 'command':

@@ -62,6 +62,8 @@ export interface LineEnd {
   readonly goesOn: boolean
   /** True after `exit`, or if the connection to the machine was lost. */
   readonly hasLeft: boolean
+  /** The last words of a line that couldn't print them itself. */
+  readonly stderr?: string
 }
 
 /** Lines that were copied from a web page can contain other spaces than the normal one. A shell would not split words there. */

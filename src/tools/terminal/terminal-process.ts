@@ -14,7 +14,7 @@ import type { Effect, Outcome, Task, TaskState, Token } from '../../kernel/task.
 import { TaskRunner, taskTable } from '../../kernel/task.ts'
 import { baseName } from '../../linux/files/files.ts'
 import type { ProcessStart, ProgramEffect } from '../../linux/shell/system.ts'
-import { END_OF_INPUT, INTERRUPT } from '../../linux/shell/system.ts'
+import { END_OF_INPUT, INTERRUPT, PANICKED } from '../../linux/shell/system.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import { webPage } from '../programs/lazy.ts'
 import type { ComputerEffect } from '../shared/effects.ts'
@@ -87,9 +87,23 @@ function partsOf(runLine: RunLine): Parts {
         client.perform(state, effect, token, context) ?? perform(runner, state, effect, token, context, task)
       )
     },
+    recovery({ args }) {
+      const { shell } = args[0] as CommandLine
+      const ended = { ...shell, script: '', next: 0 }
+      const result: LineEnd = {
+        exitCode: PANICKED.exitCode,
+        shell: ended,
+        goesOn: false,
+        hasLeft: false,
+        stderr: PANICKED.stderr,
+      }
+      return { during: shell.script.split('\n', 1)[0] ?? '', result }
+    },
     finished(state, task, result, context) {
       const lineEnd = result as LineEnd
-      const { exitCode, shell, goesOn } = lineEnd
+      const { exitCode, shell, goesOn, stderr } = lineEnd
+      if (stderr !== undefined)
+        context.trace({ type: 'output', command: commandOf(state, task), stdout: '', stderr })
       if (!goesOn) noteEnd(runner, state, task, exitCode, context)
       if (goesOn) return goOn(parts, state, task, shell, context)
       if ((task.args[0] as CommandLine).isBackground === true) return forget(parts, state, task.id, context)

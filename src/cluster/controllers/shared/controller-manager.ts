@@ -101,6 +101,7 @@ const USER_AGENT = `${NAME}/${RELEASE} (linux/amd64) kubernetes`
 const DEFAULT_QPS = 20
 const DEFAULT_BURST = 30
 const SYNC = 'sync/'
+const PANICKED: SyncResult = Object.freeze({ error: 'observed a panic' })
 
 type S = ControllerManagerState
 
@@ -201,6 +202,9 @@ class ControllerRuntime implements SyncHost<S> {
         return outcome
       },
       finished: (state, task, result, context) => this.finished(state, task, result, context),
+      // The key is tried again with a growing delay, as after any failed sync.
+      recovery: ({ name, args }) =>
+        name.startsWith(SYNC) ? { during: `${name} ${args[0]}`, result: PANICKED } : undefined,
     })
   }
 

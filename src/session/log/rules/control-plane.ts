@@ -42,6 +42,10 @@ export const leadership: LogRule<Recorded<'leadership'>> = ({ leader, process: i
   return [fact('lease-taken', id, { name: process.kind, node: process.host })]
 }
 
+export const panic: LogRule<Recorded<'panic'>> = ({ process: id, during, message }, before) => [
+  fact('panicked', id, { name: before.stage.processes.get(id)?.kind ?? id, reason: during, message }),
+]
+
 function hasQuorum({ stage }: ClusterView): boolean {
   const { running, needed } = membersOf(stage)
   return running >= needed

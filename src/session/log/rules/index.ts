@@ -10,7 +10,7 @@ import type { LogRule } from '../entry.ts'
 import { fact } from '../entry.ts'
 import type { Change, Recorded } from './change.ts'
 import { isSystem } from './change.ts'
-import { election, leadership, processes, quorum } from './control-plane.ts'
+import { election, leadership, panic, processes, quorum } from './control-plane.ts'
 import { faultEnd, nodeStatus, power } from './machines.ts'
 import { containers, podEnd, podStart, podTrouble } from './pods.ts'
 import { endpoints, forwarding, losses } from './services.ts'
@@ -60,6 +60,8 @@ const byType: LogRule = (event, before, after) => {
       return election(event, before, after)
     case 'leadership':
       return leadership(event, before, after)
+    case 'panic':
+      return panic(event, before, after)
     case 'restored':
       return [fact('etcd-restored', 'etcd')]
     default:

@@ -147,6 +147,21 @@ export const CONTROL_PLANE = {
       'etcd 里现在是备份的内容，或者是空的。之后的修改都丢了，各组件按现有的内容行事。',
     ),
   },
+  panicked: {
+    actor,
+    tone: 'trouble',
+    repeats: true,
+    say: ({ reason, t }) =>
+      text(
+        `${t('hit', 'will hit')} a bug in Vitrine at ${quoted(reason)}`,
+        `处理 ${quoted(reason)} 时触发${t('了')} Vitrine 的程序错误`,
+      ),
+    why: ({ message }) =>
+      text(
+        `This is our mistake, not yours or Kubernetes’. The cluster goes on. Please report it with the link from Share. The error: ${message}`,
+        `这是我们的错，与你和 Kubernetes 无关。集群照常运行。请附上“分享”里的链接告诉我们。错误信息：${message}`,
+      ),
+  },
   'command-failed': {
     tone: 'trouble',
     say: ({ name, t }) =>

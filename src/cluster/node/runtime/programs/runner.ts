@@ -11,7 +11,7 @@ import { runProcess } from '../../../../linux/shell/process.ts'
 import { FOREVER } from '../../../../linux/shell/programs/dates/durations.ts'
 import { isShell } from '../../../../linux/shell/shell-program.ts'
 import type { ProcessEnd, ProcessStart, ProgramEffect, Signal } from '../../../../linux/shell/system.ts'
-import { INTERRUPT } from '../../../../linux/shell/system.ts'
+import { INTERRUPT, PANICKED } from '../../../../linux/shell/system.ts'
 import { ASK_PROFILE } from '../../../api/profile.ts'
 import { CONTAINER_PROGRAMS } from '../../../images/index.ts'
 import type { Caller } from '../caller.ts'
@@ -51,6 +51,10 @@ const runner = new TaskRunner<ContainerdState>({
   table: (state) => programsOf(state).tasks,
   perform,
   finished,
+  recovery: ({ args }) => ({
+    during: (args[0] as ProcessStart).command.join(' '),
+    result: { ...PANICKED, next: null },
+  }),
 })
 
 interface Beginning {
@@ -359,8 +363,9 @@ function sendSignal(
 }
 
 function finished(state: ContainerdState, task: TaskState, result: unknown, context: Context): void {
-  const { exitCode, next } = result as ProcessEnd
+  const { exitCode, next, stderr = '' } = result as ProcessEnd
   const program = programOf(state, task)
+  program.stderr += stderr
   if (next !== null) return runTask(state, program, next, context)
   endProgram(state, program, exitCode, context)
 }

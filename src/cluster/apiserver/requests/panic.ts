@@ -1,0 +1,20 @@
+// The answer to a request that has caused an exception. Models apiserver/pkg/server/filters/wrap.go.
+import type { Context } from '../../../kernel/process.ts'
+import type { Recovery } from '../../../kernel/task.ts'
+import type { HttpRequest, HttpResponse } from '../../api/http.ts'
+import { failure } from '../../api/status.ts'
+import { respondStatus } from './request.ts'
+
+const MESSAGE = 'This request caused apiserver to panic. Look in the logs for details.'
+
+export const recoveryOf = ({ method, path }: HttpRequest): Recovery & { readonly result: HttpResponse } => ({
+  during: `${method} ${path}`,
+  result: respondStatus(failure(500, 'InternalError', MESSAGE)),
+})
+
+/** For an exception outside a task. */
+export function recovered(error: unknown, request: HttpRequest, context: Context): HttpResponse {
+  const { during, result } = recoveryOf(request)
+  context.recover(error, during)
+  return result
+}
