@@ -195,7 +195,8 @@ function omittedFields(model, names) {
   const known = (fields) => names.filter((name) => fields.has(name)).length
   const [fields] = candidates.map(({ body }) => new Map(goFields(body))).sort((a, b) => known(b) - known(a))
   if (fields === undefined) throw new Error(`no Go type for ${model}`)
-  return new Set(names.filter((name) => fields.get(name) === true))
+  // An empty list of managers is a request to forget them, and is never stored.
+  return new Set(names.filter((name) => fields.get(name) === true && name !== 'managedFields'))
 }
 
 /** Scalars, lists and maps can be empty. A struct is always written, and so are times and quantities, which are structs in Go. */

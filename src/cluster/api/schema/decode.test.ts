@@ -166,6 +166,7 @@ test.each<[string, string, Json]>([
     { automountServiceAccountToken: false, terminationGracePeriodSeconds: 0, priority: 0 },
   ],
   ['a pointer to an empty text', 'PersistentVolumeClaimSpec', { storageClassName: '' }],
+  ['the request to forget all managers', 'ObjectMeta', { managedFields: [] }],
   ['empty structs', 'Volume', { name: 'a', emptyDir: {} }],
   ['fields that are always written', 'ContainerStatus', { ready: false, restartCount: 0 }],
   ['items of lists and maps', 'Container', { args: [''], resources: { limits: { cpu: '0' } } }],

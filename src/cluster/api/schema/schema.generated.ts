@@ -195,7 +195,7 @@ NodeStatus addresses:[NodeAddress]? allocatable:{q}? capacity:{q}? conditions:[N
 NodeSwapStatus capacity:l
 NodeSystemInfo architecture:s bootID:s containerRuntimeVersion:s kernelVersion:s kubeProxyVersion:s kubeletVersion:s machineID:s operatingSystem:s osImage:s swap:NodeSwapStatus systemUUID:s
 ObjectFieldSelector apiVersion:s? fieldPath:s
-ObjectMeta annotations:{s}? creationTimestamp:t deletionGracePeriodSeconds:l deletionTimestamp:t finalizers:[s]? generateName:s? generation:l? labels:{s}? managedFields:[ManagedFieldsEntry]? name:s? namespace:s? ownerReferences:[OwnerReference]? resourceVersion:s? selfLink:s? uid:s?
+ObjectMeta annotations:{s}? creationTimestamp:t deletionGracePeriodSeconds:l deletionTimestamp:t finalizers:[s]? generateName:s? generation:l? labels:{s}? managedFields:[ManagedFieldsEntry] name:s? namespace:s? ownerReferences:[OwnerReference]? resourceVersion:s? selfLink:s? uid:s?
 ObjectMetricSource describedObject:CrossVersionObjectReference metric:MetricIdentifier target:MetricTarget
 ObjectMetricStatus current:MetricValueStatus describedObject:CrossVersionObjectReference metric:MetricIdentifier
 ObjectReference apiVersion:s? fieldPath:s? kind:s? name:s? namespace:s? resourceVersion:s? uid:s?
