@@ -53,7 +53,7 @@ export interface Behaviour {
   readonly log: readonly LogLine[]
   /** The ports it listens on; undefined: all. */
   readonly ports: readonly number[] | undefined
-  /** The time that it takes to end on SIGTERM; null: the process is PID 1 without a handler and ignores it. */
+  /** The time that it takes to end on SIGTERM; null: its program gets the signal, or nothing handles it. */
   readonly stopSeconds: number | null
   /** True if it takes new requests until then. */
   readonly lingers?: true

@@ -8,7 +8,7 @@ import { asJson } from '../../linux/encodings/json.ts'
 import { makePath, parentOf, tryFiles } from '../../linux/files/files.ts'
 import { readAt, writeAt } from '../../linux/shell/file-steps.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
-import { listen, request, sleep, step, waitFor } from '../../linux/shell/system.ts'
+import { listen, request, sleep, step, untilStopped } from '../../linux/shell/system.ts'
 import { ANY_PORT } from '../../linux/shell/unknown-program.ts'
 import { parseDuration } from '../api/formats/duration.ts'
 import type { Container, Labels } from '../api/objects.ts'
@@ -142,8 +142,7 @@ export const overrideProgram: LongProgram = function* ({ environment, streams })
   } else if (answers === undefined) yield* listen(ANY_PORT)
   for (const [port, text] of Object.entries(answers ?? {}))
     yield* listen(Number(port), { kind: 'text', text })
-  yield* step((system) => system.handle(['TERM', 'QUIT', 'INT']))
-  yield* waitFor(-1)
+  yield* untilStopped()
   return 0
 }
 

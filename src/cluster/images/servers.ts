@@ -1,11 +1,11 @@
 // The servers of images as programs: started by a shell in a container, or asked by users for their version or help.
 import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
-import { joinPath } from '../../linux/files/files.ts'
+import { baseName, joinPath } from '../../linux/files/files.ts'
 import type { LongProgram, Programs, Run } from '../../linux/shell/program.ts'
 import { PROGRAMS } from '../../linux/shell/programs/index.ts'
-import type { Offer } from '../../linux/shell/system.ts'
-import { listen, sleep, step, waitFor } from '../../linux/shell/system.ts'
+import type { Offer, Signal } from '../../linux/shell/system.ts'
+import { listen, sleep, step, untilStopped, waitFor } from '../../linux/shell/system.ts'
 import { runUnknown } from '../../linux/shell/unknown-program.ts'
 import { listedProfile } from './image-catalogue.ts'
 import { OVERRIDE_PROGRAM, overrideProgram } from './image-overrides.ts'
@@ -51,7 +51,10 @@ export function onlyServes([path = '', ...args]: readonly string[], image: strin
   return Object.hasOwn(SERVERS, name) && SERVERS[name] === image && !isQuestion(args)
 }
 
-/** Serves until it is told to end. */
+/**
+ * Serves until a signal ends it.
+ * @param offer the pages of a small server, which has no handlers for signals; null: it is the server of an image
+ */
 function* serve({ name, streams }: Run, ports: readonly number[], offer: Offer | null = null): Task<number> {
   for (const port of ports) {
     if (yield* listen(port, offer)) continue
@@ -63,10 +66,20 @@ function* serve({ name, streams }: Run, ports: readonly number[], offer: Offer |
     )
     return 1
   }
-  yield* step((system) => system.handle(['TERM', 'QUIT', 'INT']))
-  yield* waitFor(-1)
+  yield* offer === null ? untilStopped() : waitFor(-1)
   return 0
 }
+
+const NGINX_SIGNALS: Readonly<Record<string, Signal>> = { reload: 'HUP', reopen: 'USR1', stop: 'TERM' }
+
+/** The server is the container's first process, unless a script has started it. */
+const signalServer = (name: string, signal: Signal): Task<boolean> =>
+  step((system) => {
+    const found = system.processes.find(
+      ({ command }) => baseName(command[0] ?? '') === name && !isQuestion(command),
+    )
+    return system.signal(found?.pid ?? 1, signal)
+  })
 
 const server: LongProgram = function* (run) {
   const { name, args, streams, environment } = run
@@ -86,7 +99,7 @@ const server: LongProgram = function* (run) {
   }
   const version = environment.get('NGINX_VERSION') ?? '1.29.4'
   const signalName = args[args.indexOf('-s') + 1]
-  if (args.includes('-s')) yield* step((system) => system.signal(1, signalName === 'reload' ? 'HUP' : 'QUIT'))
+  if (args.includes('-s')) yield* signalServer(name, NGINX_SIGNALS[signalName ?? ''] ?? 'QUIT')
   else if (isTest) {
     const file = 'nginx: the configuration file /etc/nginx/nginx.conf syntax is ok'
     yield* streams.stderr.write(
@@ -135,7 +148,7 @@ const python: LongProgram = function* (run) {
     yield* run.streams.stdout.write('Python 3.14.2\n')
     return 0
   }
-  return yield* runUnknown(run.isLast)
+  return yield* runUnknown(run.name, run.isLast)
 }
 
 /** The documentation's Job works out the digits of pi with perl. */
@@ -165,7 +178,7 @@ export const CONTAINER_PROGRAMS: Programs = {
     'kube-webhook-certgen': webhookCertificates,
     [OVERRIDE_PROGRAM]: overrideProgram,
     *'docker-entrypoint.sh'(run) {
-      return yield* run.run(run.args)
+      return yield* run.exec(run.args)
     },
   },
 }

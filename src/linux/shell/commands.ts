@@ -5,12 +5,12 @@ import { runAtOnce } from './at-once.ts'
 import { BUILTINS } from './builtins/index.ts'
 import { ExpansionError, ShellError } from './control-flow.ts'
 import { ALSO_BUILT_IN, DEFAULT_PATH, findProgram } from './path-lookup.ts'
-import type { Place } from './program.ts'
+import type { Place, Surroundings } from './program.ts'
 import { redirected } from './redirection.ts'
 import type { ShellContext } from './shell-context.ts'
 import type { Streams } from './streams.ts'
 import { WriteFailure } from './streams.ts'
-import { step } from './system.ts'
+import { Killed, step } from './system.ts'
 import { runUnknown } from './unknown-program.ts'
 import { Variables } from './variables.ts'
 import { LIST_MARK } from './words/arrays.ts'
@@ -115,7 +115,7 @@ export function* runWithoutFunctions(
 ): Task<void> {
   const [name = '', ...args] = words
   const builtin = Object.hasOwn(BUILTINS, name) ? BUILTINS[name] : undefined
-  if (builtin === undefined) shell.status = yield* runProgram(shell, words, streams)
+  if (builtin === undefined) shell.status = yield* runProgram(shell, words, streams, shell.isReplaced)
   else
     yield* shell.withStreams(streams, function* () {
       const result = builtin(shell, args)
@@ -123,17 +123,29 @@ export function* runWithoutFunctions(
     })
 }
 
-/** The result is the exit code: 127 where there is no such program, and 126 where it may not be run. */
-function* runProgram(shell: ShellContext, words: readonly string[], streams: Streams): Task<number> {
+/**
+ * The result is the exit code: 127 where there is no such program, and 126 where it may not be run.
+ * @param replaces true if the program takes over the running process
+ */
+function* runProgram(
+  shell: ShellContext,
+  words: readonly string[],
+  streams: Streams,
+  replaces: boolean,
+): Task<number> {
   const [name = ''] = words
   const { directory, programs } = shell
   const environment = shell.variables.environment()
   const search = ALSO_BUILT_IN.has(name) ? DEFAULT_PATH : (shell.get('PATH') ?? DEFAULT_PATH)
-  const { found, purpose, hasOthers } = yield* step(({ files, purpose, installed }) => ({
+  const { found, purpose, hasOthers, hasPids } = yield* step(({ files, purpose, installed, foreground }) => ({
     found: findProgram(files, name, search, directory),
     purpose,
     hasOthers: installed.hasOthers === true,
+    hasPids: foreground !== undefined,
   }))
+  const asProcess = (run: (pid?: number) => Task<number>): Task<number> =>
+    hasPids ? inForeground(words, replaces, run) : run()
+  const unknown = (): Task<number> => asProcess(() => runUnknown(name, shell.isLast))
   if (found.kind === 'script') {
     const interpreter = /^#![ \t]*(\S+)[ \t]*(.*)/.exec(found.text)
     const own = shell.dialect === 'bash' ? 'bash' : 'sh'
@@ -145,9 +157,10 @@ function* runProgram(shell: ShellContext, words: readonly string[], streams: Str
       shell,
       [...by, name.includes('/') ? name : found.path, ...words.slice(1)],
       streams,
+      replaces,
     )
   }
-  if (found.kind === 'missing' && hasOthers && purpose !== 'show') return yield* runUnknown(shell.isLast)
+  if (found.kind === 'missing' && hasOthers && purpose !== 'show') return yield* unknown()
   if (found.kind !== 'program') {
     yield* shell.withStreams(streams, () => shell.complain(`${name}: ${whyNot(shell, found.kind, name)}`))
     return found.kind === 'missing' ? 127 : 126
@@ -157,29 +170,53 @@ function* runProgram(shell: ShellContext, words: readonly string[], streams: Str
   if (quick !== undefined) return yield* runAtOnce(quick, words, place)
   const long = Object.hasOwn(programs.long, found.name) ? programs.long[found.name] : undefined
   if (long === undefined) {
-    if (purpose !== 'show') return yield* runUnknown(shell.isLast)
+    if (purpose !== 'show') return yield* unknown()
     yield* streams.stderr.write(`${name}: this program does nothing here\n`)
     return 1
   }
-  return yield* long({
-    ...{ ...place, name: found.name, args: words.slice(1), programs, isLast: shell.isLast },
-    run: (command, other = {}) => runOther(shell, command, other.streams ?? streams, other.environment),
-    quick: (program) => runAtOnce(program, words, place),
-  })
+  return yield* asProcess((pid) =>
+    long({
+      ...{ ...place, name: found.name, args: words.slice(1), programs, isLast: shell.isLast, pid },
+      run: (command, other) => runOther(shell, command, { streams, ...other }, false),
+      exec: (command, other) => runOther(shell, command, { streams, ...other }, true),
+      quick: (program) => runAtOnce(program, words, place),
+    }),
+  )
+}
+
+/** Runs a program that takes time as a process that others can see and signal. */
+function* inForeground(
+  words: readonly string[],
+  replaces: boolean,
+  run: (pid: number) => Task<number>,
+): Task<number> {
+  const pid = yield* step(({ foreground }) => foreground?.[replaces ? 'exec' : 'fork'](words) ?? 0)
+  if (replaces) return yield* run(pid)
+  const reap = (): Task<void> => step(({ foreground }) => foreground?.reap(pid))
+  // A `finally` would also run when a pipe abandons its writer, where nothing may be yielded.
+  try {
+    const exitCode = yield* run(pid)
+    yield* reap()
+    return exitCode
+  } catch (error) {
+    yield* reap()
+    if (error instanceof Killed && error.signal.killedPid === pid) return error.signal.exitCode
+    throw error
+  }
 }
 
 /** Runs a command for a program: it has the program's environment, and none of the shell's functions. */
 function* runOther(
   shell: ShellContext,
   command: readonly string[],
-  streams: Streams,
-  environment: ReadonlyMap<string, string> | undefined,
+  { streams, environment }: Surroundings & { readonly streams: Streams },
+  replaces: boolean,
 ): Task<number> {
-  if (environment === undefined) return yield* runProgram(shell, command, streams)
+  if (environment === undefined) return yield* runProgram(shell, command, streams, replaces)
   return yield* shell.subshell(streams, function* (inner) {
     inner.variables = Variables.from(environment)
     inner.variables.set('PWD', shell.directory)
-    inner.status = yield* runProgram(inner, command, streams)
+    inner.status = yield* runProgram(inner, command, streams, replaces)
   })
 }
 

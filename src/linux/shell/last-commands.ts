@@ -1,10 +1,38 @@
-// Finds the last simple commands of a script. A server among them is the reason why the script exists.
+// Finds the last simple commands of a script. A server among them is the reason why the script exists, and some shells run them
+// without a child process.
 import type { CommandNode, Statement } from 'unbash'
+import type { ShellName } from './system.ts'
 
 export function lastCommands(statements: readonly Statement[]): ReadonlySet<CommandNode> {
   const found = new Set<CommandNode>()
   collect(statements, found)
   return found
+}
+
+/**
+ * The commands that the script of `-c` runs as if `exec` stood before them. Busybox does so with every last command, bash only with a
+ * plain one, and Debian's dash with none. A command of a pipe always runs in a subshell, so it may be listed.
+ */
+export function tailCommands(
+  statements: readonly Statement[],
+  text: string,
+  dialect: ShellName,
+): ReadonlySet<CommandNode> {
+  const [last, before] = statements.toReversed()
+  if (last === undefined || dialect === 'dash') return new Set()
+  if (dialect === 'ash') return lastCommands(statements)
+  const { command } = last
+  const sharesLine = before !== undefined && !text.slice(before.command.end, last.pos).includes('\n')
+  if (sharesLine && (command.type === 'AndOr' || before.background === true)) return new Set()
+  const end = command.type === 'AndOr' ? command.commands.at(-1) : command
+  return new Set(end?.type === 'Command' && end.redirects.length === 0 ? [end] : [])
+}
+
+/** The process of a job is its command, in every shell. */
+export function jobCommands(statements: readonly Statement[]): ReadonlySet<CommandNode> {
+  const command = statements[0]?.command
+  if (command?.type === 'Subshell') return new Set([command, ...jobCommands(command.body.commands.slice(-1))])
+  return new Set(command?.type === 'Command' ? [command] : [])
 }
 
 /** Like `lastCommands`, for a single command such as a function's body. */

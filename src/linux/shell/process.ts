@@ -10,7 +10,7 @@ import { dialectOf, isShell, readShellWords } from './shell-program.ts'
 import type { Streams } from './streams.ts'
 import { BrokenPipe, OpenInput, ownOutput, TextInput } from './streams.ts'
 import type { ProcessEnd, ProcessStart, ShellSnapshot } from './system.ts'
-import { Interrupted } from './system.ts'
+import { Interrupted, Killed } from './system.ts'
 import { Moved } from './task-handover.ts'
 import { Variables } from './variables.ts'
 
@@ -20,6 +20,7 @@ export function* runProcess(start: ProcessStart, programs: Programs): Task<Proce
   } catch (error) {
     if (error instanceof BrokenPipe) return { exitCode: 141, next: null }
     if (error instanceof Interrupted) return { exitCode: 130, next: null }
+    if (error instanceof Killed) return { exitCode: error.signal.exitCode, next: null }
     if (!(error instanceof Moved)) throw error
     return { exitCode: 0, next: { ...start, shell: error.snapshot } }
   }
@@ -28,7 +29,8 @@ export function* runProcess(start: ProcessStart, programs: Programs): Task<Proce
 function* run(start: ProcessStart, programs: Programs): Task<number> {
   const { command, environment, directory, input, terminal } = start
   const unread = start.shell?.unread
-  const stdin = input === 'open' ? new OpenInput(unread ?? '') : new TextInput(unread ?? input ?? '')
+  const stdin =
+    input === 'open' ? new OpenInput(unread ?? '', terminal) : new TextInput(unread ?? input ?? '')
   const streams: Streams = { stdin, stdout: ownOutput(1), stderr: ownOutput(2) }
   const known = start.shell?.variables
   const variables = known === undefined ? Variables.from(environment) : new Variables(known)
@@ -36,6 +38,7 @@ function* run(start: ProcessStart, programs: Programs): Task<number> {
   const [word = 'sh', ...args] = command
   const name = word.slice(word.lastIndexOf('/') + 1)
   const dialect = yield* dialectOf(isShell(name) ? name : 'sh')
+  const { script, options, rest } = readShellWords(args)
   const setup = {
     dialect,
     programs,
@@ -43,8 +46,8 @@ function* run(start: ProcessStart, programs: Programs): Task<number> {
     variables,
     effort: new Effort(start.shell?.depth),
     isMovable: true,
+    isArgument: script !== null,
   }
-  const { script, options, rest } = readShellWords(args)
   if (isShell(name) && script === null && rest.length === 0 && terminal && stdin instanceof OpenInput)
     return yield* new InteractiveShell({ ...setup, name, parameters: [] }, stdin).talk(start.shell)
   if (start.shell !== undefined) return yield* resumed(start.shell, setup)

@@ -163,6 +163,11 @@ export interface Place {
   readonly dialect: ShellName
 }
 
+export interface Surroundings {
+  readonly streams?: Streams
+  readonly environment?: ReadonlyMap<string, string>
+}
+
 /** A run of a program that takes time. */
 export interface Run extends Place {
   readonly name: string
@@ -170,11 +175,12 @@ export interface Run extends Place {
   readonly programs: Programs
   /** True if no command of the script comes after it. */
   readonly isLast: boolean
-  /** Runs another command in the same surroundings, optionally with other streams or another environment. */
-  run(
-    command: readonly string[],
-    other?: { readonly streams?: Streams; readonly environment?: ReadonlyMap<string, string> },
-  ): Task<number>
+  /** Undefined: the system doesn't give it a pid of its own. */
+  readonly pid: number | undefined
+  /** Runs another command as a child, in the same surroundings unless others are given. */
+  run(command: readonly string[], other?: Surroundings): Task<number>
+  /** Like `run`, but the command takes over this program's process, and gets its signals. */
+  exec(command: readonly string[], other?: Surroundings): Task<number>
   /** Continues as a program that takes no time. */
   quick(program: Program): Task<number>
 }

@@ -51,6 +51,12 @@ export interface ShellContext {
   readonly effort: Effort
   /** True if the running command is the last one of the script. */
   readonly isLast: boolean
+  /** True if the running command takes over the shell's process, as after `exec`. */
+  readonly isReplaced: boolean
+  /** True for a copy of a shell within that shell's process. The signals of the process are not its own. */
+  readonly isSubshell: boolean
+  /** The process id of a shell that runs inside of another one's task. */
+  readonly pid: number | undefined
   /** The nesting depth of the running script, from `eval`, `.`, traps and `$( )`. */
   readonly nested: number
   /** The number of nested loops that are running. */
@@ -87,6 +93,8 @@ export interface ShellContext {
   run(words: readonly string[]): Task<void>
   /** Like `run`, but skips the script's functions, as `command` does. */
   runWithoutFunctions(words: readonly string[]): Task<void>
+  /** Runs a program in the place of this shell. */
+  exec(words: readonly string[]): Task<void>
   command(node: CommandNode): Task<void>
   list(statements: readonly Statement[]): Task<void>
   /** Runs a command as a condition: its failure is an answer, not an error. */
@@ -95,5 +103,4 @@ export interface ShellContext {
   withStreams(streams: Streams, run: () => Task<void>): Task<void>
   /** Runs something in a copy of this shell. The result is its exit code. */
   subshell(streams: Streams, run: (inner: ShellContext) => Task<void>): Task<number>
-  runTraps(): Task<void>
 }

@@ -4,7 +4,9 @@ import { optionNamed } from './conditions/test-expression.ts'
 import { BEGUN } from './live-variables.ts'
 import { scriptAt } from './path-lookup.ts'
 import type { LongProgram, Run } from './program.ts'
+import { InteractiveShell } from './prompt.ts'
 import { Shell } from './shell.ts'
+import { OpenInput } from './streams.ts'
 import type { ShellName } from './system.ts'
 import { step } from './system.ts'
 import { Variables } from './variables.ts'
@@ -48,7 +50,8 @@ export function readShellWords(args: readonly string[]): ShellWords {
   return hasScript ? { script: rest[0] ?? '', options, rest: rest.slice(1) } : { script: null, options, rest }
 }
 
-function* runShell({ name, args, environment, directory, streams, programs, effort }: Run): Task<number> {
+function* runShell(run: Run): Task<number> {
+  const { name, args, environment, directory, streams, programs, effort } = run
   const dialect = yield* dialectOf(name)
   const { script, options, rest } = readShellWords(args)
   const variables = Variables.from(environment)
@@ -57,10 +60,20 @@ function* runShell({ name, args, environment, directory, streams, programs, effo
   variables.set(BEGUN, String(now))
   const isTyped = options.includes('s')
   const path = script === null && !isTyped ? rest[0] : undefined
+  const setup = { dialect, programs, streams, variables, effort, pid: run.pid ?? effort.nextPid(pid) }
+  const { stdin } = streams
+  if (script === null && path === undefined && stdin instanceof OpenInput && stdin.isTerminal)
+    return yield* effort.inside(() =>
+      new InteractiveShell({ ...setup, name, parameters: rest }, stdin).talk(),
+    )
   const text = script ?? (path === undefined ? yield* streams.stdin.rest() : yield* scriptAt(path, directory))
   const shell = new Shell({
-    ...{ name: (script === null ? path : rest[0]) ?? name, dialect, programs, streams, variables, effort },
-    ...{ parameters: isTyped ? rest : rest.slice(1), isFile: path !== undefined, pid: effort.nextPid(pid) },
+    ...{ name: (script === null ? path : rest[0]) ?? name, ...setup },
+    ...{
+      parameters: isTyped ? rest : rest.slice(1),
+      isFile: path !== undefined,
+      isArgument: script !== null,
+    },
   })
   for (const option of options) shell.options.add(optionNamed(option))
   if (dialect === 'bash')

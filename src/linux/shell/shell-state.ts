@@ -31,8 +31,10 @@ export interface ShellSetup {
   readonly isMovable?: boolean
   /** True if the script is a file, and not an argument. Messages then name its lines in every shell. */
   readonly isFile?: boolean
-  /** The process id of a shell that runs inside of another one's process. */
+  /** The process id of a shell that runs inside of another one's task. */
   readonly pid?: number
+  /** True if the script is the argument of `-c`. */
+  readonly isArgument?: boolean
 }
 
 interface Place {
@@ -63,6 +65,13 @@ export class ShellState {
   nested = 0
   loops = 0
   isLast = false
+  isReplaced = false
+  isSubshell = false
+  protected readonly isArgument: boolean
+  /** Set for a job: the pid of the shell that started it. */
+  protected leader: number | undefined
+  /** The commands for which the shell starts no child, because nothing comes after them. */
+  protected tails: ReadonlySet<CommandNode> = new Set()
   protected lasts: ReadonlySet<CommandNode> = new Set()
   status = 0
   substituted: number | null = null
@@ -89,6 +98,7 @@ export class ShellState {
     this.isMovable = setup.isMovable ?? false
     this.isFile = setup.isFile ?? false
     this.pid = setup.pid
+    this.isArgument = setup.isArgument ?? false
     this.name = name
     this.dialect = dialect
     this.programs = programs
@@ -143,6 +153,7 @@ export class ShellState {
   }
 
   *current(name: string): Task<string | undefined> {
+    if (name === '$' && this.leader !== undefined) return String(this.leader)
     if (name === '$' || name === 'BASHPID') return String(this.pid ?? (yield* step(({ pid }) => pid)))
     const live = liveVariable(name, this.dialect)
     return live === undefined ? this.get(name) : yield* step((system) => live(system, this))
@@ -169,10 +180,12 @@ export class ShellState {
       background: this.background,
       unread: '',
       depth: this.effort.depth,
+      ...(this.leader === undefined ? {} : { leader: this.leader }),
     }
   }
 
-  resume({ functions, traps, options, settings, status, background }: ShellSnapshot): void {
+  resume({ functions, traps, options, settings, status, background, leader }: ShellSnapshot): void {
+    this.leader = leader
     this.take({ functions, options, settings })
     for (const [signal, command] of traps) this.traps.set(signal, command)
     this.status = status

@@ -9,7 +9,7 @@ import { runCommand, runWithoutFunctions, runWords } from './commands.ts'
 import { runCompound, runLoop } from './compound.ts'
 import { ControlFlow, ExpansionError, ShellError } from './control-flow.ts'
 import { bodyOf } from './functions.ts'
-import { lastCommands, lastOf } from './last-commands.ts'
+import { jobCommands, lastCommands, lastOf, tailCommands } from './last-commands.ts'
 import { LimitReached } from './limits.ts'
 import { matchingPaths } from './paths.ts'
 import { runPipeline } from './pipes.ts'
@@ -21,7 +21,7 @@ import type { Source } from './source.ts'
 import { partOf } from './source.ts'
 import type { Streams } from './streams.ts'
 import { BrokenPipe, Captured, TextInput } from './streams.ts'
-import { startProcess, step } from './system.ts'
+import { Killed, startProcess, step } from './system.ts'
 import { timed } from './timed.ts'
 import type { Variable } from './variables.ts'
 import { readReference, setReference } from './words/references.ts'
@@ -94,8 +94,13 @@ export class Shell extends ShellState implements ShellContext {
 
   /** Runs one program as this process's main program. */
   *program(words: readonly string[]): Task<number> {
+    return yield* this.guarded(() => this.exec(words))
+  }
+
+  exec(words: readonly string[]): Task<void> {
     this.isLast = true
-    return yield* this.guarded(() => this.run(words))
+    this.isReplaced = !this.isSubshell
+    return runWithoutFunctions(this, words, this.streams)
   }
 
   /** Runs the top-level commands. A top-level loop may continue in another task. */
@@ -107,6 +112,8 @@ export class Shell extends ShellState implements ShellContext {
       return
     }
     this.lasts = lastCommands(statements)
+    if (this.leader !== undefined) this.tails = jobCommands(statements)
+    else if (this.isArgument) this.tails = tailCommands(statements, text, this.dialect)
     let skipsUntil = 0
     for (const [index, statement] of statements.entries()) {
       if (index < from || statement.pos < skipsUntil) continue
@@ -164,11 +171,19 @@ export class Shell extends ShellState implements ShellContext {
         return yield* this.leave(error.value)
       }
       if (error instanceof BrokenPipe) return 141
+      if (error instanceof Killed && (yield* this.cleansUpAfter(error)))
+        return yield* this.leave(error.signal.exitCode)
       if (!(error instanceof ShellError)) throw error
       if (error instanceof LimitReached && this.effort.isInside) throw error
       yield* this.report(error)
       return yield* this.leave(this.codeOf(error))
     }
+  }
+
+  /** Only bash runs its trap for `EXIT` when a signal ends it. */
+  private *cleansUpAfter({ signal }: Killed): Task<boolean> {
+    if (this.dialect !== 'bash' || this.isSubshell) return false
+    return String(signal.killedPid) === (yield* this.current('BASHPID'))
   }
 
   /** Runs the trap for the shell's exit. */
@@ -249,7 +264,8 @@ export class Shell extends ShellState implements ShellContext {
     const environment = [...this.variables.environment()]
     // A job begins without the traps of its shell, but ignores the same signals.
     const ignored = [...this.traps].filter(([, command]) => command === '')
-    const snapshot = { ...this.snapshot(script, 0), traps: ignored }
+    const leader = Number(yield* this.current('$'))
+    const snapshot = { ...this.snapshot(script, 0), traps: ignored, leader }
     const start = {
       command: [this.name],
       environment,
@@ -278,12 +294,10 @@ export class Shell extends ShellState implements ShellContext {
     if (node.type !== 'Pipeline') {
       yield* this.command(node)
       this.statuses = [this.status]
-      return
-    }
-    const isTimed = node.prefixes.some(({ type }) => type === 'Time')
-    yield* isTimed
-      ? timed(this.streams, () => this.runChecked(node), this.get('TIMEFORMAT'))
-      : this.runChecked(node)
+    } else if (node.prefixes.some(({ type }) => type === 'Time'))
+      yield* timed(this.streams, () => this.runChecked(node), this.get('TIMEFORMAT'))
+    else yield* this.runChecked(node)
+    if (this.traps.size > 0) yield* this.runTraps()
   }
 
   /** `!` negates the result. */
@@ -325,6 +339,8 @@ export class Shell extends ShellState implements ShellContext {
     inner.locals = this.locals === null ? null : new Map()
     inner.lasts = this.lasts
     inner.isLast = this.isLast
+    inner.isSubshell = true
+    inner.leader = this.leader
     return yield* this.effort.inside(() => inner.guarded(() => run(inner)))
   }
 
@@ -333,13 +349,16 @@ export class Shell extends ShellState implements ShellContext {
   *command(node: CommandNode): Task<void> {
     yield* this.effort.spend(1)
     this.place = { source: this.source, position: node.pos, node }
+    // A shell with traps has to stay, to run them.
+    this.isReplaced = this.tails.has(node) && [...this.traps.values()].every((command) => command === '')
+    if (this.isReplaced && node.type === 'Subshell' && this.leader !== undefined)
+      return yield* this.list(node.body.commands)
     switch (node.type) {
       case 'Command':
         this.isLast = this.lasts.has(node)
         yield* this.runTrap('DEBUG')
         yield* runCommand(this, node)
         if (this.passing.length > 0) yield* this.endPassingFiles()
-        if (this.traps.size > 0) yield* this.runTraps()
         return
       case 'Function':
         this.functions.set(node.name.value, partOf(this.source, node.pos, node.end))
@@ -412,8 +431,9 @@ export class Shell extends ShellState implements ShellContext {
   }
 
   /** Runs the commands of `trap` for signals that have arrived. */
-  *runTraps(): Task<void> {
-    const arrived = [...(yield* step((system) => system.takeSignals())), ...this.effort.takeSignals(this.pid)]
+  private *runTraps(): Task<void> {
+    const sent = this.isSubshell ? [] : yield* step((system) => system.takeSignals())
+    const arrived = [...sent, ...this.effort.takeSignals(this.pid)]
     for (const signal of arrived) {
       const command = this.traps.get(signal)
       if (command === undefined) continue

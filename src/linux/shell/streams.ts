@@ -167,7 +167,14 @@ const hasLine = (text: string): boolean => text.includes('\n')
 export class OpenInput extends TextInput {
   /** The shell's prompt before the user types. */
   prompt = ''
+  /** True if a shell that reads it is interactive. */
+  readonly isTerminal: boolean
   private isClosed = false
+
+  constructor(text: string, isTerminal = false) {
+    super(text)
+    this.isTerminal = isTerminal
+  }
 
   protected override *more(): Task<boolean> {
     const text = this.isClosed ? null : yield* readInput(this.prompt)

@@ -15,6 +15,22 @@ import type { Variable } from './variables.ts'
 
 export type Signal = 'HUP' | 'INT' | 'QUIT' | 'KILL' | 'TERM' | 'USR1' | 'USR2'
 
+/**
+ * What a process does with each signal: it ignores it, notes it for `takeSignals`, or gets `Killed` to clean up. A signal that isn't listed
+ * ends the process, unless that is PID 1.
+ */
+export type Dispositions = Readonly<Partial<Record<Signal, 'ignore' | 'note' | 'unwind'>>>
+
+/** The programs that a shell waits for run in the shell's task. Here they get their own pids and signals. The newest one is the running one. */
+export interface Foreground {
+  /** Adds a child of the running process, and returns its pid. */
+  fork(command: readonly string[]): number
+  /** Gives the running process another program, and returns its pid. Only ignored signals stay as they were. */
+  exec(command: readonly string[]): number
+  /** Removes a child that has ended, with its own children. */
+  reap(pid: number): void
+}
+
 export interface ProcessView {
   readonly pid: number
   /** The number among the shell's jobs, as in `kill %1`; absent: it isn't a job. */
@@ -70,9 +86,11 @@ export interface System {
   write(descriptor: 1 | 2, text: string): void
   /** False: there is no such process. */
   signal(pid: number, signal: Signal): boolean
-  /** From now on, these signals notify the process instead of ending it. */
-  handle(signals: readonly Signal[]): void
-  /** The handled signals that have arrived since the last call. */
+  /** Absent: a shell and the programs that it waits for count as one process. */
+  readonly foreground?: Foreground
+  /** Replaces the dispositions of the running process. */
+  handle(dispositions: Dispositions): void
+  /** The noted signals that have arrived since the last call. */
   takeSignals(): readonly Signal[]
 }
 
@@ -109,6 +127,8 @@ export interface ShellSnapshot {
   readonly unread: string
   /** The number of functions, subshells and processes around it. */
   readonly depth: number
+  /** Set for a job: the pid of the shell that started it, which stays its `$$`. */
+  readonly leader?: number
 }
 
 export interface ProcessEnd {
@@ -138,8 +158,8 @@ export type ProgramEffect =
   /** Starts another process beside this one. Returns 0 if there are too many. */
   | { readonly effect: 'program-start'; readonly process: ProcessStart }
   /**
-   * Waits for a process and returns its exit code; 127 if it is gone. Pid 0 waits for all children, -1 for none. Returns -1
-   * early when a handled signal arrives or the time is over.
+   * Waits for a process and returns its exit code; 127 if it is gone. Pid 0 waits for all children, -1 for none. Returns
+   * early with -1 when the time is over, and with the negated number of a signal that is noted.
    */
   | { readonly effect: 'program-wait'; readonly pid: number; readonly most: Micros | null }
   | { readonly effect: 'program-request'; readonly request: NetworkRequest }
@@ -152,15 +172,35 @@ const ask = <R>(effect: ProgramEffect): Task<R> => perform<R>(effect satisfies E
 /** The user pressed ^C while a command ran. */
 export class Interrupted extends Error {}
 
+/** A signal that ends a process of the task. A waiting program gets it as its answer. */
+export interface FatalSignal {
+  readonly killedPid: number
+  readonly exitCode: number
+}
+
+/** Leaves all programs up to the one that a signal has ended. */
+export class Killed extends Error {
+  readonly signal: FatalSignal
+
+  constructor(signal: FatalSignal) {
+    super()
+    this.signal = signal
+  }
+}
+
+const isFatal = (answer: unknown): answer is FatalSignal =>
+  typeof answer === 'object' && answer !== null && 'killedPid' in answer
+
 /** The character for ^C. A waiting program gets it as its answer. */
 export const INTERRUPT = '\u0003'
 /** The character for ^D: it ends the input of one reader. The terminal stays open. */
 export const END_OF_INPUT = '\u0004'
 
-/** The same for effects that take time, during which the user may press ^C. */
+/** The same for effects that take time, during which the user may press ^C, or a signal may arrive. */
 function* wait<R>(effect: ProgramEffect): Task<R> {
-  const answer = yield* ask<R | typeof INTERRUPT>(effect)
+  const answer = yield* ask<R | typeof INTERRUPT | FatalSignal>(effect)
   if (answer === INTERRUPT) throw new Interrupted()
+  if (isFatal(answer)) throw new Killed(answer)
   return answer
 }
 
@@ -181,6 +221,14 @@ export const readInput = (prompt: string): Task<string | null> => wait({ effect:
 export const startProcess = (process: ProcessStart): Task<number> => ask({ effect: 'program-start', process })
 export const waitFor = (pid: number, most: Micros | null = null): Task<number> =>
   wait({ effect: 'program-wait', pid, most })
+
+/** Waits as a server does: it ends in good order when it is asked to, and reloads or reopens its files on the other signals. */
+export function* untilStopped(): Task<void> {
+  yield* step((system) =>
+    system.handle({ TERM: 'note', QUIT: 'note', INT: 'note', HUP: 'ignore', USR1: 'ignore', USR2: 'ignore' }),
+  )
+  yield* waitFor(-1)
+}
 
 export function* request(request: NetworkRequest): Task<NetworkAnswer> {
   const { host, path = '' } = request

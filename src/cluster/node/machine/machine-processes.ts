@@ -55,7 +55,7 @@ function containerProcesses(
     const running = [...(programs?.running.values() ?? [])].filter(({ container }) => container === id)
     if (!running.some(({ isFirst }) => isFirst))
       all.push({ command: behaviour.command, startedAt, uid, container: id, ...componentView(config) })
-    for (const program of running)
+    for (const program of running.flatMap((one) => [one, ...one.foreground]))
       all.push({ command: program.command, startedAt: program.startedAt, uid, container: id })
   }
   return all.sort((a, b) => a.startedAt - b.startedAt)

@@ -168,7 +168,7 @@ interface Listener {
   readonly offer: Offer | null
 }
 
-/** The running container that has opened the port. A terminating container accepts no new connections, unless it lingers. */
+/** The running container that has opened the port. A terminating server accepts no new connections, unless it lingers; a program does until it ends. */
 function findListener(
   disk: ContainerdDisk,
   sandboxes: readonly SandboxRecord[],
@@ -179,7 +179,7 @@ function findListener(
     const { status, behaviour, config, stopping } = container
     const sandbox = sandboxes.find((one) => one.status.id === status.sandboxId)
     if (sandbox === undefined || status.state !== 'CONTAINER_RUNNING') continue
-    if (stopping && behaviour.lingers !== true) continue
+    if (stopping && behaviour.stopSeconds !== null && behaviour.lingers !== true) continue
     const servesAt = status.startedAt + behaviour.startSeconds * 1_000_000
     // Nobody knows the ports of an unlisted image. On the machine's own address, it has those that it declares.
     const declares = config?.ports?.some(({ containerPort }) => containerPort === port) === true

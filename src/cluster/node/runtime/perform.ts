@@ -5,6 +5,7 @@ import type { Outcome, Token } from '../../../kernel/task.ts'
 import type { CniRequestMessage } from '../cni/messages.ts'
 import type { RuntimeEffect } from './effects.ts'
 import { requestImage } from './image-pull.ts'
+import { askToStop } from './programs/runner.ts'
 import { CONTINUES, putSandbox, removeRecord, workMicros } from './record-store.ts'
 import type { ContainerdState } from './runtime-state.ts'
 import { signalProcess } from './shim.ts'
@@ -54,8 +55,15 @@ export function performEffect(
     case 'remove':
       removeRecord(state, effect.id, effect.podUid, context)
       return NOTHING
-    case 'stop-process':
-      return signalProcess(state, effect.id, effect.graceMicros, token, context)
+    case 'stop-process': {
+      const { id, graceMicros } = effect
+      const before = disk.containers.get(id)
+      const outcome = signalProcess(state, id, graceMicros, token, context)
+      // containerd sends SIGTERM only once, however often it is asked to stop a container.
+      if (graceMicros > 0 && before?.stopping === false && before.behaviour.stopSeconds === null)
+        askToStop(state, id, context)
+      return outcome
+    }
     case 'set-pod-cidr':
       disk.podCIDR = effect.podCIDR
       return NOTHING

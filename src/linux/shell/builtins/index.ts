@@ -175,7 +175,7 @@ export const BUILTINS: Builtins = {
       yield* shell.complain(`exec: ${program}: not found`)
       throw new ControlFlow('exit', 127)
     }
-    yield* shell.run(args.slice(args[0] === '-a' ? 2 : Math.max(0, at)))
+    yield* shell.exec(args.slice(args[0] === '-a' ? 2 : Math.max(0, at)))
     throw new ControlFlow('exit', shell.status)
   },
   *printf(shell, args) {

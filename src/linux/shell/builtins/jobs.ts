@@ -6,7 +6,7 @@ import { kill as killProgram, processNamed } from '../programs/system.ts'
 import type { ShellContext } from '../shell-context.ts'
 import { SIGNAL_NAMES, signalName, signalNamed, signalNumber } from '../signals.ts'
 import { Captured } from '../streams.ts'
-import type { Signal } from '../system.ts'
+import type { Dispositions, Signal } from '../system.ts'
 import { step, waitFor } from '../system.ts'
 import { inSingleQuotes } from '../words/quoting.ts'
 import type { Builtins } from './builtin.ts'
@@ -36,9 +36,18 @@ function* trap(shell: ShellContext, args: readonly string[]): Task<number> {
     else if (isReset) shell.traps.delete(name)
     else shell.traps.set(name, first)
   }
-  const handled = [...shell.traps.keys()].flatMap((name) => signalNamed(name) ?? [])
-  yield* step((system) => system.handle(handled))
+  const dispositions = dispositionsOf(shell)
+  if (!shell.isSubshell) yield* step((system) => system.handle(dispositions))
   return exitCode
+}
+
+/** bash catches the signals that would end it, if it has to run a trap for `EXIT` then. So they end it even as PID 1. */
+function dispositionsOf({ traps, dialect }: ShellContext): Dispositions {
+  const own = [...traps].flatMap(([name, command]) =>
+    signalNamed(name) === undefined ? [] : [[name, command === '' ? 'ignore' : 'note'] as const],
+  )
+  const cleansUp = dialect === 'bash' && traps.has('EXIT')
+  return { ...(cleansUp ? { HUP: 'unwind', INT: 'unwind', TERM: 'unwind' } : {}), ...Object.fromEntries(own) }
 }
 
 function* showTraps(shell: ShellContext, names: readonly string[]): Task<number> {
@@ -68,9 +77,9 @@ function* killOthers(shell: ShellContext, args: readonly string[]): Task<number>
 
 /** A shell that runs inside of another one's process gets its signals here; the system knows the others. */
 function* kill(shell: ShellContext, args: readonly string[]): Task<number> {
-  const own = yield* shell.current('$')
-  const isProcess = (yield* step(({ pid }) => String(pid))) === own
-  if (isProcess || !args.includes(own ?? '')) return yield* killOthers(shell, args)
+  const own = shell.pid
+  if (own === undefined || !args.includes(String(own)) || own === (yield* step(({ pid }) => pid)))
+    return yield* killOthers(shell, args)
   const written = args.find((word) => /^-[A-Z0-9]/.test(word))?.slice(1) ?? args[args.indexOf('-s') + 1]
   const name: Signal = args.length === 1 ? 'TERM' : (signalNamed(written ?? '') ?? 'TERM')
   if (written === '0') return 0
@@ -79,20 +88,18 @@ function* kill(shell: ShellContext, args: readonly string[]): Task<number> {
     shell.traps.delete('EXIT')
     throw new ControlFlow('exit', 128 + signalNumber(name))
   }
-  if (command !== '') shell.effort.noteSignal(Number(own), name)
+  if (command !== '') shell.effort.noteSignal(own, name)
   return 0
 }
 
-function* wait(shell: ShellContext, args: readonly string[]): Task<number> {
+function* wait(_shell: ShellContext, args: readonly string[]): Task<number> {
   const names = args.filter((word) => !/^-[nf]$/.test(word))
   const named = yield* step(({ processes }) => names.map((word) => processNamed(word, processes)))
   let status = 0
   for (const pid of named.length > 0 ? named : [0]) {
     status = yield* waitFor(pid)
     // A signal that is handled ends the wait.
-    if (status >= 0) continue
-    yield* shell.runTraps()
-    return 143
+    if (status < 0) return 128 - status
   }
   return status
 }

@@ -41,7 +41,7 @@ export const chroot: LongProgram = function* (run) {
   }
   const isShell = command.length === 0 || /^(?:\/bin\/)?(?:ba)?sh$/.test(command.join(' '))
   if (!isShell || !(streams.stdin instanceof OpenInput))
-    return yield* within(path, programs, run.run(isShell ? ['sh'] : command))
+    return yield* within(path, programs, run.exec(isShell ? ['sh'] : command))
   const variables = Variables.from(environment)
   variables.set('PWD', '/')
   const setup = { name: 'sh', dialect, effort, programs, streams, variables, parameters: [] }

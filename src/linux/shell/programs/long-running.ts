@@ -158,7 +158,7 @@ export const WAITING_PROGRAMS: Readonly<Record<string, LongProgram>> = {
   yes,
   top,
   *busybox(run) {
-    return run.args.length === 0 ? 0 : yield* run.run(run.args)
+    return run.args.length === 0 ? 0 : yield* run.exec(run.args)
   },
   'apt-get': install,
   apt: install,

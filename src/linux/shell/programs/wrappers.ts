@@ -58,7 +58,7 @@ const env: LongProgram = function* (run) {
     ({ files }) => findProgram(files, program, path, run.directory).kind !== 'missing',
   )
   if (!isThere) return yield* failed(run, `‘${program}’: No such file or directory`, 127)
-  return yield* run.run(words, { environment })
+  return yield* run.exec(words, { environment })
 }
 
 /** The words of a text as a shell would split them, but without anything else that it does. */
@@ -159,7 +159,7 @@ function* limited(
     [stderr, '2>'],
   ]
   const passing: (readonly [output: Output, path: string])[] = []
-  let script = command.map(inSingleQuotes).join(' ')
+  let script = `exec ${command.map(inSingleQuotes).join(' ')}`
   const given = stdin.unread
   for (const [output, sign] of sinks) {
     if (output.isOwn === true) continue
@@ -188,7 +188,7 @@ function* limited(
 const without = (withValues: string): LongProgram =>
   function* (run) {
     const [, words] = partsOf(run.args, withValues)
-    return words.length === 0 ? 0 : yield* run.run(words)
+    return words.length === 0 ? 0 : yield* run.exec(words)
   }
 
 /** The options of sudo itself, and the command that it runs. */

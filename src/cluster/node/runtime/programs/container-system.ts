@@ -17,7 +17,14 @@ import { HOSTS } from '../../../../linux/files/hosts-file.ts'
 import type { Identity } from '../../../../linux/files/identity.ts'
 import { ROOT } from '../../../../linux/files/identity.ts'
 import { KERNEL_LOG } from '../../../../linux/shell/devices.ts'
-import type { Installation, ProcessView, Signal, System } from '../../../../linux/shell/system.ts'
+import type {
+  Dispositions,
+  Foreground,
+  Installation,
+  ProcessView,
+  Signal,
+  System,
+} from '../../../../linux/shell/system.ts'
 import { AUDIENCE, boundToken } from '../../../api/account-token.ts'
 import { CLUSTER_CERTIFICATE } from '../../../api/cluster-authority.ts'
 import { DNS_ADDRESS } from '../../../api/kubelet-config.ts'
@@ -29,9 +36,9 @@ import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../store.ts'
 import { diskSpace } from './disk-use.ts'
 import { diskOf, makeDirectories } from './node-disk.ts'
-import { processesAround } from './process-ids.ts'
+import { nextPid, processesAround } from './process-ids.ts'
 import type { Programs, RunningProgram } from './program-state.ts'
-import { noPrograms } from './program-state.ts'
+import { inherited, innermost, noPrograms } from './program-state.ts'
 import { programsOf } from './programs-of.ts'
 
 const YEAR_SECONDS = 365 * 86_400
@@ -270,7 +277,37 @@ export class ContainerSystem implements System {
   }
 
   get processes(): readonly ProcessView[] {
-    return processesAround(this.state, this.container)
+    const jobs = this.children.map(({ pid }) => pid)
+    return processesAround(this.state, this.container).map((one) =>
+      jobs.includes(one.pid) ? { ...one, job: jobs.indexOf(one.pid) + 1 } : one,
+    )
+  }
+
+  private get children(): readonly RunningProgram[] {
+    return [...programsOf(this.state).running.values()].filter(({ parent }) => parent === this.program.id)
+  }
+
+  get foreground(): Foreground {
+    const { program } = this
+    return {
+      fork: (command) => {
+        const pid = nextPid(this.state, this.container, false)
+        const dispositions = inherited(innermost(program))
+        const child = { pid, command: [...command], startedAt: this.context.now, dispositions, signals: [] }
+        program.foreground = [...program.foreground, child]
+        return pid
+      },
+      exec(command) {
+        const process = innermost(program)
+        process.command = [...command]
+        process.dispositions = inherited(process)
+        process.signals = []
+        return process.pid
+      },
+      reap(pid) {
+        program.foreground = program.foreground.filter((child) => child.pid < pid)
+      },
+    }
   }
 
   get purpose(): System['purpose'] {
@@ -302,18 +339,21 @@ export class ContainerSystem implements System {
   }
 
   signal(pid: number, signal: Signal): boolean {
-    if (!this.processes.some((one) => one.pid === pid)) return false
-    this.sent.push({ pid, signal })
-    return true
+    // 0 stands for the process group.
+    const targets =
+      pid === 0 ? [...this.children, this.program] : this.processes.filter((one) => one.pid === pid)
+    for (const target of targets) this.sent.push({ pid: target.pid, signal })
+    return targets.length > 0
   }
 
-  handle(signals: readonly Signal[]): void {
-    this.program.handles = signals
+  handle(dispositions: Dispositions): void {
+    innermost(this.program).dispositions = dispositions
   }
 
   takeSignals(): readonly Signal[] {
-    const { signals } = this.program
-    this.program.signals = []
+    const process = innermost(this.program)
+    const { signals } = process
+    process.signals = []
     return signals
   }
 

@@ -3,7 +3,6 @@
 import type { ProcessView } from '../../../../linux/shell/system.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerRecord } from '../store.ts'
-import type { RunningProgram } from './program-state.ts'
 
 /** In a shared namespace, the sandbox's own process is the first one. */
 const PAUSE = Object.freeze(['/pause'])
@@ -39,7 +38,9 @@ export function processesAround(
   const views = companions.flatMap(({ status, behaviour, config }, place) => {
     const own = running.filter((program) => program.container === status.id)
     const uid = config?.user?.uid ?? 0
-    const programs = own.map((program) => ({ ...viewOf(program), uid }))
+    const programs = own
+      .flatMap((program) => [program, ...program.foreground])
+      .map(({ pid, command, startedAt }) => ({ pid, command, startedAt, container: status.id, uid }))
     if (own.some(({ isFirst }) => isFirst)) return programs
     const pid = place === 0 && !isShared ? 1 : FIRST_FREE + place
     const { id, startedAt } = status
@@ -51,14 +52,13 @@ export function processesAround(
   return [{ pid: 1, command: PAUSE, startedAt: createdAt, container: null }, ...views]
 }
 
-const viewOf = ({ pid, command, startedAt, container }: RunningProgram) => ({
-  ...{ pid, command, startedAt, container },
-})
-
 /** The pid for a new process. */
 export function nextPid(state: ContainerdState, container: ContainerRecord, isFirst: boolean): number {
   const isAlone = !sharesAll(state, container) && container.config?.target === undefined
   if (isFirst && isAlone) return 1
   const taken = processesAround(state, container).map(({ pid }) => pid)
+  // A parent may still ask for the exit code of a child that has ended.
+  for (const { container: id, ended } of state.disk.programs?.running.values() ?? [])
+    if (id === container.status.id) taken.push(...Object.keys(ended).map(Number))
   return Math.max(FIRST_FREE - 1, ...taken) + 1
 }

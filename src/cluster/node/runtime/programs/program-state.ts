@@ -6,7 +6,7 @@ import type { ProcessId } from '../../../../kernel/process.ts'
 import type { TaskTable, Token } from '../../../../kernel/task.ts'
 import { taskTable } from '../../../../kernel/task.ts'
 import type { FileTree } from '../../../../linux/files/files.ts'
-import type { Offer, Signal } from '../../../../linux/shell/system.ts'
+import type { Dispositions, FatalSignal, Offer, Signal } from '../../../../linux/shell/system.ts'
 import type { LogPieces } from '../../../images/index.ts'
 import type { DiskUse } from '../../disk.ts'
 import type { Caller } from '../caller.ts'
@@ -23,16 +23,24 @@ export interface Waiting {
   readonly prompt: string
 }
 
-export interface RunningProgram {
-  readonly id: number
+/** A process, as far as `ps` and signals know it. */
+export interface Process {
   readonly pid: number
+  readonly startedAt: Micros
+  command: readonly string[]
+  dispositions: Dispositions
+  /** Noted, and not taken yet. */
+  signals: readonly Signal[]
+}
+
+/** A process with a task of its own. */
+export interface RunningProgram extends Process {
+  readonly id: number
   /** The container lives as long as this one. */
   readonly isFirst: boolean
   /** The `id` of the program that started it; 0: the runtime did. */
   readonly parent: number
   readonly container: string
-  readonly command: readonly string[]
-  readonly startedAt: Micros
   /** The stream that gets the program's output; null: the container's log does. */
   readonly listener: Listener | null
   /** The client that waits for the program's end and all its output; null: none. */
@@ -42,8 +50,10 @@ export interface RunningProgram {
   /** Input that the program hasn't read yet. `inputIsOpen` is true while more may come. */
   input: readonly string[]
   inputIsOpen: boolean
-  handles: readonly Signal[]
-  signals: readonly Signal[]
+  /** The children that it waits for, which run in its task. Each is the child of the one before it. */
+  foreground: readonly Process[]
+  /** A signal that arrived while the task ran. The task gets it at its next wait. */
+  fatal: FatalSignal | null
   /** The exit codes of programs that it started, by their pids. */
   readonly ended: Record<number, number>
   ports: readonly number[]
@@ -53,6 +63,13 @@ export interface RunningProgram {
   stdout: string
   stderr: string
 }
+
+/** The process whose program the task is running now. */
+export const innermost = (program: RunningProgram): Process => program.foreground.at(-1) ?? program
+
+/** The dispositions that outlast `exec`, and so reach a child's program. */
+export const inherited = ({ dispositions }: Process): Dispositions =>
+  Object.fromEntries(Object.entries(dispositions).filter(([, disposition]) => disposition === 'ignore'))
 
 /** A stream to somebody outside: the id is that of the call which opened it. */
 export interface Listener {

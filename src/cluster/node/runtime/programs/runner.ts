@@ -7,9 +7,11 @@ import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context, Message } from '../../../../kernel/process.ts'
 import type { Effect, Outcome, TaskState, Token } from '../../../../kernel/task.ts'
 import { TaskRunner } from '../../../../kernel/task.ts'
+import { baseName } from '../../../../linux/files/files.ts'
 import { runProcess } from '../../../../linux/shell/process.ts'
 import { FOREVER } from '../../../../linux/shell/programs/dates/durations.ts'
 import { isShell } from '../../../../linux/shell/shell-program.ts'
+import { signalNumber } from '../../../../linux/shell/signals.ts'
 import type { ProcessEnd, ProcessStart, ProgramEffect, Signal } from '../../../../linux/shell/system.ts'
 import { INTERRUPT, PANICKED } from '../../../../linux/shell/system.ts'
 import { ASK_PROFILE } from '../../../api/profile.ts'
@@ -23,7 +25,8 @@ import { ContainerSystem } from './container-system.ts'
 import { noteDiskUse } from './disk-use.ts'
 import { endLog, flush, promptFor, tellEnd } from './output.ts'
 import { nextPid, processesAround } from './process-ids.ts'
-import type { Listener, Programs, RunningProgram, Waiting } from './program-state.ts'
+import type { Listener, Process, Programs, RunningProgram, Waiting } from './program-state.ts'
+import { inherited, innermost } from './program-state.ts'
 import { programsOf } from './programs-of.ts'
 
 /** The number of commands that a container may run at once, and the number that each second adds. */
@@ -31,13 +34,8 @@ const MAX_CREDIT = 20_000
 const CREDIT_PER_SECOND = 500
 const MAX_PROCESSES = 100
 const KILLED = 137
-const EXIT_CODES: Readonly<Partial<Record<Signal, number>>> = {
-  HUP: 129,
-  INT: 130,
-  QUIT: 131,
-  KILL: 137,
-  TERM: 143,
-}
+/** The number of ended children whose exit codes a program can still ask for. */
+const MAX_ENDED = 100
 
 /** A program has waited long enough, unless it waits for something else by now. */
 export interface ProgramWakesMessage extends Message {
@@ -78,6 +76,7 @@ export function beginProgram(
   const record = state.disk.containers.get(container)
   if (record === undefined) assert(false, 'a program begins in a container that is gone')
   const pid = nextPid(state, record, isFirst)
+  const starter = programs.running.get(parent)
   const program: RunningProgram = {
     ...{
       id: programs.nextId++,
@@ -90,7 +89,15 @@ export function beginProgram(
       listener,
       caller,
     },
-    ...{ task: 0, waiting: null, input: [], inputIsOpen: start.input === 'open', handles: [], signals: [] },
+    ...{
+      task: 0,
+      waiting: null,
+      input: [],
+      inputIsOpen: start.input === 'open',
+      foreground: [],
+      fatal: null,
+    },
+    ...{ dispositions: starter === undefined ? {} : inherited(innermost(starter)), signals: [] },
     ...{ ended: {}, ports: [], offer: null, stdout: '', stderr: '' },
   }
   programs.running.set(program.id, program)
@@ -118,6 +125,9 @@ const programOf = (state: ContainerdState, task: TaskState): RunningProgram => {
 
 // ── effects of programs ─────────────────────────────────────────────────────────────────────────────────────────────
 
+/** The effects that never wait. */
+const IMMEDIATE: ReadonlySet<string> = new Set(['program-step', 'program-start', 'program-listen'])
+
 function perform(
   state: ContainerdState,
   given: Effect,
@@ -128,6 +138,11 @@ function perform(
   if (given.effect === ASK_PROFILE.effect) return { value: state.disk.profile }
   const effect = given as ProgramEffect
   const program = programOf(state, task)
+  const { fatal } = program
+  if (fatal !== null && !IMMEDIATE.has(effect.effect)) {
+    program.fatal = null
+    return { value: fatal }
+  }
   switch (effect.effect) {
     case 'program-step':
       return takeStep(state, program, effect.run, context)
@@ -200,7 +215,6 @@ function takeStep(
   const system = new ContainerSystem(state, program, container, context)
   const value = deepFreeze(run(system))
   if (system.movedMuch) noteDiskUse(state, container.status.podUid, context)
-  // A program that ends itself gets the signal at its next wait.
   for (const { pid, signal } of system.sent) sendSignal(state, program.container, pid, signal, context)
   return { value }
 }
@@ -256,7 +270,8 @@ function waitForChild(
   token: Token,
   context: Context,
 ): Outcome {
-  if (program.signals.length > 0) return { value: -1 }
+  const [noted] = innermost(program).signals
+  if (noted !== undefined) return { value: -signalNumber(noted) }
   const known = endedChild(state, program, pid)
   if (known !== null) return { value: known }
   return waits(
@@ -332,12 +347,11 @@ export function typeInto(
 
 /** Handles ^C. The kernel protects the first process of a container, but a shell there ends its current command. */
 function interrupt(state: ContainerdState, program: RunningProgram, context: Context): void {
-  if (program.pid !== 1 || isShell(program.command[0] ?? '')) goOn(state, program, INTERRUPT, context)
+  if (innermost(program).pid !== 1 || isShell(baseName(program.command[0] ?? '')))
+    goOn(state, program, INTERRUPT, context)
 }
 
-/**
- * Sends a signal to a process in a container. The first one only gets signals that it handles, as the kernel protects it.
- */
+/** Sends a signal to a process, by the pid that it has for the programs of this container. */
 function sendSignal(
   state: ContainerdState,
   container: string,
@@ -347,19 +361,50 @@ function sendSignal(
 ): void {
   const record = state.disk.containers.get(container)
   if (record === undefined) return
-  const place = processesAround(state, record).find((one) => one.pid === pid)?.container ?? null
+  const place = processesAround(state, record).find((one) => one.pid === pid)?.container ?? ''
   for (const program of programsOf(state).running.values()) {
-    if (program.container !== place || program.pid !== pid) continue
-    if (program.handles.includes(signal) && signal !== 'KILL') {
-      program.signals = [...program.signals, signal]
-      if (program.waiting?.what === 'child') goOn(state, program, -1, context)
-    } else if (!program.isFirst) endProgram(state, program, EXIT_CODES[signal] ?? KILLED, context)
+    if (program.container !== place) continue
+    const process = [program, ...program.foreground].find((one) => one.pid === pid)
+    if (process !== undefined) return deliver(state, program, process, signal, context)
+  }
+  // The process is no program. A server ends in good order.
+  const { behaviour } = state.disk.containers.get(place) ?? {}
+  if (behaviour === undefined) return
+  if (behaviour.stopSeconds === null || signal === 'KILL') {
+    if (pid !== 1) endsBy(state, place, 128 + signalNumber(signal), micros(0), context)
+  } else if (signal === 'TERM' || signal === 'INT' || signal === 'QUIT')
+    endsBy(state, place, behaviour.stopExitCode, seconds(behaviour.stopSeconds), context)
+}
+
+/** Sends SIGTERM to the first process of a container, if that is a program. */
+export function askToStop(state: ContainerdState, container: string, context: Context): void {
+  for (const program of state.disk.programs?.running.values() ?? [])
+    if (program.container === container && program.isFirst)
+      return deliver(state, program, program, 'TERM', context)
+}
+
+/** Every signal for a program comes here. The kernel protects PID 1 from the signals that it has no handler for. */
+function deliver(
+  state: ContainerdState,
+  program: RunningProgram,
+  process: Process,
+  signal: Signal,
+  context: Context,
+): void {
+  const disposition = signal === 'KILL' ? undefined : process.dispositions[signal]
+  if (disposition === 'ignore' || (disposition === undefined && process.pid === 1)) return
+  if (disposition === 'note') {
+    if (!process.signals.includes(signal)) process.signals = [...process.signals, signal]
+    // A shell runs its trap only after the command in the foreground, but `wait` ends at once.
+    if (process === innermost(program) && program.waiting?.what === 'child')
+      goOn(state, program, -signalNumber(signal), context)
     return
   }
-  // A server ends in good order.
-  const { behaviour } = state.disk.containers.get(place ?? '') ?? {}
-  if (place === null || behaviour === undefined || behaviour.stopSeconds === null || signal === 'KILL') return
-  if (signal !== 'HUP') endsBy(state, place, behaviour.stopExitCode, seconds(behaviour.stopSeconds), context)
+  const exitCode = 128 + signalNumber(signal)
+  if (disposition === undefined && process === program) return endProgram(state, program, exitCode, context)
+  const fatal = Object.freeze({ killedPid: process.pid, exitCode })
+  if (program.waiting === null) program.fatal = fatal
+  else goOn(state, program, fatal, context)
 }
 
 function finished(state: ContainerdState, task: TaskState, result: unknown, context: Context): void {
@@ -391,6 +436,7 @@ export function endProgram(
   const parent = running.get(program.parent)
   if (parent === undefined) return
   parent.ended[program.pid] = exitCode
+  for (const old of Object.keys(parent.ended).slice(0, -MAX_ENDED)) delete parent.ended[Number(old)]
   const { waiting } = parent
   const known = waiting?.what === 'child' ? endedChild(state, parent, waiting.pid) : null
   if (known !== null) goOn(state, parent, known, context)
