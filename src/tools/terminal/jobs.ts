@@ -40,7 +40,7 @@ export const runningJobs = ({ running }: TaskTable): readonly (ProcessView & { r
     if (job === undefined) return []
     const { number, parent, startedAt } = job
     const isDaemon = parent !== 0 && !running.has(parent)
-    return [{ pid: id, job: number, parent, isDaemon, command: [shell.script], startedAt }]
+    return [{ pid: id, job: number, parent, isDaemon, command: shell.script.split(' '), startedAt }]
   })
 
 /** The command line for a job. A job that a program has started gets a new shell with the program's environment. */

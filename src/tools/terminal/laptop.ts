@@ -16,6 +16,7 @@ import { byHosts, HOSTS } from '../../linux/files/hosts-file.ts'
 import type { Identity } from '../../linux/files/identity.ts'
 import { MACHINE_CODE } from '../../linux/shell/program.ts'
 import { PROGRAMS } from '../../linux/shell/programs/index.ts'
+import { signalNumber } from '../../linux/shell/signals.ts'
 import type { Installation, ProgramEffect, ShellSnapshot, System } from '../../linux/shell/system.ts'
 import { publicAddress } from '../../linux/sockets/internet.ts'
 import type { DnsAnswer, DnsQuestion, NetworkRequest } from '../../linux/sockets/requests.ts'
@@ -145,7 +146,7 @@ export interface WakeMessage {
 /** The jobs of the terminal's shell, and a function that ends one. */
 interface Processes {
   readonly running: System['processes']
-  readonly kill: (pid: number) => unknown
+  readonly kill: (pid: number, exitCode: number) => unknown
 }
 
 /** @param write adds a program's output to the line */
@@ -213,7 +214,7 @@ const systemOf = (
   write,
   signal(pid, signal) {
     const isThere = running.some((one) => one.pid === pid)
-    if (isThere) kill(pid)
+    if (isThere) kill(pid, 128 + signalNumber(signal))
     // An interactive shell ignores most signals. KILL is refused here, so the terminal never ends.
     return isThere || (pid === SHELL && signal !== 'KILL')
   },

@@ -61,7 +61,6 @@ import type {
 
 const USER_AGENT = 'kubectl/v1.35.0 (linux/amd64) kubernetes/vitrine'
 const INTERRUPTED = 130
-const TERMINATED = 143
 
 type RunLine = (commandLine: CommandLine) => Task<LineEnd>
 
@@ -297,13 +296,13 @@ function performForShell(
     return askNetwork(runner, state, '', effect.request, token, context)
   if (effect.effect === 'program-input')
     return waitForLine(state, effect.prompt, token, commandOf(state, task), context)
-  const killed: number[] = []
-  const processes = { running: runningJobs(state.tasks), kill: (pid: number) => killed.push(pid) }
+  const killed = new Map<number, number>()
+  const processes = { running: runningJobs(state.tasks), kill: killed.set.bind(killed) }
   const outcome = performProgram(state.laptop, effect, token, context, processes, (descriptor, text) => {
     const [stdout, stderr] = descriptor === 1 ? [text, ''] : ['', text]
     context.trace({ type: 'output', command: commandOf(state, task), stdout, stderr })
   })
-  for (const pid of killed) endJob(runner, state, pid, context)
+  for (const [pid, exitCode] of killed) endJob(runner, state, pid, exitCode, context)
   return outcome
 }
 
@@ -311,13 +310,14 @@ function endJob(
   runner: TaskRunner<TerminalState>,
   state: TerminalState,
   pid: number,
+  exitCode: number,
   context: Context,
 ): void {
   const task = state.tasks.running.get(pid)
   if (task === undefined) return
   runner.cancel(state, pid)
   forget({ runner }, state, pid, context)
-  noteEnd(runner, state, task, TERMINATED, context)
+  noteEnd(runner, state, task, exitCode, context)
 }
 
 function forget(

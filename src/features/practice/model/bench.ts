@@ -30,7 +30,8 @@ export interface Heard {
   readonly exitCode: number
 }
 
-interface Hearing {
+/** A command may end with the code `TOO_LATE` by itself, so only `isOver` tells whether it still runs. */
+export interface Hearing {
   stdout: string
   stderr: string
   exitCode: number
@@ -79,12 +80,12 @@ export class Bench {
   }
 
   /** Waits for the end of a command that has started. */
-  wait(command: number): Heard {
+  wait(command: number): Readonly<Hearing> {
     const end = this.kernel.now + PATIENCE
     const one = this.of(command)
     while (this.kernel.now < end && !one.isOver) this.kernel.step()
     const { isOver, stdout, stderr, exitCode } = one
-    return { stdout, stderr, exitCode: isOver ? exitCode : TOO_LATE }
+    return { stdout, stderr, isOver, exitCode: isOver ? exitCode : TOO_LATE }
   }
 
   /** The time after which this check passes, found by dry runs on copies of the cluster. Undefined: it keeps failing. */

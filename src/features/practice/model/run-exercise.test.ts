@@ -36,6 +36,26 @@ describe('an exercise is solved', () => {
     expect(run(check, solution)).toMatchObject({ ok: true, steps: [{ before: 1, after: 0 }] })
   })
 
+  test('although lines of the solution end their children, with any exit code', () => {
+    const lines = [
+      ...[
+        'timeout 1 sleep 5',
+        'timeout -s KILL 1 sleep 5',
+        'ssh node01 timeout 1 sleep 5',
+        'sh -c "exit 124"',
+      ],
+      ...[
+        'sleep 900 & kill $!; wait $!',
+        'sleep 900 & pkill sleep; wait $!',
+        'sleep 900 & kill -9 %1; wait $!',
+      ],
+      ...["bash -c 'kill $$'", 'touch done'],
+    ]
+    const { ok, transcript } = run('test -f /root/done', lines.join('\n'))
+    const codes = lines.map((line) => transcript.find((spoken) => spoken.line === line)?.exitCode)
+    expect({ ok, codes }).toEqual({ ok: true, codes: [124, 137, 124, 124, 143, 143, 137, 143, 0] })
+  })
+
   test('only if the check says yes', () => {
     expect(run('exit 3', '')).toMatchObject({ ok: false, steps: [{ before: 3, after: 3 }] })
   })

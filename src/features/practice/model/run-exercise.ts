@@ -6,8 +6,8 @@ import type { LazyCode } from '../../../kernel/lazy-code.ts'
 import { seconds } from '../../../kernel/micros.ts'
 import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { worldFor } from '../../../session/world.ts'
-import type { BenchStart } from './bench.ts'
-import { Bench, TOO_LATE } from './bench.ts'
+import type { BenchStart, Hearing } from './bench.ts'
+import { Bench } from './bench.ts'
 import { topologyFor } from './exercise-topology.ts'
 import type { Exercise, Step } from './format/exercise.ts'
 import { missingIn } from './missing-programs.ts'
@@ -61,6 +61,8 @@ function startFor(exercise: Exercise, lazyCode: LazyCode): BenchStart {
   return start
 }
 
+type End = Readonly<Pick<Hearing, 'exitCode' | 'isOver'>>
+
 class Run {
   readonly transcript: Spoken[] = []
   private readonly bench: Bench
@@ -69,52 +71,50 @@ class Run {
     this.bench = new Bench(startFor(exercise, lazyCode))
   }
 
-  /** Starts the commands together, and returns their exit codes. */
-  private run(commands: readonly SessionCommand[]): readonly number[] {
+  /** Starts the commands together, and returns how they ended. */
+  private run(commands: readonly SessionCommand[]): readonly End[] {
     const { bench } = this
     const numbers = commands.map((command) => bench.start(command))
     return commands.map((command, index) => this.end(bench, command, numbers[index] ?? 0))
   }
 
-  private runOne(command: SessionCommand, bench = this.bench): number {
+  private runOne(command: SessionCommand, bench = this.bench): End {
     return this.end(bench, command, bench.start(command))
   }
 
-  private end(bench: Bench, command: SessionCommand, number: number): number {
-    const { stdout, stderr, exitCode } = bench.wait(number)
+  private end(bench: Bench, command: SessionCommand, number: number): End {
+    const { stdout, stderr, exitCode, isOver } = bench.wait(number)
     const line = command.do === 'kubectl' ? command.line : command.do === 'script' ? command.name : ''
     this.transcript.push({ line, output: stdout + stderr, exitCode })
-    return exitCode
+    return { exitCode, isOver }
   }
 
   /**
    * Runs the scripts of a page. A script that still holds the terminal at the time limit is interrupted, so that the reader can
    * type. Background scripts keep running; some are meant to, because they send requests.
    */
-  open(commands: readonly SessionCommand[]): readonly number[] {
-    const codes = this.run(commands)
-    return commands.map((command, index) => {
-      const code = codes[index] ?? 0
-      if (code !== TOO_LATE) return code
-      if (command.do === 'script') return 0
+  open(commands: readonly SessionCommand[]): readonly End[] {
+    return this.run(commands).map((end, index) => {
+      if (end.isOver) return end
+      if (commands[index]?.do === 'script') return { exitCode: 0, isOver: true }
       this.runOne(typed(INTERRUPT))
-      return code
+      return end
     })
   }
 
   /** Runs the check on a copy of the cluster, because third-party checks may create objects. */
   checkBefore({ verify }: Step): number | null {
-    return verify === null ? null : this.runOne(scriptCommand(verify), this.bench.copy())
+    return verify === null ? null : this.runOne(scriptCommand(verify), this.bench.copy()).exitCode
   }
 
   checkAfter({ verify }: Step): number | null {
     if (verify === null) return null
     const check = scriptCommand(verify)
-    const code = this.runOne(check)
-    const wait = code === 0 || code === TOO_LATE ? undefined : this.bench.timeUntilYes(check)
-    if (wait === undefined) return code
+    const { exitCode, isOver } = this.runOne(check)
+    const wait = exitCode === 0 || !isOver ? undefined : this.bench.timeUntilYes(check)
+    if (wait === undefined) return exitCode
     this.bench.pass(wait)
-    return this.runOne(check)
+    return this.runOne(check).exitCode
   }
 
   /** Returns false if a line has not ended. */
@@ -126,7 +126,7 @@ class Run {
       if (wait !== null) this.bench.pass(seconds(Number(wait[1])))
       else {
         this.bench.pass(TYPING)
-        if (this.runOne(typed(line)) === TOO_LATE) return false
+        if (!this.runOne(typed(line)).isOver) return false
       }
     }
     return true
@@ -142,18 +142,18 @@ export function runExercise(
   solutions: readonly (string | null)[],
 ): ExerciseResult {
   const run = new Run(exercise, lazyCode)
-  const codes = [...run.open(openingOf(exercise))]
+  const ends = [...run.open(openingOf(exercise))]
   let isTyped = true
   const steps = exercise.steps.map((step, index) => {
-    codes.push(...run.open(commandsFor(step)))
+    ends.push(...run.open(commandsFor(step)))
     const before = run.checkBefore(step)
     isTyped = run.type(solutions[index] ?? '') && isTyped
     return { before, after: run.checkAfter(step) }
   })
   return {
-    ok: isTyped && !codes.includes(TOO_LATE) && steps.every(({ after }) => (after ?? 0) === 0),
+    ok: isTyped && ends.every(({ isOver }) => isOver) && steps.every(({ after }) => (after ?? 0) === 0),
     steps,
-    setup: codes.find((code) => code !== 0) ?? 0,
+    setup: ends.find(({ exitCode }) => exitCode !== 0)?.exitCode ?? 0,
     missing: missingIn(run.transcript),
     transcript: run.transcript,
   }
