@@ -265,9 +265,19 @@ function isCarriedOut(
   return listedProfile(image) !== undefined || isKnownProgram(name) || isMounted
 }
 
-/** True if the image's entrypoint runs the command: in official images it runs any program that isn't an option. */
-const isForEntrypoint = ([first = '']: readonly string[], image: string): boolean =>
-  !first.startsWith('-') && listedProfile(image) !== undefined
+/** Programs that people give to any image as its arguments. Words such as `install` or `sync` may be subcommands of its own program. */
+const PLAIN_COMMAND =
+  /^(?:(?:ba|a|da)?sh|echo|printf|sleep|cat|ls|tail|env|printenv|date|id|whoami|hostname|uname|pwd|true|false|curl|wget)$/
+
+/**
+ * True if the image's entrypoint runs the command: in official images it runs any program that isn't an option. For another image it is a
+ * guess from the first word.
+ */
+function isForEntrypoint([first = '']: readonly string[], image: string): boolean {
+  if (listedProfile(image) !== undefined) return !first.startsWith('-')
+  const [, name] = /^(?:\/usr)?\/s?bin\/(.+)$/.exec(first) ?? []
+  return name === undefined ? PLAIN_COMMAND.test(first) : isKnownProgram(name)
+}
 
 interface OwnRun {
   readonly runSeconds: number | null

@@ -4,6 +4,7 @@
 import { memoize } from '../../kernel/collections/memoize.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import { hashString } from '../../kernel/random.ts'
+import { DISTRIBUTIONS } from './distributions.ts'
 import { fullImageName, parseImage } from './image-reference.ts'
 
 export interface ImageLayer {
@@ -80,8 +81,12 @@ const LISTED: Readonly<Record<string, Listed>> = {
   alpine: { role: 'shell', base: 'alpine', size: 0, memory: 1 },
   debian: { role: 'shell', base: 'debian', size: 0, memory: 2 },
   ubuntu: { role: 'shell', base: 'ubuntu', size: 0, memory: 2 },
-  centos: { role: 'shell', base: 'none', size: 83.5, memory: 2 },
-  fedora: { role: 'shell', base: 'none', size: 65.8, memory: 2 },
+  ...Object.fromEntries(
+    Object.entries(DISTRIBUTIONS).map(([name, { size }]) => [
+      name,
+      { role: 'shell', base: 'none', size, memory: 2 } as const,
+    ]),
+  ),
   bash: { role: 'shell', base: 'alpine', size: 3.2, memory: 1 },
   curl: { role: 'shell', base: 'alpine', size: 5.4, memory: 3 },
   netshoot: { role: 'shell', base: 'alpine', size: 198.4, memory: 4 },

@@ -8,6 +8,7 @@ import { treeOf } from '../../linux/files/files.ts'
 import { MACHINE_CODE } from '../../linux/shell/program.ts'
 import type { Installation } from '../../linux/shell/system.ts'
 import { SERVER_BLOCKS } from '../api/add-ons.ts'
+import { DISTRIBUTIONS } from './distributions.ts'
 import { parseImage } from './image-reference.ts'
 import { MAIN } from './nginx-configuration.ts'
 import { NGINX_FILES } from './nginx-files.ts'
@@ -40,12 +41,13 @@ const KINDS: Readonly<
   bash: ['busybox', 'bash'],
   debian: ['debian', 'perl'],
   ubuntu: ['debian', 'perl ps top free uptime watch'],
-  centos: ['redhat', 'curl ps'],
-  fedora: ['redhat', 'curl'],
+  ...Object.fromEntries(
+    Object.entries(DISTRIBUTIONS).map(([name, { programs }]) => [name, ['redhat', programs] as const]),
+  ),
   nginx: ['debian', 'nginx nginx-debug curl envsubst docker-entrypoint.sh'],
   httpd: ['debian', 'httpd httpd-foreground apachectl'],
   redis: ['debian', 'redis-server redis-cli redis-sentinel docker-entrypoint.sh'],
-  mysql: ['redhat', 'mysqld mysql mysqladmin mysqldump docker-entrypoint.sh'],
+  mysql: ['redhat', 'yum dnf rpm mysqld mysql mysqladmin mysqldump docker-entrypoint.sh'],
   mariadb: ['debian', 'mariadbd mariadb mysql docker-entrypoint.sh'],
   postgres: ['debian', 'postgres psql pg_isready docker-entrypoint.sh'],
   mongo: ['debian', 'mongod mongosh docker-entrypoint.sh'],
@@ -101,6 +103,12 @@ const RELEASES: Readonly<Record<string, string>> = {
   redhat: 'NAME="CentOS Stream"\nVERSION="9"\nID="centos"\nPRETTY_NAME="CentOS Stream 9"\n',
 }
 
+function releaseOf(name: string, kind: string): string {
+  const own = Object.hasOwn(DISTRIBUTIONS, name) ? DISTRIBUTIONS[name] : undefined
+  if (own === undefined) return RELEASES[kind] ?? ''
+  return `NAME="${own.title}"\nID="${own.id}"\nPRETTY_NAME="${own.title}"\n`
+}
+
 // cache: the files of images, at most 64 trees, which the containers of an image share.
 export const imageFiles = memoize(64, (image: string): ReadonlyMap<string, FileEntry> => {
   const { name } = parseImage(image)
@@ -111,7 +119,7 @@ export const imageFiles = memoize(64, (image: string): ReadonlyMap<string, FileE
     texts['/etc/passwd'] =
       'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n'
     texts['/etc/group'] = 'root:x:0:\nnogroup:x:65534:\n'
-    if (name !== 'busybox') texts['/etc/os-release'] = RELEASES[kind] ?? ''
+    if (name !== 'busybox') texts['/etc/os-release'] = releaseOf(name, kind)
   }
   // `nginxdemos/hello` is an nginx, too.
   if (name === 'nginx' || name === 'hello') Object.assign(texts, NGINX_FILES)
@@ -138,7 +146,7 @@ function programsOf(kind: string, more: string): readonly string[] {
     return [...CORE, ...BUSYBOX]
       .map((name) => `/bin/${name}`)
       .concat(['env', ...own].map((name) => `/usr/bin/${name}`))
-  const others = words(kind === 'debian' ? 'dash mawk apt apt-get dpkg' : 'gawk yum dnf rpm')
+  const others = words(kind === 'debian' ? 'dash mawk apt apt-get dpkg' : 'gawk')
   return [...CORE, ...GNU, ...others, ...own].map((name) => `/usr/bin/${name}`)
 }
 

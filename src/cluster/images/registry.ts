@@ -24,7 +24,7 @@ const UBUNTU_NAMES = 'noble jammy focal bionic xenial trusty'
 
 /** The parts of suffixes that official images have, without their numbers. */
 const VARIANTS: ReadonlySet<string> = new Set(
-  `alpine slim perl otel bookworm bullseye buster stretch jessie wheezy trixie sid debian ubuntu ${UBUNTU_NAMES} apache fpm cli php zts
+  `alpine base devel slim perl otel bookworm bullseye buster stretch jessie wheezy trixie sid debian ubuntu ${UBUNTU_NAMES} apache fpm cli php zts
   jdk jre openjdk temurin corretto semeru ubi ol oracle oraclelinux oracular centos rhel uclibc glibc musl rc beta alpha b m p r
   management unprivileged dind git rootless minimal light onbuild standalone full core community enterprise developer lts edge ltsc
   windowsservercore nanoserver fips stable amd64 arm64v8 browsers node server client data builder dev debug headless java jetty`.split(
@@ -37,7 +37,7 @@ const EXTRA_OFFICIAL: readonly string[] =
   `adminer almalinux amazoncorretto amazonlinux archlinux buildpack-deps cassandra chronograf cirros clickhouse composer consul couchbase
   couchdb dart docker eclipse-mosquitto eclipse-temurin elixir emqx erlang flink fluentd gcc gradle groovy haskell ibmjava influxdb jetty
   julia kapacitor kibana kong liquibase logstash matomo maven mediawiki mongo-express nats nats-streaming neo4j nextcloud odoo
-  oraclelinux percona phpmyadmin pypy r-base redmine rethinkdb rocket.chat rockylinux rust solr spark storm swift telegraf tomee unit
+  oraclelinux percona photon phpmyadmin pypy r-base redmine rethinkdb rocket.chat rockylinux rust solr spark storm swift telegraf tomee unit
   varnish vault yourls`.split(/\s+/)
 
 /** As of December 2025. */

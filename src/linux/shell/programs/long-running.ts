@@ -166,4 +166,7 @@ export const WAITING_PROGRAMS: Readonly<Record<string, LongProgram>> = {
   apk: install,
   yum: install,
   dnf: install,
+  microdnf: install,
+  tdnf: install,
+  zypper: install,
 }

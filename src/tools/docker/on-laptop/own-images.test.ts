@@ -89,3 +89,31 @@ test('the token in a Pod is that of its service account', () => {
   expect(ask('may')).toContain('"kind": "PodList"')
   expect(ask('may-not')).toContain('pods is forbidden: User \\"system:serviceaccount:default:default\\"')
 })
+
+test('base images run their command, and so does an unknown image whose arguments are a usual one', () => {
+  const terminal = new Terminal(1)
+  const images = [
+    ...[
+      'rockylinux:9',
+      'archlinux',
+      'archlinux:base',
+      'almalinux:9',
+      'amazonlinux:2023',
+      'oraclelinux:9',
+      'ruby',
+    ],
+    ...['opensuse/leap:15.6', 'registry.access.redhat.com/ubi9/ubi-minimal', OWN],
+  ]
+  const run = (name: string, image: string, words: string): void => {
+    terminal.type(`kubectl run ${name} --image=${image} --restart=Never ${words}`)
+  }
+  for (const [index, image] of images.entries()) run(`p${index}`, image, '-- echo hi')
+  run('bare', 'rockylinux:9', '')
+  run('release', 'rockylinux:9', '-- grep ^ID /etc/os-release')
+  run('subcommand', OWN, '-- sync')
+  terminal.run(60)
+  for (const index of images.keys()) expect(terminal.type(`kubectl logs p${index}`).stdout).toBe('hi\n')
+  expect(terminal.type('kubectl logs release').stdout).toBe('ID="rocky"\n')
+  const phases = terminal.type('kubectl get pods bare subcommand -o jsonpath={..phase}').stdout
+  expect(phases).toBe('Succeeded Running')
+})
