@@ -7,6 +7,7 @@ import { objectKey } from '../api/objects.ts'
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../api/volumes/objects.ts'
 import {
   classOf,
+  MINIKUBE_PROVISIONED,
   PERSISTENT_VOLUME_CLAIMS,
   PERSISTENT_VOLUMES,
   PROVISIONED,
@@ -93,7 +94,7 @@ function whyNot({ spec }: PersistentVolumeClaim, node: string): string | null {
 function freeVolume(claim: PersistentVolumeClaim, storageClass: StorageClass, name: string) {
   const { metadata, spec } = volumeFor(claim, storageClass, name, '')
   const { nodeAffinity: _node, ...rest } = spec
-  const path = `/tmp/hostpath-provisioner/${claim.metadata.namespace}/${claim.metadata.name}`
+  const path = `${MINIKUBE_PROVISIONED}/${claim.metadata.namespace}/${claim.metadata.name}`
   const annotations = { [PROVISIONED_BY]: MINIKUBE }
   return {
     apiVersion: 'v1',

@@ -5,7 +5,7 @@ import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
 import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
 import { RULE_PARTS } from '../../cluster/apiserver/rules/index.ts'
 import { LAZY_IMAGE_PROGRAMS } from '../../cluster/images/lazy-programs.ts'
-import { LAZY_MACHINE } from '../../cluster/node/lazy-machine.ts'
+import { LAZY_INSTALLED, LAZY_MACHINE } from '../../cluster/node/lazy-machine.ts'
 import { MACHINE_PARTS } from '../../cluster/node/machine/index.ts'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { LazyCode } from '../../kernel/lazy-code.ts'
@@ -27,6 +27,7 @@ const lazyCode = new LazyCode()
   .set(LAZY_TOOLS, TOOLS)
   .set(LAZY_COMMANDS, COMMANDS)
   .set(LAZY_MACHINE, MACHINE_PARTS)
+  .set(LAZY_INSTALLED, TOOLS.installedOn)
   .set(LAZY_RULES, RULE_PARTS)
   .set(LAZY_HANDLERS, EXTRA_HANDLERS)
   .set(LAZY_SHELL_PROGRAMS, RARE)

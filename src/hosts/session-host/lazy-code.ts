@@ -5,7 +5,7 @@
 import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
 import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
 import { GATEWAY_CONTROLLER, LAZY_IMAGE_PROGRAMS } from '../../cluster/images/lazy-programs.ts'
-import { LAZY_MACHINE } from '../../cluster/node/lazy-machine.ts'
+import { LAZY_INSTALLED, LAZY_MACHINE } from '../../cluster/node/lazy-machine.ts'
 import { LazyCode } from '../../kernel/lazy-code.ts'
 import { LAZY_SHELL_PROGRAMS, mayRunRareProgram } from '../../linux/shell/programs/lazy.ts'
 import { isFirst, LAZY_COMMANDS } from '../../tools/kubectl/commands/lazy.ts'
@@ -29,7 +29,7 @@ async function loadPrograms(): Promise<void> {
     import('../../cluster/apiserver/extra/index.ts'),
     loadContainerPrograms(),
   ])
-  lazyCode.set(LAZY_TOOLS, TOOLS).set(LAZY_MACHINE, MACHINE_PARTS)
+  lazyCode.set(LAZY_TOOLS, TOOLS).set(LAZY_MACHINE, MACHINE_PARTS).set(LAZY_INSTALLED, TOOLS.installedOn)
   lazyCode.set(LAZY_RULES, RULE_PARTS).set(LAZY_HANDLERS, EXTRA_HANDLERS)
 }
 
@@ -56,7 +56,13 @@ export async function loadCodeFor(
   isFromKubeadm: boolean,
 ): Promise<void> {
   if (!lines.every(isPlain)) await loadCommands()
-  if (isFromKubeadm || needTools(lines) || WRITES_RULES.test(objects) || lacksSelector(objects))
+  if (
+    isFromKubeadm ||
+    needTools(lines) ||
+    WRITES_RULES.test(objects) ||
+    MOUNTS_NODE.test(objects) ||
+    lacksSelector(objects)
+  )
     await loadPrograms()
   else if (mayRunRareProgram(objects) || objects.includes(GATEWAY_CONTROLLER)) await loadContainerPrograms()
   if (/\bjq\b/.test(objects)) await loadJq()
@@ -74,6 +80,9 @@ function lacksSelector(objects: string): boolean {
 
 /** Kinds whose objects hold rules. */
 const WRITES_RULES = /CustomResourceDefinition|admissionregistration/
+
+/** Volumes that are files of a machine. */
+const MOUNTS_NODE = /\bhostPath\b|\blocal\\?"?:/
 
 /** True if kubectl's first commands are enough for all that a line runs. */
 const isPlain = (line: string): boolean =>

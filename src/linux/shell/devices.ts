@@ -2,6 +2,7 @@
 
 import type { Task } from '../../kernel/task.ts'
 import { textOfBytes } from '../encodings/byte-text.ts'
+import type { FileEntry } from '../files/files.ts'
 import { limited } from './limits.ts'
 import { TextInput } from './streams.ts'
 import { step } from './system.ts'
@@ -14,6 +15,16 @@ export const DEVICE_BYTES = 8_192
 
 export const isEndless = (path: string): boolean =>
   ['/dev/zero', '/dev/urandom', '/dev/random'].includes(path)
+
+export type FileType = 'directory' | 'file' | 'socket' | 'character device' | 'block device'
+
+/** The type of an entry at its real path. Sockets and devices are kept as files, so their names tell them apart. */
+export function fileType(path: string, entry: FileEntry | undefined): FileType | undefined {
+  if (entry?.kind !== 'file') return entry?.kind === 'directory' ? 'directory' : undefined
+  if (/^\/dev\/(?:null|zero|u?random|kmsg|tty|fuse|net\/tun)$/.test(path)) return 'character device'
+  if (/^\/dev\/sd[a-z]\d*$/.test(path)) return 'block device'
+  return entry.text === '' && path.endsWith('.sock') ? 'socket' : 'file'
+}
 
 export function deviceText(path: string, length: number, random: () => number): string {
   if (path === '/dev/zero') return '\0'.repeat(length)

@@ -113,7 +113,10 @@ const OF_ADMINISTRATORS = treeOf({
 })
 
 /** The files that a machine has from the start, without the programs of removed packages. */
-function installedOn({ role, files }: MachineView, profile: ClusterProfile): FileTree {
+export function installedOn(
+  { role, files }: Pick<MachineView, 'role' | 'files'>,
+  profile: ClusterProfile,
+): FileTree {
   const isSeat = role === 'control-plane' && !profile.hasKubeconfigsOnDisk
   const record = files.find(([path]) => path === PACKAGES_PATH)?.[1]
   if (!isSeat && record === undefined) return INSTALLED

@@ -20,7 +20,7 @@ import { enterNode } from '../ssh/ssh.ts'
 import { yq } from '../yq/index.ts'
 import { KEY_PROGRAMS } from './key-programs.ts'
 import type { Tools } from './lazy.ts'
-import { EQUIPMENT, runOn, SSH_PROGRAMS } from './on-machines.ts'
+import { EQUIPMENT, installedOn, runOn, SSH_PROGRAMS } from './on-machines.ts'
 
 const clusterTool: LongProgram = function* (run) {
   const { name, args, streams } = run
@@ -68,5 +68,6 @@ export const TOOLS: Tools = {
     templateLines,
   },
   runOn,
+  installedOn,
   exampleAt,
 }

@@ -96,3 +96,5 @@ export function isFor(
 
 /** The folder of a node in which the local-path-provisioner makes its volumes. */
 export const PROVISIONED = '/var/local-path-provisioner'
+/** The same for the provisioner of minikube. */
+export const MINIKUBE_PROVISIONED = '/tmp/hostpath-provisioner'

@@ -8,10 +8,11 @@ import type { MachineParts } from '../lazy-machine.ts'
 import { mistakeOf, startComponent } from '../runtime/component-command.ts'
 import { firstFiles } from './installation.ts'
 import { controlPlaneManifests } from './kubeadm-manifests.ts'
-import { handleSystemd } from './systemd.ts'
+import { filesBelowDisk, handleSystemd } from './systemd.ts'
 
 export const MACHINE_PARTS: MachineParts = {
   handleSystemd,
+  filesBelowDisk,
   firstFiles,
   controlPlaneManifests,
   mistakeOf,

@@ -37,6 +37,8 @@ export function filesOfMachine({ files }: SystemdDisk, runtime: ContainerdDisk |
 /** A reader of the machine gets all its files, so they hold less of a log than `kubectl logs` does. */
 const LINES_OF_FILE = 200
 
+const DEVICES = ['fuse', 'net/tun', 'random', 'sda', 'sda1', 'urandom', 'zero']
+
 /** Machines that `/etc/hosts` names. */
 const MAX_NAMED = 15
 
@@ -57,6 +59,7 @@ export function givenFiles(
   const tree = treeOf({
     [KERNEL_LOG]: `[    0.000000] Linux version 6.12.57 (gcc 14.2.0)\n[    0.000000] Command line: BOOT_IMAGE=/vmlinuz root=/dev/sda1 ro\n${fromKernel(journal)}`,
     ...(hasSyslog ? { '/var/log/syslog': syslog(journal, hostname) } : {}),
+    ...Object.fromEntries(DEVICES.map((name) => [`/dev/${name}`, ''])),
     '/etc/hostname': `${hostname}\n`,
     '/etc/hosts': `127.0.0.1\tlocalhost\n${address}\t${names}\n${otherMachines(hostname, context)}`,
     '/etc/resolv.conf': 'nameserver 127.0.0.53\n',

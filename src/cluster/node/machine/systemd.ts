@@ -5,14 +5,18 @@ import type { Micros } from '../../../kernel/micros.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
 import type { Context, Delivery, Message, ProcessId } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
+import type { FileTree } from '../../../linux/files/files.ts'
 import { addressOfMachine } from '../../api/machine-names.ts'
 import { memoryBytesOf } from '../../api/profile.ts'
 import type { EtcdRequest, EtcdResponse } from '../../etcd/messages.ts'
 import { DISK_BYTES } from '../disk.ts'
+import { LAZY_INSTALLED } from '../lazy-machine.ts'
 import { serviceRulesOf } from '../network/rules-in-force.ts'
 import type { CriRequestMessage, CriResult, CriResultMessage } from '../runtime/cri.ts'
 import { diskSpace } from '../runtime/programs/disk-use.ts'
 import type { NodeFilesMessage, NodeFilesWrittenMessage } from '../runtime/programs/node-disk.ts'
+import { filesOfNode } from '../runtime/programs/node-disk.ts'
+import type { ContainerdDisk } from '../runtime/store.ts'
 import { etcdMembers } from './etcd-members.ts'
 import { installationFor } from './installation.ts'
 import { journalOf, RESTART_MICROS } from './journal.ts'
@@ -138,14 +142,26 @@ function answerTo(
   }
 }
 
+function identityOf(context: Context): Pick<MachineView, 'hostname' | 'address' | 'role'> {
+  const kinds = context.neighbours().map(({ kind }) => kind)
+  const role = kinds.includes('kube-apiserver') ? 'control-plane' : kinds.includes('etcd') ? 'etcd' : 'node'
+  return { hostname: context.host, address: addressOfMachine(context.host), role }
+}
+
+/** All files that a login sees beside those on the node's disk. */
+export function filesBelowDisk(runtime: ContainerdDisk, context: Context): FileTree {
+  const machine = identityOf(context)
+  const view = { role: machine.role, files: [...filesOfNode(runtime)] }
+  const installed = context.lazyCode.get(LAZY_INSTALLED)(view, runtime.profile)
+  return new Map([...installed, ...givenFiles(machine, runtime, context, [])])
+}
+
 function viewOf({ disk }: SystemdState, context: Context): MachineView {
   const runtime = runtimeOf(context)
   const units = unitsOf(disk, context)
-  const kinds = context.neighbours().map(({ kind }) => kind)
-  const role = kinds.includes('kube-apiserver') ? 'control-plane' : kinds.includes('etcd') ? 'etcd' : 'node'
-  const machine = { hostname: context.host, address: addressOfMachine(context.host) }
+  const machine = identityOf(context)
   return {
-    ...{ ...machine, role, memory: memoryBytesOf(profileOn(context)), units },
+    ...{ ...machine, memory: memoryBytesOf(profileOn(context)), units },
     disk:
       runtime === null
         ? { bytes: DISK_BYTES, free: DISK_BYTES * 0.9 }

@@ -46,6 +46,7 @@ import {
   optionsOf,
   writeVolume,
 } from './programs/exec.ts'
+import { mountDirectory } from './programs/host-path.ts'
 import { lastWordsOf } from './programs/last-words.ts'
 import type { NodeFilesMessage } from './programs/node-disk.ts'
 import {
@@ -53,7 +54,6 @@ import {
   filesOfNode,
   hasNetworkPlugin,
   makeDirectories,
-  mountDirectory,
   writeNodeFiles,
 } from './programs/node-disk.ts'
 import { writeLog } from './programs/output.ts'

@@ -4,12 +4,17 @@ import { joinPath } from '../../files/files.ts'
 import type { Owner } from '../../files/identity.ts'
 import { READ, WRITE } from '../../files/identity.ts'
 import { ShellError } from '../control-flow.ts'
+import type { FileType } from '../devices.ts'
+import { fileType } from '../devices.ts'
 import type { System } from '../system.ts'
 
 export const UNARY: ReadonlySet<string> = new Set(
   [...'abcdefghknoprstuvwxzGLNORS'].map((letter) => `-${letter}`),
 )
 const EXECUTE = 1
+const TYPES: Readonly<Record<string, FileType>> = {
+  ...{ '-f': 'file', '-d': 'directory', '-S': 'socket', '-c': 'character device', '-b': 'block device' },
+}
 
 /** The result of a test with one operand, such as `-f file`. */
 export function isSo(operator: string, operand: string, directory: string, { files, user }: System): boolean {
@@ -18,13 +23,11 @@ export function isSo(operator: string, operand: string, directory: string, { fil
   if (operator === '-t' || operand === '') return false
   const entry = files.find(joinPath(directory, operand), operator !== '-L' && operator !== '-h')
   if (entry === undefined || entry.kind === 'gone') return false
+  if (Object.hasOwn(TYPES, operator))
+    return fileType(files.realPath(joinPath(directory, operand)), entry) === TYPES[operator]
   const may = (right: number): boolean => entry.kind === 'link' || files.may(entry, right)
   const { mode = 0o777, uid = 0, gid = 0 }: Owner & { readonly mode?: number } = 'mode' in entry ? entry : {}
   switch (operator) {
-    case '-f':
-      return entry.kind === 'file' && operand !== '/dev/null'
-    case '-d':
-      return entry.kind === 'directory'
     case '-s':
       return entry.kind !== 'file' || entry.text !== '' || (entry.bytes ?? 0) > 0
     case '-r':
@@ -37,8 +40,6 @@ export function isSo(operator: string, operand: string, directory: string, { fil
     case '-L':
     case '-h':
       return entry.kind === 'link'
-    case '-c':
-      return operand.startsWith('/dev/') && entry.kind === 'file'
     case '-u':
       return (mode & 0o4000) !== 0
     case '-g':
@@ -49,11 +50,7 @@ export function isSo(operator: string, operand: string, directory: string, { fil
       return uid === user.uid
     case '-G':
       return user.groups.includes(gid)
-    case '-S':
-      // Sockets are kept as empty files.
-      return entry.kind === 'file' && entry.text === '' && operand.endsWith('.sock')
     case '-p':
-    case '-b':
       return false
     default:
       return true

@@ -1,5 +1,5 @@
 // The files of a node that containers see. Pods that mount the same directory share its files, and the files outlive the Pods. A login
-// to the node shows the same files. Models the checks of the hostPath plugin in pkg/volume.
+// to the node shows the same files.
 
 import type { Micros } from '../../../../kernel/micros.ts'
 import type { Context, Delivery, Message } from '../../../../kernel/process.ts'
@@ -7,8 +7,6 @@ import { processId } from '../../../../kernel/process.ts'
 import type { FileEntry, FileTree } from '../../../../linux/files/files.ts'
 import { joinPath, parentOf, treeOf } from '../../../../linux/files/files.ts'
 import { KUBELET_CONFIG, KUBELET_CONFIG_PATH } from '../../../api/kubelet-config.ts'
-import { PROVISIONED } from '../../../api/volumes/objects.ts'
-import type { CriMethods, CriResult } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerdDisk } from '../store.ts'
 import { NODE_TEXTS } from './node-texts.ts'
@@ -16,7 +14,6 @@ import type { Programs } from './program-state.ts'
 import { NODE_FILES } from './program-state.ts'
 import { programsOf } from './programs-of.ts'
 
-const SOCKETS: readonly string[] = ['/run/containerd/containerd.sock']
 const USUAL = [
   ...['boot', 'dev', 'etc/kubernetes/manifests', 'home', 'media', 'mnt', 'opt', 'proc', 'root'],
   ...[
@@ -29,7 +26,15 @@ const USUAL = [
     'usr/local',
     'usr/share',
   ],
-  ...['var/lib/containerd', 'var/lib/kubelet', 'var/log/containers', 'var/log/pods'],
+  ...[
+    'var/lib/containerd',
+    'var/lib/kubelet/pods',
+    'var/lib/kubelet/plugins',
+    'var/lib/kubelet/plugins_registry',
+    'var/lib/kubelet/device-plugins',
+    'var/log/containers',
+    'var/log/pods',
+  ],
 ]
 
 /** Linux has its programs, libraries and sockets in one place each today, and these older paths lead there. */
@@ -121,45 +126,8 @@ export function writeNodeFiles(
 
 /** Makes a directory with all above it, unless something is there. */
 export function makeDirectories(tree: FileTree, path: string): void {
-  if (path === '' || tree.has(path)) return
+  const lacks = (key: string): boolean => (tree.get(key)?.kind ?? 'gone') === 'gone'
+  if (path === '' || !lacks(path)) return
   for (const [key, entry] of treeOf({ [`${path}/.`]: '' }))
-    if (!key.endsWith('/.') && !tree.has(key)) tree.set(key, entry)
-}
-
-type Check = readonly [is: (entry: FileEntry | undefined, path: string) => boolean, what: string]
-const isDirectory: Check = [(entry) => entry?.kind === 'directory', 'a directory']
-const isFile: Check = [(entry) => entry?.kind === 'file', 'a file']
-const CHECKS: Readonly<Record<string, Check>> = {
-  Directory: isDirectory,
-  DirectoryOrCreate: isDirectory,
-  File: isFile,
-  FileOrCreate: isFile,
-  Socket: [(_entry, path) => SOCKETS.includes(path), 'a socket file'],
-  CharDevice: [() => false, 'a character device'],
-  BlockDevice: [() => false, 'a block device'],
-}
-
-/** Makes the volume a directory of the node, if that has the right type. */
-export function mountDirectory(
-  state: ContainerdState,
-  { volume, path: given, type }: CriMethods['MountDirectory']['call'],
-  context: Context,
-): CriResult {
-  const programs = programsOf(state)
-  const path = placeOnDisk(joinPath('/', given))
-  const disk = diskOf(programs)
-  const isNew = !disk.has(path)
-  if (type === 'DirectoryOrCreate') makeDirectories(disk, path)
-  // The provisioner's helper Pod, which is left out here, lets every user write to a new volume.
-  if (isNew && disk.has(path) && path.startsWith(`${PROVISIONED}/`))
-    disk.set(path, Object.freeze({ kind: 'directory', mode: 0o777, at: context.clock }))
-  if (type === 'FileOrCreate' && !disk.has(path))
-    disk.set(path, Object.freeze({ kind: 'file', text: '', mode: 0o644, at: context.clock }))
-  const check = CHECKS[type]
-  if (check !== undefined && path !== '/' && !check[0](disk.get(path), path)) {
-    const message = `hostPath type check failed: ${given} is not ${check[1]}`
-    return { ok: false, error: { code: 'Unknown', message } }
-  }
-  programs.directories.set(volume, path)
-  return { ok: true, value: {} }
+    if (!key.endsWith('/.') && lacks(key)) tree.set(key, entry)
 }
