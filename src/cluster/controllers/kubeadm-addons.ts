@@ -1,14 +1,23 @@
 // Installs kube-proxy and CoreDNS in a new cluster, as `kubeadm init` does in its last phase, and never touches them again. Models
-// cmd/kubeadm/app/phases/addons; leaves out their roles.
+// cmd/kubeadm/app/phases/addons, uploadconfig and bootstraptoken/clusterinfo; leaves out their ClusterRoles.
 
 import type { Task } from '../../kernel/task.ts'
+import { encodeBase64 } from '../../linux/encodings/base64.ts'
+import { SERVER } from '../api/admin-config.ts'
+import { CLUSTER_CERTIFICATE } from '../api/cluster-authority.ts'
 import { DNS_ADDRESS, KUBELET_CONFIG } from '../api/kubelet-config.ts'
+import { addressOfMachine, machineName } from '../api/machine-names.ts'
 import type { Draft, KubeObject } from '../api/objects.ts'
 import { keyOf } from '../api/objects.ts'
+import { clusterProfile } from '../api/profile.ts'
 import { componentImage, RELEASE } from '../api/release.ts'
 import type { ResourceRef } from '../api/resources.ts'
 import { CONFIG_MAPS, DEPLOYMENTS, SERVICE_ACCOUNTS, SERVICES } from '../api/resources.ts'
+import { SERVICE_ACCOUNT_PATH } from '../api/service-account.ts'
 import { DAEMON_SETS } from '../apiserver/kinds/daemon-set.ts'
+import { ROLES } from '../apiserver/kinds/role.ts'
+import { ROLE_BINDINGS } from '../apiserver/kinds/role-binding.ts'
+import { RBAC } from '../apiserver/kinds/shared/access.ts'
 import type { ApiResult } from '../client/index.ts'
 import { api, failedWith } from '../client/index.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
@@ -22,6 +31,7 @@ export const SMALL_ADDONS = 'kubeadm-small-addons'
 export const DNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.13.1'
 
 const NAMESPACE = 'kube-system'
+const PUBLIC = 'kube-public'
 /** kubeadm stores its configuration. Here this comes last and marks the installation as complete. */
 const CONFIGURATION = 'kubeadm-config'
 
@@ -194,13 +204,88 @@ const addon =
   () =>
     api.create(ref, draft)
 
+/** The address of the apiserver, as the kubeconfigs on the machines have it. */
+function* serverAddress(): Task<string> {
+  const { servesAtMachineAddress, naming } = yield* clusterProfile()
+  const first = machineName({ naming, role: 'control-plane', number: 1 })
+  return servesAtMachineAddress ? `https://${addressOfMachine(first)}:6443` : SERVER
+}
+
+/** A machine that joins reads this before it trusts anybody, so it has no credentials. */
+const clusterInfo: Addon = function* () {
+  const kubeconfig = `apiVersion: v1
+clusters:
+- cluster:
+    certificate-authority-data: ${encodeBase64(CLUSTER_CERTIFICATE)}
+    server: ${yield* serverAddress()}
+  name: ""
+contexts: null
+current-context: ""
+kind: Config
+users: null
+`
+  const metadata = { namespace: PUBLIC, name: 'cluster-info' }
+  return yield* api.create(CONFIG_MAPS, {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata,
+    data: { kubeconfig },
+  })
+}
+
+const proxyConfiguration: Addon = function* () {
+  const kubeconfig = `apiVersion: v1
+kind: Config
+clusters:
+- cluster:
+    certificate-authority: ${SERVICE_ACCOUNT_PATH}/ca.crt
+    server: ${yield* serverAddress()}
+  name: default
+contexts:
+- context:
+    cluster: default
+    namespace: default
+    user: default
+  name: default
+current-context: default
+users:
+- name: default
+  user:
+    tokenFile: ${SERVICE_ACCOUNT_PATH}/token
+`
+  return yield* api.create(CONFIG_MAPS, {
+    ...{
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: metadata('kube-proxy', { labels: { app: 'kube-proxy' } }),
+    },
+    data: { 'config.conf': PROXY_CONFIG, 'kubeconfig.conf': kubeconfig },
+  })
+}
+
+const subject = (kind: string, name: string) => ({ apiGroup: RBAC, kind, name })
+const JOINING = subject('Group', 'system:bootstrappers:kubeadm:default-node-token')
+const NODES = subject('Group', 'system:nodes')
+
+/** A Role and its RoleBinding, which let the subjects read one ConfigMap. */
+function readers(
+  namespace: string,
+  name: string,
+  configMap: string,
+  subjects: readonly ReturnType<typeof subject>[],
+): readonly Addon[] {
+  const common = { apiVersion: 'rbac.authorization.k8s.io/v1', metadata: { namespace, name } } as const
+  const rule = { apiGroups: [''], resources: ['configmaps'], resourceNames: [configMap], verbs: ['get'] }
+  return [
+    addon(ROLES, { ...common, kind: 'Role', rules: [rule] }),
+    addon(ROLE_BINDINGS, { ...common, kind: 'RoleBinding', roleRef: subject('Role', name), subjects }),
+  ]
+}
+
 /** In the order in which they are made: Pods need the ServiceAccount and the ConfigMap. */
 const addonsWith = (requests: typeof USUAL_REQUESTS): readonly Addon[] => [
   addon(SERVICE_ACCOUNTS, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata('kube-proxy') }),
-  addon(CONFIG_MAPS, {
-    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata('kube-proxy') },
-    data: { 'config.conf': PROXY_CONFIG },
-  }),
+  proxyConfiguration,
   addon(DAEMON_SETS, {
     ...{ apiVersion: 'apps/v1', kind: 'DaemonSet' },
     metadata: metadata('kube-proxy', { labels: PROXY_LABELS }),
@@ -227,6 +312,13 @@ const addonsWith = (requests: typeof USUAL_REQUESTS): readonly Addon[] => [
       template: { metadata: { labels: LABELS }, spec: podWith(requests) },
     },
   }),
+  clusterInfo,
+  ...readers(PUBLIC, 'kubeadm:bootstrap-signer-clusterinfo', 'cluster-info', [
+    subject('User', 'system:anonymous'),
+  ]),
+  ...readers(NAMESPACE, 'kube-proxy', 'kube-proxy', [JOINING]),
+  ...readers(NAMESPACE, 'kubeadm:kubelet-config', 'kubelet-config', [NODES, JOINING]),
+  ...readers(NAMESPACE, 'kubeadm:nodes-kubeadm-config', CONFIGURATION, [JOINING, NODES]),
   addon(CONFIG_MAPS, {
     ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata('kubelet-config') },
     data: { kubelet: KUBELET_CONFIG },

@@ -18,7 +18,9 @@ interface RoleBinding extends Bound {
   readonly metadata: NamespacedMeta
 }
 
-export const roleBindingKind = defineKind(resourceRef<RoleBinding>(RBAC, 'rolebindings', 'RoleBinding'), {
+export const ROLE_BINDINGS = resourceRef<RoleBinding>(RBAC, 'rolebindings', 'RoleBinding')
+
+export const roleBindingKind = defineKind(ROLE_BINDINGS, {
   nameRule: accessName,
   columns: BINDING_COLUMNS,
   applyDefaults: withBindingDefaults,

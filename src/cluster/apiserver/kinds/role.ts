@@ -10,7 +10,9 @@ interface Role extends Stored<'rbac.authorization.k8s.io/v1', 'Role'> {
   readonly rules?: readonly PolicyRule[]
 }
 
-export const roleKind = defineKind(resourceRef<Role>(RBAC, 'roles', 'Role'), {
+export const ROLES = resourceRef<Role>(RBAC, 'roles', 'Role')
+
+export const roleKind = defineKind(ROLES, {
   nameRule: accessName,
   columns: [NAME_COLUMN, CREATED_COLUMN],
   validate: (role) => validateRules(role, true),

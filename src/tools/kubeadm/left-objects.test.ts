@@ -1,0 +1,24 @@
+// The ConfigMaps that kubeadm leaves in a cluster, and who may read them.
+import { expect, test } from 'vitest'
+import { Terminal } from '../terminal/testing/terminal.ts'
+
+const terminal = new Terminal(1, { kubeadm: true, practice: true, stacked: true })
+
+test('cluster-info has the address and the authority, for a client without credentials', () => {
+  const read = 'kubectl -n kube-public get configmap cluster-info -o jsonpath={.data.kubeconfig}'
+  const { stdout } = terminal.type(`${read} --as=system:anonymous`)
+  const own = terminal.type(
+    "ssh controlplane grep -E 'server:\\|authority-data:' /etc/kubernetes/admin.conf",
+  ).stdout
+  expect(own).toContain('server: https://')
+  expect(stdout).toContain(own)
+  const url = `${/https:\S+/.exec(own)?.[0]}/api/v1/namespaces/kube-public/configmaps`
+  expect(terminal.type(`ssh node01 curl -sk ${url}/cluster-info`).stdout).toContain('"kubeconfig"')
+  expect(terminal.type(`ssh node01 curl -sk ${url}`).stdout).toContain('Forbidden')
+})
+
+test.each(['kubeadm-config', 'kubelet-config', 'kube-proxy'])('a joining machine may read %s', (name) => {
+  const read = `kubectl -n kube-system get configmap ${name} --as=new`
+  expect(terminal.type(`${read} --as-group=system:bootstrappers:kubeadm:default-node-token`).exitCode).toBe(0)
+  expect(terminal.type(read).stderr).toContain('Forbidden')
+})
