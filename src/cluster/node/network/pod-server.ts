@@ -10,6 +10,7 @@ import { addressOfMachine } from '../../api/machine-names.ts'
 import type { Onward } from '../../images/index.ts'
 import { accessLine, askDatabase, readPage } from '../../images/index.ts'
 import type { Asker, Target, TrafficRequest } from '../../network/traffic.ts'
+import { baseImageOf } from '../runtime/built-images.ts'
 import { askerIn } from '../runtime/program-requests.ts'
 import { filesToRead } from '../runtime/programs/container-system.ts'
 import type { RunningProgram } from '../runtime/programs/program-state.ts'
@@ -109,7 +110,7 @@ function answerOf(
   const { method = 'GET', path = '/', host, headers, tls } = request
   const page = readPage(
     {
-      image: container.status.image,
+      image: baseImageOf(container),
       hostname: sandbox.config.hostname,
       address: sandbox.status.ip,
       files: filesToRead(disk, container, context.now),
@@ -137,7 +138,7 @@ function databaseAnswer(
 ): string {
   const { config, status } = container
   const server = {
-    image: status.image,
+    image: baseImageOf(container),
     hostname: sandbox.config.hostname,
     environment: new Map((config?.env ?? []).map(({ name, value }) => [name, value])),
     args: [...(config?.command ?? []), ...(config?.args ?? [])],

@@ -16,6 +16,7 @@ import {
   withUnwritableRoot,
 } from '../../images/index.ts'
 import { machineParts } from '../lazy-machine.ts'
+import { asBuilt, baseImageOf } from './built-images.ts'
 import type { Caller } from './caller.ts'
 import { isGone, reply } from './callers.ts'
 import { componentOf } from './components.ts'
@@ -83,7 +84,10 @@ export function containerMade(
     return reply(state, caller, failure('Unknown', message), context)
   }
   const { repoDigest } = state.disk.images[fullImageName(image)] ?? imageRecord(image)
-  const made = newContainer(id, call, context.now, repoDigest)
+  const built = state.disk.built?.[fullImageName(image)]
+  const config = built === undefined ? call.config : deepFreeze(asBuilt(call.config, built))
+  const made = newContainer(id, call, context.now, repoDigest, config)
+  if (built !== undefined) programsOf(state).files.set(id, new Map(built.files))
   const override = isAnnotated(call.sandboxConfig.annotations)
     ? undefined
     : overrideFor(state.imageOverrides, call.config)
@@ -161,20 +165,22 @@ const writableMounts = ({ mounts = [] }: ContainerConfig): readonly string[] =>
 
 /** A server whose configuration isn't the usual one does what is written there. */
 function configured(state: ContainerdState, container: ContainerRecord, { clock }: Context): Behaviour {
-  const { config, status } = container
+  const { config } = container
+  const image = baseImageOf(container)
   const isReadOnly = config?.readOnlyRoot === true
   const behaviour =
     config && (isReadOnly || (config.user?.uid ?? 0) !== 0)
-      ? withUnwritableRoot(container.behaviour, status.image, {
+      ? withUnwritableRoot(container.behaviour, image, {
           isReadOnly,
           writable: writableMounts(config),
         })
       : container.behaviour
   if (behaviour !== container.behaviour) return behaviour
   const hasOwn =
-    isUnprivileged(status.image) ||
+    isUnprivileged(image) ||
+    state.disk.built?.[container.status.image] !== undefined ||
     config?.mounts?.some(({ path }) => path.startsWith('/etc/') || path === SERVER_BLOCKS) === true
-  return hasOwn ? asConfigured(behaviour, status.image, () => filesOf(state, container, clock)) : behaviour
+  return hasOwn ? asConfigured(behaviour, image, () => filesOf(state, container, clock)) : behaviour
 }
 
 /** A port of this container on which another one of the same Pod listens; null: there is none. */

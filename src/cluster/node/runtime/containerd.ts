@@ -257,6 +257,11 @@ function serve(
     case 'RemoveVolumes':
       forgetVolumes(state, call.podUid, context)
       return reply(state, caller, DONE, context)
+    case 'PushImage': {
+      const pushed = { [fullImageName(call.image)]: { image: call.built, at: context.now } }
+      state.disk.pushed = deepFreeze({ ...state.disk.pushed, ...pushed })
+      return reply(state, caller, DONE, context)
+    }
     case 'MountDirectory':
       return reply(state, caller, mountDirectory(state, call, context), context)
     case 'GetContainerEvents':

@@ -2,6 +2,7 @@
 // container events. Shapes follow cri-api's runtime/v1, cut down to the parts that the simulation needs.
 
 import type { Micros } from '../../../kernel/micros.ts'
+import type { FileEntry } from '../../../linux/files/files.ts'
 import type { Identity } from '../../../linux/files/identity.ts'
 import type { Labels } from '../../api/objects.ts'
 
@@ -92,6 +93,17 @@ export interface ContainerConfig {
    * there.
    */
   readonly terminationMessagePath?: string
+}
+
+/** What a build has added to a published image. */
+export interface BuiltImage {
+  readonly base: string
+  readonly entrypoint?: readonly string[]
+  readonly cmd?: readonly string[]
+  readonly env: NonNullable<ContainerConfig['env']>
+  /** Empty: that of the base. */
+  readonly workingDir: string
+  readonly files: readonly (readonly [path: string, entry: FileEntry])[]
 }
 
 /** The kinds of namespaces of a sandbox, each with a name for it. */
@@ -252,6 +264,11 @@ export interface CriMethods {
   PullImage: {
     readonly call: { readonly image: string; readonly sandboxConfig: PodSandboxConfig }
     readonly result: { readonly imageRef: string; readonly sizeBytes: number }
+  }
+  /** No call of the real CRI: it stands for `docker push`. */
+  PushImage: {
+    readonly call: { readonly image: string; readonly built: BuiltImage }
+    readonly result: object
   }
   ImageStatus: {
     readonly call: { readonly image: string }

@@ -8,6 +8,8 @@ import type { LocalEvent } from '../../../kernel/trace.ts'
 import { addressIn, HOSTS } from '../../../linux/files/hosts-file.ts'
 import { formatDuration } from '../../api/formats/duration.ts'
 import { askRegistry, fullImageName, isPublicRegistry, parseImage } from '../../images/index.ts'
+import { findPushed } from './built-images.ts'
+import type { BuiltImage } from './cri.ts'
 import type { ImageOutcome, PodIdentity } from './effects.ts'
 import { NODE_FILES } from './programs/program-state.ts'
 import type { ContainerdDisk } from './store.ts'
@@ -22,6 +24,8 @@ export interface Pull {
   /** The registry's name could not be resolved when it began. */
   readonly unreachable: boolean
   readonly fails: boolean
+  /** Null: nobody has pushed the image. */
+  readonly built: BuiltImage | null
   readonly pod: PodIdentity
   readonly image: string
   readonly waiting: { readonly token: Token; readonly cause: number }[]
@@ -62,11 +66,12 @@ export function requestImage(
     return 'pending'
   }
   const misled = addressInHosts(state.disk, want.image)
+  const built = findPushed(name, context)
   const fails =
     want.fails ||
     isUnreachable(context) ||
     misled !== null ||
-    askRegistry(want.image, state.disk.profile) !== 'found'
+    (built === undefined && askRegistry(want.image, state.disk.profile) !== 'found')
   const bytes = fails ? 0 : missingBytes(state.disk, want.image)
   context.cause = context.trace({
     type: 'runtime',
@@ -79,6 +84,7 @@ export function requestImage(
     startedAt: context.now,
     unreachable: isUnreachable(context),
     fails,
+    built: built ?? null,
     pod: want.pod,
     image: want.image,
     waiting: [{ token, cause: context.cause }],
@@ -128,6 +134,7 @@ export function finishPull(
   }
   const image = imageRecord(pull.image)
   state.disk.images[name] = image
+  if (pull.built !== null) state.disk.built = Object.freeze({ ...state.disk.built, [name]: pull.built })
   const tookMicros = context.now - pull.startedAt
   const text = `${name} pulled in ${formatDuration(tookMicros)}`
   trace(pull, { step: 'pull-finished', text, tookMicros }, context)

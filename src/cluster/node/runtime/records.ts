@@ -49,12 +49,16 @@ export function connected({ status, config, netns }: SandboxRecord, ip: string):
   return sandboxRecord(config, netns, { id, metadata, state, createdAt, ip, hostNetwork, namespaces })
 }
 
-/** @param imageRef the digest of its image */
+/**
+ * @param imageRef the digest of its image
+ * @param config that of the call, with what the image's build has set
+ */
 export function newContainer(
   id: string,
-  { sandboxId, config, sandboxConfig }: CreateCall,
+  { sandboxId, config: asked, sandboxConfig }: CreateCall,
   createdAt: Micros,
   imageRef: string,
+  config = asked,
 ): ContainerRecord {
   const status: ContainerStatus = {
     id,
@@ -68,7 +72,7 @@ export function newContainer(
     exitCode: 0,
     reason: '',
     message: '',
-    image: fullImageName(config.image),
+    image: fullImageName(asked.image),
     imageRef,
   }
   const behaviour = containerBehaviour(config, sandboxConfig.annotations)

@@ -7,7 +7,9 @@ import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { ClusterProfile } from '../../api/profile.ts'
 import type { Behaviour } from '../../images/index.ts'
 import { digestOf, fullImageName, imageBytes, imageLayers, imageRepository } from '../../images/index.ts'
+import type { PushedImage } from './built-images.ts'
 import type {
+  BuiltImage,
   ContainerConfig,
   ContainerStatus,
   PodSandboxConfig,
@@ -44,6 +46,10 @@ export interface ContainerdDisk {
   readonly sandboxes: Map<string, SandboxRecord>
   readonly containers: Map<string, ContainerRecord>
   readonly images: Record<string, RuntimeImage>
+  /** The images that were pushed from this machine, by their full names. Absent: none was. */
+  pushed?: Readonly<Record<string, PushedImage>>
+  /** The builds of the stored images that were pulled after such a push. */
+  built?: Readonly<Record<string, BuiltImage>>
   podCIDR: string
   /** The database file of the etcd that was started last. Absent: none was. */
   etcdData?: string

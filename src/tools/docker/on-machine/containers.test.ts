@@ -97,3 +97,18 @@ test('docker needs its daemon, which its socket starts, and podman needs none', 
   )
   expect(said('systemctl start docker; docker ps')).toMatch(/^CONTAINER ID/)
 })
+
+test('a pushed image runs as it was built, whatever its name suggests', () => {
+  write('/root/app/Job', 'FROM busybox', 'ENV WORD=built', 'ENTRYPOINT ["printenv"]', 'CMD ["WORD"]')
+  said('cd app; docker build -t me/app:bad . && docker push me/app:bad')
+  said('cd app; docker build -f Job -t me/redis:broken --push . && docker build -t me/app:wrong .')
+  terminal.type('kubectl run pushed --image=me/app:bad; kubectl run unpushed --image=me/app:wrong')
+  terminal.type('kubectl run once --image=me/redis:broken --restart=Never')
+  terminal.run(30)
+  expect(terminal.type('kubectl exec pushed -- wget -qO- localhost').stdout).toBe('own page\n')
+  expect(terminal.type('kubectl get pod pushed -o jsonpath={.status..image}').stdout).toBe(
+    'docker.io/me/app:bad',
+  )
+  expect(terminal.type('kubectl logs once').stdout).toBe('built\n')
+  expect(terminal.type('kubectl get pod unpushed').stdout).toMatch(/ErrImagePull|ImagePullBackOff/)
+})

@@ -15,6 +15,7 @@ import { cri, follow, RUN_FLAGS, remove, start, stop } from './containers.ts'
 import { DOCKER_SOCKET } from './daemon.ts'
 import { containerTable, imageTable, inspect, LIST_FLAGS, portText, shownName } from './listings.ts'
 import { pullImage } from './pull.ts'
+import { pushImage } from './push.ts'
 import type { LocalImage } from './store.ts'
 import { addImage, findContainer, findImage, removeImage, shortName } from './store.ts'
 
@@ -68,6 +69,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
       const image = yield* build(run, words, flags)
       const { id, names } = image
       yield* exported(run, image, flags.list('output'))
+      if (flags.bool('push')) for (const name of names) yield* pushImage(image, name)
       if (flags.bool('quiet')) return yield* say(run, id)
       for (const name of names) yield* say(run, `Successfully tagged ${shownName(run.name, name, true)}`)
       yield* say(run, id)
@@ -105,8 +107,10 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
   push: {
     flags: [flag('tls-verify', 'text', '', 'true'), flag('quiet', 'bool', 'q')],
-    *action(run, [name = '']) {
-      yield* say(run, `Writing manifest to image destination\n${(yield* imageNamed(name)).id}`)
+    *action(run, [name = '', destination = name]) {
+      const image = yield* imageNamed(name)
+      yield* pushImage(image, destination.replace(/^docker:\/\//, ''))
+      yield* say(run, `Writing manifest to image destination\n${image.id}`)
     },
   },
   rmi: {

@@ -31,6 +31,7 @@ import { DNS_ADDRESS } from '../../../api/kubelet-config.ts'
 import { memoryBytesOf } from '../../../api/profile.ts'
 import { SERVICE_ACCOUNT_PATH } from '../../../api/service-account.ts'
 import { imageFiles, installationOf } from '../../../images/index.ts'
+import { baseImageOf } from '../built-images.ts'
 import type { ContainerConfig, ContainerMount } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../store.ts'
@@ -205,12 +206,8 @@ export function filesToRead(disk: ContainerdDisk, container: ContainerRecord, no
   return filesIn(copy, disk, container, now)
 }
 
-function filesIn(
-  programs: Programs,
-  disk: ContainerdDisk,
-  { status, config }: ContainerRecord,
-  now: Micros,
-): Files {
+function filesIn(programs: Programs, disk: ContainerdDisk, container: ContainerRecord, now: Micros): Files {
+  const { status, config } = container
   const sandbox = disk.sandboxes.get(status.sandboxId)
   const { mounts = [], readOnlyRoot = false, user, fsGroup } = config ?? {}
   const own = treeIn(programs.files, status.id)
@@ -219,7 +216,7 @@ function filesIn(
     ...(sandbox === undefined ? [] : mountsFrom(sandbox, own)),
     ...mounts.map((mount) => mountOf(programs, mount, fsGroup)),
   ]
-  return new Files(imageFiles(status.image), own, all, now, readOnlyRoot, user)
+  return new Files(imageFiles(baseImageOf(container)), own, all, now, readOnlyRoot, user)
 }
 
 export class ContainerSystem implements System {
@@ -256,7 +253,10 @@ export class ContainerSystem implements System {
   }
 
   get installed(): Installation {
-    return installationOf(this.container.status.image)
+    const installed = installationOf(baseImageOf(this.container))
+    // A build may have installed programs that the simulation doesn't know.
+    const isBuilt = this.state.disk.built?.[this.container.status.image] !== undefined
+    return isBuilt ? { ...installed, hasOthers: true } : installed
   }
 
   get lazyCode(): System['lazyCode'] {
