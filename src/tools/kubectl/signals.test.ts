@@ -12,6 +12,8 @@ interface Case {
   readonly preStop?: string
   /** A command that is run in the container, instead of its deletion. */
   readonly exec?: string
+  /** The same on the node. */
+  readonly onNode?: string
   readonly spec?: object
 }
 
@@ -59,10 +61,12 @@ const CASES: readonly (readonly [script: string, exitCode: number, log: string, 
   [`${NGINX}; echo over`, 0, 'over\n', { ...nginx, preStop: 'nginx -s quit' }],
   [`${TRAP} TERM; ${LOOP}`, 0, 'term\n', { exec: 'kill 1' }],
   ['sleep 999; echo $?', 0, '143\n', { exec: 'pkill sleep' }],
+  ['sleep 777; echo $?', 0, '143\n', { onNode: 'pkill -f "sleep 777"' }],
+  [`${TRAP} USR2; sleep 666 & wait`, 0, 'term\n', { onNode: 'pkill -USR2 -f "USR2;"' }],
 ]
 
 const podOf = ([script, , , more = {}]: (typeof CASES)[number], index: number): string => {
-  const { image = 'busybox', shell = 'sh', preStop, exec, spec } = more
+  const { image = 'busybox', shell = 'sh', preStop, exec, onNode, spec } = more
   const hook =
     preStop === undefined ? {} : { lifecycle: { preStop: { exec: { command: preStop.split(' ') } } } }
   // Kubernetes reads `$$` as an escaped dollar sign.
@@ -71,7 +75,7 @@ const podOf = ([script, , , more = {}]: (typeof CASES)[number], index: number): 
     ...{ apiVersion: 'v1', kind: 'Pod' },
     metadata: {
       name: `p${index}`,
-      labels: { deleted: String(exec === undefined) },
+      labels: { deleted: String((exec ?? onNode) === undefined) },
       finalizers: ['a.b/keep'],
     },
     spec: { ...spec, restartPolicy: 'Never', containers: [{ name: 'c', image, command, ...hook }] },
@@ -84,10 +88,11 @@ const logs: number[] = []
 beforeAll(() => {
   terminal.type('kubectl apply -f all.yaml', { 'all.yaml': CASES.map(podOf).join('\n---\n') })
   terminal.run(40)
-  for (const [index, [, , , { exec } = {}]] of CASES.entries()) {
+  for (const [index, [, , , { exec, onNode } = {}]] of CASES.entries()) {
     logs.push(terminal.start(`kubectl logs -f p${index}`, {}, ''))
     terminal.run(0.1)
     if (exec !== undefined) terminal.type(`kubectl exec p${index} -- ${exec}`)
+    if (onNode !== undefined) terminal.type(`ssh node-1 '${onNode}'`)
   }
   terminal.type('kubectl delete pods -l deleted=true --wait=false')
   terminal.run(45)

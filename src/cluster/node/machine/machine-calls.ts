@@ -31,6 +31,8 @@ export interface Unit {
 /** With the container or the service that it belongs to, if any. */
 export interface MachineProcess extends ProcessView {
   readonly container?: string
+  /** The pid of a program inside its container. */
+  readonly innerPid?: number
   readonly unit?: string
   /** The ports on which a component of the control plane listens; a negative number: only for the machine itself. */
   readonly ports?: readonly number[]

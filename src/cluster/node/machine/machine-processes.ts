@@ -4,6 +4,7 @@ import type { Context } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
 import type { Signal } from '../../../linux/shell/system.ts'
 import { componentPorts } from '../../images/component-problem.ts'
+import type { SignalMessage } from '../runtime/programs/runner.ts'
 import type { ProcessEndedMessage } from '../runtime/shim.ts'
 import type { ContainerdDisk, ContainerRecord } from '../runtime/store.ts'
 import type { MachineProcess, Unit } from './machine-calls.ts'
@@ -55,8 +56,8 @@ function containerProcesses(
     const running = [...(programs?.running.values() ?? [])].filter(({ container }) => container === id)
     if (!running.some(({ isFirst }) => isFirst))
       all.push({ command: behaviour.command, startedAt, uid, container: id, ...componentView(config) })
-    for (const program of running.flatMap((one) => [one, ...one.foreground]))
-      all.push({ command: program.command, startedAt: program.startedAt, uid, container: id })
+    for (const { pid, command, startedAt } of running.flatMap((one) => [one, ...one.foreground]))
+      all.push({ command, startedAt, uid, container: id, innerPid: pid })
   }
   return all.sort((a, b) => a.startedAt - b.startedAt)
 }
@@ -86,13 +87,22 @@ export function signalProcess(
   const process = processes.find((one) => one.pid === pid)
   if (process?.unit !== undefined) return signal === 'HUP' ? null : process.unit
   const record = runtimeOf(context)?.containers.get(process?.container ?? '')
-  if (record === undefined || signal === 'HUP') return null
+  if (record === undefined) return null
+  const runtime = processId(`${context.host}/containerd`)
+  const inner = process?.innerPid
+  // From outside of its namespace, SIGKILL ends even PID 1.
+  if (inner !== undefined && (inner !== 1 || signal !== 'KILL')) {
+    const sent: SignalMessage = { type: 'signal-program', container: record.status.id, pid: inner, signal }
+    context.send(runtime, sent)
+    return null
+  }
+  if (signal === 'HUP') return null
   const { podUid, metadata } = record.status
   const exitCode = signal === 'KILL' ? 137 : record.behaviour.stopExitCode
   const ended: ProcessEndedMessage = {
     ...{ type: 'process-ended', podUid, container: metadata.name, exitCode },
     reason: exitCode === 0 ? 'Completed' : 'Error',
   }
-  context.send(processId(`${context.host}/containerd`), ended)
+  context.send(runtime, ended)
   return null
 }

@@ -58,8 +58,8 @@ import {
 } from './programs/node-disk.ts'
 import { writeLog } from './programs/output.ts'
 import { noPrograms } from './programs/program-state.ts'
-import type { ProgramWakesMessage } from './programs/runner.ts'
-import { endProgramsOf, programAnswered, programWakes, rearmPrograms } from './programs/runner.ts'
+import type { ProgramWakesMessage, SignalMessage } from './programs/runner.ts'
+import { endProgramsOf, programAnswered, programWakes, rearmPrograms, sendSignal } from './programs/runner.ts'
 import { publish } from './publish.ts'
 import { forgetVolumes } from './record-store.ts'
 import type { ContainerdConfig, ContainerdState } from './runtime-state.ts'
@@ -99,6 +99,7 @@ type Incoming =
   | ExitMessage
   | ProcessEndedMessage
   | ProgramWakesMessage
+  | SignalMessage
   | ExecTimeoutMessage
   | WrittenMessage
   | StoredMessage
@@ -189,6 +190,8 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
       }
       case 'program-wakes':
         return programWakes(state, message, context)
+      case 'signal-program':
+        return sendSignal(state, message.container, message.pid, message.signal, context)
       case 'exec-timeout':
         return execTimedOut(state, message, context)
       case 'stored':

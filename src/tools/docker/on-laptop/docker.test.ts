@@ -170,3 +170,14 @@ test.each([
   terminal.run(2)
   expect(terminal.type('docker ps -a').stdout).toMatch(listed)
 })
+
+test('docker stop sends SIGTERM, and SIGKILL to a process that has no handler', () => {
+  const terminal = terminalWithDocker()
+  terminal.type(`docker run -d --name polite busybox sh -c 'trap "echo term; exit 0" TERM; sleep 999 & wait'`)
+  terminal.type('docker run -d --name deaf busybox sleep 999')
+  terminal.type('docker stop polite deaf')
+  expect(terminal.type('docker logs polite').stdout).toBe('term\n')
+  const { stdout } = terminal.type('docker ps -a')
+  expect(stdout).toMatch(/Exited \(0\).*polite/)
+  expect(stdout).toMatch(/Exited \(137\).*deaf/)
+})

@@ -306,6 +306,7 @@ export class ContainerSystem implements System {
       },
       reap(pid) {
         program.foreground = program.foreground.filter((child) => child.pid < pid)
+        if ((program.fatal?.killedPid ?? 0) >= pid) program.fatal = null
       },
     }
   }

@@ -44,6 +44,14 @@ export interface ProgramWakesMessage extends Message {
   readonly at: Micros
 }
 
+/** A user on the node sends a signal to a program. */
+export interface SignalMessage extends Message {
+  readonly type: 'signal-program'
+  readonly container: string
+  readonly pid: number
+  readonly signal: Signal
+}
+
 const runner = new TaskRunner<ContainerdState>({
   functions: { runProgram: (start: ProcessStart, _program: number) => runProcess(start, CONTAINER_PROGRAMS) },
   table: (state) => programsOf(state).tasks,
@@ -352,7 +360,7 @@ function interrupt(state: ContainerdState, program: RunningProgram, context: Con
 }
 
 /** Sends a signal to a process, by the pid that it has for the programs of this container. */
-function sendSignal(
+export function sendSignal(
   state: ContainerdState,
   container: string,
   pid: number,
