@@ -4,8 +4,6 @@
 import type { LazyCode } from '../../kernel/lazy-code.ts'
 import { lazyPart } from '../../kernel/lazy-code.ts'
 import type { Message, ProcessDefinition } from '../../kernel/process.ts'
-import type { FileTree } from '../../linux/files/files.ts'
-import type { ClusterProfile } from '../api/profile.ts'
 import type { withProblem } from '../images/component-problem.ts'
 import type { askComponent } from './kubelet/containers/component-probe.ts'
 import type { configuredAddress } from './kubelet/node/kubeconfig.ts'
@@ -13,7 +11,6 @@ import type { answerOfNode } from './kubelet/node/node-api.ts'
 import type * as resizing from './kubelet/pods/pod-resize.ts'
 import type { firstFiles } from './machine/installation.ts'
 import type { controlPlaneManifests } from './machine/kubeadm-manifests.ts'
-import type { MachineView } from './machine/machine-calls.ts'
 import type { SystemdState } from './machine/machine-state.ts'
 import { systemdState } from './machine/machine-state.ts'
 import type { filesBelowDisk } from './machine/systemd.ts'
@@ -36,12 +33,6 @@ export interface MachineParts {
 }
 
 export const LAZY_MACHINE = lazyPart<MachineParts>('the parts of machines')
-
-/** The files that a machine has from its installation, mainly programs. The tools know them, since they are those programs. */
-export const LAZY_INSTALLED =
-  lazyPart<(view: Pick<MachineView, 'role' | 'files'>, profile: ClusterProfile) => FileTree>(
-    'the files of machines',
-  )
 
 /** @param source a context or a kernel */
 export const machineParts = (source: { readonly lazyCode: LazyCode }): MachineParts =>

@@ -1,7 +1,7 @@
 // The names of the tools that most lessons don't need. They are always installed, but the host loads their code (`tools.ts`) on
 // demand, before any call or scenario that may use them.
 
-import type { LAZY_INSTALLED } from '../../cluster/node/lazy-machine.ts'
+import type { InstalledFiles } from '../../cluster/node/lazy-installed.ts'
 import type { LazyCode } from '../../kernel/lazy-code.ts'
 import { lazyPart } from '../../kernel/lazy-code.ts'
 import type { Task } from '../../kernel/task.ts'
@@ -22,7 +22,7 @@ export interface Tools {
    * @param lost builds the result from the exit code if the connection breaks
    */
   runOn<R>(machine: string, run: (programs: Programs) => Task<R>, lost: (exitCode: number) => R): Task<R>
-  readonly installedOn: NonNullable<typeof LAZY_INSTALLED.code>
+  readonly installedOn: InstalledFiles
   readonly kubectl: LazyParts
   /** A web page. Null: the network can't reach it. Undefined: the page doesn't exist. */
   exampleAt(address: string): string | undefined | null

@@ -6,15 +6,10 @@ import { baseName } from '../../../linux/files/files.ts'
 import { isKnownProgram } from '../../images/index.ts'
 import { mastersThere, nodesThere } from '../../network/addresses.ts'
 import type { BuiltImage, ContainerConfig } from './cri.ts'
-import type { ContainerdDisk, ContainerRecord } from './store.ts'
+import type { ContainerdDisk, ContainerRecord, PushedImage } from './store.ts'
 
 /** Every pull asks these nodes, so their number must not grow with the cluster. */
 const MAX_ASKED = 15
-
-export interface PushedImage {
-  readonly image: BuiltImage
-  readonly at: number
-}
 
 /** The newest push of this full name; undefined: there was none. */
 export function findPushed(name: string, context: Context): BuiltImage | undefined {

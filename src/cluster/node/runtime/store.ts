@@ -7,7 +7,6 @@ import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { ClusterProfile } from '../../api/profile.ts'
 import type { Behaviour } from '../../images/index.ts'
 import { digestOf, fullImageName, imageBytes, imageLayers, imageRepository } from '../../images/index.ts'
-import type { PushedImage } from './built-images.ts'
 import type {
   BuiltImage,
   ContainerConfig,
@@ -37,6 +36,11 @@ export interface ContainerRecord {
   readonly endReason?: string
   /** True after the process was sent a signal that ends it. */
   readonly stopping: boolean
+}
+
+export interface PushedImage {
+  readonly image: BuiltImage
+  readonly at: Micros
 }
 
 /** The values are frozen: a change makes a new record. */
