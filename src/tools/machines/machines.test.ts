@@ -63,7 +63,7 @@ test('a shell on a node keeps its place until somebody leaves it', () => {
   expect(said('ssh node-1')).toBe('root@node-1:~# ')
   expect(said('cd /var/lib/kubelet; note=kept')).toBe('root@node-1:/var/lib/kubelet# ')
   expect(said('ls; echo $note; echo mine > /tmp/mine')).toBe(
-    'config.yaml\nkubeadm-flags.env\npki\nkept\nroot@node-1:/var/lib/kubelet# ',
+    'config.yaml\ndevice-plugins\nkubeadm-flags.env\npki\nplugins\nplugins_registry\npods\nkept\nroot@node-1:/var/lib/kubelet# ',
   )
   expect(said('ssh node-2')).toBe('root@node-2:~# ')
   expect(said('cat /tmp/mine')).toContain('No such file')
