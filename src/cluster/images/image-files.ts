@@ -4,7 +4,7 @@
 import { memoize } from '../../kernel/collections/memoize.ts'
 import { seconds } from '../../kernel/micros.ts'
 import type { FileEntry, FileTree } from '../../linux/files/files.ts'
-import { treeOf } from '../../linux/files/files.ts'
+import { baseName, treeOf } from '../../linux/files/files.ts'
 import { MACHINE_CODE } from '../../linux/shell/program.ts'
 import type { Installation } from '../../linux/shell/system.ts'
 import { SERVER_BLOCKS } from '../api/add-ons.ts'
@@ -76,6 +76,10 @@ const KINDS: Readonly<
 /** An unknown image has more programs than most, so that users' commands work there. */
 const UNKNOWN = ['debian', 'curl wget ps'] as const
 
+/** Scripts call these by their full paths, in the images that have them. */
+const SERVER_PATHS = words(`
+  /usr/sbin/nginx /usr/sbin/mysqld /usr/local/bin/redis-server /usr/local/bin/httpd-foreground /usr/local/bin/docker-entrypoint.sh`)
+
 const DIRECTORIES = words(
   '/dev/ /etc/ /home/ /mnt/ /opt/ /proc/ /root/ /run/ /srv/ /sys/ /tmp/ /usr/ /usr/bin/ /usr/local/ /usr/share/ /var/ /var/log/ /var/run/ /var/tmp/',
 )
@@ -131,7 +135,12 @@ export const imageFiles = memoize(64, (image: string): ReadonlyMap<string, FileE
       '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
     })
   const tree: FileTree = treeOf(texts, 0o644, MADE)
-  const programs = Object.fromEntries(programsOf(kind, more).map((path) => [path, MACHINE_CODE]))
+  const paths = [
+    ...programsOf(kind, more),
+    ...SERVER_PATHS.filter((path) => words(more).includes(baseName(path))),
+  ]
+  if (name === 'nginx') paths.push('/docker-entrypoint.sh')
+  const programs = Object.fromEntries(paths.map((path) => [path, MACHINE_CODE]))
   for (const [path, entry] of treeOf(programs, 0o755, MADE)) tree.set(path, entry)
   // In today's distributions `/bin` only leads to where programs are.
   if (kind === 'debian' || kind === 'redhat')
