@@ -39,6 +39,18 @@ export const customResourceDefinitionKind = defineKind(CUSTOM_RESOURCE_DEFINITIO
   row: ({ metadata }) => [metadata.name, metadata.creationTimestamp],
 })
 
+/** The finalizer that keeps a deleted definition until its objects are gone. */
+export const CLEANUP = 'customresourcecleanup.apiextensions.k8s.io'
+
+/** The definition after its deletion at this time. */
+export function terminating(given: CustomResourceDefinition, time: string): CustomResourceDefinition {
+  const finalizers = [...new Set([...(given.metadata.finalizers ?? []), CLEANUP])]
+  return withStatus(
+    withMeta(given, { deletionTimestamp: time, finalizers }),
+    given.status.storedVersions ?? [],
+  )
+}
+
 function withNames(spec: Partial<Spec>): Spec {
   const { group = '', scope = '', versions = [], names } = spec
   const { kind = '', plural = '' } = names ?? {}
@@ -47,6 +59,7 @@ function withNames(spec: Partial<Spec>): Spec {
     ...spec,
     group,
     scope,
+    conversion: spec.conversion ?? { strategy: 'None' },
     versions: versions.map((one) => change(one, 'name', one.name ?? '')),
     names: { ...usual, ...names, kind, plural },
   }
@@ -55,8 +68,8 @@ function withNames(spec: Partial<Spec>): Spec {
 /** @param stored versions in which objects may still stand in etcd */
 function withStatus(given: CustomResourceDefinition, stored: readonly string[]): CustomResourceDefinition {
   const { spec, metadata } = given
-  const since = metadata.creationTimestamp
-  const condition = (type: string, reason: string, message: string) =>
+  const { creationTimestamp, deletionTimestamp } = metadata
+  const condition = (type: string, reason: string, message: string, since = creationTimestamp) =>
     ({ type, status: 'True', reason, message, lastTransitionTime: since }) as const
   return extended(given, {
     status: {
@@ -64,6 +77,16 @@ function withStatus(given: CustomResourceDefinition, stored: readonly string[]):
       conditions: [
         condition('NamesAccepted', 'NoConflicts', 'no conflicts found'),
         condition('Established', 'InitialNamesAccepted', 'the initial names have been accepted'),
+        ...(deletionTimestamp === undefined
+          ? []
+          : [
+              condition(
+                'Terminating',
+                'InstanceDeletionInProgress',
+                'CustomResource deletion is in progress',
+                deletionTimestamp,
+              ),
+            ]),
       ],
       storedVersions: [
         ...new Set([...stored, ...spec.versions.flatMap(({ name, storage }) => (storage ? [name] : []))]),

@@ -9,9 +9,11 @@ import { methodNotAllowed, pathNotFound, resourceText } from '../../api/status.t
 import { actionOf, identify, refusalOf } from '../authorization/authorize.ts'
 import { isAdministrator } from '../authorization/users.ts'
 import { isCustom } from '../custom/custom-kinds.ts'
+import { deleteDefinitions, withCleanup } from '../custom/definition-cleanup.ts'
 import { untilReady } from '../effects.ts'
 import { apiServiceKind } from '../kinds/api-service.ts'
 import { componentStatusKind } from '../kinds/component-status.ts'
+import { customResourceDefinitionKind } from '../kinds/custom-resource-definition.ts'
 import { extraHandlers } from '../lazy-handlers.ts'
 import { isExtra, isView, servedKind } from '../served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
@@ -56,7 +58,7 @@ function* answerTo(call: Call, route: ResourceRoute, ready: boolean): Task<HttpR
     if (isExtra(resource.served) || isWanted) yield* (yield* extraHandlers()).keepOwnObjects(route.kind)
     const serving = serveResource(resource)
     const response = yield* isCustom(route.kind)
-      ? (yield* extraHandlers()).inAskedVersion(resource.served, serving)
+      ? (yield* extraHandlers()).inAskedVersion(resource.served, withCleanup(resource, serving))
       : serving
     return former === undefined || response === null ? response : inFormerVersion(former, response)
   } catch (error) {
@@ -81,9 +83,11 @@ function serveResource(call: ResourceCall): Task<HttpResponse | null> {
     case 'patch':
       return patch(call)
     case 'delete':
-      return deleteOne(call)
+      return call.definition === customResourceDefinitionKind ? deleteDefinitions(call) : deleteOne(call)
     case 'deletecollection':
-      return deleteCollection(call)
+      return call.definition === customResourceDefinitionKind
+        ? deleteDefinitions(call)
+        : deleteCollection(call)
   }
 }
 

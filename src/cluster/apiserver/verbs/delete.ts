@@ -10,8 +10,7 @@ import type { KubeObject, Namespace } from '../../api/objects.ts'
 import { isCore, isCoreKind } from '../../api/objects.ts'
 import type { Status } from '../../api/status.ts'
 import { conflict, notFound, success } from '../../api/status.ts'
-import { kindOfDefinition } from '../custom/custom-routes.ts'
-import { lookup } from '../effects.ts'
+import { customResourceDefinitionKind, terminating } from '../kinds/custom-resource-definition.ts'
 import type { CustomResourceDefinition } from '../kinds/index.ts'
 import { checkListOptions } from '../requests/list-options.ts'
 import { Rejection } from '../requests/rejection.ts'
@@ -19,7 +18,6 @@ import type { ResourceCall } from '../requests/request.ts'
 import { phase, placeOf, recordPhase, reject, rejectIn, respond } from '../requests/request.ts'
 import { routeOf } from '../requests/router.ts'
 import { parseSelection } from '../requests/selection.ts'
-import { servedKind } from '../served-kinds.ts'
 import type { DeleteOptions } from '../storage/deletion.ts'
 import { deletionOf, marked, withGarbageFinalizers } from '../storage/deletion.ts'
 import type { Attempt } from '../storage/storage.ts'
@@ -39,7 +37,6 @@ export function* deleteOne(asked: ResourceCall): Task<HttpResponse> {
   yield* mutate(call, request)
   yield* validateAdmission(call, request)
   yield* validateDeletion(call)
-  if (call.definition.kind === 'CustomResourceDefinition' && !dryRun) yield* deleteInstances(call)
   const outcome = yield* remove(call, options)
   const { definition } = call
   if (!outcome.gone || (definition.group === '' && RETURNS_OBJECT.includes(definition.kind)))
@@ -47,17 +44,6 @@ export function* deleteOne(asked: ResourceCall): Task<HttpResponse> {
   const { name, uid } = outcome.object.metadata
   const group = definition.group === '' ? {} : { group: definition.group }
   return respond(success({ name, ...group, kind: definition.resource, uid }))
-}
-
-/** Deletes all objects of a custom kind together with its definition. */
-function* deleteInstances(call: ResourceCall): Task<void> {
-  const definition = yield* lookup(call.served.id, call.route.etcdKey)
-  const id = definition === null ? undefined : kindOfDefinition(definition as CustomResourceDefinition)?.id
-  if (id === undefined) return
-  const served = servedKind(id)
-  const route = routeOf('deletecollection', { served, namespace: '', name: '', subresource: '' })
-  const request = { ...call.request, query: {} }
-  yield* deleteCollection({ ...call, served, definition: served.definition, route, request })
 }
 
 interface Removal {
@@ -125,6 +111,8 @@ function note(change: string, key: string, { metadata }: KubeObject): string {
 
 function attemptDeletion(call: ResourceCall, current: KubeObject, options: DeleteOptions): Attempt {
   if (isCore(current, 'Namespace')) return namespaceDeletion(call, current as Namespace, options)
+  if (call.definition === customResourceDefinitionKind && current.metadata.deletionTimestamp === undefined)
+    return { next: 'put', object: terminating(current as CustomResourceDefinition, formatTime(call.clock)) }
   return deletionOf(current, options, call.clock)
 }
 
@@ -134,8 +122,8 @@ function namespaceDeletion(call: ResourceCall, namespace: Namespace, options: De
   if (metadata.deletionTimestamp === undefined) {
     const marks = { deletionTimestamp: formatTime(call.clock) }
     const object = marked(namespace, withGarbageFinalizers(metadata.finalizers, options), marks)
-    const terminating: Namespace = { ...object, status: { ...status, phase: 'Terminating' } }
-    return { next: 'put', object: terminating }
+    const ending: Namespace = { ...object, status: { ...status, phase: 'Terminating' } }
+    return { next: 'put', object: ending }
   }
   if ((spec.finalizers ?? []).length > 0) return { next: 'put', object: namespace }
   return deletionOf(namespace, options, call.clock)

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest'
+import { ApiserverHarness } from '../testing/apiserver-harness.ts'
+
+const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
+const DEFINITION = `${DEFINITIONS}/doors.example.com`
+const DOORS = '/apis/example.com/v1/namespaces/default/doors'
+const harness = new ApiserverHarness()
+
+const statusOf = (path: string): number => harness.call('GET', path).status
+
+/** Defines the kind, which must have no objects from before. */
+function define(): void {
+  const versions = [
+    { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } },
+  ]
+  const spec = {
+    group: 'example.com',
+    scope: 'Namespaced',
+    names: { plural: 'doors', kind: 'Door' },
+    versions,
+  }
+  const body = { metadata: { name: 'doors.example.com' }, spec }
+  expect(harness.call('POST', DEFINITIONS, { body }).status).toBe(201)
+  harness.advance(1)
+  expect(harness.call('GET', DOORS).body).toMatchObject({ items: [] })
+}
+
+test.each([DEFINITION, DEFINITIONS])(
+  'after DELETE %s, a definition stays until its last object is gone',
+  (path) => {
+    define()
+    harness.call('POST', DOORS, { body: { metadata: { name: 'free' } } })
+    harness.call('POST', DOORS, { body: { metadata: { name: 'held', finalizers: ['example.com/hold'] } } })
+    harness.call('DELETE', path, { query: { dryRun: 'All' } })
+    expect(statusOf(`${DOORS}/free`)).toBe(200)
+
+    harness.call('DELETE', path)
+    harness.advance(1)
+    expect([DEFINITION, `${DOORS}/held`, `${DOORS}/free`].map(statusOf)).toEqual([200, 200, 404])
+    const body = { apiVersion: 'example.com/v1', kind: 'Door', metadata: { name: 'late' } }
+    const apply = {
+      body,
+      headers: { 'content-type': 'application/apply-patch+yaml' },
+      query: { fieldManager: 'me' },
+    }
+    expect(harness.call('POST', DOORS, { body }).status).toBe(403)
+    expect(harness.call('PATCH', `${DOORS}/late`, apply).status).toBe(403)
+
+    const headers = { 'content-type': 'application/merge-patch+json' }
+    harness.call('PATCH', `${DOORS}/held`, { headers, body: { metadata: { finalizers: null } } })
+    harness.advance(1)
+    expect(statusOf(DEFINITION)).toBe(404)
+  },
+)
