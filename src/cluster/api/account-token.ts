@@ -111,3 +111,10 @@ const signatureFor = (text: string): string =>
 
 const withoutSigns = (base64: string): string =>
   base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+
+/** The annotations by which a token Secret names its ServiceAccount. */
+export const ACCOUNT_NAME = 'kubernetes.io/service-account.name'
+export const ACCOUNT_UID = 'kubernetes.io/service-account.uid'
+
+export const isTokenSecret = (secret: object): boolean =>
+  'type' in secret && secret.type === 'kubernetes.io/service-account-token'

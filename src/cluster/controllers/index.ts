@@ -27,6 +27,7 @@ import { replicaSetController, replicationController } from './replica-set/repli
 import { resourceQuotaControllerOf } from './resource-quota.ts'
 import { rootCACertPublisher } from './root-ca-cert-publisher.ts'
 import { serviceAccountController } from './service-account.ts'
+import { serviceAccountTokenController } from './service-account-token.ts'
 import { serviceLoadBalancerController } from './service-load-balancer.ts'
 import type { Controller } from './shared/controller.ts'
 import { registry } from './shared/controller.ts'
@@ -73,6 +74,7 @@ export const controllersFor = (
     resourceQuotaControllerOf(served),
     rootCACertPublisher,
     serviceAccountController,
+    serviceAccountTokenController,
     serviceLoadBalancerController,
     statefulSetController,
     claimProtectionController,

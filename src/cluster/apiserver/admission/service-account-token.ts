@@ -1,23 +1,20 @@
 // Puts a token into each Secret that is made for one. Stands for pkg/controller/serviceaccount/tokens_controller.go, which does so a
-// moment later; leaves out that it removes such a Secret when the account goes.
+// moment later.
 
 import { encodeBase64 } from '../../../linux/encodings/base64.ts'
 import { extended } from '../../../linux/encodings/json.ts'
-import { secretToken } from '../../api/account-token.ts'
+import { ACCOUNT_NAME, ACCOUNT_UID, isTokenSecret, secretToken } from '../../api/account-token.ts'
 import { CLUSTER_CERTIFICATE } from '../../api/cluster-authority.ts'
 import type { Secret } from '../../api/objects.ts'
 import type { AdmissionPlugin, AdmissionRequest } from './shared/plugin.ts'
 import { changed, unchanged } from './shared/plugin.ts'
 
-const accountOf = ({ object }: AdmissionRequest): string =>
-  object?.metadata.annotations?.['kubernetes.io/service-account.name'] ?? ''
+const accountOf = ({ object }: AdmissionRequest): string => object?.metadata.annotations?.[ACCOUNT_NAME] ?? ''
 
 export const serviceAccountToken: AdmissionPlugin = {
   name: 'ServiceAccountToken',
   handles: ({ resource, operation, object }) =>
-    resource === 'secrets' &&
-    operation === 'CREATE' &&
-    (object as Secret).type === 'kubernetes.io/service-account-token',
+    resource === 'secrets' && operation === 'CREATE' && isTokenSecret(object as Secret),
   looksAt: (request) => ({ kind: 'serviceaccounts', key: `${request.namespace}/${accountOf(request)}` }),
   mutate(request, found) {
     if (!found.ok || found.value === null) return unchanged(request)
@@ -28,6 +25,8 @@ export const serviceAccountToken: AdmissionPlugin = {
       namespace: encodeBase64(namespace),
       token: encodeBase64(secretToken(namespace, found.value.metadata, name)),
     }
-    return changed(extended(secret, { data: { ...data, ...secret.data } }), 'added a token')
+    const annotations = { [ACCOUNT_UID]: found.value.metadata.uid, ...secret.metadata.annotations }
+    const metadata = extended(secret.metadata, { annotations })
+    return changed(extended(secret, { metadata, data: { ...data, ...secret.data } }), 'added a token')
   },
 }
