@@ -131,7 +131,9 @@ export function endpointsOfCluster(
     const labels = isOfApi
       ? { 'endpointslice.kubernetes.io/skip-mirror': 'true' }
       : { ...ownLabels(own[0]?.metadata.labels), [MANAGED_BY]: CONTROLLER }
-    const subsets = subsetsOf(own)
+    // A Pod that has none of the Service's named ports is in a slice without ports, but not in the Endpoints.
+    const hasPorts = (service.spec.ports ?? []).length > 0
+    const subsets = subsetsOf(own.filter(({ ports = [] }) => ports.length > 0 || !hasPorts))
     const metadata = { ...UNSTORED, name, namespace, creationTimestamp, labels }
     return [
       {
@@ -179,6 +181,8 @@ const addressesIn = (slices: readonly EndpointSlice[], isReady: boolean): readon
   slices
     .flatMap(({ endpoints }) => endpoints)
     .filter(({ conditions }) => (conditions?.ready !== false) === isReady)
+    // Endpoints have no place for a Pod that drains.
+    .filter(({ conditions }) => isReady || conditions?.terminating !== true)
     .flatMap(({ addresses, hostname, nodeName, targetRef }) =>
       addresses.map((ip) => ({
         ip,
