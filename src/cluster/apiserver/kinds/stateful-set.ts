@@ -83,6 +83,7 @@ export const statefulSetKind = defineKind(STATEFUL_SETS, {
 
 function defaultSpec(given: StatefulSetSpec): StatefulSetSpec {
   const spec = fill(given, {
+    serviceName: '',
     podManagementPolicy: 'OrderedReady',
     updateStrategy: {},
     persistentVolumeClaimRetentionPolicy: {},

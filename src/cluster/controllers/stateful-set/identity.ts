@@ -27,7 +27,7 @@ function templateIn({ data }: ControllerRevision): PodTemplateSpec {
 }
 
 export function podFor(set: StatefulSet, revision: ControllerRevision, ordinal: number): Draft<Pod> {
-  const { volumeClaimTemplates = [], serviceName } = set.spec
+  const { volumeClaimTemplates = [], serviceName = '' } = set.spec
   const name = `${set.metadata.name}-${ordinal}`
   const template = templateIn(revision)
   const claims = volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? '')
@@ -43,7 +43,7 @@ export function podFor(set: StatefulSet, revision: ControllerRevision, ordinal: 
     labels: { [POD_NAME]: name, [POD_INDEX]: String(ordinal), [REVISION]: revision.metadata.name },
     spec: {
       hostname: name,
-      ...(serviceName === undefined ? {} : { subdomain: serviceName }),
+      ...(serviceName === '' ? {} : { subdomain: serviceName }),
       ...(volumes.length === 0 ? {} : { volumes }),
     },
   })

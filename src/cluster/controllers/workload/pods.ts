@@ -52,7 +52,8 @@ export function podFromTemplate(
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      ...(name === undefined ? { generateName: `${owner.metadata.name}-` } : { name }),
+      ...(name === undefined ? {} : { name }),
+      generateName: `${owner.metadata.name}-`,
       namespace: owner.metadata.namespace ?? '',
       ...(labels === undefined ? {} : { labels }),
       ...(annotations === undefined ? {} : { annotations }),
