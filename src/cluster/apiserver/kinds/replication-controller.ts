@@ -28,6 +28,7 @@ export const REPLICATION_CONTROLLERS = resourceRef<ReplicationController>(
 export const replicationControllerKind = defineKind(REPLICATION_CONTROLLERS, {
   ...REPLICATED,
   shortNames: ['rc'],
+  orphansByDefault: true,
   applyDefaults,
   validate,
   validateUpdate: validate,
