@@ -96,11 +96,10 @@ function defaultSpec(given: CronJobSpec): CronJobSpec {
     failedJobsHistoryLimit: 1,
   })
   const { jobTemplate = { spec: { template: {} } } } = spec
-  return change(
-    spec,
-    'jobTemplate',
-    change(jobTemplate, 'spec', defaultJobTemplate(jobTemplate.spec ?? { template: {} })),
-  )
+  const job = defaultJobTemplate(jobTemplate.spec ?? { template: {} })
+  // Go writes the metadata of both templates even if it is empty.
+  const complete = change(job, 'template', fill(job.template, { metadata: {} }))
+  return change(spec, 'jobTemplate', change(fill(jobTemplate, { metadata: {} }), 'spec', complete))
 }
 
 const AMOUNTS = ['startingDeadlineSeconds', 'successfulJobsHistoryLimit', 'failedJobsHistoryLimit'] as const

@@ -7,7 +7,7 @@ import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, forbidden, invalid, notSupported } from '../../api/schema/field-errors.ts'
 import { fill } from '../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, integer, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind, METADATA } from './shared/kind-definition.ts'
+import { defineKind, METADATA, withMeta } from './shared/kind-definition.ts'
 
 export interface PriorityClass extends Stored<'scheduling.k8s.io/v1', 'PriorityClass', ObjectMeta> {
   readonly value: number
@@ -47,6 +47,7 @@ export const priorityClassKind = defineKind(PRIORITY_CLASSES, {
   columns: [NAME_COLUMN, integer('Value'), text('Global-Default'), AGE_COLUMN, text('PreemptionPolicy')],
   applyDefaults: (given) =>
     fill({ ...given, value: given.value ?? 0 }, { preemptionPolicy: 'PreemptLowerPriority' }),
+  prepareForCreate: (given) => withMeta(given, { generation: 1 }),
   validate,
   validateUpdate: (given, old) => {
     const errors: FieldError[] = []
