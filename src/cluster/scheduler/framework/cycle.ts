@@ -136,12 +136,14 @@ function makeRoom(
   const { absent, preFilterMessage } = search
   const diagnosis = { allNodes: snapshot.nodes.length, statuses, absent, preFilterMessage }
   const dryRun = dryRuns(framework, pod, snapshot)
+  const input = { pod, snapshot, statuses, isPrepared: preFilterMessage === '', nominated, dryRun }
   const reasons: string[] = []
   let room: Pick<CycleResult, 'nomination'> = {}
   for (const plugin of framework.postFilter) {
-    const { status, ...result } = plugin.postFilter({ pod, snapshot, statuses, nominated, dryRun })
+    const { status, ...result } = plugin.postFilter(input)
     if ('nomination' in result) room = result
     if (status === null) return { message: fitErrorText(diagnosis), ...room }
+    if (status.code === 'Error') return { message: fitErrorText(diagnosis, status.reasons.join(', ')) }
     reasons.push(...status.reasons)
   }
   return { message: fitErrorText(diagnosis, reasons.join(', ')), ...room }

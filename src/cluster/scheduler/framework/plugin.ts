@@ -53,6 +53,8 @@ export interface PostFilterInput {
   readonly snapshot: Snapshot
   /** Each node that was rejected by a Filter, with the reason. Nodes that are absent were ruled out before. */
   readonly statuses: ReadonlyMap<string, Status>
+  /** False if a PreFilter rejected the Pod, so that the later ones have not run. */
+  readonly isPrepared: boolean
   /** The node on which room was made for the Pod before. */
   readonly nominated: string | null
   /** The node as it is, to try how it would be. */

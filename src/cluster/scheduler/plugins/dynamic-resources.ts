@@ -5,8 +5,10 @@ import type { Status } from '../framework/status.ts'
 import { unschedulable } from '../framework/status.ts'
 
 const NO_CLAIMS: Status = Object.freeze(unschedulable('no new claims to deallocate'))
+/** Upstream's plugin misses the state of its own PreFilter then, and users see that error at the end of the message. */
+const NO_STATE: Status = Object.freeze({ code: 'Error', reasons: ['not found'] })
 
 export const dynamicResources: Plugin = {
   name: 'DynamicResources',
-  postFilter: () => ({ status: NO_CLAIMS }),
+  postFilter: ({ isPrepared }) => ({ status: isPrepared ? NO_CLAIMS : NO_STATE }),
 }
