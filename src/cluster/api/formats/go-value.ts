@@ -1,6 +1,7 @@
 // JSON values as Go's fmt prints them with %v: `map[app:web]`, `[a b]`, `<nil>`. Some outputs of kubectl show them so.
 import type { Json } from '../../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { LabelSelector } from '../objects.ts'
 
 export function goText(value: Json): string {
   if (value === null) return '<nil>'
@@ -10,6 +11,18 @@ export function goText(value: Json): string {
     .sort()
     .map((key) => `${key}:${goText(value[key] ?? null)}`)
   return `map[${members.join(' ')}]`
+}
+
+/** A label selector as its generated `String` method prints it. */
+export function goSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector): string {
+  const labels = Object.keys(matchLabels)
+    .sort()
+    .map((key) => `${key}: ${matchLabels[key]},`)
+  const expressions = matchExpressions.map(
+    ({ key, operator, values = [] }) =>
+      `LabelSelectorRequirement{Key:${key},Operator:${operator},Values:[${values.join(' ')}],},`,
+  )
+  return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${expressions.join('')}},}`
 }
 
 /** Whole numbers of JSON are integers to kubectl, and others are floats. */

@@ -3,8 +3,10 @@
 import type { Task } from '../../../kernel/task.ts'
 import { semanticEqual } from '../../../linux/encodings/json.ts'
 import { formatTime, parseTime } from '../../../linux/encodings/time.ts'
+import { goSelector } from '../../api/formats/go-value.ts'
 import { scaledValue } from '../../api/formats/int-or-string.ts'
 import type { Pod } from '../../api/objects.ts'
+import { controllerOf } from '../../api/owner-references.ts'
 import { selectorFromObject } from '../../api/selectors/label-selector.ts'
 import type { BudgetStatus, PodDisruptionBudget } from '../../apiserver/kinds/pod-disruption-budget.ts'
 import { DISRUPTION_BUDGETS, withAllowed } from '../../apiserver/kinds/pod-disruption-budget.ts'
@@ -45,13 +47,17 @@ interface Wanted {
   readonly healthy: number
 }
 
-function* wantedPods({ spec }: PodDisruptionBudget, pods: readonly Pod[]): Task<Wanted | string> {
-  const { minAvailable, maxUnavailable } = spec
+function* wantedPods(budget: PodDisruptionBudget, pods: readonly Pod[]): Task<Wanted | string> {
+  const { minAvailable, maxUnavailable, selector = {} } = budget.spec
   if (maxUnavailable === undefined && typeof minAvailable === 'number')
     return { expected: pods.length, healthy: minAvailable }
   if (maxUnavailable === undefined && minAvailable === undefined) return { expected: 0, healthy: 0 }
   const expected = yield* expectedPods(pods)
   if (typeof expected === 'string') return expected
+  if (pods.some((pod) => controllerOf(pod) === undefined)) {
+    const message = `Pods selected by this PodDisruptionBudget (selector: ${goSelector(selector)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.`
+    yield* tell(budget, 'Warning', 'UnmanagedPods', message)
+  }
   const share = scaledValue(maxUnavailable ?? minAvailable ?? 0, expected, true) ?? 0
   return { expected, healthy: maxUnavailable === undefined ? share : Math.max(0, expected - share) }
 }

@@ -1,9 +1,9 @@
 // Computes the replicas that each metric calls for, or says why the metric cannot be read. Models
 // computeReplicasForMetrics of pkg/controller/podautoscaler/horizontal.go.
 
+import { goSelector } from '../../api/formats/go-value.ts'
 import { formatQuantity, milliValue } from '../../api/formats/quantity.ts'
 import type { Pod } from '../../api/objects.ts'
-import { selectorFromObject } from '../../api/selectors/label-selector.ts'
 import type { AutoscalerSpec, MetricSpec, MetricStatus } from '../../apiserver/autoscaler-spec/index.ts'
 import type { ContainerUsages } from '../../client/index.ts'
 import type { Need, Question } from './usage.ts'
@@ -131,12 +131,8 @@ function unserved({ type, pods, object, external }: MetricSpec, namespace: strin
     )
   }
   const { name = '', selector } = external?.metric ?? {}
-  const labels = selectorFromObject(selector ?? {}).requirements.map(
-    ({ key, values }) => `${key}: ${values.join()},`,
-  )
-  const chosen = `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{},}`
   return unreadable(
-    `unable to get external metric ${namespace}/${name}/${selector === undefined ? 'nil' : chosen}: ${unregistered('external')}`,
+    `unable to get external metric ${namespace}/${name}/${selector === undefined ? 'nil' : goSelector(selector)}: ${unregistered('external')}`,
     'external',
   )
 }
