@@ -31,12 +31,13 @@ export class ApiClient {
     this.token = token
   }
 
-  /** Resolves with any status. Rejects only if no answer comes. */
-  async request<Body = unknown>(
+  /** Resolves when the answer begins. */
+  private async open(
     method: string,
     path: string,
-    { body = '', contentType = 'application/json' }: RequestOptions = {},
-  ): Promise<ApiAnswer<Body>> {
+    { body = '', contentType = 'application/json' }: RequestOptions,
+    signal: AbortSignal,
+  ): Promise<IncomingMessage> {
     const sent = typeof body === 'string' ? body : JSON.stringify(body)
     const headers = {
       'content-type': contentType,
@@ -46,15 +47,30 @@ export class ApiClient {
     }
     const send = this.server.startsWith('https:') ? secureRequest : plainRequest
     // The real apiserver runs on the loopback, with a certificate that it has signed itself.
-    const options = {
-      method,
-      headers,
-      rejectUnauthorized: false,
-      signal: AbortSignal.timeout(PATIENCE_MILLIS),
-    }
+    const options = { method, headers, rejectUnauthorized: false, signal }
     const [response] = (await once(send(this.server + path, options).end(sent), 'response')) as [
       IncomingMessage,
     ]
+    return response
+  }
+
+  /** Yields each line of a streamed answer, such as a watch, as JSON. */
+  async *lines<Line>(path: string, signal = AbortSignal.timeout(PATIENCE_MILLIS)): AsyncGenerator<Line> {
+    let rest = ''
+    for await (const piece of (await this.open('GET', path, {}, signal)).setEncoding('utf8')) {
+      const lines = `${rest}${piece}`.split('\n')
+      rest = lines.pop() ?? ''
+      for (const line of lines) yield JSON.parse(line)
+    }
+  }
+
+  /** Resolves with any status. Rejects only if no answer comes. */
+  async request<Body = unknown>(
+    method: string,
+    path: string,
+    options: RequestOptions = {},
+  ): Promise<ApiAnswer<Body>> {
+    const response = await this.open(method, path, options, AbortSignal.timeout(PATIENCE_MILLIS))
     let text = ''
     for await (const piece of response.setEncoding('utf8')) text += piece
     const isJson = response.headers['content-type']?.includes('json') === true && text !== ''

@@ -2,8 +2,10 @@
 import { parseArgs } from 'node:util'
 import type { Comparison } from './comparison.ts'
 import { findPrograms } from './real-programs.ts'
+import { stories } from './stories/index.ts'
+import { writes } from './writes/index.ts'
 
-const COMPARISONS: readonly Comparison[] = []
+const COMPARISONS: readonly Comparison[] = [stories, writes]
 
 const NAMES = COMPARISONS.map(({ name }) => name)
 const USAGE = `Usage: npm run test:differential -- [--only ${NAMES.join(',')}] [--seed N] [--match TEXT] [--record]`

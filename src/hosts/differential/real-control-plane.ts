@@ -24,6 +24,8 @@ export interface RealOptions {
 export interface RealControlPlane {
   /** A client with the rights of the administrator. */
   readonly api: ApiClient
+  /** A client with the same rights and the name `kubelet`. */
+  readonly kubeletApi: ApiClient
   /** The path of the audit log, which has one JSON event a line. */
   readonly auditLog: string
   stop(): Promise<void>
@@ -35,7 +37,11 @@ const USERS = {
   administrator: 'admin',
   controllers: 'system:kube-controller-manager',
   scheduler: 'system:kube-scheduler',
+  kubelets: 'kubelet',
 }
+/** Features that 1.34 has, and that are on by default from 1.35, which we model. */
+const FEATURE_GATES =
+  'DeploymentReplicaSetTerminatingReplicas=true,ClearingNominatedNodeNameAfterBinding=true'
 const AUDIT_POLICY = {
   apiVersion: 'audit.k8s.io/v1',
   kind: 'Policy',
@@ -120,15 +126,15 @@ const kubeconfig = (server: string, token: string): string =>
 export async function startRealControlPlane(options: RealOptions): Promise<RealControlPlane> {
   const processes = new Processes()
   try {
-    const api = await startIn(processes, options)
-    return { api, auditLog: processes.path('audit.log'), stop: () => processes.stop() }
+    const clients = await startIn(processes, options)
+    return { ...clients, auditLog: processes.path('audit.log'), stop: () => processes.stop() }
   } catch (error) {
     await processes.stop()
     throw error
   }
 }
 
-async function startIn(processes: Processes, { hasControllers, isAudited }: RealOptions): Promise<ApiClient> {
+async function startIn(processes: Processes, { hasControllers, isAudited }: RealOptions) {
   const [clientPort, peerPort, port] = await Promise.all([freePort(), freePort(), freePort()])
   const [etcd, peer] = [`http://${LOOPBACK}:${clientPort}`, `http://${LOOPBACK}:${peerPort}`]
   processes.start('etcd', {
@@ -145,7 +151,7 @@ async function startIn(processes: Processes, { hasControllers, isAudited }: Real
   const secret = randomUUID()
   const tokenOf = (user: string): string => `${secret}-${user.replace(':', '-')}`
   const tokens = Object.values(USERS).map(
-    (user) => `${tokenOf(user)},${user},${user}${user === USERS.administrator ? ',system:masters' : ''}\n`,
+    (user) => `${tokenOf(user)},${user},${user}${user.startsWith('system:') ? '' : ',system:masters'}\n`,
   )
   const audit = {
     'audit-log-path': processes.path('audit.log'),
@@ -161,6 +167,7 @@ async function startIn(processes: Processes, { hasControllers, isAudited }: Real
     'token-auth-file': processes.write('tokens.csv', tokens.join('')),
     'authorization-mode': 'Node,RBAC',
     'allow-privileged': true,
+    'feature-gates': FEATURE_GATES,
     'service-cluster-ip-range': '10.96.0.0/12',
     'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
     'service-account-key-file': key,
@@ -171,19 +178,26 @@ async function startIn(processes: Processes, { hasControllers, isAudited }: Real
   const api = new ApiClient(server, tokenOf(USERS.administrator))
   await processes.until(api, '/readyz')
   await processes.until(api, '/api/v1/namespaces/default/services/kubernetes')
-  if (!hasControllers) return api
+  const clients = { api, kubeletApi: new ApiClient(server, tokenOf(USERS.kubelets)) }
+  if (!hasControllers) return clients
   const client = (name: string, user: string) => ({
     kubeconfig: processes.write(`${name}.kubeconfig`, kubeconfig(server, tokenOf(user))),
     'leader-elect': false,
+    'feature-gates': FEATURE_GATES,
     'secure-port': 0,
+    // Many stories run side by side, and none should wait for another.
+    'kube-api-qps': 1_000,
+    'kube-api-burst': 1_000,
   })
   processes.start('kube-controller-manager', {
     ...client('controllers', USERS.controllers),
     'use-service-account-credentials': true,
+    // The fake kubelets send no heartbeats, which a busy machine could delay.
+    'node-monitor-grace-period': '2h',
     'service-account-private-key-file': key,
     'root-ca-file': processes.path('certificates/apiserver.crt'),
   })
   processes.start('kube-scheduler', client('scheduler', USERS.scheduler))
   await processes.until(api, '/api/v1/namespaces/default/serviceaccounts/default')
-  return api
+  return clients
 }

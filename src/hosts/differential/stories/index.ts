@@ -1,0 +1,45 @@
+// Plays stories with controllers and the scheduler on both sides, and compares the objects and Events at their ends.
+import { writeFileSync } from 'node:fs'
+import type { Comparison } from '../comparison.ts'
+import { onRealSide, onSimulatedSide } from '../sides.ts'
+import { differencesBetween, outcomeOf } from './outcome.ts'
+import { NEVER_SHOWED, playStories } from './play.ts'
+import { compact, isUnknown, RECORDING } from './recording.ts'
+import { readLibrary } from './story.ts'
+
+const MIN_SHARE_ALIKE = 0.95
+
+export const stories: Comparison = {
+  name: 'stories',
+  async run({ match, isRecording }) {
+    if (isRecording && match !== '') throw new Error('--record needs all stories, so it takes no --match.')
+    const all = readLibrary()
+    const library = { ...all, stories: all.stories.filter(({ name }) => name.includes(match)) }
+    const real = await onRealSide((side) => playStories(side, library))
+    const ours = await onSimulatedSide((side) => playStories(side, library))
+    const results = library.stories.map((story) => {
+      const outcome = outcomeOf(story, real)
+      // Such a story is wrong, even if both sides wait in vain.
+      const missed = (outcome.answers ?? []).filter((answer) => answer.includes(NEVER_SHOWED))
+      return {
+        name: story.name,
+        outcome,
+        lines: [...missed, ...differencesBetween(outcome, outcomeOf(story, ours))],
+      }
+    })
+    const alike = results.filter(({ lines }) => lines.length === 0)
+    const unknown = results.filter(({ lines }) => lines.some(isUnknown))
+    if (isRecording) {
+      const recorded = results.map(({ name, outcome }) => [name, compact(outcome)])
+      writeFileSync(RECORDING, `${JSON.stringify(Object.fromEntries(recorded), null, 2)}\n`)
+    }
+    const known = results.length - alike.length - unknown.length
+    return {
+      summary: `${alike.length} of ${results.length} stories end in the same objects and Events; ${known} differ in known ways.`,
+      differences: unknown.map(({ name, lines }) =>
+        [`story ${name}`, ...lines.filter(isUnknown)].join('\n  '),
+      ),
+      hasPassed: unknown.length === 0 && (match !== '' || alike.length >= MIN_SHARE_ALIKE * results.length),
+    }
+  },
+}

@@ -1,0 +1,43 @@
+// Stories with the outcomes that they had on a real control plane (1.34). `npm run test:differential` says which fields differ.
+import { readFileSync } from 'node:fs'
+import { beforeAll, expect, test } from 'vitest'
+import { sampled } from '../../../session/testing/sample.ts'
+import { onSimulatedSide } from '../sides.ts'
+import { outcomeOf } from './outcome.ts'
+import type { Endings } from './play.ts'
+import { playStories } from './play.ts'
+import { compact, RECORDING } from './recording.ts'
+import { readLibrary } from './story.ts'
+
+/** Each of these has found a bug, so every sample has them. */
+const ALWAYS = [
+  'account-deleted',
+  'account-missing',
+  'budget-unmanaged-pod',
+  'cronjob-suspended',
+  'definition-held',
+  'replicationcontroller-orphans',
+  'service-named-port',
+  'statefulset-stuck',
+  'volume-claim-missing',
+]
+
+const recorded: Readonly<Record<string, readonly string[]>> = JSON.parse(readFileSync(RECORDING, 'utf8'))
+const library = readLibrary()
+const names = new Set([...ALWAYS, ...sampled(Object.keys(recorded), 12)])
+const stories = library.stories.filter(({ name }) => names.has(name))
+let endings: Endings
+
+beforeAll(async () => {
+  endings = await onSimulatedSide((side) => playStories(side, { ...library, stories }))
+}, 300_000)
+
+test('each recorded story still exists', () => {
+  expect(library.stories.map(({ name }) => name)).toEqual(
+    expect.arrayContaining([...ALWAYS, ...Object.keys(recorded)]),
+  )
+})
+
+test.each(stories)('$name ends as on a real control plane', (story) => {
+  expect(compact(outcomeOf(story, endings))).toEqual(recorded[story.name])
+})

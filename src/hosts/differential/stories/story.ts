@@ -1,0 +1,112 @@
+// Reads the stories in `testdata/`, and turns their steps into requests. A step names its verb and its target, as in
+// `patch: deployments/web`; its other members are the body. `resources.yaml` has what a creation starts from.
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parse } from 'yaml'
+import { applyMergePatch } from '../../../cluster/api/patches/merge-patch.ts'
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import type { RequestOptions } from '../api-client.ts'
+
+/**
+ * A target is `RESOURCE/NAME`, with a subresource if need be. The name `@web` stands for a Pod with the label `app: web`.
+ * Anywhere, `$NS` stands for the story's namespace, and `$UID(TARGET)` for an object's uid.
+ */
+export interface Step {
+  readonly create?: string
+  /** A strategic merge patch, or a merge patch for a custom kind. */
+  readonly patch?: string
+  readonly delete?: string
+  readonly evict?: string
+  /** Waits until the JSON of this object or collection matches `shows`. A missing object shows `NotFound`. */
+  readonly until?: string
+  readonly shows?: string
+  /** Short for the members of the Pod's spec, in a Pod or in a workload's template. */
+  readonly pod?: JsonObject
+  /** Short for the members of the one container. */
+  readonly container?: JsonObject
+}
+
+export interface Story {
+  /** Also the name of its namespace. */
+  readonly name: string
+  /** True if the story decides where its Pods run. Otherwise the workers are tied. */
+  readonly placesPods?: boolean
+  /** True if the story taints or cordons a node, so that no other story can run beside it. */
+  readonly isAlone?: boolean
+  readonly steps: readonly Step[]
+}
+
+interface Resource {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly isClusterWide?: boolean
+  readonly isCustom?: boolean
+  /** The path to the Pod's spec. */
+  readonly podAt?: string
+  /** A new object, in which `$NAME` stands for its name. */
+  readonly usual?: JsonObject
+}
+
+export type Resources = Readonly<Record<string, Resource>>
+
+export interface Library {
+  readonly resources: Resources
+  readonly stories: readonly Story[]
+}
+
+export const STORIES_FOLDER = 'src/hosts/differential/stories/testdata'
+const RESOURCES_FILE = 'resources.yaml'
+const CONTAINER = { name: 'app', image: 'registry.k8s.io/pause:3.8' }
+
+export function readLibrary(): Library {
+  const read = (file: string) => parse(readFileSync(join(STORIES_FOLDER, file), 'utf8'), { merge: true })
+  const files = readdirSync(STORIES_FOLDER).filter(
+    (file) => file.endsWith('.yaml') && file !== RESOURCES_FILE,
+  )
+  return { resources: read(RESOURCES_FILE), stories: files.sort().flatMap(read) }
+}
+
+function resourceOf(resources: Resources, target: string): Resource {
+  const resource = resources[target.split('/')[0] ?? '']
+  if (resource === undefined) throw new Error(`${target}: ${RESOURCES_FILE} has no such resource`)
+  return resource
+}
+
+export function pathOf(resources: Resources, namespace: string, target: string): string {
+  const { apiVersion, isClusterWide } = resourceOf(resources, target)
+  const root = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`
+  return isClusterWide ? `${root}/${target}` : `${root}/namespaces/${namespace}/${target}`
+}
+
+export interface StepRequest extends RequestOptions {
+  readonly method: string
+  readonly target: string
+}
+
+export function requestOf(resources: Resources, step: Step): StepRequest {
+  const { create, patch, delete: deleted, evict, pod, container, ...members } = step
+  const target = create ?? patch ?? deleted ?? evict ?? ''
+  const [collection = '', name = ''] = target.split('/')
+  const { apiVersion, kind, isCustom, podAt, usual = {} } = resourceOf(resources, target)
+  if (deleted !== undefined) return { method: 'DELETE', target, body: members }
+  if (evict !== undefined) {
+    const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } }
+    return { method: 'POST', target: `${target}/eviction`, body }
+  }
+  const withPod = (spec: JsonObject): Json =>
+    podAt === undefined || Object.keys(spec).length === 0
+      ? members
+      : applyMergePatch(
+          podAt.split('.').reduceRight((inner: JsonObject, key) => ({ [key]: inner }), spec),
+          members,
+        )
+  if (patch !== undefined) {
+    const containers = container === undefined ? {} : { containers: [{ name: CONTAINER.name, ...container }] }
+    const contentType = `application/${isCustom ? '' : 'strategic-'}merge-patch+json`
+    return { method: 'PATCH', target, body: withPod({ ...pod, ...containers }), contentType }
+  }
+  const start = JSON.parse(JSON.stringify(usual).replaceAll('$NAME', name))
+  const named = applyMergePatch(start, { apiVersion, kind, metadata: { name } })
+  const body = applyMergePatch(named, withPod({ ...pod, containers: [{ ...CONTAINER, ...container }] }))
+  return { method: 'POST', target: collection, body }
+}

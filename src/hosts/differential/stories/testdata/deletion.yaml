@@ -1,0 +1,91 @@
+# Garbage collection, finalizers, namespaces, ServiceAccounts and custom kinds.
+- name: collect-background
+  steps:
+    - { create: deployments/web }
+    - { delete: deployments/web }
+- name: collect-orphan
+  steps:
+    - { create: deployments/web }
+    - { delete: deployments/web, propagationPolicy: Orphan }
+- name: collect-foreground
+  steps:
+    - { create: deployments/web }
+    - { delete: deployments/web, propagationPolicy: Foreground }
+- name: collect-foreground-blocked
+  steps:
+    - { create: configmaps/owner }
+    - create: configmaps/held
+      metadata:
+        finalizers: &held [example.com/hold]
+        ownerReferences:
+          - &owner { apiVersion: v1, kind: ConfigMap, name: owner, uid: $UID(configmaps/owner), blockOwnerDeletion: true }
+    - { delete: configmaps/owner, propagationPolicy: Foreground }
+- name: collect-two-owners
+  steps:
+    - { create: configmaps/owner }
+    - { create: secrets/other }
+    - create: configmaps/shared
+      metadata: { ownerReferences: [*owner, { apiVersion: v1, kind: Secret, name: other, uid: $UID(secrets/other) }] }
+    - { delete: configmaps/owner }
+- name: finalizer-removed
+  steps:
+    - { create: configmaps/held, metadata: { finalizers: *held } }
+    - { delete: configmaps/held }
+    - { patch: configmaps/held, metadata: { finalizers: [example.com/late] } }
+    - { patch: configmaps/held, metadata: &released { finalizers: null } }
+- name: namespace-deleted
+  steps:
+    - { create: deployments/web }
+    - { delete: namespaces/$NS }
+    - { until: namespaces/$NS, shows: NotFound }
+- name: namespace-held
+  steps:
+    - { create: configmaps/held, metadata: { finalizers: *held } }
+    - { delete: namespaces/$NS }
+    - { until: namespaces/$NS, shows: SomeFinalizersRemain }
+    - { create: configmaps/late }
+- name: namespace-defaults-return
+  steps:
+    - { delete: serviceaccounts/default }
+    - { delete: configmaps/kube-root-ca.crt }
+- name: account-token
+  steps:
+    - { create: serviceaccounts/robot }
+    - &token
+      create: secrets/robot
+      type: kubernetes.io/service-account-token
+      metadata: { annotations: { kubernetes.io/service-account.name: robot } }
+- name: account-deleted
+  steps:
+    - { create: serviceaccounts/robot }
+    - *token
+    - { delete: serviceaccounts/robot }
+- name: account-missing
+  steps:
+    - *token
+    - { create: replicasets/web, pod: { serviceAccountName: robot } }
+- name: definition-held
+  steps:
+    - &define { create: customresourcedefinitions/widgets.$NS.example.com, spec: { group: $NS.example.com } }
+    - { create: widgets/held, metadata: { finalizers: *held } }
+    - { create: widgets/free }
+    - &undefine { delete: customresourcedefinitions/widgets.$NS.example.com }
+    - { until: widgets/free, shows: NotFound }
+    - { create: widgets/late }
+- name: definition-returns-empty
+  steps:
+    - *define
+    - { create: widgets/held, metadata: { finalizers: *held } }
+    - *undefine
+    - { patch: widgets/held, metadata: *released }
+    - { until: customresourcedefinitions/widgets.$NS.example.com, shows: NotFound }
+    - *define
+- name: custom-owner
+  steps:
+    - *define
+    - { create: widgets/owner }
+    - create: configmaps/part
+      metadata:
+        ownerReferences: [{ apiVersion: $NS.example.com/v1, kind: Widget, name: owner, uid: $UID(widgets/owner) }]
+    - { delete: widgets/owner }
+    - { until: configmaps/part, shows: NotFound }
