@@ -26,11 +26,14 @@ export function* syncCronJob(key: string): Task<SyncResult> {
   if (cached === undefined) return undefined
   const jobs = yield* cache.byIndex(JOBS, BY_CONTROLLER, cached.metadata.uid)
   const deleted = yield* trimHistory(cached, jobs)
-  const left = jobs.filter((job) => !deleted.includes(job))
-  const cronJob = yield* withOwnJobs(cached, left)
+  const cronJob = yield* withOwnJobs(cached, jobs)
   if (typeof cronJob === 'string') return { error: cronJob }
   const status: Draft = { ...cronJob.status }
-  yield* noteJobs(cronJob, status, left)
+  // A Job that was deleted as soon as it had ended still counts for the time of the last success.
+  status.active = (status.active ?? []).filter(
+    ({ uid }) => !deleted.some(({ metadata }) => metadata.uid === uid),
+  )
+  yield* noteJobs(cronJob, status, jobs)
   const error = cronJob.metadata.deletionTimestamp === undefined ? yield* start(cronJob, status, key) : null
   if (status.active?.length === 0) delete status.active
   if (!deepEqual(status, cronJob.status)) {
