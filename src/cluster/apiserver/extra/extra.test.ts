@@ -103,6 +103,14 @@ test('who watches Endpoints is told when the slices of a Service change', () => 
       [{ addresses: [{ ip: '10.0.0.1' }], notReadyAddresses: [{ ip: '10.0.0.2' }], ports: written }],
     ],
   ])
+  // A Pod that drains is left out, and so is one without the Service's named port.
+  const draining = [{ addresses: ['10.0.0.2'], conditions: { ready: false, terminating: true } }]
+  harness.call('PUT', `${slices}/shop-1`, { body: { ...slice('shop-1', '', false), endpoints: draining } })
+  harness.call('POST', slices, { body: { ...slice('shop-3', '10.0.0.3', true), ports: [] } })
+  harness.advance(0.1)
+  expect((harness.call('GET', `${namespace}/endpoints/shop`).body as Endpoints).subsets).toEqual([
+    { addresses: [{ ip: '10.0.0.1' }], ports: written },
+  ])
   harness.call('DELETE', `${namespace}/services/shop`)
   expect(harness.call('GET', `${namespace}/endpoints/shop`).status).toBe(404)
 })
