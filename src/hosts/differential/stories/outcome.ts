@@ -37,6 +37,9 @@ const UNORDERED = /\.(conditions|endpoints|subsets|addresses|notReadyAddresses)$
 /** Events about a lost race, which the controller's next attempt wins. */
 const LOST_RACE = /the object has been modified|StorageError: invalid object/
 
+/** Which of these Events a waiting claim gets depends on whether its controller has seen the Pod yet. */
+const WAITING_CLAIM = /WaitFor(FirstConsumer|PodScheduled): .*/
+
 /** Of a Pod's status, the kubelet writes all but this. The phase and readiness show that the fake one agrees with ours. */
 function withoutKubelet(pod: Pod): object {
   const { phase, qosClass, nominatedNodeName, conditions = [] } = pod.status
@@ -88,7 +91,10 @@ export function outcomeOf({ name, placesPods }: Story, endings: Endings): Outcom
     if (object.kind === 'Event') {
       const { involvedObject: about, source, type, reason, message } = object as Event
       // How often an Event is repeated depends on how long the story takes.
-      const text = `${about.kind}/${about.name} ${type} ${reason}: ${message}`
+      const text = `${about.kind}/${about.name} ${type} ${reason}: ${message}`.replace(
+        WAITING_CLAIM,
+        'waits for a Pod',
+      )
       if (source?.component !== 'kubelet' && !LOST_RACE.test(message))
         events.set(`${about.uid} ${text}`, text)
       continue

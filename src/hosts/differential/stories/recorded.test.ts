@@ -14,7 +14,7 @@ const ALWAYS = [
   'account-deleted',
   'account-missing',
   'budget-unmanaged-pod',
-  'cronjob-suspended',
+  'cronjob-history-limit',
   'definition-held',
   'replicationcontroller-orphans',
   'service-named-port',
