@@ -169,6 +169,12 @@ function defaultVolume(volume: Volume): Volume {
   }
   if (volume.hostPath !== undefined) return change(volume, 'hostPath', fill(volume.hostPath, { type: '' }))
   if (volume.projected !== undefined) return change(volume, 'projected', defaultProjected(volume.projected))
+  const { ephemeral: { volumeClaimTemplate: claim } = {} } = volume
+  if (claim !== undefined) {
+    const spec = fill(claim.spec ?? {}, { volumeMode: 'Filesystem' })
+    const complete = change(fill(claim, { metadata: {} }), 'spec', spec)
+    return complete === claim ? volume : { ...volume, ephemeral: { volumeClaimTemplate: complete } }
+  }
   const { name: _name, ...source } = volume
   return Object.keys(source).length === 0 ? { ...volume, emptyDir: {} } : volume
 }
