@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { ApiserverHarness } from '../testing/apiserver-harness.ts'
 
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
-const DEFINITION = `${DEFINITIONS}/doors.example.com`
-const DOORS = '/apis/example.com/v1/namespaces/default/doors'
+const DEFINITION = `${DEFINITIONS}/widgets.example.com`
+const WIDGETS = '/apis/example.com/v1/namespaces/default/widgets'
 const harness = new ApiserverHarness()
 
 const statusOf = (path: string): number => harness.call('GET', path).status
@@ -16,38 +16,38 @@ function define(): void {
   const spec = {
     group: 'example.com',
     scope: 'Namespaced',
-    names: { plural: 'doors', kind: 'Door' },
+    names: { plural: 'widgets', kind: 'Widget' },
     versions,
   }
-  const body = { metadata: { name: 'doors.example.com' }, spec }
+  const body = { metadata: { name: 'widgets.example.com' }, spec }
   expect(harness.call('POST', DEFINITIONS, { body }).status).toBe(201)
   harness.advance(1)
-  expect(harness.call('GET', DOORS).body).toMatchObject({ items: [] })
+  expect(harness.call('GET', WIDGETS).body).toMatchObject({ items: [] })
 }
 
 test.each([DEFINITION, DEFINITIONS])(
   'after DELETE %s, a definition stays until its last object is gone',
   (path) => {
     define()
-    harness.call('POST', DOORS, { body: { metadata: { name: 'free' } } })
-    harness.call('POST', DOORS, { body: { metadata: { name: 'held', finalizers: ['example.com/hold'] } } })
+    harness.call('POST', WIDGETS, { body: { metadata: { name: 'free' } } })
+    harness.call('POST', WIDGETS, { body: { metadata: { name: 'held', finalizers: ['example.com/hold'] } } })
     harness.call('DELETE', path, { query: { dryRun: 'All' } })
-    expect(statusOf(`${DOORS}/free`)).toBe(200)
+    expect(statusOf(`${WIDGETS}/free`)).toBe(200)
 
     harness.call('DELETE', path)
     harness.advance(1)
-    expect([DEFINITION, `${DOORS}/held`, `${DOORS}/free`].map(statusOf)).toEqual([200, 200, 404])
-    const body = { apiVersion: 'example.com/v1', kind: 'Door', metadata: { name: 'late' } }
+    expect([DEFINITION, `${WIDGETS}/held`, `${WIDGETS}/free`].map(statusOf)).toEqual([200, 200, 404])
+    const body = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'late' } }
     const apply = {
       body,
       headers: { 'content-type': 'application/apply-patch+yaml' },
       query: { fieldManager: 'me' },
     }
-    expect(harness.call('POST', DOORS, { body }).status).toBe(403)
-    expect(harness.call('PATCH', `${DOORS}/late`, apply).status).toBe(403)
+    expect(harness.call('POST', WIDGETS, { body }).status).toBe(403)
+    expect(harness.call('PATCH', `${WIDGETS}/late`, apply).status).toBe(403)
 
     const headers = { 'content-type': 'application/merge-patch+json' }
-    harness.call('PATCH', `${DOORS}/held`, { headers, body: { metadata: { finalizers: null } } })
+    harness.call('PATCH', `${WIDGETS}/held`, { headers, body: { metadata: { finalizers: null } } })
     harness.advance(1)
     expect(statusOf(DEFINITION)).toBe(404)
   },
