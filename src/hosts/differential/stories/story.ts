@@ -78,7 +78,7 @@ export function pathOf(resources: Resources, namespace: string, target: string):
   return isClusterWide ? `${root}/${target}` : `${root}/namespaces/${namespace}/${target}`
 }
 
-export interface StepRequest extends RequestOptions {
+interface StepRequest extends RequestOptions {
   readonly method: string
   readonly target: string
 }
