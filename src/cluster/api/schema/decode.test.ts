@@ -126,7 +126,7 @@ test('a value in order comes back as the same object, and one out of order is no
 test('times lose their zone and what their type has no place for', () => {
   const lease = decode('Lease', {
     metadata: { creationTimestamp: '2026-01-01T08:00:00.5+08:00' },
-    spec: { renewTime: '2026-01-01T00:00:00Z' },
+    spec: { renewTime: '2026-01-01T01:00:00.000000+01:00' },
   })
   expect(lease).toMatchObject({
     object: {

@@ -96,6 +96,7 @@ function decodeStruct(value: JsonObject, name: string, descent: Descent): JsonOb
 function decodeValue(value: Json, type: FieldType, struct: string, descent: Descent): Json {
   switch (type.form) {
     case 'struct':
+      if (type.name.startsWith(`${SCHEMA}Or`)) return decodeSchemaOr(value, type.name, descent)
       return isJsonObject(value)
         ? decodeStruct(value, type.name, descent)
         : refuse(value, type, struct, descent)
@@ -106,6 +107,17 @@ function decodeValue(value: Json, type: FieldType, struct: string, descent: Desc
     case 'scalar':
       return decodeScalar(value, type.scalar, struct, descent)
   }
+}
+
+const SCHEMA = 'JSONSchemaProps'
+
+/** A schema, or what else may stand in its place. These types decode themselves, so unknown fields in them are dropped in silence. */
+function decodeSchemaOr(value: Json, name: string, { parts }: Descent): Json {
+  if (isJsonObject(value)) return decodeStruct(value, SCHEMA, { parts, strictErrors: [] })
+  // Validation refuses a list of schemas, whatever it holds.
+  if (name.endsWith('Array')) return []
+  if (typeof value === 'boolean') return value
+  throw new UnmarshalError('boolean or JSON schema expected')
 }
 
 function decodeList(value: Json, type: FieldType & { form: 'list' }, struct: string, descent: Descent): Json {
@@ -222,7 +234,10 @@ function decodeTime(value: Json, scalar: 'time' | 'microTime'): Json {
   if (typeof value !== 'string') {
     throw new UnmarshalError(`json: cannot unmarshal ${describe(value)} into Go value of type string`)
   }
-  const micros = parseTime(value)
+  // Go takes only capital letters, and a MicroTime only with its six decimals.
+  const micros = (scalar === 'time' ? /^[^tz]*$/ : /^[^tz]*\.\d{6}[Z+-][\d:]*$/).test(value)
+    ? parseTime(value)
+    : undefined
   if (micros === undefined) {
     throw new UnmarshalError(
       `parsing time ${JSON.stringify(value)} as "${layout}": cannot parse ${JSON.stringify(value)} as "2006"`,
