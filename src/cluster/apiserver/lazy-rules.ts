@@ -32,6 +32,8 @@ export interface RuleParts {
   policyErrors(policy: KubeObject): readonly FieldError[]
   bindingErrors(binding: KubeObject): readonly FieldError[]
   webhookErrors(configuration: KubeObject): readonly FieldError[]
+  /** The errors in an object of an extra kind, or in an APIService. */
+  extraErrors(object: KubeObject, old?: KubeObject): readonly FieldError[]
   validateByPolicies(request: RuledRequest, world: RuleWorld): PolicyResult
   /** The calls that a request needs, in order, or why it is refused before them. */
   hookCalls(

@@ -33,3 +33,29 @@ export function isCIDR(text: string): boolean {
   if (!/^[0-9]+$/.test(bits)) return false
   return (isIPv4(address) && Number(bits) <= 32) || (isIPv6(address) && Number(bits) <= 128)
 }
+
+/** The errors in a CIDR, in the manner of `name-formats.ts`. */
+export const isValidCIDR = (text: string): readonly string[] =>
+  isCIDR(text) ? [] : ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']
+
+/** The bits of a valid address, as a text of 32 or 128 binary digits. */
+function bitsOf(address: string): string {
+  const digits = (number: number, width: number): string => number.toString(2).padStart(width, '0')
+  if (isIPv4(address)) return digits(numberOfIPv4(address), 32)
+  const [head = '', tail = ''] = address.split('::').map((half) =>
+    half
+      .split(':')
+      .map((group) =>
+        group === '' ? '' : isIPv4(group) ? bitsOf(group) : digits(Number.parseInt(group, 16), 16),
+      )
+      .join(''),
+  )
+  return head + tail.padStart(128 - head.length, '0')
+}
+
+/** The binary digits of a valid CIDR's address: those of its network, and the others. */
+export function splitCIDR(text: string): { readonly network: string; readonly host: string } {
+  const [address = '', length] = text.split('/')
+  const bits = bitsOf(address)
+  return { network: bits.slice(0, Number(length)), host: bits.slice(Number(length)) }
+}

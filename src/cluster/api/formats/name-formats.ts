@@ -207,3 +207,33 @@ function regexText(message: string, regex: string, ...examples: readonly string[
 function maxLength(length: number): string {
   return `must be no more than ${length} characters`
 }
+
+/** The name of a controller, such as `acme.io/foo`. */
+export function isDomainPrefixedPath(value: string): readonly string[] {
+  const [, domain, path = ''] = /^([^/]+)\/(.+)$/s.exec(value) ?? []
+  if (domain === undefined) return ['must be a domain-prefixed path (such as "acme.io/foo")']
+  const pattern = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+"
+  const isPath = new RegExp(`^${pattern}$`).test(path)
+  return [...isDNS1123Subdomain(domain), ...(isPath ? [] : [regexText('Invalid path', pattern)])]
+}
+
+/** A host name whose first label may be `*`. */
+export function isHostPattern(value: string): readonly string[] {
+  if (!value.includes('*')) return isDNS1123Subdomain(value)
+  if (value.length > DNS1123_SUBDOMAIN_MAX) return [maxLength(DNS1123_SUBDOMAIN_MAX)]
+  if (value.startsWith('*.') && subdomain1123.test(value.slice(2))) return VALID
+  const message =
+    "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character"
+  return [regexText(message, `\\*\\.${SUBDOMAIN_1123}`, '*.example.com')]
+}
+
+export function isHeaderName(value: string): readonly string[] {
+  if (/^[-A-Za-z0-9]+$/.test(value)) return VALID
+  return [
+    regexText(
+      "a valid HTTP header must consist of alphanumeric characters or '-'",
+      '[-A-Za-z0-9]+',
+      'X-Header-Name',
+    ),
+  ]
+}

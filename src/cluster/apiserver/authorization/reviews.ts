@@ -6,10 +6,17 @@ import { isJsonArray, isJsonObject, own } from '../../../linux/encodings/json.ts
 import { AUDIENCE, ownerIn } from '../../api/account-token.ts'
 import type { HttpResponse } from '../../api/http.ts'
 import type { RequestMessage } from '../../api/messages.ts'
+import { cannotBeHandled, decode, strictDecodingError } from '../../api/schema/decode.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { invalid } from '../../api/schema/field-errors.ts'
+import type { Status } from '../../api/status.ts'
+import { badRequest, invalidObject } from '../../api/status.ts'
+import { SPEC } from '../kinds/shared/kind-definition.ts'
 import { respond, respondStatus } from '../requests/request.ts'
 import type { ServerState } from '../server-state.ts'
 import { identify, isThere, refusalOf } from './authorize.ts'
 import { grantsOf, objectionTo } from './rbac.ts'
+import type { ReviewKind } from './review-kinds.ts'
 import { REVIEW_KINDS } from './review-kinds.ts'
 import type { Action, User } from './users.ts'
 import { userOfToken } from './users.ts'
@@ -46,7 +53,7 @@ export function answerReview(
   message: RequestMessage,
   now: number,
 ): HttpResponse | undefined {
-  const { method, path, body } = message.request
+  const { method, path, query, body } = message.request
   const [, group = '', namespace = '', resource = ''] = (method === 'POST' ? PATH.exec(path) : null) ?? []
   const review = REVIEW_KINDS.find((one) => one.group === group && one.resource === resource)
   if (review === undefined || review.namespaced !== (namespace !== '')) return undefined
@@ -55,9 +62,39 @@ export function answerReview(
   const { user } = known
   const refusal = refusalOf(state, user, { verb: 'create', group, resource, namespace, name: '' })
   if (refusal !== null) return respondStatus(refusal)
-  const spec = memberOf(isJsonObject(body) ? body : {}, 'spec')
+  const decoded = decode(review.kind, isJsonObject(body) ? body : {})
+  const undecodable = (cause: string) => respondStatus(badRequest(cannotBeHandled(review.kind, 'v1', cause)))
+  if ('error' in decoded) return undecodable(decoded.error)
+  if (query.fieldValidation === 'Strict' && decoded.strictErrors.length > 0)
+    return undecodable(strictDecodingError(decoded.strictErrors))
+  const spec = memberOf(decoded.object, 'spec')
+  const fault = faultOf(review, spec, namespace)
+  if (fault !== null) return respondStatus(fault)
   const status = own(ANSWERS, review.kind)?.({ state, user, spec, namespace, now })
   return respond({ kind: review.kind, apiVersion: `${group}/v1`, metadata: {}, spec, status }, 201)
+}
+
+/** Why a review can't be answered; null: it can. */
+function faultOf(review: ReviewKind, spec: JsonObject, namespace: string): Status | null {
+  const { kind } = review
+  if (kind === 'TokenReview')
+    return 'token' in spec ? null : badRequest('token is required for TokenReview in authentication')
+  if (kind === 'SelfSubjectRulesReview')
+    return 'namespace' in spec ? null : badRequest('no namespace on request')
+  if (!kind.endsWith('AccessReview')) return null
+  const errors: FieldError[] = []
+  const refuse = (field: string, detail: string) =>
+    errors.push(invalid(SPEC.child(field), spec[field], detail))
+  if ('resourceAttributes' in spec === 'nonResourceAttributes' in spec)
+    refuse(
+      'resourceAttributes',
+      'exactly one of nonResourceAttributes or resourceAttributes must be specified',
+    )
+  if (kind !== 'SelfSubjectAccessReview' && !('user' in spec || 'groups' in spec))
+    refuse('user', 'at least one of user or group must be specified')
+  if (review.namespaced && textIn(memberOf(spec, 'resourceAttributes'), 'namespace') !== namespace)
+    refuse('resourceAttributes.namespace', 'must match metadata.namespace')
+  return errors.length === 0 ? null : invalidObject(review, '', errors)
 }
 
 const memberOf = (object: JsonObject, name: string): JsonObject => {

@@ -17,9 +17,7 @@ const DOWN: ScalingRules = { selectPolicy: 'Max', policies: [DOUBLE] }
 
 export function defaultAutoscaler(given: AutoscalerSpec): AutoscalerSpec {
   const spec = fill(given, { minReplicas: 1, metrics: [CPU] })
-  const { behavior, metrics } = spec
-  const measured = metrics?.length === 0 ? change(spec, 'metrics', [CPU]) : spec
-  return behavior === undefined ? measured : change(measured, 'behavior', defaultBehavior(behavior))
+  return change(spec, 'behavior', spec.behavior && defaultBehavior(spec.behavior))
 }
 
 const defaultBehavior = (behavior: Behavior): Behavior => {

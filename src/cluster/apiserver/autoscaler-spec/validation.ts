@@ -1,9 +1,13 @@
 // Validates the specification of a HorizontalPodAutoscaler. Models kubernetes/pkg/apis/autoscaling/validation.
 
+import { isDNS1123Label, isValidPathSegment } from '../../api/formats/name-formats.ts'
 import { milliValue } from '../../api/formats/quantity.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
 import { SPEC } from '../kinds/shared/kind-definition.ts'
+import { isBlank } from '../kinds/shared/object-meta.ts'
+import { requiredInFormat, validateTypedReference } from '../pod-spec/choices.ts'
+import { validateContainerResourceName } from '../pod-spec/resources-validation.ts'
 import type { AutoscalerSpec, MetricSpec, MetricTarget, ScalingRules } from './types.ts'
 
 export function validateAutoscaler({
@@ -19,9 +23,7 @@ export function validateAutoscaler({
   if (maxReplicas < 1) errors.push(invalid(max, maxReplicas, 'must be greater than 0'))
   if (maxReplicas < minReplicas)
     errors.push(invalid(max, maxReplicas, 'must be greater than or equal to `minReplicas`'))
-  const target = SPEC.child('scaleTargetRef')
-  if ((scaleTargetRef?.kind ?? '') === '') errors.push(required(target.child('kind')))
-  if ((scaleTargetRef?.name ?? '') === '') errors.push(required(target.child('name')))
+  addErrors(errors, validateReference(scaleTargetRef, SPEC.child('scaleTargetRef'), true))
   for (const [i, metric] of metrics.entries())
     addErrors(errors, validateMetric(metric, SPEC.child('metrics').index(i)))
   for (const direction of ['scaleUp', 'scaleDown'] as const)
@@ -39,6 +41,22 @@ const SOURCES = {
 } as const
 const TYPES = Object.keys(SOURCES)
 
+/** @param isScaled true for the object whose replicas change: only a ReplicationController is in the core group */
+function validateReference(
+  reference: Partial<AutoscalerSpec['scaleTargetRef']> | undefined,
+  path: FieldPath,
+  isScaled: boolean,
+): FieldError[] {
+  const { apiVersion = '', kind = '', name = '' } = reference ?? {}
+  const errors = validateTypedReference({ kind, name }, path)
+  const at = path.child('apiVersion')
+  if (apiVersion.split('/').length > 2)
+    errors.push(invalid(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`))
+  else if (isScaled && kind !== 'ReplicationController' && apiVersion.indexOf('/') < 1)
+    errors.push(invalid(at, apiVersion, 'apiVersion must specify API group'))
+  return errors
+}
+
 function validateMetric(metric: MetricSpec, path: FieldPath): FieldError[] {
   const { type } = metric
   if ((type ?? '') === '') return [required(path.child('type'), 'must specify a metric source type')]
@@ -47,13 +65,50 @@ function validateMetric(metric: MetricSpec, path: FieldPath): FieldError[] {
   const source = metric[member]
   const at = path.child(member)
   if (source === undefined) return [required(at, 'must populate information for the given metric source')]
-  const errors: FieldError[] = []
-  if ('name' in source || type.endsWith('Resource')) {
-    if (!('name' in source) || source.name === '')
-      errors.push(required(at.child('name'), 'must specify a resource name'))
-    addErrors(errors, validateAmounts(source.target ?? {}, at.child('target')))
+  const others = Object.values(SOURCES).filter((other) => other !== member && metric[other] !== undefined)
+  return [
+    ...validateSource(metric, member, at),
+    ...validateTarget(source.target, at.child('target')),
+    ...others.map((other) => forbidden(path.child(other), 'must populate the given metric source only')),
+  ]
+}
+
+function validateSource(
+  metric: MetricSpec,
+  member: (typeof SOURCES)[keyof typeof SOURCES],
+  path: FieldPath,
+): FieldError[] {
+  const at = path.child('target')
+  if (member === 'resource' || member === 'containerResource') {
+    const { name, target = {} } = metric[member] ?? {}
+    const errors = isBlank(name) ? [required(path.child('name'), 'must specify a resource name')] : []
+    if (member === 'containerResource') {
+      if (!isBlank(name)) addErrors(errors, validateContainerResourceName(name, path.child('name')))
+      addErrors(errors, requiredInFormat(metric[member]?.container, isDNS1123Label, path.child('container')))
+    }
+    return [...errors, ...validateAmounts(target, at)]
   }
-  addErrors(errors, validateTarget(source.target, at.child('target')))
+  const { value, averageValue } = metric[member]?.target ?? {}
+  const errors = requiredInFormat(
+    metric[member]?.metric?.name,
+    isValidPathSegment,
+    path.child('metric', 'name'),
+  )
+  if (member === 'object')
+    addErrors(errors, validateReference(metric.object?.describedObject, path.child('describedObject'), false))
+  if (averageValue === undefined && (value === undefined || member === 'pods'))
+    errors.push(
+      required(
+        at.child('averageValue'),
+        member === 'pods'
+          ? 'must specify a positive target averageValue'
+          : 'must set either a target value or averageValue',
+      ),
+    )
+  if (member === 'external' && value !== undefined && averageValue !== undefined)
+    errors.push(
+      forbidden(at.child('value'), 'may not set both a target value for metric and a per-pod target'),
+    )
   return errors
 }
 

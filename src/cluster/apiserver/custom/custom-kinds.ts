@@ -102,6 +102,7 @@ export const customDefinition = memoize(64, (id: string): KindDefinition => {
       return bumpGeneration(kept, old, !semanticEqual(contentOf(kept), contentOf(old)))
     },
     prepareForStatusUpdate: (given, old) => extended(old, { status: member(given, 'status') }) as KubeObject,
+    hasFreeFinalizers: true,
     validateByRules: (rules, given, old) => rules.objectErrors(given, schema, old, ''),
     validateStatusByRules: (rules, given, old) => rules.objectErrors(given, schema, old, 'status'),
     warnings: () => (schema.description?.includes(HAS_NO_EFFECT) === true ? [schema.description] : []),

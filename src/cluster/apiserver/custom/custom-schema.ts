@@ -3,6 +3,7 @@
 
 import type { Json } from '../../../linux/encodings/json.ts'
 import { isJsonArray, isJsonObject, own, setMember } from '../../../linux/encodings/json.ts'
+import { structFields } from '../../api/schema/schema.ts'
 
 /** One of `x-kubernetes-validations`. */
 export interface Rule {
@@ -108,6 +109,10 @@ function unknownBelow(value: Json, schema: Schema, path: string): readonly strin
   if (!isJsonObject(value)) return []
   return Object.entries(value).flatMap(([name, member]) => {
     const at = path === '' ? name : `${path}.${name}`
+    if (name === 'metadata' && isOwnOfResource(name, schema) && isJsonObject(member))
+      return Object.keys(member).flatMap((field) =>
+        structFields('ObjectMeta')?.has(field) ? [] : [`${at}.${field}`],
+      )
     // Nearly all schemas say only that `metadata` is an object, and every resource has the same fields there.
     if (isOwnOfResource(name, schema) || (path === '' && OF_EVERY_KIND.includes(name))) return []
     const known = schemaOf(name, schema)

@@ -2,7 +2,7 @@
 // the endpoints controller writes for Services with a selector.
 
 import { deepEqual, extended } from '../../../linux/encodings/json.ts'
-import { isDNS1123Label, isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
+import { isDNS1123Label, isDNS1123Subdomain, isQualifiedName } from '../../api/formats/name-formats.ts'
 import { SERVICE_NAME_LABEL, SLICE_CONTROLLER, SLICE_MANAGER_LABEL } from '../../api/labels.ts'
 import type {
   EndpointAddress,
@@ -17,7 +17,7 @@ import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, invalid, required } from '../../api/schema/field-errors.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from '../kinds/shared/columns.ts'
 import type { KindSource } from '../kinds/shared/kind-definition.ts'
-import { oneOf, PROTOCOLS, portNumber } from '../pod-spec/choices.ts'
+import { inFormatIfSet, oneOf, PROTOCOLS, portNumber } from '../pod-spec/choices.ts'
 import { change, fill, mapShared } from '../pod-spec/fill.ts'
 import { validateIP } from '../pod-spec/name-service-validation.ts'
 import { validateDestination } from '../service-spec/validation.ts'
@@ -91,7 +91,7 @@ function addressErrors({ ip = '', hostname = '', nodeName }: EndpointAddress, at
 }
 
 function portErrors(
-  { name = '', port = 0, protocol }: EndpointPort,
+  { name = '', port = 0, protocol, appProtocol }: EndpointPort,
   isNamed: boolean,
   at: FieldPath,
 ): FieldError[] {
@@ -100,6 +100,7 @@ function portErrors(
     ...(name === '' ? [] : isDNS1123Label(name)).map((problem) => invalid(at.child('name'), name, problem)),
     ...portNumber(port, at.child('port')),
     ...oneOf(protocol, PROTOCOLS, at.child('protocol')),
+    ...inFormatIfSet(appProtocol, isQualifiedName, at.child('appProtocol')),
   ]
 }
 

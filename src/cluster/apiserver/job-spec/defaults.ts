@@ -36,6 +36,6 @@ const defaultRules = (rules: Rules | undefined): Rules | undefined =>
     return change(
       rule,
       'onPodConditions',
-      patterns && mapShared(patterns, (pattern) => fill(pattern, { status: 'True' })),
+      patterns && mapShared(patterns, (pattern) => change(pattern, 'status', pattern.status || 'True')),
     )
   })

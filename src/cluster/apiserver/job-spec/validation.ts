@@ -1,6 +1,6 @@
 // Validates a Job's spec, and the template of a CronJob. Models validateJobSpec of kubernetes/pkg/apis/batch/validation.
 
-import { isDNS1123Label, isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
+import { isDNS1123Label, isDomainPrefixedPath } from '../../api/formats/name-formats.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import {
   addErrors,
@@ -12,6 +12,7 @@ import {
 } from '../../api/schema/field-errors.ts'
 import { validateLabelSelector } from '../../api/selectors/label-selector.ts'
 import { METADATA, SPEC } from '../kinds/shared/kind-definition.ts'
+import { inFormat } from '../pod-spec/choices.ts'
 import { validatePodTemplate } from '../pod-spec/index.ts'
 import { validateFailurePolicy, validateSuccessPolicy } from './policy-validation.ts'
 import { misses } from './selector.ts'
@@ -72,11 +73,7 @@ export function validateJobTemplate(spec: JobSpec, path: FieldPath): FieldError[
 
 function validateManagedBy(managedBy: string | undefined, path: FieldPath): FieldError[] {
   if (managedBy === undefined) return []
-  const slash = managedBy.indexOf('/')
-  if (slash <= 0 || slash === managedBy.length - 1)
-    return [invalid(path, managedBy, 'must be a domain-prefixed path (such as "acme.io/foo")')]
-  const domain = managedBy.slice(0, slash)
-  const errors = isDNS1123Subdomain(domain).map((message) => invalid(path, domain, message))
+  const errors = inFormat(managedBy, isDomainPrefixedPath, path)
   if (managedBy.length > MAX_MANAGED_BY) errors.push(tooLong(path, MAX_MANAGED_BY))
   return errors
 }

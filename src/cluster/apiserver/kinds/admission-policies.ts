@@ -27,11 +27,18 @@ export interface ValidatingAdmissionPolicyBinding
 /** The defaults of what says which requests are meant. */
 const matching = (given: MatchResources | undefined): MatchResources | undefined =>
   given &&
-  fill(change(given, 'resourceRules', given.resourceRules && scoped(given.resourceRules)), {
-    matchPolicy: 'Equivalent',
-    namespaceSelector: {},
-    objectSelector: {},
-  })
+  fill(
+    change(
+      change(given, 'resourceRules', given.resourceRules && scoped(given.resourceRules)),
+      'excludeResourceRules',
+      given.excludeResourceRules && scoped(given.excludeResourceRules),
+    ),
+    {
+      matchPolicy: 'Equivalent',
+      namespaceSelector: {},
+      objectSelector: {},
+    },
+  )
 
 export const validatingAdmissionPolicyKind = defineKind(
   resourceRef<ValidatingAdmissionPolicy>(

@@ -1,15 +1,21 @@
 // APIService: names the server for a part of the API. Models kube-aggregator/pkg/registry/apiservice and its printer. The
 // apiserver passes no request on; `further/api-services.ts` says which of them are available.
+import { isValidPathSegment } from '../../api/formats/name-formats.ts'
 import type { ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import { change } from '../pod-spec/fill.ts'
+import { change, fill } from '../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
 import { defineKind } from './shared/kind-definition.ts'
 
 export interface APIService extends Stored<'apiregistration.k8s.io/v1', 'APIService', ObjectMeta> {
   readonly spec: {
     readonly group?: string
-    readonly service?: { readonly namespace?: string; readonly name?: string }
+    readonly version?: string
+    readonly groupPriorityMinimum?: number
+    readonly versionPriority?: number
+    readonly caBundle?: string
+    readonly insecureSkipTLSVerify?: boolean
+    readonly service?: { readonly namespace?: string; readonly name?: string; readonly port?: number }
   }
   readonly status?: {
     readonly conditions?: readonly { readonly status: string; readonly reason?: string }[]
@@ -24,7 +30,12 @@ export const apiServiceKind = defineKind(
   resourceRef<APIService>('apiregistration.k8s.io', 'apiservices', 'APIService', false),
   {
     columns: [NAME_COLUMN, text('Service'), text('Available'), AGE_COLUMN],
-    applyDefaults: (given) => change(given, 'spec', given.spec ?? {}),
+    nameRule: isValidPathSegment,
+    applyDefaults: (given) => {
+      const { spec = {} } = given
+      return change(given, 'spec', change(spec, 'service', spec.service && fill(spec.service, { port: 443 })))
+    },
+    validateByRules: (rules, given) => rules.extraErrors(given),
     warnings: ({ spec }) => (spec.group === METRICS ? [] : [NOT_PASSED_ON]),
     row: (given, now) => {
       const { service } = given.spec

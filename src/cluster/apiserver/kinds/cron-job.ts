@@ -1,4 +1,5 @@
 // CronJob. Models kubernetes/pkg/registry/batch/cronjob, its validation and its printer.
+
 import type * as batchV1 from 'kubernetes-types/batch/v1'
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
 import { parseSchedule } from '../../api/cron/schedule.ts'
@@ -10,6 +11,7 @@ import { addErrors, invalid, isNonNegative, notSupported, required } from '../..
 import { defaultJobTemplate, validateJobTemplate } from '../job-spec/index.ts'
 import type { JobSpec } from '../job-spec/types.ts'
 import { change, fill } from '../pod-spec/fill.ts'
+import { nameWarnings, templateWarnings } from '../pod-spec/warnings.ts'
 import {
   AGE_COLUMN,
   ageOf,
@@ -69,6 +71,15 @@ export const cronJobKind = defineKind(CRON_JOBS, {
       errors.push(invalid(METADATA.child('name'), name, 'must be no more than 52 characters'))
     return errors
   },
+  warnings: (cronJob, old) => [
+    ...(old === undefined ? nameWarnings(cronJob.metadata) : []),
+    ...templateWarnings(
+      cronJob,
+      old,
+      cronJob.spec.jobTemplate.spec.template,
+      SPEC.child('jobTemplate', 'spec', 'template'),
+    ),
+  ],
   validateUpdate: ({ spec }) => validateSpec(spec),
   row: (cronJob, now) => {
     const { metadata, spec, status } = cronJob

@@ -1,10 +1,11 @@
 // CustomResourceDefinition: adds a kind to the API. Models apiextensions-apiserver's strategy, validation and printer.
 // Leaves out the search for conflicting names: a stored definition is established at once.
+
 import type * as apiextensionsV1 from 'kubernetes-types/apiextensions/v1'
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
 import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import { change } from '../pod-spec/fill.ts'
+import { change, fill } from '../pod-spec/fill.ts'
 import { CREATED_COLUMN, NAME_COLUMN } from './shared/columns.ts'
 import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
 
@@ -26,6 +27,7 @@ export const CUSTOM_RESOURCE_DEFINITIONS = resourceRef<CustomResourceDefinition>
 export const customResourceDefinitionKind = defineKind(CUSTOM_RESOURCE_DEFINITIONS, {
   shortNames: ['crd', 'crds'],
   subresources: ['status'],
+  hasFreeFinalizers: true,
   columns: [NAME_COLUMN, CREATED_COLUMN],
   applyDefaults: (given) => change(given, 'spec', withNames(given.spec ?? {})),
   prepareForCreate: (given) => withStatus(withMeta(given, { generation: 1 }), []),
@@ -54,14 +56,14 @@ export function terminating(given: CustomResourceDefinition, time: string): Cust
 function withNames(spec: Partial<Spec>): Spec {
   const { group = '', scope = '', versions = [], names } = spec
   const { kind = '', plural = '' } = names ?? {}
-  const usual = { singular: kind.toLowerCase(), listKind: `${kind}List` }
+  const usual = { singular: kind.toLowerCase(), listKind: kind && `${kind}List` }
   return {
     ...spec,
     group,
     scope,
-    conversion: spec.conversion ?? { strategy: 'None' },
-    versions: versions.map((one) => change(one, 'name', one.name ?? '')),
+    versions: versions.map((one) => fill(one, { name: '', served: false, storage: false })),
     names: { ...usual, ...names, kind, plural },
+    conversion: spec.conversion ?? { strategy: 'None' },
   }
 }
 

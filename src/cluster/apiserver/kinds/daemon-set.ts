@@ -1,4 +1,5 @@
 // DaemonSet. Models kubernetes/pkg/registry/apps/daemonset and apps validation.
+
 import type * as appsV1 from 'kubernetes-types/apps/v1'
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
 import type { Immutable, PodTemplateSpec, Stored } from '../../api/objects.ts'
@@ -8,6 +9,7 @@ import { addErrors, invalid, isNonNegative, notSupported, required } from '../..
 import { NOTHING } from '../../api/selectors/label-selector.ts'
 import { change, fill } from '../pod-spec/fill.ts'
 import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
+import { templateWarnings } from '../pod-spec/warnings.ts'
 import { atMostAll, isZero, validateAmount } from './shared/amounts.ts'
 import {
   AGE_COLUMN,
@@ -92,6 +94,7 @@ export const daemonSetKind = defineKind(DAEMON_SETS, {
     ...validateDaemonSet(daemonSet),
     ...immutableField(daemonSet.spec.selector, old.spec.selector, SPEC.child('selector')),
   ],
+  warnings: (set, old) => templateWarnings(set, old, set.spec.template, SPEC.child('template')),
   validateStatusUpdate: ({ status }) =>
     COUNTS.flatMap((field) => isNonNegative(status[field], STATUS.child(field))),
   row: (daemonSet, now) => [

@@ -8,6 +8,7 @@ import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, isNonNegative, notSupported } from '../../api/schema/field-errors.ts'
 import { change, fill } from '../pod-spec/fill.ts'
 import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
+import { workloadWarnings } from '../pod-spec/warnings.ts'
 import { atMostAll, isZero, validateAmount } from './shared/amounts.ts'
 import {
   AGE_COLUMN,
@@ -73,6 +74,7 @@ export const deploymentKind = defineKind(DEPLOYMENTS, {
     ...validateDeployment(deployment),
     ...immutableField(deployment.spec.selector, old.spec.selector, SPEC.child('selector')),
   ],
+  warnings: workloadWarnings,
   validateStatusUpdate: validateStatus,
   row: (deployment, now) => [
     deployment.metadata.name,

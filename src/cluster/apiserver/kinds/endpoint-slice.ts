@@ -2,11 +2,17 @@
 
 import { semanticEqual } from '../../../linux/encodings/json.ts'
 import { isIPv4, isIPv6 } from '../../api/formats/ip-formats.ts'
-import { isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
-import type { EndpointSlice } from '../../api/objects.ts'
+import {
+  isDNS1123Label,
+  isDNS1123Subdomain,
+  isLabelValue,
+  isQualifiedName,
+} from '../../api/formats/name-formats.ts'
+import type { Endpoint, EndpointSlice } from '../../api/objects.ts'
 import { ENDPOINT_SLICES } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import {
+  addErrors,
   duplicate,
   FieldPath,
   invalid,
@@ -14,8 +20,9 @@ import {
   required,
   tooMany,
 } from '../../api/schema/field-errors.ts'
-import { PROTOCOLS } from '../pod-spec/choices.ts'
+import { eachOf, inFormat, inFormatIfSet, inFormatOrBlank, PROTOCOLS, repeated } from '../pod-spec/choices.ts'
 import { change, fill, mapShared } from '../pod-spec/fill.ts'
+import { validateDestination } from '../service-spec/validation.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
 import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
 import { immutableField, isBlank } from './shared/object-meta.ts'
@@ -48,6 +55,8 @@ export const endpointSliceKind = defineKind(ENDPOINT_SLICES, {
     return bumpGeneration(slice, old, changed)
   },
   validate: validateSlice,
+  warnings: ({ addressType }) =>
+    addressType === 'FQDN' ? ['spec.addressType: FQDN endpoints are deprecated'] : [],
   validateUpdate: (slice, old) => [
     ...validateSlice(slice),
     ...immutableField(slice.addressType, old.addressType, ADDRESS_TYPE),
@@ -76,7 +85,10 @@ function validateSlice(slice: EndpointSlice): FieldError[] {
     addresses.forEach((address, position) => {
       const message = addressError(slice.addressType, address)
       if (message !== undefined) errors.push(invalid(at.index(position), address, message))
+      else if (slice.addressType !== 'FQDN')
+        addErrors(errors, validateDestination(address, at.index(position)))
     })
+    addErrors(errors, validateNames(endpoint, ENDPOINTS.index(index)))
   })
   const ports = slice.ports ?? []
   if (ports.length > MAX_PORTS) errors.push(tooMany(PORTS, ports.length, MAX_PORTS))
@@ -85,6 +97,11 @@ function validateSlice(slice: EndpointSlice): FieldError[] {
     const name = port.name ?? ''
     if (names.has(name)) errors.push(duplicate(PORTS.index(index).child('name'), name))
     names.add(name)
+    addErrors(
+      errors,
+      inFormatOrBlank(name, isDNS1123Label, PORTS.index(index).child('name')),
+      inFormatIfSet(port.appProtocol, isQualifiedName, PORTS.index(index).child('appProtocol')),
+    )
     if (port.protocol !== undefined && !PROTOCOLS.includes(port.protocol)) {
       errors.push(notSupported(PORTS.index(index).child('protocol'), port.protocol, PROTOCOLS))
     }
@@ -92,8 +109,31 @@ function validateSlice(slice: EndpointSlice): FieldError[] {
   return errors
 }
 
+type Hints = Readonly<Partial<Record<'forZones' | 'forNodes', readonly { readonly name: string }[]>>>
+
+function validateNames({ nodeName, hostname, hints }: Endpoint, path: FieldPath): FieldError[] {
+  const errors = inFormatIfSet(nodeName, isDNS1123Subdomain, path.child('nodeName'))
+  if (hostname !== undefined) addErrors(errors, inFormat(hostname, isDNS1123Label, path.child('hostname')))
+  if (hints === undefined) return errors
+  for (const [field, format] of [
+    ['forZones', isLabelValue],
+    ['forNodes', isDNS1123Subdomain],
+  ] as const) {
+    const names = (hints as Hints)[field]?.map(({ name }) => name) ?? []
+    const list = path.child('hints', field)
+    addErrors(
+      errors,
+      repeated(names, list, 'name'),
+      eachOf(names, list, (name, at) => inFormat(name, format, at.child('name'))),
+    )
+  }
+  return errors
+}
+
 function addressError(type: string, address: string): string | undefined {
   if (type === 'IPv4') return isIPv4(address) ? undefined : 'must be a valid IPv4 address'
+  if (type === 'IPv6' && isIPv6(address) && address !== address.toLowerCase())
+    return `must be in canonical form ("${address.toLowerCase()}")`
   if (type === 'IPv6') return isIPv6(address) ? undefined : 'must be a valid IPv6 address'
   return isDNS1123Subdomain(address)[0]
 }

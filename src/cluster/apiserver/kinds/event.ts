@@ -1,16 +1,18 @@
 // Event of the core group. Models kubernetes/pkg/registry/core/event and its printer.
 
-import { isQualifiedName, isValidPathSegment } from '../../api/formats/name-formats.ts'
+import { semanticEqual } from '../../../linux/encodings/json.ts'
+import { isDNS1123Subdomain, isQualifiedName, isValidPathSegment } from '../../api/formats/name-formats.ts'
 import type { Event } from '../../api/objects.ts'
 import { EVENTS } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, invalid, required } from '../../api/schema/field-errors.ts'
+import { inFormatOrBlank, requiredFields } from '../pod-spec/choices.ts'
 import { fill } from '../pod-spec/fill.ts'
 import { NAME_COLUMN, sinceTime, text, wide } from './shared/columns.ts'
 import { EVENTS_GROUP, IN_OWN_GROUP } from './shared/events-group.ts'
 import type { FormerKind } from './shared/former-kind.ts'
-import { defineKind } from './shared/kind-definition.ts'
-import { isBlank } from './shared/object-meta.ts'
+import { defineKind, METADATA } from './shared/kind-definition.ts'
+import { immutableFields, isBlank } from './shared/object-meta.ts'
 
 type Field = readonly [string, (event: Event) => string]
 
@@ -52,6 +54,7 @@ export const eventKind = defineKind(EVENTS, {
   ],
   applyDefaults: (event) => fill(event, { involvedObject: {} }),
   validate: validateEvent,
+  validateUpdate: validateEvent,
   row: (event, now) => {
     const first = event.firstTimestamp ?? event.eventTime
     const last = event.series?.lastObservedTime ?? event.lastTimestamp ?? first
@@ -75,6 +78,11 @@ export const eventKind = defineKind(EVENTS, {
 
 export const eventV1: FormerKind = {
   definition: { ...eventKind, group: EVENTS_GROUP },
+  stricter: {
+    ...eventKind,
+    validate: (event: Event) => [...validateEvent(event), ...validateInOwnGroup(event)],
+    validateUpdate: validateUpdateInOwnGroup,
+  },
   ...IN_OWN_GROUP,
 }
 
@@ -114,4 +122,48 @@ function validateEvent(event: Event): FieldError[] {
     if (length > most) errors.push(invalid(FieldPath.root(field), '', `can have at most ${most} characters`))
   }
   return errors
+}
+
+/** events.k8s.io takes no Event of the older form. */
+function validateInOwnGroup(event: Event): FieldError[] {
+  const { metadata, type = '', source = {} } = event
+  const errors = [
+    ...inFormatOrBlank(metadata.name, isDNS1123Subdomain, METADATA.child('name')),
+    ...validateSeries(event),
+    ...requiredFields(event, ['eventTime'], FieldPath.WHOLE),
+  ]
+  if (type !== 'Normal' && type !== 'Warning')
+    errors.push(invalid(FieldPath.root('type'), '', `has invalid value: ${type}`))
+  for (const field of ['firstTimestamp', 'lastTimestamp', 'count', 'source'] as const)
+    if (field === 'source' ? Object.keys(source).length > 0 : event[field] !== undefined)
+      errors.push(invalid(FieldPath.root(field), '', 'needs to be unset'))
+  return errors
+}
+
+function validateSeries({ series }: Event): FieldError[] {
+  if (series === undefined) return []
+  const path = FieldPath.root('series')
+  const errors = requiredFields(series, ['lastObservedTime'], path)
+  return (series.count ?? 0) < 2
+    ? [invalid(path.child('count'), '', 'should be at least 2'), ...errors]
+    : errors
+}
+
+const FIXED = [
+  ...([
+    'involvedObject',
+    'reason',
+    'message',
+    'source',
+    'firstTimestamp',
+    'lastTimestamp',
+    'count',
+    'type',
+  ] as const),
+  ...(['eventTime', 'action', 'related', 'reportingComponent', 'reportingInstance'] as const),
+]
+
+function validateUpdateInOwnGroup(event: Event, old: Event): FieldError[] {
+  const errors = immutableFields(event, old, FIXED, FieldPath.WHOLE)
+  return semanticEqual(event.series, old.series) ? errors : [...errors, ...validateSeries(event)]
 }

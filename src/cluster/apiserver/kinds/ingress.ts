@@ -1,11 +1,25 @@
 // Ingress: rules by which requests from outside for host names and paths go on to Services. Models
 // kubernetes/pkg/registry/networking/ingress, its validation and its printer.
+
 import type * as networkingV1 from 'kubernetes-types/networking/v1'
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { isIPv4, isIPv6 } from '../../api/formats/ip-formats.ts'
+import { isDNS1035Label, isDNS1123Subdomain, isHostPattern } from '../../api/formats/name-formats.ts'
 import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
-import { addErrors, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { addErrors, FieldPath, invalid, required } from '../../api/schema/field-errors.ts'
+import {
+  eachOf,
+  inFormat,
+  inFormatIfSet,
+  inFormatOrBlank,
+  oneOfIfSet,
+  requiredFields,
+  requiredInFormat,
+  validatePortReference,
+  validateTypedReference,
+} from '../pod-spec/choices.ts'
 import { change } from '../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, text } from './shared/columns.ts'
 import { bumpGeneration, defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
@@ -30,7 +44,13 @@ export const ingressKind = defineKind(INGRESSES, {
   prepareForUpdate: (ingress, old) =>
     extended(bumpGeneration(ingress, old, !semanticEqual(ingress.spec, old.spec)), { status: old.status }),
   prepareForStatusUpdate: (ingress, old) => extended(ingress, { spec: old.spec }),
-  validate: ({ spec }) => validateSpec(spec),
+  validate: validateNew,
+  warnings: ({ metadata, spec }, old) =>
+    old === undefined &&
+    metadata.annotations?.[CLASS_ANNOTATION] !== undefined &&
+    spec.ingressClassName === undefined
+      ? [`annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`]
+      : [],
   validateUpdate: ({ spec }) => validateSpec(spec),
   row: (ingress, now) => {
     const { spec, status } = ingress
@@ -49,36 +69,75 @@ export const ingressKind = defineKind(INGRESSES, {
 
 const PATH_TYPES = ['Exact', 'ImplementationSpecific', 'Prefix']
 
-function validateSpec({ defaultBackend, rules = [] }: IngressSpec): FieldError[] {
+const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
+
+function validateNew({ metadata, spec }: Ingress): FieldError[] {
+  const errors = validateSpec(spec)
+  const annotated = metadata.annotations?.[CLASS_ANNOTATION]
+  if (annotated !== undefined && annotated !== (spec.ingressClassName ?? annotated))
+    errors.push(
+      invalid(
+        FieldPath.root('annotations').child(CLASS_ANNOTATION),
+        annotated,
+        'must match `ingressClassName` when both are specified',
+      ),
+    )
+  return errors
+}
+
+function validateSpec({ defaultBackend, rules = [], tls, ingressClassName }: IngressSpec): FieldError[] {
   const errors: FieldError[] = []
   if (defaultBackend !== undefined)
     addErrors(errors, validateBackend(defaultBackend, SPEC.child('defaultBackend')))
   else if (rules.length === 0)
     errors.push(invalid(SPEC, rules, 'either `defaultBackend` or `rules` must be specified'))
-  for (const [i, { http }] of rules.entries()) {
-    const at = SPEC.child('rules').index(i).child('http', 'paths')
-    if (http === undefined) continue
-    if ((http.paths ?? []).length === 0) errors.push(required(at))
-    for (const [j, { path = '', pathType, backend }] of (http.paths ?? []).entries()) {
-      const here = at.index(j)
-      if (pathType === undefined) errors.push(required(here.child('pathType'), 'pathType must be specified'))
-      else if (!PATH_TYPES.includes(pathType))
-        errors.push(notSupported(here.child('pathType'), pathType, PATH_TYPES))
-      if (!path.startsWith('/') && (path !== '' || pathType !== 'ImplementationSpecific'))
-        errors.push(invalid(here.child('path'), path, 'must be an absolute path'))
-      addErrors(errors, validateBackend(backend ?? {}, here.child('backend')))
-    }
-  }
-  return errors
+  return [
+    ...errors,
+    ...eachOf(rules, SPEC.child('rules'), ({ host = '', http }, at) => [
+      ...(isIPv4(host) || isIPv6(host)
+        ? [invalid(at.child('host'), host, 'must be a DNS name, not an IP address')]
+        : []),
+      ...inFormatOrBlank(host, isHostPattern, at.child('host')),
+      ...(http === undefined ? [] : requiredFields(http, ['paths'], at.child('http'))),
+      ...eachOf(http?.paths, at.child('http', 'paths'), validatePath),
+    ]),
+    ...eachOf(tls, SPEC.child('tls'), ({ hosts, secretName }, at) => [
+      ...eachOf(hosts, at.child('hosts'), (host, place) => inFormat(host, isHostPattern, place)),
+      ...inFormatOrBlank(secretName, isDNS1123Subdomain, at.child('secretName')),
+    ]),
+    ...inFormatIfSet(ingressClassName, isDNS1123Subdomain, SPEC.child('ingressClassName')),
+  ]
+}
+
+function validatePath(
+  { path = '', pathType, backend }: Immutable<networkingV1.HTTPIngressPath>,
+  at: FieldPath,
+): FieldError[] {
+  if (pathType === undefined) return [required(at.child('pathType'), 'pathType must be specified')]
+  const errors = oneOfIfSet(pathType, PATH_TYPES, at.child('pathType'))
+  const refuse = (detail: string) => errors.push(invalid(at.child('path'), path, detail))
+  const isFree = pathType === 'ImplementationSpecific'
+  if (errors.length === 0 && !path.startsWith('/') && (path !== '' || !isFree))
+    refuse('must be an absolute path')
+  for (const part of isFree ? [] : ['//', '/./', '/../', '%2f', '%2F'])
+    if (path.includes(part)) refuse(`must not contain '${part}'`)
+  for (const end of isFree ? [] : ['/..', '/.']) if (path.endsWith(end)) refuse(`cannot end with '${end}'`)
+  return [...errors, ...validateBackend(backend ?? {}, at.child('backend'))]
 }
 
 function validateBackend({ service, resource }: IngressBackend, path: FieldPath): FieldError[] {
-  if (resource !== undefined) return []
-  if (service === undefined) return [required(path, 'service or resource backend is required')]
-  const errors: FieldError[] = []
-  if ((service.name ?? '') === '') errors.push(required(path.child('service', 'name')))
+  if (resource !== undefined)
+    return service === undefined
+      ? validateTypedReference(resource, path.child('resource'))
+      : [invalid(path, '', 'cannot set both resource and service backends')]
+  if (service === undefined) return [invalid(path, '', 'resource or service backend is required')]
+  const errors = requiredInFormat(service.name, isDNS1035Label, path.child('service', 'name'))
   const { name = '', number = 0 } = service.port ?? {}
-  if (name === '' && number === 0)
-    errors.push(required(path.child('service', 'port'), 'port name or number is required'))
-  return errors
+  if (name !== '' && number !== 0)
+    return [...errors, invalid(path, '', 'cannot set both port name & port number')]
+  if (name === '' && number === 0) return [...errors, required(path, 'port name or number is required')]
+  return [
+    ...errors,
+    ...validatePortReference(name || number, path.child('service', 'port', name === '' ? 'number' : 'name')),
+  ]
 }

@@ -16,6 +16,7 @@ import {
 } from '../job-spec/index.ts'
 import type { Job } from '../job-spec/types.ts'
 import { change } from '../pod-spec/fill.ts'
+import { workloadWarnings } from '../pod-spec/warnings.ts'
 import {
   AGE_COLUMN,
   ageOf,
@@ -69,6 +70,7 @@ export const jobKind = defineKind(JOBS, {
     ...validateJobSpecUpdate(job, old),
     ...validateNameOfIndexed(job),
   ],
+  warnings: workloadWarnings,
   validateStatusUpdate: validateJobStatusUpdate,
   row: (job, now) => [
     job.metadata.name,

@@ -47,16 +47,23 @@ test.each<[string, string, Tree, string[]]>([
     'a container that mounts the claim of a StatefulSet',
     'StatefulSet',
     replicas(
-      { volumeClaimTemplates: [{ metadata: { name: 'data' } }] },
+      {
+        volumeClaimTemplates: [
+          {
+            metadata: { name: 'data' },
+            spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+          },
+        ],
+      },
       { containers: [container({ volumeMounts: [{ name: 'data', mountPath: '/data' }] })] },
     ),
     [],
   ],
   [
-    'a StatefulSet whose Pods will be refused for a volume that is not there',
+    'a mount that names no volume and no claim',
     'StatefulSet',
     replicas({}, { containers: [container({ volumeMounts: [{ name: 'none', mountPath: '/data' }] })] }),
-    [],
+    ['spec.template.spec.containers[0].volumeMounts[0].name: Not found: "none"'],
   ],
   ['nothing wrong with a ReplicationController', 'ReplicationController', replicas({ selector: {} }), []],
   [

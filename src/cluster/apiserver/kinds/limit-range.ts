@@ -1,5 +1,6 @@
 // LimitRange: limits for the requests of each container, Pod or claim in a namespace, and their defaults. Models
 // kubernetes/pkg/registry/core/limitrange, its defaults and its validation.
+
 import type * as coreV1 from 'kubernetes-types/core/v1'
 import { extended } from '../../../linux/encodings/json.ts'
 import { isQualifiedName } from '../../api/formats/name-formats.ts'
@@ -18,7 +19,7 @@ import {
   validateResourceName,
 } from '../pod-spec/resources-validation.ts'
 import { CREATED_COLUMN, NAME_COLUMN } from './shared/columns.ts'
-import { defineKind, SPEC } from './shared/kind-definition.ts'
+import { defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
 
 const LISTS = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
 type ListName = (typeof LISTS)[number]
@@ -40,6 +41,8 @@ export const limitRangeKind = defineKind(LIMIT_RANGES, {
     const filled = mapShared(limits, withDefaults)
     return filled === range.spec?.limits ? range : extended(range, { spec: { limits: filled } })
   },
+  prepareForCreate: (range) =>
+    range.metadata.name === '' ? withMeta(range, { name: range.metadata.uid }) : range,
   validate,
   validateUpdate: validate,
   row: ({ metadata }) => [metadata.name, metadata.creationTimestamp],

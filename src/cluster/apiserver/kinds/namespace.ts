@@ -5,8 +5,8 @@ import { NAMESPACES } from '../../api/resources.ts'
 import { invalid } from '../../api/schema/field-errors.ts'
 import { change } from '../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind, maskTrailingHyphen, STATUS } from './shared/kind-definition.ts'
-import { isBlank } from './shared/object-meta.ts'
+import { defineKind, maskTrailingHyphen, SPEC, STATUS } from './shared/kind-definition.ts'
+import { isBlank, validateFinalizers } from './shared/object-meta.ts'
 
 /** The finalizer of the spec: the namespace controller removes it when the namespace is empty. */
 const NAMESPACE_FINALIZER = 'kubernetes'
@@ -36,6 +36,7 @@ export const namespaceKind = defineKind(NAMESPACES, {
     spec: old.spec,
     status: namespace.status ?? {},
   }),
+  validate: ({ spec: { finalizers = [] } }) => validateFinalizers(finalizers, SPEC.child('finalizers')),
   validateStatusUpdate: ({ metadata, status }) => {
     const isDeleted = metadata.deletionTimestamp !== undefined
     const phase = isDeleted ? 'Terminating' : 'Active'

@@ -1,18 +1,29 @@
 // NetworkPolicy: limits the connections to and from the Pods that it selects. The nodes' network plugin enforces it. Models
 // kubernetes/pkg/registry/networking/networkpolicy, its validation and its printer.
+
 import type * as networkingV1 from 'kubernetes-types/networking/v1'
 import { semanticEqual } from '../../../linux/encodings/json.ts'
+import { isCIDR, isValidCIDR, splitCIDR } from '../../api/formats/ip-formats.ts'
 import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
-import { addErrors, forbidden, notSupported, required } from '../../api/schema/field-errors.ts'
+import { addErrors, forbidden, invalid, required } from '../../api/schema/field-errors.ts'
 import { validateLabelSelector } from '../../api/selectors/label-selector.ts'
-import { change, fill } from '../pod-spec/fill.ts'
+import {
+  eachOf,
+  inFormat,
+  oneOfIfSet,
+  portNumber,
+  requiredInFormat,
+  validatePortReference,
+} from '../pod-spec/choices.ts'
+import { change, fill, mapShared } from '../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, selectorText, text } from './shared/columns.ts'
 import { bumpGeneration, defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
 
 type NetworkPolicySpec = Immutable<networkingV1.NetworkPolicySpec>
 type Peer = Immutable<networkingV1.NetworkPolicyPeer>
+type Port = Immutable<networkingV1.NetworkPolicyPort>
 
 export interface NetworkPolicy extends Stored<'networking.k8s.io/v1', 'NetworkPolicy', ObjectMeta> {
   readonly spec: NetworkPolicySpec
@@ -37,33 +48,82 @@ export const networkPolicyKind = defineKind(NETWORK_POLICIES, {
 
 /** A policy without types applies to incoming traffic, and to outgoing traffic if it has rules for that. */
 const defaultSpec = (spec: NetworkPolicySpec): NetworkPolicySpec =>
-  fill(spec, {
+  fill(change(change(spec, 'ingress', withProtocols(spec.ingress)), 'egress', withProtocols(spec.egress)), {
     podSelector: {},
     policyTypes: (spec.egress ?? []).length > 0 ? ['Ingress', 'Egress'] : ['Ingress'],
   })
 
-const TYPES = ['Egress', 'Ingress']
+const withProtocols = <Rule extends { readonly ports?: readonly Port[] }>(
+  rules: readonly Rule[] | undefined,
+) =>
+  rules &&
+  mapShared(rules, (rule) =>
+    change<Rule, 'ports'>(
+      rule,
+      'ports',
+      rule.ports && mapShared(rule.ports, (port) => fill(port, { protocol: 'TCP' })),
+    ),
+  )
 
-function validateSpec({
-  podSelector,
-  policyTypes = [],
-  ingress = [],
-  egress = [],
-}: NetworkPolicySpec): FieldError[] {
-  const errors: FieldError[] = [...validateLabelSelector(podSelector, SPEC.child('podSelector'))]
-  for (const [i, type] of policyTypes.entries())
-    if (!TYPES.includes(type)) errors.push(notSupported(SPEC.child('policyTypes').index(i), type, TYPES))
-  for (const [i, { from = [] }] of ingress.entries())
-    addErrors(errors, validatePeers(from, SPEC.child('ingress').index(i).child('from')))
-  for (const [i, { to = [] }] of egress.entries())
-    addErrors(errors, validatePeers(to, SPEC.child('egress').index(i).child('to')))
-  return errors
+const TYPES = ['Ingress', 'Egress']
+
+function validateSpec({ podSelector, policyTypes = [], ingress, egress }: NetworkPolicySpec): FieldError[] {
+  const types = SPEC.child('policyTypes')
+  return [
+    ...validateLabelSelector(podSelector, SPEC.child('podSelector')),
+    ...eachOf(ingress, SPEC.child('ingress'), ({ ports, from }, at) => [
+      ...eachOf(ports, at.child('ports'), validatePort),
+      ...eachOf(from, at.child('from'), validatePeer),
+    ]),
+    ...eachOf(egress, SPEC.child('egress'), ({ ports, to }, at) => [
+      ...eachOf(ports, at.child('ports'), validatePort),
+      ...eachOf(to, at.child('to'), validatePeer),
+    ]),
+    ...(policyTypes.length > 2
+      ? [invalid(types, policyTypes, 'may not specify more than two policyTypes')]
+      : eachOf(policyTypes, types, (type, at) => oneOfIfSet(type, TYPES, at))),
+  ]
 }
 
-const validatePeers = (peers: readonly Peer[], path: FieldPath): FieldError[] =>
-  peers.flatMap(({ ipBlock, podSelector, namespaceSelector }, i) => {
-    const at = path.index(i)
-    const selects = podSelector !== undefined || namespaceSelector !== undefined
-    if (ipBlock === undefined) return selects ? [] : [required(at, 'must specify a peer')]
-    return selects ? [forbidden(at, 'may not specify both ipBlock and another peer')] : []
+function validatePort({ protocol, port, endPort }: Port, path: FieldPath): FieldError[] {
+  const errors = oneOfIfSet(protocol, ['TCP', 'UDP', 'SCTP'], path.child('protocol'))
+  if (port !== undefined) addErrors(errors, validatePortReference(port, path.child('port')))
+  if (endPort === undefined) return errors
+  const at = path.child('endPort')
+  if (typeof port !== 'number')
+    return [
+      ...errors,
+      invalid(
+        at,
+        endPort,
+        `may not be specified when \`port\` is ${port === undefined ? 'not specified' : 'non-numeric'}`,
+      ),
+    ]
+  if (endPort < port) errors.push(invalid(at, port, 'must be greater than or equal to `port`'))
+  return [...errors, ...portNumber(endPort, at)]
+}
+
+function validatePeer({ ipBlock, podSelector, namespaceSelector }: Peer, path: FieldPath): FieldError[] {
+  const errors = Object.entries({ podSelector, namespaceSelector }).flatMap(([field, selector]) =>
+    selector === undefined ? [] : validateLabelSelector(selector, path.child(field)),
+  )
+  const selects = podSelector !== undefined || namespaceSelector !== undefined
+  if (ipBlock === undefined) return selects ? errors : [required(path, 'must specify a peer')]
+  addErrors(errors, validateBlock(ipBlock, path.child('ipBlock')))
+  return selects ? [...errors, forbidden(path, 'may not specify both ipBlock and another peer')] : errors
+}
+
+function validateBlock({ cidr, except }: NonNullable<Peer['ipBlock']>, path: FieldPath): FieldError[] {
+  const errors = requiredInFormat(cidr, isValidCIDR, path.child('cidr'))
+  if (errors.length > 0) return errors
+  const outer = splitCIDR(cidr)
+  return eachOf(except, path.child('except'), (part, at) => {
+    if (!isCIDR(part)) return inFormat(part, isValidCIDR, at)
+    const { network } = splitCIDR(part)
+    const isInside =
+      part.includes(':') === cidr.includes(':') &&
+      network.startsWith(outer.network) &&
+      network !== outer.network
+    return isInside ? [] : [invalid(at, part, 'must be a strict subset of `cidr`')]
   })
+}

@@ -1,16 +1,23 @@
 // Node. Models kubernetes/pkg/registry/core/node and its printer; leaves out dynamic configuration.
 
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
-import { isCIDR } from '../../api/formats/ip-formats.ts'
+import { isValidCIDR } from '../../api/formats/ip-formats.ts'
 import { isLabelValue, isQualifiedName } from '../../api/formats/name-formats.ts'
-import type { Node } from '../../api/objects.ts'
+import type { Node, NodeSpec, NodeStatus } from '../../api/objects.ts'
 import { NODES } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
-import { duplicate, forbidden, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
-import { TAINT_EFFECTS } from '../pod-spec/choices.ts'
+import {
+  addErrors,
+  duplicate,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+} from '../../api/schema/field-errors.ts'
+import { eachOf, inFormat, TAINT_EFFECTS } from '../pod-spec/choices.ts'
 import { change } from '../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, text, wide } from './shared/columns.ts'
-import { defineKind, METADATA, SPEC } from './shared/kind-definition.ts'
+import { defineKind, METADATA, SPEC, STATUS } from './shared/kind-definition.ts'
 import { isBlank } from './shared/object-meta.ts'
 
 const ROLE_PREFIX = 'node-role.kubernetes.io/'
@@ -31,11 +38,12 @@ export const nodeKind = defineKind(NODES, {
     wide('Kernel-Version'),
     wide('Container-Runtime'),
   ],
-  applyDefaults: (node) => change(change(node, 'spec', node.spec ?? {}), 'status', node.status ?? {}),
+  applyDefaults: (node) =>
+    change(change(node, 'spec', withRanges(node.spec ?? {})), 'status', node.status ?? {}),
   // A kubelet registers itself with its status, so that is kept where other kinds drop it.
   prepareForUpdate: (node, old) => extended(node, { status: old.status }),
   prepareForStatusUpdate: (node, old) => extended(node, { spec: old.spec }),
-  validate: validateNode,
+  validate: (node) => [...validateNode(node), ...validateAmounts(node.status)],
   validateUpdate: (node, old) => [...validateNode(node), ...validateSpecUpdate(node, old)],
   row: (node, now) => [
     node.metadata.name,
@@ -50,6 +58,13 @@ export const nodeKind = defineKind(NODES, {
     orUnknown(node.status.nodeInfo?.containerRuntimeVersion),
   ],
 })
+
+/** `podCIDR` is the first of `podCIDRs`. Where they disagree, the older field counts. */
+function withRanges(spec: NodeSpec): NodeSpec {
+  const { podCIDR, podCIDRs: [first] = [] } = spec
+  if (isBlank(podCIDR)) return change(spec, 'podCIDR', first)
+  return podCIDR === first ? spec : { ...spec, podCIDRs: [podCIDR] }
+}
 
 function validateNode(node: Node): FieldError[] {
   const errors: FieldError[] = []
@@ -75,13 +90,25 @@ function validateNode(node: Node): FieldError[] {
     }
     seen.add(key)
   })
-  node.spec.podCIDRs?.forEach((cidr, index) => {
-    if (isCIDR(cidr)) return
-    const detail = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'
-    errors.push(invalid(SPEC.child('podCIDRs').index(index), cidr, detail))
-  })
+  const { podCIDRs = [] } = node.spec
+  const ranges = SPEC.child('podCIDRs')
+  addErrors(
+    errors,
+    eachOf(podCIDRs, ranges, (cidr, at) => inFormat(cidr, isValidCIDR, at)),
+  )
+  if (new Set(podCIDRs.map((cidr) => cidr.includes(':'))).size < podCIDRs.length)
+    errors.push(invalid(ranges, podCIDRs, 'may specify no more than one CIDR for each IP family'))
   return errors
 }
+
+const validateAmounts = (status: NodeStatus): FieldError[] =>
+  (['capacity', 'allocatable'] as const).flatMap((list) =>
+    Object.entries(status[list] ?? {}).flatMap(([name, amount]) =>
+      amount.startsWith('-')
+        ? [invalid(STATUS.child(list, name), amount, 'must be greater than or equal to 0')]
+        : [],
+    ),
+  )
 
 function validateSpecUpdate(node: Node, old: Node): FieldError[] {
   const errors: FieldError[] = []

@@ -1,17 +1,17 @@
 // PersistentVolumeClaim: storage that somebody asks for. Models kubernetes/pkg/registry/core/persistentvolumeclaim, its
-// validation and its printer. Leaves out data sources and the classes of attributes.
+// validation and its printer.
 
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
 import { compareQuantities, quantity } from '../../api/formats/quantity.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
-import { addErrors, forbidden } from '../../api/schema/field-errors.ts'
-import { validateLabelSelector } from '../../api/selectors/label-selector.ts'
+import { forbidden } from '../../api/schema/field-errors.ts'
 import type { ClaimSpec, PersistentVolumeClaim } from '../../api/volumes/objects.ts'
 import { PERSISTENT_VOLUME_CLAIMS } from '../../api/volumes/objects.ts'
 import { change, fill } from '../pod-spec/fill.ts'
+import { resourceWarnings } from '../pod-spec/warnings.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text, wide } from './shared/columns.ts'
 import { defineKind, SPEC } from './shared/kind-definition.ts'
-import { accessModesText, validateSize, validateUse } from './shared/storage.ts'
+import { accessModesText, validateClaimSpec } from './shared/storage.ts'
 
 const FIXED =
   'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims'
@@ -31,11 +31,12 @@ export const persistentVolumeClaimKind = defineKind(PERSISTENT_VOLUME_CLAIMS, {
     wide('VolumeMode'),
   ],
   applyDefaults: (claim) => change(claim, 'spec', fill(claim.spec ?? {}, { volumeMode: 'Filesystem' })),
-  prepareForCreate: (claim) => ({ ...claim, status: { phase: 'Pending' } }),
-  prepareForUpdate: (claim, old) => extended(claim, { status: old.status }),
+  prepareForCreate: (claim) => ({ ...claim, spec: withSources(claim.spec), status: { phase: 'Pending' } }),
+  prepareForUpdate: (claim, old) => extended(claim, { spec: withSources(claim.spec), status: old.status }),
   prepareForStatusUpdate: (claim, old) => extended(claim, { spec: old.spec, status: claim.status ?? {} }),
-  validate: validateClaim,
-  validateUpdate: (claim, old) => [...validateClaim(claim), ...validateChange(claim, old)],
+  validate: ({ spec }) => validateClaimSpec(spec, SPEC),
+  validateUpdate: (claim, old) => [...validateClaimSpec(claim.spec, SPEC), ...validateChange(claim, old)],
+  warnings: ({ spec }) => resourceWarnings(spec.resources, SPEC),
   note: ({ status }) => status.phase ?? '',
   row: ({ metadata, spec, status, ...claim }, now) => {
     const isBound = (spec.volumeName ?? '') !== ''
@@ -55,11 +56,17 @@ export const persistentVolumeClaimKind = defineKind(PERSISTENT_VOLUME_CLAIMS, {
 
 const sizeOf = ({ resources }: ClaimSpec): string | undefined => resources?.requests?.storage
 
-function validateClaim({ spec }: PersistentVolumeClaim): FieldError[] {
-  const errors = validateUse(spec, SPEC)
-  if (spec.selector !== undefined)
-    addErrors(errors, validateLabelSelector(spec.selector, SPEC.child('selector')))
-  return [...errors, ...validateSize(sizeOf(spec), SPEC.child('resources').key('storage'))]
+/** Each of the two fields for a source is filled from the other. The older one alone may only name a claim or a snapshot. */
+function withSources(spec: ClaimSpec): ClaimSpec {
+  const { dataSource, dataSourceRef, ...rest } = spec
+  const { apiGroup = '', kind } = dataSource ?? {}
+  const isKnown =
+    apiGroup === ''
+      ? kind === 'PersistentVolumeClaim'
+      : apiGroup === 'snapshot.storage.k8s.io' && kind === 'VolumeSnapshot'
+  const source = dataSourceRef ?? (isKnown ? dataSource : undefined)
+  if (source === undefined) return dataSource === undefined ? spec : rest
+  return fill(spec, { dataSource: source, dataSourceRef: source })
 }
 
 /** A claim is given its volume and its class once; bound, it may ask for more. */
@@ -67,7 +74,7 @@ function validateChange({ spec }: PersistentVolumeClaim, old: PersistentVolumeCl
   const free: ClaimSpec = {
     ...((old.spec.volumeName ?? '') === '' ? { volumeName: '' } : {}),
     ...(old.spec.storageClassName === undefined ? { storageClassName: '' } : {}),
-    ...(old.status.phase === 'Bound' ? { resources: {} } : {}),
+    ...(old.status.phase === 'Bound' ? { resources: {}, volumeAttributesClassName: '' } : {}),
   }
   const errors = semanticEqual({ ...spec, ...free }, { ...old.spec, ...free }) ? [] : [forbidden(SPEC, FIXED)]
   const isAtMost = (limit: string | undefined): boolean =>

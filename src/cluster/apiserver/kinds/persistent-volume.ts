@@ -1,16 +1,20 @@
 // PersistentVolume: storage that there is. Models kubernetes/pkg/registry/core/persistentvolume, its validation and its
-// printer. Of the many sources of volumes it looks only into those on a node's own disk.
+// printer.
 
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
-import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
-import { addErrors, forbidden, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
+import { isDNS1123Label, isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
+import type { FieldError } from '../../api/schema/field-errors.ts'
+import { addErrors, FieldPath, forbidden, notSupported, required } from '../../api/schema/field-errors.ts'
 import type { PersistentVolume, VolumeSpec } from '../../api/volumes/objects.ts'
 import { PERSISTENT_VOLUMES } from '../../api/volumes/objects.ts'
+import { requiredFields, requiredInFormat } from '../pod-spec/choices.ts'
 import { change, fill } from '../pod-spec/fill.ts'
 import { validateNodeSelectorTerm } from '../pod-spec/placement-validation.ts'
+import { validateStorageSource } from '../pod-spec/storage-sources.ts'
+import { sourceWarnings } from '../pod-spec/warnings.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text, wide } from './shared/columns.ts'
 import { defineKind, SPEC } from './shared/kind-definition.ts'
-import { immutableField, isBlank } from './shared/object-meta.ts'
+import { immutableField } from './shared/object-meta.ts'
 import { accessModesText, validateSize, validateUse } from './shared/storage.ts'
 
 const POLICIES = ['Delete', 'Recycle', 'Retain']
@@ -45,7 +49,12 @@ export const persistentVolumeKind = defineKind(PERSISTENT_VOLUMES, {
   ],
   applyDefaults: (volume) => {
     const usual = { persistentVolumeReclaimPolicy: 'Retain', volumeMode: 'Filesystem' }
-    const spec = fill(volume.spec ?? {}, usual)
+    const given = fill(volume.spec ?? {}, usual)
+    const spec = change(
+      given,
+      'iscsi',
+      given.iscsi && fill(given.iscsi, { iscsiInterface: 'default', lun: 0 }),
+    )
     const { hostPath } = spec
     return change(
       volume,
@@ -66,13 +75,31 @@ export const persistentVolumeKind = defineKind(PERSISTENT_VOLUMES, {
       const at = SPEC.child('persistentvolumesource')
       errors.push(forbidden(at, 'spec.persistentvolumesource is immutable after creation'))
     }
-    addErrors(errors, immutableField(volume.spec.volumeMode, old.spec.volumeMode, SPEC.child('volumeMode')))
+    addErrors(
+      errors,
+      immutableField(volume.spec.volumeMode, old.spec.volumeMode, FieldPath.root('volumeMode')),
+    )
+    if (
+      volume.spec.volumeAttributesClassName === undefined &&
+      old.spec.volumeAttributesClassName !== undefined
+    )
+      errors.push(
+        forbidden(SPEC.child('volumeAttributesClassName'), 'update from non-nil value to nil is forbidden'),
+      )
     if (old.spec.nodeAffinity !== undefined) {
-      const at = SPEC.child('nodeAffinity')
+      const at = FieldPath.root('nodeAffinity')
       addErrors(errors, immutableField(volume.spec.nodeAffinity, old.spec.nodeAffinity, at))
     }
     return errors
   },
+  warnings: ({ spec }) => [
+    ...(spec.persistentVolumeReclaimPolicy === 'Recycle'
+      ? [
+          'spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.',
+        ]
+      : []),
+    ...sourceWarnings(spec, SPEC),
+  ],
   note: ({ status }) => status.phase ?? '',
   row: ({ metadata, spec, status }, now) => [
     metadata.name,
@@ -112,7 +139,7 @@ function validateAffinity({ nodeAffinity }: VolumeSpec, path: FieldPath): FieldE
   const { nodeSelectorTerms: terms = [] } = nodeAffinity.required
   const ofTerms = at.child('nodeSelectorTerms')
   if (terms.length === 0) return [required(ofTerms, 'must have at least one node selector term')]
-  return terms.flatMap((term, index) => validateNodeSelectorTerm(term, ofTerms.index(index)))
+  return terms.flatMap((term, index) => validateNodeSelectorTerm(term, ofTerms.index(index), true))
 }
 
 function validateSource(spec: VolumeSpec): FieldError[] {
@@ -122,18 +149,34 @@ function validateSource(spec: VolumeSpec): FieldError[] {
     forbidden(SPEC.child(source), 'may not specify more than 1 volume type'),
   )
   const { hostPath, local, nodeAffinity, persistentVolumeReclaimPolicy: policy } = spec
-  for (const [field, source] of Object.entries({ hostPath, local })) {
-    if (source === undefined) continue
-    const at = SPEC.child(field).child('path')
-    if (isBlank(source.path)) errors.push(required(at))
-    else if (source.path.split('/').includes('..'))
-      errors.push(invalid(at, source.path, "must not contain '..'"))
-  }
+  addErrors(errors, validateStorageSource(spec, first, SPEC.child(first)), validateDriver(spec))
   if (local !== undefined && nodeAffinity === undefined)
     errors.push(required(SPEC.child('nodeAffinity'), 'Local volume requires node affinity'))
   if (hostPath?.path === '/' && policy === 'Recycle') {
     const at = SPEC.child('persistentVolumeReclaimPolicy')
     errors.push(forbidden(at, "may not be 'recycle' for a hostPath mount of '/'"))
+  }
+  return errors
+}
+
+function validateDriver({ csi, volumeAttributesClassName: attributes }: VolumeSpec): FieldError[] {
+  const path = SPEC.child('csi')
+  if (attributes === '')
+    return [required(SPEC.child('volumeAttributesClassName'), 'an empty string is disallowed')]
+  if (csi === undefined)
+    return attributes === undefined
+      ? []
+      : [required(path, 'has to be specified when using volumeAttributesClassName')]
+  const errors = requiredFields(csi, ['volumeHandle'], path)
+  for (const use of ['controllerPublish', 'controllerExpand', 'nodePublish', 'nodeExpand'] as const) {
+    const secret = csi[`${use}SecretRef`]
+    const at = path.child(`${use}SecretRef`)
+    if (secret !== undefined)
+      addErrors(
+        errors,
+        requiredInFormat(secret.name, isDNS1123Subdomain, at.child('name')),
+        requiredInFormat(secret.namespace, isDNS1123Label, at.child('namespace')),
+      )
   }
   return errors
 }

@@ -1,8 +1,10 @@
 // PodDisruptionBudget: limits the Pods that may be evicted at a time. Models
 // kubernetes/pkg/registry/policy/poddisruptionbudget, its validation and its printer.
+
 import type * as policyV1 from 'kubernetes-types/policy/v1'
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
 import { setCondition } from '../../api/conditions.ts'
+import { isValidPathSegment } from '../../api/formats/name-formats.ts'
 import type { Immutable, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
@@ -35,6 +37,7 @@ export const podDisruptionBudgetKind = defineKind(DISRUPTION_BUDGETS, {
   shortNames: ['pdb'],
   subresources: ['status'],
   allowUnconditionalUpdate: false,
+  nameRule: isValidPathSegment,
   columns: [
     NAME_COLUMN,
     text('Min Available'),

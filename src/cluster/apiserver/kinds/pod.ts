@@ -5,7 +5,8 @@ import type { ObjectMeta, Pod, PodCondition, PodSpec } from '../../api/objects.t
 import { podStatusCells } from '../../api/pod-cells.ts'
 import { PODS } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
-import { forbidden } from '../../api/schema/field-errors.ts'
+import { FieldPath, forbidden } from '../../api/schema/field-errors.ts'
+import { change } from '../pod-spec/fill.ts'
 import {
   defaultPod,
   qosClassOf,
@@ -15,6 +16,8 @@ import {
   validateSpecOfPod,
   withOwnLabels,
 } from '../pod-spec/index.ts'
+import { validateProfilesUpdate } from '../pod-spec/security-validation.ts'
+import { nameWarnings, podWarnings } from '../pod-spec/warnings.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, text, wide } from './shared/columns.ts'
 import { bumpGeneration, defineKind, METADATA, SPEC } from './shared/kind-definition.ts'
 
@@ -66,7 +69,8 @@ export const podKind = defineKind(PODS, {
     const spec = withOwnLabels(pod.spec, metadata.labels)
     return completed(pod, { metadata, spec, status })
   },
-  prepareForUpdate: (pod, old) => {
+  prepareForUpdate: (given, old) => {
+    const pod = given.spec === old.spec ? given : change(given, 'spec', withPriorityOf(old.spec, given.spec))
     const changed = !semanticEqual(pod.spec, old.spec)
     return extended(bumpGeneration(pod, old, changed), { status: old.status })
   },
@@ -77,7 +81,12 @@ export const podKind = defineKind(PODS, {
     return extended(pod, { metadata: metaOfReport(pod, old), spec: old.spec, status })
   },
   validate: validatePodCreate,
-  validateUpdate: (pod, old) => [...validateAnnotations(pod, old), ...validatePodSpecUpdate(pod, old)],
+  warnings: (pod, old, sent = pod) => (old === undefined ? warningsOfNew(pod, sent) : NO_WARNINGS),
+  validateUpdate: (pod, old) => [
+    ...validateAnnotations(pod, old),
+    ...validateProfilesUpdate(pod, old),
+    ...validatePodSpecUpdate(pod, old),
+  ],
   validateStatusUpdate: (pod, old) => validatePodStatusUpdate(pod, old),
   row: (pod, now) => {
     const { ready, status, restarts } = podStatusCells(pod, now)
@@ -100,6 +109,14 @@ export const podKind = defineKind(PODS, {
     ]
   },
 })
+
+/** An update may leave out what admission has set. Upstream's Priority plugin does this. */
+const withPriorityOf = ({ priority, preemptionPolicy }: PodSpec, spec: PodSpec): PodSpec =>
+  change(
+    change(spec, 'priority', spec.priority ?? priority),
+    'preemptionPolicy',
+    spec.preemptionPolicy ?? preemptionPolicy,
+  )
 
 function metaOfReport(pod: Pod, old: Pod): ObjectMeta {
   const kept = copiedWithout(pod.metadata, 'ownerReferences', 'deletionTimestamp')
@@ -129,6 +146,19 @@ function validateAnnotations({ metadata, spec }: Pod, old?: Pod): readonly Field
   const { annotations } = metadata
   if (annotations === undefined || annotations === old?.metadata.annotations) return NO_ERRORS
   return validatePodAnnotations(annotations, spec, METADATA.child('annotations'))
+}
+
+const NO_WARNINGS: readonly string[] = Object.freeze([])
+
+// cache: specs that gave no warning, as they were sent. All Pods of a ReplicaSet share one.
+const plainSpecs = new WeakSet<PodSpec>()
+
+function warningsOfNew(pod: Pod, { spec }: Pod): readonly string[] {
+  const ofName = nameWarnings(pod.metadata, "the Pod's hostname")
+  if (pod.metadata.annotations === undefined && plainSpecs.has(spec)) return ofName
+  const warnings = podWarnings(pod, FieldPath.WHOLE)
+  if (warnings.length === 0 && Object.isFrozen(spec)) plainSpecs.add(spec)
+  return [...ofName, ...warnings]
 }
 
 function validateNewSpec(pod: Pod): readonly FieldError[] {

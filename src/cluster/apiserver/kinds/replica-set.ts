@@ -6,6 +6,7 @@ import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, isNonNegative } from '../../api/schema/field-errors.ts'
 import { change, fill } from '../pod-spec/fill.ts'
 import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
+import { templateWarnings } from '../pod-spec/warnings.ts'
 import { defineKind, SPEC } from './shared/kind-definition.ts'
 import { immutableField } from './shared/object-meta.ts'
 import { checkSelector } from './shared/pod-selector.ts'
@@ -19,6 +20,7 @@ export const replicaSetKind = defineKind(REPLICA_SETS, {
     return change(set, 'spec', change(spec, 'template', defaultPodTemplate(spec.template)))
   },
   validate: validateReplicaSet,
+  warnings: (set, old) => templateWarnings(set, old, set.spec.template, SPEC.child('template')),
   validateUpdate: (set, old) => [
     ...validateReplicaSet(set),
     ...immutableField(set.spec.selector, old.spec.selector, SPEC.child('selector')),

@@ -1,5 +1,6 @@
 // ReplicationController: the predecessor of the ReplicaSet. Models kubernetes/pkg/registry/core/replicationcontroller and
 // core validation.
+
 import type * as coreV1 from 'kubernetes-types/core/v1'
 import type { Immutable, PodTemplateSpec, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
@@ -8,6 +9,7 @@ import { addErrors, isNonNegative, required } from '../../api/schema/field-error
 import { selectorFromMap } from '../../api/selectors/label-selector.ts'
 import { change, fill } from '../pod-spec/fill.ts'
 import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
+import { workloadWarnings } from '../pod-spec/warnings.ts'
 import { defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
 import { REPLICATED } from './shared/replicated.ts'
 
@@ -31,6 +33,7 @@ export const replicationControllerKind = defineKind(REPLICATION_CONTROLLERS, {
   orphansByDefault: true,
   applyDefaults,
   validate,
+  warnings: workloadWarnings,
   validateUpdate: validate,
 })
 

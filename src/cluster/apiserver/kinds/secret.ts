@@ -1,7 +1,7 @@
 // Secret. Models kubernetes/pkg/registry/core/secret and ValidateSecret.
 
-import { encodeBase64 } from '../../../linux/encodings/base64.ts'
-import { own, semanticEqual } from '../../../linux/encodings/json.ts'
+import { decodeBase64, encodeBase64 } from '../../../linux/encodings/base64.ts'
+import { isJsonObject, own, parseJson, semanticEqual } from '../../../linux/encodings/json.ts'
 import { isConfigMapKey } from '../../api/formats/name-formats.ts'
 import type { Secret } from '../../api/objects.ts'
 import { SECRETS } from '../../api/resources.ts'
@@ -79,6 +79,13 @@ function validateType({ type = '', metadata }: Secret, data: NonNullable<Secret[
       return missing.length === 2 ? missing.map((key) => required(DATA.key(key))) : []
     case 'kubernetes.io/ssh-auth':
       return isBlank(data['ssh-privatekey']) ? [required(DATA.key('ssh-privatekey'))] : []
+    case 'kubernetes.io/dockercfg':
+    case 'kubernetes.io/dockerconfigjson': {
+      const key = `.${type.slice(type.indexOf('/') + 1)}`
+      if (missing.length > 0) return [required(DATA.key(key))]
+      const isJson = isJsonObject(parseJson(decodeBase64(data[key] ?? '') ?? ''))
+      return isJson ? [] : [invalid(DATA.key(key), '<secret contents redacted>', 'must be a JSON object')]
+    }
     default:
       return missing.map((key) => required(DATA.key(key)))
   }

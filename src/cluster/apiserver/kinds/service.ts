@@ -1,10 +1,12 @@
 // Service. Models kubernetes/pkg/registry/core/service and its printer. The cluster address is allocated by the apiserver
 // when it stores the object.
+
 import { isDNS1035Label } from '../../api/formats/name-formats.ts'
-import type { Service, ServicePort } from '../../api/objects.ts'
+import type { Service, ServicePort, ServiceSpec } from '../../api/objects.ts'
 import { SERVICES } from '../../api/resources.ts'
 import { defaultService } from '../service-spec/defaults.ts'
 import { updatedService, validateService, validateServiceUpdate } from '../service-spec/index.ts'
+import { isHeadless } from '../service-spec/service-types.ts'
 import { AGE_COLUMN, ageOf, labelsText, NAME_COLUMN, orNone, text, wide } from './shared/columns.ts'
 import { defineKind, maskTrailingHyphen } from './shared/kind-definition.ts'
 
@@ -33,6 +35,7 @@ export const serviceKind = defineKind(SERVICES, {
   prepareForStatusUpdate: (service, old) => ({ ...service, spec: old.spec, status: service.status ?? {} }),
   validate: (service) => validateService(service),
   validateUpdate: (service, old) => validateServiceUpdate(service, old),
+  warnings: ({ spec }) => ignoredFields(spec),
   row: (service, now) => [
     service.metadata.name,
     service.spec.type ?? '',
@@ -67,4 +70,26 @@ function portsText(ports: readonly ServicePort[]): string {
       (port) => `${port.port}${(port.nodePort ?? 0) > 0 ? `:${port.nodePort}` : ''}/${port.protocol ?? ''}`,
     )
     .join(',')
+}
+
+/** Warnings about the fields that mean nothing to a Service of this sort. */
+function ignoredFields(spec: ServiceSpec): readonly string[] {
+  const { type, externalIPs, externalName, loadBalancerIP, sessionAffinity } = spec
+  const headless = isHeadless(spec)
+    ? {
+        loadBalancerIP,
+        externalIPs,
+        SessionAffinity: sessionAffinity === 'None' ? undefined : sessionAffinity,
+      }
+    : {}
+  const warnings = Object.entries(headless).flatMap(([field, value]) =>
+    value === undefined ? [] : [`spec.${field} is ignored for headless services`],
+  )
+  if (type === 'ExternalName' && externalIPs !== undefined)
+    warnings.push('spec.externalIPs is ignored when spec.type is "ExternalName"')
+  if (type !== 'ExternalName' && externalName !== undefined)
+    warnings.push('spec.externalName is ignored when spec.type is not "ExternalName"')
+  if (spec.trafficDistribution === 'PreferClose')
+    warnings.push('spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"')
+  return warnings
 }

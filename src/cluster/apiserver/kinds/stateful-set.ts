@@ -1,5 +1,6 @@
 // StatefulSet. Models kubernetes/pkg/registry/apps/statefulset and apps validation. `maxUnavailable` is dropped, since its
 // feature is off by default.
+
 import type * as appsV1 from 'kubernetes-types/apps/v1'
 import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
 import { isDNS1123Label } from '../../api/formats/name-formats.ts'
@@ -7,8 +8,10 @@ import type { Immutable, PodTemplateSpec, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, isNonNegative, notSupported } from '../../api/schema/field-errors.ts'
+import { eachOf, inFormatOrBlank } from '../pod-spec/choices.ts'
 import { change, fill, mapShared } from '../pod-spec/fill.ts'
 import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
+import { resourceWarnings, templateWarnings } from '../pod-spec/warnings.ts'
 import {
   AGE_COLUMN,
   ageOf,
@@ -29,6 +32,7 @@ import {
   withMeta,
 } from './shared/kind-definition.ts'
 import { checkSelector } from './shared/pod-selector.ts'
+import { validateClaimSpec } from './shared/storage.ts'
 
 export interface StatefulSetSpec extends Omit<Immutable<appsV1.StatefulSetSpec>, 'template'> {
   readonly template: PodTemplateSpec
@@ -69,8 +73,25 @@ export const statefulSetKind = defineKind(STATEFUL_SETS, {
     return bumpGeneration(next, old, !semanticEqual(next.spec, old.spec))
   },
   prepareForStatusUpdate: (set, old) => extended(set, { spec: old.spec, status: set.status ?? NOTHING_YET }),
-  validate: validateStatefulSet,
+  validate: (set) => [
+    ...validateStatefulSet(set),
+    ...eachOf(set.spec.volumeClaimTemplates, SPEC.child('volumeClaimTemplates'), ({ spec = {} }, at) =>
+      validateClaimSpec(spec, at.child('spec')),
+    ),
+    ...inFormatOrBlank(set.spec.serviceName, isDNS1123Label, SPEC.child('serviceName')),
+  ],
   validateUpdate: (set, old) => [...validateStatefulSet(set), ...validateFixed(set.spec, old.spec)],
+  warnings: (set, old) => [
+    ...templateWarnings(set, old, set.spec.template, SPEC.child('template')),
+    ...(set.spec.volumeClaimTemplates ?? []).flatMap(({ spec }, index) =>
+      resourceWarnings(spec?.resources, SPEC.child('volumeClaimTemplates').index(index)),
+    ),
+    ...((set.spec.revisionHistoryLimit ?? 0) < 0
+      ? [
+          'spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended',
+        ]
+      : []),
+  ],
   validateStatusUpdate: validateStatus,
   row: (set, now) => [
     set.metadata.name,
@@ -134,21 +155,14 @@ function validateStatefulSet({ spec }: StatefulSet): FieldError[] {
   return errors
 }
 
-/**
- * Adds the volumes of future claims to the template, so that containers may mount them. The real server doesn't check names of volumes here:
- * the Pods of such a set are refused instead.
- */
-function withClaims({ template }: StatefulSetSpec): PodTemplateSpec {
+/** Adds the volumes of future claims to the template, so that containers may mount them. They replace volumes of their names. */
+function withClaims({ template, volumeClaimTemplates = [] }: StatefulSetSpec): PodTemplateSpec {
   const { spec } = template
-  if (spec === undefined) return template
-  const known = (spec.volumes ?? []).map(({ name }) => name)
-  const mounted = [...(spec.initContainers ?? []), ...spec.containers].flatMap((container) =>
-    (container.volumeMounts ?? []).map(({ name }) => name),
-  )
-  const missing = [...new Set(mounted)].filter((name) => !known.includes(name))
-  if (missing.length === 0) return template
-  const claimed = missing.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
-  return { ...template, spec: { ...spec, volumes: [...(spec.volumes ?? []), ...claimed] } }
+  const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''))
+  if (spec === undefined || names.size === 0) return template
+  const claimed = [...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
+  const others = (spec.volumes ?? []).filter(({ name }) => !names.has(name))
+  return { ...template, spec: { ...spec, volumes: [...claimed, ...others] } }
 }
 
 function validateStrategy({ updateStrategy = {} }: StatefulSetSpec, path: FieldPath): FieldError[] {

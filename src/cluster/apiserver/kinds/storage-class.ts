@@ -2,10 +2,19 @@
 // kubernetes/pkg/registry/storage/storageclass, its validation and its printer.
 
 import { semanticEqual } from '../../../linux/encodings/json.ts'
+import { isQualifiedName } from '../../api/formats/name-formats.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
-import { FieldPath, forbidden, notSupported, required } from '../../api/schema/field-errors.ts'
+import { FieldPath, forbidden, invalid, required } from '../../api/schema/field-errors.ts'
 import type { StorageClass } from '../../api/volumes/objects.ts'
 import { isDefaultClass, STORAGE_CLASSES } from '../../api/volumes/objects.ts'
+import {
+  eachOf,
+  inFormat,
+  oneOfIfSet,
+  repeated,
+  requiredFields,
+  requiredInFormat,
+} from '../pod-spec/choices.ts'
 import { fill } from '../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
 import { defineKind } from './shared/kind-definition.ts'
@@ -49,12 +58,46 @@ export const storageClassKind = defineKind(STORAGE_CLASSES, {
   ],
 })
 
-function validate({ provisioner, reclaimPolicy = '', volumeBindingMode = '' }: StorageClass): FieldError[] {
-  const errors: FieldError[] = []
-  if (isBlank(provisioner)) errors.push(required(FieldPath.root('provisioner'), provisioner))
-  if (!POLICIES.includes(reclaimPolicy))
-    errors.push(notSupported(FieldPath.root('reclaimPolicy'), reclaimPolicy, POLICIES))
-  if (!MODES.includes(volumeBindingMode))
-    errors.push(notSupported(FieldPath.root('volumeBindingMode'), volumeBindingMode, MODES))
-  return errors
+function validate({
+  provisioner,
+  parameters = {},
+  reclaimPolicy,
+  volumeBindingMode,
+  allowedTopologies = [],
+}: StorageClass): FieldError[] {
+  const path = FieldPath.root('allowedTopologies')
+  return [
+    ...requiredInFormat(
+      provisioner,
+      (name) => isQualifiedName(name.toLowerCase()),
+      FieldPath.root('provisioner'),
+    ),
+    ...(Object.hasOwn(parameters, '')
+      ? [invalid(FieldPath.root('parameters'), '', 'field can not be empty.')]
+      : []),
+    ...(isBlank(reclaimPolicy) ? [] : oneOfIfSet(reclaimPolicy, POLICIES, FieldPath.root('reclaimPolicy'))),
+    ...oneOfIfSet(volumeBindingMode, MODES, FieldPath.root('volumeBindingMode')),
+    ...eachOf(allowedTopologies, path, ({ matchLabelExpressions: labels = [] }, term) => {
+      const list = term.child('matchLabelExpressions')
+      if (labels.length === 0) return [required(list)]
+      const errors = eachOf(labels, list, (label, at) => [
+        ...requiredFields(label, ['values'], at),
+        ...repeated(label.values ?? [], at.child('values')),
+        ...inFormat(label.key, isQualifiedName, at.child('key')),
+      ])
+      return [
+        ...errors,
+        ...repeated(
+          labels.map(({ key }) => key),
+          list,
+          'key',
+        ),
+      ]
+    }),
+    ...repeated(
+      allowedTopologies.map((term) => JSON.stringify(term)),
+      path,
+      'matchLabelExpressions',
+    ),
+  ]
 }

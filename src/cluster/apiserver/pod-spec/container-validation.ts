@@ -1,8 +1,8 @@
 // Validation of containers. Models validateContainers and validateInitContainers of
-// kubernetes/pkg/apis/core/validation; leaves out security contexts and volume devices.
+// kubernetes/pkg/apis/core/validation.
 
 import { isDNS1123Label, isValidPortName } from '../../api/formats/name-formats.ts'
-import type { Container, ContainerPort } from '../../api/objects.ts'
+import type { Container, ContainerPort, Volume } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import {
   addErrors,
@@ -16,8 +16,9 @@ import { isBlank } from '../kinds/shared/object-meta.ts'
 import { oneOf, PROTOCOLS, portNumber } from './choices.ts'
 import { validateEnv, validateEnvFrom } from './env-validation.ts'
 import { refuseProbes, validateLifecycle, validateProbes } from './handler-validation.ts'
-import { validateResources } from './resources-validation.ts'
-import { validateVolumeMounts } from './volume-validation.ts'
+import { validateResources, validateUsedClaims } from './resources-validation.ts'
+import { validateContainerSecurity } from './security-validation.ts'
+import { validateVolumeDevices, validateVolumeMounts } from './volume-validation.ts'
 
 const PULL_POLICIES: readonly string[] = ['Always', 'IfNotPresent', 'Never']
 const MESSAGE_POLICIES: readonly string[] = ['File', 'FallbackToLogsOnError']
@@ -26,7 +27,9 @@ const RESIZED_RESOURCES: readonly string[] = ['cpu', 'memory']
 const RESIZE_POLICIES: readonly string[] = ['NotRequired', 'RestartContainer']
 
 export interface ContainerContext {
-  readonly volumeNames: ReadonlySet<string>
+  readonly volumes: ReadonlyMap<string, Volume>
+  readonly claims: readonly string[]
+  readonly hasHostUsers: boolean
   readonly gracePeriodSeconds: number | undefined
   /** False: the Pod's containers never start again. */
   readonly restarts: boolean
@@ -123,12 +126,25 @@ function validateContainer(container: Container, context: ContainerContext, path
   if (ports !== undefined) addErrors(errors, validatePorts(ports, path.child('ports')))
   if (env !== undefined) addErrors(errors, validateEnv(env, path.child('env')))
   if (envFrom !== undefined) addErrors(errors, validateEnvFrom(envFrom, path.child('envFrom')))
-  addErrors(
-    errors,
-    validateVolumeMounts(container.volumeMounts ?? [], context.volumeNames, path.child('volumeMounts')),
-  )
+  addErrors(errors, validateVolumeMounts(container, context.volumes, path.child('volumeMounts')))
+  if (container.volumeDevices !== undefined)
+    addErrors(errors, validateVolumeDevices(container, context.volumes, path.child('volumeDevices')))
   addErrors(errors, oneOf(container.imagePullPolicy, PULL_POLICIES, path.child('imagePullPolicy')))
   addErrors(errors, validateResources(container.resources, path.child('resources')))
+  if (container.resources?.claims !== undefined)
+    addErrors(
+      errors,
+      validateUsedClaims(container.resources.claims, context.claims, path.child('resources', 'claims')),
+    )
+  if (container.securityContext !== undefined)
+    addErrors(
+      errors,
+      validateContainerSecurity(
+        container.securityContext,
+        context.hasHostUsers,
+        path.child('securityContext'),
+      ),
+    )
   if (container.resizePolicy !== undefined)
     addErrors(errors, validateResizePolicy(container.resizePolicy, context, path.child('resizePolicy')))
   return errors

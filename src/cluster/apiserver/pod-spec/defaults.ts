@@ -2,6 +2,7 @@
 // the service account and priority are set by admission, as upstream does it.
 
 import { deepFreeze } from '../../../kernel/plain-data.ts'
+import { formatQuantity } from '../../api/formats/quantity.ts'
 import type {
   Container,
   Pod,
@@ -12,11 +13,14 @@ import type {
   Volume,
 } from '../../api/objects.ts'
 import { change, fill, mapShared } from './fill.ts'
+import type { SpecWithResources } from './resources-validation.ts'
+import { requestOfContainers } from './resources-validation.ts'
 
 const NO_RESOURCES: ResourceRequirements = Object.freeze({})
 const SECURITY_CONTEXT = Object.freeze({})
 const DEFAULT_FILE_MODE = 0o644
 const TOKEN_EXPIRATION_SECONDS = 3600
+const HTTP_GET = { path: '/', scheme: 'HTTP' }
 
 export function defaultPod(pod: Pod, trusted?: Pod): Pod {
   if (trusted !== undefined && pod.spec === trusted.spec) return pod
@@ -31,9 +35,23 @@ function defaultSpecOfPod(given: PodSpec | undefined): PodSpec {
   if (known !== undefined) return known
   const spec = defaultPodSpec(given)
   const withRequests = mapContainers(spec, spec.hostNetwork === true ? ofHostNetwork : requestsFromLimits)
-  const complete = fill(withRequests, { enableServiceLinks: true })
+  const linked = fill(withPodRequests(withRequests), { enableServiceLinks: true })
+  const complete =
+    (linked.terminationGracePeriodSeconds ?? 0) < 0 ? { ...linked, terminationGracePeriodSeconds: 1 } : linked
   if (given !== undefined && Object.isFrozen(given)) specsOfPods.set(given, deepFreeze(complete))
   return complete
+}
+
+/** A Pod with limits of its own requests what its containers do, or else its limits. */
+function withPodRequests(spec: SpecWithResources): SpecWithResources {
+  const { resources } = spec
+  if (resources?.limits === undefined) return spec
+  const usual = { ...resources.limits }
+  for (const name of ['cpu', 'memory']) {
+    const needed = requestOfContainers(spec, name)
+    if (needed !== undefined) usual[name] = formatQuantity(needed)
+  }
+  return change(spec, 'resources', change(resources, 'requests', fill(resources.requests ?? {}, usual)))
 }
 
 export function defaultPodTemplate(template: PodTemplateSpec | undefined): PodTemplateSpec {
@@ -53,7 +71,8 @@ function defaultPodSpec(given: PodSpec | undefined): PodSpec {
   })
   // The old name of the field stays filled in for clients that read it.
   const account = spec.serviceAccountName || spec.serviceAccount
-  if (account !== undefined) spec = fill(spec, { serviceAccountName: account, serviceAccount: account })
+  if (account !== undefined)
+    spec = change(change(spec, 'serviceAccountName', account), 'serviceAccount', account)
   if (spec.volumes !== undefined) spec = change(spec, 'volumes', mapShared(spec.volumes, defaultVolume))
   return mapContainers(spec, defaultContainer)
 }
@@ -103,6 +122,16 @@ function defaultContainer(given: Container): Container {
     const probe = container[name]
     if (probe !== undefined) container = change(container, name, defaultProbe(probe))
   }
+  for (const name of ['postStart', 'preStop'] as const) {
+    const { lifecycle } = container
+    const hook = lifecycle?.[name]
+    if (lifecycle !== undefined && hook?.httpGet !== undefined)
+      container = change(
+        container,
+        'lifecycle',
+        change(lifecycle, name, change(hook, 'httpGet', fill(hook.httpGet, HTTP_GET))),
+      )
+  }
   return container
 }
 
@@ -119,21 +148,30 @@ function defaultProbe(given: Probe): Probe {
   for (const [field, usual] of PROBE_DEFAULTS)
     if ((probe[field] ?? 0) === 0) probe = change(probe, field, usual)
   if (probe.httpGet !== undefined) {
-    return change(probe, 'httpGet', fill(probe.httpGet, { path: '/', scheme: 'HTTP' }))
+    return change(probe, 'httpGet', fill(probe.httpGet, HTTP_GET))
   }
   return probe.grpc === undefined ? probe : change(probe, 'grpc', fill(probe.grpc, { service: '' }))
 }
 
 type Variable = NonNullable<Container['env']>[number]
 
-function defaultVariable(variable: Variable): Variable {
-  const { valueFrom } = variable
-  if (valueFrom === undefined) return variable
-  const { fieldRef, resourceFieldRef } = valueFrom
-  const named = change(valueFrom, 'fieldRef', fieldRef && fill(fieldRef, { apiVersion: 'v1' }))
-  const divided = resourceFieldRef && fill(resourceFieldRef, { divisor: '0' })
-  return change(variable, 'valueFrom', change(named, 'resourceFieldRef', divided))
+const defaultVariable = (variable: Variable): Variable =>
+  change(variable, 'valueFrom', variable.valueFrom && defaultReferences(variable.valueFrom))
+
+type References = Pick<NonNullable<Variable['valueFrom']>, 'fieldRef' | 'resourceFieldRef'>
+
+function defaultReferences<T extends References>(given: T): T {
+  const { fieldRef, resourceFieldRef } = given
+  const named = change<References, 'fieldRef'>(
+    given,
+    'fieldRef',
+    fieldRef && fill(fieldRef, { apiVersion: 'v1' }),
+  )
+  return change(named, 'resourceFieldRef', resourceFieldRef && fill(resourceFieldRef, { divisor: '0' })) as T
 }
+
+const defaultOwnFields = (given: NonNullable<Volume['downwardAPI']>): typeof given =>
+  change(given, 'items', given.items && mapShared(given.items, defaultReferences))
 
 /** A tag that moves is pulled each time; one that is pinned only where the node lacks it. */
 function pullPolicyOf(image: string): 'Always' | 'IfNotPresent' {
@@ -165,9 +203,21 @@ function defaultVolume(volume: Volume): Volume {
     return change(volume, 'configMap', fill(volume.configMap, { defaultMode: DEFAULT_FILE_MODE }))
   }
   if (volume.downwardAPI !== undefined) {
-    return change(volume, 'downwardAPI', fill(volume.downwardAPI, { defaultMode: DEFAULT_FILE_MODE }))
+    return change(
+      volume,
+      'downwardAPI',
+      fill(defaultOwnFields(volume.downwardAPI), { defaultMode: DEFAULT_FILE_MODE }),
+    )
   }
   if (volume.hostPath !== undefined) return change(volume, 'hostPath', fill(volume.hostPath, { type: '' }))
+  if (volume.iscsi !== undefined)
+    return change(volume, 'iscsi', fill(volume.iscsi, { iscsiInterface: 'default' }))
+  if (volume.rbd !== undefined)
+    return change(
+      volume,
+      'rbd',
+      fill(volume.rbd, { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }),
+    )
   if (volume.projected !== undefined) return change(volume, 'projected', defaultProjected(volume.projected))
   const { ephemeral: { volumeClaimTemplate: claim } = {} } = volume
   if (claim !== undefined) {
@@ -183,7 +233,7 @@ function defaultProjected(given: NonNullable<Volume['projected']>): NonNullable<
   const projected = fill(given, { defaultMode: DEFAULT_FILE_MODE })
   const sources = mapShared(projected.sources ?? [], (source) =>
     source.serviceAccountToken === undefined
-      ? source
+      ? change(source, 'downwardAPI', source.downwardAPI && defaultOwnFields(source.downwardAPI))
       : change(
           source,
           'serviceAccountToken',

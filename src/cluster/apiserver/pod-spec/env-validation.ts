@@ -11,7 +11,9 @@ import { canonicalQuantity } from '../../api/formats/quantity.ts'
 import type { Container } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
+import { maskTrailingHyphen } from '../kinds/shared/kind-definition.ts'
 import { isBlank } from '../kinds/shared/object-meta.ts'
+import { inFormat, oneOfIfSet } from './choices.ts'
 
 type EnvVar = NonNullable<Container['env']>[number]
 type EnvFromSource = NonNullable<Container['envFrom']>[number]
@@ -84,7 +86,11 @@ function validateSources(source: EnvSource, value: string | undefined, path: Fie
   return errors
 }
 
-function validateFieldRef(reference: NonNullable<EnvSource['fieldRef']>, path: FieldPath): FieldError[] {
+export function validateFieldRef(
+  reference: NonNullable<EnvSource['fieldRef']>,
+  path: FieldPath,
+  supported = ENV_FIELDS,
+): FieldError[] {
   const { apiVersion = '', fieldPath = '' } = reference
   if (apiVersion === '') return [required(path.child('apiVersion'))]
   const at = path.child('fieldPath')
@@ -99,13 +105,13 @@ function validateFieldRef(reference: NonNullable<EnvSource['fieldRef']>, path: F
     return [invalid(at, fieldPath, `error converting fieldPath: ${cause}`)]
   }
   if (subscript === undefined) {
-    return ENV_FIELDS.includes(fieldPath) ? [] : [notSupported(at, fieldPath, ENV_FIELDS)]
+    return oneOfIfSet(fieldPath, supported, at)
   }
   const key = field === 'metadata.annotations' ? subscript.toLowerCase() : subscript
   return isQualifiedName(key).map((message) => invalid(path, key, message))
 }
 
-function validateResourceFieldRef(
+export function validateResourceFieldRef(
   { resource = '', divisor = '0' }: NonNullable<EnvSource['resourceFieldRef']>,
   path: FieldPath,
 ): FieldError[] {
@@ -147,7 +153,12 @@ export function validateEnvFrom(sources: readonly EnvFromSource[], path: FieldPa
       const nameAt = at.child(kind, 'name')
       const { name } = reference
       if (isBlank(name)) errors.push(required(nameAt))
-      else for (const message of isDNS1123Subdomain(name)) errors.push(invalid(nameAt, name, message))
+      // Upstream checks the name as a prefix, so it may end in a hyphen.
+      else
+        addErrors(
+          errors,
+          inFormat(name, (text) => isDNS1123Subdomain(maskTrailingHyphen(text, true)), nameAt),
+        )
     }
     if (count === 0) errors.push(invalid(path, '', 'must specify one of: `configMapRef` or `secretRef`'))
     else if (count > 1) errors.push(invalid(path, '', 'may not have more than one field specified at a time'))

@@ -3,12 +3,11 @@
 
 import { copied, extended } from '../../../linux/encodings/json.ts'
 
-/** The value with the members it lacks; the value itself where it lacks none. An empty text says nothing, as in Go. */
+/** The value with the members it lacks; the value itself where it lacks none.  Decoding has dropped the empty values that count as none. */
 export function fill<T extends object>(value: T, defaults: Partial<T>): T {
   let missing: Partial<T> | undefined
   for (const key in defaults) {
-    const given: unknown = value[key]
-    if ((given !== undefined && given !== '') || given === defaults[key]) continue
+    if (value[key] !== undefined || defaults[key] === undefined) continue
     missing ??= {}
     missing[key] = defaults[key]
   }

@@ -1,6 +1,7 @@
 // Validates the actions of a kubelet on a container: probes and lifecycle hooks. Models validateHandler and its callers in
-// kubernetes/pkg/apis/core/validation; leaves out the headers of HTTP requests.
+// kubernetes/pkg/apis/core/validation.
 
+import { isHeaderName } from '../../api/formats/name-formats.ts'
 import type { Container, Probe } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import {
@@ -12,7 +13,7 @@ import {
   required,
 } from '../../api/schema/field-errors.ts'
 import { isBlank } from '../kinds/shared/object-meta.ts'
-import { portNumber, validatePortReference } from './choices.ts'
+import { inFormat, portNumber, validatePortReference } from './choices.ts'
 
 type Handler = Pick<Probe, 'exec' | 'httpGet' | 'tcpSocket' | 'grpc'> & {
   readonly sleep?: { readonly seconds: number }
@@ -86,6 +87,8 @@ function validateAction(handler: Handler, path: FieldPath, grace: number | undef
     const { scheme = '' } = httpGet
     if (scheme !== 'HTTP' && scheme !== 'HTTPS')
       errors.push(notSupported(path.child('scheme'), scheme, ['HTTP', 'HTTPS']))
+    for (const { name } of httpGet.httpHeaders ?? [])
+      addErrors(errors, inFormat(name, isHeaderName, path.child('httpHeaders')))
     return errors
   }
   if (tcpSocket !== undefined) return validatePortReference(tcpSocket.port, path.child('port'))

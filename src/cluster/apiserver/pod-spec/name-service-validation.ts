@@ -53,6 +53,8 @@ function validateSearches(searches: readonly string[], path: FieldPath): FieldEr
   }
   searches.forEach((search, index) => {
     const name = search.replace(/\.$/, '')
+    if (name.length > 253)
+      errors.push(invalid(path.index(index), name, 'must be no more than 253 characters'))
     if (search !== '.' && !subdomain.test(name))
       errors.push(invalid(path.index(index), name, SUBDOMAIN_DETAIL))
   })

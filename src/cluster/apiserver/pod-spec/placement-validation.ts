@@ -1,6 +1,7 @@
 // Validates the fields that decide about a Pod's node: tolerations, affinity, spread. Models the parts of
 // kubernetes/pkg/apis/core/validation.
 
+import { has } from '../../../linux/encodings/json.ts'
 import {
   isDNS1123Label,
   isDNS1123Subdomain,
@@ -131,7 +132,11 @@ function validateLabelKeys(term: WithLabelKeys, path: FieldPath): FieldError[] {
       })
   }
   const others = new Set(term.mismatchLabelKeys)
+  const { matchLabels = {}, matchExpressions = [] } = term.labelSelector ?? {}
   term.matchLabelKeys?.forEach((key, index) => {
+    // A Pod's selector has one expression for the key by now, which the apiserver has added.
+    if (matchExpressions.filter((one) => one.key === key).length > (has(matchLabels, key) ? 0 : 1))
+      errors.push(invalid(path.index(index), key, 'exists in both matchLabelKeys and labelSelector'))
     if (!others.has(key)) return
     const detail = 'exists in both matchLabelKeys and mismatchLabelKeys'
     errors.push(invalid(path.child('matchLabelKeys').index(index), key, detail))

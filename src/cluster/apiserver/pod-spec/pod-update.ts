@@ -9,6 +9,7 @@ import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, required } from '../../api/schema/field-errors.ts'
 import { SPEC, STATUS } from '../kinds/shared/kind-definition.ts'
 import { isBlank } from '../kinds/shared/object-meta.ts'
+import { eachOf } from './choices.ts'
 import { validateSpecOfPod } from './validation.ts'
 
 const UPDATABLE =
@@ -81,7 +82,28 @@ function validateGatesUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
     const detail = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)'
     errors.push(invalid(SPEC.child('nodeSelector'), nodeSelector, detail))
   }
-  return errors
+  return gatesBefore.size > 0 ? [...errors, ...validateTermsUpdate(spec, old)] : errors
+}
+
+const HARD = 'requiredDuringSchedulingIgnoredDuringExecution'
+
+/** Each required term of a gated Pod's node affinity may only get more requirements. */
+function validateTermsUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
+  const [terms = [], before = []] = [spec, old].map(
+    ({ affinity }) => affinity?.nodeAffinity?.[HARD]?.nodeSelectorTerms,
+  )
+  const path = SPEC.child('affinity', 'nodeAffinity', HARD, 'nodeSelectorTerms')
+  if (before.length === 0) return []
+  if (terms.length !== before.length)
+    return [invalid(path, terms, 'no additions/deletions to non-empty NodeSelectorTerms list are allowed')]
+  return eachOf(terms, path, (term, at, index) => {
+    const isTighter = (['matchExpressions', 'matchFields'] as const).every((list) =>
+      (before[index]?.[list] ?? []).every((requirement, place) =>
+        semanticEqual(requirement, term[list]?.[place]),
+      ),
+    )
+    return isTighter ? [] : [invalid(at, term, 'only additions are allowed (no mutations or deletions)')]
+  })
 }
 
 /** The new spec with the old values of all fields that may change. Any remaining difference is forbidden. */
@@ -94,7 +116,15 @@ function withUpdatableFieldsOf(spec: PodSpec, old: PodSpec): PodSpec {
   } = spec
   const { nodeSelector: _selector, ...ungated } = given
   const rest = (old.schedulingGates ?? []).length === 0 ? given : ungated
-  const gated = rest === ungated && old.nodeSelector !== undefined ? { nodeSelector: old.nodeSelector } : {}
+  const { nodeAffinity: _nodes, ...ofPods } = spec.affinity ?? {}
+  const { nodeAffinity } = old.affinity ?? {}
+  const gated =
+    rest === ungated
+      ? {
+          ...(old.nodeSelector === undefined ? {} : { nodeSelector: old.nodeSelector }),
+          affinity: nodeAffinity === undefined ? ofPods : { ...ofPods, nodeAffinity },
+        }
+      : {}
   const images = (list: readonly Container[], before: readonly Container[]): readonly Container[] =>
     list.map((container, index) => {
       const image = before[index]?.image

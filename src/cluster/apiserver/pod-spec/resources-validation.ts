@@ -1,12 +1,21 @@
-// Validation of resource requests and limits. Models ValidateContainerResourceRequirements upstream; leaves
-// out claims (dynamic resource allocation).
+// Validation of resource requests and limits. Models ValidateContainerResourceRequirements upstream, and
+// the rules for the resources and claims of a whole Pod.
 
 import { own } from '../../../linux/encodings/json.ts'
-import { isQualifiedName } from '../../api/formats/name-formats.ts'
-import { compareQuantities, quantity } from '../../api/formats/quantity.ts'
-import type { ResourceRequirements } from '../../api/objects.ts'
+import { isDNS1123Label, isDNS1123Subdomain, isQualifiedName } from '../../api/formats/name-formats.ts'
+import type { Quantity } from '../../api/formats/quantity.ts'
+import {
+  addQuantities,
+  compareQuantities,
+  formatQuantity,
+  parseQuantity,
+  quantity,
+} from '../../api/formats/quantity.ts'
+import type { PodSpec, ResourceRequirements } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
-import { addErrors, forbidden, invalid, required } from '../../api/schema/field-errors.ts'
+import { addErrors, forbidden, invalid, notFound, required } from '../../api/schema/field-errors.ts'
+import { isBlank } from '../kinds/shared/object-meta.ts'
+import { eachOf, inFormatIfSet, inFormatOrBlank, oneOfIfSet, repeated, requiredInFormat } from './choices.ts'
 
 const HUGE_PAGES = 'hugepages-'
 const STANDARD_CONTAINER_RESOURCES: readonly string[] = ['cpu', 'memory', 'ephemeral-storage']
@@ -79,6 +88,8 @@ function validateAmount(name: string, amount: string, path: FieldPath): FieldErr
   if (amount.startsWith('-')) errors.push(invalid(path, amount, 'must be greater than or equal to 0'))
   if (!isNative(name) && quantity(amount).nano % 1_000_000_000n !== 0n)
     errors.push(invalid(path, amount, 'must be an integer'))
+  if (name.startsWith(HUGE_PAGES) && !isInPages(amount, name.slice(HUGE_PAGES.length)))
+    errors.push(invalid(path, amount, `${amount} is not positive integer multiple of ${name}`))
   return errors
 }
 
@@ -123,3 +134,120 @@ const isNative = (name: string): boolean => !name.includes('/') || name.includes
 /** A quota must be able to name it, too. */
 const isExtended = (name: string): boolean =>
   !name.startsWith('requests.') && isQualifiedName(`requests.${name}`).length === 0
+
+function isInPages(amount: string, pageSize: string): boolean {
+  const page = parseQuantity(pageSize)
+  return 'nano' in page && page.nano > 0n && quantity(amount).nano % page.nano === 0n
+}
+
+/** @param known the names of the Pod's `resourceClaims` */
+export function validateUsedClaims(
+  claims: readonly { readonly name: string; readonly request?: string }[],
+  known: readonly string[],
+  path: FieldPath,
+): FieldError[] {
+  const errors = eachOf(claims, path, ({ name, request }, at) => {
+    if (isBlank(name)) return [required(at)]
+    return known.includes(name)
+      ? inFormatOrBlank(request, isDNS1123Label, at.child('request'))
+      : [notFound(at, name)]
+  })
+  return [
+    ...errors,
+    ...repeated(
+      claims.map(({ name, request }) => (isBlank(request) ? name : `${name}/${request}`)),
+      path,
+    ),
+  ]
+}
+
+interface PodClaim {
+  readonly name: string
+  readonly resourceClaimName?: string
+  readonly resourceClaimTemplateName?: string
+}
+
+export function validatePodClaims(claims: readonly PodClaim[], path: FieldPath): FieldError[] {
+  const errors = eachOf(
+    claims,
+    path,
+    ({ name, resourceClaimName: claim, resourceClaimTemplateName: template }, at) => {
+      const detail =
+        claim === undefined
+          ? 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'
+          : 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified'
+      return [
+        ...requiredInFormat(name, isDNS1123Label, at.child('name')),
+        ...((claim === undefined) === (template === undefined) ? [invalid(at, name, detail)] : []),
+        ...inFormatIfSet(claim, isDNS1123Subdomain, at.child('resourceClaimName')),
+        ...inFormatIfSet(template, isDNS1123Subdomain, at.child('resourceClaimTemplateName')),
+      ]
+    },
+  )
+  return [
+    ...errors,
+    ...repeated(
+      claims.map(({ name }) => name),
+      path,
+      'name',
+    ),
+  ]
+}
+
+/** The model types of Kubernetes lack the field. */
+export type SpecWithResources = PodSpec & { readonly resources?: ResourceRequirements }
+
+/** The most that the containers request at one time; undefined: none names the resource. */
+export function requestOfContainers(
+  { containers, initContainers = [] }: PodSpec,
+  name: string,
+): Quantity | undefined {
+  const all = [...initContainers, ...containers]
+  if (all.every(({ resources }) => resources?.requests?.[name] === undefined)) return undefined
+  let running = quantity('0')
+  let most = running
+  for (const [index, { resources, restartPolicy }] of all.entries()) {
+    const sum = addQuantities(running, quantity(resources?.requests?.[name] ?? '0'))
+    if (index >= initContainers.length || restartPolicy === 'Always') running = sum
+    if (compareQuantities(sum, most) > 0) most = sum
+  }
+  return most
+}
+
+/** The resources of a whole Pod have to cover those of its containers. */
+export function validatePodResources(spec: SpecWithResources, specPath: FieldPath): FieldError[] {
+  if (spec.resources === undefined) return []
+  const { requests = {}, limits = {}, claims } = spec.resources
+  const path = specPath.child('resources')
+  const errors = validateResources(spec.resources, path)
+  if (claims !== undefined)
+    errors.push(forbidden(path.child('claims'), 'claims may not be set for Resources at pod-level'))
+  for (const [field, list] of Object.entries({ limits, requests }))
+    for (const name of Object.keys(list))
+      if (!name.startsWith(HUGE_PAGES))
+        addErrors(errors, oneOfIfSet(name, ['cpu', HUGE_PAGES, 'memory'], path.child(field).key(name)))
+  for (const [name, amount] of Object.entries(requests)) {
+    const needed = requestOfContainers(spec, name)
+    if (needed !== undefined && compareQuantities(needed, quantity(amount)) > 0)
+      errors.push(
+        invalid(
+          path.child('requests').key(name),
+          amount,
+          `must be greater than or equal to aggregate container requests of ${formatQuantity(needed)}`,
+        ),
+      )
+  }
+  for (const [index, { resources }] of spec.containers.entries())
+    for (const [name, amount] of Object.entries(resources?.limits ?? {})) {
+      const limit = own(limits, name)
+      if (limit !== undefined && compareQuantities(quantity(amount), quantity(limit)) > 0)
+        errors.push(
+          invalid(
+            path.child('containers').index(index).key(name).child('limits'),
+            amount,
+            `must be less than or equal to pod limits of ${limit}`,
+          ),
+        )
+    }
+  return errors
+}

@@ -1,5 +1,5 @@
 // Validation of pod specs and pod templates. Models ValidatePodSpec and ValidatePodTemplateSpec of
-// kubernetes/pkg/apis/core/validation; leaves out security contexts and resource claims.
+// kubernetes/pkg/apis/core/validation.
 
 import {
   isDNS1123Label,
@@ -7,7 +7,7 @@ import {
   isInRange,
   isQualifiedName,
 } from '../../api/formats/name-formats.ts'
-import type { Labels, PodSpec, PodTemplateSpec } from '../../api/objects.ts'
+import type { Labels, PodSpec, PodTemplateSpec, Volume } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import {
   addErrors,
@@ -20,11 +20,13 @@ import {
 import type { Selector } from '../../api/selectors/label-selector.ts'
 import { selectorMatches, validateLabels } from '../../api/selectors/label-selector.ts'
 import { MIRROR } from '../../api/static-pods.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { oneOf } from './choices.ts'
+import { isBlank, validateAnnotations } from '../kinds/shared/object-meta.ts'
+import { inFormat, oneOf } from './choices.ts'
 import { validateContainers, validateHostNetworkPorts, validateImagesOfPod } from './container-validation.ts'
 import { validateHostAliases, validateNameService } from './name-service-validation.ts'
 import { validateAffinity, validateSpread, validateTolerations } from './placement-validation.ts'
+import { validatePodClaims, validatePodResources, validateResources } from './resources-validation.ts'
+import { validatePodSecurity, validateProfileAnnotations } from './security-validation.ts'
 import { validateVolumes } from './volume-validation.ts'
 
 const RESTART_POLICIES: readonly string[] = ['Always', 'OnFailure', 'Never']
@@ -43,14 +45,19 @@ export function validateSpecOfPod(spec: PodSpec, path: FieldPath): FieldError[] 
 
 function validatePodSpec(spec: PodSpec, path: FieldPath, isPod: boolean): FieldError[] {
   const errors: FieldError[] = []
-  const volumeNames = new Set<string>()
-  addErrors(errors, validateVolumes(spec.volumes ?? [], volumeNames, path.child('volumes')))
+  const volumes = new Map<string, Volume>()
+  const { resourceClaims = [] } = spec
+  addErrors(errors, validateVolumes(spec.volumes ?? [], volumes, path.child('volumes')))
+  addErrors(errors, validatePodClaims(resourceClaims, path.child('resourceClaims')))
   const context = {
-    volumeNames,
+    volumes,
+    claims: resourceClaims.map(({ name }) => name),
+    hasHostUsers: spec.hostUsers !== false,
     gracePeriodSeconds: spec.terminationGracePeriodSeconds,
     restarts: spec.restartPolicy !== 'Never',
   }
   addErrors(errors, validateContainers(spec.containers, spec.initContainers ?? [], context, path))
+  addErrors(errors, validatePodResources(spec, path), validatePodSecurity(spec, path))
   if (spec.hostNetwork === true)
     addErrors(errors, validateHostNetworkPorts(spec.containers, isPod, path.child('containers')))
   addErrors(errors, oneOf(spec.restartPolicy, RESTART_POLICIES, path.child('restartPolicy')))
@@ -72,6 +79,10 @@ function validatePodSpec(spec: PodSpec, path: FieldPath, isPod: boolean): FieldE
   addErrors(errors, validateTolerations(spec.tolerations ?? [], path.child('tolerations')))
   addErrors(errors, validateHostAliases(spec, path.child('hostAliases')))
   addErrors(errors, validateNames(spec, ['priorityClassName', 'runtimeClassName'], isDNS1123Subdomain, path))
+  if (spec.runtimeClassName === '')
+    addErrors(errors, inFormat('', isDNS1123Subdomain, path.child('runtimeClassName')))
+  if (spec.overhead !== undefined)
+    addErrors(errors, validateResources({ limits: spec.overhead }, path.child('overhead')))
   if (spec.preemptionPolicy !== undefined)
     addErrors(errors, oneOf(spec.preemptionPolicy, PREEMPTION_POLICIES, path.child('preemptionPolicy')))
   return errors
@@ -86,7 +97,7 @@ export function validatePodAnnotations(
   path: FieldPath,
 ): FieldError[] {
   if (annotations === undefined) return []
-  const errors: FieldError[] = []
+  const errors = validateProfileAnnotations(annotations, spec, path)
   const { [MIRROR]: mirror, [DELETION_COST]: cost } = annotations
   if (mirror !== undefined && isBlank(spec.nodeName))
     errors.push(invalid(path.key(MIRROR), mirror, 'must set spec.nodeName if mirror pod annotation is set'))
@@ -166,6 +177,7 @@ export function validatePodTemplate(template: PodTemplateSpec, path: FieldPath):
   const errors = validateLabels(template.metadata?.labels, path.child('labels'))
   if (template.spec === undefined) return [...errors, required(path.child('spec', 'containers'))]
   const { annotations } = template.metadata ?? {}
+  addErrors(errors, validateAnnotations(annotations, path.child('annotations')))
   addErrors(errors, validatePodAnnotations(annotations, template.spec, path.child('annotations')))
   addErrors(errors, validatePodSpec(template.spec, path.child('spec'), false))
   if ((template.spec.ephemeralContainers ?? []).length > 0) {

@@ -1,7 +1,7 @@
 // Validation of a Pod's volumes and of where containers mount them. Models ValidateVolumes and ValidateVolumeMounts of
-// kubernetes/pkg/apis/core/validation; of the sources it looks into those that need no storage system.
+// kubernetes/pkg/apis/core/validation.
 
-import { isDNS1123Label } from '../../api/formats/name-formats.ts'
+import { isDNS1123Label, isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
 import type { Container, Volume } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import {
@@ -10,10 +10,14 @@ import {
   forbidden,
   invalid,
   notFound,
-  notSupported,
   required,
 } from '../../api/schema/field-errors.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
+import { validateLabels } from '../../api/selectors/label-selector.ts'
+import { isBlank, validateAnnotations } from '../kinds/shared/object-meta.ts'
+import { validateClaimSpec } from '../kinds/shared/storage.ts'
+import { eachOf, oneOfIfSet, requiredFields, requiredInFormat } from './choices.ts'
+import { validateFieldRef, validateResourceFieldRef } from './env-validation.ts'
+import { backsteps, validateStorageSource } from './storage-sources.ts'
 
 type Mount = NonNullable<Container['volumeMounts']>[number]
 type Item = NonNullable<NonNullable<Volume['configMap']>['items']>[number]
@@ -51,22 +55,12 @@ const SOURCES = [
   'ephemeral',
   'image',
 ]
-const HOST_PATH_TYPES: readonly string[] = [
-  '',
-  'BlockDevice',
-  'CharDevice',
-  'Directory',
-  'DirectoryOrCreate',
-  'File',
-  'FileOrCreate',
-  'Socket',
-]
 const MAX_MODE = 0o777
 
 /** Validates volumes, and adds the names of valid ones to `names`. Only those can be mounted. */
 export function validateVolumes(
   volumes: readonly Volume[],
-  names: Set<string>,
+  names: Map<string, Volume>,
   path: FieldPath,
 ): FieldError[] {
   return volumes.flatMap((volume, index) => {
@@ -76,7 +70,7 @@ export function validateVolumes(
     if (isBlank(name)) errors.push(required(at.child('name')))
     else for (const message of isDNS1123Label(name)) errors.push(invalid(at.child('name'), name, message))
     if (names.has(name)) errors.push(duplicate(at.child('name'), name))
-    if (errors.length === 0) names.add(name)
+    if (errors.length === 0) names.set(name, volume)
     return errors
   })
 }
@@ -91,21 +85,106 @@ function validateSources(volume: Volume, path: FieldPath): FieldError[] {
 }
 
 function validateSource(volume: Volume, source: string, path: FieldPath): FieldError[] {
-  const { hostPath, secret, configMap, persistentVolumeClaim: claim } = volume
-  if (source === 'hostPath' && hostPath !== undefined) {
-    if (isBlank(hostPath.path)) return [required(path.child('path'))]
-    const errors = backsteps(hostPath.path, path.child('path'))
-    if (!HOST_PATH_TYPES.includes(hostPath.type ?? ''))
-      errors.push(notSupported(path.child('type'), hostPath.type, HOST_PATH_TYPES))
-    return errors
-  }
+  const { secret, configMap, emptyDir, downwardAPI, projected, ephemeral, gitRepo, csi } = volume
+  if (source === 'emptyDir')
+    return String(emptyDir?.sizeLimit).startsWith('-')
+      ? [forbidden(path.child('sizeLimit'), 'SizeLimit field must be a valid resource quantity')]
+      : []
   if (source === 'secret' && secret !== undefined)
     return validateFiles('secretName', secret.secretName, secret, path)
   if (source === 'configMap' && configMap !== undefined)
     return validateFiles('name', configMap.name, configMap, path)
-  if (source === 'persistentVolumeClaim' && isBlank(claim?.claimName))
-    return [required(path.child('claimName'))]
-  return []
+  if (source === 'downwardAPI' && downwardAPI !== undefined)
+    return [
+      ...validateMode(downwardAPI.defaultMode, path.child('defaultMode')),
+      ...validateOwnFields(downwardAPI, path),
+    ]
+  if (source === 'projected' && projected !== undefined) return validateProjected(projected, path)
+  if (source === 'ephemeral' && ephemeral !== undefined)
+    return validateClaimTemplate(ephemeral, path.child('volumeClaimTemplate'))
+  const errors = validateStorageSource(volume, source, path)
+  if (source === 'gitRepo')
+    addErrors(errors, validateDescending(gitRepo?.directory ?? '', path.child('directory')))
+  if (source === 'csi' && csi?.nodePublishSecretRef !== undefined)
+    addErrors(
+      errors,
+      requiredInFormat(
+        csi.nodePublishSecretRef.name,
+        isDNS1123Subdomain,
+        path.child('nodePublishSecretRef', 'name'),
+      ),
+    )
+  return errors
+}
+
+function validateClaimTemplate(
+  { volumeClaimTemplate: template }: NonNullable<Volume['ephemeral']>,
+  path: FieldPath,
+): FieldError[] {
+  if (template === undefined) return [required(path)]
+  const { labels, annotations, ...others } = template.metadata ?? {}
+  const at = path.child('metadata')
+  return [
+    ...validateAnnotations(annotations, at.child('annotations')),
+    ...validateLabels(labels, at.child('labels')),
+    ...Object.keys(others).map((field) => forbidden(at.child(field), 'cannot be set')),
+    ...validateClaimSpec(template.spec ?? {}, path.child('spec')),
+  ]
+}
+
+/** The files of the downward API. Upstream's errors name the volume, and not the item. */
+function validateOwnFields(
+  { items = [] }: NonNullable<Volume['downwardAPI']>,
+  path: FieldPath,
+): FieldError[] {
+  return items.flatMap(({ path: file, mode, fieldRef, resourceFieldRef }) => {
+    const errors = [...validateFileName(file, path.child('path')), ...validateMode(mode, path.child('mode'))]
+    if (fieldRef !== undefined) {
+      if (resourceFieldRef !== undefined)
+        errors.push(
+          invalid(path, 'resource', 'fieldRef and resourceFieldRef can not be specified simultaneously'),
+        )
+      return [...errors, ...validateFieldRef(fieldRef, path.child('fieldRef'), FILE_FIELDS)]
+    }
+    if (resourceFieldRef === undefined)
+      return [...errors, required(path, 'one of fieldRef and resourceFieldRef is required')]
+    const at = path.child('resourceFieldRef')
+    return [
+      ...errors,
+      ...requiredFields(resourceFieldRef, ['containerName'], at),
+      ...validateResourceFieldRef(resourceFieldRef, at),
+    ]
+  })
+}
+
+const FILE_FIELDS = ['annotations', 'labels', 'name', 'namespace', 'uid'].map((field) => `metadata.${field}`)
+
+function validateProjected(
+  { defaultMode, sources }: NonNullable<Volume['projected']>,
+  path: FieldPath,
+): FieldError[] {
+  const files = new Set<string>()
+  const errors = eachOf(sources, path.child('sources'), (source, at) => {
+    const { secret, configMap, downwardAPI, serviceAccountToken: token } = source
+    const found =
+      Object.keys(source).length > 1
+        ? [forbidden(at, 'may not specify more than 1 volume type per source')]
+        : []
+    for (const [field, object] of Object.entries({ secret, configMap }))
+      if (object !== undefined) addErrors(found, validateFiles('name', object.name, object, at.child(field)))
+    if (downwardAPI !== undefined) addErrors(found, validateOwnFields(downwardAPI, at.child('downwardAPI')))
+    for (const { path: file } of (secret ?? configMap ?? downwardAPI)?.items ?? [])
+      if (!isBlank(file) && files.size === files.add(file).size)
+        found.push(invalid(path, (secret ?? configMap)?.name ?? file, 'conflicting duplicate paths'))
+    if (token === undefined) return found
+    const { expirationSeconds: seconds = 0 } = token
+    const expiry = at.child('serviceAccountToken', 'expirationSeconds')
+    if (seconds < 600) found.push(invalid(expiry, seconds, 'may not specify a duration less than 10 minutes'))
+    if (seconds > 2 ** 32)
+      found.push(invalid(expiry, seconds, 'may not specify a duration larger than 2^32 seconds'))
+    return [...found, ...validateFileName(token.path, path.child('path'))]
+  })
+  return [...validateMode(defaultMode, path.child('defaultMode')), ...errors]
 }
 
 function validateFiles(
@@ -121,14 +200,18 @@ function validateFiles(
   ]
 }
 
-function validateItem({ key, path: file = '', mode }: Item, path: FieldPath): FieldError[] {
-  const at = path.child('path')
-  const errors: FieldError[] = isBlank(key) ? [required(path.child('key'))] : []
-  if (file === '') errors.push(required(at))
-  addErrors(errors, validateDescending(file, at))
+const validateItem = (item: Item, path: FieldPath): FieldError[] => [
+  ...requiredFields(item, ['key'], path),
+  ...validateFileName(item.path, path.child('path')),
+  ...validateMode(item.mode, path.child('mode')),
+]
+
+function validateFileName(file: string | undefined, path: FieldPath): FieldError[] {
+  if (isBlank(file)) return [required(path)]
+  const errors = validateDescending(file, path)
   if (file.startsWith('..') && !file.startsWith('../'))
-    errors.push(invalid(at, file, "must not start with '..'"))
-  return [...errors, ...validateMode(mode, path.child('mode'))]
+    errors.push(invalid(path, file, "must not start with '..'"))
+  return errors
 }
 
 function validateMode(mode: number | undefined, path: FieldPath): FieldError[] {
@@ -137,8 +220,8 @@ function validateMode(mode: number | undefined, path: FieldPath): FieldError[] {
 }
 
 export function validateVolumeMounts(
-  mounts: readonly Mount[],
-  volumes: ReadonlySet<string>,
+  { volumeMounts: mounts = [], securityContext }: Container,
+  volumes: ReadonlyMap<string, Volume>,
   path: FieldPath,
 ): FieldError[] {
   const errors: FieldError[] = []
@@ -153,6 +236,7 @@ export function validateVolumeMounts(
     mountPaths.add(mountPath)
     // Upstream names the list here, and not the mount.
     if (subPath !== '') addErrors(errors, validateDescending(subPath, path.child('subPath')))
+    addErrors(errors, validatePropagation(mount, securityContext?.privileged === true, path))
     if (subPathExpr === '') return
     const expression = at.child('subPathExpr')
     if (subPath !== '')
@@ -162,10 +246,64 @@ export function validateVolumeMounts(
   return errors
 }
 
-function validateDescending(file: string, path: FieldPath): FieldError[] {
+export function validateDescending(file: string, path: FieldPath): FieldError[] {
   const errors = file.startsWith('/') ? [invalid(path, file, 'must be a relative path')] : []
   return [...errors, ...backsteps(file, path)]
 }
 
-const backsteps = (file: string, path: FieldPath): FieldError[] =>
-  file.split('/').includes('..') ? [invalid(path, file, "must not contain '..'")] : []
+function validatePropagation(
+  { mountPropagation: mode, recursiveReadOnly, readOnly }: Mount,
+  isPrivileged: boolean,
+  path: FieldPath,
+): FieldError[] {
+  if (mode === undefined && recursiveReadOnly === undefined) return []
+  const [ofMode, at] = [path.child('mountPropagation'), path.child('recursiveReadOnly')]
+  const errors = [
+    ...oneOfIfSet(mode, ['Bidirectional', 'HostToContainer', 'None'], ofMode),
+    ...oneOfIfSet(recursiveReadOnly, ['Disabled', 'Enabled', 'IfPossible'], at),
+  ]
+  if (mode === 'Bidirectional' && !isPrivileged)
+    errors.push(
+      forbidden(ofMode, 'Bidirectional mount propagation is available only to privileged containers'),
+    )
+  if (recursiveReadOnly !== 'Enabled' && recursiveReadOnly !== 'IfPossible') return errors
+  if (readOnly !== true) errors.push(forbidden(at, 'may only be specified when readOnly is true'))
+  if ((mode ?? 'None') !== 'None')
+    errors.push(forbidden(at, 'may only be specified when mountPropagation is None or not specified'))
+  return errors
+}
+
+export function validateVolumeDevices(
+  { volumeDevices: devices = [], volumeMounts: mounts = [] }: Container,
+  volumes: ReadonlyMap<string, Volume>,
+  path: FieldPath,
+): FieldError[] {
+  return eachOf(devices, path, (device, at, index) => {
+    const { name = '', devicePath = '' } = device
+    const errors = [
+      ...requiredFields(device, ['name', 'devicePath'], at),
+      ...backsteps(devicePath, at.child('devicePath')),
+    ]
+    const volume = volumes.get(name)
+    if (volume === undefined) errors.push(notFound(at.child('name'), name))
+    else if ((volume.persistentVolumeClaim ?? volume.ephemeral) === undefined)
+      errors.push(
+        invalid(
+          at.child('name'),
+          name,
+          'can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode',
+        ),
+      )
+    for (const [field, ofMount] of [
+      ['name', 'name'],
+      ['devicePath', 'mountPath'],
+    ] as const) {
+      const value = device[field]
+      if (devices.findIndex((other) => other[field] === value) < index)
+        errors.push(invalid(at.child(field), value, 'must be unique'))
+      if (mounts.some((mount) => mount[ofMount] === value))
+        errors.push(invalid(at.child(field), value, 'must not already exist in volumeMounts'))
+    }
+    return errors
+  })
+}

@@ -1,11 +1,12 @@
 // The object in a request's body: decoded against the schema of its kind, or refused in the real server's words.
 // Models apiserver/pkg/endpoints/handlers (create.go, update.go) and its strict field validation.
 
-import type { Json } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { extended, isJsonObject } from '../../../linux/encodings/json.ts'
 import type { HttpResponse } from '../../api/http.ts'
 import type { KubeObject, ObjectMeta } from '../../api/objects.ts'
 import { apiVersionOf, asResourceVersion, asUid } from '../../api/objects.ts'
+import type { DecodeResult } from '../../api/schema/decode.ts'
 import { cannotBeHandled, decode, strictDecodingError } from '../../api/schema/decode.ts'
 import type { Status } from '../../api/status.ts'
 import { badRequest } from '../../api/status.ts'
@@ -42,7 +43,10 @@ export function decodeObject(
   if (!isJsonObject(body)) reject(badRequest('the body of the request was not a JSON object'))
   const apiVersion = apiVersionOf(definition)
   checkKind(body, definition, apiVersion)
-  const decoded = decode(definition.typeName ?? definition.kind, body, trusted)
+  const decoded =
+    definition.schema === undefined
+      ? decode(definition.typeName ?? definition.kind, body, trusted)
+      : decodeCustom(body)
   const refuse =
     refusal ?? ((cause) => badRequest(cannotBeHandled(definition.kind, definition.version, cause)))
   if ('error' in decoded) return reject(refuse(decoded.error))
@@ -51,7 +55,7 @@ export function decodeObject(
   const strictErrors = added === undefined ? decoded.strictErrors : [...decoded.strictErrors, ...added]
   if (mode === 'Strict' && strictErrors.length > 0) return reject(refuse(strictDecodingError(strictErrors)))
   const { object } = decoded
-  const metadata = completeMeta(object.metadata)
+  const metadata = withUniqueOwners(call, completeMeta(object.metadata))
   const { kind } = definition
   const sent: Partial<KubeObject> = object
   const isTyped = sent.apiVersion === apiVersion && sent.kind === kind && sent.metadata === metadata
@@ -60,6 +64,12 @@ export function decodeObject(
     object: definition.applyDefaults(typed, trusted),
     warnings: mode === 'Warn' ? strictErrors : [],
   }
+}
+
+/** Of a custom object, only the metadata has a Go type. */
+function decodeCustom(body: JsonObject): DecodeResult {
+  const decoded = decode('CustomResource', { metadata: body.metadata ?? {} })
+  return 'error' in decoded ? decoded : { ...decoded, object: { ...body, ...decoded.object } }
 }
 
 function checkKind(
@@ -72,6 +82,20 @@ function checkKind(
   if (version === apiVersion && String(sentKind || kind) === kind) return
   const name = isJsonObject(metadata) ? String(metadata.name ?? '') : ''
   refuseKind({ version, kind: String(sentKind || kind), name }, definition)
+}
+
+/** Drops owner references that repeat an earlier one, and warns the client. */
+function withUniqueOwners(call: ResourceCall, metadata: ObjectMeta): ObjectMeta {
+  const { ownerReferences: owners } = metadata
+  if (owners === undefined || owners.length < 2) return metadata
+  const seen = new Set<string>()
+  const isNew = owners.map((owner) => seen.size < seen.add(JSON.stringify(owner)).size)
+  if (seen.size === owners.length) return metadata
+  const uids = owners.filter((_, index) => !isNew[index]).map(({ uid }) => uid)
+  call.warnings.push(
+    `.metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: ${uids.join(', ')}`,
+  )
+  return extended(metadata, { ownerReferences: owners.filter((_, index) => isNew[index]) })
 }
 
 function completeMeta(value: Json | undefined): ObjectMeta {
@@ -98,7 +122,7 @@ export function respondWritten(
   sent: readonly string[] = [],
   status = 200,
 ): HttpResponse {
-  const warnings = [...sent, ...call.warnings, ...(call.definition.warnings?.(object) ?? [])]
+  const warnings = [...sent, ...call.warnings]
   if (warnings.length === 0) return respond(object, status)
   return respond(object, status, { 'content-type': 'application/json', warning: warningText(warnings) })
 }

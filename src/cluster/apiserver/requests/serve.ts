@@ -44,7 +44,12 @@ function* answerTo(call: Call, route: ResourceRoute, ready: boolean): Task<HttpR
   try {
     const former = formerKindOf(call.request)
     const request = former === undefined ? call.request : inPresentVersion(former, call.request)
-    const resource = resourceCall({ ...call, request }, route, servedKind(route.kind))
+    const served = servedKind(route.kind)
+    const resource = resourceCall(
+      { ...call, request },
+      route,
+      former?.stricter === undefined ? served : { ...served, definition: former.stricter },
+    )
     warnings = resource.warnings
     if (isView(resource.served)) {
       if (route.verb !== 'get' && route.verb !== 'list') return reject(methodNotAllowed())

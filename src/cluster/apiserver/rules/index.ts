@@ -3,6 +3,7 @@
 import { textOfField } from '../../api/schema/field-texts.ts'
 import { definitionErrors } from '../custom/validation/definitions.ts'
 import { objectErrors } from '../custom/validation/objects.ts'
+import { extraErrors } from '../extra/validation/index.ts'
 import type { RuleParts } from '../lazy-rules.ts'
 import { validateByPolicies } from './policies.ts'
 import { hookCalls, reviewText, verdictOf } from './webhooks.ts'
@@ -14,6 +15,7 @@ export const RULE_PARTS: RuleParts = {
   policyErrors,
   bindingErrors,
   webhookErrors,
+  extraErrors,
   validateByPolicies,
   hookCalls,
   reviewText,

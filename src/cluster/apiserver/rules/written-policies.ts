@@ -1,7 +1,13 @@
 // Validates policies, bindings and webhooks when they are written. Models kubernetes/pkg/apis/admissionregistration/validation.
 
-import { isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
+import {
+  isDNS1035Label,
+  isDNS1123Subdomain,
+  isQualifiedName,
+  isValidPathSegment,
+} from '../../api/formats/name-formats.ts'
 import type { KubeObject } from '../../api/objects.ts'
+import { parseGroupVersion } from '../../api/objects.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import {
   addErrors,
@@ -12,6 +18,7 @@ import {
   notSupported,
   required,
 } from '../../api/schema/field-errors.ts'
+import { validateLabelSelector } from '../../api/selectors/label-selector.ts'
 import type { Field } from '../cel/types.ts'
 import { plain } from '../cel/types.ts'
 import type {
@@ -20,6 +27,15 @@ import type {
   ValidatingAdmissionPolicyBinding,
 } from '../kinds/admission-policies.ts'
 import type { Webhook, WebhookConfiguration } from '../kinds/webhook-configurations.ts'
+import {
+  eachOf,
+  inFormat,
+  inFormatOrBlank,
+  oneOfIfSet,
+  repeated,
+  requiredInFormat,
+} from '../pod-spec/choices.ts'
+import { clientErrors, REVIEW_VERSIONS, reviewVersionErrors } from './client-config.ts'
 import { compiled, conditionErrors, expressionErrors } from './expressions.ts'
 import type { ResourceRule } from './matching.ts'
 import { namesOf, variablesType } from './policy-names.ts'
@@ -30,19 +46,11 @@ const FAILURES = ['Fail', 'Ignore']
 const REASONS = ['Forbidden', 'Invalid', 'RequestEntityTooLarge']
 const OPERATIONS = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']
 
-function oneOf(
-  value: string | undefined,
-  allowed: readonly string[],
-  path: FieldPath,
-): readonly FieldError[] {
-  return value === undefined || allowed.includes(value) ? [] : [notSupported(path, value, allowed)]
-}
-
 export function policyErrors(given: KubeObject): readonly FieldError[] {
   const { spec } = given as ValidatingAdmissionPolicy
   const { validations = [], auditAnnotations = [], matchConstraints, paramKind, failurePolicy } = spec
   const errors: FieldError[] = []
-  addErrors(errors, oneOf(failurePolicy, FAILURES, SPEC.child('failurePolicy')))
+  addErrors(errors, oneOfIfSet(failurePolicy, FAILURES, SPEC.child('failurePolicy')))
   if (paramKind !== undefined) addErrors(errors, kindErrors(paramKind, SPEC.child('paramKind')))
   const match = SPEC.child('matchConstraints')
   if (matchConstraints === undefined) errors.push(required(match))
@@ -69,11 +77,13 @@ export function policyErrors(given: KubeObject): readonly FieldError[] {
       errors.push(invalid(at.child('message'), message, 'must not contain line breaks'))
     if (messageExpression !== '')
       addErrors(errors, expressionErrors(messageExpression, whole, at.child('messageExpression'), ['string']))
-    addErrors(errors, oneOf(reason, REASONS, at.child('reason')))
+    addErrors(errors, oneOfIfSet(reason, REASONS, at.child('reason')))
   }
   for (const [i, { key = '', valueExpression = '' }] of auditAnnotations.entries()) {
     const at = SPEC.child('auditAnnotations').index(i)
-    if (key === '') errors.push(required(at.child('key')))
+    addErrors(errors, inFormat(`${given.metadata.name}/${key}`, isQualifiedName, at.child('key')))
+    if (auditAnnotations.findIndex((other) => other.key === key) < i)
+      errors.push(duplicate(at.child('key'), key))
     addErrors(
       errors,
       expressionErrors(valueExpression, whole, at.child('valueExpression'), ['string', 'null']),
@@ -111,16 +121,31 @@ function kindErrors(
   if (apiVersion === '') errors.push(required(at))
   else if (apiVersion.split('/').length > 2)
     errors.push(invalid(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`))
-  if (kind === '') errors.push(required(path.child('kind')))
+  else {
+    const { group, version } = parseGroupVersion(apiVersion)
+    addErrors(errors, inFormatOrBlank(group, isDNS1123Subdomain, at), inFormat(version, isDNS1035Label, at))
+  }
+  addErrors(
+    errors,
+    requiredInFormat(kind, (text) => isDNS1035Label(text.toLowerCase()), path.child('kind')),
+  )
   return errors
 }
 
+const selectorErrors = (
+  { namespaceSelector = {}, objectSelector = {} }: MatchResources,
+  path: FieldPath,
+): FieldError[] => [
+  ...validateLabelSelector(namespaceSelector, path.child('namespaceSelector')),
+  ...validateLabelSelector(objectSelector, path.child('objectSelector')),
+]
+
 function matchErrors(match: MatchResources, path: FieldPath): readonly FieldError[] {
-  const errors: FieldError[] = []
+  const errors = selectorErrors(match, path)
   for (const name of ['resourceRules', 'excludeResourceRules'] as const)
     for (const [i, rule] of (match[name] ?? []).entries())
       addErrors(errors, ruleErrors(rule, path.child(name).index(i)))
-  return [...errors, ...oneOf(match.matchPolicy, ['Equivalent', 'Exact'], path.child('matchPolicy'))]
+  return [...errors, ...oneOfIfSet(match.matchPolicy, ['Equivalent', 'Exact'], path.child('matchPolicy'))]
 }
 
 const WHAT = { apiGroups: 'API groups', apiVersions: 'API versions', operations: 'operations' } as const
@@ -132,12 +157,43 @@ function ruleErrors(rule: ResourceRule, path: FieldPath): readonly FieldError[] 
     if (given.length === 0) errors.push(required(path.child(name)))
     if (name === 'operations')
       for (const [i, one] of given.entries())
-        addErrors(errors, oneOf(one, OPERATIONS, path.child(name).index(i)))
+        addErrors(errors, oneOfIfSet(one, OPERATIONS, path.child(name).index(i)))
     if (given.includes('*') && given.length > 1)
       errors.push(invalid(path.child(name), given, `if '*' is present, must not specify other ${WHAT[name]}`))
   }
-  if ((rule.resources ?? []).length === 0) errors.push(required(path.child('resources')))
-  return [...errors, ...oneOf(rule.scope, ['*', 'Cluster', 'Namespaced'], path.child('scope'))]
+  const { apiVersions, resources = [], resourceNames = [] } = rule
+  const names = path.child('resourceNames')
+  addErrors(
+    errors,
+    eachOf(apiVersions, path.child('apiVersions'), (version, at) => (version === '' ? [required(at)] : [])),
+  )
+  addErrors(errors, resourceErrors(resources, path.child('resources')), repeated(resourceNames, names))
+  addErrors(
+    errors,
+    eachOf(resourceNames, names, (name, at) => inFormat(name, isValidPathSegment, at)),
+  )
+  return [...errors, ...oneOfIfSet(rule.scope, ['*', 'Cluster', 'Namespaced'], path.child('scope'))]
+}
+
+/** No resource may follow a wildcard that covers it. */
+function resourceErrors(resources: readonly string[], path: FieldPath): readonly FieldError[] {
+  if (resources.length === 0) return [required(path)]
+  const errors = eachOf(resources, path, (resource, at, index) => {
+    if (resource === '') return [required(at)]
+    const [name, subresource] = resource.split('/')
+    const wildcards = subresource === undefined ? [] : [`${name}/*`, `*/${subresource}`]
+    return wildcards
+      .filter((wildcard) => resources.slice(0, index).includes(wildcard))
+      .map((wildcard) => invalid(at, resource, `if '${wildcard}' is present, must not specify ${resource}`))
+  })
+  if (resources.includes('*/*') && resources.length > 1)
+    errors.push(invalid(path, resources, "if '*/*' is present, must not specify other resources"))
+  // Upstream looks at the last resource without a subresource only.
+  if (resources.includes('*') && resources.findLast((resource) => !resource.includes('/')) !== '*')
+    errors.push(
+      invalid(path, resources, "if '*' is present, must not specify other resources without subresources"),
+    )
+  return errors
 }
 
 const ACTIONS = ['Audit', 'Deny', 'Warn']
@@ -150,7 +206,7 @@ export function bindingErrors(given: KubeObject): readonly FieldError[] {
     matchResources,
   } = (given as ValidatingAdmissionPolicyBinding).spec
   const errors: FieldError[] = []
-  if (policyName === '') errors.push(required(SPEC.child('policyName')))
+  addErrors(errors, requiredInFormat(policyName, isDNS1123Subdomain, SPEC.child('policyName')))
   if (paramRef !== undefined) {
     const at = SPEC.child('paramRef')
     const { name = '', selector, parameterNotFoundAction = '' } = paramRef
@@ -159,9 +215,14 @@ export function bindingErrors(given: KubeObject): readonly FieldError[] {
     if (name !== '' && selector !== undefined)
       for (const part of ['name', 'selector'])
         errors.push(forbidden(at.child(part), 'name and selector are mutually exclusive'))
+    addErrors(
+      errors,
+      inFormatOrBlank(name, isValidPathSegment, at.child('name')),
+      validateLabelSelector(selector ?? {}, at.child('selector')),
+    )
     const action = at.child('parameterNotFoundAction')
     if (parameterNotFoundAction === '') errors.push(required(action))
-    else addErrors(errors, oneOf(parameterNotFoundAction, ['Deny', 'Allow'], action))
+    else addErrors(errors, oneOfIfSet(parameterNotFoundAction, ['Deny', 'Allow'], action))
   }
   if (matchResources !== undefined)
     addErrors(errors, matchErrors(matchResources, SPEC.child('matchResources')))
@@ -180,8 +241,6 @@ export function bindingErrors(given: KubeObject): readonly FieldError[] {
     )
   return errors
 }
-
-const REVIEWS = ['v1', 'v1beta1']
 
 export function webhookErrors(given: KubeObject): readonly FieldError[] {
   const errors: FieldError[] = []
@@ -213,11 +272,11 @@ function hookErrors(hook: Webhook, at: FieldPath): readonly FieldError[] {
     matchConditions = [],
   } = hook
   for (const [i, rule] of rules.entries()) addErrors(errors, ruleErrors(rule, at.child('rules').index(i)))
-  addErrors(errors, oneOf(hook.failurePolicy, FAILURES, at.child('failurePolicy')))
-  addErrors(errors, oneOf(hook.matchPolicy, ['Equivalent', 'Exact'], at.child('matchPolicy')))
+  addErrors(errors, oneOfIfSet(hook.failurePolicy, FAILURES, at.child('failurePolicy')))
+  addErrors(errors, oneOfIfSet(hook.matchPolicy, ['Equivalent', 'Exact'], at.child('matchPolicy')))
   const effects = at.child('sideEffects')
   if (sideEffects === undefined) errors.push(required(effects, 'must specify one of None, NoneOnDryRun'))
-  else addErrors(errors, oneOf(sideEffects, ['None', 'NoneOnDryRun'], effects))
+  else addErrors(errors, oneOfIfSet(sideEffects, ['None', 'NoneOnDryRun'], effects))
   if (timeoutSeconds > 30 || timeoutSeconds < 1)
     errors.push(
       invalid(
@@ -228,44 +287,14 @@ function hookErrors(hook: Webhook, at: FieldPath): readonly FieldError[] {
     )
   const versions = at.child('admissionReviewVersions')
   if (admissionReviewVersions.length === 0)
-    errors.push(required(versions, `must specify one of ${REVIEWS.join(', ')}`))
-  else if (!admissionReviewVersions.some((one) => REVIEWS.includes(one)))
-    errors.push(
-      invalid(versions, admissionReviewVersions, `must include at least one of ${REVIEWS.join(', ')}`),
-    )
+    errors.push(required(versions, `must specify one of ${REVIEW_VERSIONS.join(', ')}`))
+  else addErrors(errors, reviewVersionErrors(admissionReviewVersions, versions))
+  addErrors(errors, selectorErrors(hook, at))
   if ('reinvocationPolicy' in hook)
-    addErrors(errors, oneOf(hook.reinvocationPolicy, ['IfNeeded', 'Never'], at.child('reinvocationPolicy')))
+    addErrors(
+      errors,
+      oneOfIfSet(hook.reinvocationPolicy, ['IfNeeded', 'Never'], at.child('reinvocationPolicy')),
+    )
   addErrors(errors, clientErrors(hook.clientConfig ?? {}, at.child('clientConfig')))
   return [...errors, ...conditionErrors(matchConditions, NAMES, at.child('matchConditions'))]
-}
-
-function clientErrors(
-  { url, service }: Partial<Webhook['clientConfig']>,
-  at: FieldPath,
-): readonly FieldError[] {
-  if ((url === undefined) === (service === undefined))
-    return [required(at, 'exactly one of url or service is required')]
-  const errors: FieldError[] = []
-  if (url !== undefined) {
-    const [, scheme = ''] = /^([a-z]+):\/\//i.exec(url) ?? []
-    const form = '; desired format: https://host[/path]'
-    if (scheme !== 'https')
-      errors.push(invalid(at.child('url'), scheme, `'https' is the only allowed URL scheme${form}`))
-    else if (!/^https:\/\/[^/?#]/.test(url))
-      errors.push(invalid(at.child('url'), '', `host must be specified${form}`))
-  }
-  if (service !== undefined) {
-    const { name = '', namespace = '', path, port = 443 } = service
-    const here = at.child('service')
-    if (name === '') errors.push(required(here.child('name')))
-    if (namespace === '') errors.push(required(here.child('namespace')))
-    if (port < 1 || port > 65_535)
-      errors.push(
-        invalid(here.child('port'), port, 'port is not valid: must be between 1 and 65535, inclusive'),
-      )
-    if (path !== undefined && !path.startsWith('/'))
-      for (const why of ["must start with a '/'", 'segment[0] may not be empty'])
-        errors.push(invalid(here.child('path'), path, why))
-  }
-  return errors
 }

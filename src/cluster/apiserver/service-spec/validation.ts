@@ -1,6 +1,7 @@
 // Validation of Services. Models ValidateServiceCreate and ValidateServiceUpdate of kubernetes/pkg/apis/core/validation for
-// a cluster of one address family; leaves out the ranges that a load balancer takes traffic from.
+// a cluster of one address family.
 
+import { isIPv6, isValidCIDR } from '../../api/formats/ip-formats.ts'
 import {
   isDNS1123Label,
   isDNS1123Subdomain,
@@ -20,7 +21,16 @@ import {
 import { validateLabels } from '../../api/selectors/label-selector.ts'
 import { SPEC } from '../kinds/shared/kind-definition.ts'
 import { isBlank } from '../kinds/shared/object-meta.ts'
-import { oneOf, PROTOCOLS, validatePortReference } from '../pod-spec/choices.ts'
+import {
+  eachOf,
+  inFormat,
+  inFormatIfSet,
+  oneOf,
+  oneOfIfSet,
+  PROTOCOLS,
+  portNumber,
+  validatePortReference,
+} from '../pod-spec/choices.ts'
 import { validateIP } from '../pod-spec/name-service-validation.ts'
 import { hasClusterIP, isExternal, isHeadless, needsHealthCheck } from './service-types.ts'
 
@@ -31,7 +41,21 @@ const MAX_CLIENT_IP_TIMEOUT_SECONDS = 86_400
 const PORTS = SPEC.child('ports')
 
 export function validateServiceUpdate(service: Service, old: Service): readonly FieldError[] {
-  return [...validateClusterIPUpdate(service.spec, old.spec), ...validateService(service)]
+  const [{ spec }, before] = [service, old.spec]
+  const errors = validateClusterIPUpdate(spec, before)
+  if (
+    spec.type === 'LoadBalancer' &&
+    before.type === spec.type &&
+    spec.loadBalancerClass !== before.loadBalancerClass
+  )
+    errors.push(invalid(SPEC.child('loadBalancerClass'), spec.loadBalancerClass, 'may not change once set'))
+  if (
+    needsHealthCheck(spec) &&
+    needsHealthCheck(before) &&
+    spec.healthCheckNodePort !== before.healthCheckNodePort
+  )
+    errors.push(forbidden(SPEC.child('healthCheckNodePort'), 'field is immutable'))
+  return [...errors, ...validateService(service)]
 }
 
 export function validateService({ spec }: Service): readonly FieldError[] {
@@ -142,10 +166,20 @@ function validateClusterIPs(spec: ServiceSpec): FieldError[] {
     else if (ipFamilies.indexOf(family) < index) errors.push(duplicate(at, family))
     else if (family === 'IPv6' && !isOpen) errors.push(invalid(at, family, 'not configured on this cluster'))
   })
+  addErrors(
+    errors,
+    oneOfIfSet(
+      ipFamilyPolicy,
+      ['PreferDualStack', 'RequireDualStack', 'SingleStack'],
+      SPEC.child('ipFamilyPolicy'),
+    ),
+  )
   if (ipFamilyPolicy === 'RequireDualStack' && !isOpen) {
     const detail = 'this cluster is not configured for dual-stack services'
     errors.push(invalid(SPEC.child('ipFamilyPolicy'), ipFamilyPolicy, detail))
   }
+  if (new Set(clusterIPs.map(isIPv6)).size < clusterIPs.length)
+    errors.push(invalid(path, clusterIPs, 'may specify no more than one IP for each IP family'))
   clusterIPs.forEach((address, index) => {
     if (index > 0 || address !== 'None') addErrors(errors, validateIP(address, path.index(index)))
   })
@@ -188,10 +222,21 @@ const internalPort = ({ protocol = '', port = 0 }: ServicePort): object => ({
 })
 
 function validateLoadBalancer(spec: ServiceSpec): FieldError[] {
-  if (spec.type === 'LoadBalancer') return []
-  return (['allocateLoadBalancerNodePorts', 'loadBalancerClass'] as const)
+  if (spec.type === 'LoadBalancer')
+    return [
+      ...inFormatIfSet(spec.loadBalancerClass, isQualifiedName, SPEC.child('loadBalancerClass')),
+      ...eachOf(spec.loadBalancerSourceRanges, SPEC.child('LoadBalancerSourceRanges'), (range, at) =>
+        inFormat(range.trim(), isValidCIDR, at),
+      ),
+    ]
+  return (['allocateLoadBalancerNodePorts', 'loadBalancerClass', 'loadBalancerSourceRanges'] as const)
     .filter((field) => spec[field] !== undefined)
-    .map((field) => forbidden(SPEC.child(field), "may only be used when `type` is 'LoadBalancer'"))
+    .map((field) =>
+      forbidden(
+        SPEC.child(field.replace(/^l(?=.*Ranges)/, 'L')),
+        "may only be used when `type` is 'LoadBalancer'",
+      ),
+    )
 }
 
 function validateTrafficPolicies(spec: ServiceSpec): FieldError[] {
@@ -207,6 +252,8 @@ function validateTrafficPolicies(spec: ServiceSpec): FieldError[] {
     const detail = "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"
     errors.push(invalid(SPEC.child('healthCheckNodePort'), healthCheckNodePort, detail))
   }
+  if (healthCheckNodePort !== 0 && needsHealthCheck(spec))
+    addErrors(errors, portNumber(healthCheckNodePort, SPEC.child('healthCheckNodePort')))
   if (internalTrafficPolicy !== undefined && !POLICIES.includes(internalTrafficPolicy))
     errors.push(notSupported(SPEC.child('internalTrafficPolicy'), internalTrafficPolicy, POLICIES))
   if (trafficDistribution !== undefined && !DISTRIBUTIONS.includes(trafficDistribution))

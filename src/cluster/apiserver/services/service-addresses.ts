@@ -50,8 +50,9 @@ export function allocate(
   object: KubeObject,
   old: KubeObject | null,
   random: () => number,
+  isDryRun = false,
 ): AddressResult {
-  const claimer: Claimer = { state, owner: ownerOf(object), isNew: old === null, random }
+  const claimer: Claimer = { isDryRun, state, owner: ownerOf(object), isNew: old === null, random }
   let result: AddressResult = { ok: true, service: object as Service }
   for (const step of [allocateAddress, allocatePorts, allocateHealthCheck]) {
     const { service } = result
@@ -67,6 +68,7 @@ interface Claimer {
   readonly state: ServiceAddresses
   readonly owner: string
   readonly isNew: boolean
+  readonly isDryRun: boolean
   readonly random: () => number
 }
 
@@ -149,10 +151,11 @@ function allocateHealthCheck(claimer: Claimer, service: Service): AddressResult 
 }
 
 /** Claims a node port for a Service. Returns the error if that fails. */
-function claimPort({ state, owner }: Claimer, port: number): string | undefined {
+function claimPort({ state, owner, isDryRun }: Claimer, port: number): string | undefined {
   const holder = state.ports.get(String(port))
   if (holder !== undefined && holder !== owner) return 'provided port is already allocated'
-  if (port < FIRST_PORT || port >= FIRST_PORT + PORTS)
+  // In a dry run, upstream only asks whether the port is taken.
+  if (!isDryRun && (port < FIRST_PORT || port >= FIRST_PORT + PORTS))
     return 'provided port is not in the valid range. The range of valid ports is 30000-32767'
   state.ports.set(String(port), owner)
   return undefined

@@ -151,10 +151,21 @@ export function validateNow(
 export const validateAdmission = (call: ResourceCall, request: AdmissionRequest): Task<readonly Claim[]> =>
   step((state, context) => validateNow(state, context, call, request, request.object))
 
-/** Collects the plugins' warnings about an object that they have accepted. A write to `scale` gets none. */
-export function* warn(call: ResourceCall, object: KubeObject, old: KubeObject | null): Task<void> {
+/** Upstream limits the size of all warnings instead. */
+const MAX_WARNINGS = 100
+
+/** Collects the warnings of the kind and of the plugins about an accepted object. A write to a subresource gets none. */
+export function* warn(
+  call: ResourceCall,
+  object: KubeObject,
+  old: KubeObject | null,
+  sent?: KubeObject,
+): Task<void> {
+  if (call.asked !== '') return
+  const own = call.definition.warnings?.(object, old ?? undefined, sent)
+  if (own !== undefined && own.length > 0) call.warnings.push(...own.slice(0, MAX_WARNINGS))
   const request = admissionRequest(call, old === null ? 'CREATE' : 'UPDATE', object, old)
-  const plugins = call.asked === '' ? warningPlugins(ADMISSION, request) : []
+  const plugins = warningPlugins(ADMISSION, request)
   if (plugins.length === 0) return
   const warnings = yield* step((state, context) =>
     plugins.flatMap((plugin) => plugin.warnings?.(request, surroundings(state, context)) ?? []),

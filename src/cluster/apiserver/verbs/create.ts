@@ -90,7 +90,7 @@ export function* createNew(call: ResourceCall, sent: KubeObject): Task<KubeObjec
       isValidated = true
     }
     if (call.dryRun) {
-      yield* warn(call, object, null)
+      yield* warn(call, object, null, sent)
       return yield* rehearse(call, object, key)
     }
     if (draft.claims.length > 0 && !isSettled) {
@@ -106,7 +106,7 @@ export function* createNew(call: ResourceCall, sent: KubeObject): Task<KubeObjec
     if (written.ok && written.value !== null) {
       const { value } = written
       yield* phase(call, 'storage', () => [createdNote(key, value)])
-      yield* warn(call, value, null)
+      yield* warn(call, value, null, sent)
       return value
     }
     yield* giveBack(call, object)
@@ -187,7 +187,7 @@ function draftOf(
   const claims = validateNow(state, context, call, request, prepared)
   const object = managedBy(withAddresses(state, context, call, prepared, null), managers)
   const lease = isCoreKind(definition, 'Event') && !call.dryRun ? sharedEventLease(state, context) : 0
-  const key = keyOfObject(call.served, namespace, name)
+  const key = keyOfObject(call.served, namespace, prepared.metadata.name)
   return { admitted, object, stored: toStore(object), key, lease, claims, isRuled: isRuled(state) }
 }
 
@@ -233,7 +233,7 @@ export function withAddresses(
   old: KubeObject | null,
 ): KubeObject {
   if (!isCoreKind(call.definition, 'Service') || call.route.subresource !== '') return object
-  const result = allocate(state.addresses, object, old, () => context.random())
+  const result = allocate(state.addresses, object, old, () => context.random(), call.dryRun)
   if (result.ok) return result.service
   return refuse(context, call, 'validation', result.status)
 }

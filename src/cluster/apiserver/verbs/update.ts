@@ -213,7 +213,7 @@ function validateChange(context: Context, call: ResourceCall, object: KubeObject
       definition.validateUpdate(object, old))
     : (definition.validateStatusByRules?.(lazyCode.get(LAZY_RULES), object, old) ??
       definition.validateStatusUpdate(object, old))
-  const general = validateObjectMetaUpdate(object, old)
+  const general = validateObjectMetaUpdate(object, old, definition.hasFreeFinalizers)
   if (general.length > 0 || own.length > 0)
     refuse(context, call, 'validation', invalidObject(definition, object.metadata.name, [...general, ...own]))
   recordPhase(context, call, 'validation')

@@ -19,7 +19,7 @@ test('what a stale cache would refuse is decided by what is stored', () => {
     harness.call('PATCH', `${PODS}/web`, { headers: MERGE, body: { metadata: { labels: { a: null } } } })
       .status,
   ).toBe(200)
-  expect(objectIn<Pod>(harness.call('GET', `${PODS}/web`)).metadata.labels).toEqual({})
+  expect(objectIn<Pod>(harness.call('GET', `${PODS}/web`)).metadata.labels).toBeUndefined()
 })
 
 test('a Pod that was changed behind the cache is bound as it is stored', () => {

@@ -11,12 +11,15 @@ import {
   invalid,
   notSupported,
   required,
+  tooMany,
 } from '../../../api/schema/field-errors.ts'
 import type { CustomResourceDefinition } from '../../kinds/custom-resource-definition.ts'
+import { eachOf, oneOf, repeated } from '../../pod-spec/choices.ts'
+import { clientErrors, reviewVersionErrors } from '../../rules/client-config.ts'
 import type { Schema } from '../custom-schema.ts'
-import { isSchema } from '../custom-schema.ts'
+import { isSchema, unknownFields } from '../custom-schema.ts'
 import { goText } from './go-text.ts'
-import { schemaErrors } from './schema-rules.ts'
+import { schemaAt, schemaErrors } from './schema-rules.ts'
 import { structuralErrors } from './structural.ts'
 import { ValueValidator } from './values.ts'
 
@@ -34,7 +37,7 @@ export function definitionErrors(
 ): readonly FieldError[] {
   const errors: FieldError[] = []
   const { group, names } = spec
-  if (metadata.name !== `${names.plural}.${group}`)
+  if (old === undefined && metadata.name !== `${names.plural}.${group}`)
     errors.push(invalid(METADATA.child('name'), metadata.name, 'must be spec.names.plural+"."+spec.group'))
   addErrors(errors, groupErrors(group), scopeErrors(spec.scope), versionErrors(spec), nameErrors(names))
   addErrors(errors, conversionErrors(spec), storedErrors(spec, status.storedVersions ?? []))
@@ -46,19 +49,22 @@ export function definitionErrors(
         'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead',
       ),
     )
-  if (
-    /(?:^|\.)(?:k8s|kubernetes)\.io$/.test(group) &&
-    (metadata.annotations?.[APPROVED] ?? '') === '' &&
-    old === undefined
-  )
-    errors.push(
-      required(
-        METADATA.child('annotations').key(APPROVED),
-        `protected groups must have approval annotation "${APPROVED}", see https://github.com/kubernetes/enhancements/pull/1111`,
-      ),
-    )
+  const approval = metadata.annotations?.[APPROVED] ?? ''
+  const isNewApproval = old === undefined || approval !== (old.metadata.annotations?.[APPROVED] ?? '')
+  if (/(?:^|\.)(?:k8s|kubernetes)\.io$/.test(group) && isNewApproval)
+    addErrors(errors, approvalErrors(approval))
   if (old !== undefined) addErrors(errors, changeErrors(spec, old.spec))
   return errors
+}
+
+function approvalErrors(approval: string): readonly FieldError[] {
+  const at = METADATA.child('annotations').key(APPROVED)
+  const detail = (more: string): string =>
+    `protected groups must have approval annotation "${APPROVED}"${more}, see https://github.com/kubernetes/enhancements/pull/1111`
+  if (approval === '') return [required(at, detail(''))]
+  return /^(unapproved|[a-zA-Z]+:\/\/[^/\s])/.test(approval)
+    ? []
+    : [invalid(at, approval, detail(' with either a URL or a reason starting with "unapproved"'))]
 }
 
 function groupErrors(group: string): readonly FieldError[] {
@@ -100,6 +106,11 @@ function versionErrors({ versions }: Spec): readonly FieldError[] {
       addErrors(errors, wholeSchemaErrors(schema, version, here.child('schema', 'openAPIV3Schema')))
     if (columns === undefined) addErrors(errors, columnErrors(version, here))
     if (subresources === undefined) addErrors(errors, scaleErrors(version, here))
+    addErrors(
+      errors,
+      deprecationErrors(version, here.child('deprecationWarning')),
+      selectableErrors(version, (top === undefined ? here : SPEC).child('selectableFields')),
+    )
   }
   const [first] = versions
   const shown = versions.map((version) =>
@@ -110,7 +121,7 @@ function versionErrors({ versions }: Spec): readonly FieldError[] {
   if (versions.filter(({ storage }) => storage).length !== 1)
     errors.push(invalid(at, shown, 'must have exactly one version marked as storage version'))
   if (first === undefined) return errors
-  const wrong = isDNS1035Label(first.name)
+  const wrong = first.name === '' ? [] : isDNS1035Label(first.name)
   if (wrong.length > 0) errors.push(invalid(SPEC.child('version'), first.name, wrong.join()))
   if (top !== undefined)
     addErrors(errors, wholeSchemaErrors(top, first, SPEC.child('validation', 'openAPIV3Schema')))
@@ -155,6 +166,8 @@ function defaultErrors(schema: Schema, path: FieldPath): readonly FieldError[] {
   const { default: usual, items, properties = {}, additionalProperties } = schema
   const at = path.child('default')
   const errors = usual === undefined ? [] : [...new ValueValidator(at).errors(usual, schema, at)]
+  if (usual !== undefined && unknownFields(usual, schema).length > 0)
+    errors.push(invalid(at, usual, 'must not have unknown fields'))
   if (items !== undefined) addErrors(errors, defaultErrors(items, path.child('items')))
   for (const [name, property] of Object.entries(properties))
     addErrors(errors, defaultErrors(property, path.child('properties').key(name)))
@@ -163,16 +176,19 @@ function defaultErrors(schema: Schema, path: FieldPath): readonly FieldError[] {
   return errors
 }
 
+const COLUMN_FORMATS = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password']
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string']
 
 function columnErrors({ additionalPrinterColumns = [] }: Version, path: FieldPath): readonly FieldError[] {
-  return additionalPrinterColumns.flatMap(({ name, type, jsonPath }, i) => {
+  return additionalPrinterColumns.flatMap(({ name, type, format, jsonPath }, i) => {
     const at = path.child('additionalPrinterColumns').index(i)
     const errors: FieldError[] = []
     const types = `must be one of ${COLUMN_TYPES.join()}`
     if ((name ?? '') === '') errors.push(required(at.child('name')))
     if ((type ?? '') === '') errors.push(required(at.child('type'), types))
     else if (!COLUMN_TYPES.includes(type)) errors.push(invalid(at.child('type'), type, types))
+    if (format !== undefined && !COLUMN_FORMATS.includes(format))
+      errors.push(invalid(at.child('format'), format, `must be one of ${COLUMN_FORMATS.join()}`))
     if ((jsonPath ?? '') === '') errors.push(required(at.child('JSONPath')))
     else addErrors(errors, pathErrors(jsonPath, at.child('JSONPath')))
     return errors
@@ -188,14 +204,21 @@ function scaleErrors({ subresources }: Version, path: FieldPath): readonly Field
   const parts = [
     ['specReplicasPath', '.spec'],
     ['statusReplicasPath', '.status'],
+    ['labelSelectorPath', '.spec', '.status'],
   ] as const
-  return parts.flatMap(([name, below]) => {
+  return parts.flatMap(([name, ...below]) => {
     const text = scale[name] ?? ''
     const at = path.child('subresources', `scale.${name}`)
-    if (text === '') return [required(at)]
+    if (text === '') return name === 'labelSelectorPath' ? [] : [required(at)]
     const errors = pathErrors(text, at)
-    if (errors.length > 0 || text.startsWith(`${below}.`)) return errors
-    return [invalid(at, text, `should be a json path under ${below}`)]
+    if (errors.length > 0 || below.some((root) => text.startsWith(`${root}.`))) return errors
+    return [
+      invalid(
+        at,
+        text,
+        `should be a json path under ${below.length > 1 ? 'either ' : ''}${below.join(' or ')}`,
+      ),
+    ]
   })
 }
 
@@ -204,15 +227,13 @@ function nameErrors(names: Spec['names']): readonly FieldError[] {
   const at = SPEC.child('names')
   for (const name of ['plural', 'singular', 'kind', 'listKind'] as const)
     if ((names[name] ?? '') === '') errors.push(required(at.child(name)))
-  const validate = (path: FieldPath, text = '', isMixed = false): void => {
-    const wrong = text === '' ? [] : isDNS1035Label(isMixed ? text.toLowerCase() : text)
+  const validate = (path: FieldPath, text: string | undefined, isMixed = false): void => {
+    const wrong = text === undefined ? [] : isDNS1035Label(isMixed ? text.toLowerCase() : text)
     const before = isMixed ? 'may have mixed case, but should otherwise match: ' : ''
     if (wrong.length > 0) errors.push(invalid(path, text, before + wrong.join()))
   }
-  validate(at.child('plural'), names.plural)
-  validate(at.child('singular'), names.singular)
-  validate(at.child('kind'), names.kind, true)
-  validate(at.child('listKind'), names.listKind, true)
+  for (const name of ['plural', 'singular', 'kind', 'listKind'] as const)
+    validate(at.child(name), names[name] || undefined, /kind/i.test(name))
   for (const [i, name] of (names.shortNames ?? []).entries()) validate(at.child('shortNames').index(i), name)
   if (names.kind !== '' && names.kind === names.listKind)
     errors.push(invalid(at.child('listKind'), names.listKind, 'kind and listKind may not be the same'))
@@ -222,16 +243,52 @@ function nameErrors(names: Spec['names']): readonly FieldError[] {
 
 function conversionErrors({ conversion }: Spec): readonly FieldError[] {
   const at = SPEC.child('conversion')
-  const { strategy = 'None', webhook } = conversion ?? {}
-  if (!['None', 'Webhook'].includes(strategy))
-    return [notSupported(at.child('strategy'), strategy, ['None', 'Webhook'])]
-  if (strategy === 'None') return []
-  const errors: FieldError[] = []
-  if (webhook?.clientConfig === undefined)
-    errors.push(required(at.child('webhookClientConfig'), 'required when strategy is set to Webhook'))
-  if ((webhook?.conversionReviewVersions ?? []).length === 0)
-    errors.push(required(at.child('conversionReviewVersions')))
-  return errors
+  const { strategy, webhook: { clientConfig, conversionReviewVersions: versions } = {} } = conversion ?? {
+    strategy: 'None',
+  }
+  const [client, reviews] = [at.child('webhookClientConfig'), at.child('conversionReviewVersions')]
+  if (strategy === 'Webhook')
+    return [
+      ...(clientConfig === undefined
+        ? [required(client, 'required when strategy is set to Webhook')]
+        : clientErrors(clientConfig, client)),
+      ...((versions ?? []).length === 0 ? [required(reviews)] : reviewVersionErrors(versions ?? [], reviews)),
+    ]
+  const detail = 'should not be set when strategy is not set to Webhook'
+  return [
+    ...oneOf(strategy, ['None', 'Webhook'], at.child('strategy')),
+    ...(clientConfig === undefined ? [] : [forbidden(client, detail)]),
+    ...((versions ?? []).length === 0 ? [] : [forbidden(reviews, detail)]),
+  ]
+}
+
+function deprecationErrors(
+  { deprecated, deprecationWarning: text }: Version,
+  path: FieldPath,
+): readonly FieldError[] {
+  if (text === undefined) return []
+  if (deprecated !== true) return [invalid(path, text, 'can only be set for deprecated versions')]
+  if (text === '') return [invalid(path, text, 'must not be an empty string')]
+  return text.length > 256 ? [invalid(path, text, 'must be <= 256 characters long')] : []
+}
+
+function selectableErrors(version: Version, path: FieldPath): readonly FieldError[] {
+  const texts = version.selectableFields?.map(({ jsonPath = '' }) => jsonPath) ?? []
+  const errors = eachOf(texts, path, (text, item) => {
+    const at = item.child('jsonPath')
+    if (text === '') return [required(at)]
+    const field = schemaAt(schemaIn(version) ?? {}, text)
+    if (field === undefined) return [invalid(at, text, 'is an invalid path: does not refer to a valid field')]
+    if (text.startsWith('.metadata')) return [invalid(at, text, 'must not point to fields in metadata')]
+    const detail =
+      'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.'
+    return ['string', 'boolean', 'integer'].includes(field.type ?? '') ? [] : [invalid(at, text, detail)]
+  })
+  return [
+    ...errors,
+    ...repeated(texts, path, 'jsonPath'),
+    ...(texts.length > 8 ? [tooMany(path, texts.length, 8)] : []),
+  ]
 }
 
 function storedErrors({ versions }: Spec, stored: readonly string[]): readonly FieldError[] {

@@ -1,10 +1,17 @@
 // Validates a custom object as a whole. Models apiextensions-apiserver's registry/customresource/strategy.go.
+
 import type { Json } from '../../../../linux/encodings/json.ts'
-import { asJson, own } from '../../../../linux/encodings/json.ts'
-import type { KubeObject } from '../../../api/objects.ts'
+import { asJson, isJsonArray, isJsonObject, own } from '../../../../linux/encodings/json.ts'
+import { isDNS1035Label, isValidPathSegment } from '../../../api/formats/name-formats.ts'
+import type { KubeObject, ObjectMeta } from '../../../api/objects.ts'
+import { decode } from '../../../api/schema/decode.ts'
 import type { FieldError, FieldErrorType } from '../../../api/schema/field-errors.ts'
-import { FieldPath, invalid } from '../../../api/schema/field-errors.ts'
+import { addErrors, FieldPath, invalid } from '../../../api/schema/field-errors.ts'
+import { validateLabels } from '../../../api/selectors/label-selector.ts'
+import { validateAnnotations } from '../../kinds/shared/object-meta.ts'
+import { eachOf, inFormatOrBlank, requiredFields } from '../../pod-spec/choices.ts'
 import type { Schema } from '../custom-schema.ts'
+import { isSchema } from '../custom-schema.ts'
 import { duplicates } from './list-types.ts'
 import { RuleValidator } from './rules.ts'
 import { ValueValidator } from './values.ts'
@@ -40,7 +47,7 @@ export function objectErrors(
             old && own(asJson(old), 'status'),
           )
       : new ValueValidator().errors(json, schema, FieldPath.WHOLE, before)
-  const errors = [...values, ...duplicates(json, schema)]
+  const errors = [...values, ...duplicates(json, schema), ...embeddedErrors(json, schema, FieldPath.WHOLE)]
   if (!hasRules(schema)) return errors
   if (errors.some(({ type }) => BLOCKING.includes(type)))
     return [...errors, invalid(FieldPath.WHOLE, undefined, NOT_CHECKED)]
@@ -61,4 +68,40 @@ function hasRules(schema: Schema): boolean {
     known.set(schema, has)
   }
   return has
+}
+
+/** Objects of other kinds inside a custom object have to say what they are. */
+function embeddedErrors(
+  value: Json,
+  schema: Schema | boolean | undefined,
+  path: FieldPath,
+): readonly FieldError[] {
+  if (!isSchema(schema)) return []
+  if (isJsonArray(value)) return eachOf(value, path, (item, at) => embeddedErrors(item, schema.items, at))
+  if (!isJsonObject(value)) return []
+  const errors = Object.entries(value).flatMap(([name, member]) =>
+    embeddedErrors(
+      member,
+      own(schema.properties ?? {}, name) ?? schema.additionalProperties,
+      path.child(name),
+    ),
+  )
+  if (schema['x-kubernetes-embedded-resource'] !== true) return errors
+  const { kind, apiVersion, metadata = null } = value
+  addErrors(errors, requiredFields(value, ['apiVersion', 'kind'], path))
+  for (const [field, text] of Object.entries({ apiVersion, kind }))
+    if (text !== undefined && typeof text !== 'string')
+      errors.push(invalid(path.child(field), text, 'must be a string'))
+  if (typeof kind === 'string')
+    addErrors(errors, inFormatOrBlank(kind.toLowerCase(), isDNS1035Label, path.child('kind')))
+  const at = path.child('metadata')
+  const decoded = decode('ObjectMeta', metadata ?? {})
+  if ('error' in decoded) return [...errors, invalid(at, metadata, decoded.error)]
+  const { name, labels, annotations } = decoded.object as Partial<ObjectMeta>
+  return [
+    ...errors,
+    ...inFormatOrBlank(name, isValidPathSegment, at.child('name')),
+    ...validateLabels(labels, at.child('labels')),
+    ...validateAnnotations(annotations, at.child('annotations')),
+  ]
 }

@@ -16,6 +16,15 @@ import { typeOfSchema } from './schema-types.ts'
 
 const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string']
 const REASONS = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired']
+const UNSUPPORTED = [
+  '$ref',
+  '$schema',
+  'id',
+  'additionalItems',
+  'patternProperties',
+  'definitions',
+  'dependencies',
+]
 const RULES = 'x-kubernetes-validations'
 
 interface Place {
@@ -58,6 +67,10 @@ function findings(schema: Schema, place: Place): Findings {
   if (type !== '' && !TYPES.includes(type)) errors.push(notSupported(path.child('type'), type, TYPES))
   if (schema.default !== undefined && place.noDefaults !== undefined)
     errors.push(forbidden(path.child('default'), `must not be set ${place.noDefaults}`))
+  for (const keyword of UNSUPPORTED)
+    if (keyword in schema) errors.push(forbidden(path.child(keyword), `${keyword} is not supported`))
+  if (Array.isArray(items))
+    errors.push(forbidden(path.child('items'), 'items must be a schema object and not an array'))
   if (schema.uniqueItems === true)
     errors.push(
       forbidden(
@@ -140,6 +153,10 @@ function extensionErrors(schema: Schema, path: FieldPath): readonly FieldError[]
     errors.push(kind === undefined ? required(at, why) : invalid(at, kind, why))
   }
   if (kind === 'map') addErrors(errors, mapErrors(schema, keys, path))
+  if ((kind === 'map' || kind === 'set') && items?.nullable === true)
+    errors.push(
+      forbidden(path.child('items', 'nullable'), `cannot be nullable when x-kubernetes-list-type is ${kind}`),
+    )
   return errors
 }
 
@@ -147,6 +164,8 @@ function mapErrors({ items }: Schema, keys: readonly string[], path: FieldPath):
   const errors: FieldError[] = []
   const named = path.child('x-kubernetes-list-map-keys')
   if (keys.length === 0) errors.push(required(named, 'must not be empty if x-kubernetes-list-type is map'))
+  if (new Set(keys).size < keys.length)
+    errors.push(invalid(named, keys, 'must not contain duplicate entries'))
   if (items === undefined) return errors
   if (items.type !== 'object')
     errors.push(
@@ -206,25 +225,25 @@ function writtenErrors(schema: Schema, given: Rule, path: FieldPath): readonly F
     errors.push(required(path.child('messageExpression'), 'messageExpression must be non-empty if specified'))
   if (reason !== undefined && !REASONS.includes(reason))
     errors.push(notSupported(path.child('reason'), reason, REASONS))
-  if (fieldPath !== '' && !isPathIn(schema, fieldPath))
+  if (fieldPath !== '' && schemaAt(schema, fieldPath) === undefined)
     errors.push(invalid(path.child('fieldPath'), fieldPath, 'must be a valid path'))
   return errors
 }
 
-/** True if `.spec['a.b'].c` leads to a field of the schema. */
-function isPathIn(schema: Schema, text: string): boolean {
+/** The schema of the field to which `.spec['a.b'].c` leads; undefined: there is none. */
+export function schemaAt(schema: Schema, text: string): Schema | undefined {
   const steps = text.match(/\.[^.[\]']+|\['(?:[^'\\]|\\.)*'\]/g) ?? []
-  if (steps.join('') !== text || steps.length === 0) return false
+  if (steps.join('') !== text || steps.length === 0) return undefined
   let here = schema
   for (const step of steps) {
     const name = step.startsWith('.') ? step.slice(1) : step.slice(2, -2)
     const { properties, additionalProperties } = here
     const rest = properties === undefined ? additionalProperties : undefined
     const next: Schema | undefined = isSchema(rest) ? rest : own(properties ?? {}, name)
-    if (next === undefined) return false
+    if (next === undefined) return undefined
     here = next
   }
-  return true
+  return here
 }
 
 function compilationErrors(
@@ -247,7 +266,7 @@ function compilationErrors(
         throw error
       }
     }
-    const program = compiled(rule.rule)
+    const program = compiled(rule.rule ?? '')
     if (typeof program === 'string') {
       errors.push(invalid(at.child('rule'), shown, program))
       continue

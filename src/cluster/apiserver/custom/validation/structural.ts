@@ -50,7 +50,15 @@ class Structure {
       this.add(forbidden(path.child('additionalProperties'), 'must not be used at the root'))
     if (isSchema(additionalProperties))
       this.schema(additionalProperties, 'field', path.child('additionalProperties'))
-    this.values(schema, path, isEither)
+    this.values(schema, path, true)
+    if (isEither && (keepsAll || isResource))
+      this.add(
+        invalid(
+          path.child(`x-kubernetes-${keepsAll ? 'preserve-unknown-fields' : 'embedded-resource'}`),
+          true,
+          'must be false if x-kubernetes-int-or-string is true',
+        ),
+      )
     if (isResource && type !== 'object') {
       const why = 'must be object if x-kubernetes-embedded-resource is true'
       this.add(type === '' ? required(path.child('type'), why) : invalid(path.child('type'), type, why))
@@ -91,13 +99,13 @@ class Structure {
       )
   }
 
-  /** @param isEither the types of an int-or-string may stand in its first `anyOf` */
-  private values(schema: Schema, path: FieldPath, isEither: boolean): void {
+  /** @param mayHaveTypes the two types of an int-or-string may stand in its `anyOf`, or in that of its first `allOf` */
+  private values(schema: Schema, path: FieldPath, mayHaveTypes: boolean): void {
     const { anyOf = [], allOf = [], oneOf = [], not, pattern = '' } = schema
-    if (!(isEither && deepEqual(anyOf, INT_OR_STRING)))
+    if (!(mayHaveTypes && deepEqual(anyOf, INT_OR_STRING)))
       for (const [i, one] of anyOf.entries()) this.nested(one, path.child('anyOf').index(i), false)
     for (const [i, one] of allOf.entries())
-      this.nested(one, path.child('allOf').index(i), isEither && i === 0)
+      this.nested(one, path.child('allOf').index(i), mayHaveTypes && i === 0)
     for (const [i, one] of oneOf.entries()) this.nested(one, path.child('oneOf').index(i), false)
     if (not !== undefined) this.nested(not, path.child('not'), false)
     const wrong = pattern === '' ? '' : patternOf(pattern)
@@ -107,8 +115,8 @@ class Structure {
       )
   }
 
-  private nested(schema: Schema, path: FieldPath, isEither: boolean): void {
-    this.values(schema, path, isEither)
+  private nested(schema: Schema, path: FieldPath, mayHaveTypes: boolean): void {
+    this.values(schema, path, mayHaveTypes)
     const { items, properties = {}, additionalProperties } = schema
     if (items !== undefined) this.nested(items, path.child('items'), false)
     for (const [name, property] of Object.entries(properties))

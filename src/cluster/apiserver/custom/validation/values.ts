@@ -139,7 +139,17 @@ export class ValueValidator {
     const refuse = (rule: string): void => {
       errors.push(this.wrong(path, value, rule))
     }
-    if (multipleOf !== undefined && !isMultiple(value, multipleOf)) refuse(`be a multiple of ${multipleOf}`)
+    // Upstream cuts the factor to a whole number if the value is one.
+    if (multipleOf !== undefined && multipleOf < 1 && Number.isInteger(value))
+      errors.push(
+        invalid(
+          path,
+          Math.trunc(multipleOf),
+          `factor MultipleOf declared for ${this.name(path)} must be positive: ${Math.trunc(multipleOf)}`,
+        ),
+      )
+    else if (multipleOf !== undefined && !isMultiple(value, multipleOf))
+      refuse(`be a multiple of ${multipleOf}`)
     if (minimum !== undefined) {
       if (exclusiveMinimum === true && value <= minimum) refuse(`be greater than ${minimum}`)
       else if (value < minimum) refuse(`be greater than or equal to ${minimum}`)

@@ -1,11 +1,14 @@
 // The shared parts of the four kinds of access control: rules and subjects, with upstream's validation of both
 // (pkg/apis/rbac/validation).
+
 import type * as rbacV1 from 'kubernetes-types/rbac/v1'
 import { extended, semanticEqual } from '../../../../linux/encodings/json.ts'
+import { isDNS1123Subdomain, isValidPathSegment } from '../../../api/formats/name-formats.ts'
 import type { Immutable, KubeObject } from '../../../api/objects.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, FieldPath, invalid, notSupported, required } from '../../../api/schema/field-errors.ts'
-import { fill, mapShared } from '../../pod-spec/fill.ts'
+import { inFormatOrBlank, oneOfIfSet, requiredInFormat } from '../../pod-spec/choices.ts'
+import { change, fill, mapShared } from '../../pod-spec/fill.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text, wide } from './columns.ts'
 import type { NameRule } from './kind-definition.ts'
 
@@ -58,7 +61,8 @@ export function withBindingDefaults<T extends Bound>(binding: T): T {
   const subjects = mapShared(binding.subjects ?? [], (subject) =>
     subject.kind === 'ServiceAccount' ? subject : fill(subject, { apiGroup: RBAC }),
   )
-  const roleRef = fill(binding.roleRef ?? { apiGroup: '', kind: '', name: '' }, { apiGroup: RBAC })
+  const given = binding.roleRef ?? { apiGroup: '', kind: '', name: '' }
+  const roleRef = change(given, 'apiGroup', given.apiGroup || RBAC)
   return extended(binding, subjects.length === 0 ? { roleRef } : { roleRef, subjects })
 }
 
@@ -69,13 +73,17 @@ export function validateBinding({ roleRef, subjects = [] }: Bound, isNamespaced:
   if (roleRef.apiGroup !== RBAC) errors.push(notSupported(ROLE.child('apiGroup'), roleRef.apiGroup, [RBAC]))
   const kinds = isNamespaced ? ['Role', 'ClusterRole'] : ['ClusterRole']
   if (!kinds.includes(roleRef.kind)) errors.push(notSupported(ROLE.child('kind'), roleRef.kind, kinds))
-  if ((roleRef.name ?? '') === '') errors.push(required(ROLE.child('name')))
+  addErrors(errors, requiredInFormat(roleRef.name, isValidPathSegment, ROLE.child('name')))
   for (const [index, subject] of subjects.entries()) {
     const path = FieldPath.root('subjects').index(index)
     if ((subject.name ?? '') === '') errors.push(required(path.child('name')))
-    const supported = ['Group', 'ServiceAccount', 'User']
-    if (!supported.includes(subject.kind))
-      errors.push(notSupported(path.child('kind'), subject.kind, supported))
+    const { kind = '', apiGroup = '' } = subject
+    const supported = ['ServiceAccount', 'User', 'Group']
+    if (!supported.includes(kind)) errors.push(notSupported(path.child('kind'), kind, supported))
+    else
+      addErrors(errors, oneOfIfSet(apiGroup, [kind === 'ServiceAccount' ? '' : RBAC], path.child('apiGroup')))
+    if (kind === 'ServiceAccount')
+      addErrors(errors, inFormatOrBlank(subject.name, isDNS1123Subdomain, path.child('name')))
     if (subject.kind === 'ServiceAccount' && !isNamespaced && (subject.namespace ?? '') === '')
       errors.push(required(path.child('namespace')))
   }

@@ -9,6 +9,8 @@ export interface FormerKind {
   readonly definition: KindDefinition
   /** The stored kind, if its group is another one. */
   readonly stored?: ResourceRef<KubeObject>
+  /** The stored kind with the validation of this version, if that refuses more. */
+  readonly stricter?: KindDefinition
   /** Takes whole objects and patches. */
   toPresent(object: JsonObject): JsonObject
   toFormer(object: JsonObject): JsonObject

@@ -110,6 +110,8 @@ export interface KindDefinition<T extends KubeObject = KubeObject> extends Resou
   readonly columns: readonly Column[]
   /** For kinds that have a `kubectl rollout`. */
   readonly rollout?: Rollout<T>
+  /** True if a finalizer needs no domain, as in the kinds that apiextensions-apiserver serves. */
+  readonly hasFreeFinalizers?: true
   readonly nameRule: NameRule
   /** The paths of unknown fields, for kinds without a Go type. */
   unknownFields?(object: JsonObject): readonly string[]
@@ -130,8 +132,8 @@ export interface KindDefinition<T extends KubeObject = KubeObject> extends Resou
   validateByRules?(rules: RuleParts, object: T, old?: T): readonly FieldError[]
   /** Replaces `validateStatusUpdate` in the same way. */
   validateStatusByRules?(rules: RuleParts, object: T, old: T): readonly FieldError[]
-  /** Warnings to the client about an object that was accepted. */
-  warnings?(object: T): readonly string[]
+  /** Warnings to the client about an object that was accepted. A new object has no `old`, but `sent`, as in `validate`. */
+  warnings?(object: T, old?: T, sent?: T): readonly string[]
   /** The cells of a table row; `nowMicros` is virtual time. */
   row(object: T, nowMicros: number): readonly Cell[]
   /** For workloads: the number of ready Pods and of wanted ones, as the stage shows it. */

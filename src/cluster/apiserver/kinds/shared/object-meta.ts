@@ -34,7 +34,7 @@ const FINALIZERS = METADATA.child('finalizers')
 
 export function validateObjectMeta(
   { metadata }: KubeObject,
-  { namespaced, nameRule }: KindDefinition,
+  { namespaced, nameRule, hasFreeFinalizers }: KindDefinition,
 ): FieldError[] {
   const errors: FieldError[] = []
   const { generateName, name, namespace } = metadata
@@ -51,12 +51,17 @@ export function validateObjectMeta(
   if (annotations !== undefined) addErrors(errors, validateAnnotations(annotations, ANNOTATIONS))
   if (ownerReferences !== undefined)
     addErrors(errors, validateOwnerReferences(ownerReferences, OWNER_REFERENCES))
-  if (finalizers !== undefined) addErrors(errors, validateFinalizers(finalizers, FINALIZERS))
+  if (finalizers !== undefined)
+    addErrors(errors, validateFinalizers(finalizers, FINALIZERS, hasFreeFinalizers))
   return errors
 }
 
 /** Upstream restores fields that a client may not change before this runs, so these checks are mostly guards. */
-export function validateObjectMetaUpdate(object: KubeObject, old: KubeObject): FieldError[] {
+export function validateObjectMetaUpdate(
+  object: KubeObject,
+  old: KubeObject,
+  areFinalizersFree = false,
+): FieldError[] {
   const meta = object.metadata
   const before = old.metadata
   if (meta === before && !isBlank(meta.resourceVersion)) return []
@@ -92,7 +97,7 @@ export function validateObjectMetaUpdate(object: KubeObject, old: KubeObject): F
     addErrors(errors, validateOwnerReferences(meta.ownerReferences ?? [], OWNER_REFERENCES))
   }
   if (!deepEqual(meta.finalizers, before.finalizers)) {
-    addErrors(errors, validateFinalizersOfKubernetes(meta.finalizers ?? [], FINALIZERS))
+    addErrors(errors, validateFinalizers(meta.finalizers ?? [], FINALIZERS, areFinalizersFree))
   }
   return errors
 }
@@ -106,7 +111,7 @@ const IMMUTABLE_FIELDS = [
   'deletionGracePeriodSeconds',
 ] as const
 
-function validateAnnotations(annotations: Labels | undefined, path: FieldPath): FieldError[] {
+export function validateAnnotations(annotations: Labels | undefined, path: FieldPath): FieldError[] {
   if (annotations === undefined) return []
   const errors: FieldError[] = []
   let bytes = 0
@@ -151,14 +156,18 @@ function versionOf(apiVersion = ''): string {
   return apiVersion.indexOf('/', slash + 1) > slash && slash >= 0 ? '' : apiVersion.slice(slash + 1)
 }
 
-function validateFinalizers(finalizers: readonly string[], path: FieldPath): FieldError[] {
+export function validateFinalizers(
+  finalizers: readonly string[],
+  path: FieldPath,
+  areFree = false,
+): FieldError[] {
   const errors: FieldError[] = []
   for (const finalizer of finalizers) addInvalid(errors, path, finalizer, isQualifiedName(finalizer))
   if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion')) {
     const detail = 'finalizer orphan and foregroundDeletion cannot be both set'
     errors.push(invalid(path, finalizers, detail))
   }
-  return [...errors, ...validateFinalizersOfKubernetes(finalizers, path)]
+  return areFree ? errors : [...errors, ...validateFinalizersOfKubernetes(finalizers, path)]
 }
 
 /** Kubernetes' own rule for finalizers, on top of the API machinery's. Its errors name the element. */
@@ -179,3 +188,14 @@ export function immutableField(value: unknown, old: unknown, path: FieldPath): F
 export function isBlank(text: string | undefined): text is undefined | '' {
   return text === undefined || text === ''
 }
+
+/** An error for each of these fields that differs from the old object's. A new object has no `old`. */
+export const immutableFields = <T extends object>(
+  object: T,
+  old: T | undefined,
+  fields: readonly (keyof T & string)[],
+  path: FieldPath,
+): FieldError[] =>
+  old === undefined
+    ? []
+    : fields.flatMap((field) => immutableField(object[field], old[field], path.child(field)))

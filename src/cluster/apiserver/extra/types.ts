@@ -1,0 +1,55 @@
+// The objects of the extra kinds.
+
+import type * as flowcontrolV1 from 'kubernetes-types/flowcontrol/v1'
+import type * as nodeV1 from 'kubernetes-types/node/v1'
+import type * as storageV1 from 'kubernetes-types/storage/v1'
+import type { Immutable, NamespacedMeta, ObjectMeta, PodTemplateSpec, Stored } from '../../api/objects.ts'
+
+type Model<T> = Immutable<Omit<T, 'apiVersion' | 'kind' | 'metadata'>>
+
+export interface PodTemplate extends Stored<'v1', 'PodTemplate', NamespacedMeta> {
+  readonly template: PodTemplateSpec
+}
+export interface RuntimeClass
+  extends Stored<'node.k8s.io/v1', 'RuntimeClass', ObjectMeta>,
+    Model<nodeV1.RuntimeClass> {}
+export interface CSIDriver
+  extends Stored<'storage.k8s.io/v1', 'CSIDriver', ObjectMeta>,
+    Model<storageV1.CSIDriver> {}
+export interface CSINode
+  extends Stored<'storage.k8s.io/v1', 'CSINode', ObjectMeta>,
+    Model<storageV1.CSINode> {}
+export interface CSIStorageCapacity
+  extends Stored<'storage.k8s.io/v1', 'CSIStorageCapacity', NamespacedMeta>,
+    Model<storageV1.CSIStorageCapacity> {}
+export interface VolumeAttachment
+  extends Stored<'storage.k8s.io/v1', 'VolumeAttachment', ObjectMeta>,
+    Model<storageV1.VolumeAttachment> {}
+export interface VolumeAttributesClass
+  extends Stored<'storage.k8s.io/v1', 'VolumeAttributesClass', ObjectMeta> {
+  readonly driverName: string
+  readonly parameters?: Readonly<Record<string, string>>
+}
+export interface FlowSchema extends Stored<'flowcontrol.apiserver.k8s.io/v1', 'FlowSchema', ObjectMeta> {
+  readonly spec: Immutable<flowcontrolV1.FlowSchemaSpec>
+  readonly status?: Immutable<flowcontrolV1.FlowSchemaStatus>
+}
+export interface PriorityLevelConfiguration
+  extends Stored<'flowcontrol.apiserver.k8s.io/v1', 'PriorityLevelConfiguration', ObjectMeta> {
+  readonly spec: Immutable<flowcontrolV1.PriorityLevelConfigurationSpec>
+  readonly status?: Immutable<flowcontrolV1.PriorityLevelConfigurationStatus>
+}
+export interface IPAddress extends Stored<'networking.k8s.io/v1', 'IPAddress', ObjectMeta> {
+  readonly spec: {
+    readonly parentRef?: {
+      readonly group?: string
+      readonly resource?: string
+      readonly namespace?: string
+      readonly name?: string
+    }
+  }
+}
+export interface ServiceCIDR extends Stored<'networking.k8s.io/v1', 'ServiceCIDR', ObjectMeta> {
+  readonly spec: { readonly cidrs?: readonly string[] }
+  readonly status?: { readonly conditions?: readonly object[] }
+}

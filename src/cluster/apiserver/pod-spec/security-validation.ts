@@ -1,0 +1,239 @@
+// Validates the security contexts of a Pod and its containers, and what its operating system and user namespace rule out.
+// Models validatePodSpecSecurityContext and ValidateSecurityContext of kubernetes/pkg/apis/core/validation, and the older
+// annotations for profiles.
+
+import { own } from '../../../linux/encodings/json.ts'
+import { isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
+import type { Container, Labels, Pod, PodSpec } from '../../api/objects.ts'
+import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
+import { forbidden, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
+import { METADATA } from '../kinds/shared/kind-definition.ts'
+import { isBlank } from '../kinds/shared/object-meta.ts'
+import { eachOf, inFormatIfSet, inRange, oneOfIfSet, repeated } from './choices.ts'
+import { validateDescending } from './volume-validation.ts'
+
+type PodContext = NonNullable<PodSpec['securityContext']> & {
+  readonly supplementalGroupsPolicy?: string
+  readonly seLinuxChangePolicy?: string
+}
+type Context = NonNullable<Container['securityContext']>
+
+const MAX_ID = 2_147_483_647
+const PROFILE_TYPES: readonly string[] = ['Localhost', 'RuntimeDefault', 'Unconfined']
+const SYSCTL = '([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?'
+const sysctlName = new RegExp(`^${SYSCTL}$`)
+
+export function validatePodSecurity(spec: PodSpec, specPath: FieldPath): FieldError[] {
+  const context: PodContext = spec.securityContext ?? {}
+  const path = specPath.child('securityContext')
+  const errors = [
+    ...validateShared(context, path),
+    ...inRange(context.fsGroup, 0, MAX_ID, path.child('fsGroup')),
+    ...eachOf(context.supplementalGroups, path.child('supplementalGroups'), (id, at) =>
+      inRange(id, 0, MAX_ID, at),
+    ),
+    ...validateSysctls(spec, path.child('sysctls')),
+    ...oneOfIfSet(
+      context.fsGroupChangePolicy,
+      ['Always', 'OnRootMismatch'],
+      path.child('fsGroupChangePolicy'),
+    ),
+    ...oneOfIfSet(
+      context.supplementalGroupsPolicy,
+      ['Merge', 'Strict'],
+      path.child('supplementalGroupsPolicy'),
+    ),
+    ...oneOfIfSet(context.seLinuxChangePolicy, ['Recursive'], path.child('seLinuxChangePolicy')),
+    ...validateSystem(spec, specPath),
+  ]
+  if (spec.shareProcessNamespace === true && spec.hostPID === true)
+    errors.push(
+      invalid(
+        path.child('shareProcessNamespace'),
+        true,
+        'ShareProcessNamespace and HostPID cannot both be enabled',
+      ),
+    )
+  const isOfHost = containersIn(spec, specPath).some(
+    ([{ securityContext: own }]) => own?.windowsOptions?.hostProcess ?? context.windowsOptions?.hostProcess,
+  )
+  if (isOfHost && spec.hostNetwork !== true)
+    errors.push(
+      invalid(
+        specPath.child('hostNetwork'),
+        false,
+        'hostNetwork must be true if pod contains any hostProcess containers',
+      ),
+    )
+  if (spec.hostUsers !== false) return errors
+  const detail = 'when `hostUsers` is false'
+  for (const field of ['hostNetwork', 'hostPID', 'hostIPC'] as const)
+    if (spec[field] === true)
+      errors.push(forbidden(specPath.child(field.replace(/^host(?=[PI])/, 'Host')), detail))
+  for (const [{ volumeDevices = [] }, at] of containersIn(spec, specPath))
+    if (volumeDevices.length > 0) errors.push(forbidden(at.child('volumeDevices'), detail))
+  return errors
+}
+
+/** The init containers and the containers, each with its path. */
+export const containersIn = (spec: PodSpec, path: FieldPath): readonly (readonly [Container, FieldPath])[] =>
+  (['initContainers', 'containers'] as const).flatMap((list) =>
+    (spec[list] ?? []).map((container, index) => [container, path.child(list).index(index)] as const),
+  )
+
+export function validateContainerSecurity(
+  context: Context,
+  hasHostUsers: boolean,
+  path: FieldPath,
+): FieldError[] {
+  const { procMount, allowPrivilegeEscalation, privileged, capabilities } = context
+  const errors = [
+    ...validateShared(context, path),
+    ...oneOfIfSet(procMount, ['Default', 'Unmasked'], path.child('procMount')),
+  ]
+  if (procMount === 'Unmasked' && hasHostUsers)
+    errors.push(invalid(path.child('procMount'), procMount, '`hostUsers` must be false to use `Unmasked`'))
+  if (allowPrivilegeEscalation !== false) return errors
+  const detail = 'cannot set `allowPrivilegeEscalation` to false and'
+  if (privileged === true) errors.push(invalid(path, context, `${detail} \`privileged\` to true`))
+  if (capabilities?.add?.includes('CAP_SYS_ADMIN') === true)
+    errors.push(invalid(path, context, `${detail} \`capabilities.Add\` CAP_SYS_ADMIN`))
+  return errors
+}
+
+/** The fields that a Pod's context and a container's have in common. */
+const validateShared = (
+  { runAsUser, runAsGroup, seccompProfile, appArmorProfile, windowsOptions }: Context | PodContext,
+  path: FieldPath,
+): FieldError[] => [
+  ...inRange(runAsUser, 0, MAX_ID, path.child('runAsUser')),
+  ...inRange(runAsGroup, 0, MAX_ID, path.child('runAsGroup')),
+  ...validateProfile(seccompProfile, 'seccomp', path.child('seccompProfile')),
+  ...validateProfile(appArmorProfile, 'AppArmor', path.child('appArmorProfile')),
+  ...inFormatIfSet(
+    windowsOptions?.gmsaCredentialSpecName,
+    isDNS1123Subdomain,
+    path.child('windowsOptions', 'gmsaCredentialSpecName'),
+  ),
+  ...inFormatIfSet(
+    windowsOptions?.runAsUserName,
+    isWindowsUser,
+    path.child('windowsOptions', 'runAsUserName'),
+  ),
+]
+
+function validateProfile(
+  profile: Context['seccompProfile'],
+  module: 'seccomp' | 'AppArmor',
+  path: FieldPath,
+): FieldError[] {
+  if (profile === undefined) return []
+  const { type, localhostProfile: file } = profile
+  const at = path.child('localhostProfile')
+  const errors = isBlank(type)
+    ? [
+        required(
+          path.child('type'),
+          `type is required when ${module === 'seccomp' ? module : 'appArmor'}Profile is set`,
+        ),
+      ]
+    : oneOfIfSet(type, PROFILE_TYPES, path.child('type'))
+  if (module === 'AppArmor' && errors.length > 0) return errors
+  if (type !== 'Localhost')
+    return file === undefined
+      ? errors
+      : [...errors, invalid(at, file, `can only be set when ${module} type is Localhost`)]
+  if (file === undefined || (file === '' && module === 'AppArmor'))
+    return [required(at, `must be set when ${module} type is Localhost`)]
+  if (module === 'seccomp') return validateDescending(file, at)
+  return file === file.trim() ? [] : [invalid(at, file, 'must not be padded with whitespace')]
+}
+
+function validateSysctls({ securityContext, hostNetwork, hostIPC }: PodSpec, path: FieldPath): FieldError[] {
+  const names = securityContext?.sysctls?.map(({ name = '' }) => name) ?? []
+  const errors = eachOf(names, path, (name, item) => {
+    const at = item.child('name')
+    if (name === '') return [required(at)]
+    if (name.length > 253 || !sysctlName.test(name))
+      return [invalid(at, name, `must have at most 253 characters and match regex ${SYSCTL}`)]
+    if (hostNetwork === true && /^net[./]/.test(name))
+      return [invalid(at, name, "may not be specified when 'hostNetwork' is true")]
+    const isOfHost = hostIPC === true && /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/.test(name)
+    return isOfHost ? [invalid(at, name, "may not be specified when 'hostIPC' is true")] : []
+  })
+  return [...errors, ...repeated(names, path, 'name')]
+}
+
+/** The fields of a spec or a security context that each system lacks. */
+const LACKED: Readonly<Record<string, RegExp>> = {
+  linux: /^windowsOptions$/,
+  windows:
+    /^(host(Users|PID|IPC)|shareProcessNamespace|resources|seLinux.*|.*Profile|fsGroup.*|sysctls|runAs(User|Group)|supplemental.*|capabilities|readOnlyRootFilesystem|privileged|allowPrivilegeEscalation|procMount)$/,
+}
+
+function validateSystem(spec: PodSpec, path: FieldPath): FieldError[] {
+  if (spec.os === undefined) return []
+  const { name = '' } = spec.os
+  const lacked = own(LACKED, name)
+  if (name === '') return [required(path.child('os', 'name'))]
+  if (lacked === undefined) return [notSupported(path.child('os'), name, Object.keys(LACKED))]
+  const detail =
+    name === 'linux' ? 'windows options cannot be set for a linux pod' : 'cannot be set for a windows pod'
+  const refused = (fields: object | undefined, at: FieldPath): FieldError[] =>
+    Object.keys(fields ?? {}).flatMap((field) =>
+      lacked.test(field) ? [forbidden(at.child(field), detail)] : [],
+    )
+  const owners = [[spec, path] as const, ...containersIn(spec, path)]
+  return [
+    ...refused(spec, path),
+    ...owners.flatMap(([owner, at]) => refused(owner.securityContext, at.child('securityContext'))),
+  ]
+}
+
+function isWindowsUser(name: string): readonly string[] {
+  if (name === '') return ['runAsUserName cannot be an empty string']
+  return /^([^\\]{1,255}\\)?[^"/\\:;|=,+*?<>@[\]]{1,104}$/.test(name)
+    ? []
+    : ['runAsUserName must be a User, or a Domain and a User with a backslash between them']
+}
+
+const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/'
+const SECCOMP =
+  /^(container\.seccomp\.security\.alpha\.kubernetes\.io\/|seccomp\.security\.alpha\.kubernetes\.io\/pod$)/
+
+export function validateProfileAnnotations(
+  annotations: Labels,
+  spec: PodSpec,
+  path: FieldPath,
+): FieldError[] {
+  return Object.entries(annotations).flatMap(([key, value]) => {
+    const isProfile = /^(runtime\/default$|unconfined$|localhost\/)/.test(value)
+    if (SECCOMP.test(key))
+      return isProfile || value === 'docker/default'
+        ? []
+        : [invalid(path.child(key), value, 'must be a valid seccomp profile')]
+    if (!key.startsWith(APP_ARMOR)) return []
+    const name = key.slice(APP_ARMOR.length)
+    const errors = containersIn(spec, path).some(([container]) => container.name === name)
+      ? []
+      : [invalid(path.key(key), name, 'container not found')]
+    return isProfile || value === ''
+      ? errors
+      : [...errors, invalid(path.key(key), value, `invalid AppArmor profile name: "${value}"`)]
+  })
+}
+
+export function validateProfilesUpdate(
+  { metadata: { annotations: now } }: Pod,
+  { metadata: { annotations: before } }: Pod,
+): FieldError[] {
+  if (now === before) return []
+  return Object.keys({ ...now, ...before })
+    .filter((key) => key.startsWith(APP_ARMOR) && now?.[key] !== before?.[key])
+    .map((key) =>
+      forbidden(
+        METADATA.child('annotations').key(key),
+        `may not ${before?.[key] === undefined ? 'add' : 'remove or update'} AppArmor annotations`,
+      ),
+    )
+}
