@@ -9,7 +9,31 @@ export interface KnownDifference {
   readonly reason: string
 }
 
-export const KNOWN_IN_MANIFESTS: readonly KnownDifference[] = []
+export const KNOWN_IN_MANIFESTS: readonly KnownDifference[] = [
+  {
+    pattern: /^\w+ CSI\S+ \S+(nodeAllocatableUpdatePeriodSeconds|\.allocatable)/,
+    cause: 'version',
+    reason:
+      'The number of volumes that a node takes may change from 1.35 on. 1.34 drops the period, and refuses a change.',
+  },
+  {
+    pattern: /^update \S+ metadata\.generateName /,
+    cause: 'chosen',
+    reason: 'An update leaves generateName unchecked here: it has no effect once the object has its name.',
+  },
+  {
+    pattern: /^\w+ Database\S+ spec\.since (list|large)/,
+    cause: 'chosen',
+    reason:
+      'Upstream takes a list, or a time with too many digits, for the format date-time. We refuse both.',
+  },
+  {
+    pattern: /^\w+ HorizontalPodAutoscaler\S+ \S+\.policies empty/,
+    cause: 'chosen',
+    reason:
+      'Upstream refuses an empty list of scaling policies, and defaults an absent one. Decoding makes them the same here.',
+  },
+]
 
 // ── with controllers ────────────────────────────────────────────────────────────────────────────────────────────────
 

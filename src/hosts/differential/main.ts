@@ -1,11 +1,12 @@
 // `npm run test:differential`: plays the same cases on the real control plane and on the simulation, and compares them.
 import { parseArgs } from 'node:util'
 import type { Comparison } from './comparison.ts'
+import { manifests } from './manifests/index.ts'
 import { findPrograms } from './real-programs.ts'
 import { stories } from './stories/index.ts'
 import { writes } from './writes/index.ts'
 
-const COMPARISONS: readonly Comparison[] = [stories, writes]
+const COMPARISONS: readonly Comparison[] = [manifests, stories, writes]
 
 const NAMES = COMPARISONS.map(({ name }) => name)
 const USAGE = `Usage: npm run test:differential -- [--only ${NAMES.join(',')}] [--seed N] [--match TEXT] [--record]`
