@@ -1,5 +1,5 @@
 // Measures the simulation and its views without a browser: `npm run bench`. With `npm run bench -- --write` the results are
-// saved in bench/results.md. e2e/performance.bench.ts measures the page in a browser.
+// saved in bench/results.md. e2e/performance.bench.ts measures the page in a browser. For `--against`, see against.ts.
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
@@ -14,6 +14,7 @@ import { emptyStage, reduceStage } from '../src/session/projections/stage.ts'
 import { parseScenario } from '../src/session/scenarios/scenario-file.ts'
 import { Session } from '../src/session/session.ts'
 import { worldFor } from '../src/session/world.ts'
+import { compareWithCommit } from './against.ts'
 import type { Timing } from './measure.ts'
 import { cpuOf, shares, summary, time } from './measure.ts'
 
@@ -148,6 +149,8 @@ function measureDiagnosis(): Row[] {
   pass(2)
   return [healthy, measure(`with ${diagnoseAtCursor(session).length} symptoms`)]
 }
+
+if (process.argv.some((arg) => arg.startsWith('--against'))) process.exit(compareWithCommit(process.argv.slice(2)))
 
 const rows: Row[] = [
   ...measureRest(),

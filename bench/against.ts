@@ -1,0 +1,94 @@
+// `npm run bench -- --against REV`: runs `vitrine bench` of this tree and of another commit in turns, and compares the CPU time of
+// a Pod. The other commit is unpacked into .cache, and installs its own packages there.
+
+import { execFileSync, execSync } from 'node:child_process'
+import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { root } from '../scripts/run/install.mjs'
+import { summary } from './measure.ts'
+
+const USAGE = 'Usage: npm run bench -- --against REV [--turns 5] [--limit RATIO] [-- OPTIONS OF vitrine bench]'
+
+interface Figures {
+  readonly cpuMsPerPod: number
+  readonly wallSeconds: number
+  readonly peakRssMiB: number
+}
+
+const git = (...args: readonly string[]): string =>
+  execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim()
+
+/** Returns the folder with the commit's files. */
+function unpack(revision: string): string {
+  let commit: string
+  try {
+    commit = git('rev-parse', '--verify', '--end-of-options', `${revision}^{commit}`)
+  } catch {
+    throw new Error(`--against ${revision}: no such commit`)
+  }
+  const folder = join(root, '.cache', 'bench', commit)
+  if (existsSync(folder)) return folder
+  const unfinished = `${folder}.new`
+  rmSync(unfinished, { recursive: true, force: true })
+  mkdirSync(unfinished, { recursive: true })
+  execSync(`git -C "${root}" archive ${commit} | tar -x`, { cwd: unfinished })
+  renameSync(unfinished, folder)
+  return folder
+}
+
+function measure(folder: string, options: readonly string[]): Figures {
+  const printed = execFileSync('npm', ['run', '--silent', 'vitrine', '--', 'bench', '--json', ...options], {
+    cwd: folder,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+    shell: process.platform === 'win32',
+  })
+  // The first run prints the progress of its installation before the result.
+  return JSON.parse(printed.trim().split('\n').at(-1) ?? '')
+}
+
+function readOptions(args: string[]) {
+  const { values, positionals } = parseArgs({
+    args,
+    allowPositionals: true,
+    options: {
+      against: { type: 'string', default: '' },
+      turns: { type: 'string', default: '5' },
+      limit: { type: 'string', default: 'Infinity' },
+    },
+  })
+  const [turns, limit] = [Number(values.turns), Number(values.limit)]
+  if (!Number.isInteger(turns) || turns < 1) throw new Error(`--turns ${values.turns}: expected a number from 1`)
+  if (!(limit > 0)) throw new Error(`--limit ${values.limit}: expected a ratio, such as 1.2`)
+  return { revision: values.against, other: unpack(values.against), turns, limit, passedOn: positionals }
+}
+
+/** Returns the exit code: 1 if the ratio of the medians is above the limit, 2 if the arguments are wrong. */
+export function compareWithCommit(args: string[]): number {
+  let options: ReturnType<typeof readOptions>
+  try {
+    options = readOptions(args)
+  } catch (error) {
+    console.error(`${error instanceof Error ? error.message : error}\n${USAGE}`)
+    return 2
+  }
+  const { revision, other, turns, limit, passedOn } = options
+  const sides = [
+    { name: revision, folder: other, costs: [] as number[] },
+    { name: 'this tree', folder: root, costs: [] as number[] },
+  ]
+  for (let turn = 0; turn < turns; turn++)
+    // Neither side always comes first.
+    for (const { name, folder, costs } of turn % 2 === 0 ? sides : sides.toReversed()) {
+      const { cpuMsPerPod, wallSeconds, peakRssMiB } = measure(folder, passedOn)
+      costs.push(cpuMsPerPod)
+      console.log(`${name}: ${cpuMsPerPod} ms CPU a Pod, ${wallSeconds} s, ${peakRssMiB} MiB`)
+    }
+  const [theirs = 0, ours = 0] = sides.map(({ costs }) => summary(costs).median)
+  const ratio = ours / theirs
+  console.log(`A Pod costs ${ratio.toFixed(2)} times as much as at ${revision}: ${ours} against ${theirs} ms (medians of ${turns}).`)
+  if (ratio <= limit) return 0
+  console.error(`That is above the limit of ${limit}.`)
+  return 1
+}
