@@ -7,7 +7,7 @@ import type { CycleInput, Search } from './findings.ts'
 import { detailedOf, NOT_EVALUATED, nodeAt, PASSED } from './findings.ts'
 import { fitErrorText } from './fit-error.ts'
 import type { SchedulableNode } from './node-info.ts'
-import type { Nomination } from './plugin.ts'
+import type { Nomination, Plugin } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { Framework } from './registry.ts'
 import type { Scores } from './scoring.ts'
@@ -47,8 +47,7 @@ function findNodes(framework: Framework, input: CycleInput): Search {
   const { pod, snapshot, start } = input
   const count = snapshot.nodes.length
   const skipped: string[] = []
-  const states: unknown[] = []
-  const active: number[] = []
+  const active: ActiveFilter[] = []
   const search: Search = {
     feasible: [],
     rejectedBy: new Map(),
@@ -76,8 +75,7 @@ function findNodes(framework: Framework, input: CycleInput): Search {
       only = intersection(only, prepared.nodeNames)
       narrowing.push(plugin.name)
     }
-    states[index] = prepared?.state
-    active.push(index)
+    active.push({ index, name: plugin.name, filter: plugin.filter, state: prepared?.state })
   }
   if (only !== null) {
     search.absent = unresolvable(`node(s) didn't satisfy plugin(s) [${narrowing.join(' ')}]`)
@@ -86,15 +84,14 @@ function findNodes(framework: Framework, input: CycleInput): Search {
   const wanted = feasibleNodesToFind(only?.length ?? count, input.percentageOfNodesToScore)
   const nominated = input.nominated === null ? -1 : input.names.indexOf(input.nominated)
   if (nominated >= 0) {
-    filterNode(framework, pod, nodeAt(snapshot, nominated), nominated, active, states, search)
+    filterNode(pod, nodeAt(snapshot, nominated), nominated, active, search)
     if (search.feasible.length > 0) return { ...search, evaluated: 1 }
   }
   for (let step = 0; step < count && search.feasible.length < wanted; step++) {
     const position = (start + step) % count
     const node = nodeAt(snapshot, position)
     search.evaluated++
-    if (only === null || only.includes(node.name))
-      filterNode(framework, pod, node, position, active, states, search)
+    if (only === null || only.includes(node.name)) filterNode(pod, node, position, active, search)
   }
   return search
 }
@@ -103,22 +100,25 @@ function intersection(names: readonly string[] | null, more: readonly string[]):
   return names === null ? more : names.filter((name) => more.includes(name))
 }
 
+/** A Filter that this Pod's cycle doesn't skip, with its place among all. */
+interface ActiveFilter extends Required<Pick<Plugin, 'name' | 'filter'>> {
+  readonly index: number
+  readonly state: unknown
+}
+
 function filterNode(
-  framework: Framework,
   pod: PodInfo,
   node: SchedulableNode,
   position: number,
-  active: readonly number[],
-  states: readonly unknown[],
+  active: readonly ActiveFilter[],
   search: Search,
 ): void {
-  for (const index of active) {
-    const plugin = framework.filter[index]
-    const status = plugin?.filter(pod, node, states[index]) ?? null
-    if (plugin === undefined || status === null) continue
+  for (const { index, name, filter, state } of active) {
+    const status = filter(pod, node, state)
+    if (status === null) continue
     search.rejectedBy.set(position, index)
     search.statuses.set(position, status)
-    search.rejectors.add(plugin.name)
+    search.rejectors.add(name)
     return
   }
   search.feasible.push(position)

@@ -1,14 +1,28 @@
 // A node with the sums of what runs on it. Models framework.NodeInfo. Each is immutable and replaced when a Pod comes or
 // goes, so that the list of them is the scheduler's snapshot, and a checkpoint shares them.
 
-import { setMember } from '../../../linux/encodings/json.ts'
+import { memoize } from '../../../kernel/collections/memoize.ts'
+import { own, setMember } from '../../../linux/encodings/json.ts'
 import { unitValue } from '../../api/formats/quantity.ts'
-import type { ContainerImage, Node } from '../../api/objects.ts'
+import type { ContainerImage, Node, Taint } from '../../api/objects.ts'
+import { withMarksOf } from './label-marks.ts'
 import type { Claims, HostPort, Looks } from './pod-info.ts'
 import type { Resources } from './resources.ts'
 import { combine, NOTHING, parseResources } from './resources.ts'
 
-export interface NodeInfo {
+export const HOSTNAME = 'kubernetes.io/hostname'
+export const ZONE = 'topology.kubernetes.io/zone'
+
+/** Every cycle reads these of hundreds of nodes. Node objects have many shapes, which makes reading them slow. */
+interface NodeFacts {
+  readonly isUnschedulable: boolean
+  /** Null: it has none. */
+  readonly taints: readonly Taint[] | null
+  readonly hostname: string | undefined
+  readonly zone: string | undefined
+}
+
+export interface NodeInfo extends NodeFacts {
   readonly name: string
   /** Null while Pods are known on a node that is not (yet, or any more) known itself. */
   readonly node: Node | null
@@ -24,6 +38,8 @@ export interface NodeInfo {
   readonly priorities: readonly PriorityCount[]
   /** Pods counted by their looks; those that are about to go are left out. */
   readonly groups: readonly PodGroup[]
+  /** The marks of all their labels. */
+  readonly labelMarks: string
 }
 
 /** Pods that no selector tells apart. */
@@ -49,35 +65,83 @@ const NO_PORTS: readonly HostPort[] = Object.freeze([])
 const NO_PRIORITIES: readonly PriorityCount[] = Object.freeze([])
 const NO_GROUPS: readonly PodGroup[] = Object.freeze([])
 
-export function emptyNodeInfo(name: string): NodeInfo {
-  return Object.freeze({
+/** The value of a node's label. */
+export const labelOf = ({ hostname, zone, node }: SchedulableNode, key: string): string | undefined =>
+  key === HOSTNAME ? hostname : key === ZONE ? zone : own(node.metadata.labels ?? {}, key)
+
+type NodePart = NodeFacts & Pick<NodeInfo, 'node' | 'allocatable' | 'allowedPods' | 'images'>
+type PodsPart = Omit<NodeInfo, 'name' | keyof NodePart>
+
+/** The only place that makes a NodeInfo, so that all have one shape. */
+const nodeInfo = (name: string, node: NodePart, pods: PodsPart): NodeInfo =>
+  Object.freeze({
     name,
-    node: null,
-    allocatable: NOTHING,
-    allowedPods: 0,
-    images: NO_IMAGES,
-    pods: 0,
-    requested: NOTHING,
-    nonZeroRequested: NOTHING,
-    usedPorts: NO_PORTS,
-    priorities: NO_PRIORITIES,
-    groups: NO_GROUPS,
+    node: node.node,
+    isUnschedulable: node.isUnschedulable,
+    taints: node.taints,
+    hostname: node.hostname,
+    zone: node.zone,
+    allocatable: node.allocatable,
+    allowedPods: node.allowedPods,
+    images: node.images,
+    pods: pods.pods,
+    requested: pods.requested,
+    nonZeroRequested: pods.nonZeroRequested,
+    usedPorts: pods.usedPorts,
+    priorities: pods.priorities,
+    groups: pods.groups,
+    labelMarks: pods.labelMarks,
   })
-}
 
-export function withNode(info: NodeInfo, node: Node | null): NodeInfo {
-  if (node === null)
-    return Object.freeze({ ...info, node, allocatable: NOTHING, allowedPods: 0, images: NO_IMAGES })
-  const amounts = node.status.allocatable
+const NO_NODE: NodePart = Object.freeze({
+  node: null,
+  isUnschedulable: false,
+  taints: null,
+  hostname: undefined,
+  zone: undefined,
+  allocatable: NOTHING,
+  allowedPods: 0,
+  images: NO_IMAGES,
+})
+
+const NO_PODS: PodsPart = Object.freeze({
+  pods: 0,
+  requested: NOTHING,
+  nonZeroRequested: NOTHING,
+  usedPorts: NO_PORTS,
+  priorities: NO_PRIORITIES,
+  groups: NO_GROUPS,
+  labelMarks: '',
+})
+
+export const emptyNodeInfo = (name: string): NodeInfo => nodeInfo(name, NO_NODE, NO_PODS)
+
+export const withNode = (info: NodeInfo, node: Node | null): NodeInfo =>
+  nodeInfo(info.name, node === null ? NO_NODE : partOf(node, info), info)
+
+function partOf(node: Node, info: NodeInfo): NodePart {
+  const { metadata, spec, status } = node
+  const amounts = status.allocatable
   const before = info.node?.status
-  const images = before?.images === node.status.images ? info.images : imageSizes(node.status.images)
-  if (before !== undefined && before.allocatable === amounts) return Object.freeze({ ...info, node, images })
-  const allocatable = Object.freeze(parseResources(amounts))
-  const allowedPods = amounts?.pods === undefined ? 0 : unitValue(amounts.pods)
-  return Object.freeze({ ...info, node, allocatable, allowedPods, images })
+  const isSameSize = before !== undefined && before.allocatable === amounts
+  return {
+    node,
+    isUnschedulable: spec.unschedulable === true,
+    taints: spec.taints === undefined || spec.taints.length === 0 ? null : spec.taints,
+    hostname: metadata.labels?.[HOSTNAME],
+    zone: metadata.labels?.[ZONE],
+    allocatable: isSameSize ? info.allocatable : sharedResources(JSON.stringify(amounts ?? {})),
+    allowedPods: isSameSize ? info.allowedPods : unitValue(amounts?.pods ?? '0'),
+    images:
+      before?.images === status.images ? info.images : sharedImageSizes(JSON.stringify(status.images ?? [])),
+  }
 }
 
-function imageSizes(images: readonly ContainerImage[] = []): NodeInfo['images'] {
+// cache: nodes that are alike share these. A cycle over hundreds of nodes then finds them in the processor's cache.
+const sharedResources = memoize(64, (text: string) => Object.freeze(parseResources(JSON.parse(text))))
+const sharedImageSizes = memoize(64, (text: string) => imageSizes(JSON.parse(text)))
+
+function imageSizes(images: readonly ContainerImage[]): NodeInfo['images'] {
   const sizes: Record<string, number> = {}
   for (const { names, sizeBytes } of images)
     for (const name of names ?? []) setMember(sizes, name, sizeBytes ?? 0)
@@ -85,18 +149,15 @@ function imageSizes(images: readonly ContainerImage[] = []): NodeInfo['images'] 
 }
 
 export function withPod(info: NodeInfo, pod: Claims, sign: 1 | -1): NodeInfo {
-  return Object.freeze({
-    name: info.name,
-    node: info.node,
-    allocatable: info.allocatable,
-    allowedPods: info.allowedPods,
-    images: info.images,
+  const { groups, labelMarks } = pod.looks === null ? info : countLooks(info, pod.looks, sign)
+  return nodeInfo(info.name, info, {
     pods: info.pods + sign,
     requested: combine(info.requested, pod.requested, sign),
     nonZeroRequested: combine(info.nonZeroRequested, pod.nonZero, sign),
     usedPorts: pod.hostPorts.length === 0 ? info.usedPorts : changePorts(info.usedPorts, pod.hostPorts, sign),
     priorities: pod.priority === 0 ? info.priorities : countPriority(info.priorities, pod.priority, sign),
-    groups: pod.looks === null ? info.groups : countLooks(info.groups, pod.looks, sign),
+    groups,
+    labelMarks,
   })
 }
 
@@ -123,14 +184,26 @@ function countPriority(
   )
 }
 
-function countLooks(groups: readonly PodGroup[], looks: Looks, sign: 1 | -1): readonly PodGroup[] {
+type Groups = Pick<NodeInfo, 'groups' | 'labelMarks'>
+
+function countLooks({ groups, labelMarks }: Groups, looks: Looks, sign: 1 | -1): Groups {
   const at = groups.findIndex((group) => group.looks.key === looks.key)
   const before = groups[at]
-  if (before === undefined) return Object.freeze([...groups, Object.freeze({ looks, pods: sign })])
+  if (before === undefined) {
+    const added = Object.freeze([...groups, Object.freeze({ looks, pods: sign })])
+    return { groups: added, labelMarks: withMarksOf(labelMarks, looks.labels) }
+  }
   const pods = before.pods + sign
-  return Object.freeze(
-    pods === 0 ? groups.toSpliced(at, 1) : groups.with(at, Object.freeze({ looks: before.looks, pods })),
-  )
+  if (pods !== 0)
+    return {
+      groups: Object.freeze(groups.with(at, Object.freeze({ looks: before.looks, pods }))),
+      labelMarks,
+    }
+  const left = Object.freeze(groups.toSpliced(at, 1))
+  return {
+    groups: left,
+    labelMarks: left.reduce((marks, group) => withMarksOf(marks, group.looks.labels), ''),
+  }
 }
 
 function changePorts(

@@ -11,7 +11,7 @@ export interface Shortage {
   readonly unresolvable: boolean
 }
 
-const NO_SHORTAGE: readonly Shortage[] = Object.freeze([])
+const NO_SHORTAGE: readonly Shortage[] = []
 
 export function shortages(
   { requested: wanted }: Pick<PodInfo, 'requested'>,

@@ -41,12 +41,15 @@ export function scoreNodes(
       skipped.push(plugin.name)
       continue
     }
-    const raw = nodes.map((node) => plugin.score(pod, node, prepared?.state))
+    const state = prepared?.state
+    const { score: scoreOf } = plugin
+    const raw = nodes.map((node) => scoreOf(pod, node, state))
     const normalized = plugin.normalizeScores?.(raw) ?? raw
-    normalized.forEach((score, i) => {
+    for (let i = 0; i < totals.length; i++) {
+      const score = normalized[i] ?? 0
       if (!(score >= 0 && score <= MAX_NODE_SCORE)) assert(false, `${plugin.name} gave the score ${score}`)
       totals[i] = (totals[i] ?? 0) + score * weight
-    })
+    }
     columns.push({ plugin: plugin.name, weight, raw, normalized })
   }
   return { columns, totals, skipped }

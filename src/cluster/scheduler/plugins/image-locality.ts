@@ -47,7 +47,7 @@ export const imageLocality: Plugin<null, WantedImages> = {
   name: 'ImageLocality',
   preScore: (pod, snapshot) => ({ state: wantedImages(pod, snapshot) }),
   score(_pod, { images }, { containers, wanted }) {
-    if (wanted.length === 0 || images.size === 0) return 0
+    if (wanted.length === 0) return 0
     let sum = 0
     for (const { image, spread } of wanted) sum += Math.trunc((own(images, image) ?? 0) * spread)
     return imageScore(sum, containers)

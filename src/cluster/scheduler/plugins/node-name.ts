@@ -5,12 +5,10 @@ import { unresolvable } from '../framework/status.ts'
 
 const REJECTED: Status = Object.freeze(unresolvable("node(s) didn't match the requested node name"))
 
-export const nodeName: Plugin = {
+export const nodeName: Plugin<string> = {
   name: 'NodeName',
-  filter({ pod }, { name }) {
-    const wanted = pod.spec.nodeName
-    return wanted === undefined || wanted === '' || wanted === name ? null : REJECTED
-  },
+  preFilter: ({ pod }) => ({ state: pod.spec.nodeName ?? '' }),
+  filter: (_pod, { name }, wanted) => (wanted === '' || wanted === name ? null : REJECTED),
   queueingHint: (pod, event) =>
     event.resource === 'node' && event.action === 'add' && event.node.metadata.name === pod.spec.nodeName
       ? 'queue'

@@ -14,7 +14,7 @@ const rejects = (node: Node, pod: Pod): boolean => node.spec.unschedulable === t
 
 export const nodeUnschedulable: Plugin = {
   name: 'NodeUnschedulable',
-  filter: ({ pod }, { node }) => (rejects(node, pod) ? REJECTED : null),
+  filter: ({ pod }, { isUnschedulable }) => (isUnschedulable && !isTolerated(pod) ? REJECTED : null),
   queueingHint(pod, event) {
     if (event.resource === 'pod')
       return isTolerated(event.pod) && !isTolerated(event.previous) ? 'queue' : 'skip'

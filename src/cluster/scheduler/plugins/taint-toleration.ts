@@ -19,16 +19,17 @@ function rejects(node: Node, pod: Pod): boolean {
 
 export const taintToleration: Plugin<null, readonly Toleration[]> = {
   name: 'TaintToleration',
-  filter: ({ pod }, { node }) => (rejects(node, pod) ? REJECTED : null),
+  filter: ({ pod }, { node, taints }) => (taints !== null && rejects(node, pod) ? REJECTED : null),
   preScore({ pod }) {
     const soft = (pod.spec.tolerations ?? []).filter(
       ({ effect }) => effect === undefined || effect === '' || effect === 'PreferNoSchedule',
     )
     return { state: soft }
   },
-  score(_pod, { node }, tolerations) {
+  score(_pod, { taints }, tolerations) {
+    if (taints === null) return 0
     let intolerable = 0
-    for (const taint of node.spec.taints ?? [])
+    for (const taint of taints)
       if (taint.effect === 'PreferNoSchedule' && tolerationFor(tolerations, taint) === undefined)
         intolerable++
     return intolerable

@@ -6,7 +6,9 @@ import { selectorFromObject, selectorMatches } from '../../../api/selectors/labe
 import { affinityMatches, requiredAffinity } from '../../../api/selectors/node-affinity.ts'
 import { firstUntolerated } from '../../../api/selectors/tolerations.ts'
 import type { ClusterEvent, QueueingHint } from '../../framework/cluster-event.ts'
+import { marksOfSelector } from '../../framework/label-marks.ts'
 import type { SchedulableNode } from '../../framework/node-info.ts'
+import { HOSTNAME, labelOf, ZONE } from '../../framework/node-info.ts'
 import type { Prepared, Snapshot } from '../../framework/plugin.ts'
 import { MAX_NODE_SCORE } from '../../framework/plugin.ts'
 import type { PodInfo } from '../../framework/pod-info.ts'
@@ -16,8 +18,6 @@ import { defaultSelector } from './default-selector.ts'
 import type { Tally } from './tally.ts'
 import { countAt, recounted, tallyOf } from './tally.ts'
 
-const HOSTNAME = 'kubernetes.io/hostname'
-const ZONE = 'topology.kubernetes.io/zone'
 const REASON = "node(s) didn't match pod topology spread constraints"
 const TOO_UNEVEN: Status = Object.freeze(unschedulable(REASON))
 const WITHOUT_LABEL: Status = Object.freeze(unresolvable(`${REASON} (missing required label)`))
@@ -27,6 +27,7 @@ interface Constraint {
   readonly maxSkew: number
   readonly minDomains: number
   readonly selector: Selector
+  readonly marks: readonly string[]
   /** True where nodes count only if they have the keys of all constraints. */
   readonly needsAllKeys: boolean
   /** True where nodes count, too, that the Pod's affinity, or a taint of theirs, keeps it away from. */
@@ -56,6 +57,7 @@ function constraintsOf({ spec }: Pod, action: 'DoNotSchedule' | 'ScheduleAnyway'
       minDomains: constraint.minDomains ?? 1,
       // The apiserver has put in what `matchLabelKeys` stand for.
       selector: selectorFromObject(constraint.labelSelector),
+      marks: marksOfSelector(selectorFromObject(constraint.labelSelector)),
       needsAllKeys: true,
       anyAffinity: constraint.nodeAffinityPolicy === 'Ignore',
       anyTaints: constraint.nodeTaintsPolicy !== 'Honor',
@@ -69,11 +71,18 @@ function constraintsOf({ spec }: Pod, action: 'DoNotSchedule' | 'ScheduleAnyway'
 function defaultPreferences(pod: Pod, { objects }: Snapshot): readonly Constraint[] {
   const selector = defaultSelector(pod, objects)
   if (selector.requirements.length === 0) return []
-  const common = { minDomains: 1, selector, needsAllKeys: false, anyAffinity: false, anyTaints: true }
-  return [
-    { key: HOSTNAME, maxSkew: 3, ...common },
-    { key: ZONE, maxSkew: 5, ...common },
-  ]
+  const marks = marksOfSelector(selector)
+  const preference = (key: string, maxSkew: number): Constraint => ({
+    key,
+    maxSkew,
+    minDomains: 1,
+    selector,
+    marks,
+    needsAllKeys: false,
+    anyAffinity: false,
+    anyTaints: true,
+  })
+  return [preference(HOSTNAME, 3), preference(ZONE, 5)]
 }
 
 const placeOf = ({ metadata }: Node, key: string): string | undefined => own(metadata.labels ?? {}, key)
@@ -82,11 +91,12 @@ const hasKeys = (node: Node, constraints: readonly Constraint[]): boolean =>
   constraints.every(({ key }) => placeOf(node, key) !== undefined)
 
 /** The number of Pods on the node that a constraint is about. A selector of everything counts none. */
-function countOn({ groups }: SchedulableNode, { selector }: Constraint, { metadata }: Pod): number {
+function countOn({ groups, labelMarks }: SchedulableNode, { selector, marks }: Constraint, pod: Pod): number {
   if (selector.requirements.length === 0) return 0
+  for (const mark of marks) if (!labelMarks.includes(mark)) return 0
   let sum = 0
   for (const { looks, pods } of groups)
-    if (looks.namespace === metadata.namespace && selectorMatches(selector, looks.labels)) sum += pods
+    if (looks.namespace === pod.metadata.namespace && selectorMatches(selector, looks.labels)) sum += pods
   return sum
 }
 
@@ -104,7 +114,7 @@ function addUp(
 ): void {
   const takes = nodesFor(constraint, constraints, pod)
   for (const info of snapshot.nodes) {
-    const value = placeOf(info.node, constraint.key)
+    const value = labelOf(info, constraint.key)
     if (value === undefined || !(takesAny || counts.has(value)) || !takes(info.node)) continue
     counts.set(value, (counts.get(value) ?? 0) + countOn(info, constraint, pod))
   }
@@ -167,16 +177,17 @@ export function recount(
   })
 }
 
-export function filter({ node }: SchedulableNode, state: SpreadState): Status | null {
+export function filter(info: SchedulableNode, state: SpreadState): Status | null {
   for (const { key, tally, fewest, countsItself, maxSkew } of state) {
-    const value = placeOf(node, key)
+    const value = labelOf(info, key)
     if (value === undefined) return WITHOUT_LABEL
     if (countAt(tally, value) + Number(countsItself) - fewest > maxSkew) return TOO_UNEVEN
   }
   return null
 }
 
-interface Preference extends Constraint {
+interface Preference {
+  readonly constraint: Constraint
   /** Keyed by the value of the topology key. Empty if the key is the node's name, because each node counts its own Pods. */
   readonly counts: ReadonlyMap<string, number>
   /** A Pod more weighs less where there are few places to choose from. */
@@ -201,25 +212,31 @@ export function preScore(
   const candidates = hasOwn ? nodes.filter(({ node }) => hasKeys(node, constraints)) : nodes
   const state = constraints.map((constraint) => {
     const { key } = constraint
-    if (key === HOSTNAME) return { ...constraint, counts: NOWHERE, weight: logarithm(candidates.length + 2) }
+    if (key === HOSTNAME) return { constraint, counts: NOWHERE, weight: logarithm(candidates.length + 2) }
     // Nodes without the key are one more place, in which nothing is counted.
-    const counts: Counts = new Map(candidates.map(({ node }) => [placeOf(node, key) ?? '', 0]))
-    if (candidates.some(({ node }) => placeOf(node, key) !== undefined))
-      addUp(counts, constraint, constraints, pod, snapshot, false)
-    return { ...constraint, counts, weight: logarithm(counts.size + 2) }
+    const counts: Counts = new Map()
+    let isInUse = false
+    let last: string | undefined | null = null
+    for (const info of candidates) {
+      const place = labelOf(info, key)
+      if (place !== last) counts.set(place ?? '', 0)
+      isInUse ||= place !== undefined
+      last = place
+    }
+    if (isInUse) addUp(counts, constraint, constraints, pod, snapshot, false)
+    return { constraint, counts, weight: logarithm(counts.size + 2) }
   })
   return { state }
 }
 
 export function score({ pod }: PodInfo, info: SchedulableNode, state: ScoreState): number {
-  const { node } = info
   let sum = 0
-  for (const preference of state) {
-    const { key, counts, weight, maxSkew, needsAllKeys } = preference
-    const place = placeOf(node, key)
+  for (const { constraint, counts, weight } of state) {
+    const { key, maxSkew, needsAllKeys } = constraint
+    const place = labelOf(info, key)
     if (place === undefined && needsAllKeys) return IGNORED
     if (place === undefined) continue
-    const count = key === HOSTNAME ? countOn(info, preference, pod) : (counts.get(place) ?? 0)
+    const count = key === HOSTNAME ? countOn(info, constraint, pod) : (counts.get(place) ?? 0)
     sum += count * weight + maxSkew - 1
   }
   return Math.round(sum)
@@ -227,9 +244,12 @@ export function score({ pod }: PodInfo, info: SchedulableNode, state: ScoreState
 
 /** The fewer the better. */
 export function normalizeScores(scores: readonly number[]): readonly number[] {
-  const valid = scores.filter((raw) => raw !== IGNORED)
-  const most = Math.max(0, ...valid)
-  const least = Math.min(...valid)
+  let most = 0
+  let least = Number.POSITIVE_INFINITY
+  for (const raw of scores) {
+    if (raw > most) most = raw
+    if (raw < least && raw !== IGNORED) least = raw
+  }
   return scores.map((raw) => {
     if (raw === IGNORED) return 0
     return most === 0 ? MAX_NODE_SCORE : Math.trunc((MAX_NODE_SCORE * (most + least - raw)) / most)
