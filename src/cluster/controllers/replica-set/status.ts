@@ -24,17 +24,20 @@ export function countStatus(
   failure: PodFailure | null,
   now: number,
 ): Counted {
-  const templateLabels = selectorFromMap(replicaSet.spec.template.metadata?.labels ?? {})
+  const own = replicaSet.spec.template.metadata?.labels ?? {}
+  const templateLabels = selectorFromMap(own)
   const minReadySeconds = replicaSet.spec.minReadySeconds ?? 0
   let fullyLabeledReplicas = 0
   let readyReplicas = 0
   let availableReplicas = 0
   let nextAvailable: number | null = null
   for (const pod of active) {
-    if (selectorMatches(templateLabels, pod.metadata.labels)) fullyLabeledReplicas++
+    const { labels } = pod.metadata
+    // Most Pods share the very labels of their template.
+    if (labels === own || selectorMatches(templateLabels, labels)) fullyLabeledReplicas++
     if (!isReady(pod)) continue
     readyReplicas++
-    const wait = untilAvailable(pod, minReadySeconds, now) ?? 0
+    const wait = minReadySeconds === 0 ? 0 : (untilAvailable(pod, minReadySeconds, now) ?? 0)
     if (wait === 0) availableReplicas++
     else nextAvailable = nextAvailable === null ? wait : Math.min(nextAvailable, wait)
   }

@@ -1,6 +1,7 @@
 // One pass over a ReplicaSet: it creates or deletes Pods, and updates the counts in the status. Models syncReplicaSet.
 
 import type { Task } from '../../../kernel/task.ts'
+import type { Pod } from '../../api/objects.ts'
 import { asObjectKey, splitKey } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { PODS } from '../../api/resources.ts'
@@ -31,15 +32,15 @@ export function* syncReplicaSet(ref: ResourceRef<Replicated>, key: string): Task
   const selector = podSelectorOf(replicaSet)
   const claimant = { ref, object: replicaSet, selector }
   // Finished and terminating Pods are neither claimed nor released.
-  const { claimed: active, error } = yield* claimObjects(claimant, PODS, [
-    ...owned.filter(isActive),
-    ...orphans,
-  ])
+  const candidates: Pod[] = []
+  let terminating = 0
+  for (const pod of owned) {
+    if (isActive(pod)) candidates.push(pod)
+    else if (isTerminating(pod) && selectorMatches(selector, pod.metadata.labels)) terminating++
+  }
+  const { claimed: active, error } = yield* claimObjects(claimant, PODS, candidates.concat(orphans))
   if (error !== null) return { error }
   const failure = mayManage ? yield* manageReplicas(ref, replicaSet, active) : null
-  const terminating = owned.filter(
-    (pod) => isTerminating(pod) && selectorMatches(selector, pod.metadata.labels),
-  ).length
   const counted = countStatus(replicaSet, active, terminating, failure, yield* wallClock())
   return yield* updateStatus(ref, replicaSet, counted, failure)
 }
