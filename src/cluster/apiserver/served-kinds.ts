@@ -61,24 +61,30 @@ const customKind = memoize(64, (id: string): ServedKind => {
 })
 
 export function servedKind(id: string): ServedKind {
-  if (isCustom(id)) return customKind(id)
-  const served = BY_ID.get(id)
+  const served = BY_ID.get(id) ?? (isCustom(id) ? customKind(id) : undefined)
   if (served === undefined) throw new Error(`no kind ${id} is served`)
   return served
 }
 
-export function servedResource(group: string, version: string, resource: string): ServedKind | undefined {
-  const isIt = (kind: Pick<KindDefinition, 'resource' | 'group' | 'version'>): boolean =>
-    kind.resource === resource && kind.group === group && kind.version === version
-  const former = FORMER_KINDS.find(({ definition }) => isIt(definition))
-  const found =
-    KINDS.byResource(group, version, resource) ??
-    VIEWS.find(isIt) ??
-    former?.stored ??
-    former?.definition ??
-    EXTRA_KINDS.find(isIt)
-  return found === undefined ? undefined : BY_ID.get(resourceText(found))
+/** By the name of a resource, the groups and versions in which it is served. */
+const BY_RESOURCE: ReadonlyMap<string, readonly Served[]> = [
+  ...[...KINDS.all, ...VIEWS].map((kind) => servedAs(kind, kind)),
+  ...FORMER_KINDS.map(({ definition, stored }) => servedAs(definition, stored ?? definition)),
+  ...EXTRA_KINDS.map((kind) => servedAs(kind, kind)),
+].reduce(
+  (all, one) => all.set(one.resource, [...(all.get(one.resource) ?? []), one]),
+  new Map<string, Served[]>(),
+)
+
+type Named = Pick<KindDefinition, 'resource' | 'group' | 'version'>
+type Served = Named & { readonly served: ServedKind | undefined }
+
+function servedAs({ group, version, resource }: Named, stored: Pick<Named, 'group' | 'resource'>): Served {
+  return { group, version, resource, served: BY_ID.get(resourceText(stored)) }
 }
+
+export const servedResource = (group: string, version: string, resource: string): ServedKind | undefined =>
+  BY_RESOURCE.get(resource)?.find((one) => one.group === group && one.version === version)?.served
 
 /** A field as `fieldSelector` names it; an unset one reads as the empty string. */
 export function readField(definition: KindDefinition, object: KubeObject, field: string): string {

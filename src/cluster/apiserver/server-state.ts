@@ -133,8 +133,11 @@ export function serverState(config: ServerConfig): ServerState {
 
 /** Kinds without a cache get their place for watchers when somebody first asks for them. */
 export function cacheOf(state: ServerState, kind: string): WatchCache {
-  state.caches[kind] ??= watchCache(kind, servedKind(kind).prefix)
-  return state.caches[kind]
+  const known = state.caches[kind]
+  if (known !== undefined) return known
+  const cache = watchCache(kind, servedKind(kind).prefix)
+  state.caches[kind] = cache
+  return cache
 }
 
 const SEPARATOR = '\u0001'

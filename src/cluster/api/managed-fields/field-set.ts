@@ -1,7 +1,6 @@
 // Sets of fields in the form of metav1.FieldsV1. `f:name` is a member, `k:{…}` an item of a list by its keys, `v:…` an item by
 // its value, and `.` the member or item itself beside some of its parts. Models structured-merge-diff/fieldpath.
-import { memoize } from '../../../kernel/collections/memoize.ts'
-import { deepFreeze, has, own, setMember } from '../../../linux/encodings/json.ts'
+import { has, own, setMember } from '../../../linux/encodings/json.ts'
 
 export interface FieldSet {
   readonly [key: string]: FieldSet
@@ -15,19 +14,43 @@ export function isEmpty(set: FieldSet): boolean {
   return true
 }
 
-// cache: equal parts of sets are one, since thousands of objects have them.
-const known = memoize(4096, (text: string): FieldSet => deepFreeze(JSON.parse(text) as FieldSet))
+const SLOTS = 8192
+// cache: the latest sets, at most SLOTS, by their hashes. Equal sets are one, since thousands of objects have them.
+const latest: (FieldSet | undefined)[] = new Array(SLOTS).fill(undefined)
 
-/** The levels of a set that each object has for itself: an address of a Pod in one part leaves the others alike. */
-const OWN_LEVELS = 2
+/** Freezes a set that was just made, or returns an equal one that others have. The same goes for its parts. */
+export const shared = (set: FieldSet): FieldSet =>
+  Object.isFrozen(set) ? set : (latest[share(set) % SLOTS] ?? set)
 
-/** Freezes a set that was just made, and lets it share parts with others. */
-export function shared(set: FieldSet, levels = OWN_LEVELS): FieldSet {
-  if (Object.isFrozen(set)) return set
-  if (levels === 0) return known(JSON.stringify(set))
-  for (const key in set)
-    setMember(set as Record<string, FieldSet>, key, shared(own(set, key) ?? NO_FIELDS, levels - 1))
-  return Object.freeze(set)
+/** Puts the set or an equal one into its slot, and returns its hash. */
+function share(set: Record<string, FieldSet>): number {
+  let hash = 0
+  for (const key in set) {
+    const part = set[key] ?? NO_FIELDS
+    // Keys differ in their lengths and near their ends. A uid or an address ends before `"}`.
+    hash =
+      hash * 31 +
+      key.length +
+      key.charCodeAt(Math.max(0, key.length - 3)) * 7 +
+      key.charCodeAt(Math.max(0, key.length - 4)) * 131
+    if (part !== NO_FIELDS && !Object.isFrozen(part)) {
+      const inner = share(part)
+      set[key] = latest[inner % SLOTS] ?? part
+      hash += inner
+    }
+    hash &= 0xffffff
+  }
+  const known = latest[hash % SLOTS]
+  if (known === undefined || !hasSameParts(known, set)) latest[hash % SLOTS] = Object.freeze(set)
+  return hash
+}
+
+/** The order counts, so that no answer depends on what the cache holds. */
+function hasSameParts(one: FieldSet, other: FieldSet): boolean {
+  const keys = Object.keys(one)
+  let at = 0
+  for (const key in other) if (keys[at++] !== key || one[key] !== other[key]) return false
+  return at === keys.length
 }
 
 const isMember = (set: FieldSet): boolean => isEmpty(set) || has(set, '.')

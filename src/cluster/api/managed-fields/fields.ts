@@ -12,12 +12,15 @@ type OpenSet = Record<string, FieldSet>
 // cache: keys of sets. A name that was just put together is slow to set anything by.
 const memberKey = memoize(4096, (name: string): string => `f:${name}`)
 const namedItemKey = memoize(4096, (name: string): string => `k:${JSON.stringify({ name })}`)
+const typedItemKey = memoize(4096, (type: string): string => `k:${JSON.stringify({ type })}`)
 
 /** The key of an item of a list in a set of fields. */
 export function itemKey(item: Json, keys: readonly ListKey[]): string {
   if (keys.length === 0) return `v:${JSON.stringify(item)}`
   if (keys.length === 1 && keys[0]?.name === 'name' && isJsonObject(item) && typeof item.name === 'string')
     return namedItemKey(item.name)
+  if (keys.length === 1 && keys[0]?.name === 'type' && isJsonObject(item) && typeof item.type === 'string')
+    return typedItemKey(item.type)
   const values: Record<string, Json> = {}
   for (const { name, usual } of keys) values[name] = (isJsonObject(item) ? own(item, name) : null) ?? usual
   return `k:${JSON.stringify(values)}`
@@ -104,7 +107,8 @@ function compareMembers(
   ignored?: ReadonlySet<string>,
 ): void {
   for (const name in after) {
-    const [from, to] = [own(before, name), after[name]]
+    const from = own(before, name)
+    const to = after[name]
     if (from !== to && ignored?.has(name) !== true)
       compareMember(from ?? undefined, to ?? undefined, shape, name, changes, ignored)
   }
@@ -123,7 +127,8 @@ function compareMember(
 ): void {
   const member = shape.shapeOf(name)
   const usual = shape.given.has(name) ? (member.form === 'list' ? NO_ITEMS : NO_MEMBERS) : undefined
-  const [from, to] = [before ?? usual, after ?? usual]
+  const from = before ?? usual
+  const to = after ?? usual
   if (
     name === 'metadata' &&
     ignored !== undefined &&
@@ -163,7 +168,7 @@ function fieldsOfGiven(value: JsonObject, shape: Shape & { readonly form: 'map' 
   if (known?.shape === shape) return known.fields
   const changes = { changed: {}, removed: {} }
   compareMembers(NO_MEMBERS, value, shape, changes)
-  const fields = shared(changes.changed, 1)
+  const fields = shared(changes.changed)
   ofGiven.set(value, { shape, fields })
   return fields
 }

@@ -149,7 +149,9 @@ function structShape(name: string): Shape {
     form: 'map',
     // Made when somebody asks, since types refer to each other and some to themselves.
     shapeOf(member) {
-      const shape = members.get(member) ?? shapeOfField(name, member, fields.get(member))
+      const known = members.get(member)
+      if (known !== undefined) return known
+      const shape = shapeOfField(name, member, fields.get(member))
       members.set(member, shape)
       return shape
     },

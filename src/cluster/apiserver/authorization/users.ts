@@ -59,7 +59,7 @@ export function requesterOf({ user, request: { headers } }: Sent): User | null {
 
 /** The owner of the token in this header; undefined: the header holds no token of the cluster. */
 export const ownerShown = (authorization: string): TokenOwner | undefined =>
-  ownerIn(/^Bearer\s+(\S+)$/i.exec(authorization)?.[1] ?? '')
+  authorization === '' ? undefined : ownerIn(/^Bearer\s+(\S+)$/i.exec(authorization)?.[1] ?? '')
 
 export function userOfToken({ user, uid, pod, id }: TokenOwner): User {
   const about = 'authentication.kubernetes.io'

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { KubeObject, Pod } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
+import { servedResource } from '../served-kinds.ts'
 import { KINDS } from './index.ts'
 import { defineKind } from './shared/kind-definition.ts'
 import { createKindRegistry } from './shared/registry.ts'
@@ -146,7 +147,7 @@ test('kinds are found by any of their names, and none is registered twice', () =
   expect(
     ['pods', 'pod', 'po', 'deploy', 'deployments.apps', 'SVC'].map((name) => KINDS.find(name)?.kind),
   ).toEqual(['Pod', 'Pod', 'Pod', 'Deployment', 'Deployment', 'Service'])
-  expect(KINDS.byResource('apps', 'v1', 'replicasets')?.kind).toBe('ReplicaSet')
+  expect(servedResource('apps', 'v1', 'replicasets')?.definition.kind).toBe('ReplicaSet')
   expect(KINDS.byKind('', 'v1', 'Node')?.resource).toBe('nodes')
   const lamp = defineKind(resourceRef('example.com', 'lamps', 'Lamp'), { columns: [], row: () => [] })
   expect(createKindRegistry([...KINDS.all, lamp]).find('lamp')).toBe(lamp)

@@ -5,7 +5,7 @@ import { memoize } from '../../../kernel/collections/memoize.ts'
 import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { asJson, isJsonObject } from '../../../linux/encodings/json.ts'
 import type { FieldSet } from '../../api/managed-fields/field-set.ts'
-import { difference, isEmpty, shared, union } from '../../api/managed-fields/field-set.ts'
+import { difference, isEmpty, NO_FIELDS, shared, union } from '../../api/managed-fields/field-set.ts'
 import type { Changes } from '../../api/managed-fields/fields.ts'
 import { changesBetween, withoutNobodys } from '../../api/managed-fields/fields.ts'
 import type { ManagedFieldsEntry, Managers, Operation } from '../../api/managed-fields/managers.ts'
@@ -71,10 +71,18 @@ export function changesBy(call: ResourceCall, before: KubeObject | null, after: 
   return changesBetween(from, asJson(after), shapeOf(definition), !hasOwnStatus)
 }
 
+// cache: the managers of the last new object with these fields. Events and a template's Pods come by hundreds in a second.
+const lastMade = new WeakMap<FieldSet, Managers>()
+
 /** The managers of a new object. */
 export function managersOfNew(call: ResourceCall, object: KubeObject): Managers {
   const entry = newEntry(call, 'Update', changesBy(call, null, object).changed)
-  return isEmpty(entry.fieldsV1) ? NO_MANAGERS : Object.freeze([entry])
+  if (isEmpty(entry.fieldsV1)) return NO_MANAGERS
+  const known = lastMade.get(entry.fieldsV1)
+  if (known?.[0]?.time === entry.time && isSameManager(known[0], entry)) return known
+  const managers = Object.freeze([entry])
+  lastMade.set(entry.fieldsV1, managers)
+  return managers
 }
 
 /**
@@ -92,26 +100,30 @@ export function managersAfter(
   const { changed, removed } = changesBy(call, current, object)
   const taken = union(changed, removed)
   if (isEmpty(taken)) return before
-  const made = newEntry(call, 'Update', changed)
+  // The fields come later, when it is known which they are: sharing a set is costly.
+  const made = newEntry(call, 'Update', NO_FIELDS)
   const previous = before.find((entry) => isSameManager(entry, made))
   const others = withoutFieldsOf(
     before.filter((entry) => entry !== previous),
     taken,
   )
-  if (previous === undefined) return isEmpty(changed) ? others : capped([...others, made])
-  const fieldsV1 = shared(union(difference(previous.fieldsV1, removed), changed))
-  const { time } = isEmpty(changed) ? previous : made
-  return isEmpty(fieldsV1) ? others : Object.freeze([...others, Object.freeze({ ...made, time, fieldsV1 })])
+  const fieldsV1 = shared(union(difference(previous?.fieldsV1 ?? NO_FIELDS, removed), changed))
+  if (isEmpty(fieldsV1)) return others
+  const { time } = isEmpty(changed) ? (previous ?? made) : made
+  const all = [...others, Object.freeze({ ...made, time, fieldsV1 })]
+  return previous === undefined ? capped(all) : Object.freeze(all)
 }
 
 /** The managers after somebody else took these fields, or removed them. */
 export const withoutFieldsOf = (managers: Managers, taken: FieldSet): Managers =>
   Object.freeze(
-    managers.flatMap((entry) => {
-      const fieldsV1 = difference(entry.fieldsV1, taken)
-      if (fieldsV1 === entry.fieldsV1) return [entry]
-      return isEmpty(fieldsV1) ? [] : [Object.freeze({ ...entry, fieldsV1: shared(fieldsV1) })]
-    }),
+    managers
+      .map((entry) => {
+        const fieldsV1 = difference(entry.fieldsV1, taken)
+        if (fieldsV1 === entry.fieldsV1) return entry
+        return isEmpty(fieldsV1) ? null : Object.freeze({ ...entry, fieldsV1: shared(fieldsV1) })
+      })
+      .filter((entry) => entry !== null),
   )
 
 const MAX_UPDATERS = 10

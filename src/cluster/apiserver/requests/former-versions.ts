@@ -7,9 +7,13 @@ import { apiVersionOf } from '../../api/objects.ts'
 import { FORMER_KINDS } from '../kinds/index.ts'
 import type { FormerKind } from '../kinds/shared/former-kind.ts'
 
+const PREFIXES = FORMER_KINDS.map(({ definition }) => `/apis/${apiVersionOf(definition)}/`)
+
 /** Undefined: the request is for a present version, as nearly all are. */
 export const formerKindOf = ({ path }: HttpRequest): FormerKind | undefined =>
-  FORMER_KINDS.find(({ definition }) => path.startsWith(`/apis/${apiVersionOf(definition)}/`))
+  path.startsWith('/apis/')
+    ? FORMER_KINDS.find((_kind, at) => path.startsWith(PREFIXES[at] ?? ''))
+    : undefined
 
 export function inPresentVersion(former: FormerKind, request: HttpRequest): HttpRequest {
   const { body } = request

@@ -43,13 +43,10 @@ function* answerTo(call: Call, route: ResourceRoute, ready: boolean): Task<HttpR
   let warnings: readonly string[] = []
   try {
     const former = formerKindOf(call.request)
-    const request = former === undefined ? call.request : inPresentVersion(former, call.request)
+    const present = former === undefined ? call : { ...call, request: inPresentVersion(former, call.request) }
     const served = servedKind(route.kind)
-    const resource = resourceCall(
-      { ...call, request },
-      route,
-      former?.stricter === undefined ? served : { ...served, definition: former.stricter },
-    )
+    const strict = former?.stricter === undefined ? served : { ...served, definition: former.stricter }
+    const resource = resourceCall(present, route, strict)
     warnings = resource.warnings
     if (isView(resource.served)) {
       if (route.verb !== 'get' && route.verb !== 'list') return reject(methodNotAllowed())

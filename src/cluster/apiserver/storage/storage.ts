@@ -367,8 +367,8 @@ function revisionOf(object: KubeObject): number {
 function isSame(object: KubeObject, current: KubeObject): boolean {
   if (object === current) return true
   return (
-    equalManagers(recordedManagers(object), managersOf(current)) &&
-    equalMembers(object, current, 'metadata', equalMetadata)
+    equalMembers(object, current, 'metadata', equalMetadata) &&
+    equalManagers(recordedManagers(object), managersOf(current))
   )
 }
 

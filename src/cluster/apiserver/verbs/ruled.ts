@@ -32,15 +32,18 @@ import { cachedObject, objectsUnder } from '../watches/watch-cache.ts'
 
 const GROUP = 'admissionregistration.k8s.io'
 
-const has = (state: ServerState, resource: string): boolean =>
-  cacheOf(state, `${resource}.${GROUP}`).objects.size > 0
+// Every write looks these up. A name that was just put together would have to be hashed each time.
+const BINDINGS = `validatingadmissionpolicybindings.${GROUP}`
+const VALIDATING = `validatingwebhookconfigurations.${GROUP}`
+const MUTATING = `mutatingwebhookconfigurations.${GROUP}`
+
+const has = (state: ServerState, kind: string): boolean => cacheOf(state, kind).objects.size > 0
 
 /** True if policies or webhooks may apply. Nearly always there are none, and then nothing here runs. */
-export const isRuled = (state: ServerState): boolean =>
-  has(state, 'validatingadmissionpolicybindings') || has(state, 'validatingwebhookconfigurations')
+export const isRuled = (state: ServerState): boolean => has(state, BINDINGS) || has(state, VALIDATING)
 
 /** True if webhooks may change objects. */
-export const isChanged = (state: ServerState): boolean => has(state, 'mutatingwebhookconfigurations')
+export const isChanged = (state: ServerState): boolean => has(state, MUTATING)
 
 /** A request's objects. Null: there is none before a creation, and none after a deletion. */
 interface Subject {

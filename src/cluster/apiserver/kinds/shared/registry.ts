@@ -1,10 +1,9 @@
-// Finds a kind by its resource, its name or a word that a user types.
+// Finds a kind by its name or a word that a user types.
 import type { KindDefinition } from './kind-definition.ts'
 
 export interface KindRegistry {
   /** In the order of registration, which is the order of discovery. */
   readonly all: readonly KindDefinition[]
-  byResource(group: string, version: string, resource: string): KindDefinition | undefined
   byKind(group: string, version: string, kind: string): KindDefinition | undefined
   /** Plural, singular, short name or kind, with an optional `.group`, as kubectl takes it. */
   find(text: string): KindDefinition | undefined
@@ -13,11 +12,11 @@ export interface KindRegistry {
 }
 
 export function createKindRegistry(kinds: readonly KindDefinition[]): KindRegistry {
-  const byResource = new Map<string, KindDefinition>()
+  const resources = new Map<string, KindDefinition>()
   const byKind = new Map<string, KindDefinition>()
   const byText = new Map<string, KindDefinition>()
   for (const kind of kinds) {
-    register(byResource, keyOf(kind.group, kind.version, kind.resource), kind)
+    register(resources, keyOf(kind.group, kind.version, kind.resource), kind)
     register(byKind, keyOf(kind.group, kind.version, kind.kind), kind)
     for (const text of [kind.resource, kind.singular, ...kind.shortNames]) {
       // The first kind keeps a name that two groups share, as `events` is; the group tells them apart.
@@ -27,7 +26,6 @@ export function createKindRegistry(kinds: readonly KindDefinition[]): KindRegist
   }
   return {
     all: kinds,
-    byResource: (group, version, resource) => byResource.get(keyOf(group, version, resource)),
     byKind: (group, version, kind) => byKind.get(keyOf(group, version, kind)),
     find: (text) => byText.get(text.toLowerCase()),
     nameOf: (resource) => byText.get(resource)?.kind ?? resource,
