@@ -1,7 +1,7 @@
 // Runs one line of the terminal on the user's computer in bash. The shell's changes are kept for the next line.
 
 import type { Micros } from '../../kernel/micros.ts'
-import type { Task } from '../../kernel/task.ts'
+import type { Recovery, Task } from '../../kernel/task.ts'
 import { loadedCode } from '../../kernel/task.ts'
 import { joinPath, makePath, parentOf, tryFiles } from '../../linux/files/files.ts'
 import { Effort } from '../../linux/shell/limits.ts'
@@ -11,7 +11,7 @@ import { Shell } from '../../linux/shell/shell.ts'
 import type { Streams } from '../../linux/shell/streams.ts'
 import { BrokenPipe, OpenInput, ownOutput, TextInput } from '../../linux/shell/streams.ts'
 import type { ShellSnapshot } from '../../linux/shell/system.ts'
-import { actingAs, step } from '../../linux/shell/system.ts'
+import { actingAs, PANICKED, step } from '../../linux/shell/system.ts'
 import { Moved } from '../../linux/shell/task-handover.ts'
 import { noteTyped } from '../../linux/shell/typed-lines.ts'
 import { Variables } from '../../linux/shell/variables.ts'
@@ -121,4 +121,15 @@ function* runHere(
     if (error instanceof BrokenPipe) return { exitCode: 141, shell: before, goesOn: false, hasLeft: false }
     throw error
   }
+}
+
+/** The end of a line that has caused an exception. The shell stays as it was before the line. */
+export function recoveryOf({ shell }: CommandLine): Recovery {
+  const result: LineEnd = {
+    ...PANICKED,
+    shell: { ...shell, script: '', next: 0 },
+    goesOn: false,
+    hasLeft: false,
+  }
+  return { during: shell.script.split('\n', 1)[0] ?? '', result }
 }

@@ -14,7 +14,7 @@ import type { Effect, Outcome, Task, TaskState, Token } from '../../kernel/task.
 import { TaskRunner, taskTable } from '../../kernel/task.ts'
 import { baseName } from '../../linux/files/files.ts'
 import type { ProcessStart, ProgramEffect } from '../../linux/shell/system.ts'
-import { END_OF_INPUT, INTERRUPT, PANICKED } from '../../linux/shell/system.ts'
+import { END_OF_INPUT, INTERRUPT } from '../../linux/shell/system.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import { webPage } from '../programs/lazy.ts'
 import type { ComputerEffect } from '../shared/effects.ts'
@@ -50,6 +50,7 @@ import { jobEnded, lineOfJob, runningJobs, stopWaiting, waitForJob } from './job
 import type { WakeMessage } from './laptop.ts'
 import { byOwnNames, laptopState, newlyGiven, performProgram } from './laptop.ts'
 import type { CommandLine, LineEnd } from './line.ts'
+import { recoveryOf } from './line.ts'
 import { askFrom, closeLogins, enter, isAway, keepShell, placeBeside, placeOf, sign } from './logins.ts'
 import type {
   InterruptMessage,
@@ -58,6 +59,7 @@ import type {
   TerminalConfig,
   TerminalState,
 } from './terminal-state.ts'
+import { inNameOf } from './terminal-state.ts'
 
 const USER_AGENT = 'kubectl/v1.35.0 (linux/amd64) kubernetes/vitrine'
 const INTERRUPTED = 130
@@ -86,18 +88,7 @@ function partsOf(runLine: RunLine): Parts {
         client.perform(state, effect, token, context) ?? perform(runner, state, effect, token, context, task)
       )
     },
-    recovery({ args }) {
-      const { shell } = args[0] as CommandLine
-      const ended = { ...shell, script: '', next: 0 }
-      const result: LineEnd = {
-        exitCode: PANICKED.exitCode,
-        shell: ended,
-        goesOn: false,
-        hasLeft: false,
-        stderr: PANICKED.stderr,
-      }
-      return { during: shell.script.split('\n', 1)[0] ?? '', result }
-    },
+    recovery: ({ args }) => recoveryOf(args[0] as CommandLine),
     finished(state, task, result, context) {
       const lineEnd = result as LineEnd
       const { exitCode, shell, goesOn, stderr } = lineEnd
@@ -117,15 +108,6 @@ function partsOf(runLine: RunLine): Parts {
   })
   const parts: Parts = { client, runner }
   return parts
-}
-
-/** Adds the headers of another user to a request. Other effects stay unchanged, such as the one that names the next user. */
-function inNameOf(headers: Readonly<Record<string, string>> | undefined, effect: Effect): Effect {
-  if (headers === undefined || !('headers' in effect) || effect.effect === 'speak-as') return effect
-  return {
-    ...effect,
-    headers: { ...(effect.headers as Readonly<Record<string, string>>), ...headers },
-  } as Effect
 }
 
 /** Continues a long loop in a new task, so that no transcript grows without limit. */

@@ -6,7 +6,7 @@ import type { Asking } from '../../cluster/network/pending-requests.ts'
 import type { Streams } from '../../cluster/network/request-streams.ts'
 import type { Address } from '../../kernel/address.ts'
 import type { ProcessId } from '../../kernel/process.ts'
-import type { TaskTable, Token } from '../../kernel/task.ts'
+import type { Effect, TaskTable, Token } from '../../kernel/task.ts'
 import type { LocalConnection, NextEvent, StreamPart } from '../shared/effects.ts'
 import type { DaemonCalls } from './connections/daemon-calls.ts'
 import type { LaptopState } from './laptop.ts'
@@ -136,4 +136,13 @@ export interface TerminalState {
   readonly streams: Streams
   readonly daemons: DaemonCalls
   readonly laptop: LaptopState
+}
+
+/** Adds the headers of another user to a request. Other effects stay unchanged, such as the one that names the next user. */
+export function inNameOf(headers: Readonly<Record<string, string>> | undefined, effect: Effect): Effect {
+  if (headers === undefined || !('headers' in effect) || effect.effect === 'speak-as') return effect
+  return {
+    ...effect,
+    headers: { ...(effect.headers as Readonly<Record<string, string>>), ...headers },
+  } as Effect
 }
