@@ -8,7 +8,8 @@ import { parseArgs } from 'node:util'
 import { root } from '../scripts/run/install.mjs'
 import { summary } from './measure.ts'
 
-const USAGE = 'Usage: npm run bench -- --against REV [--turns 5] [--limit RATIO] [-- OPTIONS OF vitrine bench]'
+const USAGE =
+  'Usage: npm run bench -- --against REV [--turns 5] [--limit RATIO] [-- OPTIONS OF vitrine bench]'
 
 interface Figures {
   readonly cpuMsPerPod: number
@@ -59,7 +60,8 @@ function readOptions(args: string[]) {
     },
   })
   const [turns, limit] = [Number(values.turns), Number(values.limit)]
-  if (!Number.isInteger(turns) || turns < 1) throw new Error(`--turns ${values.turns}: expected a number from 1`)
+  if (!Number.isInteger(turns) || turns < 1)
+    throw new Error(`--turns ${values.turns}: expected a number from 1`)
   if (!(limit > 0)) throw new Error(`--limit ${values.limit}: expected a ratio, such as 1.2`)
   return { revision: values.against, other: unpack(values.against), turns, limit, passedOn: positionals }
 }
@@ -87,7 +89,9 @@ export function compareWithCommit(args: string[]): number {
     }
   const [theirs = 0, ours = 0] = sides.map(({ costs }) => summary(costs).median)
   const ratio = ours / theirs
-  console.log(`A Pod costs ${ratio.toFixed(2)} times as much as at ${revision}: ${ours} against ${theirs} ms (medians of ${turns}).`)
+  console.log(
+    `A Pod costs ${ratio.toFixed(2)} times as much as at ${revision}: ${ours} against ${theirs} ms (medians of ${turns}).`,
+  )
   if (ratio <= limit) return 0
   console.error(`That is above the limit of ${limit}.`)
   return 1

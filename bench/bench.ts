@@ -150,7 +150,8 @@ function measureDiagnosis(): Row[] {
   return [healthy, measure(`with ${diagnoseAtCursor(session).length} symptoms`)]
 }
 
-if (process.argv.some((arg) => arg.startsWith('--against'))) process.exit(compareWithCommit(process.argv.slice(2)))
+if (process.argv.some((arg) => arg.startsWith('--against')))
+  process.exit(compareWithCommit(process.argv.slice(2)))
 
 const rows: Row[] = [
   ...measureRest(),

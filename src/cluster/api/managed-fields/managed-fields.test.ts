@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import type { FieldSet } from './field-set.ts'
-import { difference, intersection, pathsOf, union } from './field-set.ts'
+import { difference, intersection, pathsOf, shared, union } from './field-set.ts'
 import { changesBetween, fieldsOf } from './fields.ts'
 import { merged, withoutFields } from './merge.ts'
 import { shapeOfType } from './shape.ts'
@@ -92,4 +92,12 @@ test('what one takes out of an item that others manage, too, leaves the item and
   const mine = fieldsOf(value, POD)
   const theirs = { 'f:containers': { [NGINX]: { 'f:image': {} } } }
   expect(withoutFields(value, mine, theirs, POD)).toEqual({ containers: [{ name: 'nginx', image: 'a' }] })
+})
+
+test('equal sets become one, and sets with the same hash stay apart', () => {
+  const setOf = (uid: string) => ({ 'f:metadata': { [`k:{"uid":"${uid}"}`]: {} }, 'f:spec': { 'f:a': {} } })
+  const [one, same, other] = ['a-1234', 'a-1234', 'b-1234'].map((uid) => shared(setOf(uid)))
+  expect(same).toBe(one)
+  expect([one, other]).toEqual([setOf('a-1234'), setOf('b-1234')])
+  expect(other?.['f:spec']).toBe(one?.['f:spec'])
 })
