@@ -1,4 +1,4 @@
-# Runs the whole suite every night, and tries `vitrine serve` with the real kubectl, Helm and client libraries.
+# Runs the whole suite every night, tries `vitrine serve` with real clients and beside the real control plane, and measures a Pod.
 name: Nightly
 
 on:
@@ -45,3 +45,41 @@ jobs:
           node-version: 22
           cache: npm
       - run: npm run clients
+
+  # Each night has a new seed, which the log shows.
+  differential:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
+      - run: '"$RUNNER_TEMP/bin/micromamba" create -y -p .cache/control-plane -c conda-forge kubernetes-server=1.34'
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
+      - run: npm run test:differential -- --seed ${{ github.run_number }}
+        env:
+          VITRINE_CONTROL_PLANE: .cache/control-plane/bin
+
+  # The last release is the commit that set the present version.
+  cost:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci
+      - run: |
+          release=$(git log -1 --format=%H -G'^  "version":' -- package.json)
+          npm run bench -- --against "$release" --limit 1.2
+          npm run bench -- --against "$release" --limit 1.2 --turns 3 -- --nodes 1000 --pods 15000
