@@ -11,6 +11,11 @@ export interface KnownDifference {
 
 export const KNOWN_IN_MANIFESTS: readonly KnownDifference[] = [
   {
+    pattern: /^\w+ Event\S+ regarding\.apiVersion outdented/,
+    cause: 'chosen',
+    reason: 'A body for events.k8s.io is read in that version, even if its apiVersion says v1.',
+  },
+  {
     pattern: /^\w+ CSI\S+ \S+(nodeAllocatableUpdatePeriodSeconds|\.allocatable)/,
     cause: 'version',
     reason:

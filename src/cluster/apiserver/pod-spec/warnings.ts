@@ -85,10 +85,7 @@ export function nameWarnings({ name }: ObjectMeta, use = 'Pod names and hostname
 }
 
 /** `100m` of memory is a tenth of a byte. */
-export function byteWarnings(
-  amounts: Readonly<Record<string, string>> | undefined,
-  path: FieldPath,
-): string[] {
+function byteWarnings(amounts: Readonly<Record<string, string>> | undefined, path: FieldPath): string[] {
   return ['memory', 'ephemeral-storage', 'storage'].flatMap((name) => {
     const amount = amounts?.[name]
     return amount === undefined || quantity(amount).nano % 1_000_000_000n === 0n

@@ -168,9 +168,18 @@ function limitErrors(limited: Limited, path: FieldPath): readonly FieldError[] {
   const { queues = 1, handSize = 1 } = queuing
   if (handSize > queues)
     errors.push(invalid(at.child('handSize'), handSize, `should not be greater than queues (${queues})`))
-  else if (BigInt(Math.max(queues, 0)) ** BigInt(Math.max(0, Math.min(handSize, 61))) > 2n ** 60n)
+  else if (countHands(queues, handSize) > MAX_HANDS)
     errors.push(
       invalid(at.child('handSize'), handSize, 'required entropy bits should not be greater than 60'),
     )
   return errors
+}
+
+/** A hand is dealt from 60 bits of a hash. */
+const MAX_HANDS = Number(1n << 60n)
+
+function countHands(queues: number, handSize: number): number {
+  let hands = 1
+  for (let card = 0; card < handSize && hands <= MAX_HANDS && queues > 1; card++) hands *= queues
+  return hands
 }
