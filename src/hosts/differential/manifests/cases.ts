@@ -14,7 +14,7 @@ export interface Case {
 }
 
 /** A review has no name: it is answered and not stored, so nobody can update it. */
-export const isStored = ({ metadata }: Manifest): boolean => metadata?.name !== undefined
+const isStored = ({ metadata }: Manifest): boolean => metadata?.name !== undefined
 
 export function casesOf(manifest: Manifest): readonly Case[] {
   const title = isStored(manifest) ? `${manifest.kind}/${manifest.metadata?.name}` : manifest.kind
