@@ -26,8 +26,8 @@ export const controllerBugs: readonly PlantedBug[] = [
     changes: [
       {
         file: `${controllers}/replica-set/sync-replica-set.ts`,
-        find: '...owned.filter(isActive),',
-        replace: '...owned,',
+        find: 'if (isActive(pod)) candidates.push(pod)',
+        replace: 'if (isActive(pod) || isTerminating(pod)) candidates.push(pod)',
       },
     ],
     checks: ['replica-counts'],
