@@ -1,18 +1,24 @@
 import { expect, test } from 'vitest'
 import { selectorFromObject } from '../../api/selectors/label-selector.ts'
-import { marksOfSelector, withMarksOf } from './label-marks.ts'
+import { markOfSelector, setsWithMark, withMarksOf } from './label-marks.ts'
 
-const workloads = Array.from({ length: 1_000 }, (_, number) => ({ app: `shop-${number}`, tier: 'web' }))
-const onNode = workloads.slice(0, 30).reduce(withMarksOf, '')
-const passes = (selector: Parameters<typeof selectorFromObject>[0]): boolean =>
-  marksOfSelector(selectorFromObject(selector)).every((mark) => onNode.includes(mark))
+const workloads = Array.from({ length: 1_000 }, (_, number) => ({ app: 'web', shop: `shop-${number}` }))
+const onNode = [{}, ...workloads.slice(0, 30)].reduce<string>(withMarksOf, '')
+const setsFor = (selector: Parameters<typeof selectorFromObject>[0]): readonly number[] =>
+  setsWithMark(onNode, markOfSelector(selectorFromObject(selector)))
 
-test('every selector that matches a Pod of the node passes, and hardly any other', () => {
-  const passed = workloads.filter((matchLabels) => passes({ matchLabels }))
-  expect(passed.slice(0, 30)).toEqual(workloads.slice(0, 30))
-  expect(passed.length).toBeLessThan(35)
+test('a selector finds the sets that it matches, and hardly any other', () => {
+  const found = workloads.map((matchLabels) => setsFor({ matchLabels }))
+  for (let number = 0; number < 30; number++) expect(found[number]).toContain(number + 1)
+  expect(found.flat().length).toBeLessThan(35)
+  expect(setsFor({ matchLabels: { app: 'web' } })).toHaveLength(30)
 })
 
-test.each(['In', 'NotIn'])('an expression with %s rules nothing out', (operator) => {
-  expect(passes({ matchExpressions: [{ key: 'app', operator, values: ['other', 'shop-1'] }] })).toBe(true)
-})
+test.each(['In', 'NotIn'])(
+  'an expression with %s rules nothing out, not even a set without labels',
+  (operator) => {
+    expect(setsFor({ matchExpressions: [{ key: 'app', operator, values: ['other', 'web'] }] })).toHaveLength(
+      31,
+    )
+  },
+)

@@ -38,7 +38,7 @@ export interface NodeInfo extends NodeFacts {
   readonly priorities: readonly PriorityCount[]
   /** Pods counted by their looks; those that are about to go are left out. */
   readonly groups: readonly PodGroup[]
-  /** The marks of all their labels. */
+  /** The marks of their labels, in the same order. */
   readonly labelMarks: string
 }
 

@@ -6,7 +6,7 @@ import { selectorFromObject, selectorMatches } from '../../../api/selectors/labe
 import { affinityMatches, requiredAffinity } from '../../../api/selectors/node-affinity.ts'
 import { firstUntolerated } from '../../../api/selectors/tolerations.ts'
 import type { ClusterEvent, QueueingHint } from '../../framework/cluster-event.ts'
-import { marksOfSelector } from '../../framework/label-marks.ts'
+import { markOfSelector, setsWithMark } from '../../framework/label-marks.ts'
 import type { SchedulableNode } from '../../framework/node-info.ts'
 import { HOSTNAME, labelOf, ZONE } from '../../framework/node-info.ts'
 import type { Prepared, Snapshot } from '../../framework/plugin.ts'
@@ -27,7 +27,7 @@ interface Constraint {
   readonly maxSkew: number
   readonly minDomains: number
   readonly selector: Selector
-  readonly marks: readonly string[]
+  readonly mark: string
   /** True where nodes count only if they have the keys of all constraints. */
   readonly needsAllKeys: boolean
   /** True where nodes count, too, that the Pod's affinity, or a taint of theirs, keeps it away from. */
@@ -57,7 +57,7 @@ function constraintsOf({ spec }: Pod, action: 'DoNotSchedule' | 'ScheduleAnyway'
       minDomains: constraint.minDomains ?? 1,
       // The apiserver has put in what `matchLabelKeys` stand for.
       selector: selectorFromObject(constraint.labelSelector),
-      marks: marksOfSelector(selectorFromObject(constraint.labelSelector)),
+      mark: markOfSelector(selectorFromObject(constraint.labelSelector)),
       needsAllKeys: true,
       anyAffinity: constraint.nodeAffinityPolicy === 'Ignore',
       anyTaints: constraint.nodeTaintsPolicy !== 'Honor',
@@ -71,13 +71,13 @@ function constraintsOf({ spec }: Pod, action: 'DoNotSchedule' | 'ScheduleAnyway'
 function defaultPreferences(pod: Pod, { objects }: Snapshot): readonly Constraint[] {
   const selector = defaultSelector(pod, objects)
   if (selector.requirements.length === 0) return []
-  const marks = marksOfSelector(selector)
+  const mark = markOfSelector(selector)
   const preference = (key: string, maxSkew: number): Constraint => ({
     key,
     maxSkew,
     minDomains: 1,
     selector,
-    marks,
+    mark,
     needsAllKeys: false,
     anyAffinity: false,
     anyTaints: true,
@@ -91,12 +91,14 @@ const hasKeys = (node: Node, constraints: readonly Constraint[]): boolean =>
   constraints.every(({ key }) => placeOf(node, key) !== undefined)
 
 /** The number of Pods on the node that a constraint is about. A selector of everything counts none. */
-function countOn({ groups, labelMarks }: SchedulableNode, { selector, marks }: Constraint, pod: Pod): number {
+function countOn({ groups, labelMarks }: SchedulableNode, { selector, mark }: Constraint, pod: Pod): number {
   if (selector.requirements.length === 0) return 0
-  for (const mark of marks) if (!labelMarks.includes(mark)) return 0
   let sum = 0
-  for (const { looks, pods } of groups)
-    if (looks.namespace === pod.metadata.namespace && selectorMatches(selector, looks.labels)) sum += pods
+  for (const at of setsWithMark(labelMarks, mark)) {
+    const group = groups[at]
+    if (group?.looks.namespace === pod.metadata.namespace && selectorMatches(selector, group.looks.labels))
+      sum += group.pods
+  }
   return sum
 }
 
