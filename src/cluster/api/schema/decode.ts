@@ -1,6 +1,7 @@
 // Decodes a JSON value by the schema of its kind, once, at the apiserver's boundary. Models sigs.k8s.io/json and the
 // serializer: the first wrong type fails with Go's error text, unknown fields are dropped and reported, null means absent,
-// quantities and times become canonical, and empty values are dropped where Go's types can't tell them from absent ones. A value that is in order already comes back as the same object.
+// quantities and times become canonical, and empty values are dropped where Go's types can't tell them from absent ones.
+// A value that is in order already comes back as the same object.
 
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { has, isJsonArray, isJsonObject, setMember, withoutMember } from '../../../linux/encodings/json.ts'
