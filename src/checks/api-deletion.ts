@@ -18,6 +18,9 @@ const MAX_ASKED = 10_000
 /** Finalizers that decide what happens to the dependents. Each deletion request chooses them again. */
 const CHOSEN_BY_DELETIONS: readonly string[] = ['orphan', 'foregroundDeletion']
 
+/** The apiserver itself removes this finalizer from a CustomResourceDefinition, once its objects are gone. */
+const CLEANUP = 'customresourcecleanup.apiextensions.k8s.io'
+
 class Deletions {
   readonly sees = [...RUNTIME_EVENTS, 'request']
   private readonly running = new RunningContainers()
@@ -94,8 +97,10 @@ class Deletions {
   private removed(key: string, { metadata }: KubeObject, at: number): Complaints {
     const { namespace = '', name, deletionTimestamp } = metadata
     const mayChoose = isRecent(this.chosen, metadata, at)
+    // A definition has the name of its resource.
+    const isCleanedUp = deletionTimestamp !== undefined && this.recorded.of(name).size === 0
     const finalizers = (metadata.finalizers ?? []).filter(
-      (each) => !(mayChoose && CHOSEN_BY_DELETIONS.includes(each)),
+      (each) => !(mayChoose && CHOSEN_BY_DELETIONS.includes(each)) && !(isCleanedUp && each === CLEANUP),
     )
     if (finalizers.length === 0) return fine
     const asked = this.asked.get(`${namespace}/${name}`) ?? Number.NEGATIVE_INFINITY
