@@ -181,8 +181,8 @@ describe('deletion', () => {
   test('a definition may lose the finalizer for its objects without a request, but only after them', () => {
     const key = '/registry/customresourcedefinitions/toys.example.com'
     const toy = '/registry/example.com/toys/default/web'
-    const { metadata, ...rest } = marked({ finalizers: ['customresourcecleanup.apiextensions.k8s.io'] })
-    const definition = { ...rest, metadata: { ...metadata, name: 'toys.example.com' } }
+    const finalizers = ['customresourcecleanup.apiextensions.k8s.io']
+    const definition = marked({ name: 'toys.example.com', finalizers })
     const ending = (): History => deleting().store(toy, object('web')).store(key, definition)
     expect(ending().store(toy, null).store(key, null).found).toEqual([])
     expect(ending().store(key, null).found[0]).toMatch(/in spite of its finalizer/)
