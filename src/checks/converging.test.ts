@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { cowMap } from '../kernel/collections/cow-map.ts'
+import { micros } from '../kernel/micros.ts'
+import { formatTime } from '../linux/encodings/time.ts'
 import { apiQuiet } from './api-quiet.ts'
 import { desiredState } from './desired-state.ts'
 import { endpointsAgree } from './endpoints-agree.ts'
@@ -236,6 +238,20 @@ describe('the desired state', () => {
       `${podKey('a')} should be gone since 2025`,
     ])
   })
+
+  test.each([
+    { kind: 'DaemonSet', seconds: 4, complaints: 0 },
+    { kind: 'DaemonSet', seconds: 11, complaints: 1 },
+    { kind: 'ReplicaSet', seconds: 4, complaints: 1 },
+  ])(
+    'a Pod that a timer has just brought may still start: $kind, $seconds s',
+    ({ kind, seconds, complaints }) => {
+      const metadata = { creationTimestamp: formatTime(micros(0)), ownerReferences: [{ kind }] }
+      const fields = { spec: { nodeName: 'node-1', containers: [] }, status: { phase: 'Running' } }
+      const history = node('True').store(podKey('a'), object('a', fields, metadata))
+      expect(history.wait(seconds).settle(kubelet).found).toHaveLength(complaints)
+    },
+  )
 
   test.each([
     { restartPolicy: 'Never', containerID: 'containerd://1', complaints: 0 },

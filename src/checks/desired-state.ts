@@ -73,7 +73,7 @@ class Desires {
       const pod = object as Pod
       const { metadata, spec } = pod
       if (metadata.deletionTimestamp !== undefined || isOver(pod) || hasCondition(pod, 'Ready')) continue
-      if (isOfNewJob(pod, now)) continue
+      if (isStartedByTimer(pod, now)) continue
       const node = spec.nodeName ?? ''
       if (hasReason(pod) || (node !== '' && !kubelets.has(node)))
         excused.add(metadata.ownerReferences?.find(({ controller }) => controller === true)?.uid ?? '')
@@ -141,9 +141,9 @@ class Desires {
   }
 }
 
-/** CronJobs create Jobs even in a quiet cluster. */
-const isOfNewJob = ({ metadata }: Pod, now: number): boolean =>
-  metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true &&
+/** Even in a quiet cluster CronJobs create Jobs, and a DaemonSet replaces a failed Pod after a back-off of up to 15 minutes. */
+const isStartedByTimer = ({ metadata }: Pod, now: number): boolean =>
+  metadata.ownerReferences?.some(({ kind }) => kind === 'Job' || kind === 'DaemonSet') === true &&
   now - (parseTime(metadata.creationTimestamp) ?? 0) < STARTS_WITHIN_MICROS
 
 const containerStatusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
