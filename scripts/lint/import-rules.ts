@@ -142,7 +142,7 @@ export const layers: readonly Layer[] = [
     path: 'src/tools/',
     imports: [...apiTypes, 'src/cluster/client/', 'src/cluster/network/', KINDS],
     types: ['src/cluster/node/', 'src/cluster/etcd/'],
-    packages: ['unbash', 'jq-wasm', '@noble/hashes', 'yaml'],
+    packages: ['unbash', 'jq-wasm', '@noble/hashes', '@scure/base', 'yaml'],
     why: 'A tool is a client of the API, or sends messages to what runs on a machine, as the real one does.',
   },
   {

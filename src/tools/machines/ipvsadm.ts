@@ -2,7 +2,7 @@
 import type { VirtualServer } from '../../cluster/node/proxy/rules.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
 import { answerOf, HERE } from '../shared/ask-machine.ts'
-import { chainsText, ruleCommands, savedRules } from './iptables-rules.ts'
+import { iptables } from './iptables.ts'
 
 function blockOf({
   protocol,
@@ -25,29 +25,11 @@ const ipvsadm: LongProgram = function* ({ args, streams }) {
     return 1
   }
   const { rules } = yield* answerOf(HERE, { method: 'Rules' })
+  const servers = rules.filter(({ scheduler }) => scheduler !== 'random')
   yield* streams.stdout.write(
-    `IP Virtual Server version 1.2.1 (size=4096)\nProt LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n${rules.map(blockOf).join('')}`,
+    `IP Virtual Server version 1.2.1 (size=4096)\nProt LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n${servers.map(blockOf).join('')}`,
   )
   return 0
-}
-
-const iptables: LongProgram = function* ({ name, args, streams }) {
-  const isSaved = name === 'iptables-save' || args.some((word) => /^-\w*S|^--list-rules$/.test(word))
-  const isTable = args.some((word) => /^-\w*L|^--list$/.test(word))
-  // A rule that somebody else adds changes nothing: requests go by the rules of kube-proxy alone.
-  if (!isSaved && !isTable) return 0
-  const { rules } = yield* answerOf(HERE, { method: 'Rules' })
-  if (rules.some(({ scheduler }) => scheduler === 'random')) {
-    const isNat = name === 'iptables-save' || /(?:-t ?|--table[ =])nat\b/.test(args.join(' '))
-    yield* streams.stdout.write(
-      (isTable ? chainsText : name === 'iptables' ? ruleCommands : savedRules)(isNat ? rules : []),
-    )
-    return 0
-  }
-  yield* streams.stderr.write(
-    `${name}: kube-proxy works with IPVS in this cluster: "ipvsadm -Ln" lists its rules\n`,
-  )
-  return 1
 }
 
 export const RULE_PROGRAMS: Readonly<Record<string, LongProgram>> = {

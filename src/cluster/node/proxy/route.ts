@@ -46,8 +46,8 @@ export function route(
   )
   if (found === undefined) return { kind: 'direct' }
   const { everywhere = [] } = found
-  const rule =
-    packet.isFromInside === true && everywhere.length > 0 ? { ...found, realServers: everywhere } : found
+  const goesAnywhere = packet.isFromInside === true && found.kind !== 'ClusterIP'
+  const rule = goesAnywhere && everywhere.length > 0 ? { ...found, realServers: everywhere } : found
   const server = remembered(rule, packet, memory, now) ?? choose(rule, packet, memory)
   if (server !== undefined) return { kind: 'forwarded', rule, server }
   return { kind: everywhere.length > 0 ? 'dropped' : 'rejected', rule }

@@ -27,7 +27,10 @@ export interface VirtualServer {
   /** The time that a client stays with its real server; null: no session affinity. */
   readonly affinitySeconds: number | null
   readonly realServers: readonly RealServer[]
-  /** With `externalTrafficPolicy: Local`: the servers on all machines, which the machine itself and Pods still reach. */
+  /**
+   * With the traffic policy `Local`: the servers on all machines. The machine itself and Pods still reach them, except by the
+   * ClusterIP.
+   */
   readonly everywhere?: readonly RealServer[]
 }
 
@@ -50,7 +53,8 @@ export function serviceRules(
   if (spec.type === 'ExternalName' || clusterIP === '' || clusterIP === 'None') return []
   return (spec.ports ?? []).flatMap((port) => {
     const all = endpointsOf(slices, port)
-    const inside = chooseEndpoints(all, spec.internalTrafficPolicy === 'Local', node.name)
+    const staysInside = spec.internalTrafficPolicy === 'Local'
+    const inside = chooseEndpoints(all, staysInside, node.name)
     const isLocal = spec.externalTrafficPolicy === 'Local'
     const outside = chooseEndpoints(all, isLocal, node.name)
     const server = (
@@ -67,7 +71,9 @@ export function serviceRules(
       scheduler,
       affinitySeconds: affinityOf(service),
       realServers,
-      ...(isLocal && kind !== 'ClusterIP' ? { everywhere: chooseEndpoints(all, false, node.name) } : {}),
+      ...((kind === 'ClusterIP' ? staysInside : isLocal)
+        ? { everywhere: chooseEndpoints(all, false, node.name) }
+        : {}),
     })
     const rules = [server('ClusterIP', clusterIP, port.port, inside)]
     for (const ip of spec.externalIPs ?? []) rules.push(server('ExternalIP', ip, port.port, outside))
