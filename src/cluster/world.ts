@@ -322,7 +322,7 @@ function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): 
     processId(`${name}/kube-proxy`),
     kubeProxy.kind,
     host,
-    { node: name, apiserver: address, mode: dns ? 'iptables' : 'ipvs' },
+    { node: name, apiserver: address, mode: profile.proxyMode ?? (dns ? 'iptables' : 'ipvs') },
     boot,
   )
 }

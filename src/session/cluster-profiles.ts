@@ -9,6 +9,7 @@ export interface ScenarioTopology extends Topology {
   readonly practice?: boolean | undefined
   /** True if the cluster identifies itself as k3s. */
   readonly k3s?: boolean | undefined
+  readonly proxyMode?: ClusterProfile['proxyMode']
 }
 
 /** A bare kubeadm cluster on small machines. Exercises count on these details, for example on the size for preemption. */
@@ -40,7 +41,12 @@ const K3S_PROFILE: ClusterProfile = {
   loadBalancers: 'node-address',
 }
 
-export function profileFor({ practice, k3s }: Pick<ScenarioTopology, 'practice' | 'k3s'>): ClusterProfile {
-  if (practice !== true) return DEFAULT_PROFILE
-  return k3s === true ? K3S_PROFILE : PRACTICE_PROFILE
+export function profileFor({
+  practice,
+  k3s,
+  proxyMode,
+}: Pick<ScenarioTopology, 'practice' | 'k3s' | 'proxyMode'>): ClusterProfile {
+  const ofPlatform = k3s === true ? K3S_PROFILE : PRACTICE_PROFILE
+  const profile = practice === true ? ofPlatform : DEFAULT_PROFILE
+  return proxyMode === undefined ? profile : { ...profile, proxyMode }
 }

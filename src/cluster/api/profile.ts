@@ -14,6 +14,8 @@ export interface ClusterProfile {
   readonly machineSize: { readonly cpus: number; readonly gibibytes: number }
   /** The name of each machine's network device, as `ip addr` shows it. */
   readonly networkDevice: string
+  /** The mode of kube-proxy. Absent: iptables in a cluster from kubeadm, and IPVS in others. */
+  readonly proxyMode?: 'iptables' | 'ipvs'
   /** True if machines copy their journal to `/var/log/syslog`. */
   readonly hasSyslog: boolean
   /** Other names of the first control-plane machine in its own `/etc/hosts`. */

@@ -177,11 +177,11 @@ const PROXY_POD = {
   volumes: [{ name: 'kube-proxy', configMap: { name: 'kube-proxy' } }],
 }
 
-const PROXY_CONFIG = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
+const proxyConfig = (mode: string): string => `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 bindAddress: 0.0.0.0
 clusterCIDR: 10.244.0.0/16
 kind: KubeProxyConfiguration
-mode: iptables
+mode: ${mode}
 `
 
 const PORTS = [
@@ -234,6 +234,7 @@ users: null
 }
 
 const proxyConfiguration: Addon = function* () {
+  const { proxyMode = 'iptables' } = yield* clusterProfile()
   const kubeconfig = `apiVersion: v1
 kind: Config
 clusters:
@@ -259,7 +260,7 @@ users:
       kind: 'ConfigMap',
       metadata: metadata('kube-proxy', { labels: { app: 'kube-proxy' } }),
     },
-    data: { 'config.conf': PROXY_CONFIG, 'kubeconfig.conf': kubeconfig },
+    data: { 'config.conf': proxyConfig(proxyMode), 'kubeconfig.conf': kubeconfig },
   })
 }
 

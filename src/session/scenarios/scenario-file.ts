@@ -306,6 +306,9 @@ const scenarioFile = z
         kubeadm: z
           .optional(z.boolean())
           .check(z.describe('kubeadm has installed the cluster, whose own parts have Pods in kube-system.')),
+        proxyMode: z
+          .optional(z.enum(['iptables', 'ipvs']))
+          .check(z.describe('The mode of kube-proxy. Absent: iptables with `kubeadm`, else IPVS.')),
         watchesAllKinds: z.optional(z.boolean()).check(z.describe('Garbage of all kinds is collected.')),
         docker: z
           .optional(z.boolean())
