@@ -129,7 +129,7 @@ export function resolve<W>(
   const firstSeq = context.send(network, message)
   state.open[id] = { waiter, request: null, firstSeq, stream: 0, asker: asker.pod }
   const wait = question.timeoutSeconds * 1_000_000
-  giveUp(id, { kind: 'timed-out', server: DNS_ADDRESS }, wait, context)
+  giveUp(id, { kind: 'timed-out', server: asker.resolver?.nameservers[0] ?? DNS_ADDRESS }, wait, context)
 }
 
 function giveUp(id: number, answer: GiveUpMessage['answer'], after: number, context: Context): void {

@@ -8,12 +8,15 @@ import type {
   NetworkAnswer,
   NetworkRequest,
 } from '../../linux/sockets/requests.ts'
+import type { Resolver } from '../../linux/sockets/resolv-conf.ts'
 
 /** The sender of a request: a Pod; a node, which has an address and no Pod; or a computer outside, which has neither. */
 export interface Asker {
   readonly address: string
   /** `namespace/name`. */
   readonly pod: string
+  /** Absent: a Pod has the cluster's resolver. */
+  readonly resolver?: Resolver
 }
 
 /** The destination that the first machine's rules choose for a request. */

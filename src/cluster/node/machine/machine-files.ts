@@ -7,7 +7,9 @@ import type { FileTree } from '../../../linux/files/files.ts'
 import { treeOf } from '../../../linux/files/files.ts'
 import { KERNEL_LOG } from '../../../linux/shell/devices.ts'
 import { journalLine } from '../../../linux/shell/programs/dates/journal-line.ts'
+import { resolvConfText } from '../../../linux/sockets/resolv-conf.ts'
 import { addressOfMachine, machineName } from '../../api/machine-names.ts'
+import { machineResolver } from '../../api/pod-resolver.ts'
 import type { ClusterProfile } from '../../api/profile.ts'
 import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { mastersThere, nodesThere } from '../../network/addresses.ts'
@@ -62,7 +64,7 @@ export function givenFiles(
     ...Object.fromEntries(DEVICES.map((name) => [`/dev/${name}`, ''])),
     '/etc/hostname': `${hostname}\n`,
     '/etc/hosts': `127.0.0.1\tlocalhost\n${address}\t${names}\n${otherMachines(hostname, context)}`,
-    '/etc/resolv.conf': 'nameserver 127.0.0.53\n',
+    '/etc/resolv.conf': resolvConfText(machineResolver(hostname)),
     ...(isFirst && scriptFolder !== null ? { [`${placeOnDisk(scriptFolder)}/`]: '' } : {}),
     ...(runtime === null ? {} : podFiles(runtime, context)),
   })

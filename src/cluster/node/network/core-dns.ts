@@ -3,12 +3,15 @@
 
 import { micros, seconds } from '../../../kernel/micros.ts'
 import type { Context, Message } from '../../../kernel/process.ts'
-import { DNS_ADDRESS } from '../../api/kubelet-config.ts'
+import { hashString } from '../../../kernel/random.ts'
+import type { DnsRecord } from '../../../linux/sockets/requests.ts'
 import { networkOf } from '../../network/addresses.ts'
 import type { DnsQuery, DnsResponse } from '../../network/traffic.ts'
 import { release } from '../proxy/route.ts'
+import type { AccessLogs } from './access-log.ts'
+import { noteAccess } from './access-log.ts'
 import { readCorefile } from './corefile.ts'
-import { answerQuestion, knowsNames } from './directory.ts'
+import { answerQuestion, knowsNames, nameserverOf } from './directory.ts'
 import type { Held, Lookup, NetworkState } from './network-state.ts'
 import { fileOf, serve } from './pod-server.ts'
 import { mayConnect } from './policies.ts'
@@ -30,14 +33,15 @@ export function askCoreDns(
   id = state.nextId++,
 ): void {
   const { asker, question, until } = asked
-  const packet = { source: asker.address, destination: DNS_ADDRESS, port: PORT, protocol: 'UDP' }
+  const server = nameserverOf(asker)
+  const packet = { source: asker.address, destination: server, port: PORT, protocol: 'UDP' }
   const decision = routeBy(rulesOf(state, context), state, packet, context)
   const isAllowed =
     decision.kind !== 'forwarded' ||
     mayConnect(state, asker, decision.server.address, decision.server.port, 'UDP')
   const target =
     decision.kind === 'forwarded' && decision.server.node !== '' && isAllowed
-      ? { ...decision.server, asked: DNS_ADDRESS, service: serviceNamed(decision.rule.name) }
+      ? { ...decision.server, asked: server, service: serviceNamed(decision.rule.name) }
       : null
   state.lookups[id] = { ...asked, target }
   if (target !== null) {
@@ -67,14 +71,38 @@ export function askAgain(state: NetworkState, { id }: AskAgainMessage, context: 
 }
 
 /** Answers a DNS query on the machine of the CoreDNS Pod. A Pod that is gone, or not ready yet, doesn't answer. */
-export function answerForCoreDns(state: NetworkState, held: Held, context: Context): void {
+export function answerForCoreDns(state: NetworkState, held: Held, context: Context, logs: AccessLogs): void {
+  context.cause = held.seq
   const { id, asker, question, target } = held.message as DnsQuery
   const { timeoutSeconds } = question
-  const request = { host: DNS_ADDRESS, port: PORT, protocol: 'udp', timeoutSeconds } as const
+  const request = { host: target.asked, port: PORT, protocol: 'udp', timeoutSeconds } as const
   const served = serve(state.node, target, { asker, request }, context)
   if (served?.answer.kind !== 'answered' || !knowsNames(state, held, context)) return
   const corefile = readCorefile(fileOf(state.node, served.container, COREFILE, context))
-  const answer = answerQuestion(state, question, asker, corefile)
+  const answer = answerQuestion(state, question, asker, corefile, (name, records) => {
+    if (corefile.logs)
+      noteAccess(logs, served.container, queryLine(held.message as DnsQuery, name, records, context), context)
+  })
   const response: DnsResponse = { type: 'dns-response', id, answer }
   context.send(held.from, response)
+}
+
+const FIRST_LOCAL_PORT = 32_768
+const LOCAL_PORTS = 28_232
+/** The bytes of a query beside its name, of an address record beside its name, and of the cluster's SOA record. */
+const BYTES = { query: 18, record: 16, soa: 93 }
+
+/** A line of the plugin `log`. The port, the query's id and the duration are made up, the same in each replay. */
+function queryLine(
+  { asker, question }: DnsQuery,
+  name: string,
+  records: readonly DnsRecord[],
+  { now }: Context,
+): string {
+  const hash = hashString(`${now} ${name}`)
+  const client = `${asker.address}:${FIRST_LOCAL_PORT + (hash % LOCAL_PORTS)}`
+  const asked = name.length + BYTES.query
+  const added = records.length === 0 ? BYTES.soa : records.length * (name.length + BYTES.record)
+  const result = `${records.length === 0 ? 'NXDOMAIN' : 'NOERROR'} qr,aa,rd ${asked + added}`
+  return `[INFO] ${client} - ${hash >>> 16} "${question.type} IN ${name}. udp ${asked} false 512" ${result} 0.000${100 + (hash % 200)}s\n`
 }

@@ -3,10 +3,13 @@
 
 import type { Address } from '../../../kernel/address.ts'
 import type { Context, Delivery } from '../../../kernel/process.ts'
-import type { DnsAnswer, DnsQuestion } from '../../../linux/sockets/requests.ts'
-import { DNS_ADDRESS } from '../../api/kubelet-config.ts'
+import { isOutside } from '../../../linux/sockets/internet.ts'
+import type { DnsAnswer, DnsQuestion, DnsRecord } from '../../../linux/sockets/requests.ts'
+import type { Resolver } from '../../../linux/sockets/resolv-conf.ts'
+import { namesToTry } from '../../../linux/sockets/resolv-conf.ts'
 import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
 import type { EndpointSlice, KubeObject, Labels, Pod, Secret, Service } from '../../api/objects.ts'
+import { clusterResolver, routerOf } from '../../api/pod-resolver.ts'
 import { ENDPOINT_SLICES, NAMESPACES, NODES, PODS, SECRETS, SERVICES } from '../../api/resources.ts'
 import type { Ingress, NetworkPolicy } from '../../apiserver/kinds/index.ts'
 import { INGRESSES, NETWORK_POLICIES } from '../../apiserver/kinds/index.ts'
@@ -14,9 +17,9 @@ import type { ClientState, InformerSpec, TransportOptions } from '../../client/i
 import { Client } from '../../client/index.ts'
 import type { Asker } from '../../network/traffic.ts'
 import type { Corefile } from './corefile.ts'
-import { NO_COREFILE } from './corefile.ts'
+import { NO_COREFILE, UPSTREAM } from './corefile.ts'
 import type { Directory } from './dns.ts'
-import { lookUp, namesToTry } from './dns.ts'
+import { lookUp } from './dns.ts'
 import type { Held, NetworkState } from './network-state.ts'
 
 const CLIENT_OPTIONS: TransportOptions = Object.freeze({ userAgent: 'coredns/1.13.1 (linux/amd64)' })
@@ -113,25 +116,37 @@ export function readDirectory(state: NetworkState, delivery: Delivery, context: 
   return held
 }
 
-/** A node has names of its own, and asks no DNS of the cluster. */
-const namespaceOf = ({ pod }: Asker): string => pod.slice(0, pod.indexOf('/'))
+const resolverOf = ({ pod, resolver }: Asker): Resolver =>
+  resolver ?? clusterResolver(pod.slice(0, pod.indexOf('/')))
 
+/** The first name server of a client. Further ones are left out. */
+export const nameserverOf = (asker: Asker): string => resolverOf(asker).nameservers[0] ?? ''
+
+/** True for a name server outside the cluster. */
+export const isUpstream = ({ node }: NetworkState, server: string): boolean =>
+  server === routerOf(node) || isOutside(server)
+
+/** @param onQuery is called for each full name that the resolver asks for */
 export function answerQuestion(
   state: NetworkState,
   question: DnsQuestion,
   asker: Asker,
-  corefile: Corefile = NO_COREFILE,
+  corefile?: Corefile,
+  onQuery?: (name: string, records: readonly DnsRecord[]) => void,
 ): DnsAnswer {
   const directory: Directory = {
     service: (key) => serviceAt(state, key),
     slices: (key): readonly EndpointSlice[] => client.byIndex(state, ENDPOINT_SLICES, BY_SERVICE, key),
   }
-  const names = namesToTry(question, namespaceOf(asker))
+  const server = nameserverOf(asker)
+  const known = corefile ?? (isUpstream(state, server) ? UPSTREAM : NO_COREFILE)
+  const names = namesToTry(question, resolverOf(asker))
   for (const name of names) {
-    const records = lookUp(name, question.type, directory, corefile)
-    if (records.length > 0) return { kind: 'records', server: DNS_ADDRESS, records }
+    const records = lookUp(name, question.type, directory, known)
+    onQuery?.(name, records)
+    if (records.length > 0) return { kind: 'records', server, records }
   }
-  return { kind: 'no-such-name', server: DNS_ADDRESS, name: names.at(-1) ?? question.name }
+  return { kind: 'no-such-name', server, name: names.at(-1) ?? question.name }
 }
 
 export const serviceAt = (state: NetworkState, key: string): Service | undefined =>

@@ -14,22 +14,8 @@ export interface Directory {
 }
 
 const DOMAIN = 'cluster.local'
-/** A name with fewer dots is looked for in the search paths first (`ndots:5` in a Pod's `/etc/resolv.conf`). */
-const NDOTS = 5
 /** An alias may lead to another one; a ring of them ends somewhere. */
 const MAX_ALIASES = 8
-
-/** The full names that a resolver tries in turn. `namespace` is the one of the Pod that asks. */
-export function namesToTry(
-  { name, search }: Pick<DnsQuestion, 'name' | 'search'>,
-  namespace: string,
-): string[] {
-  if (name.endsWith('.')) return [name.slice(0, -1)]
-  if (!search) return [name]
-  const paths = [`${namespace}.svc.${DOMAIN}`, `svc.${DOMAIN}`, DOMAIN]
-  const within = paths.map((path) => `${name}.${path}`)
-  return name.split('.').length > NDOTS ? [name, ...within] : [...within, name]
-}
 
 /** The records of one full name by this configuration; none: NXDOMAIN. */
 export function lookUp(

@@ -2,11 +2,11 @@
 // to the program that listens there. CoreDNS answers queries for names; in a cluster without it each node answers itself,
 // like NodeLocal DNSCache. Leaves out bandwidth and long connections.
 
-import type { Micros } from '../../../kernel/micros.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
 import type { Context, Delivery, Message, ProcessId } from '../../../kernel/process.ts'
 import { answerFromOutside, isAddress, isOutside } from '../../../linux/sockets/internet.ts'
 import type { DnsAnswer, NetworkAnswer } from '../../../linux/sockets/requests.ts'
+import { DNS_ADDRESS } from '../../api/kubelet-config.ts'
 import { addressOfMachine, DOCKER_HOST } from '../../api/machine-names.ts'
 import type { ResponseMessage } from '../../api/messages.ts'
 import { RULES_FILE } from '../../images/gateway/objects.ts'
@@ -26,13 +26,14 @@ import type { AccessLogs } from './access-log.ts'
 import { noteAccess } from './access-log.ts'
 import { apiserverAt, apiserverBehind, fromApi, toApi } from './api-requests.ts'
 import { refusedCertificate } from './certificates.ts'
-import type { AskAgainMessage } from './core-dns.ts'
 import { answerForCoreDns, askAgain, askCoreDns, closeLookup } from './core-dns.ts'
 import {
   answerQuestion,
   directoryClient,
   ingressesOf,
+  isUpstream,
   knowsNames,
+  nameserverOf,
   nodeOfPod,
   readDirectory,
   secretAt,
@@ -41,6 +42,7 @@ import {
 } from './directory.ts'
 import { throughGateway } from './gateway.ts'
 import { refused, throughIngress, unavailable } from './ingress.ts'
+import type { ConnectAgainMessage, Incoming, ReadyMessage } from './network-messages.ts'
 import type { Held, NetworkConfig, NetworkState } from './network-state.ts'
 import type { Served } from './pod-server.ts'
 import { fileOf, serve } from './pod-server.ts'
@@ -72,35 +74,8 @@ export const networkState = ({ node, apiserver, dns }: NetworkConfig): NetworkSt
   readsSecrets: false,
 })
 
-/** A server has done the work for a request. */
-interface ReadyMessage extends Message {
-  readonly type: 'answer-ready'
-  readonly to: ProcessId
-  readonly answer: TrafficAnswer
-}
-
-/** The first packet of a connection was dropped, and is sent once more. */
-interface ConnectAgainMessage extends Message {
-  readonly type: 'connect-again'
-  readonly held: Held
-  readonly request: TrafficRequest
-  readonly address: string
-  readonly wait: Micros
-}
-
 /** Linux sends the first packet again after one second, then after two more, after four more, and so on. */
 const FIRST_WAIT = seconds(1)
-
-type Incoming =
-  | TrafficRequest
-  | ConnectAgainMessage
-  | TrafficAnswer
-  | DnsRequest
-  | DnsQuery
-  | DnsResponse
-  | AskAgainMessage
-  | PoliciesLateMessage
-  | ReadyMessage
 
 /** Records about requests on the machine that answers them. */
 type Records = AccessLogs & ServerLoads
@@ -130,8 +105,9 @@ export function carry(state: NetworkState, delivery: Delivery, context: Context,
       if (message.target !== null)
         return deliver(state, { from, seq, message }, message, message.target, context, records)
       return takeUp(state, { from, seq, message }, context)
-    case 'dns-request':
     case 'dns-query':
+      return answerForCoreDns(state, { from, seq, message }, context, records)
+    case 'dns-request':
       return takeUp(state, { from, seq, message }, context)
     case 'dns-response': {
       const lookup = closeLookup(state, message.id)
@@ -142,7 +118,7 @@ export function carry(state: NetworkState, delivery: Delivery, context: Context,
       state.policyState = 'all'
       const { held } = state
       state.held = []
-      for (const one of held) takeUp(state, one, context)
+      for (const one of held) resume(state, one, context, records)
       return
     }
     case 'connect-again':
@@ -153,20 +129,24 @@ export function carry(state: NetworkState, delivery: Delivery, context: Context,
       return held === null ? undefined : leaveUnnamed(held, context)
     }
     default:
-      for (const held of readDirectory(state, delivery, context)) {
-        const request = held.message as TrafficRequest
-        // A request on the machine of its Pod waited for the rules of Ingresses.
-        if (request.type !== 'traffic-request' || request.target === null) takeUp(state, held, context)
-        else deliver(state, held, request, request.target, context, records)
-      }
+      for (const held of readDirectory(state, delivery, context)) resume(state, held, context, records)
   }
+}
+
+/** Goes on with a message that has waited for the cluster's names or policies. */
+function resume(state: NetworkState, held: Held, context: Context, records: Records): void {
+  const message = held.message as TrafficRequest | DnsRequest | DnsQuery
+  // A request on the machine of its Pod waited for the rules of Ingresses.
+  if (message.type === 'traffic-request' && message.target !== null)
+    deliver(state, held, message, message.target, context, records)
+  else if (message.type === 'dns-query') answerForCoreDns(state, held, context, records)
+  else takeUp(state, held, context)
 }
 
 function takeUp(state: NetworkState, held: Held, context: Context): void {
   context.cause = held.seq
-  const message = held.message as TrafficRequest | DnsRequest | DnsQuery
+  const message = held.message as TrafficRequest | DnsRequest
   if (message.type === 'traffic-request') return pass(state, held, message, context)
-  if (message.type === 'dns-query') return answerForCoreDns(state, held, context)
   const { asker, question } = message
   if (asksCoreDns(state, asker)) {
     if (!knowsPolicies(state, held, { asker, stream: 0 }, context)) return
@@ -178,8 +158,11 @@ function takeUp(state: NetworkState, held: Held, context: Context): void {
 
 // ── names ─────────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A node has a resolver of its own. */
-const asksCoreDns = ({ dns }: NetworkState, { pod }: Asker): boolean => dns && pod !== ''
+/** True if a question goes to a Pod. Nodes have resolvers of their own, and so has a cluster without CoreDNS. */
+function asksCoreDns(state: NetworkState, asker: Asker): boolean {
+  const server = nameserverOf(asker)
+  return asker.pod !== '' && !isUpstream(state, server) && (state.dns || server !== DNS_ADDRESS)
+}
 
 /** Continues a request whose name has been resolved. */
 function named(state: NetworkState, held: Held, found: DnsAnswer, context: Context): void {

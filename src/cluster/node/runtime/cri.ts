@@ -4,6 +4,7 @@
 import type { Micros } from '../../../kernel/micros.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
 import type { Identity } from '../../../linux/files/identity.ts'
+import type { Resolver } from '../../../linux/sockets/resolv-conf.ts'
 import type { Labels } from '../../api/objects.ts'
 
 export interface PodSandboxMetadata {
@@ -40,6 +41,8 @@ export interface PodSandboxConfig {
   readonly portMappings?: readonly PortMapping[]
   /** The runtime that the Pod's RuntimeClass names; absent: runc. */
   readonly runtimeHandler?: string
+  /** The contents of /etc/resolv.conf; absent: the cluster's resolver. */
+  readonly dnsConfig?: Resolver
   /** Further lines of /etc/hosts. */
   readonly hostAliases?: readonly HostAlias[]
   /** The account whose token the Pod's programs find; absent: `default`; empty: none. Stands for the volume that the kubelet makes. */

@@ -23,9 +23,11 @@ function programRequests(state: ContainerdState, context: Context): ProgramReque
 }
 
 /** The Pod of a sandbox. On the node's own network it has the node's address. */
-export function askerIn({ status }: Pick<SandboxRecord, 'status'>, node: string): Asker {
+export function askerIn({ status, config }: SandboxRecord, node: string): Asker {
   const { namespace, name } = status.metadata
-  return { address: status.hostNetwork ? addressOfMachine(node) : status.ip, pod: `${namespace}/${name}` }
+  const address = status.hostNetwork ? addressOfMachine(node) : status.ip
+  const own = config.dnsConfig === undefined ? {} : { resolver: config.dnsConfig }
+  return { address, pod: `${namespace}/${name}`, ...own }
 }
 
 /** A Pod by `namespace/name`, with its address; empty: the node itself. Null: the Pod is not there any more. */

@@ -6,6 +6,7 @@ import type { Task } from '../../../../kernel/task.ts'
 import { own } from '../../../../linux/encodings/json.ts'
 import { named } from '../../../api/frozen-lists.ts'
 import type { KubeObject, Labels, Pod } from '../../../api/objects.ts'
+import { ownResolver } from '../../../api/pod-resolver.ts'
 import { resourceRef } from '../../../api/resources.ts'
 import { isAccount } from '../../../api/service-account.ts'
 import { api, recordEvent } from '../../../client/index.ts'
@@ -128,6 +129,7 @@ const NO_LABELS: Labels = Object.freeze({})
 function sandboxConfigOf(pod: Pod, attempt: number): PodSandboxConfig {
   const { name, namespace, uid, labels, annotations } = pod.metadata
   const account = pod.spec.volumes?.some(isAccount) === true ? (pod.spec.serviceAccountName ?? 'default') : ''
+  const dnsConfig = ownResolver(pod)
   return {
     metadata: { name, uid, namespace, attempt },
     hostname: pod.spec.hostname ?? name,
@@ -136,6 +138,7 @@ function sandboxConfigOf(pod: Pod, attempt: number): PodSandboxConfig {
     hostNetwork: pod.spec.hostNetwork === true,
     ...(pod.spec.shareProcessNamespace === true ? { sharesProcesses: true as const } : {}),
     ...portMappingsOf(pod),
+    ...(dnsConfig === null ? {} : { dnsConfig }),
     ...(pod.spec.hostAliases === undefined ? {} : { hostAliases: pod.spec.hostAliases }),
     ...(account === 'default' ? {} : { serviceAccount: account }),
   }

@@ -25,9 +25,10 @@ import type {
   Signal,
   System,
 } from '../../../../linux/shell/system.ts'
+import { resolvConfText } from '../../../../linux/sockets/resolv-conf.ts'
 import { AUDIENCE, boundToken } from '../../../api/account-token.ts'
 import { CLUSTER_CERTIFICATE } from '../../../api/cluster-authority.ts'
-import { DNS_ADDRESS } from '../../../api/kubelet-config.ts'
+import { clusterResolver } from '../../../api/pod-resolver.ts'
 import { memoryBytesOf } from '../../../api/profile.ts'
 import { SERVICE_ACCOUNT_PATH } from '../../../api/service-account.ts'
 import { imageFiles, installationOf } from '../../../images/index.ts'
@@ -78,11 +79,10 @@ function mountsOfPod(sandbox: SandboxRecord): readonly Mount[] {
   if (known !== undefined) return known
   const { config } = sandbox
   const { namespace } = config.metadata
-  const search = `${namespace}.svc.cluster.local svc.cluster.local cluster.local`
   const tree = treeOf({
     '/etc/hosts': hostsOf(sandbox),
     '/etc/hostname': `${config.hostname}\n`,
-    '/etc/resolv.conf': `search ${search}\nnameserver ${DNS_ADDRESS}\noptions ndots:5\n`,
+    '/etc/resolv.conf': resolvConfText(config.dnsConfig ?? clusterResolver(namespace)),
     '/kmsg': GVISOR_LOG,
     '/account/namespace': namespace,
     '/account/token': boundToken({

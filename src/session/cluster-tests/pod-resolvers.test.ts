@@ -1,0 +1,72 @@
+// A Pod's `dnsPolicy` and `dnsConfig` decide its /etc/resolv.conf, and that decides which names it finds.
+import { beforeAll, expect, test } from 'vitest'
+import { openPage } from '../testing/page.ts'
+
+let page: Awaited<ReturnType<typeof openPage>>
+const run = (line: string): string => page.type(line, {}, 20)
+
+const CLUSTER = 'search default.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\n'
+const OF_NODE = 'nameserver 172.18.0.1\n'
+const none = (dnsConfig: object) => ({ dnsPolicy: 'None', dnsConfig })
+
+/** The Pod's name and spec, its resolv.conf, and which of `NAMES` it finds. */
+const PODS: readonly (readonly [string, object, string, readonly boolean[]])[] = [
+  ['usual', {}, `${CLUSTER}options ndots:5\n`, [true, true, true]],
+  ['default', { dnsPolicy: 'Default' }, OF_NODE, [false, false, true]],
+  ['host', { hostNetwork: true }, OF_NODE, [false, false, true]],
+  [
+    'host-cluster',
+    { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' },
+    `${CLUSTER}options ndots:5\n`,
+    [true, true, true],
+  ],
+  ['public', none({ nameservers: ['8.8.8.8'] }), 'nameserver 8.8.8.8\n', [false, false, true]],
+  ['no-search', none({ nameservers: ['10.96.0.10'] }), 'nameserver 10.96.0.10\n', [false, true, true]],
+  ['nobody', none({ nameservers: ['192.0.2.1'] }), 'nameserver 192.0.2.1\n', [false, false, false]],
+  [
+    'one-dot',
+    { dnsConfig: { options: [{ name: 'ndots', value: '1' }, { name: 'edns0' }] } },
+    `${CLUSTER}options ndots:1 edns0\n`,
+    [true, true, true],
+  ],
+]
+const NAMES = ['kubernetes', 'kubernetes.default.svc.cluster.local', 'example.com']
+
+beforeAll(async () => {
+  page = await openPage('lab')
+  for (const [name, spec] of PODS)
+    run(`kubectl run ${name} --image=busybox --overrides='${JSON.stringify({ spec })}' -- sleep 3600`)
+  page.wait(15)
+})
+
+test.each(PODS)('the Pod %s with %j', (pod, _spec, file, finds) => {
+  expect(run(`kubectl exec ${pod} -- cat /etc/resolv.conf`)).toBe(file)
+  expect(NAMES.map((name) => run(`kubectl exec ${pod} -- nslookup ${name}`).includes('Name:'))).toEqual(finds)
+})
+
+test('the node has the file that it gives to such Pods', () => {
+  expect(run('ssh node-1 cat /etc/resolv.conf')).toBe(OF_NODE)
+})
+
+test('with `log`, CoreDNS shows that an outside name costs three wrong questions, unless ndots is low', () => {
+  const queries = (): readonly string[] =>
+    [...run('kubectl logs -n kube-system -l k8s-app=kube-dns --tail=50').matchAll(/"A IN (\S+) .*" (\w+)/g)]
+      .map(([, name, result]) => `${name} ${result}`)
+      .filter((line) => line.includes('example'))
+  run('kubectl exec usual -- nslookup example.net')
+  expect(queries()).toEqual([])
+  run(
+    `kubectl get configmap coredns -n kube-system -o yaml | sed 's/^\\( *\\)errors$/\\1log/' | kubectl apply -f -`,
+  )
+  run('kubectl rollout restart deployment coredns -n kube-system')
+  page.wait(30)
+  run('kubectl exec usual -- nslookup example.com')
+  expect(queries()).toEqual([
+    'example.com.default.svc.cluster.local. NXDOMAIN',
+    'example.com.svc.cluster.local. NXDOMAIN',
+    'example.com.cluster.local. NXDOMAIN',
+    'example.com. NOERROR',
+  ])
+  run('kubectl exec one-dot -- nslookup example.org')
+  expect(queries().filter((line) => line.includes('.org'))).toEqual(['example.org. NOERROR'])
+})
