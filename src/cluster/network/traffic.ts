@@ -30,6 +30,8 @@ export interface Target {
   readonly pod: string
   /** The Service that was asked for, as `namespace/name`; empty: it was an address of its own. */
   readonly service: string
+  /** The address that the server sees in place of the sender's. Absent: the request was not masqueraded. */
+  readonly source?: string
 }
 
 export interface TrafficRequest {

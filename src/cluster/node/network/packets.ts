@@ -46,9 +46,8 @@ import type { ConnectAgainMessage, Incoming, ReadyMessage } from './network-mess
 import type { Held, NetworkConfig, NetworkState } from './network-state.ts'
 import type { Served } from './pod-server.ts'
 import { fileOf, serve } from './pod-server.ts'
-import type { PoliciesLateMessage } from './policies.ts'
 import { knowsPolicies, mayConnect } from './policies.ts'
-import { routeBy, rulesOf, serviceNamed } from './rules-in-force.ts'
+import { isMasqueraded, routeBy, rulesOf, serviceNamed } from './rules-in-force.ts'
 import type { ServerLoads } from './server-load.ts'
 import { work } from './server-load.ts'
 
@@ -331,6 +330,9 @@ function answeredByApi(state: NetworkState, message: Message): TrafficAnswer | n
   return { type: 'traffic-answer', id, answer: fromApi(response, target.asked), target }
 }
 
+/** The port of a target without a node, for a packet that nobody refuses. */
+const LOST = -1
+
 /** Applies this node's rules, or takes the address itself. Port 0: the node refuses it. Unknown: the request waits. */
 function targetOf(
   state: NetworkState,
@@ -350,14 +352,18 @@ function targetOf(
   if (decision.kind === 'dropped') return { ...nowhere, port, service: serviceNamed(decision.rule.name) }
   if (decision.kind === 'forwarded') {
     const { server, rule } = decision
-    const target = { ...server, asked: address, service: serviceNamed(rule.name) }
+    const masked = isMasqueraded(rule, server, asker.address, state.node) ? { source: state.address } : {}
+    const target = { ...server, ...masked, asked: address, service: serviceNamed(rule.name) }
     if (server.node !== '' || apiserverAt(target) !== null) return target
     // Somebody wrote this address, and not where it is.
     const node = nodeAt(state, held, server.address, context)
     return node === 'unknown' ? node : { ...target, node: node.name }
   }
   // IPVS keeps the Services' addresses on an interface of the node, where nobody listens on another port.
-  if (rules.some((rule) => rule.address === address && rule.kind !== 'NodePort')) return nowhere
+  const other = rules.find((rule) => rule.address === address && rule.kind !== 'NodePort')
+  // With iptables no interface has them, so a ping, which has no port, gets no answer.
+  if (other !== undefined)
+    return other.scheduler === 'random' && port === 0 ? { ...nowhere, port: LOST } : nowhere
   const node = nodeAt(state, held, address, context)
   return node === 'unknown' ? node : { ...nowhere, port, node: node.name }
 }

@@ -75,7 +75,9 @@ export function serve(
   const { status, behaviour, config } = listener.container
   const { id, image } = status
   const log =
-    answer.kind === 'answered' ? accessLine(image, request, answer, asker.address, context.clock) : ''
+    answer.kind === 'answered'
+      ? accessLine(image, request, answer, target.source ?? asker.address, context.clock)
+      : ''
   const isWork = request.protocol === 'http' && behaviour.requestMicros > 0
   const cost = isWork ? { micros: behaviour.requestMicros, cores: (config?.cpuLimit ?? 1000) / 1000 } : null
   const onward = to === undefined ? null : { to, asker: askerIn(listener.sandbox, node) }
@@ -119,7 +121,14 @@ function answerOf(
       runSeconds: (context.now - container.status.startedAt) / 1_000_000,
     },
     {
-      ...{ method, path, port, host: headers?.host ?? host, client: asker.address, body: request.body },
+      ...{
+        method,
+        path,
+        port,
+        host: headers?.host ?? host,
+        client: target.source ?? asker.address,
+        body: request.body,
+      },
       ...(tls === undefined ? {} : { tls }),
     },
   )

@@ -8,7 +8,7 @@ import type { DockerdDisk } from '../docker/dockerd.ts'
 import { publishedPorts } from '../docker/published-ports.ts'
 import type { Packet, RouteDecision } from '../proxy/route.ts'
 import { remember, route } from '../proxy/route.ts'
-import type { VirtualServer } from '../proxy/rules.ts'
+import type { RealServer, VirtualServer } from '../proxy/rules.ts'
 import type { ContainerdDisk } from '../runtime/store.ts'
 import type { NetworkState } from './network-state.ts'
 
@@ -56,6 +56,20 @@ export function routeBy(
   const decision = route(rules, { ...packet, machine: node }, memory, context.now)
   remember(memory, decision, packet, context.now)
   return decision
+}
+
+/**
+ * True if kube-proxy's rules replace a connection's source by an address of the node, so that the replies come back through it. They
+ * do so for external addresses, unless the traffic policy is `Local`, and for a Pod that reaches itself by a Service.
+ */
+export function isMasqueraded(
+  rule: VirtualServer,
+  server: RealServer,
+  source: string,
+  node: string,
+): boolean {
+  if (rule.name === '' || node === DOCKER_HOST) return false
+  return source === server.address || (rule.kind !== 'ClusterIP' && rule.everywhere === undefined)
 }
 
 /** `namespace/name` of `namespace/name:port`. */

@@ -199,6 +199,11 @@ const ping: LongProgram = function* (run) {
     if (sent > 0) yield* sleep(seconds(1))
     const took = yield* roundTrip(address, 1)
     if (took === null) continue
+    // Only IPVS reacts at the address of a Service: the node rejects all that is not for one of its ports.
+    if (OF_SERVICES.test(address)) {
+      yield* run.streams.stdout.write(`From ${address} icmp_seq=${sent + 1} Destination Port Unreachable\n`)
+      continue
+    }
     received++
     yield* run.streams.stdout.write(
       `64 bytes from ${address}: seq=${sent} ttl=62 time=${took.toFixed(3)} ms\n`,
