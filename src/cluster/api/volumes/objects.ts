@@ -66,7 +66,11 @@ export const isDefaultClass = ({ metadata }: StorageClass): boolean =>
 export const defaultClass = (classes: readonly StorageClass[]): StorageClass | undefined =>
   classes.filter(isDefaultClass).sort(byAgeAndName)[0]
 
-function byAgeAndName({ metadata: a }: StorageClass, { metadata: b }: StorageClass): number {
+/** The order among several default classes: the newest first, and then by name. */
+export function byAgeAndName(
+  { metadata: a }: Pick<StorageClass, 'metadata'>,
+  { metadata: b }: Pick<StorageClass, 'metadata'>,
+): number {
   if (a.creationTimestamp !== b.creationTimestamp) return a.creationTimestamp > b.creationTimestamp ? -1 : 1
   return a.name < b.name ? -1 : 1
 }

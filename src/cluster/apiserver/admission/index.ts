@@ -1,6 +1,7 @@
 // The admission plugins, in the order in which they run.
 
 import { certificateSubjectRestriction } from './certificate-subject-restriction.ts'
+import { defaultIngressClass } from './default-ingress-class.ts'
 import { defaultStorageClass } from './default-storage-class.ts'
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts'
 import { limitRanger } from './limit-ranger.ts'
@@ -30,5 +31,6 @@ export const ADMISSION = admissionChain([
   persistentVolumeClaimResize,
   runtimeClass,
   certificateSubjectRestriction,
+  defaultIngressClass,
   resourceQuota,
 ])
