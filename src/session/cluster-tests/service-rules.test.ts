@@ -71,6 +71,17 @@ describe('with iptables', () => {
     page.wait(2)
     expect(seenVia(second)).toBe(first)
   })
+
+  test('the ingress addon of minikube serves an Ingress without a class at the port 80 of its address', () => {
+    run('minikube addons enable ingress')
+    page.wait(40)
+    run('kubectl create ingress web --rule=web.example/*=web:80')
+    page.wait(90)
+    const address = run('minikube ip').trim()
+    expect(field('ingress web', '.spec.ingressClassName')).toBe('nginx')
+    expect(field('ingress web', '.status.loadBalancer.ingress[0].ip')).toBe(address)
+    expect(run(`curl -s -H 'Host: web.example' ${address}`)).toContain('Welcome to nginx!')
+  })
 })
 
 describe('with IPVS', () => {

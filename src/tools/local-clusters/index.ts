@@ -14,13 +14,17 @@ import { imagesToLoad, loadImages } from './load-image.ts'
 /** Addons that are always enabled. */
 const ADDONS = new Set(['metrics-server', 'storage-provisioner', 'default-storageclass'])
 
-/** The objects of the addon `ingress`: a controller on the machine whose address `minikube ip` prints. */
+/** The objects of the addon `ingress`: a controller at the ports of the machine whose address `minikube ip` prints, and a default class. */
 export function* ingressAddon(): Task<string> {
   const [first] = yield* nodes()
   const name = first === undefined ? '' : nameOf(first)
   const text = exampleAt(INGRESS_MANIFEST) ?? ''
   const place = `nodeSelector: {kubernetes.io/hostname: ${name}}`
-  return text.replace('      containers:', `      ${place}\n      containers:`)
+  const tolerations = 'tolerations: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]'
+  const isDefault = 'annotations: {ingressclass.kubernetes.io/is-default-class: "true"}'
+  return text
+    .replace('      containers:', `      ${place}\n      ${tolerations}\n      containers:`)
+    .replace('metadata: {name: nginx}', `metadata: {name: nginx, ${isDefault}}`)
 }
 
 const INGRESS_MANIFEST =
