@@ -61,7 +61,9 @@ jobs:
           init-shell: none
           micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
       - run: '"$RUNNER_TEMP/bin/micromamba" create -y -p .cache/control-plane -c conda-forge kubernetes-server=1.34'
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server iptables iproute2
+      # kube-proxy runs in a user namespace. Ubuntu restricts those, and nothing in one can load a kernel module.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 && sudo modprobe -a iptable_filter iptable_nat iptable_mangle
       - run: npm run test:differential -- --seed ${{ github.run_number }}
         env:
           VITRINE_CONTROL_PLANE: .cache/control-plane/bin

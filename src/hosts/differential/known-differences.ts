@@ -59,3 +59,18 @@ export const KNOWN_IN_WRITES: readonly KnownDifference[] = [
       'Our apiserver derives the deprecated Endpoints from the EndpointSlices when a client asks for them.',
   },
 ]
+
+export const KNOWN_IN_PROXY: readonly KnownDifference[] = [
+  {
+    pattern: /^only real: .* KUBE-NODEPORTS -d 127\.0\.0\.0\/8 .* -m nfacct /,
+    cause: 'chosen',
+    reason:
+      'If the kernel has nfacct, kube-proxy counts the packets to a NodePort on the loopback. We have no counters.',
+  },
+  {
+    pattern:
+      /^only real: .* KUBE-FW-|^only ours: .* KUBE-SERVICES .*"default\/range\S+ loadbalancer IP".* -j KUBE-EXT-/,
+    cause: 'chosen',
+    reason: 'Our kube-proxy leaves out loadBalancerSourceRanges, so a load balancer has no firewall chain.',
+  },
+]

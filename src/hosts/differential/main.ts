@@ -2,11 +2,12 @@
 import { parseArgs } from 'node:util'
 import type { Comparison } from './comparison.ts'
 import { manifests } from './manifests/index.ts'
+import { proxy } from './proxy/index.ts'
 import { findPrograms } from './real-programs.ts'
 import { stories } from './stories/index.ts'
 import { writes } from './writes/index.ts'
 
-const COMPARISONS: readonly Comparison[] = [manifests, stories, writes]
+const COMPARISONS: readonly Comparison[] = [manifests, stories, writes, proxy]
 
 const NAMES = COMPARISONS.map(({ name }) => name)
 const USAGE = `Usage: npm run test:differential -- [--only ${NAMES.join(',')}] [--seed N] [--match TEXT] [--record]`
@@ -37,7 +38,8 @@ function orExit<T>(read: () => T, advice = ''): T {
 }
 
 const { only, ...options } = orExit(readOptions, USAGE)
-orExit(findPrograms)
+// The part `proxy` needs no real control plane, and looks for its own programs.
+if (only.some((name) => name !== proxy.name)) orExit(findPrograms)
 // The real programs are stopped at the exit.
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130))
 for (const { name, run } of COMPARISONS.filter((one) => only.includes(one.name))) {
