@@ -1,0 +1,85 @@
+// An IPv4 packet as the tables of a kernel see it. The model has one packet for a request and one for its reply: the first two
+// of a connection, which decide where all others go.
+
+export type Protocol = 'tcp' | 'udp' | 'icmp'
+
+/** The addresses of one direction of a connection. For ICMP both ports hold the echo's id. */
+export interface Tuple {
+  readonly protocol: Protocol
+  readonly source: string
+  readonly sourcePort: number
+  readonly destination: string
+  readonly destinationPort: number
+}
+
+/** `data` is a TCP segment on a connection that is already open. */
+type RequestType = 'syn' | 'data' | 'datagram' | 'echo-request'
+/** An ICMP error has the reversed tuple of the packet that it quotes, because conntrack treats it as a reply to that packet. */
+type IcmpError = 'port-unreachable' | 'time-exceeded'
+
+export interface Packet extends Tuple {
+  readonly type: RequestType | 'syn-ack' | 'reset' | 'echo-reply' | IcmpError
+  readonly ttl: number
+  /** The bytes after the TCP, UDP or ICMP header. */
+  readonly payloadBytes: number
+  /** The largest segment that the sender of a `syn` or a `syn-ack` accepts. */
+  readonly mss?: number
+  /** True if a TCP connection stays open after this reply. */
+  readonly keepsAlive?: true
+  /** The router that sent a `time-exceeded`. */
+  readonly reporter?: string
+  readonly dns?: DnsPayload
+  /** Present while the packet travels inside a VXLAN packet. */
+  readonly outer?: VxlanHeader
+}
+
+export interface DnsPayload {
+  readonly id: number
+  /** A full name, without a dot at its end. */
+  readonly name: string
+  readonly type: string
+  /** Absent in a query. Empty: NXDOMAIN. */
+  readonly records?: readonly { readonly type: string; readonly value: string }[]
+}
+
+export interface VxlanHeader extends Tuple {
+  readonly vni: number
+  /** The destination of the inner Ethernet frame. */
+  readonly mac: string
+}
+
+export const INITIAL_TTL = 64
+/** The outer IP, UDP and VXLAN headers, and the inner Ethernet header. */
+export const VXLAN_BYTES = 50
+
+export const tupleOf = ({ protocol, source, sourcePort, destination, destinationPort }: Tuple): Tuple => ({
+  protocol,
+  source,
+  sourcePort,
+  destination,
+  destinationPort,
+})
+
+export const reversed = (tuple: Tuple): Tuple => ({
+  protocol: tuple.protocol,
+  source: tuple.destination,
+  sourcePort: tuple.destinationPort,
+  destination: tuple.source,
+  destinationPort: tuple.sourcePort,
+})
+
+export const isSameTuple = (a: Tuple, b: Tuple): boolean =>
+  a.sourcePort === b.sourcePort &&
+  a.destinationPort === b.destinationPort &&
+  a.source === b.source &&
+  a.destination === b.destination &&
+  a.protocol === b.protocol
+
+export const tupleKey = (tuple: Tuple): string =>
+  [tuple.sourcePort, tuple.destinationPort, tuple.source, tuple.destination, tuple.protocol].join(' ')
+
+const FIRST_LOCAL_PORT = 32_768
+const LOCAL_PORTS = 28_232
+
+/** Maps any natural number into `ip_local_port_range`. */
+export const ephemeralPort = (number: number): number => FIRST_LOCAL_PORT + (number % LOCAL_PORTS)
