@@ -4,34 +4,56 @@ import type { LabelSelector } from '../../../cluster/api/objects.ts'
 import { SERVICES } from '../../../cluster/api/resources.ts'
 import { formatSelector, selectorFromObject } from '../../../cluster/api/selectors/label-selector.ts'
 import { api } from '../../../cluster/client/index.ts'
-import type { Task } from '../../../kernel/task.ts'
 import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { items, json, members, nameOf, namespaceOf, text } from '../../shared/fields.ts'
 import type { Describer } from './describer.ts'
 import { endpointsText, slicesOf } from './service.ts'
 import { annotationLines, labelLines, line, longTime, orNone } from './sheet.ts'
 
+/** The Service of a backend with its EndpointSlices, or the apiserver's message. */
+type BackendService =
+  | { readonly service: JsonObject; readonly slices: readonly JsonObject[] }
+  | { readonly error: string }
+
 /** A backend as text: the Service, its port, and its endpoints. */
-function* backendText(ingress: JsonObject, backend: JsonObject): Task<string> {
+export function backendText(backend: JsonObject, found: BackendService | undefined): string {
   const name = text(backend, 'service', 'name')
-  if (name === '') return '<default>'
+  if (name === '' || found === undefined) return '<default>'
   const wanted = text(backend, 'service', 'port', 'number') || text(backend, 'service', 'port', 'name')
-  const found = yield* api.get(SERVICES, namespaceOf(ingress), name)
-  if (!found.ok) return `${name}:${wanted} (<error: ${found.status.message}>)`
-  const service = json(found.object)
-  const port = items(service, 'spec', 'ports').find((one) =>
+  if ('error' in found) return `${name}:${wanted} (<error: ${found.error}>)`
+  const port = items(found.service, 'spec', 'ports').find((one) =>
     [text(one, 'port'), text(one, 'name')].includes(wanted),
   )
-  return `${name}:${wanted} (${endpointsText(yield* slicesOf(service), text(port, 'name'))})`
+  return `${name}:${wanted} (${endpointsText(found.slices, text(port, 'name'))})`
 }
 
 export const describeIngress: Describer = function* (ingress) {
-  const usual = yield* backendText(ingress, members(ingress, 'spec', 'defaultBackend'))
+  const paths = items(ingress, 'spec', 'rules').flatMap((rule) => items(rule, 'http', 'paths'))
+  const backends = [
+    members(ingress, 'spec', 'defaultBackend'),
+    ...paths.map((path) => members(path, 'backend')),
+  ]
+  const services = new Map<string, BackendService>()
+  for (const backend of backends) {
+    const name = text(backend, 'service', 'name')
+    if (name === '') continue
+    const found = yield* api.get(SERVICES, namespaceOf(ingress), name)
+    if (found.ok)
+      services.set(name, { service: json(found.object), slices: yield* slicesOf(json(found.object)) })
+    else services.set(name, { error: found.status.message ?? '' })
+  }
+  return ingressSheet(ingress, (backend) =>
+    backendText(backend, services.get(text(backend, 'service', 'name'))),
+  )
+}
+
+export function ingressSheet(ingress: JsonObject, textOf: (backend: JsonObject) => string): string {
+  const usual = textOf(members(ingress, 'spec', 'defaultBackend'))
   const rules: string[] = []
   for (const rule of items(ingress, 'spec', 'rules')) {
     rules.push(line(1, `${text(rule, 'host') || '*'}\t`))
     for (const path of items(rule, 'http', 'paths')) {
-      const backend = yield* backendText(ingress, members(path, 'backend'))
+      const backend = textOf(members(path, 'backend'))
       rules.push(line(2, `\t${text(path, 'path')} \t${backend}`))
     }
   }
@@ -113,7 +135,7 @@ function ruleLines(policy: JsonObject, direction: 'ingress' | 'egress'): string 
   )
 }
 
-export const describeNetworkPolicy: Describer = (policy) => {
+export function describeNetworkPolicy(policy: JsonObject): string {
   const selector = selectorOf(members(policy, 'spec', 'podSelector'))
   const all = '<none> (Allowing the specific traffic to all pods in this namespace)'
   return [
