@@ -1,0 +1,38 @@
+// An entry of connection tracking as a row of `conntrack -L`.
+
+import type { ConntrackEntry } from '../../../linux/network/conntrack.ts'
+import type { Tuple } from '../../../linux/network/packet.ts'
+
+const PROTOCOL_NUMBERS = { icmp: 1, tcp: 6, udp: 17 }
+const ICMP_TYPES = { request: 8, reply: 0 }
+
+function tupleText(
+  { protocol, source, sourcePort, destination, destinationPort }: Tuple,
+  icmpType: number,
+): string {
+  const rest =
+    protocol === 'icmp'
+      ? `type=${icmpType} code=0 id=${sourcePort}`
+      : `sport=${sourcePort} dport=${destinationPort}`
+  return `src=${source} dst=${destination} ${rest}`
+}
+
+/** The kernel rounds down, and some time has always passed. */
+export const secondsLeft = ({ expiresAt }: ConntrackEntry, nowMicros: number): number =>
+  Math.max(0, Math.ceil((expiresAt - nowMicros) / 1_000_000) - 1)
+
+export const tcpState = ({ state }: ConntrackEntry): string => (state === 'UNREPLIED' ? 'SYN_SENT' : state)
+
+export function conntrackRow(entry: ConntrackEntry, nowMicros: number): string {
+  const { original, reply, state } = entry
+  const { protocol } = original
+  return [
+    `${protocol.padEnd(8)} ${PROTOCOL_NUMBERS[protocol]} ${secondsLeft(entry, nowMicros)}`,
+    ...(protocol === 'tcp' ? [tcpState(entry)] : []),
+    tupleText(original, ICMP_TYPES.request),
+    ...(state === 'UNREPLIED' ? ['[UNREPLIED]'] : []),
+    tupleText(reply, ICMP_TYPES.reply),
+    ...(state === 'ESTABLISHED' || state === 'TIME_WAIT' ? ['[ASSURED]'] : []),
+    'mark=0 use=1',
+  ].join(' ')
+}

@@ -1,0 +1,92 @@
+// The nat rules beside kube-proxy's: flanneld and Docker masquerade packets that leave the containers' range, and the portmap
+// plugin and Docker publish ports of containers.
+
+import { sha512 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import type { MachineNetwork } from '../../../cluster/network/datapath/tables.ts'
+import { CLUSTER_CIDR } from '../../../cluster/network/datapath/tables.ts'
+import type { RealServer, VirtualServer } from '../../../cluster/network/datapath/virtual-servers.ts'
+import { placeOf } from '../../../cluster/network/datapath/virtual-servers.ts'
+import type { Rule } from './rule.ts'
+import { comment, local, match, RANDOM_PORT, toDestination, toPort } from './rule.ts'
+
+const DOCKER_BRIDGE = 'docker0'
+
+export function flannelRules({ podCIDR, bridge }: MachineNetwork): Rule[] {
+  if (podCIDR === '' || bridge === DOCKER_BRIDGE) return []
+  const chain = 'FLANNEL-POSTRTG'
+  const matches = [comment('flanneld masq')]
+  const keep = { chain, matches, target: 'RETURN' }
+  const masquerade = { chain, matches, target: 'MASQUERADE', options: RANDOM_PORT }
+  return [
+    { chain: 'POSTROUTING', matches, target: chain },
+    { ...keep, matches: [match('-m mark --mark 0x4000/0x4000', 'mark match 0x4000/0x4000'), ...matches] },
+    { ...keep, source: podCIDR, destination: CLUSTER_CIDR },
+    { ...keep, source: CLUSTER_CIDR, destination: podCIDR },
+    { ...keep, source: `!${CLUSTER_CIDR}`, destination: podCIDR },
+    { ...masquerade, source: CLUSTER_CIDR, destination: '!224.0.0.0/4' },
+    { ...masquerade, source: `!${CLUSTER_CIDR}`, destination: CLUSTER_CIDR },
+  ]
+}
+
+/** Sends packets for the machine's own addresses to a chain. */
+const entryRules = (target: string): Rule[] =>
+  ['PREROUTING', 'OUTPUT'].map((chain) => ({ chain, matches: [local('dst')], target }))
+
+function portMatch(server: VirtualServer): Pick<Rule, 'protocol' | 'matches'> {
+  const protocol = server.protocol.toLowerCase()
+  return { protocol, matches: [toPort(protocol, server.port)] }
+}
+
+const dnatRule = (chain: string, server: VirtualServer, to: RealServer): Rule => ({
+  chain,
+  ...portMatch(server),
+  target: 'DNAT',
+  options: toDestination(placeOf(to)),
+})
+
+export function dockerRules({ podCIDR, bridge }: MachineNetwork, servers: readonly VirtualServer[]): Rule[] {
+  if (podCIDR === '' || bridge !== DOCKER_BRIDGE) return []
+  return [
+    ...entryRules('DOCKER'),
+    { chain: 'POSTROUTING', source: podCIDR, device: `! -o ${bridge}`, matches: [], target: 'MASQUERADE' },
+    ...servers.flatMap((server) => server.realServers.map((to) => dnatRule('DOCKER', server, to))),
+  ]
+}
+
+const SET_MARK = 'CNI-HOSTPORT-SETMARK'
+
+const HOST_PORT_BASE: readonly Rule[] = [
+  ...entryRules('CNI-HOSTPORT-DNAT'),
+  {
+    chain: 'POSTROUTING',
+    matches: [comment('CNI portfwd requiring masquerade')],
+    target: 'CNI-HOSTPORT-MASQ',
+  },
+  {
+    chain: 'CNI-HOSTPORT-MASQ',
+    matches: [match('-m mark --mark 0x2000/0x2000', 'mark match 0x2000/0x2000')],
+    target: 'MASQUERADE',
+  },
+  {
+    chain: SET_MARK,
+    matches: [comment('CNI portfwd masquerade mark')],
+    target: 'MARK',
+    options: match('--set-xmark 0x2000/0x2000', 'MARK or 0x2000'),
+  },
+]
+
+function podPortRules(server: VirtualServer, to: RealServer): Rule[] {
+  const chain = `CNI-DN-${bytesToHex(sha512(utf8ToBytes(to.pod + to.address))).slice(0, 21)}`
+  const port = portMatch(server)
+  return [
+    { chain: 'CNI-HOSTPORT-DNAT', ...port, target: chain },
+    ...[to.address, '127.0.0.1'].map((from) => ({ chain, source: `${from}/32`, ...port, target: SET_MARK })),
+    dnatRule(chain, server, to),
+  ]
+}
+
+export function hostPortRules(servers: readonly VirtualServer[]): Rule[] {
+  const own = servers.flatMap((server) => server.realServers.flatMap((to) => podPortRules(server, to)))
+  return own.length === 0 ? [] : [...HOST_PORT_BASE, ...own]
+}

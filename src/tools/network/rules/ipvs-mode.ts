@@ -1,0 +1,77 @@
+// The chains that kube-proxy writes in IPVS mode. They match ipsets, so their number doesn't grow with the Services. Models
+// writeIptablesRules of pkg/proxy/ipvs; leaves out the nat rules for load balancers and external addresses.
+
+import { CLUSTER_CIDR } from '../../../cluster/network/datapath/tables.ts'
+import type { VirtualServer } from '../../../cluster/network/datapath/virtual-servers.ts'
+import { NAT_BASE } from './iptables-mode.ts'
+import type { Chains, Match, Rule } from './rule.ts'
+import { comment, local, MARK, match, REJECTED, state } from './rule.ts'
+
+const inSet = (name: string, fields: string): Match =>
+  match(`-m set --match-set KUBE-${name} ${fields}`, `match-set KUBE-${name} ${fields}`)
+
+const FILTER: readonly Rule[] = [
+  { chain: 'INPUT', matches: [comment('kubernetes ipvs access filter')], target: 'KUBE-IPVS-FILTER' },
+  ...['LOAD-BALANCER', 'CLUSTER-IP', 'EXTERNAL-IP', 'EXTERNAL-IP-LOCAL'].map((name) => ({
+    chain: 'KUBE-IPVS-FILTER',
+    matches: [inSet(name, 'dst,dst')],
+    target: 'RETURN',
+  })),
+  {
+    chain: 'KUBE-IPVS-FILTER',
+    matches: [state('NEW'), inSet('IPVS-IPS', 'dst')],
+    target: 'REJECT',
+    options: REJECTED,
+  },
+]
+
+const HAIRPIN: Rule = {
+  chain: 'KUBE-POSTROUTING',
+  matches: [
+    comment('Kubernetes endpoints dst ip:port, source ip for solving hairpin purpose'),
+    inSet('LOOP-BACK', 'dst,dst,src'),
+  ],
+  target: 'MASQUERADE',
+}
+
+const SERVICES: readonly Rule[] = [
+  { chain: 'KUBE-SERVICES', source: '127.0.0.0/8', matches: [], target: 'RETURN' },
+  {
+    chain: 'KUBE-SERVICES',
+    source: `!${CLUSTER_CIDR}`,
+    matches: [
+      comment('Kubernetes service cluster ip + port for masquerade purpose'),
+      inSet('CLUSTER-IP', 'dst,dst'),
+    ],
+    target: MARK,
+  },
+  { chain: 'KUBE-SERVICES', matches: [local('dst')], target: 'KUBE-NODE-PORT' },
+  { chain: 'KUBE-SERVICES', matches: [inSet('CLUSTER-IP', 'dst,dst')], target: 'ACCEPT' },
+]
+
+/** A rule exists only while its set has members. */
+function nodePortRules(servers: readonly VirtualServer[], protocol: string): Rule[] {
+  const ports = servers.filter((server) => server.kind === 'NodePort' && server.protocol === protocol)
+  const rule = (purpose: string, set: string, target: string): Rule => ({
+    chain: 'KUBE-NODE-PORT',
+    protocol: protocol.toLowerCase(),
+    matches: [comment(`Kubernetes nodeport ${protocol} port ${purpose}`), inSet(`${set}-${protocol}`, 'dst')],
+    target,
+  })
+  const hasLocal = ports.some(({ everywhere }) => everywhere !== undefined)
+  return [
+    ...(hasLocal ? [rule('with externalTrafficPolicy=local', 'NODE-PORT-LOCAL', 'RETURN')] : []),
+    ...(ports.length > 0 ? [rule('for masquerade purpose', 'NODE-PORT', MARK)] : []),
+  ]
+}
+
+export const ipvsModeChains = (servers: readonly VirtualServer[]): Chains => ({
+  filter: FILTER,
+  nat: [
+    HAIRPIN,
+    ...NAT_BASE,
+    ...SERVICES,
+    ...nodePortRules(servers, 'TCP'),
+    ...nodePortRules(servers, 'UDP'),
+  ],
+})
